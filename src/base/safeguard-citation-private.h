@@ -15,14 +15,14 @@ typedef struct
   const char *paragraph;
   const char *page;
   const char *url;
-  const char *decides;  /* the gap that what is cited decides locally */
-  const char *replaces; /* the rule that what is cited stands in place of */
+  const char *decides;  /* the gap that the cited overlay decides */
+  const char *replaces; /* the rule that the cited one replaces */
   gboolean verified;
   SafeguardBasis basis;
 } SafeguardCitationFields;
 
 SafeguardCitation *safeguard_citation_new (const SafeguardCitationFields *fields);
-/* Borrowed; NULL for all but what an overlay says. */
+/* Borrowed. It is NULL unless the citation is an overlay's. */
 const char *safeguard_citation_peek_decides (SafeguardCitation *self);
 const char *safeguard_citation_peek_replaces (SafeguardCitation *self);
 /* Writes one JSON object. */

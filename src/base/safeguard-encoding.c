@@ -25,7 +25,8 @@ safeguard_encoding_of_start (const char *bytes, gsize n_bytes)
   if (n_bytes < 4)
     return NULL;
 
-  /* Our texts begin with letters, brackets and the like: of two of them every other byte is 0. */
+  /* Our formats start with ASCII, so in UTF-16 every other byte of the first two characters is
+   * 0. */
   if (b[0] != 0 && b[0] < 0x80 && b[1] == 0 && b[2] != 0 && b[3] == 0)
     return "UTF-16LE";
   if (b[0] == 0 && b[1] != 0 && b[1] < 0x80 && b[2] == 0 && b[3] != 0)
@@ -55,7 +56,7 @@ safeguard_encoding_place (const char *text, gsize offset, SafeguardPlace *place)
 }
 
 static gboolean
-refuse_byte (const char *name, const char *text, const char *at, GError **error)
+reject_byte (const char *name, const char *text, const char *at, GError **error)
 {
   SafeguardPlace place = {name, 0, 0, NULL};
   gsize offset = (gsize)(at - text);
@@ -115,7 +116,7 @@ safeguard_encoding_windows_1252 (guint8 byte)
   return byte >= 0x80 && byte < 0xa0 ? from_0x80[byte - 0x80] : byte;
 }
 
-/* Where a character stands, as far as it tells encodings apart. */
+/* A character's context, which helps to identify the encoding. */
 typedef enum
 {
   BETWEEN_LETTERS, /* the apostrophe of "child's" */
@@ -136,7 +137,7 @@ static const struct
 };
 
 static gboolean
-stands (Surroundings where, char before, char behind)
+fits_context (Surroundings where, char before, char behind)
 {
   switch (where)
     {
@@ -155,8 +156,8 @@ stands (Surroundings where, char before, char behind)
   return FALSE;
 }
 
-/* A letter with an accent, within a word that it fits: in the code pages of DOS and of the Mac the
- * same byte is a sign, or a capital within the word. */
+/* Whether an accented letter fits its word. Text in a DOS or Mac code page would give a symbol or a
+ * misplaced capital. */
 static gboolean
 is_letter (guint8 byte, char before, char behind)
 {
@@ -174,14 +175,14 @@ fits (guint8 byte, char before, char behind)
   if (is_letter (byte, before, behind))
     return TRUE;
   for (guint i = 0; i < G_N_ELEMENTS (marks); i++)
-    if (marks[i].byte == byte && stands (marks[i].where, before, behind))
+    if (marks[i].byte == byte && fits_context (marks[i].where, before, behind))
       return TRUE;
 
   return FALSE;
 }
 
-/* Each byte beyond ASCII stands by itself, where that character would stand. A text that was cut
- * within a character, or has any of UTF-8 beside, is not taken for one. */
+/* Whether each non-ASCII byte is alone, and plausible where it is. Text with any whole or partial
+ * UTF-8 character does not count. */
 static gboolean
 is_windows_1252 (const char *bytes, gsize n_bytes)
 {
@@ -198,7 +199,7 @@ is_windows_1252 (const char *bytes, gsize n_bytes)
   return TRUE;
 }
 
-/* Behind as much at the beginning as is ASCII without a NUL, by eight bytes at once. */
+/* Skips the leading ASCII that has no NUL, eight bytes at a time. */
 static gsize
 measure_ascii (const char *text, gsize length)
 {
@@ -208,7 +209,7 @@ measure_ascii (const char *text, gsize length)
   for (guint64 bytes; n + sizeof bytes <= length; n += sizeof bytes)
     {
       memcpy (&bytes, text + n, sizeof bytes);
-      /* Of ASCII, only a NUL has its top bit set once one is taken away. */
+      /* Subtracting 1 sets the top bit of a NUL, and of no other ASCII byte. */
       if (((bytes | (bytes - each)) & (0x80 * each)) != 0)
         break;
     }
@@ -238,11 +239,11 @@ safeguard_encoding_decode (
   if (g_utf8_validate (*text + n_ascii, (gssize)(*length - n_ascii), &end))
     return TRUE;
   if (!is_windows_1252 (*text, *length))
-    return refuse_byte (name, *text, end, error);
+    return reject_byte (name, *text, end, error);
 
   *decoded = g_convert (*text, (gssize)*length, "UTF-8", "WINDOWS-1252", NULL, length, NULL);
   if (*decoded == NULL)
-    return refuse_byte (name, *text, end, error);
+    return reject_byte (name, *text, end, error);
   *text = *decoded;
 
   return TRUE;

@@ -3,8 +3,7 @@
 
 #include <safeguard/safeguard.h>
 
-/* Where in a text something stands. Lines and columns count from 1; 0 means that there is no place.
- */
+/* A position in a text. Lines and columns count from 1, and 0 means none. */
 typedef struct
 {
   const char *source;
@@ -27,8 +26,9 @@ typedef struct
 const SafeguardErrorEntry *safeguard_error_lookup (SafeguardError code);
 const SafeguardErrorEntry *safeguard_error_registry (gsize *n_entries);
 
-/* Sets @error, with the issue inside it, so that a door can tell code, place and remedy apart.
- * @place and @nearest may be NULL. The message says what was found and what was expected. */
+/* Sets @error with an issue inside it, so that the JSON interface can give the code, position and
+ * remedy separately. @place and @nearest may be NULL. The message should say what was found and
+ * what was expected. */
 void safeguard_error_set (GError **error,
                           SafeguardError code,
                           const SafeguardPlace *place,

@@ -5,10 +5,10 @@
 
 /* A file from its start. NULL with the error of GIO, or of GLib where GIO is not used. */
 GInputStream *safeguard_file_open (const char *path, GError **error);
-/* At most @most bytes of a file: who has a limit asks for one byte more, to see that it is too
- * large. NULL with SAFEGUARD_ERROR_FILE_UNREADABLE. */
+/* Reads up to @most bytes. To detect a file that is too large, ask for one more than the limit.
+ * Returns NULL with SAFEGUARD_ERROR_FILE_UNREADABLE. */
 GBytes *safeguard_file_read (const char *path, gsize most, GError **error);
-/* The same of what is open already; @name is for messages. */
+/* The same for an open stream. @name is for messages. */
 GBytes *
 safeguard_file_read_stream (const char *name, GInputStream *stream, gsize most, GError **error);
 /* Sets that error from the @cause that GIO gave, and returns NULL. */

@@ -3,12 +3,11 @@
 
 #include <glib-object.h>
 
-/* What newer GLibs have and the oldest that is supported lacks, under GLib's own names. The build
- * puts this file before every source of the library, and GLib complains of any other name that is
- * too new. */
+/* Supplies newer GLib functions for the oldest supported version. The build includes this file in
+ * every source, and GLib warns about any other name that is too new. */
 
-/* GLib refuses to derive from a final type since 2.70; older ones do not know the flag. Which GLib
- * it is, is asked when the program runs: what is built with an old one is used with newer ones. */
+/* GLib has had final types since 2.70. The version is checked at run time, because a build for an
+ * old GLib also runs with newer ones. */
 #define SAFEGUARD_TYPE_FLAG_FINAL                                                                  \
   (glib_check_version (2, 70, 0) == NULL ? (GTypeFlags)(1 << 6) : (GTypeFlags)0)
 

@@ -3,12 +3,9 @@
 
 #include <glib.h>
 
-/* To the end of the block no other thread enters an object that changes: every public function that
- * reads such an object or changes it says so before it looks. A thread may hold a lock that it has.
- *
- * What can end in code of the caller is done without a lock: nothing here calls back, but letting
- * go of somebody's last reference may.
- *
- * One object is held at a time, but for a partnership, which then holds its meetings. */
+/* Locks a mutable object until the end of the block. Every public function must do this before it
+ * reads or changes the object. The lock is recursive. Never run the caller's code while locked,
+ * which dropping a last reference can do. Lock one object at a time, except that a partnership also
+ * locks its meetings. */
 #define SAFEGUARD_HOLD(lock)                                                                       \
   G_GNUC_UNUSED g_autoptr (GRecMutexLocker) held = g_rec_mutex_locker_new (lock)

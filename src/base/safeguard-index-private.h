@@ -3,8 +3,7 @@
 
 #include <glib.h>
 
-/* Where the things of a list stand, by their ids: what is looked up once for each of many is not
- * searched for. Ids are borrowed. */
+/* Maps ids to their positions in a list, to avoid repeated searches. The ids are borrowed. */
 typedef struct _SafeguardIndex SafeguardIndex;
 
 #define SAFEGUARD_NOWHERE (-1)
@@ -15,14 +14,14 @@ SafeguardIndex *safeguard_index_new_of (char **ids);
 void safeguard_index_free (SafeguardIndex *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardIndex, safeguard_index_free)
 
-/* The first of an id stays. FALSE if there was one. */
+/* Keeps any existing position for the id, and then returns FALSE. */
 gboolean safeguard_index_add (SafeguardIndex *self, const char *id, guint position);
-/* The last of an id stays. */
+/* Replaces any existing position for the id. */
 void safeguard_index_put (SafeguardIndex *self, const char *id, guint position);
 void safeguard_index_remove (SafeguardIndex *self, const char *id);
-/* SAFEGUARD_NOWHERE if there is none; also of NULL. */
+/* Returns SAFEGUARD_NOWHERE if the id is NULL or not found. */
 int safeguard_index_find (const SafeguardIndex *self, const char *id);
-/* The same of a table that is part of the program, whose @n entries of @size bytes begin with their
- * id. @index is 0 at first, and keeps what is made of the table when somebody first asks. */
+/* The same for a static table of @n entries of @size bytes, each starting with its id. @index
+ * starts as 0, and caches the index on first use. */
 int
 safeguard_index_find_in (gsize *index, gconstpointer table, gsize size, guint n, const char *id);

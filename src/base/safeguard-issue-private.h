@@ -16,15 +16,15 @@ SafeguardIssue *safeguard_issue_new_advised (SafeguardError code,
                                              const char *message,
                                              const char *remedy);
 
-/* What a reader complained of. Strict logs refuse unknown keys (for authors), tolerant ones warn
- * (for consumers of a pack that a newer library wrote). */
+/* A parser's errors and warnings. A strict log, for authors, rejects unknown keys. A tolerant one
+ * only warns, so that packs for a newer library can be used. */
 typedef struct _SafeguardIssueLog SafeguardIssueLog;
 
 SafeguardIssueLog *safeguard_issue_log_new (gboolean strict);
 void safeguard_issue_log_free (SafeguardIssueLog *log);
 gboolean safeguard_issue_log_is_strict (const SafeguardIssueLog *log);
-/* The map, borrowed, in which a plain value under a key that nobody knows is let be: a row of an
- * export, which says more than it is read for. NULL: there is none. */
+/* Sets a borrowed map in which unknown keys with scalar values are ignored, such as an exported row
+ * with extra columns. It may be NULL. */
 void safeguard_issue_log_let_be (SafeguardIssueLog *log, gconstpointer map);
 gboolean safeguard_issue_log_lets_be (const SafeguardIssueLog *log, gconstpointer map);
 void safeguard_issue_log_add (SafeguardIssueLog *log,
@@ -41,23 +41,22 @@ void safeguard_issue_log_add_at (SafeguardIssueLog *log,
                                  const char *nearest,
                                  const char *format,
                                  ...) G_GNUC_PRINTF (6, 7);
-/* Further complaints are counted, but not kept. */
+/* Whether further issues are only counted. */
 gboolean safeguard_issue_log_is_full (const SafeguardIssueLog *log);
-/* One that another log has. */
+/* Adds an issue from another log. */
 void safeguard_issue_log_add_issue (SafeguardIssueLog *log, SafeguardIssue *issue);
 void safeguard_issue_log_take_error (SafeguardIssueLog *log, GError *error);
-/* How many steps may go into the terms of conditions before they are given up as too large: some
- * tenths of a second, and a hundred times what any pack of a partnership takes. */
+/* The most steps for expanding conditions before they are rejected as too complex. It takes under a
+ * second, and is 100 times what any partnership's pack needs. */
 #define SAFEGUARD_TERMS_BUDGET 40000000
-/* What working out the rules of all that is read with the log may still take, in steps: one budget
- * for a pack, however its work is spread over its rules. */
+/* The steps that remain. All the rules in a pack share one budget. */
 gint64 *safeguard_issue_log_get_work (SafeguardIssueLog *log);
-/* Of those that are kept. */
+/* Counts only the issues that were kept. */
 guint safeguard_issue_log_get_n_issues (const SafeguardIssueLog *log);
 guint safeguard_issue_log_get_n_errors (const SafeguardIssueLog *log);
 /* FALSE, with the first error set, if there was one. */
 gboolean safeguard_issue_log_check (SafeguardIssueLog *log, GError **error);
-/* (transfer full): a list of SafeguardIssue, in the order of their complaint. */
+/* A list of SafeguardIssue, in the order reported. (transfer full) */
 GListModel *safeguard_issue_log_to_list (const SafeguardIssueLog *log);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardIssueLog, safeguard_issue_log_free)

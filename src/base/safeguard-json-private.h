@@ -5,11 +5,11 @@
 
 #include "safeguard-moment-private.h"
 
-/* JSON that is being written, straight into its text: always valid, whatever its texts hold. A name
- * is used once in an object. */
+/* A streaming JSON writer. Its output is valid whatever the strings contain. Use each name once in
+ * an object. */
 typedef struct _SafeguardJson SafeguardJson;
 
-/* Laid out for people, an item a line. */
+/* Indented, with one item per line. */
 SafeguardJson *safeguard_json_new (void);
 /* Without blanks or line breaks. */
 SafeguardJson *safeguard_json_new_line (void);
@@ -24,16 +24,16 @@ void safeguard_json_neutralise (SafeguardJson *self);
 /* The text; nothing can be written after that. (transfer full) */
 char *safeguard_json_to_text (SafeguardJson *self);
 
-/* The outermost object or list takes more members after its end, until its text is taken. */
+/* You can add to the outermost object or list after ending it, until its text is taken. */
 void safeguard_json_begin_object (SafeguardJson *self);
 void safeguard_json_end_object (SafeguardJson *self);
 void safeguard_json_begin_array (SafeguardJson *self);
 void safeguard_json_end_array (SafeguardJson *self);
-/* Of the next value, which is a member of an object. */
+/* Names the next member of an object. */
 void safeguard_json_set_name (SafeguardJson *self, const char *name);
 /* A NULL text is null. */
 void safeguard_json_put_text (SafeguardJson *self, const char *text);
-/* A word or a number that is written as JSON has it. */
+/* Adds a literal or number that is already valid JSON. */
 void safeguard_json_put_plain (SafeguardJson *self, const char *written);
 void safeguard_json_put_integer (SafeguardJson *self, gint64 value);
 void safeguard_json_put_number (SafeguardJson *self, double value);
@@ -50,14 +50,13 @@ void
 safeguard_json_add_moment (SafeguardJson *self, const char *name, const SafeguardMoment *moment);
 /* A list of texts; @texts ends in NULL. */
 void safeguard_json_add_texts (SafeguardJson *self, const char *name, const char *const *texts);
-/* A value of an enumeration, by its nick; null if it has no such value, as 0 where that is "none".
- */
+/* Adds an enum's nick, or null if the value is not in the enum. */
 void safeguard_json_add_nick (SafeguardJson *self, const char *name, GType type, int value);
-/* A list whose things the caller writes, and then ends. */
+/* Starts a list, which the caller fills and ends. */
 void safeguard_json_begin_list (SafeguardJson *self, const char *name);
-/* Writes one thing of a list: an object, a text. */
+/* Writes one item of a list. */
 typedef void (*SafeguardWriteItem) (gpointer item, SafeguardJson *json);
-/* A list of what @write makes of each; one that is NULL is empty. */
+/* Adds a list, using @write for each item. A NULL list is empty. */
 void safeguard_json_add_list (SafeguardJson *self,
                               const char *name,
                               GListModel *list,

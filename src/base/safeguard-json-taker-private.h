@@ -3,14 +3,13 @@
 
 #include "safeguard-json-private.h"
 
-/* Takes what is written as the values that it is, one after the other, where nobody needs the text.
- */
+/* Receives the values as they are written, for callers that do not need JSON text. */
 typedef struct
 {
   void (*begin) (gpointer data, gboolean is_object); /* or a list */
   void (*end) (gpointer data);
   void (*name) (gpointer data, const char *name);
-  /* A word or a number stands in no quotation marks; NULL is null. */
+  /* Literals and numbers are not quoted. NULL means null. */
   void (*value) (gpointer data, const char *text, gboolean quoted);
 } SafeguardJsonTaker;
 

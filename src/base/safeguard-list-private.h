@@ -8,11 +8,11 @@ GListModel *safeguard_list_new_take (GType item_type, GPtrArray *items);
 GListModel *safeguard_list_new_empty (GType item_type);
 /* Takes the item. */
 GListModel *safeguard_list_new_single (GType item_type, gpointer item);
-/* A borrowed item; for use inside the library, where get_item's reference is in the way. */
+/* Borrows an item, without the reference that get_item adds. */
 gpointer safeguard_list_peek (GListModel *list, guint position);
 /* All of them, borrowed. */
 GPtrArray *safeguard_list_peek_all (GListModel *list);
-/* g_object_ref() in the shape in which GLib calls what copies an item. */
+/* g_object_ref() as a GCopyFunc. */
 gpointer safeguard_list_copy_object (gconstpointer object, gpointer data);
 /* Adds a text, which is borrowed, unless @texts have it. */
 void safeguard_texts_add_once (GPtrArray *texts, const char *text);

@@ -3,13 +3,12 @@
 
 #include <glib.h>
 
-/* The time zone in which days begin and end here, with all its history; (transfer none). The first
- * call lays out a thousand years of it, which is a tenth of what one answer takes. */
+/* London's time zone, with its history. The first call expands 1,000 years of it, which takes a
+ * tenth as long as one answer. (transfer none) */
 GTimeZone *safeguard_london (void);
 
-/* By how many seconds London is ahead of UTC, so many seconds after 1970 began there. */
+/* London's offset from UTC in seconds, at a Unix time. */
 int safeguard_london_offset (gint64 seconds);
 
-/* What a clock in London shows then, to be read: its zone is that offset, and knows of no change.
- * (transfer full) */
+/* London's local time, for reading only. Its zone is a fixed offset. (transfer full) */
 GDateTime *safeguard_london_clock (gint64 seconds);

@@ -7,8 +7,8 @@
 
 #define ZONE "Europe/London"
 
-/* When the clocks of the United Kingdom have changed since 1996: at 01:00 UTC, on the last Sundays
- * of March and October. The history of the zone ends in this line for as long as the law stands. */
+/* Since 1996, the clocks have changed at 01:00 UTC on the last Sundays of March and October. The
+ * zone's file ends with this rule unless the law changes. */
 #define SINCE_1996 "GMT0BST,M3.5.0/1,M10.5.0"
 #define START_OF_1996 G_GINT64_CONSTANT (820454400)
 /* GLib applies the line up to this year's end. */
@@ -33,10 +33,10 @@ safeguard_london (void)
   return zone;
 }
 
-/* Whether the installed history ends in the rule that we know. After a change of the law it does
- * not, and is then asked itself, as is one that is not found here. */
+/* Whether the installed zone ends with our rule. If it does not, or cannot be found, the zone
+ * itself is used. */
 static gboolean
-rule_stands (void)
+has_current_rule (void)
 {
   static const char last_line[] = "\n" SINCE_1996 "\n";
   static gsize found = 0;
@@ -79,7 +79,7 @@ safeguard_london_offset (gint64 seconds)
 {
   guint year, month, day;
 
-  if (seconds < START_OF_1996 || seconds >= START_OF_2999 || !rule_stands ())
+  if (seconds < START_OF_1996 || seconds >= START_OF_2999 || !has_current_rule ())
     return g_time_zone_get_offset (
         safeguard_london (),
         g_time_zone_find_interval (safeguard_london (), G_TIME_TYPE_UNIVERSAL, seconds));

@@ -25,9 +25,8 @@ safeguard_day_number_from_ymd (guint year, guint month, guint day, SafeguardDayN
 void safeguard_day_number_to_ymd (SafeguardDayNumber number, guint *year, guint *month, guint *day);
 /* 1 Monday ... 7 Sunday */
 guint safeguard_day_number_weekday (SafeguardDayNumber number);
-/* YYYY-MM-DD, or a day as people write it: "1/10/2019", "1 October 2019". FALSE with
- * IMPOSSIBLE_DATE or, for a day that exists and that is further away than is computed,
- * OUTSIDE_CALENDAR. */
+/* Parses YYYY-MM-DD, or a date such as "1/10/2019" or "1 October 2019". Fails with IMPOSSIBLE_DATE,
+ * or with OUTSIDE_CALENDAR for a real date outside the supported range. */
 gboolean safeguard_day_number_parse (const char *text,
                                      const SafeguardPlace *place,
                                      SafeguardDayNumber *out,
@@ -39,7 +38,7 @@ char *safeguard_day_number_to_text (SafeguardDayNumber number);
 GDate *safeguard_day_number_to_date (SafeguardDayNumber number);
 /* 0 for an invalid date */
 SafeguardDayNumber safeguard_day_number_from_date (const GDate *date);
-/* FALSE with OUTSIDE_CALENDAR for a day that is further away than is computed. */
+/* Fails with OUTSIDE_CALENDAR for a date outside the supported range. */
 gboolean safeguard_day_number_check (SafeguardDayNumber number, GError **error);
 /* The first instant of a day in London. */
 gint64 safeguard_day_number_to_instant (SafeguardDayNumber number);
@@ -56,13 +55,12 @@ SafeguardMoment safeguard_moment_from_day (SafeguardDayNumber day);
 SafeguardMoment safeguard_moment_from_date_time (GDateTime *time);
 /* In London; NULL for a moment that is a day only */
 GDateTime *safeguard_moment_to_date_time (const SafeguardMoment *moment);
-/* The same for whoever only reads it, and gives it to no caller: it has London's offset then, and
- * not its zone. */
+/* The same, for internal reading only. It has London's offset but not its zone. */
 GDateTime *safeguard_moment_to_clock (const SafeguardMoment *moment);
 /* "2019-10-07" or "2019-10-07T14:30:00+01:00" */
 char *safeguard_moment_to_iso (const SafeguardMoment *moment);
-/* The same of a moment that threads may share: written into @place when somebody first asks, and
- * kept there. NULL for no moment. Borrowed. */
+/* The same for a moment that threads may share. The text is cached in @place on first use.
+ * Borrowed, or NULL if there is no moment. */
 const char *safeguard_moment_keep_iso (const SafeguardMoment *moment, char **place);
 /* "Mon 7 Oct 2019" or "Mon 7 Oct 2019 14:30" */
 char *safeguard_moment_to_text (const SafeguardMoment *moment);

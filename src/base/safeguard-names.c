@@ -8,14 +8,14 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-name-key-private.h"
 
-/* Initials shorter than this could be anybody's. */
+/* Shorter initials would match too many names. */
 #define LEAST_INITIALS 3
-/* What a message lists at the most. */
-#define MOST_LISTED 8
+/* The most names in one message. */
+#define MAX_LISTED 8
 /* A word with this much in common could be meant. */
 #define LIKELY 30
-/* No name of anything is as long. */
-#define MOST_LENGTH 200
+/* No real name is this long. */
+#define MAX_LENGTH 200
 
 typedef struct
 {
@@ -25,11 +25,11 @@ typedef struct
   char *agency_key; /* the same */
 } Name;
 
-/* --- what was understood */
+/* --- the cache */
 
-/* More than people have words for. When so many are kept they are forgotten, so that a hostile
- * caller fills no memory. */
-#define MOST_KEPT 1000
+/* More than real input needs. The cache is emptied at this size, so that hostile input cannot fill
+ * memory. */
+#define MAX_KEPT 1000
 
 struct _SafeguardUnderstood
 {
@@ -77,7 +77,7 @@ void
 safeguard_understood_keep (SafeguardUnderstood *self, const char *said, const char *meaning)
 {
   g_mutex_lock (&self->lock);
-  if (g_hash_table_size (self->meanings) >= MOST_KEPT)
+  if (g_hash_table_size (self->meanings) >= MAX_KEPT)
     g_hash_table_remove_all (self->meanings);
   g_hash_table_insert (self->meanings, g_strdup (said), g_strdup (meaning));
   g_mutex_unlock (&self->lock);
@@ -189,8 +189,8 @@ is_of_word (char c)
 /* What phones and word processors write for an apostrophe. */
 static const char curly[] = "\xe2\x80\x99";
 
-/* The words that count of a text, in small letters, and in the singular unless @to_the_letter. An
- * apostrophe ends nothing: "children's". */
+/* A text's significant words in lower case, and singular unless @to_the_letter. An apostrophe does
+ * not end a word. */
 static GPtrArray *
 split (const char *text, gboolean to_the_letter)
 {
@@ -251,7 +251,7 @@ are_initials (GPtrArray *words, GPtrArray *others)
          && strcmp (g_ptr_array_index (words, 0), initials) == 0;
 }
 
-/* "section 17" is no slip of the pen for "section 47". */
+/* "section 17" is not a typo for "section 47". */
 static gboolean
 have_same_digits (const char *a, const char *b)
 {
@@ -281,7 +281,7 @@ count_common (GPtrArray *words, GPtrArray *others)
   return n;
 }
 
-/* Of words in common: all of those asked for weigh most, then how little else the name holds. */
+/* Scores shared words. Having all the query's words matters most, and then having few others. */
 static guint
 weigh_words (GPtrArray *words, GPtrArray *others)
 {
@@ -306,7 +306,7 @@ safeguard_name_words_new (const char *name)
 {
   SafeguardNameWords *self = g_new (SafeguardNameWords, 1);
 
-  self->words = words_of (strlen (name) <= MOST_LENGTH ? name : "");
+  self->words = words_of (strlen (name) <= MAX_LENGTH ? name : "");
   self->joined = join (self->words);
 
   return self;
@@ -357,9 +357,9 @@ safeguard_name_words_are_same (const SafeguardNameWords *said, const SafeguardNa
   return is_possible && rate_likeness (said, name) == SAFEGUARD_LIKENESS_SAME;
 }
 
-/* --- what is meant */
+/* --- exact meanings */
 
-/* The one id among the names that are as good as letter by letter, or go by these initials. */
+/* The only id with an equivalent name, or with these initials. */
 static const char *
 find_alone (SafeguardNames *self, const char *word, guint least)
 {
@@ -427,7 +427,7 @@ peek_words (Name *name)
   return g_atomic_pointer_get (&name->words);
 }
 
-/* The one thing alone of which a name fits; NULL if there is none, or more than one. */
+/* The only id with a name that fits, or NULL. */
 static const char *
 find_fitting (SafeguardNames *self,
               GPtrArray *words,
@@ -454,7 +454,7 @@ safeguard_names_find_called (SafeguardNames *self, const char *said, gboolean or
 {
   const char *id;
 
-  if (strlen (said) > MOST_LENGTH)
+  if (strlen (said) > MAX_LENGTH)
     return NULL;
 
   g_autoptr (GPtrArray) words = split (said, TRUE);
@@ -493,7 +493,7 @@ safeguard_names_resolve (SafeguardNames *self, const char *said)
   const char *id = NULL;
   char *known;
 
-  if (strlen (said) > MOST_LENGTH)
+  if (strlen (said) > MAX_LENGTH)
     return NULL;
   if (safeguard_understood_recall (self->understood, said, &known))
     return known;
@@ -510,7 +510,7 @@ safeguard_names_resolve (SafeguardNames *self, const char *said)
   return g_strdup (id);
 }
 
-/* --- what is near */
+/* --- near matches */
 
 /* "notify", "notified" and "notification" are one word here. */
 static gboolean
@@ -528,7 +528,7 @@ is_same_word (gconstpointer a, gconstpointer b)
 static const char *
 find_sharing_most (SafeguardNames *self, const char *said)
 {
-  g_autoptr (GPtrArray) words = strlen (said) <= MOST_LENGTH ? words_of (said) : NULL;
+  g_autoptr (GPtrArray) words = strlen (said) <= MAX_LENGTH ? words_of (said) : NULL;
   const char *nearest = NULL;
   guint most = 0;
 
@@ -543,7 +543,7 @@ find_sharing_most (SafeguardNames *self, const char *said)
                                                     is_same_word, NULL)
                       ? 1
                       : 0;
-      /* One word of three is chance. */
+      /* Sharing one word in three could be chance. */
       if (shared <= most || 2 * shared < words->len)
         continue;
       most = shared;
@@ -621,7 +621,7 @@ safeguard_names_rank (SafeguardNames *self, const char *word, guint *n_likely)
     {
       const Ranked *one = &g_array_index (ranked, Ranked, i);
 
-      /* Beside one that fits well, one that hardly does is noise. */
+      /* Leave out weak matches if there is a strong one. */
       *n_likely
           += one->likeness >= MAX (LIKELY, g_array_index (ranked, Ranked, 0).likeness / 2) ? 1 : 0;
       g_ptr_array_add (ids, (gpointer)one->id);
@@ -631,7 +631,7 @@ safeguard_names_rank (SafeguardNames *self, const char *word, guint *n_likely)
   return (const char **)g_ptr_array_free (ids, FALSE);
 }
 
-/* How many of @ids, which are in order, go by that very word. */
+/* How many of the ranked @ids match the word exactly. */
 static guint
 count_same (SafeguardNames *self, const char *const *ids, const char *word)
 {
@@ -666,9 +666,9 @@ spoken (SafeguardNames *self, const char *id)
   return NULL;
 }
 
-/* @said stands for @word in the sentence. */
+/* @said is how the message refers to @word. */
 static void
-refuse (SafeguardNames *self,
+reject (SafeguardNames *self,
         const char *word,
         const char *said,
         SafeguardError code,
@@ -679,7 +679,7 @@ refuse (SafeguardNames *self,
   g_autofree const char **ids = safeguard_names_rank (self, word, &n_likely);
   guint n = g_strv_length ((char **)ids);
   guint n_same = count_same (self, ids, word);
-  guint n_listed = MIN (n_same > 1 ? n_same : n_likely > 0 ? n_likely : n, MOST_LISTED);
+  guint n_listed = MIN (n_same > 1 ? n_same : n_likely > 0 ? n_likely : n, MAX_LISTED);
   g_autoptr (GString) text = g_string_new (NULL);
 
   for (guint i = 0; i < n_listed; i++)
@@ -717,7 +717,7 @@ safeguard_names_refuse (SafeguardNames *self,
 {
   g_autofree char *said = g_strdup_printf ("'%.80s'", word);
 
-  refuse (self, word, said, code, subject, error);
+  reject (self, word, said, code, subject, error);
 }
 
 void
@@ -727,5 +727,5 @@ safeguard_names_refuse_unsaid (SafeguardNames *self,
                                const char *subject,
                                GError **error)
 {
-  refuse (self, word, "that name", code, subject, error);
+  reject (self, word, "that name", code, subject, error);
 }

@@ -6,8 +6,8 @@
 /* The name in @candidates that @name was most likely meant to be, or NULL if none is near.
  * Borrowed from @candidates, which ends in NULL. */
 const char *safeguard_nearest (const char *name, const char *const *candidates);
-/* Whether a third of @a at the most is wrong, if @b was meant. */
+/* Whether at most a third of @a differs from @b. */
 gboolean safeguard_nearly_spelt (const char *a, const char *b);
-/* Whether one could be a slip of the pen for the other: two letters more, less or other at most,
- * and no more than a quarter of the name. "standard-1" and "standard-2" are not: they count. */
+/* Whether one could be a typo for the other. They can differ by two letters, and by a quarter of
+ * the name. Numbered names such as "standard-1" and "standard-2" are not typos. */
 gboolean safeguard_nearly_alike (const char *a, const char *b);

@@ -3,6 +3,5 @@
 
 #include <glib-object.h>
 
-/* What a value of an enumeration is called wherever it is written or read: "breach" of a finding's
- * severity. NULL if the type has no such value, as 0 where that is "none". */
+/* An enum value's nick, such as "breach". Returns NULL if the value is not in the enum. */
 const char *safeguard_nick (GType type, int value);

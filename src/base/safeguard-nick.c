@@ -6,7 +6,7 @@
 const char *
 safeguard_nick (GType type, int value)
 {
-  /* Once it is asked for, the class stays: to look again takes no lock. */
+  /* The class is kept, so that later lookups need no lock. */
   gpointer values = g_type_class_peek (type);
   const GEnumValue *found
       = g_enum_get_value (values != NULL ? values : g_type_class_ref (type), value);

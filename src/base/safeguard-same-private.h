@@ -5,9 +5,9 @@
 
 #include <string.h>
 
-/* The same rules on another day are an object of their own that borrows all but the day from the
- * one that was compiled, and holds it. This copies the fields from @first on, of two structs of
- * @Type: what stands before them, such as a count of references, other threads may be changing. */
+/* Rules for another date are a separate object, which references the compiled one and borrows its
+ * data. This copies the fields of a @Type from @first onwards. Other threads may be changing the
+ * earlier ones, such as the reference count. */
 #define SAFEGUARD_COPY_FIELDS(Type, first, to, from)                                               \
   memcpy ((char *)(to) + G_STRUCT_OFFSET (Type, first),                                            \
           (const char *)(from) + G_STRUCT_OFFSET (Type, first),                                    \

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-/* What says in which direction the text around it runs (Unicode's Bidi_Control). It has no look of
- * its own, and comes with names and days that were copied from other programs. */
+/* Unicode's Bidi_Control characters. They are invisible, and often come with pasted names and
+ * dates. */
 static gboolean
 is_direction (gunichar letter)
 {
@@ -30,7 +30,7 @@ safeguard_shown_letter (gunichar letter)
   if (letter == 0xFFFE || letter == 0xFFFF)
     return 0xFFFD;
 
-  /* No terminal is to obey it. */
+  /* A terminal must not act on it. */
   return g_unichar_iscntrl (letter) ? '?' : letter;
 }
 

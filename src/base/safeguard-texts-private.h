@@ -3,6 +3,6 @@
 
 #include <glib.h>
 
-/* It belongs to @texts; the same pointer for the same text. */
+/* Interns a string in @texts, which owns it. */
 __attribute__ ((format (printf, 2, 3))) const char *
 safeguard_texts_print (GStringChunk *texts, const char *format, ...);

@@ -19,13 +19,12 @@ gboolean safeguard_time_of_day_parse (const char *text, SafeguardTimeOfDay *out)
 /* Reads the zone that follows @time, and moves @at past it: "Z", "+01", " +0100", " BST" or
  * "+01:00[Europe/London]". Returns FALSE if there is none. */
 gboolean safeguard_time_of_day_take_zone (const char **at, SafeguardTimeOfDay *time);
-/* A time as people write it, which begins at @at and past which @at goes: "14:30", "2.30pm",
- * "1430 hrs", "noon"; "1430" only where @after_day, as it may be a year. FALSE if none begins
- * there, with why in @fault if one does that is not clear. */
+/* Reads a time such as "14:30", "2.30pm", "1430 hrs" or "noon", and advances @at. A bare "1430"
+ * needs @after_day, because it could be a year. Returns FALSE if there is no time, and sets @fault
+ * if it is ambiguous. */
 gboolean safeguard_time_of_day_read (const char **at,
                                      gboolean after_day,
                                      SafeguardTimeOfDay *out,
                                      const char **fault);
-/* Whether @word, which people write in any case, stands at @at or after blanks; @at goes past it.
- */
+/* Skips spaces and @word, in any case, if they are at @at. Returns whether it did. */
 gboolean safeguard_written_take (const char **at, const char *word);

@@ -94,7 +94,7 @@ safeguard_time_of_day_parse (const char *text, SafeguardTimeOfDay *out)
 
 /* --- as people write */
 
-/* What stands behind a time. */
+/* The suffix after a time. */
 typedef enum
 {
   NOTHING,
@@ -174,7 +174,7 @@ read_figures (const char **at, SafeguardTimeOfDay *out, gboolean *has_minute)
   return (guint)n;
 }
 
-/* The hour of 24; FALSE if there is none such. "14:30pm" says the same twice. */
+/* Converts to the 24-hour clock, or returns FALSE. "14:30pm" is accepted. */
 static gboolean
 count_from_midnight (SafeguardTimeOfDay *time, Behind behind)
 {

@@ -3,7 +3,7 @@
 
 #include "safeguard-time-of-day-private.h"
 
-/* What the day is told by. */
+/* How the date is given. */
 typedef enum
 {
   SAFEGUARD_WRITTEN_NOTHING,
@@ -23,14 +23,13 @@ typedef struct
   int from_today;
   gboolean has_time;
   SafeguardTimeOfDay time;
-  const char *fault; /* why what is written is not clear, where that is known */
+  const char *fault; /* why the text is ambiguous, if known */
   gboolean time_is_at_fault;
 } SafeguardWrittenDay;
 
-/* "8/1/2024", "08.01.24", "Mon 8 January 2024 14:30", "January 8th, 2024 at 2.30pm", "yesterday
- * 23:30", "Monday". In numbers the day comes before the month, as everywhere in the United Kingdom.
- * FALSE if it is written in no such way; @out has what was read until then. Whether there is such a
- * day, and whether it is that weekday, is not looked at. */
+/* Reads dates such as "8/1/2024", "08.01.24", "January 8th, 2024 at 2.30pm", "yesterday 23:30" and
+ * "Monday". In numbers, the day comes first. On failure, @out has the parts read so far. It does
+ * not check that the date exists, or matches its weekday. */
 gboolean safeguard_written_day_read (const char *written, SafeguardWrittenDay *out);
 /* 1: "Monday" */
 const char *safeguard_weekday_get_name (guint weekday);

@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-/* No day is written with more. */
-#define MOST_LENGTH 64
+/* No written date is longer. */
+#define MAX_LENGTH 64
 
 #define DIGITS "0123456789"
 #define BETWEEN " /.,-"
@@ -21,10 +21,10 @@ safeguard_weekday_get_name (guint weekday)
 
 /* --- the text */
 
-/* In plain letters, with the blanks and dashes of word processors as those of a keyboard. FALSE if
- * there is anything else, such as a control character, or too much. */
+/* Copies the text with plain spaces and dashes. Returns FALSE if it is too long, or has other
+ * characters such as controls. */
 static gboolean
-copy_plain (const char *written, char text[MOST_LENGTH + 1])
+copy_plain (const char *written, char text[MAX_LENGTH + 1])
 {
   static const struct
   {
@@ -38,7 +38,7 @@ copy_plain (const char *written, char text[MOST_LENGTH + 1])
     {
       guint i = 0;
 
-      if (n == MOST_LENGTH)
+      if (n == MAX_LENGTH)
         return FALSE;
       if (g_ascii_isprint (*from))
         {
@@ -107,7 +107,7 @@ take_number (const char **at, gsize least, gsize most, guint *out)
   return TRUE;
 }
 
-/* What parts day, month and year: its first mark, ' ' for blanks alone, or '\0' for nothing. */
+/* Reads a separator. Returns its first punctuation mark, ' ' for only spaces, or '\0' for none. */
 static char
 take_between (const char **at)
 {
@@ -139,15 +139,15 @@ take_day (const char **at, guint *day)
 
 /* --- the year */
 
-/* From 1978, with which the calendar begins, to 2049; 0 for the others, whose century is not clear.
- */
+/* Expands a short year to between 1978, when the calendar starts, and 2049. Returns 0 if the
+ * century is unclear. */
 static guint
 whole_year (guint year)
 {
   return year < 50 ? 2000 + year : year >= 78 ? 1900 + year : 0;
 }
 
-/* Whether what stands at @at is a time, and not the year that it looks like. */
+/* Whether the number at @at is a time, although it looks like a year. */
 static gboolean
 is_time (const char *at)
 {
@@ -300,7 +300,7 @@ take_date (const char **at, SafeguardWrittenDay *out)
 
 /* --- days beside today */
 
-/* What people call a day, and the hours that they mean by it. */
+/* A relative date, and the hours that it covers. */
 typedef struct
 {
   const char *words;
@@ -327,7 +327,7 @@ take_nearby (const char **at)
   return NULL;
 }
 
-/* A night is of two days, and its hour tells of which. */
+/* A night spans two dates, and the hour decides which. */
 static gboolean
 find_nearby (const Nearby *said, SafeguardWrittenDay *out)
 {
@@ -363,7 +363,7 @@ take_fillers (const char **at)
       *at += strspn (*at, BETWEEN "()@");
 }
 
-/* One thing that is said of the day, if it was not said before. */
+/* Reads one part of a date, unless that part has already been given. */
 static gboolean
 take_part (const char **at, SafeguardWrittenDay *out, const Nearby **said)
 {
@@ -404,7 +404,7 @@ take_part (const char **at, SafeguardWrittenDay *out, const Nearby **said)
 gboolean
 safeguard_written_day_read (const char *written, SafeguardWrittenDay *out)
 {
-  char text[MOST_LENGTH + 1];
+  char text[MAX_LENGTH + 1];
   const char *at = text;
   const Nearby *said = NULL;
 

@@ -16,8 +16,9 @@ typedef struct
   guint16 *nth;    /* n_working */
 } SafeguardWorkingDays;
 
-/* Event day 0, next working day 1, the one before -1. 0 days from a day that is no working day is
- * the next one that is. 0 where the answer, or @day, lies outside. */
+/* The event is day 0, the next working day is 1 and the previous one is -1. Adding 0 to a
+ * non-working day gives the next working day. Returns 0 if @day or the result is outside the
+ * calendar. */
 static inline SafeguardDayNumber
 safeguard_working_days_add (const SafeguardWorkingDays *table, SafeguardDayNumber day, gint32 n)
 {
@@ -33,19 +34,19 @@ safeguard_working_days_add (const SafeguardWorkingDays *table, SafeguardDayNumbe
   return G_LIKELY (place < table->n_working) ? table->first + table->nth[place] : 0;
 }
 
-/* From the pack section `calendar`. NULL, without a complaint, if no layer has a calendar; what is
- * wrong with one is in @log, and the calendar is then good for nothing. */
+/* Compiles the section `calendar`. Returns NULL, with no error, if no layer has one. Do not use the
+ * result if @log gets an error. */
 SafeguardCalendar *safeguard_calendar_compile (SafeguardLayers *layers, SafeguardIssueLog *log);
-/* The calendar that this one becomes by a list of bank holidays, which then says what came of each
- * line. (transfer full): NULL with WRONG_VALUE. */
+/* A copy with a list of bank holidays applied. Each line of the list is updated with its effect.
+ * Returns NULL with WRONG_VALUE. (transfer full) */
 SafeguardCalendar *
 safeguard_calendar_with_list (SafeguardCalendar *self, SafeguardHolidayList *list, GError **error);
-/* G_MAXINT64 is the calendar as it turned out. */
+/* G_MAXINT64 includes every holiday, whenever it was announced. */
 SafeguardCalendar *safeguard_calendar_as_known_at (SafeguardCalendar *self, gint64 known);
 
 const SafeguardWorkingDays *safeguard_calendar_peek_working_days (SafeguardCalendar *self);
 SafeguardDayKind safeguard_calendar_kind_of (SafeguardCalendar *self, SafeguardDayNumber day);
-/* Borrowed; NULL if the day is no holiday. */
+/* Borrowed, or NULL if the day is not a holiday. */
 const SafeguardHoliday *safeguard_calendar_holiday_on (SafeguardCalendar *self,
                                                        SafeguardDayNumber day);
 /* Borrowed: every SafeguardHoliday, in order. */

@@ -4,8 +4,8 @@
 #include "safeguard-pauses-private.h"
 #include "safeguard-timescales-private.h"
 
-/* What a clock was started from, kept so that its readings, and the same clock on another calendar,
- * can be worked out when they are asked for. Immutable, refcounted. */
+/* A clock's inputs. They are kept so that it can be worked out later under another reading or
+ * calendar. Immutable and reference counted. */
 typedef struct
 {
   gatomicrefcount ref_count;
@@ -29,38 +29,36 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardCircumstances, safeguard_circumstances_u
 
 gboolean safeguard_circumstances_had_happened (const SafeguardCircumstances *self,
                                                const SafeguardMoment *moment);
-/* The first time that an event is on the record, or the latest up to the moment that is asked for.
- */
+/* An event's first occurrence, or its latest up to the time of the result. */
 gboolean safeguard_circumstances_find_recorded (const SafeguardCircumstances *self,
                                                 const char *type,
                                                 gboolean latest,
                                                 SafeguardMoment *out);
-/* The moment at which @rule's clock starts; FALSE if what starts it has not happened. Where
- * @assumed is given (an array of borrowed event ids), an event that is missing is taken to happen
- * on the due day of the clock that it meets, and its id is added. @began gets the moment from which
- * on what meets the clock may have happened; no day: any. @n_steps, which may be NULL, gets how
- * many clocks had to be worked out for that. */
+/* Finds when @rule's clock starts, or returns FALSE if it has not. With @assumed, a missing event
+ * is taken to happen on the due date of the clock that it meets, and its borrowed id is added.
+ * @began gets the earliest time at which an event can meet the clock, or no day for any time.
+ * @n_steps, which may be NULL, gets the number of clocks that were worked out. */
 gboolean safeguard_circumstances_find_start (const SafeguardCircumstances *self,
                                              const SafeguardTimescaleRule *rule,
                                              GPtrArray *assumed,
                                              SafeguardMoment *out,
                                              SafeguardMoment *began,
                                              guint *n_steps);
-/* What met the clock since @began: how often up to `at`, and when first and last. */
+/* Counts the events that met the clock between @began and `at`, and finds the first and last. */
 guint safeguard_circumstances_find_met (const SafeguardCircumstances *self,
                                         const SafeguardTimescaleRule *rule,
                                         const SafeguardMoment *began,
                                         SafeguardMoment *first,
                                         SafeguardMoment *last);
 
-/* What follows from a clock's start. */
+/* The dates that follow from a clock's start. */
 typedef struct
 {
   SafeguardMoment met;
   SafeguardDue due;
   SafeguardDue opens; /* the first day of its window; no day: it has none */
   GArray *pauses;     /* SafeguardPause, in order; NULL if it cannot be paused */
-  gboolean at_latest; /* the second of two limits is over sooner, and counts */
+  gboolean at_latest; /* the second limit ends sooner, and so applies */
 } SafeguardDates;
 
 /* The rule with the limit that counts, which is borrowed from it. */
@@ -68,13 +66,13 @@ SafeguardTimescaleRule safeguard_dates_pick_limit (const SafeguardDates *self,
                                                    const SafeguardTimescaleRule *rule);
 void safeguard_dates_clear (SafeguardDates *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardDates, safeguard_dates_clear)
-/* When a second limit began that has a start of its own; FALSE if there is none, or it has not. */
+/* The start of a second limit that has its own starting event. Returns FALSE if there is none, or
+ * it has not started. */
 gboolean safeguard_circumstances_find_second_start (const SafeguardCircumstances *self,
                                                     const SafeguardTimescaleRule *rule,
                                                     SafeguardMoment *out);
-/* @start and @began become those of the limit that counts, where there are two; then @start may
- * have no day, if the second has begun alone. FALSE with the errors of safeguard_reckon_due(); @out
- * is to be cleared all the same. */
+/* If there are two limits, @start and @began are set for the one that applies. @start may have no
+ * day if only the second has started. Fails like safeguard_reckon_due(). Clear @out even then. */
 gboolean safeguard_circumstances_find_dates (const SafeguardCircumstances *self,
                                              const SafeguardTimescaleRule *rule,
                                              SafeguardMoment *start,
@@ -98,18 +96,18 @@ struct _SafeguardClock
 
   SafeguardCircumstances *circumstances;
   SafeguardTimescaleRule *rule;
-  SafeguardTimescaleRule *source; /* the timescale itself; another rule than @rule in a reading */
+  SafeguardTimescaleRule *source; /* the timescale itself. For a reading, @rule differs */
   SafeguardTimescaleRule *local;  /* the overlay's timescale, if the national one counts; or NULL */
   gboolean binding;
   char *name;          /* of this clock among others of its rule, or NULL */
   gboolean unreckoned; /* its dates could not be worked out */
-  char *holder;        /* whose it is where the rule names nobody, or NULL */
+  char *holder;        /* who is responsible if the rule does not say, or NULL */
   SafeguardMoment started;
-  SafeguardMoment began; /* from when on it may have been met; no day: from ever */
+  SafeguardMoment began; /* the earliest time that can meet it. No day means any */
   SafeguardDates dates;
   SafeguardClockState state;
   char **assumed;
-  /* Once somebody asked for them. */
+  /* These are made on first use. */
   char *started_text, *due_text, *opens_text, *met_text, *holder_name;
   char *left;
   char *checklist_id; /* set once, if a result lists it as due */
@@ -133,8 +131,7 @@ SafeguardClock *safeguard_clock_new_unreckoned (SafeguardCircumstances *circumst
                                                 SafeguardTimescaleRule *source);
 SafeguardClock *safeguard_clock_new_not_applicable (SafeguardCircumstances *circumstances,
                                                     SafeguardTimescaleRule *rule);
-/* The instant from which on a clock is met, or its next round runs, or it has fallen away or is
- * paused; FALSE if it is none of these. */
+/* When the clock was last met, restarted, cancelled or paused. Returns FALSE if it never was. */
 gboolean safeguard_clock_find_last_change (const SafeguardClock *self, gint64 *out);
 /* The clock as it stood before that instant; NULL if it could not be worked out then. (transfer
  * full) */
@@ -143,16 +140,15 @@ SafeguardClock *safeguard_clock_as_before (const SafeguardClock *self, gint64 ch
  * 0 if there is none. */
 SafeguardDayNumber
 safeguard_clock_find_occurrence (const SafeguardClock *self, SafeguardDayNumber from, guint most);
-/* Whether @day, on which it is due, only follows from a first day that nobody knows. */
+/* Whether the due date @day depends on an assumed start. */
 gboolean safeguard_clock_is_assumed (const SafeguardClock *self, SafeguardDayNumber day);
-/* Whether somebody can be late by @day, on which it is due: not if it is assumed, or if its source
- * only proposes it. */
+/* Whether the due date @day can be missed. An assumed or proposed date cannot. */
 gboolean safeguard_clock_binds_by (const SafeguardClock *self, SafeguardDayNumber day);
 /* Whether @day is only a suggestion of the model arrangements. */
 gboolean safeguard_clock_suggests (const SafeguardClock *self, SafeguardDayNumber day);
 /* Whether it has a suggested date and has not been done yet. */
 gboolean safeguard_clock_is_open_suggestion (const SafeguardClock *self);
-/* Fills in state, slack and what is left, once start, due day and what met it are known. */
+/* Sets the state, slack and remaining time, once the start, due date and completion are known. */
 void safeguard_clock_judge (SafeguardClock *self);
 /* Writes an entry of a result's due dates. */
 void safeguard_clock_write_due (gpointer clock, SafeguardJson *builder);

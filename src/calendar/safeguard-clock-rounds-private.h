@@ -3,18 +3,18 @@
 
 #include "safeguard-clock-private.h"
 
-/* Of something that comes back: how often it was due in a window, and how often it was done. */
+/* How often a recurring duty was due in a period, and how often it was done. */
 typedef struct
 {
   guint due;
   guint done;
-  GArray *missed; /* SafeguardDayNumber: by when each round was due that was not kept, in order */
+  GArray *missed; /* SafeguardDayNumber: the missed due dates, in order */
 } SafeguardRounds;
 
 void safeguard_rounds_clear (SafeguardRounds *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardRounds, safeguard_rounds_clear)
-/* The rounds that were due from @from to @to, where 0 is no bound, and are over at the moment of
- * the clock. FALSE if there are none; @out is to be cleared all the same. */
+/* Counts the finished rounds that were due from @from to @to, where 0 means no bound. Returns FALSE
+ * if there are none. Clear @out even then. */
 gboolean safeguard_clock_count_rounds (const SafeguardClock *self,
                                        SafeguardDayNumber from,
                                        SafeguardDayNumber to,

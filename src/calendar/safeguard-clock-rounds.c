@@ -3,7 +3,7 @@
 
 #include "safeguard-compare-private.h"
 
-/* How often something that comes back was due, and how often it was done. */
+/* Counts how often a recurring duty was due, and how often it was done. */
 
 void
 safeguard_rounds_clear (SafeguardRounds *self)
@@ -47,8 +47,7 @@ count_between (const GArray *days, SafeguardDayNumber from, SafeguardDayNumber t
   return n;
 }
 
-/* So long after it was done last: the first day on which it was done after @day; 0 if it was not.
- */
+/* The first date after @day on which it was done, or 0. */
 static SafeguardDayNumber
 find_done_after (const GArray *days, SafeguardDayNumber day)
 {
@@ -92,7 +91,7 @@ find_next (const Count *self, SafeguardDue *due)
          && due->day > day;
 }
 
-/* So many times in each period. */
+/* For a duty that is due a number of times in each period. */
 static void
 count_periods (const Count *self, SafeguardDue due)
 {
@@ -108,7 +107,7 @@ count_periods (const Count *self, SafeguardDue due)
   while (due.day <= self->to && find_next (self, &due));
 }
 
-/* On days that are fixed, or that somebody set: what was done is for the nearest. */
+/* For fixed or planned dates. Each completion counts for the nearest. */
 static void
 count_fixed_days (const Count *self, SafeguardDue due)
 {
@@ -127,7 +126,8 @@ count_fixed_days (const Count *self, SafeguardDue due)
     }
 }
 
-/* So long after it was done last: what was done late is for the last round that was due by then. */
+/* For a duty that counts from its last completion. A late completion counts for the latest round
+ * that was due. */
 static void
 count_from_last (const Count *self, SafeguardDue due, SafeguardDayNumber last)
 {
@@ -171,7 +171,7 @@ safeguard_clock_count_rounds (const SafeguardClock *self,
   SafeguardDayNumber over = safeguard_moment_from_instant (at).day - 1;
   g_autoptr (GArray) done = list_done (self);
   const Count count = {self, done, from, to != 0 ? MIN (to, over) : over, out};
-  /* Where nobody knows the first day, the rounds begin when it was done first. */
+  /* If the start is unknown, the rounds begin with the first completion. */
   gboolean from_first
       = rule->assumed && rule->repeats.kind == SAFEGUARD_REPEATS_EVERY && done->len > 0;
   SafeguardMoment start

@@ -10,8 +10,8 @@
    | SAFEGUARD_EXCLUDES (SAFEGUARD_DAY_KIND_SUNDAY)                                                \
    | SAFEGUARD_EXCLUDES (SAFEGUARD_DAY_KIND_BANK_HOLIDAY))
 
-/* Which days one instrument counts: those whose kind it does not exclude and, where it counts
- * school days, on which the schools are open. */
+/* The days that a rule counts: those that it does not exclude and, for school days, when schools
+ * are open. */
 typedef struct
 {
   SafeguardCalendar *calendar;
@@ -22,8 +22,8 @@ typedef struct
 /* The kind, with "school closed" where school days are counted. */
 SafeguardDayKind safeguard_counting_kind_of (const SafeguardCounting *self, SafeguardDayNumber day);
 gboolean safeguard_counting_counts (const SafeguardCounting *self, SafeguardDayNumber day);
-/* Whether it is known of a day if it counts: FALSE with OUTSIDE_CALENDAR or NEEDS_SCHOOL_CALENDAR.
- */
+/* Checks that we know whether a day counts. Fails with OUTSIDE_CALENDAR or
+ * NEEDS_SCHOOL_CALENDAR. */
 gboolean
 safeguard_counting_check (const SafeguardCounting *self, SafeguardDayNumber day, GError **error);
 /* The |n|-th day that counts after @day, or before it if @n is negative; n is not 0. FALSE with

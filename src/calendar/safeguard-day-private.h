@@ -13,7 +13,7 @@ typedef struct
   gboolean counted;
   guint number; /* how many were counted up to this day, itself included */
   gboolean beyond_horizon;
-  const char *remark; /* stands at the end of the text, or NULL */
+  const char *remark; /* shown at the end of the text, or NULL */
 } SafeguardDayFields;
 
 SafeguardDay *safeguard_day_new (const SafeguardDayFields *fields);

@@ -3,10 +3,9 @@
 
 #include "safeguard-reckoning-private.h"
 
-/* Looks for a day on which what starts two timescales happens, so that they fall due on different
- * days: the first from @day on, within a year. @begun gets what happens when, @due what is due
- * ("nothing" where no day is); all stay NULL if no such day is found, as where neither has a due
- * day. */
+/* Finds the first start date, within a year of @day, that gives two timescales different due dates.
+ * @begun describes the start, and @due each due date or "nothing". They stay NULL if there is no
+ * such date. */
 void safeguard_example_find_move (const SafeguardTimescaleRule *const rules[2],
                                   SafeguardCalendar *const calendars[2],
                                   SafeguardDayNumber day,

@@ -4,20 +4,20 @@
 #include "safeguard-extract-private.h"
 #include "safeguard-holiday-heading-private.h"
 
-/* What stands above one column of a table of bank holidays. */
+/* A column heading in a table of bank holidays. */
 typedef struct
 {
   SafeguardHolidayHeading heading; /* SAFEGUARD_HOLIDAY_N_HEADINGS: none that is known */
-  guint year;                      /* of the days below; 0: it names none */
-  char *nation;                    /* whose days they are; NULL: it names none */
+  guint year;                      /* the year of its dates, or 0 */
+  char *nation;                    /* the nation of its dates, or NULL */
 } SafeguardHolidayColumn;
 
-/* Of SafeguardHolidayColumn: none, until a row names them. */
+/* An empty array of SafeguardHolidayColumn. */
 GArray *safeguard_holiday_columns_new (void);
-/* Takes in a row that names columns: "Date,Name", "Holiday,2019,2020", or first the years and then
- * what each has. FALSE if it is no such row. */
+/* Reads a heading row, such as "Date,Name" or "Holiday,2019,2020". Years can have their own row
+ * above. Returns FALSE for any other row. */
 gboolean safeguard_holiday_columns_read (GArray *self, const SafeguardExtractRow *row);
-/* A title between the rows names another year for all. */
+/* Call this when a title between the rows gives a new year. */
 void safeguard_holiday_columns_forget_years (GArray *self);
 /* The columns of that heading. (transfer full): GArray of guint. */
 GArray *safeguard_holiday_columns_find (const GArray *self, SafeguardHolidayHeading heading);

@@ -38,7 +38,7 @@ has_day (const SafeguardExtractRow *row)
   return FALSE;
 }
 
-/* Gives each column whose name is the best for it that heading; how many they are. */
+/* Assigns a heading to the columns that match it best, and returns how many. */
 static guint
 take_heading (GArray *self, const SafeguardExtractRow *row, SafeguardHolidayHeading heading)
 {
@@ -84,7 +84,7 @@ names_day (const SafeguardExtractRow *row)
   return FALSE;
 }
 
-/* Whether several columns go by a year, or by a nation; one that does is a title of all. */
+/* Whether several columns are headed by a year or nation. A single one is the table's title. */
 static gboolean
 names_groups (const SafeguardExtractRow *row)
 {
@@ -101,7 +101,7 @@ names_groups (const SafeguardExtractRow *row)
   return n_years > 1 || n_nations > 1;
 }
 
-/* A name that stands above several columns is written above the first of them. */
+/* A heading that spans several columns is in the first of them. */
 static void
 take_groups (GArray *self, const SafeguardExtractRow *row)
 {
@@ -117,7 +117,7 @@ take_groups (GArray *self, const SafeguardExtractRow *row)
       gboolean has_nation
           = safeguard_holiday_list_find_nation (safeguard_extract_field (row, i), &other);
 
-      /* Without a row that says more, the days stand there. */
+      /* Unless another row says otherwise, this column has the dates. */
       if (has_year || has_nation)
         column->heading = SAFEGUARD_HOLIDAY_HEADING_DATE;
       year = has_year ? column->year : year;

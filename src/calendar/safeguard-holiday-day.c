@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define MOST_LENGTH 60
+#define MAX_LENGTH 60
 
 gboolean
 safeguard_holiday_day_is_weekday (const char *text)
@@ -29,7 +29,7 @@ is_number (const char *text)
   return *text != '\0' && strspn (text, "0123456789") == strlen (text);
 }
 
-/* What stands in a date and says nothing of the day: its weekday, a time. */
+/* Whether this part of a date can be ignored, such as a weekday or a time. */
 static gboolean
 says_nothing (const char *part)
 {
@@ -107,7 +107,7 @@ read_parts (const char *day,
   return TRUE;
 }
 
-/* "2020-05-07T23:00:00Z", as programs write the midnight of a summer's day. */
+/* Reads "2020-05-07T23:00:00Z", which is how programs write midnight in summer time. */
 static gboolean
 read_instant (const char *written, SafeguardDayNumber *out)
 {
@@ -124,7 +124,7 @@ safeguard_holiday_day_read (const char *written,
                             SafeguardDayNumber *month_first)
 {
   *out = *month_first = 0;
-  if (strlen (written) > MOST_LENGTH)
+  if (strlen (written) > MAX_LENGTH)
     return FALSE;
   if (read_instant (written, out))
     return TRUE;

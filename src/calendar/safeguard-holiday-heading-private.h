@@ -3,7 +3,7 @@
 
 #include <glib.h>
 
-/* What a list of bank holidays says of a day: in a column of a table, or under a key. */
+/* The columns or keys in a list of bank holidays. */
 typedef enum
 {
   SAFEGUARD_HOLIDAY_HEADING_DATE,
@@ -12,10 +12,10 @@ typedef enum
   SAFEGUARD_HOLIDAY_HEADING_NAME,
   SAFEGUARD_HOLIDAY_HEADING_PUBLISHED,
   SAFEGUARD_HOLIDAY_HEADING_NATION,
-  SAFEGUARD_HOLIDAY_HEADING_YEAR, /* of a day that is written without one */
+  SAFEGUARD_HOLIDAY_HEADING_YEAR, /* for dates that have no year */
   SAFEGUARD_HOLIDAY_N_HEADINGS,
 } SafeguardHolidayHeading;
 
-/* Whether people write @text for it, in any letter case: 0 for the word that says it best, more for
- * one that may mean something else beside a better one; -1: they do not. */
+/* How well @text matches a heading, ignoring case. 0 is best, higher is more ambiguous, and -1 is
+ * no match. */
 int safeguard_holiday_heading_rank (SafeguardHolidayHeading heading, const char *text);

@@ -8,17 +8,17 @@
 
 /* A calendar file (RFC 5545), of which an event's day and name are read. */
 
-/* An event of more days is no list of holidays but somebody's leave. */
-#define MOST_DAYS 7
+/* A longer event is someone's leave, not a bank holiday. */
+#define MAX_DAYS 7
 
 typedef struct
 {
   char *start, *end, *duration, *summary;
   char *calendar;         /* what the whole calendar is called, or NULL */
-  char *uid, *recurrence; /* by which it is known again */
+  char *uid, *recurrence; /* these identify the event */
   char *stamp;            /* when it was written */
   GString *about;
-  GString *others, *without; /* days on which it is as well, or is not */
+  GString *others, *without; /* extra and excluded dates */
   guint64 sequence;          /* of its revisions */
   guint line;
   gboolean left_out;
@@ -28,10 +28,10 @@ typedef struct
 typedef struct
 {
   SafeguardHolidayList *list;
-  GPtrArray *components; /* of texts: those that are open, the innermost last */
+  GPtrArray *components; /* the names of the open components, innermost last */
   GPtrArray *events;     /* of Event; the last may be open */
-  char *calendar;        /* what the calendar is called that is open */
-  gboolean takes_back;   /* that calendar has events that are no more */
+  char *calendar;        /* the open calendar's name */
+  gboolean takes_back;   /* that calendar's events are cancellations */
   guint line;            /* on which the property begins */
 } Reading;
 
@@ -66,7 +66,7 @@ begin_event (Reading *self)
   g_ptr_array_add (self->events, event);
 }
 
-/* "\," "\;" "\\" and "\n" stand for what cannot stand in a line. */
+/* Decodes the escapes for commas, semicolons, backslashes and line breaks. */
 static char *
 unescape (const char *value)
 {
@@ -86,7 +86,7 @@ unescape (const char *value)
   return g_strstrip (g_string_free (text, FALSE));
 }
 
-/* "20200508", "20200508T000000"; in UTC the midnight of a summer's day is of the day before. */
+/* Reads "20200508" or "20200508T000000". In summer, midnight is on the previous day in UTC. */
 static gboolean
 read_day (const char *value, SafeguardDayNumber *out)
 {
@@ -147,7 +147,7 @@ read_duration (const char *value)
 }
 
 static gboolean
-refuse (const Reading *self, guint line, SafeguardError code, const char *message, GError **error)
+reject (const Reading *self, guint line, SafeguardError code, const char *message, GError **error)
 {
   SafeguardPlace place = {self->list->source, line, 0, NULL};
 
@@ -171,8 +171,7 @@ reject_event (const Reading *self,
   return FALSE;
 }
 
-/* How many days it takes from the first: the end is the first day that is not in it, and of an
- * event with hours the day counts. */
+/* The event's length in days. An end date is exclusive, but a day with some hours in it counts. */
 static guint
 count_days (const Event *event, SafeguardDayNumber first)
 {
@@ -241,10 +240,10 @@ take_event (Reading *self, const Event *event, GError **error)
     return reject_event (self, event, "an event repeats daily (RRULE)",
                          "List each bank holiday as a separate event.", error);
   if (event->start == NULL || !read_day (event->start, &first))
-    return refuse (self, event->line, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+    return reject (self, event->line, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
                    "an event has no valid DTSTART, such as 20200508", error);
   n = count_days (event, first);
-  if (n > MOST_DAYS)
+  if (n > MAX_DAYS)
     return reject_event (self, event,
                          "an event lasts more than a week, so it is not a bank holiday",
                          "Use a calendar that lists only bank holidays.", error);
@@ -252,7 +251,7 @@ take_event (Reading *self, const Event *event, GError **error)
     return FALSE;
   for (guint i = 0; others[i] != NULL; i++)
     {
-      /* A period has its end behind a slash. */
+      /* A period's end follows a slash. */
       char *slash = strchr (others[i], '/');
 
       if (slash != NULL)
@@ -260,7 +259,7 @@ take_event (Reading *self, const Event *event, GError **error)
       if (*others[i] == '\0')
         continue;
       if (!read_day (others[i], &first))
-        return refuse (self, event->line, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+        return reject (self, event->line, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
                        "an RDATE has no valid date, such as 20200508", error);
       if (!add_days (self, event, first, n, error))
         return FALSE;
@@ -281,8 +280,8 @@ compare_revisions (const Event *a, const Event *b)
   return a->stamp != NULL && b->stamp != NULL ? strcmp (a->stamp, b->stamp) : 0;
 }
 
-/* Of several with the same UID the latest revision is the event (RFC 5546, 2.1.5). Where nothing
- * tells which is later, a program has given one UID to several. */
+/* Of events with the same UID, the latest revision counts (RFC 5546, 2.1.5). If none is later, they
+ * are separate events whose program reused a UID. */
 static gboolean
 take_events (Reading *self, GError **error)
 {
@@ -300,7 +299,7 @@ take_events (Reading *self, GError **error)
       if (other == NULL || compare_revisions (other, event) < 0)
         g_hash_table_replace (latest, g_strdup (key), event);
     }
-  /* One that stands for a single day of another takes its place there. */
+  /* An override for one occurrence replaces that occurrence. */
   for (guint i = 0; i < self->events->len; i++)
     {
       const Event *event = g_ptr_array_index (self->events, i);
@@ -361,13 +360,13 @@ take_property (Event *self, const char *name, const char *value)
     add_value (self->without, text);
   else if (strcmp (name, "RRULE") == 0 && strstr (text, "FREQ=DAILY") != NULL)
     self->repeats = TRUE;
-  /* What comes back each year comes by the rules that a calendar has anyway. */
+  /* Our calendar already has the rules for yearly holidays. */
   else if (strcmp (name, "RRULE") == 0
            || (strcmp (name, "STATUS") == 0 && g_ascii_strcasecmp (text, "CANCELLED") == 0))
     self->left_out = TRUE;
   else if (g_strv_contains (about, name))
     {
-      /* Calendars of all that a year brings say which days nobody has off. */
+      /* General calendars mark the days that are not holidays. */
       if (g_ascii_strncasecmp (text, "observance", strlen ("observance")) == 0)
         self->left_out = TRUE;
       g_string_append_printf (self->about, " %s", text);
@@ -472,13 +471,13 @@ safeguard_holiday_list_read_icalendar (SafeguardHolidayList *self, const char *t
   gboolean good;
 
   read_lines (&reading, text);
-  /* A file that breaks off within an event lacks the rest of them too. */
+  /* A file that ends inside an event may be missing other events too. */
   good = reading.components->len == 0
              ? take_events (&reading, error)
-             : refuse (&reading, reading.line, SAFEGUARD_ERROR_MALFORMED_TEXT,
+             : reject (&reading, reading.line, SAFEGUARD_ERROR_MALFORMED_TEXT,
                        "the calendar file is incomplete", error);
   if (good && self->holidays->len == 0 && self->not_ours->len == 0)
-    good = refuse (
+    good = reject (
         &reading, 0, SAFEGUARD_ERROR_MISSING_KEY,
         reading.takes_back
             ? "no bank holidays were found, because the calendar has only cancellations"

@@ -14,7 +14,7 @@
 /* The government's file, in either of its languages. */
 static const char *const our_divisions[] = {"england-and-wales", "cymru-a-lloegr"};
 
-/* Under the key that says it best. The items of a list have none. */
+/* Finds the value with the best matching key. A list's items have no keys. */
 static const SafeguardNode *
 find (const SafeguardNode *map, SafeguardHolidayHeading heading)
 {
@@ -68,7 +68,7 @@ read_day (const SafeguardNode *node,
 
   if (text == NULL)
     return FALSE;
-  /* What is no day is complained of by the reader of all others. */
+  /* The usual date parser reports an invalid date. */
   if (!safeguard_holiday_day_read (text, 0, out, month_first)
       && !safeguard_node_as_day (node, log, out))
     return FALSE;
@@ -82,7 +82,7 @@ read_day (const SafeguardNode *node,
   return FALSE;
 }
 
-/* The day, and where the holiday moves the one that it moves away from. */
+/* Reads the date and, for a moved holiday, its old date. */
 static gboolean
 read_days (const SafeguardNode *node, SafeguardIssueLog *log, SafeguardHolidayLine *line)
 {
@@ -104,7 +104,7 @@ read_days (const SafeguardNode *node, SafeguardIssueLog *log, SafeguardHolidayLi
          && (from == NULL || read_day (from, log, &line->from, &other));
 }
 
-/* For which part of the kingdom it is, or for which of them. (transfer full) */
+/* The nation or nations that it applies to. (transfer full) */
 static char *
 read_nation (const SafeguardNode *node, SafeguardIssueLog *log)
 {
@@ -115,7 +115,7 @@ read_nation (const SafeguardNode *node, SafeguardIssueLog *log)
   return nations != NULL ? g_strjoinv (" ", (char **)nations) : NULL;
 }
 
-/* What else is said of it is not for us: the government's file may say more some day. */
+/* Other keys are ignored, because the government's file may gain more. */
 static void
 read_holiday (SafeguardHolidayList *self, const SafeguardNode *node, SafeguardIssueLog *log)
 {
@@ -152,7 +152,7 @@ read_move (SafeguardHolidayList *self, const SafeguardNode *node, SafeguardIssue
   guint listed_year, month, day;
   gint64 year = 0;
 
-  /* Whoever writes a list by hand may say from which day it moves, and not which holiday it is. */
+  /* A hand-written list may give the old date without naming the holiday. */
   if (find (node, SAFEGUARD_HOLIDAY_HEADING_FROM) != NULL)
     {
       read_holiday (self, node, log);

@@ -4,30 +4,30 @@
 #include "safeguard-extract-private.h"
 #include "safeguard-holidays-private.h"
 
-/* A line of a list of bank holidays that somebody brings. */
+/* One line in a user's list of bank holidays. */
 typedef struct
 {
   char *name;
   SafeguardDayNumber day;
   gint64 published; /* G_MININT64: not known when */
-  /* Of a pack's `moves`: which yearly holiday comes to that day; NULL: the line does not say. */
+  /* The yearly holiday that moves to this date, as in a pack's `moves`, or NULL. */
   char *holiday;
   SafeguardDayNumber from; /* the day that it moves away from; 0: the line does not say */
-  /* The day that it is if the month stands before the day; 0: it can be read in one way only. */
+  /* The date if the month comes first, or 0 if it is not ambiguous. */
   SafeguardDayNumber month_first;
   guint line; /* from 1 */
-  /* What came of it, once a calendar has taken the list. */
+  /* Its effect, once the list has been applied. */
   gboolean is_new;
   SafeguardDayNumber moved_from; /* 0: it did not move */
 } SafeguardListedHoliday;
 
 typedef struct
 {
-  char *source;        /* what errors call the text */
-  GArray *holidays;    /* SafeguardListedHoliday, as they stand in the text */
+  char *source;        /* the file's name, for errors */
+  GArray *holidays;    /* SafeguardListedHoliday, in the file's order */
   GPtrArray *not_ours; /* of texts: the nations whose holidays were left out */
-  /* SafeguardListedHoliday: what the calendar has and the list lacks, though nothing stands in its
-   * place. It stays. */
+  /* SafeguardListedHoliday items that the list omits without a replacement. They remain
+   * holidays. */
   GArray *lacking;
 } SafeguardHolidayList;
 
@@ -35,19 +35,18 @@ SafeguardHolidayList *safeguard_holiday_list_new (const char *source);
 void safeguard_holiday_list_free (SafeguardHolidayList *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardHolidayList, safeguard_holiday_list_free)
 
-/* The bytes of a file as its owner saved it: the government's file or another in JSON or YAML, a
- * calendar file (.ics), a table (CSV). NULL with the errors of their readers. */
+/* Reads JSON, YAML, a calendar file or a table, including the government's file. Returns NULL with
+ * the parser's error. */
 SafeguardHolidayList *
 safeguard_holiday_list_read (const char *source, GBytes *bytes, GError **error);
-/* What a request has of them: the same, read already. NULL with an error, or a complaint in @log.
- */
+/* The same for a parsed list in a request. Returns NULL with an error, or with one in @log. */
 SafeguardHolidayList *safeguard_holiday_list_read_node (const SafeguardNode *root,
                                                         SafeguardIssueLog *log,
                                                         GError **error);
 
 /* --- for the readers of one form */
 
-/* What stands in one line, as it was written; NULL where it is missing. */
+/* One line's values as written. Each is NULL if it is missing. */
 typedef struct
 {
   const char *name;
@@ -59,13 +58,13 @@ typedef struct
   guint line;
 } SafeguardHolidayLine;
 
-/* Whether @text names a part of the kingdom. @other gets its name if England and Wales are none of
- * those that it names, else NULL. */
+/* Whether @text names a UK nation. @other gets its name unless England or Wales is included, and
+ * otherwise NULL. */
 gboolean safeguard_holiday_list_find_nation (const char *text, const char **other);
-/* Takes the line in, unless it is of another nation. */
+/* Adds the line, unless it is for another nation. */
 void safeguard_holiday_list_add (SafeguardHolidayList *self, const SafeguardHolidayLine *line);
-/* FALSE with WRONG_VALUE if there is nothing of England and Wales in the list, or it may be that of
- * another nation. */
+/* Fails with WRONG_VALUE if the list has nothing for England and Wales, or may be another
+ * nation's. */
 gboolean safeguard_holiday_list_check (SafeguardHolidayList *self, GError **error);
 /* FALSE with OUTSIDE_CALENDAR. */
 gboolean
@@ -83,9 +82,9 @@ gboolean safeguard_holiday_list_read_table (SafeguardHolidayList *self,
 
 /* --- taken into a calendar */
 
-/* The law that this one becomes by a list; @known as for safeguard_holiday_law_list(). Says in the
- * list what came of each line. (transfer full): the same law if nothing is new; NULL with
- * WRONG_VALUE if a line cannot be right. */
+/* Applies a list, and updates each line with its effect. For @known, see
+ * safeguard_holiday_law_list(). Returns the same object if nothing changes, or NULL with
+ * WRONG_VALUE for an impossible line. (transfer full) */
 SafeguardHolidayLaw *safeguard_holiday_law_with_list (const SafeguardHolidayLaw *self,
                                                       gint64 known,
                                                       SafeguardHolidayList *list,

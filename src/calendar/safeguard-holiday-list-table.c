@@ -18,7 +18,7 @@ typedef struct
   /* What the titles say so far. */
   guint year;              /* 0: none, or several that cannot both be right */
   gboolean year_is_alone;  /* the title is nothing but the year */
-  gboolean year_is_of_row; /* a day was read since, so that another year begins a new part */
+  gboolean year_is_of_row; /* a date has been read since, so a new year starts a new section */
   const char *nation;
 } Reading;
 
@@ -39,7 +39,7 @@ trim (const char *cell)
   return g_strstrip (g_strdup (cell));
 }
 
-/* "-" says as little as nothing does. */
+/* "-" counts as blank. */
 static gboolean
 is_blank (const char *cell)
 {
@@ -80,7 +80,7 @@ count_filled (const SafeguardExtractRow *row)
 }
 
 static gboolean
-refuse (const Reading *self,
+reject (const Reading *self,
         const SafeguardExtractRow *row,
         SafeguardError code,
         const char *message,
@@ -95,8 +95,8 @@ refuse (const Reading *self,
 
 /* --- titles */
 
-/* Of two titles above the same days that name different years, the one that is nothing but a year
- * is the better one, and otherwise neither is. */
+/* If two titles for the same dates give different years, prefer one that is only a year. Otherwise
+ * use neither. */
 static void
 take_year (Reading *self, guint year, gboolean alone)
 {
@@ -127,7 +127,7 @@ take_title (Reading *self, const SafeguardExtractRow *row)
 
 /* --- the cells of a row */
 
-/* The column of what belongs to a day: where each day of a row has one of that heading, its own.
+/* The column with that heading for a date. If each date has its own, it picks that one. Returns
  * G_MAXUINT if there is none. */
 static guint
 find_column_beside (const Reading *self, SafeguardHolidayHeading heading, const Cell *day)
@@ -149,7 +149,7 @@ find_beside (const Reading *self,
   return column < row->n_fields ? safeguard_extract_field (row, column) : NULL;
 }
 
-/* Without a name for its column it is the first cell that says anything else. */
+/* With no heading for names, uses the first cell that has other text. */
 static const char *
 find_name (const Reading *self, const SafeguardExtractRow *row, const Cell *day)
 {
@@ -186,7 +186,7 @@ add_cells (const Reading *self,
     }
 }
 
-/* Those under the headings of days; without headings those that are days. */
+/* The cells under date headings or, with no headings, those that contain dates. */
 static GArray *
 find_cells (const Reading *self, const SafeguardExtractRow *row)
 {
@@ -245,7 +245,7 @@ read_cell (const Reading *self, const SafeguardExtractRow *row, Cell *cell, GErr
                                        "put it in a heading above)"
                                      : "'%.40s' is not a valid date",
                                  text);
-      return refuse (self, row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message, error);
+      return reject (self, row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, message, error);
     }
   if (!safeguard_holiday_list_covers (cell->day, &place, error))
     return FALSE;
@@ -256,13 +256,13 @@ read_cell (const Reading *self, const SafeguardExtractRow *row, Cell *cell, GErr
   message
       = g_strdup_printf ("'%.40s' is in the column for %u, but is not in that year", text, above);
 
-  return refuse (self, row, SAFEGUARD_ERROR_WRONG_VALUE, message, error);
+  return reject (self, row, SAFEGUARD_ERROR_WRONG_VALUE, message, error);
 }
 
 /* --- weekdays */
 
 static gboolean
-refuse_weekday (const Reading *self,
+reject_weekday (const Reading *self,
                 const SafeguardExtractRow *row,
                 const char *written,
                 SafeguardDayNumber day,
@@ -273,10 +273,10 @@ refuse_weekday (const Reading *self,
   g_autofree char *message
       = g_strdup_printf ("the weekday or year in '%.40s' does not match %s", found, text);
 
-  return refuse (self, row, SAFEGUARD_ERROR_WRONG_VALUE, message, error);
+  return reject (self, row, SAFEGUARD_ERROR_WRONG_VALUE, message, error);
 }
 
-/* "Friday" in a cell of its own is that of the only day, or where each day has one of its own. */
+/* A weekday in its own cell belongs to the row's only date, or to its own date if each has one. */
 static gboolean
 fits_any (const char *weekday, const GArray *cells, guint place, guint n_weekdays)
 {
@@ -288,7 +288,7 @@ fits_any (const char *weekday, const GArray *cells, guint place, guint n_weekday
   return FALSE;
 }
 
-/* One that does not fit tells of a day that is read wrongly. */
+/* A weekday that does not match shows that the date was misread. */
 static gboolean
 check_weekdays (const Reading *self,
                 const SafeguardExtractRow *row,
@@ -302,23 +302,23 @@ check_weekdays (const Reading *self,
       const Cell *cell = &g_array_index (cells, Cell, i);
 
       if (!safeguard_holiday_day_fits (cell->text, cell->day))
-        return refuse_weekday (self, row, cell->text, cell->day, error);
+        return reject_weekday (self, row, cell->text, cell->day, error);
     }
   for (guint i = 0; i < row->n_held; i++)
     if (is_weekday (safeguard_extract_field (row, i)))
       g_ptr_array_add (weekdays, (gpointer)safeguard_extract_field (row, i));
   for (guint i = 0; i < weekdays->len; i++)
     if (!fits_any (weekdays->pdata[i], cells, i, weekdays->len))
-      return refuse_weekday (self, row, weekdays->pdata[i],
+      return reject_weekday (self, row, weekdays->pdata[i],
                              g_array_index (cells, Cell, MIN (i, cells->len - 1)).day, error);
 
   return TRUE;
 }
 
-/* --- what a row says */
+/* --- reading a row */
 
-/* FALSE where the text has to say it, or what is wrong with it: it has an offset, is outside the
- * calendar, or is of a day on which the clocks change. */
+/* Returns FALSE if the text must be parsed instead, because it has an offset, is outside the
+ * calendar, or is on a day when the clocks change. */
 static gboolean
 take_moment (const SafeguardCellValue *value, const char *text, SafeguardMoment *out)
 {
@@ -399,8 +399,8 @@ find_cell (const GArray *cells, SafeguardHolidayHeading heading)
   return NULL;
 }
 
-/* Without headings nobody knows which of two days is the holiday: one may be the old one, or that
- * on which the list was published. */
+/* Without headings, two dates in a row are ambiguous. One may be the old date, or the date of
+ * publication. */
 static gboolean
 check_one_day (const Reading *self,
                const SafeguardExtractRow *row,
@@ -415,7 +415,7 @@ check_one_day (const Reading *self,
                                                   first->text, other->text);
 
       if (other->day != first->day)
-        return refuse (self, row, SAFEGUARD_ERROR_WRONG_VALUE, message, error);
+        return reject (self, row, SAFEGUARD_ERROR_WRONG_VALUE, message, error);
     }
 
   return TRUE;
@@ -450,7 +450,7 @@ take_row (Reading *self, const SafeguardExtractRow *row, GError **error)
   g_autoptr (GArray) cells = find_cells (self, row);
 
   if (cells->len == 0 && n_filled > 1 && self->columns->len > 0)
-    return refuse (self, row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, "the row has no date", error);
+    return reject (self, row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, "the row has no date", error);
   if (cells->len == 0 || (n_filled == 1 && !is_day (row, g_array_index (cells, Cell, 0).column)))
     {
       take_title (self, row);
@@ -492,7 +492,7 @@ fit_names (const SafeguardExtractRow *row, gpointer columns)
   return safeguard_holiday_columns_read (columns, row) ? SAFEGUARD_HEADING_FITS_WHOLLY : 0;
 }
 
-/* Where columns have names, what stands above them are titles. How many rows they take. */
+/* Reads the titles above the headings, and returns the number of rows. */
 static guint
 read_titles (Reading *self, const SafeguardExtract *extract)
 {
@@ -515,7 +515,7 @@ take_rows (Reading *self, const SafeguardExtract *extract, GError **error)
         {
           g_autofree char *message = g_strdup_printf ("the row cannot be read: %s", row->fault);
 
-          return refuse (self, row, SAFEGUARD_ERROR_MALFORMED_TEXT, message, error);
+          return reject (self, row, SAFEGUARD_ERROR_MALFORMED_TEXT, message, error);
         }
       if (!take_row (self, row, error))
         return FALSE;

@@ -43,7 +43,7 @@ safeguard_holiday_list_free (SafeguardHolidayList *self)
   g_free (self);
 }
 
-/* --- of which nation a day is */
+/* --- which nation a holiday belongs to */
 
 static const struct
 {
@@ -82,7 +82,7 @@ safeguard_holiday_list_find_nation (const char *text, const char **other)
   return FALSE;
 }
 
-/* Days that only one nation has, as they begin; without apostrophes. */
+/* How the names of other nations' holidays start, without apostrophes. */
 static const struct
 {
   const char *name;
@@ -100,14 +100,14 @@ static const struct
     {"orangemen", "Northern Ireland"},
 };
 
-/* The nation whose day it is, though the list does not say so; NULL: it may be ours. */
+/* The other nation that a holiday implies, or NULL if it could be ours. */
 static const char *
 find_owner (const char *name, SafeguardDayNumber day)
 {
   guint year, month, day_of_month;
 
   safeguard_day_number_to_ymd (day, &year, &month, &day_of_month);
-  /* Summer's is on the first Monday of August there, and on the last one here. */
+  /* Scotland's summer holiday is the first Monday in August. Ours is the last. */
   if (g_ascii_strncasecmp (name, "summer", strlen ("summer")) == 0 && month == 8
       && day_of_month <= 7 && safeguard_day_number_weekday (day) == 1)
     return "Scotland";
@@ -118,7 +118,7 @@ find_owner (const char *name, SafeguardDayNumber day)
   return NULL;
 }
 
-/* A name stands in one line wherever it is shown: blanks of every kind are one space. */
+/* Collapses all white space, so that a name fits on one line. */
 static char *
 clean_name (const char *name)
 {
@@ -227,8 +227,7 @@ skip_blank (const char *text)
   return text;
 }
 
-/* JSON and YAML. NULL with an error; a text that holds neither a list nor a map has an error too.
- */
+/* Parses JSON or YAML. Returns NULL with an error unless it is a list or a map. */
 static SafeguardHolidayList *
 read_document (const char *source, const char *text, gsize length, GError **error)
 {
@@ -304,8 +303,8 @@ check_length (const char *source, gsize length, GError **error)
   return FALSE;
 }
 
-/* The one sheet that says anything. Of several, which may be of other years or nations, none is
- * guessed. (transfer full) */
+/* Reads the only sheet that has content. It does not choose between several, which may be for other
+ * years or nations. (transfer full) */
 static SafeguardExtract *
 read_sheet (const char *source, GBytes *bytes, GError **error)
 {
@@ -358,10 +357,10 @@ read_workbook (const char *source, GBytes *bytes, GError **error)
              : NULL;
 }
 
-/* Of a text that is not plainly in one encoding. A calendar file is folded by bytes, and may be so
- * within a character: the fold then comes behind it. (transfer full) */
+/* Repairs text with a mixed encoding. A calendar file may fold a line inside a character, so that
+ * fold is moved after it. (transfer full) */
 static char *
-mend (const char *bytes, gsize length)
+repair_encoding (const char *bytes, gsize length)
 {
   g_autofree char *text = g_strndup (bytes, length);
 
@@ -381,7 +380,7 @@ mend (const char *bytes, gsize length)
   return safeguard_extract_mend (text, length);
 }
 
-/* With a NUL behind it, which the bytes of a file lack. (transfer full) */
+/* The result ends in a NUL, unlike the file's bytes. (transfer full) */
 static char *
 decode (const char *source, const char *bytes, gsize length, GError **error)
 {
@@ -398,7 +397,7 @@ decode (const char *source, const char *bytes, gsize length, GError **error)
   if (safeguard_encoding_decode (source, &text, &n, &decoded, &failure))
     return g_strndup (text, n);
   if (memchr (bytes, '\0', length) == NULL && safeguard_encoding_of_start (bytes, length) == NULL)
-    return mend (bytes, length);
+    return repair_encoding (bytes, length);
   g_propagate_error (error, g_steal_pointer (&failure));
 
   return NULL;
@@ -423,7 +422,7 @@ safeguard_holiday_list_read (const char *source, GBytes *bytes, GError **error)
   const char *start = skip_blank (whole);
 
   length = strlen (whole);
-  /* JSON that something stands above is JSON still, and what is wrong is told of that. */
+  /* JSON with other text above it is still JSON, so report the JSON error. */
   if (*start == '{' || *start == '[' || *start == '\0' || strstr (start, "\":") != NULL)
     return read_document (source, whole, length, error);
   if (g_ascii_strncasecmp (start, "BEGIN:", strlen ("BEGIN:")) != 0 && looks_like_yaml (start))

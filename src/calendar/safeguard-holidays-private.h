@@ -3,13 +3,13 @@
 
 #include "safeguard-layers-private.h"
 
-/* The years that a calendar covers: the early May bank holiday, the last that statute rules
- * brought, dates from 1978. The last year keeps every day number within 16 bits of the first. */
+/* The calendar starts in 1978, when the early May bank holiday was introduced. The last year keeps
+ * every day number within 16 bits of the first. */
 #define SAFEGUARD_CALENDAR_FIRST_YEAR 1978
 #define SAFEGUARD_CALENDAR_LAST_YEAR 2099
 
-/* What each year has; the packs choose by these names. The three that can fall on a weekend bring
- * their substitute days with them. */
+/* The yearly holidays, which packs choose by name. The three that can fall on a weekend include
+ * their substitute days. */
 typedef enum
 {
   SAFEGUARD_HOLIDAY_RULE_FIRST_OF_JANUARY = 0,
@@ -34,11 +34,11 @@ typedef enum
 typedef struct
 {
   SafeguardDayNumber day;
-  SafeguardDayNumber replaces; /* the day on which a published list had it before; 0 */
+  SafeguardDayNumber replaces; /* its previously published date, or 0 */
   SafeguardHolidayKind kind;
   gint64 published; /* G_MININT64: not known when */
   const char *name; /* borrowed from the law */
-  int yearly;       /* index of the holiday that each year has; -1: a one-off */
+  int yearly;       /* the yearly holiday's index, or -1 for a one-off */
 } SafeguardHoliday;
 
 /* What a pack says of holidays: rules, published lists, moves, one-offs. Immutable once compiled.
@@ -61,7 +61,7 @@ typedef struct
   guint year;
   SafeguardDayNumber to;
   gint64 published;
-  gboolean certain; /* brought by the caller, and so known whenever it is asked */
+  gboolean certain; /* supplied by the caller, so always known */
 } SafeguardHolidayMove;
 
 typedef struct
@@ -69,7 +69,7 @@ typedef struct
   char *name;
   SafeguardDayNumber day;
   gint64 published;
-  gboolean certain; /* brought by the caller, and so known whenever it is asked */
+  gboolean certain; /* supplied by the caller, so always known */
 } SafeguardOneOffHoliday;
 
 struct _SafeguardHolidayLaw
@@ -95,22 +95,22 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardHolidayLaw, safeguard_holiday_law_unref)
 SafeguardHolidayLaw *safeguard_holiday_law_compile (SafeguardLayers *layers,
                                                     SafeguardIssueLog *log);
 
-/* What a list of moved holidays has under each, in a pack and in a list by itself. */
+/* Checks the keys of a moved holiday, in a pack or a separate list. */
 gboolean safeguard_holiday_move_check_keys (const SafeguardNode *move, SafeguardIssueLog *log);
 
-/* One that may be changed until it is shared. (transfer full) */
+/* A copy that can be changed until it is shared. (transfer full) */
 SafeguardHolidayLaw *safeguard_holiday_law_copy (const SafeguardHolidayLaw *self);
-/* The same law, and one day off more. (transfer full) */
+/* A copy with one more holiday. (transfer full) */
 SafeguardHolidayLaw *safeguard_holiday_law_with_one_off (const SafeguardHolidayLaw *self,
                                                          SafeguardDayNumber day,
                                                          const char *name,
                                                          gint64 published);
-/* The days off of every year as they were known at an instant (G_MAXINT64: as they turned out), in
- * order. (transfer full): GArray of SafeguardHoliday. */
+/* A sorted GArray of each SafeguardHoliday that was known at an instant. G_MAXINT64 means all.
+ * (transfer full) */
 GArray *safeguard_holiday_law_list (const SafeguardHolidayLaw *self, gint64 known);
 /* The last day of the last year whose list was published by then. */
 SafeguardDayNumber safeguard_holiday_law_horizon (const SafeguardHolidayLaw *self, gint64 known);
-/* Where the rules alone have a yearly holiday. */
+/* A yearly holiday's usual date. */
 SafeguardDayNumber
 safeguard_holiday_law_day_by_rule (const SafeguardHolidayLaw *self, guint yearly, guint year);
 SafeguardDayNumber safeguard_easter_sunday (guint year);

@@ -6,18 +6,14 @@
 
 #include <string.h>
 
-/* What a list of bank holidays changes.
- *
- * A list of a whole year says by what it leaves out that a holiday is somewhere else that year; an
- * announcement of one day says nothing of the others. Nobody says which of the two a text is, and
- * lists begin and end in the middle of a year, or lack a day by mistake. So no holiday is taken
- * away for being absent: it goes only where the list has the day that it moved to. Under the
- * Banking and Financial Dealings Act 1971 a holiday is never dropped without another day in its
- * place. */
+/* Applies a list of bank holidays. A whole year's list implies that an omitted holiday has moved,
+ * but an announcement of one day does not. We cannot tell which we have, and lists can be partial
+ * or wrong. So a holiday is removed only if the list has its new date. Under the Banking and
+ * Financial Dealings Act 1971, a holiday is never dropped without a replacement. */
 
-/* The longest way that one has moved is eight days; a day further off is a holiday of its own. */
-#define MOST_DAYS_MOVED 28
-/* So many of a year's holidays make a list of them. */
+/* No holiday has moved by more than eight days. A date beyond this limit is a separate holiday. */
+#define MAX_DAYS_MOVED 28
+/* A year's list has at least this many of its holidays. */
 #define LEAST_OF_A_LIST 3
 
 typedef struct
@@ -25,10 +21,10 @@ typedef struct
   const SafeguardHolidayLaw *law;
   GArray *current; /* SafeguardHoliday, in order, as the calendar has them */
   SafeguardHolidayList *list;
-  gboolean *listed;               /* of each of the current: the list has its day */
-  gboolean *moved;                /* of each of the current: the list has it on another */
-  gboolean *left;                 /* of each line: a day off that nothing explains yet */
-  SafeguardDayNumber first, last; /* of what is listed */
+  gboolean *listed;               /* for each current holiday: the list has its date */
+  gboolean *moved;                /* for each current holiday: the list has another date */
+  gboolean *left;                 /* for each line: it has not been matched yet */
+  SafeguardDayNumber first, last; /* the list's range of dates */
   gint64 known;
   GArray *moves; /* SafeguardHolidayMove */
 } Taking;
@@ -140,10 +136,10 @@ find_named (const Taking *self, const SafeguardListedHoliday *line)
   return -1;
 }
 
-/* --- what cannot be right */
+/* --- impossible lines */
 
 static gboolean
-refuse (const Taking *self,
+reject (const Taking *self,
         const SafeguardListedHoliday *line,
         const SafeguardHoliday *holiday,
         const char *why,
@@ -184,14 +180,14 @@ check_move (const Taking *self,
 {
   if (line->month_first != 0
       && distance (line->month_first, holiday->day) < distance (line->day, holiday->day))
-    return refuse (self, line, holiday, " (check that the day comes before the month)", error);
+    return reject (self, line, holiday, " (check that the day comes before the month)", error);
   if (!can_move (self, holiday))
-    return refuse (self, line, holiday, " and is never moved", error);
+    return reject (self, line, holiday, " and is never moved", error);
 
   return TRUE;
 }
 
-/* Whether more of the days are holidays, by the rules of every year, if the month stands first. */
+/* Checks whether more of the dates would be yearly holidays if the month came first. */
 static gboolean
 check_order (const Taking *self, GError **error)
 {
@@ -272,7 +268,7 @@ match_days (Taking *self)
     }
 }
 
-/* A list that was saved before a holiday was moved has it where it was. */
+/* A list from before a holiday moved has its old date. */
 static gboolean
 is_outdated (const Taking *self, const SafeguardListedHoliday *line)
 {
@@ -299,7 +295,7 @@ find_day (const Taking *self, SafeguardDayNumber day)
   return i < self->current->len && current_at (self, i)->day == day ? (int)i : -1;
 }
 
-/* The holiday that the list has on another day too, if it has the same name; -1: none. */
+/* A holiday with the same name that the list also has on another date, or -1. */
 static int
 find_twice (const Taking *self, const SafeguardListedHoliday *line)
 {
@@ -319,7 +315,7 @@ find_twice (const Taking *self, const SafeguardListedHoliday *line)
 }
 
 static gboolean
-refuse_days (const Taking *self,
+reject_days (const Taking *self,
              const SafeguardListedHoliday *line,
              SafeguardDayNumber first,
              const char *why,
@@ -345,15 +341,15 @@ take_move (Taking *self, SafeguardListedHoliday *line, gboolean is_holiday, GErr
   if (from < 0 && is_holiday)
     return TRUE;
   if (from < 0 || current_at (self, (guint)from)->yearly < 0)
-    return refuse_days (self, line, line->from,
+    return reject_days (self, line, line->from,
                         "there is no regular bank holiday on the first date that could be moved",
                         error);
   if (is_holiday)
-    return refuse_days (
+    return reject_days (
         self, line, line->from,
         "both dates are already bank holidays (give each date in a range its own row)", error);
   if (year_of (line->from) != year_of (line->day) || safeguard_day_number_weekday (line->day) > 5)
-    return refuse_days (self, line, line->from,
+    return reject_days (self, line, line->from,
                         "a bank holiday can only move to a weekday in the same year", error);
   if (!check_move (self, line, current_at (self, (guint)from), error))
     return FALSE;
@@ -404,7 +400,7 @@ match_names (Taking *self, GError **error)
           = !has_moved_to (self, line->day) && (line->holiday != NULL || !is_outdated (self, line));
       if (self->left[i])
         named = find_named (self, line);
-      /* Nobody works on a weekend: the day that stands in for it is known by the rules. */
+      /* A weekend is already not a working day, and the rules give its substitute. */
       if (safeguard_day_number_weekday (line->day) > 5)
         {
           self->left[i] = FALSE;
@@ -415,7 +411,7 @@ match_names (Taking *self, GError **error)
       if (named < 0 && self->left[i])
         named = find_twice (self, line);
       if (named >= 0 && self->listed[named])
-        return refuse_days (self, line, current_at (self, (guint)named)->day,
+        return reject_days (self, line, current_at (self, (guint)named)->day,
                             "this holiday happens only once a year", error);
       if (named < 0)
         continue;
@@ -430,11 +426,11 @@ match_names (Taking *self, GError **error)
 
 /* --- year by year */
 
-/* The line nearest to a holiday that the list lacks, if it may stand in its place; -1: none. */
+/* The nearest line that could replace an omitted holiday, or -1. */
 static int
 find_instead (const Taking *self, const SafeguardHoliday *holiday)
 {
-  guint nearest = MOST_DAYS_MOVED + 1;
+  guint nearest = MAX_DAYS_MOVED + 1;
   int found = -1;
 
   if (holiday->yearly < 0 || !can_move (self, holiday))
@@ -462,7 +458,7 @@ note_lacking (Taking *self, const SafeguardHoliday *holiday)
   g_array_append_val (self->list->lacking, lacking);
 }
 
-/* That the year is listed, as far as the lists go on without a gap. */
+/* Marks the year as published, unless that would leave a gap. */
 static void
 note_published (SafeguardHolidayLaw *law, guint year, gint64 known)
 {
@@ -475,8 +471,8 @@ note_published (SafeguardHolidayLaw *law, guint year, gint64 known)
   law->last_listed = MAX (law->last_listed, year);
 }
 
-/* Whether the list has most of what a year has between its first day and its last; then what it
- * lacks there has moved, or is forgotten. */
+/* If the list has most of the year's holidays in its range, any others have moved or were
+ * forgotten. */
 static void
 compare_year (Taking *self, SafeguardHolidayLaw *law, guint year)
 {
@@ -513,7 +509,7 @@ compare_year (Taking *self, SafeguardHolidayLaw *law, guint year)
       self->left[instead] = FALSE;
       n_found++;
     }
-  /* A year of which all is listed rests on more than the rules. */
+  /* A complete list confirms the year's holidays. */
   if (n_found == n_yearly)
     note_published (law, year, self->known);
 }
@@ -530,7 +526,7 @@ compare_years (Taking *self, SafeguardHolidayLaw *law)
       compare_year (self, law, SAFEGUARD_CALENDAR_FIRST_YEAR + i);
 }
 
-/* What is left is a day off more; named twice it is one. */
+/* Each remaining date is an extra holiday. Duplicates count once. */
 static void
 add_one_offs (Taking *self, SafeguardHolidayLaw *law)
 {
@@ -604,7 +600,7 @@ safeguard_holiday_law_with_list (const SafeguardHolidayLaw *self,
     return NULL;
   compare_years (&taking, law);
   add_one_offs (&taking, law);
-  /* The first move of a holiday in a year is the one that holds. */
+  /* If a holiday has several moves in a year, the first one applies. */
   g_array_prepend_vals (law->moves, moves->data, moves->len);
   g_array_set_clear_func (moves, NULL);
 

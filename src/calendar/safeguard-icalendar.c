@@ -5,8 +5,8 @@
 
 #include "safeguard-shown-private.h"
 
-/* Who publishes a calendar is to be named (RFC 5546, 3.2.1), and has to be an address. Nobody
- * answers at this one: no name under .invalid exists. */
+/* A published calendar needs an organiser's address (RFC 5546, 3.2.1). Nothing under .invalid can
+ * receive mail. */
 #define ORGANIZER "ORGANIZER;CN=Safeguarding diary:mailto:diary@safeguard.invalid\r\n"
 #define BEGIN                                                                                      \
   "BEGIN:VCALENDAR\r\n"                                                                            \
@@ -15,10 +15,9 @@
 #define END "END:VCALENDAR\r\n"
 
 /* Without the end of the line (RFC 5545, 3.1). */
-#define MOST_OCTETS 75
+#define MAX_OCTETS 75
 
-/* A description has lines of ours; what they quote is shown as anywhere.
- * (transfer full) */
+/* Cleans a description as for other output, but keeps its line breaks. (transfer full) */
 static char *
 show (const char *name, const char *text)
 {
@@ -36,8 +35,7 @@ show (const char *name, const char *text)
   return g_strjoinv ("\n", lines);
 }
 
-/* What stands for the character: no other control character than the end of a line has a place in a
- * calendar. */
+/* A character's escaped form. A line break is the only control character that a calendar allows. */
 static const char *
 escape (char c)
 {
@@ -56,7 +54,7 @@ escape (char c)
     }
 }
 
-/* A longer line goes on in the next one behind a space. No character is cut in two. */
+/* Folds a long line, without splitting a character. */
 void
 safeguard_icalendar_add_text (GString *calendar, const char *name, const char *text)
 {
@@ -73,7 +71,7 @@ safeguard_icalendar_add_text (GString *calendar, const char *name, const char *t
       for (next = c + 1; ((guchar)*next & 0xc0) == 0x80;)
         next++;
       n = escaped != NULL ? strlen (escaped) : (gsize)(next - c);
-      if (calendar->len + n - start > MOST_OCTETS)
+      if (calendar->len + n - start > MAX_OCTETS)
         {
           g_string_append (calendar, "\r\n ");
           start = calendar->len - 1;
@@ -95,8 +93,8 @@ safeguard_icalendar_add_instant (GString *calendar, const char *name, gint64 ins
 /* 2010, so that a number of 31 bits lasts till 2078. */
 #define FIRST_STAMP (G_GINT64_CONSTANT (1262304000) * G_USEC_PER_SEC)
 
-/* A calendar program keeps the date that it has unless the sequence of the event has grown. What
- * moved is not kept here, so that each file counts as later than those that were made before it. */
+/* A calendar program updates an event only if its sequence has increased. We do not track changes,
+ * so each file has a higher sequence than earlier ones. */
 static int
 make_sequence (gint64 stamp)
 {
@@ -107,7 +105,7 @@ make_sequence (gint64 stamp)
 char *
 safeguard_icalendar_make_uid (const char *const *parts)
 {
-  /* That of the name safeguard.invalid. */
+  /* The UUID for the name safeguard.invalid. */
   static const guint8 name_space[] = {0x13, 0x52, 0x86, 0x2e, 0x72, 0xd9, 0x56, 0x24,
                                       0x95, 0x16, 0x11, 0x35, 0x49, 0xbe, 0x4b, 0xd7};
   g_autoptr (GChecksum) sum = g_checksum_new (G_CHECKSUM_SHA1);
@@ -188,9 +186,8 @@ safeguard_icalendar_add_alarm (GString *calendar, const char *summary, gboolean 
 
 /* --- the file */
 
-/* A calendar has one component at the least (RFC 5545, 3.6), and what is published one event (RFC
- * 5546, 3.2.1). Where nothing is due, the time zone in which days are counted stands for itself,
- * and the file is a plain calendar; Outlook writes such files too. */
+/* A calendar needs a component (RFC 5545, 3.6), and a published one needs an event (RFC 5546,
+ * 3.2.1). If nothing is due, write a plain calendar with only the time zone, as Outlook does. */
 static const char nothing_due[] = BEGIN "BEGIN:VTIMEZONE\r\n"
                                         "TZID:Europe/London\r\n"
                                         "BEGIN:STANDARD\r\n"

@@ -4,11 +4,10 @@
 #include "safeguard-switched-off-private.h"
 #include "safeguard-timescale-rule-private.h"
 
-/* Looks at what counts from the due day of another timescale, once all of them are compiled.
- * @sections: of SafeguardRule, from which the @rules (of SafeguardTimescaleRule) come. Complains of
- * another that is not there and of circles, and returns those @rules that are left. What counts
- * from one that is switched off, of @off (of SafeguardOffTimescale), stands and has lost its start.
- * (transfer full). */
+/* Checks timescales that count from another's due date, once all are compiled. @sections has the
+ * SafeguardRule for each SafeguardTimescaleRule in @rules. Reports missing and circular references,
+ * and returns the remaining rules. One that counts from a SafeguardOffTimescale in @off is kept,
+ * but has no start. (transfer full) */
 GPtrArray *safeguard_milestones_check (const GArray *sections,
                                        GPtrArray *rules,
                                        const GPtrArray *off,

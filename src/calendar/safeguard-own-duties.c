@@ -3,8 +3,7 @@
 #include "safeguard-planner-private.h"
 #include "safeguard-national-rules-private.h"
 
-/* What a partnership itself owes: the rules of all layers, dated by its own calendar, each duty
- * once. */
+/* A partnership's own duties from all layers, dated by its calendar, without duplicates. */
 
 static gboolean
 starts_with (const SafeguardTimescaleRule *rule, const char *event)
@@ -13,7 +12,7 @@ starts_with (const SafeguardTimescaleRule *rule, const char *event)
          && g_strv_contains ((const char *const *)rule->start.events, event);
 }
 
-/* Where the source does not say from when a duty is counted, the days that were set for it do. */
+/* If the source gives no start, the planned dates are used. */
 static void
 start_planned (SafeguardTimescaleRule *rule, const char *event)
 {
@@ -52,8 +51,8 @@ date_rule (const SafeguardTimescaleRule *other,
 
 /* --- one duty in two places */
 
-/* How firmly a rule is dated: by days that were set, by a day that its source names, by a first day
- * that is known, by what was done last; or by nothing. */
+/* Ranks how a rule is dated, firmest first: planned dates, a date in the source, a known start, the
+ * last completion, or nothing. */
 static guint
 find_firmness (const SafeguardTimescaleRule *rule)
 {
@@ -73,7 +72,7 @@ comes_back (const SafeguardTimescaleRule *rule)
   return rule->repeats.kind != SAFEGUARD_REPEATS_NEVER;
 }
 
-/* What is due once, by a day that is known, is not the first round of what comes back. */
+/* A one-off duty with a known date is not the first round of a recurring one. */
 static gboolean
 is_first_round (const SafeguardTimescaleRule *once)
 {
@@ -127,7 +126,7 @@ take_sources (SafeguardTimescaleRule *rule, const SafeguardTimescaleRule *other)
   rule->verified = safeguard_timescale_rule_all_verified (rule->citations);
 }
 
-/* The higher layer names the duty; whichever source dates it more firmly does that. */
+/* The name comes from the higher layer, and the date from the firmer source. */
 static void
 join (SafeguardTimescaleRule *first, SafeguardTimescaleRule *second)
 {

@@ -3,12 +3,12 @@
 
 #include "safeguard-reckoning-private.h"
 
-/* From a pausing event to the event that resumes the clock. The day of the first and the days up to
- * the day before the second do not count; of hours, the time between the two. */
+/* A pause. In days, it includes the day of the pausing event but not that of the resuming one. In
+ * hours, it is the time between them. */
 typedef struct
 {
   SafeguardMoment from;
-  SafeguardMoment until; /* no day: it goes on */
+  SafeguardMoment until; /* has no day while the pause lasts */
 } SafeguardPause;
 
 /* Moves @due, as reckoned without pauses, on by the @pauses (in order, none within another) that

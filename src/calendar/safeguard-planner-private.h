@@ -3,11 +3,10 @@
 
 #include "safeguard-timescales-private.h"
 
-/* What a partnership says of its own calendar, once: on which day its year begins, and on which
- * days it set what its arrangements ask for. */
+/* A partnership's own calendar: the start of its year, and its planned dates. */
 struct _SafeguardPlanner
 {
-  guint month; /* in which the year begins; 0: nobody said */
+  guint month; /* the year's first month, or 0 if not given */
   guint day;
   GHashTable *meetings; /* id of a timescale to its GArray of SafeguardDayNumber, in order */
 };

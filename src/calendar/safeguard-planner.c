@@ -58,7 +58,7 @@ read_days (const SafeguardNode *node, SafeguardIssueLog *log)
   return days;
 }
 
-/* By its id, or as people call it. What is switched off needs no days. */
+/* Finds a timescale by id or everyday name. One that is switched off needs no dates. */
 static const char *
 find_timescale (SafeguardTimescales *timescales, const SafeguardNode *node, SafeguardIssueLog *log)
 {
@@ -108,7 +108,7 @@ safeguard_planner_apply (const SafeguardPlanner *self, SafeguardTimescaleRule *r
       g_clear_pointer (&rule->planned, g_array_unref);
       rule->planned = g_array_ref (days);
     }
-  /* The school's terms stay what they are. */
+  /* School terms do not depend on the partnership's year. */
   if (self->month == 0 || rule->repeats.kind != SAFEGUARD_REPEATS_TIMES_PER
       || g_str_equal (rule->repeats.period, "term"))
     return;

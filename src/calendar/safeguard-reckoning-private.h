@@ -15,8 +15,8 @@ typedef struct
   /* The day from which days are counted: the start's, or the next working day if it came after
    * hours. */
   SafeguardDayNumber from;
-  /* Nothing is due while the clock is paused: since when, and what was left of its limit then, in
-   * days of its unit or, for hours, in microseconds. */
+  /* A paused clock has no due date. This has the start of the pause and the time that remained, in
+   * the limit's days or, for hours, in microseconds. */
   gboolean paused;
   SafeguardMoment paused_since;
   gint64 left;
@@ -52,9 +52,9 @@ gboolean safeguard_reckon_next (const SafeguardTimescaleRule *rule,
                                 const SafeguardMoment *start,
                                 SafeguardDue *due,
                                 GError **error);
-/* Whether somebody set that day for it. */
+/* Whether that date was planned for it. */
 gboolean safeguard_reckon_is_planned (const SafeguardTimescaleRule *rule, SafeguardDayNumber day);
-/* The day @n periods after @day, with the end of the month as the last resort. 0 if that lies
- * outside the years 1 to 9999, which is outside every calendar. */
+/* The date @n periods after @day, or the month's last day if it is too short. Returns 0 outside the
+ * years 1 to 9999. */
 SafeguardDayNumber
 safeguard_reckon_add_calendar (SafeguardDayNumber day, const SafeguardLimit *limit, int n);

@@ -13,8 +13,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardSchool, safeguard_school_unref)
 /* From `calendar.school`: {terms: [{from, to}], closed: [day], cite}. NULL, without a complaint, if
  * no layer has it. */
 SafeguardSchool *safeguard_school_compile (SafeguardLayers *layers, SafeguardIssueLog *log);
-/* Whether the day lies in a term and the schools are not closed; a weekend is the calendar's
- * affair. */
+/* Whether the date is in a term, and schools are not closed. The calendar handles weekends. */
 gboolean safeguard_school_is_open (const SafeguardSchool *self, SafeguardDayNumber day);
 /* The days between which the terms are known. */
 SafeguardDayNumber safeguard_school_get_first (const SafeguardSchool *self);

@@ -5,10 +5,10 @@
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-short-mark-private.h"
 
-/* A duty may be due sooner here than in the layer below, and should not be due later. */
+/* A higher layer may make a duty due sooner, but should not make it later. */
 
-/* How many days a holiday can add to so many of a kind, at the most: to working days a weekend and
- * the four days of Easter or Christmas, to school days the summer. */
+/* The most that holidays can add: a weekend and four days at Easter or Christmas for working days,
+ * or the summer for school days. */
 static guint64
 stretch_hours (const SafeguardLimit *limit)
 {
@@ -31,7 +31,7 @@ same_start (const SafeguardStart *a, const SafeguardStart *b)
          && g_strcmp0 (a->due_of, b->due_of) == 0;
 }
 
-/* A reading that starts as the layer below does says that the two differ, and so do rulings. */
+/* A reading with the lower layer's start already declares the difference, and results show it. */
 static gboolean
 starts_as (const SafeguardTimescaleRule *self, const SafeguardTimescaleRule *below)
 {
@@ -43,7 +43,7 @@ starts_as (const SafeguardTimescaleRule *self, const SafeguardTimescaleRule *bel
   return same_start (&self->start, &below->start);
 }
 
-/* By its length the limit is not the looser one; what it counts, and from when, can make it so. */
+/* A limit that is no longer can still end later, if it counts other days or has another start. */
 static void
 check_comparable (const SafeguardTimescaleRule *self,
                   const SafeguardTimescaleRule *below,
@@ -67,7 +67,7 @@ check_comparable (const SafeguardTimescaleRule *self,
         self->limit_text, whose, below->limit_text);
 }
 
-/* Of two limits from one start the one that is over sooner. */
+/* With two limits from one start, this uses the shorter. */
 static guint64
 longest_hours (const SafeguardTimescaleRule *self)
 {
@@ -189,7 +189,7 @@ is_called (const SafeguardTimescaleRule *below, const char *said, GHashTable *sp
   return called;
 }
 
-/* What ends with the same event and starts alike is one duty, and so is what goes by its name. */
+/* Two rules are one duty if they start and end with the same events, or have the same name. */
 static gboolean
 is_same_duty (const SafeguardTimescaleRule *self,
               const SafeguardTimescaleRule *below,

@@ -3,14 +3,14 @@
 
 #include "safeguard-timescales-private.h"
 
-/* Something that two timescales have differently. */
+/* One difference between two timescales. */
 typedef struct
 {
   const char *term; /* "limit": the phrase "term-limit"; static */
   char *texts[2];   /* NULL: the source does not say */
 } SafeguardTimescaleChange;
 
-/* A timescale that two policies have differently, or that only one of them has. */
+/* A timescale that differs between two policies, or is in only one. */
 typedef struct
 {
   const SafeguardTimescaleRule *rules[2]; /* one of them is NULL where only one has it */
@@ -22,16 +22,16 @@ typedef struct
 
 void safeguard_timescale_difference_free (SafeguardTimescaleDifference *self);
 
-/* What differs between @first and @second, of which an example that begins on @day or in the year
- * after it shows a due day that moves. NULL if they say the same, though in other words: a limit of
- * a week is one of seven days. (transfer full) */
+/* The differences between @first and @second, with an example from the year after @day in which a
+ * due date moves. Returns NULL if they are equivalent, as one week and seven days are.
+ * (transfer full) */
 SafeguardTimescaleDifference *safeguard_timescale_rules_compare (SafeguardTimescales *first,
                                                                  const SafeguardTimescaleRule *one,
                                                                  SafeguardTimescales *second,
                                                                  const SafeguardTimescaleRule *two,
                                                                  SafeguardDayNumber day);
-/* (transfer full) (element-type SafeguardTimescaleDifference): in the order of the packs. A
- * timescale that has another id in the second and says the same is no difference. */
+/* A list of SafeguardTimescaleDifference in pack order. A change of only the id is ignored.
+ * (transfer full) */
 GPtrArray *safeguard_timescales_compare (SafeguardTimescales *first,
                                          SafeguardTimescales *second,
                                          SafeguardDayNumber day);

@@ -12,13 +12,13 @@
 /* The timescales of one policy, with the calendar that they count on. Immutable, refcounted. */
 typedef struct _SafeguardTimescales SafeguardTimescales;
 
-/* What a partnership says of its own calendar. */
+/* A partnership's own calendar. */
 typedef struct _SafeguardPlanner SafeguardPlanner;
 void safeguard_planner_free (SafeguardPlanner *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardPlanner, safeguard_planner_free)
 
-/* From the pack section `timescales`. Never NULL; without the section, or with a timescale that is
- * wrong, it holds the others. @calendar may be NULL: then no clock can be started. */
+/* Compiles the section `timescales`, leaving out invalid ones. Never returns NULL. If @calendar is
+ * NULL, no clock can be started. */
 SafeguardTimescales *safeguard_timescales_compile (SafeguardLayers *layers,
                                                    SafeguardCalendar *calendar,
                                                    SafeguardIssueLog *log);
@@ -31,15 +31,15 @@ SafeguardTimescales *safeguard_timescales_with_calendar (SafeguardTimescales *se
                                                          SafeguardCalendar *calendar);
 /* The same with other rules, which are taken. (transfer full) */
 SafeguardTimescales *safeguard_timescales_with_rules (SafeguardTimescales *self, GPtrArray *rules);
-/* What the layers say of the partnership's calendar, and over it what @said does: the keys
- * `year-begins` and `meetings` of a record, or NULL. (transfer full) */
+/* Reads the partnership's calendar from the layers. `year-begins` and `meetings` in @said, which
+ * may be NULL, override them. (transfer full) */
 SafeguardPlanner *safeguard_timescales_read_planner (SafeguardTimescales *self,
                                                      const SafeguardNode *said,
                                                      SafeguardIssueLog *log);
-/* The timescales with which to ask what a partnership itself owes from @event on. Its own calendar
- * dates them: @planner, or that of the layers for NULL. @assumed: nobody knows the day of that
- * event, so that nobody is late by a day that only follows from it. What two sources ask for and
- * one event meets is one duty, and the other rule is covered. So are @ended. (transfer full) */
+/* The timescales for a partnership's own duties, starting at @event. They are dated by @planner, or
+ * by the layers if it is NULL. @assumed means that the event's date is unknown, so dates that
+ * depend on it are never late. If one event meets two sources' rules, one is marked as covered. So
+ * are those in @ended. (transfer full) */
 SafeguardTimescales *safeguard_timescales_of_partnership (SafeguardTimescales *self,
                                                           const SafeguardPlanner *planner,
                                                           const char *event,
@@ -51,8 +51,8 @@ const SafeguardTimescaleRule *safeguard_timescales_peek_nth (SafeguardTimescales
 /* Borrowed; NULL with UNKNOWN_TIMESCALE and the nearest name, or TIMESCALE_SWITCHED_OFF. */
 SafeguardTimescaleRule *
 safeguard_timescales_find (SafeguardTimescales *self, const char *id, GError **error);
-/* As find, of what people call it: "ICPC", "initial conference". An id always means itself; where a
- * word could mean several, the error says which. */
+/* Like find, but also accepts names such as "ICPC". An id always means itself. For an ambiguous
+ * word, the error lists the choices. */
 SafeguardTimescaleRule *
 safeguard_timescales_understand (SafeguardTimescales *self, const char *word, GError **error);
 /* The ids; borrowed, ends in NULL. */
@@ -79,46 +79,45 @@ GListModel *safeguard_timescales_list (SafeguardTimescales *self);
  * no state. */
 SafeguardClock *safeguard_timescales_start (
     SafeguardTimescales *self, const char *id, SafeguardRecord *record, gint64 at, GError **error);
-/* Starts a clock at a moment that is its own start, however that is put together. @others, which
- * may be NULL, has what else happened. Where a reading needs a clock that one of this one's start
- * events starts, and the record lacks that event, it is taken as having happened at @start too. */
+/* Starts a clock at @start, whatever events its rule starts from. @others, which may be NULL, has
+ * any other events. If a reading needs one of the starting events and the record lacks it, it is
+ * assumed to be at @start. */
 SafeguardClock *safeguard_timescales_start_from (SafeguardTimescales *self,
                                                  const char *id,
                                                  const SafeguardMoment *start,
                                                  SafeguardRecord *others,
                                                  gint64 at,
                                                  GError **error);
-/* The same of a clock whose dates cannot be worked out: undecided, without a due day. NULL if there
- * is no such timescale. */
+/* Makes an undecided clock with no due date, for when its dates cannot be worked out. Returns NULL
+ * if there is no such timescale. */
 SafeguardClock *safeguard_timescales_start_unreckoned (SafeguardTimescales *self,
                                                        const char *id,
                                                        SafeguardRecord *record,
                                                        gint64 at);
 
-/* The ids in a node, one or a list, each of a timescale; complains of those that are not, and
- * leaves out those that a layer switches off. Only while the layers are compiled. (transfer full):
- * ends in NULL; NULL if @node is. */
+/* Reads one timescale id or a list, ending in NULL. It reports unknown ids, and drops those that
+ * are switched off. Returns NULL if @node is NULL. Call it only while compiling. (transfer full) */
 char **safeguard_timescales_read_ids (SafeguardTimescales *self,
                                       const SafeguardNode *node,
                                       SafeguardIssueLog *log);
-/* Warns of what is switched off and was named all the same, once all ids have been read. */
+/* Warns about timescales that are switched off but still named. Call it after reading all ids. */
 void safeguard_timescales_tell_switched_off (SafeguardTimescales *self, SafeguardIssueLog *log);
-/* Whether what starts it has happened by the moment that was asked for; a milestone has begun with
- * the clock whose due day it counts from. What is counted back from a date that lies ahead runs,
- * and has not begun. */
+/* Whether its starting event has happened by the time of the result. A milestone begins with the
+ * clock that it counts from. A clock that counts back from a future date is running, but has not
+ * begun. */
 gboolean safeguard_clock_has_begun (SafeguardClock *self);
-/* The event with which the duty fell away before it was done, and since when it has not stood
- * again; borrowed, NULL if none did. */
+/* The event that cancelled the duty, unless it was done first or has been restored. Borrowed, or
+ * NULL. */
 SafeguardEvent *safeguard_clock_find_fallen (const SafeguardClock *self);
-/* The event with which a duty that had fallen away stands again, not done yet; @fallen gets the one
- * with which it had. Both borrowed; NULL if it never did. */
+/* The event that restored a cancelled duty that is still open. @fallen gets the event that
+ * cancelled it. Both are borrowed, or NULL. */
 SafeguardEvent *safeguard_clock_find_standing_again (const SafeguardClock *self,
                                                      SafeguardEvent **fallen);
-/* Whether it is due before what starts it. */
+/* Whether it is due before its starting event. */
 gboolean safeguard_clock_counts_back (SafeguardClock *self);
-/* Whose it is where its rule names nobody. For who started it, before it is shared. */
+/* Sets who is responsible if the rule names nobody. Call it before the clock is shared. */
 void safeguard_clock_give_holder (SafeguardClock *self, const char *holder);
-/* What this clock is called, where one timescale starts many. Likewise. */
+/* Names one of several clocks for a timescale. Call it before the clock is shared. */
 void safeguard_clock_give_name (SafeguardClock *self, const char *name);
 /* Calendar days from its due day until it was done, or until the moment that is asked for; -1
  * unless it is late. */
@@ -127,21 +126,20 @@ int safeguard_clock_count_days_late (const SafeguardClock *self);
 gboolean safeguard_clock_repeats (SafeguardClock *self);
 /* Whether its source gives a limit. */
 gboolean safeguard_clock_has_limit (const SafeguardClock *self);
-/* Whether it is a duty to which its source gives a place in time, but no day by which somebody
- * could be late. */
+/* Whether the source says roughly when the duty falls, but gives no due date. */
 gboolean safeguard_clock_is_on_no_set_day (const SafeguardClock *self);
 /* What else the source says of the timescale; borrowed, may be NULL. */
 const char *safeguard_clock_peek_note (SafeguardClock *self);
-/* What a child's safety asks for at once, whatever the limit is, and in @by who does it; borrowed,
- * both may be NULL. Where the area's own rule says nothing of it, what it overrides does. */
+/* The immediate action for a child's safety, whatever the limit. @by gets who does it. Both are
+ * borrowed, and may be NULL. They fall back to the overridden rule's. */
 const char *safeguard_clock_peek_at_once (SafeguardClock *self, const char **by);
-/* Writes it as the member "at_once"; nothing where there is nothing to tell. */
+/* Writes the member "at_once", if there is such an action. */
 void safeguard_clock_write_at_once (SafeguardClock *self, SafeguardJson *builder);
 /* An event that would meet the clock but is dated before its start, or NULL. Borrowed. If there is
  * one, @began is set to that start. */
 SafeguardEvent *safeguard_clock_find_early (SafeguardClock *self, SafeguardMoment *began);
-/* Whether a pause at that moment found the clock running: it stopped it, or is told as one that no
- * source allows. */
+/* Whether the clock was running when that pause was recorded. The pause then either stopped it, or
+ * is reported as not allowed. */
 gboolean safeguard_clock_ran_at (const SafeguardClock *self, const SafeguardMoment *moment);
 /* The first pause that is recorded while the clock runs though its source allows none. */
 gboolean safeguard_clock_find_vain_pause (SafeguardClock *self, SafeguardMoment *out);
@@ -149,8 +147,7 @@ gboolean safeguard_clock_find_vain_pause (SafeguardClock *self, SafeguardMoment 
 gboolean safeguard_clock_is_before_window (SafeguardClock *self);
 /* Since when the clock is paused; FALSE unless that is its state. */
 gboolean safeguard_clock_get_paused_since (SafeguardClock *self, SafeguardMoment *out);
-/* The days on which the clock's limit was relaxed, if its due day lies in them and it is a duty not
- * done in time; borrowed, else NULL. */
+/* The relaxation that covers a missed duty's due date. Borrowed, or NULL. */
 const SafeguardRelaxation *safeguard_clock_find_relaxation (SafeguardClock *self);
 /* Writes the clock as one JSON object; @with_days adds the explanation of its due day. */
 void safeguard_clock_write (SafeguardClock *clock, SafeguardJson *builder, gboolean with_days);

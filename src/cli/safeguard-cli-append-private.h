@@ -5,17 +5,17 @@
 
 #include "safeguard-output-private.h"
 
-/* A FILE that is written to whole or not at all: whoever else wants to waits, or is told. */
+/* A locked file that is written completely or not at all. Other writers wait, or get an error. */
 typedef struct _SafeguardHeldFile SafeguardHeldFile;
 
-/* Waits until nobody else holds it, and makes it if it is not there. NULL with FILE_UNWRITABLE. */
+/* Waits for the lock, and creates the file if necessary. Returns NULL with FILE_UNWRITABLE. */
 SafeguardHeldFile *safeguard_held_file_new (const char *path, GError **error);
-/* Lets go of it; what was made and not written to is taken away again. */
+/* Releases the lock. A newly created file is removed if nothing was written. */
 void safeguard_held_file_free (SafeguardHeldFile *self);
-/* All that it holds; (transfer full). NULL with FILE_UNREADABLE. */
+/* Reads the whole file. Returns NULL with FILE_UNREADABLE. (transfer full) */
 GBytes *safeguard_held_file_read (SafeguardHeldFile *self, GError **error);
-/* Puts @content in its place at once, with the same permissions; or leaves it as it was, with
- * FILE_UNWRITABLE. */
+/* Replaces the content atomically, keeping the permissions. On FILE_UNWRITABLE, the file is
+ * unchanged. */
 gboolean safeguard_held_file_replace (SafeguardHeldFile *self, GBytes *content, GError **error);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardHeldFile, safeguard_held_file_free)

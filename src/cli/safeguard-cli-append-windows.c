@@ -6,10 +6,10 @@
 
 #include "safeguard-file-private.h"
 
-/* Whoever holds a file has another one open beside it, which goes when the program ends, however it
- * ends. A file that is open itself could not be replaced. */
-#define WAIT 50        /* milliseconds */
-#define MOST_WAITS 600 /* for others who hold the file */
+/* The lock is a separate file, because an open file cannot be replaced. It is deleted however the
+ * program ends. */
+#define WAIT 50       /* milliseconds */
+#define MAX_WAITS 600 /* for others who hold the file */
 #define FEW_WAITS                                                                                  \
   20 /* for a lock that is just going, which looks like a folder that takes none                   \
       */
@@ -37,7 +37,7 @@ wait_for_lock (GFile *file, DWORD *why)
 
   g_autofree gunichar2 *path = g_utf8_to_utf16 (g_file_peek_path (beside), -1, NULL, NULL, NULL);
 
-  for (guint n = 0; n < MOST_WAITS; n++)
+  for (guint n = 0; n < MAX_WAITS; n++)
     {
       HANDLE lock = CreateFileW ((const wchar_t *)path, GENERIC_WRITE, 0, NULL, OPEN_ALWAYS,
                                  FILE_ATTRIBUTE_HIDDEN | FILE_FLAG_DELETE_ON_CLOSE, NULL);
@@ -52,7 +52,7 @@ wait_for_lock (GFile *file, DWORD *why)
   return INVALID_HANDLE_VALUE;
 }
 
-/* The tag of what is there now, or NULL. */
+/* The file's current tag, or NULL. */
 static char *
 tag_of (GFile *file)
 {

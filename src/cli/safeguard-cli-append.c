@@ -13,8 +13,8 @@
 
 #include "safeguard-file-private.h"
 
-/* So many programs may wait for one file. */
-#define MOST_BEFORE 1000
+/* This many programs can wait for one file. */
+#define MAX_BEFORE 1000
 
 struct _SafeguardHeldFile
 {
@@ -56,12 +56,12 @@ safeguard_held_file_new (const char *path, GError **error)
   g_autoptr (SafeguardHeldFile) self = g_new0 (SafeguardHeldFile, 1);
 
   self->path = g_strdup (path);
-  /* Whoever waited finds another file in its place, or none, once for each who was before. */
+  /* Each earlier writer may replace or remove the file while we wait, so try again each time. */
   guint n_before = 0;
 
-  while (n_before < MOST_BEFORE && open_file (self))
+  while (n_before < MAX_BEFORE && open_file (self))
     {
-      /* Where the file system has no locks, who wrote meanwhile is seen at the end. */
+      /* If the file system has no locks, other writers are detected at the end. */
       while (flock (self->file, LOCK_EX) != 0 && errno == EINTR)
         ;
       free (self->real);
@@ -79,8 +79,8 @@ safeguard_held_file_new (const char *path, GError **error)
       n_before++;
     }
   safeguard_output_fail (
-      path, n_before < MOST_BEFORE ? g_strerror (errno) : "another program keeps replacing it",
-      NULL, error);
+      path, n_before < MAX_BEFORE ? g_strerror (errno) : "another program keeps replacing it", NULL,
+      error);
 
   return NULL;
 }
@@ -103,9 +103,9 @@ safeguard_held_file_read (SafeguardHeldFile *self, GError **error)
   return safeguard_file_read (self->real, G_MAXSIZE, error);
 }
 
-/* --- putting another in its place */
+/* --- replacing the file */
 
-/* Somebody who asks for no lock, such as a shell that appends. */
+/* Detects a writer that takes no lock, such as a shell that appends. */
 static gboolean
 has_changed (const SafeguardHeldFile *self)
 {

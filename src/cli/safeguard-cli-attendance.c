@@ -34,7 +34,7 @@ minimum_in_words (JsonObject *seat)
                            : g_strdup ("-");
 }
 
-/* What is true of a seat, in a line that others may share. */
+/* Describes a member, in words that other members may share. */
 static char *
 say_of_seat (JsonObject *seat)
 {
@@ -60,11 +60,11 @@ say_of_seat (JsonObject *seat)
       json_object_get_int_member (seat, "planned") > 0 ? "; cannot miss any more meetings" : "");
 }
 
-/* So much stands on the first screen; --explain has the table. */
-#define MOST_NAMES 5
-#define MOST_LINES 3
+/* The summary lists this many. --explain has the whole table. */
+#define MAX_NAMES 5
+#define MAX_LINES 3
 
-/* The seats in @state, each line once with all seats that it is true of. */
+/* Prints the members in @state, grouping those with the same description. */
 static void
 print_group (JsonObject *result, const char *state, SafeguardPage *page)
 {
@@ -81,7 +81,7 @@ print_group (JsonObject *result, const char *state, SafeguardPage *page)
       if (g_strcmp0 (safeguard_json_text (first, "reachable"), state) != 0
           || g_ptr_array_find_with_equal_func (told, line, g_str_equal, NULL))
         continue;
-      if (told->len >= MOST_LINES)
+      if (told->len >= MAX_LINES)
         {
           more++;
           continue;
@@ -91,12 +91,12 @@ print_group (JsonObject *result, const char *state, SafeguardPage *page)
           JsonObject *seat = safeguard_json_element (result, "seats", j);
           g_autofree char *other = say_of_seat (seat);
 
-          if (strcmp (line, other) == 0 && ++same <= MOST_NAMES)
+          if (strcmp (line, other) == 0 && ++same <= MAX_NAMES)
             g_string_append_printf (names, "%s%s", same > 1 ? "; " : "",
                                     safeguard_json_text (seat, "name"));
         }
-      if (same > MOST_NAMES)
-        g_string_append_printf (names, "; and %u more", same - MOST_NAMES);
+      if (same > MAX_NAMES)
+        g_string_append_printf (names, "; and %u more", same - MAX_NAMES);
 
       g_autofree char *what = g_strconcat (line, ":", NULL);
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  * ", what);

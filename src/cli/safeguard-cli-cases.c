@@ -14,8 +14,8 @@
 #include "safeguard-lines-private.h"
 #include "safeguard-request-private.h"
 
-/* Many cases, a JSON value a line or all in one JSON list: each is judged by itself, in order, in
- * one process. One that is refused spoils no other. */
+/* Evaluates many cases in order, from JSON Lines or one JSON list. A rejected case does not affect
+ * the others. */
 
 #define LIST_OF_CASES "[{"
 
@@ -30,7 +30,7 @@ is_blank (const char *line, gsize length)
 gboolean
 safeguard_cli_holds_cases (const char *file)
 {
-  /* A pipe with a name cannot be read twice: it is left to the reader of one case. */
+  /* A named pipe cannot be read twice, so treat it as one case. */
   g_autoptr (GDataInputStream) input
       = strcmp (file, "-") == 0 || g_file_test (file, G_FILE_TEST_IS_REGULAR)
             ? safeguard_cli_open_input (file, NULL)
@@ -45,7 +45,7 @@ safeguard_cli_holds_cases (const char *file)
   return first != NULL && safeguard_lines_are_records (first, strlen (first), next);
 }
 
-/* "present[0]: ", where in its line something is wrong; (transfer full) */
+/* The position of an error in its line, such as "present[0]: ". (transfer full) */
 static char *
 path_of (JsonObject *error)
 {
@@ -66,7 +66,7 @@ is_of_role (JsonObject *error)
 /* @number is the line of the case, or 0 if the error is about an option. Each remedy is shown once.
  */
 static void
-complain (JsonObject *error, guint number, GHashTable *remedies)
+print_error (JsonObject *error, guint number, GHashTable *remedies)
 {
   g_autofree char *source = number > 0 ? g_strdup_printf ("line %u", number) : g_strdup ("request");
   JsonObject *at = safeguard_json_object (error, "at");
@@ -81,8 +81,8 @@ complain (JsonObject *error, guint number, GHashTable *remedies)
   safeguard_page_close (&page, stderr);
 }
 
-/* Whoever works through a list is to miss nobody: one whom no rule could judge is the first to look
- * at, after those of whom danger is named, also beside an answer. (transfer full) */
+/* Nobody in a list must be missed. Any danger comes first, even if the case has an answer, and then
+ * cases that could not be evaluated. (transfer full) */
 static char *
 say (JsonObject *answer)
 {
@@ -109,7 +109,7 @@ say (JsonObject *answer)
              : g_strdup (safeguard_json_text (summary, "short"));
 }
 
-/* What the answer is silent on, behind it. (transfer full) */
+/* Describes the input that the answer left out. (transfer full) */
 static char *
 say_left_out (JsonObject *answer)
 {
@@ -127,7 +127,7 @@ say_left_out (JsonObject *answer)
   return g_string_free (text, FALSE);
 }
 
-/* What is asked of every case. */
+/* The request that all the cases share. */
 typedef struct
 {
   SafeguardCommand *command;
@@ -135,18 +135,18 @@ typedef struct
   char *request;
   SafeguardDocument *read; /* the request, for all cases; NULL: it cannot be read */
   gint64 minute;           /* in which the request was written */
-  const GError *failure;   /* why no case can be judged; NULL: each can */
-  char *notice;            /* that was said last: whose rules answer */
+  const GError *failure;   /* an error that affects every case, or NULL */
+  char *notice;            /* the last notice about whose rules apply */
   gboolean has_told_role;  /* that --as is wrong */
   gboolean prints_to_terminal;
   GPtrArray *lines;     /* of Line, for people */
   GHashTable *remedies; /* that have been shown */
 } Asked;
 
-/* What people read of a case. */
+/* One case's line of output. */
 typedef struct
 {
-  guint rank; /* the less, the sooner somebody acts */
+  guint rank; /* lower is more urgent */
   char *text;
 } Line;
 
@@ -157,7 +157,7 @@ line_free (Line *line)
   g_free (line);
 }
 
-/* Whose rules answer stands above all cases; a child whom no rule could judge comes right after
+/* The notice about the rules comes first. A case that could not be evaluated comes straight after
  * danger. */
 enum
 {
@@ -170,7 +170,7 @@ enum
 static void
 take_line (Asked *asked, guint rank, char *text)
 {
-  /* Nobody in danger waits for the end of a list. */
+  /* Danger is printed immediately. */
   if (rank <= RANK_DANGER)
     {
       safeguard_cli_print_line (stdout, "%s", text);
@@ -207,7 +207,7 @@ compare_lines (gconstpointer a, gconstpointer b)
   return one->rank < other->rank ? -1 : one->rank > other->rank;
 }
 
-/* The child who needs somebody first stands first; else they stay in the order of the file. */
+/* The most urgent case comes first. Ties keep the file's order. */
 static void
 print_lines (Asked *asked)
 {
@@ -216,7 +216,7 @@ print_lines (Asked *asked)
     safeguard_cli_print_line (stdout, "%s", ((Line *)g_ptr_array_index (asked->lines, i))->text);
 }
 
-/* Said once, above the first case that they answer. */
+/* Prints a notice once, above the first case that it applies to. */
 static void
 print_notice (Asked *asked, JsonObject *answer)
 {
@@ -256,21 +256,21 @@ print_one (Asked *asked, const char *id, guint number, JsonNode *node)
   take_line (
       asked, rank_of (answer),
       g_strconcat (name, ": ", said, stop, left_out, newest != NULL ? " " : NULL, newest, NULL));
-  /* What refuses all of them is said once. */
+  /* An error that affects every case is printed once. */
   if (is_of_role (error))
     {
       if (!asked->has_told_role)
-        complain (error, 0, asked->remedies);
+        print_error (error, 0, asked->remedies);
       asked->has_told_role = TRUE;
     }
   else if (error != NULL && asked->failure == NULL)
-    complain (error, number, asked->remedies);
+    print_error (error, number, asked->remedies);
 
   return error == NULL;
 }
 
-/* The request says which day it is. Cases may come in for longer than that, and every day begins
- * with a minute. */
+/* The request includes today's date. Input may continue past midnight, so it is rewritten each
+ * minute. */
 static const char *
 write_request (Asked *asked)
 {
@@ -292,7 +292,7 @@ write_request (Asked *asked)
   return asked->request;
 }
 
-/* The line goes to the reader as the bytes that it is. */
+/* The line's bytes are passed to the parser unchanged. */
 static gboolean
 judge_line (Asked *asked, char *line, gsize length, guint number)
 {
@@ -327,7 +327,7 @@ judge_line (Asked *asked, char *line, gsize length, guint number)
   return !safeguard_door_line_is_error (text);
 }
 
-/* Where a value of a list ends: at the comma or the bracket behind it. */
+/* Finds the comma or bracket after a value in a list. */
 static const char *
 end_of_value (const char *from, const char *end)
 {
@@ -372,7 +372,7 @@ count_lines (const char *from, const char *end)
   return n;
 }
 
-/* What stands behind the last case of a list; TRUE if that is its end. */
+/* Whether the list ends properly after its last case. */
 static gboolean
 check_end (const char *from, const char *end, guint line)
 {

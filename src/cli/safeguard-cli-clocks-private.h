@@ -3,7 +3,8 @@
 
 #include "safeguard-cli-private.h"
 
-/* "overdue, 9 working days late": empty where no moment was asked for; (transfer full) */
+/* Such as "overdue, 9 working days late". It is empty if the request gave no time.
+ * (transfer full) */
 char *safeguard_cli_clock_state (JsonObject *clock);
-/* How else the documents can be read, a row each; nothing if there is one reading only. */
+/* Prints a row for each other reading of the documents, if there are any. */
 void safeguard_cli_print_readings (JsonObject *clock, SafeguardPage *page);

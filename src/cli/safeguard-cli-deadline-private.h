@@ -5,6 +5,6 @@
 
 /* The finding with that code, or NULL. */
 JsonObject *safeguard_cli_find_finding (JsonObject *answer, const char *code);
-/* For people an answer speaks for this moment, unless they name another: "late" has no meaning
- * without one. Programs name it. */
+/* Text output is as at now by default, because "late" needs a time. Programs must give their
+ * own. */
 void safeguard_cli_speak_for_now (SafeguardCommand *command);

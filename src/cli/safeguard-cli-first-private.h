@@ -3,20 +3,19 @@
 
 #include "safeguard-cli-private.h"
 
-/* What people read at once: no answer is longer, unless --explain asks for everything. */
+/* The most lines in an answer without --explain. */
 #define SAFEGUARD_FIRST_SCREEN 25
 
-/* How many lines stand on the page since it was @from bytes long. */
+/* The number of lines added since the page was @from bytes long. */
 guint safeguard_page_count_lines (const SafeguardPage *self, gsize from);
-/* One line, the end of @text left out where it does not fit; what names a record stands in @first.
- */
+/* Prints one line, shortening @text to fit. @first identifies the record. */
 void safeguard_page_short (SafeguardPage *self, const char *first, const char *text);
 /* "  and 12 more"; nothing if @n is 0. @what may be NULL: "and 12 more due later". */
 void safeguard_page_more (SafeguardPage *self, guint n, const char *what);
-/* Leaves out the end of what does not fit on the first screen with @below lines still to come, and
- * says how much that is. */
+/* Cuts the page to the summary's length, leaving room for @below more lines, and says how much was
+ * cut. */
 void safeguard_page_cut (SafeguardPage *self, guint below);
-/* Whether the whole answer, which @print writes, fits on the first screen; if so it is there. */
+/* Prints the whole answer with @print if it fits the summary's length. Returns whether it did. */
 typedef void (*SafeguardPrintWhole) (JsonObject *answer, SafeguardPage *page);
 gboolean
 safeguard_page_try_whole (SafeguardPage *self, JsonObject *answer, SafeguardPrintWhole print);

@@ -12,7 +12,7 @@ safeguard_page_count_lines (const SafeguardPage *self, gsize from)
   return n;
 }
 
-/* So much of a text is shown beside what is never cut, even if the line grows too long. */
+/* At least this much of a text is shown, even if the line becomes too long. */
 #define LEAST_TEXT 20
 
 void

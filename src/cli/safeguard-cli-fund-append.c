@@ -9,7 +9,7 @@
 
 /* Events written into the file of a fund, rather than to standard output. */
 
-/* What the answer says is to be appended, as JSON texts; (transfer full), ends in NULL. */
+/* The events that the answer says to append, as JSON strings ending in NULL. (transfer full) */
 static char **
 list_events (JsonObject *answer)
 {
@@ -50,8 +50,8 @@ write_events (SafeguardHeldFile *file, const char *name, JsonObject *answer, GEr
   return after != NULL && safeguard_held_file_replace (file, after, error);
 }
 
-/* It is held from before it is read until it is written: of two imports at once, the second sees
- * what the first added. */
+/* The file is locked from reading to writing, so that the second of two imports sees the first's
+ * events. */
 int
 safeguard_cli_append_answer (SafeguardCommand *command,
                              const char *path,

@@ -16,10 +16,10 @@ static const GOptionEntry option_entries[] = {
     {NULL},
 };
 
-/* How many lines are named beside the first that has the same fault. */
+/* How many more lines with the same error are listed. */
 #define MAX_LINES 10
 
-/* Rows with one fault, by the first of them. */
+/* Rows with the same error, grouped under the first. */
 typedef struct
 {
   JsonObject *first;

@@ -4,8 +4,8 @@
 #include "safeguard-cli-private.h"
 #include "safeguard-fund-text-private.h"
 
-/* The verbs of the fund whose answer is to be appended to a FILE of one event a line: standard
- * output holds such lines and nothing else. */
+/* Fund commands that make events to append. Their standard output has only those events, one per
+ * line. */
 
 extern const GOptionEntry safeguard_cli_fund_options[];       /* --fund and --append */
 extern const GOptionEntry safeguard_cli_fund_force_options[]; /* a --force that does nothing */
@@ -16,7 +16,7 @@ const char *safeguard_cli_get_fund_file (void);
 char *safeguard_cli_write_event (JsonObject *event);
 /* Prints nothing with --append, which writes the event into the fund instead. */
 void safeguard_cli_print_event (JsonObject *event, SafeguardPage *page);
-/* About one argument and a policy; @files ends in NULL. Returns the exit status. */
+/* Runs a command with one argument and a policy. @files ends in NULL. Returns the exit status. */
 int safeguard_cli_ask_fund (SafeguardCommand *command,
                             const char *const *files,
                             SafeguardCliPrint print);
@@ -28,5 +28,5 @@ int safeguard_cli_append_answer (SafeguardCommand *command,
                                  const char *const *files,
                                  SafeguardCliPrint print);
 
-/* "1,234.56": amounts stand one below another. (transfer full) */
+/* Formats an amount for a column, as "1,234.56". (transfer full) */
 char *safeguard_cli_pounds (gint64 pence);

@@ -60,7 +60,7 @@ describe_before (JsonObject *before)
                      : NULL;
 }
 
-/* What nobody can work out, for no document says it. */
+/* Prints what the documents leave open. */
 static void
 print_open (JsonObject *answer, SafeguardPage *page)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-private.h"
 
-/* What a partnership holds and owes, of an answer of `policy show`. */
+/* Prints a partnership's resources and duties for `policy show`. */
 
 static char *
 partner_or_not (JsonObject *agency, const char *member)
@@ -85,7 +85,7 @@ print_decisions (JsonObject *answer, gboolean remarks, SafeguardPage *page)
                        "decisions");
 }
 
-/* Somebody who asks for one of these is told that there is none. */
+/* Says so if the requested section is empty. */
 static void
 print_absence (JsonObject *answer, SafeguardPage *page)
 {

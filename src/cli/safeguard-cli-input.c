@@ -16,7 +16,7 @@ decode (GInputStream *bytes)
   gsize size = 0;
   gssize added = 1;
 
-  /* What cannot be read is told by whoever reads it. */
+  /* The real read will report any error. */
   while (size < 4 && added > 0)
     {
       added = g_buffered_input_stream_fill (buffer, -1, NULL, NULL);
@@ -38,7 +38,7 @@ decode (GInputStream *bytes)
 GDataInputStream *
 safeguard_cli_open_input (const char *file, GError **error)
 {
-  /* One for the whole run: what has been looked at ahead stands in its buffer. */
+  /* There is one stream for the whole run, because its buffer has the bytes that were peeked at. */
   static GDataInputStream *standard = NULL;
 
   if (strcmp (file, "-") != 0)
@@ -66,8 +66,8 @@ skip_blank (const char *text, gsize from, gsize size)
   return from;
 }
 
-/* Where the first line that holds something ends, and where the next one begins; FALSE if what has
- * been read does not tell. */
+/* Finds the end of the first line that is not blank, and the start of the next. Returns FALSE if
+ * more input is needed. */
 static gboolean
 find_second (const char *text, gsize size, gsize *end, gsize *next)
 {
@@ -102,7 +102,7 @@ safeguard_cli_peek_line (GDataInputStream *input, gsize limit, char *follows)
         return NULL;
       if (size == g_buffered_input_stream_get_buffer_size (buffer))
         g_buffered_input_stream_set_buffer_size (buffer, size * 2);
-      /* What cannot be read is told by whoever reads it. */
+      /* The real read will report any error. */
       if (g_buffered_input_stream_fill (buffer, -1, NULL, NULL) <= 0)
         return NULL;
     }
@@ -128,7 +128,7 @@ safeguard_cli_begins_with (GDataInputStream *input, const char *signs)
         return signs[seen] == '\0';
       if (size == g_buffered_input_stream_get_buffer_size (buffer))
         g_buffered_input_stream_set_buffer_size (buffer, size * 2);
-      /* What cannot be read is told by whoever reads it. */
+      /* The real read will report any error. */
       if (g_buffered_input_stream_fill (buffer, -1, NULL, NULL) <= 0)
         return FALSE;
     }

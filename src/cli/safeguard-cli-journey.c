@@ -20,9 +20,9 @@ static const GOptionEntry option_entries[] = {
     {NULL},
 };
 
-/* Of each list on the first screen. */
+/* The length of each list in the summary. */
 #define A_FEW 3
-#define MOST_LEVELS 6
+#define MAX_LEVELS 6
 
 /* --- the first screen */
 
@@ -50,7 +50,7 @@ head (JsonObject *result)
   if (level == NULL)
     return g_strdup_printf ("%s: no contact or referral is recorded", name);
 
-  /* Of what began today there is no length to tell. */
+  /* An episode that began today has no length yet. */
   if (strcmp (length, "0 days") == 0)
     return g_strdup_printf ("%s: %s since %s", name, level, since);
 
@@ -62,7 +62,7 @@ print_late (JsonObject *result, SafeguardPage *page)
 {
   guint n = safeguard_json_length (result, "late");
 
-  /* The latest are what somebody can still learn from. */
+  /* Show the latest, which are the most useful to learn from. */
   for (guint i = n > A_FEW ? n - A_FEW : 0; i < n; i++)
     {
       JsonObject *late = safeguard_json_element (result, "late", i);
@@ -139,8 +139,7 @@ print_levels (JsonObject *result, const char *name, guint most, SafeguardPage *p
                         rows);
 }
 
-/* What the record itself leaves unclear: an event that was left out, or put where it may not
- * belong. */
+/* Reports events that were left out, or that may be in the wrong episode. */
 static void
 print_doubts (JsonObject *answer, SafeguardPage *page)
 {
@@ -198,7 +197,7 @@ print_rest (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   print_late (result, page);
   print_unknown (result, page);
   print_doubts (answer, page);
-  print_levels (result, "levels", command->explain ? G_MAXUINT : MOST_LEVELS, page);
+  print_levels (result, "levels", command->explain ? G_MAXUINT : MAX_LEVELS, page);
   if (command->explain)
     print_levels (result, "episodes", G_MAXUINT, page);
   safeguard_cli_print_rest (command, answer, page);

@@ -4,7 +4,7 @@
 #include "safeguard-cli-page-private.h"
 #include "safeguard-cli-private.h"
 
-/* Whether the arguments of a verb are a note in somebody's own words: none of them names a file. */
+/* Whether a command's arguments are a note, because none of them names a file. */
 gboolean safeguard_cli_is_note (char *const *rest);
 /* Answers a note. At a terminal it first asks about each suggestion. Returns the exit status. */
 int safeguard_cli_ask_note (SafeguardCommand *command, SafeguardCliPrint print);

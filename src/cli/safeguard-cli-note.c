@@ -5,7 +5,7 @@
 
 #include "safeguard-json-private.h"
 
-/* What somebody writes of a child, in place of a file. */
+/* Accepts a note about a child instead of a file. */
 
 /* A name without blanks that has a slash or a known ending is a file. */
 static gboolean
@@ -26,7 +26,7 @@ names_file (const char *text)
   return strpbrk (text, "/\\") != NULL;
 }
 
-/* A file may have no ending, and among the words of a note may stand "him/her". */
+/* A file may have no extension, and a note may contain a slash, as in "him/her". */
 gboolean
 safeguard_cli_is_note (char *const *rest)
 {

@@ -3,9 +3,9 @@
 
 #include "safeguard-cli-private.h"
 
-/* Where the answer goes of a verb that reads somebody's files itself. */
+/* Output for the commands that read a user's files themselves. */
 
-/* Tells @error, in JSON if that was asked for. Returns the exit status. */
+/* Prints @error, as JSON if requested. Returns the exit status. */
 int safeguard_command_refuse (SafeguardCommand *command, const GError *error);
 /* Returns the exit status. */
 int safeguard_cli_print_csv (const char *text);

@@ -21,8 +21,8 @@ safeguard_command_refuse (SafeguardCommand *command, const GError *error)
   return SAFEGUARD_EXIT_REFUSED;
 }
 
-/* Excel takes a file for UTF-8 by its mark of byte order alone. Another program that reads it from
- * here knows its encoding, and text in ASCII needs none. */
+/* Excel recognises UTF-8 only by its byte order mark. A program that reads from a pipe does not
+ * need one, and nor does ASCII. */
 int
 safeguard_cli_print_csv (const char *text)
 {

@@ -9,7 +9,7 @@
 /* What was read last stays until the process ends, which frees it faster than we could. */
 static SafeguardCatalogue *loaded;
 
-/* The shell makes the file that is printed into before the command runs: it is no pack as yet. */
+/* The shell creates the output file before the command runs, so it is not a pack yet. */
 static SafeguardCatalogue *
 load (SafeguardCommand *self, GError **error)
 {
@@ -51,7 +51,7 @@ safeguard_command_open (SafeguardCommand *self, GError **error)
 {
   g_autoptr (SafeguardCatalogue) catalogue = safeguard_command_load (self, error);
 
-  /* Packs that cannot be read refuse every question, and hide no danger. */
+  /* If the packs cannot be read, every request fails, but danger must still be reported. */
   if (catalogue == NULL)
     catalogue = safeguard_catalogue_new (NULL, NULL);
 

@@ -10,8 +10,8 @@ typedef struct
   GString *text;
   gboolean colour;
   glong width;
-  gboolean alarmed;     /* it says already that somebody is in danger */
-  gboolean summarised;  /* the first screen of the answer stands there */
+  gboolean alarmed;     /* the warning about danger has been printed */
+  gboolean summarised;  /* the summary has been printed */
   guint32 continued;    /* bit n is set if line n, from 0, continues the question above it */
   guint n_advice_lines; /* the lines at the top that are never cut */
   gboolean shows_all_steps;
@@ -27,13 +27,13 @@ typedef enum
 
 /* Colour only where a terminal shows it and NO_COLOR is not set (no-color.org). */
 void safeguard_page_open (SafeguardPage *self, FILE *stream);
-/* FALSE if the stream does not take it. */
+/* Returns FALSE if writing fails. */
 gboolean safeguard_page_close (SafeguardPage *self, FILE *stream);
-/* A line by itself, where an answer is no page. What it quotes is shown as on one. */
+/* Prints one line without a page. Quoted text is cleaned in the same way. */
 void safeguard_cli_print_line (FILE *stream, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void safeguard_page_break (SafeguardPage *self);
 void safeguard_page_heading (SafeguardPage *self, const char *text);
-/* One line, however long: what other programs look for is not torn apart. */
+/* Prints one line without wrapping, so that programs can search for it. */
 void safeguard_page_line (SafeguardPage *self, SafeguardTone tone, const char *text);
 /* Wraps @text; @first is what its first line begins with, the others are indented as far. */
 void safeguard_page_paragraph (SafeguardPage *self,
@@ -42,9 +42,9 @@ void safeguard_page_paragraph (SafeguardPage *self,
                                const char *text);
 /* One "name   value" line; nothing if @value is NULL. */
 void safeguard_page_field (SafeguardPage *self, const char *name, const char *value);
-/* One column of a table: what stands above it, and the member of each row that is in it, as its
- * text or as @cell writes it, such as safeguard_json_moment(). A cell without a text is a dash. One
- * that is @whole does not wrap: people look records up by what it says. */
+/* A table's column: its heading, and the member of each row to show. @cell can format it, as
+ * safeguard_json_moment() does. An empty cell is a dash. A @whole column never wraps, because
+ * people use it to look up records. */
 typedef struct
 {
   const char *heading;
@@ -52,15 +52,14 @@ typedef struct
   char *(*cell) (JsonObject *row, const char *member);
   gboolean whole;
 } SafeguardColumn;
-/* A row for each object of @rows, below @heading unless that is NULL; nothing if there is none.
- * @columns ends in one without a heading. A column that holds nothing, or dashes alone, is left
- * out; the others wrap, at a blank or behind a hyphen, until the table fits, those first that make
- * it the least longer. */
+/* Prints a row for each object in @rows, if there are any, below the optional @heading. The last of
+ * @columns has no heading. Empty columns are left out. Others wrap at spaces or hyphens until the
+ * table fits, starting with those that add the fewest lines. */
 void safeguard_page_table (SafeguardPage *self,
                            const char *heading,
                            const SafeguardColumn *columns,
                            GPtrArray *rows);
-/* As table, of the list that @object has under @name. */
+/* The same for the list under @name in @object. */
 void safeguard_page_list (SafeguardPage *self,
                           const char *heading,
                           const SafeguardColumn *columns,
@@ -78,7 +77,7 @@ char *safeguard_json_node_to_text (JsonNode *root);
 gboolean safeguard_json_node_print (JsonNode *root, FILE *stream);
 char *safeguard_json_node_to_line (JsonNode *root);
 
-/* What an answer holds: NULL or empty where it has null or nothing. */
+/* These read an answer's members. A null or missing member gives NULL or an empty value. */
 const char *safeguard_json_text (JsonObject *object, const char *name);
 gboolean safeguard_json_boolean (JsonObject *object, const char *name);
 JsonObject *safeguard_json_object (JsonObject *object, const char *name);

@@ -15,7 +15,7 @@ static const GOptionEntry option_entries[] = {
     {NULL},
 };
 
-/* In the order of the answer. Of each so many get a place on the first screen before any other. */
+/* The topics in order, with how many of each get priority in the summary. */
 static const struct
 {
   const char *id;
@@ -37,8 +37,8 @@ static const struct
 };
 
 #define N_TOPICS G_N_ELEMENTS (topics)
-/* Of a list in a sentence, on the first screen. */
-#define MOST_NAMED 8
+/* The most names in one sentence of the summary. */
+#define MAX_NAMED 8
 /* Of one area: the emergency route, the front door, its numbers by day and by night, and the
  * designated officer. */
 #define CONTACTS_FIRST 5
@@ -112,12 +112,12 @@ print_change (JsonObject *change, gboolean explain, SafeguardPage *page)
   safeguard_cli_print_sources (was, "before", page);
 }
 
-/* "Kent, Leeds and 12 more", of what @name makes of each; NULL of none. */
+/* Such as "Kent, Leeds and 12 more", using @name for each item. Returns NULL for an empty list. */
 static char *
 list_some (const Layout *self, const char *list, char *(*name) (JsonObject *, JsonObject *))
 {
   guint all = safeguard_json_length (self->answer, list);
-  guint n = self->explain || all <= MOST_NAMED ? all : MOST_NAMED - 1;
+  guint n = self->explain || all <= MAX_NAMED ? all : MAX_NAMED - 1;
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < n; i++)
@@ -208,7 +208,7 @@ print_sentence (SafeguardPage *page, const char *begins, const char *text)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", whole);
 }
 
-/* What is only counted. */
+/* Counts the changes that are not listed. */
 static void
 print_rest (const Layout *self, SafeguardPage *page)
 {

@@ -7,7 +7,7 @@
 
 #include "safeguard-authorities-private.h"
 
-#define MOST_AREAS 3
+#define MAX_AREAS 3
 
 static void
 add_count (GString *text, guint n, const char *one, const char *many)
@@ -18,7 +18,7 @@ add_count (GString *text, guint n, const char *one, const char *many)
 
 /* "24 time limits, 3 other rules; in every area" (transfer full) */
 static char *
-say_what_rests (JsonObject *document)
+describe_dependants (JsonObject *document)
 {
   GString *text = g_string_new (NULL);
   guint n = safeguard_json_length (document, "rules"),
@@ -39,7 +39,7 @@ say_what_rests (JsonObject *document)
              text->len > 0 ? "other rules" : "rules");
   if (safeguard_json_boolean (document, "every_area"))
     g_string_append (text, "; in every area");
-  else if (n_areas > MOST_AREAS)
+  else if (n_areas > MAX_AREAS)
     g_string_append_printf (text, "; in %u areas", n_areas);
   else
     for (guint i = 0; i < n_areas; i++)
@@ -90,7 +90,7 @@ static void
 print_document (JsonObject *document, guint number, SafeguardPage *page)
 {
   g_autofree char *first = g_strdup_printf ("%u. ", number);
-  g_autofree char *rests = say_what_rests (document), *why = say_why (document);
+  g_autofree char *rests = describe_dependants (document), *why = say_why (document);
   const char *url = safeguard_json_text (document, "url");
 
   safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, first,

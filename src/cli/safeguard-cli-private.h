@@ -12,7 +12,7 @@
 #define SAFEGUARD_EXIT_REFUSED 1
 #define SAFEGUARD_EXIT_MISUSED 2
 
-/* No number that --threshold could mean. */
+/* A value that --threshold can never have. */
 #define SAFEGUARD_NO_THRESHOLD G_MININT
 
 #define SAFEGUARD_CLI_MAX_OPTION_GROUPS 12
@@ -23,7 +23,7 @@ typedef struct _SafeguardCommand SafeguardCommand;
 typedef struct
 {
   const char *name; /* as typed: "policy show" */
-  const char *ask;  /* the door's name of it */
+  const char *ask;  /* its request type */
   const char *arguments;
   const char *summary;
   const char *details; /* what FILE holds, and examples */
@@ -74,7 +74,7 @@ struct _SafeguardCommand
   /* How to ask, and how to print the answer. */
   gboolean national;      /* no area was named, and the verb needs none */
   gboolean at_is_default; /* --at was not given, and `at` is the current time */
-  gboolean first_screen;  /* no more of a ruling is printed */
+  gboolean first_screen;  /* only the summary is printed */
   gboolean prints_file;   /* standard output is for a program, so notices go to stderr */
   /* The keys of the request whose values were typed as arguments instead of options. */
   SafeguardCliArgument arguments[2];
@@ -128,17 +128,17 @@ gboolean safeguard_command_check_arguments (SafeguardCommand *self, guint least,
 /* As check_arguments, and that there is a --policy. */
 gboolean safeguard_command_check_policy (SafeguardCommand *self, guint least, guint most);
 
-/* The request, begun with what all verbs have in common. */
+/* Starts a request with the members that all commands share. */
 SafeguardJson *safeguard_command_begin (SafeguardCommand *self);
-/* People get what can be said without what cannot be read of a contact; a program is refused. */
+/* Text output skips the unreadable parts of a contact. Programs get an error instead. */
 void safeguard_command_leave_out (SafeguardCommand *self, SafeguardJson *request);
 /* Adds a text to the request; nothing if it is NULL. */
 void safeguard_command_add (SafeguardJson *request, const char *name, const char *value);
-/* The packs that were given, and those of the library; NULL with an error, as where one is to be
- * signed and is not. */
+/* Loads the given and bundled packs. Returns NULL with an error, for example if a required
+ * signature is missing. */
 SafeguardCatalogue *safeguard_command_load (SafeguardCommand *self, GError **error);
-/* A door to the same; with an error, one that can only refuse, and still tells of danger. NULL if
- * there is none at all. */
+/* Opens the JSON interface with those packs. After an error, it rejects every request but still
+ * reports danger. Returns NULL if even that fails. */
 SafeguardDoor *safeguard_command_open (SafeguardCommand *self, GError **error);
 /* When all else is printed, for people: with --explain which library and packs answered, and that
  * older packs are pinned, unless the answer has said so. */
@@ -156,36 +156,35 @@ int safeguard_command_ask_files (SafeguardCommand *self,
                                  SafeguardJson *request,
                                  const char *const *files,
                                  SafeguardCliPrint print);
-/* The whole of a verb whose only argument is the FILE of a record, held against a policy. */
+/* Runs a command whose only argument is a record's file. */
 int safeguard_command_ask_record (SafeguardCommand *self, SafeguardCliPrint print);
-/* Whether somebody sits at the terminal who can be asked, ... */
+/* Whether there is a terminal at which to ask questions. */
 gboolean safeguard_cli_can_interview (void);
-/* What is typed below @question, without the blanks around it; NULL at the end of what is typed.
- * @answers says what can be typed. (transfer full) */
+/* Asks @question, with @answers as a hint. Returns the trimmed reply, or NULL at the end of input.
+ * (transfer full) */
 char *safeguard_cli_prompt (const char *question, const char *answers);
 /* Reads a typed yes, no or "not sure". Returns FALSE if @line is none of these. */
 gboolean safeguard_cli_read_reply (const char *line, SafeguardAnswer *reply);
-/* ... and asking: what matters most comes first. Returns the exit status. */
+/* Asks the questions, most important first. Returns the exit status. */
 int safeguard_cli_interview (SafeguardCommand *command, SafeguardCliPrint print);
-/* Whether the file holds more than one case, a JSON value a line, ... */
+/* Whether the file has more than one case, one per line. */
 gboolean safeguard_cli_holds_cases (const char *file);
-/* ... and judging them in order, a line each. Returns the exit status. */
+/* Evaluates the cases in order, and prints a line for each. Returns the exit status. */
 int safeguard_cli_judge_cases (SafeguardCommand *command, const char *file);
-/* Asking in two steps: what is answered, (transfer full) ... */
+/* Gets the answer without printing it. (transfer full) */
 JsonNode *
 safeguard_command_answer (SafeguardCommand *self, SafeguardJson *request, const char *file);
 JsonNode *safeguard_command_answer_files (SafeguardCommand *self,
                                           SafeguardJson *request,
                                           const char *const *files);
-/* ... and printed, a list of answers in JSON only; returns the exit status. */
+/* Prints an answer, and returns the exit status. A list of answers can only be JSON. */
 int safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliPrint print);
 
 extern const GOptionEntry safeguard_cli_second_day_options[]; /* --to */
 extern const GOptionEntry safeguard_cli_facts_options[];      /* with --as */
-/* The arguments A and B of what is put side by side, and the --facts that a verb takes beside them:
- * whether they are there, ... */
+/* Checks a comparison's arguments A and B, and any --facts. */
 gboolean safeguard_command_check_sides (SafeguardCommand *self);
-/* ... and asking about them. */
+/* Sends the request about those two sides. */
 int safeguard_command_ask_sides (SafeguardCommand *self,
                                  SafeguardJson *request,
                                  SafeguardCliPrint print);
@@ -196,7 +195,7 @@ safeguard_cli_print_difference (JsonObject *answer, JsonObject *difference, Safe
 /* The citations of one side, a line each. */
 void safeguard_cli_print_sources (JsonObject *side, const char *label, SafeguardPage *page);
 
-/* The parts of a ruling that all verbs print alike. */
+/* The parts of a result that every command prints in the same way. */
 void safeguard_cli_print_policy (JsonObject *ruling, SafeguardPage *page);
 /* "stockport, edition stockport-2019, as in force on Tue 1 Oct 2019"; (transfer full) */
 char *safeguard_cli_name_edition (JsonObject *policy);
@@ -207,31 +206,31 @@ void safeguard_cli_print_summary (JsonObject *answer, SafeguardPage *page);
 void safeguard_cli_print_questions (JsonObject *answer, SafeguardPage *page);
 /* The banner for a summary whose action is to call 999. */
 const char *safeguard_cli_name_danger (JsonObject *summary);
-/* What stands below the answer of a verb. On the first screen: what is not as it should be, and
- * whose policy it is. With --explain: findings, clocks, all questions, what is undecided, and the
- * sources. */
+/* Prints the end of an answer: any problems, and whose policy it used. --explain adds the findings,
+ * clocks, questions, undecided points and sources. */
 void
 safeguard_cli_print_ruling (SafeguardCommand *command, JsonObject *ruling, SafeguardPage *page);
 void
 safeguard_cli_print_clocks (SafeguardCommand *command, JsonObject *ruling, SafeguardPage *page);
-/* @text and the first source of @cited, in brackets behind it; (transfer full) */
+/* @text, followed by the first source of @cited in brackets. (transfer full) */
 char *safeguard_cli_with_source (const char *text, JsonObject *cited);
-/* What follows an answer that has told its findings itself: all with --explain, else the policy. */
+/* Ends an answer that has printed its own findings. It prints everything with --explain, and
+ * otherwise the policy. */
 void safeguard_cli_print_rest (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page);
 /* What overlays decide, replace and switch off, of an answer of `policy show`. */
 void safeguard_cli_print_overlays (JsonObject *answer, SafeguardPage *page);
-/* Of these what is switched off alone. */
+/* Only the rules that are switched off. */
 void safeguard_cli_print_switched_off (JsonObject *answer, SafeguardPage *page);
-/* The ladders and the life of a review, of an answer of `policy show`. */
+/* The escalation and review processes, for `policy show`. */
 void safeguard_cli_print_procedures (JsonObject *answer, SafeguardPage *page);
 /* Contacts, definitions, priorities, commitments, figures and what could not be shown. */
 void safeguard_cli_print_particulars (JsonObject *answer, SafeguardPage *page);
 void
 safeguard_cli_print_to_check (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page);
-/* Who decides what, agencies, reports, audits and money, and seats and checklists that were asked
- * for alone; of these what the answer has. */
+/* Prints whichever of these the answer has: decisions, agencies, reports, audits and money. Members
+ * and checklists are printed if they were requested alone. */
 void safeguard_cli_print_held (JsonObject *answer, gboolean remarks, SafeguardPage *page);
-/* Those of the policy, or of one seat or organisation of a partnership. */
+/* The responsibilities in a policy, or those of one member or organisation. */
 void safeguard_cli_print_responsibilities (JsonObject *answer, SafeguardPage *page);
 /* A day, and how it counts. */
 void safeguard_cli_print_day (JsonObject *day, SafeguardPage *page);

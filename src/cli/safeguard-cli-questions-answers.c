@@ -7,8 +7,7 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-output-private.h"
 
-/* What was typed to the questions of a pack, what the library makes of it, and the file in which it
- * outlasts the run. */
+/* The answers to the questions about a pack, the library's reply, and the file that saves them. */
 
 #define FORMAT "safeguard-pack-answers"
 #define VERSION 1
@@ -170,8 +169,8 @@ find_understood (const SafeguardCliAnswers *self, const char *key)
                                    : NULL;
 }
 
-/* The same answer in words that mean the same in a later run: a list may get another choice, which
- * moves the numbers, and today ends. (transfer full) (nullable) */
+/* Rewrites an answer so that it means the same in a later run. Choices may be renumbered, and
+ * "today" changes. May return NULL. (transfer full) */
 static char *
 write_lasting (JsonObject *question)
 {
@@ -253,7 +252,7 @@ safeguard_cli_answers_read (SafeguardCommand *command,
   SafeguardCliAnswers *self = make (command, options, json_object_ref (typed));
   g_autofree char *area = safeguard_cli_answers_dup_area (self);
 
-  /* A file that somebody wrote is not written over: it may have comments. */
+  /* Never overwrite a hand-written file, which may have comments. */
   if (!g_str_has_suffix (path, ENDING))
     return self;
   self->path = g_strdup (path);
@@ -290,7 +289,7 @@ safeguard_cli_answers_list_kept (const SafeguardCliAnswers *self)
   g_autoptr (GDir) folder = g_dir_open (".", 0, NULL);
   const char *name;
 
-  /* An area that is named and cannot be read is nobody's. */
+  /* An area that was given but cannot be read matches no file. */
   if (area == NULL && self->command->rest != NULL)
     return paths;
   while (folder != NULL && (name = g_dir_read_name (folder)) != NULL)
@@ -345,7 +344,7 @@ safeguard_cli_answers_keep (SafeguardCliAnswers *self, GError **error)
   if (area == NULL)
     return TRUE;
 
-  /* The first answer, or the area was corrected: the file follows it. */
+  /* Name the file after the area, which is new or has been corrected. */
   g_autofree char *path = find_free_path (area);
   g_autofree char *before = NULL;
 

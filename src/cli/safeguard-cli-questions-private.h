@@ -25,14 +25,14 @@ typedef struct
   SafeguardCommand *command;
   const SafeguardCliNewOptions *options;
   JsonObject *typed;    /* texts, by the key of their question */
-  JsonNode *reply;      /* of policy-questions to these; it may be an error */
-  GPtrArray *questions; /* of the reply in their order, and ... */
-  GPtrArray *titles;    /* ... the title of the screen of each; all borrowed */
-  char *path;           /* where they are kept; NULL: nowhere yet */
-  char *area;           /* after which that file is called; NULL if somebody chose its name */
+  JsonNode *reply;      /* from policy-questions. It may be an error */
+  GPtrArray *questions; /* in the reply's order; borrowed */
+  GPtrArray *titles;    /* each question's screen title; borrowed */
+  char *path;           /* the answers' file, or NULL */
+  char *area;           /* the area in that file's name, or NULL if the user named it */
 } SafeguardCliAnswers;
 
-/* What the command line gives is answered. */
+/* Starts with the answers from the command line. */
 SafeguardCliAnswers *safeguard_cli_answers_new (SafeguardCommand *command,
                                                 const SafeguardCliNewOptions *options);
 gboolean safeguard_cli_answers_are_from_model (const SafeguardCliAnswers *self);
@@ -48,13 +48,13 @@ SafeguardCliAnswers *safeguard_cli_answers_read (SafeguardCommand *command,
 /* The files of answers in this folder, of the area of @self if it has one; the newest first.
  * (transfer full) */
 GPtrArray *safeguard_cli_answers_list_kept (const SafeguardCliAnswers *self);
-/* Writes their file, whole or not at all, once the area is known; never over other answers. */
+/* Saves the answers atomically, once the area is known. It never overwrites other answers. */
 gboolean safeguard_cli_answers_keep (SafeguardCliAnswers *self, GError **error);
 
-/* Takes @text as the answer to @key, and returns NULL; or leaves all as it was, and returns why.
- * Either way @questions and @titles are new. (transfer full) */
+/* Sets @text as the answer to @key and returns NULL, or returns why it is invalid. Either way,
+ * @questions and @titles are replaced. (transfer full) */
 char *safeguard_cli_answers_give (SafeguardCliAnswers *self, const char *key, const char *text);
-/* Where @key is among the questions; their number if it is not, or is NULL. */
+/* The index of @key, or the number of questions if it is NULL or not found. */
 guint safeguard_cli_answers_find (const SafeguardCliAnswers *self, const char *key);
 /* A text of the reply: "next", "file" or "pack". */
 const char *safeguard_cli_answers_get (const SafeguardCliAnswers *self, const char *member);
@@ -69,12 +69,11 @@ FILE *safeguard_cli_terminal (void);
 /* A paragraph there; @first as for safeguard_page_paragraph(). */
 void safeguard_cli_say (SafeguardTone tone, const char *first, const char *format, ...)
     G_GNUC_PRINTF (3, 4);
-/* A line of text, without the blanks around it, typed below @hint; NULL at the end of what is
- * typed. (transfer full) */
+/* Reads a trimmed line below @hint. Returns NULL at the end of input. (transfer full) */
 char *safeguard_cli_read_typed (const char *hint);
 gboolean safeguard_cli_is_back (const char *line);
-/* Offers to go on with answers that were kept, which then take the place of @answers. FALSE at the
- * end of what is typed. */
+/* Offers to continue with saved answers, which then replace @answers. Returns FALSE at the end of
+ * input. */
 gboolean safeguard_cli_offer_kept (SafeguardCliAnswers **answers);
-/* Asks until all is answered and has been looked over. FALSE if the typing ends before. */
+/* Asks until every question is answered and reviewed. Returns FALSE if the input ends first. */
 gboolean safeguard_cli_ask_questions (SafeguardCliAnswers *answers);

@@ -7,14 +7,14 @@
 /* The questions of a pack, asked at a terminal. */
 
 #define NOT_STATED "not-stated"
-/* Beyond any answer that the library takes; the rest of such a line is not held. */
+/* Longer than any valid answer. The rest of such a line is discarded. */
 #define LONGEST_LINE 20000
 
 typedef struct
 {
   SafeguardCliAnswers *answers;
-  char *title;   /* of the screen that stands above */
-  char *kept_in; /* the file that was told of */
+  char *title;   /* the last screen title that was printed */
+  char *kept_in; /* the file that the user has been told about */
   gboolean told_unkept;
 } Dialogue;
 
@@ -52,7 +52,7 @@ leave_a_line (void)
   fputc ('\n', safeguard_cli_terminal ());
 }
 
-/* In UTF-8, if it is a text; an arrow key leaves signs of control in the line. */
+/* Converts the line to UTF-8, if it is text. An arrow key leaves control characters in it. */
 static char *
 take_text (const GString *line)
 {
@@ -145,9 +145,9 @@ is_answered (JsonObject *question)
          && safeguard_json_text (question, "problem") == NULL;
 }
 
-/* Of a question that is answered. */
+/* Shows a question's current answer. */
 static const char *
-tell_answer (JsonObject *question)
+describe_answer (JsonObject *question)
 {
   const char *understood = safeguard_json_text (question, "understood");
 
@@ -181,7 +181,8 @@ show_question (Dialogue *self, guint at)
     safeguard_cli_say (SAFEGUARD_TONE_ALARM, "  ", "You answered '%s'. %s",
                        safeguard_json_text (question, "answer"), problem);
   else if (is_answered (question))
-    safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "  Current answer: ", "%s", tell_answer (question));
+    safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "  Current answer: ", "%s",
+                       describe_answer (question));
 }
 
 /* What can be typed. (transfer full) */
@@ -226,7 +227,7 @@ show_help (JsonObject *question)
       "Type back for the previous question. Press Ctrl-C to stop. Your answers are saved.");
 }
 
-/* Answers that cannot be kept still make a pack. */
+/* The pack is still made if the answers cannot be saved. */
 static void
 keep (Dialogue *self)
 {
@@ -265,9 +266,9 @@ give (Dialogue *self, const char *key, const char *line)
 
   guint at = safeguard_cli_answers_find (self->answers, key);
   if (at < self->answers->questions->len && *line != '\0'
-      && strcmp (tell_answer (self->answers->questions->pdata[at]), line) != 0)
+      && strcmp (describe_answer (self->answers->questions->pdata[at]), line) != 0)
     safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "  = ", "%s",
-                       tell_answer (self->answers->questions->pdata[at]));
+                       describe_answer (self->answers->questions->pdata[at]));
   keep (self);
 
   return TURN_ON;
@@ -335,7 +336,7 @@ show_all (Dialogue *self)
       if (i == 0 || answers->titles->pdata[i] != answers->titles->pdata[i - 1])
         safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "%s", (char *)answers->titles->pdata[i]);
       safeguard_cli_say (SAFEGUARD_TONE_PLAIN, number, "%s = %s",
-                         safeguard_json_text (question, "ask"), tell_answer (question));
+                         safeguard_json_text (question, "ask"), describe_answer (question));
     }
   leave_a_line ();
 }
@@ -383,7 +384,7 @@ static gboolean
 converse (Dialogue *self)
 {
   guint at = find_open (self->answers);
-  /* Who went back by several questions comes forward by the same. */
+  /* After going back several questions, the user sees each of them again. */
   guint behind = 0;
 
   while (!safeguard_cli_answers_are_refused (self->answers))
@@ -428,10 +429,10 @@ safeguard_cli_ask_questions (SafeguardCliAnswers *answers)
                            ? "Answer where your arrangements differ from the suggestion, or press "
                              "Enter to keep it."
                            : "Have the document open, and answer only from what it says.");
-  /* It may be a slip, and is not asked again. */
+  /* The area may be a typo, and will not be asked for again. */
   if (area < find_open (answers))
     safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "Area: ", "%s",
-                       tell_answer (answers->questions->pdata[area]));
+                       describe_answer (answers->questions->pdata[area]));
 
   gboolean is_done = converse (&self);
 
@@ -441,9 +442,9 @@ safeguard_cli_ask_questions (SafeguardCliAnswers *answers)
   return is_done;
 }
 
-/* --- a run that goes on */
+/* --- continuing an earlier run */
 
-/* (transfer full): those that can be read; of the others it says why not. */
+/* Returns the saved answers that can be read, and reports the others. (transfer full) */
 static GPtrArray *
 read_kept (const SafeguardCliAnswers *answers)
 {

@@ -268,8 +268,8 @@ is_draft (const char *path, SafeguardResponse *response)
   return year != NULL && json_object_has_member (old, "contents") && json_node_equal (year, own);
 }
 
-/* An office's own attendance.csv has the name of one of ours, but not its first heading with the
- * mark and the quotes; nor has one of ours that a spreadsheet saved. */
+/* A user's attendance.csv has the same name as ours. Only ours starts with a byte order mark and
+ * our quoted heading, until a spreadsheet saves it. */
 static gboolean
 is_our_table (const char *path, const char *own)
 {

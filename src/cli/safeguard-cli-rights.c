@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-private.h"
 
-/* The verbs of who may decide: may and decisions. */
+/* The commands `may` and `decisions`. */
 
-#define MOST_RIGHTS 6
+#define MAX_RIGHTS 6
 
 /* "oversee the action plan; sign the report" */
 static char *
@@ -17,13 +17,13 @@ rights_in_words (JsonObject *result, const char *name)
       JsonObject *right = safeguard_json_element (result, name, i);
 
       if (!safeguard_json_boolean (right, "forbidden") && safeguard_json_text (right, "gap") == NULL
-          && ++told <= MOST_RIGHTS)
+          && ++told <= MAX_RIGHTS)
         g_string_append_printf (text, "%s%s%s", told > 1 ? "; " : "",
                                 safeguard_json_text (right, "words"),
                                 safeguard_json_boolean (right, "suggested") ? " (suggested)" : "");
     }
-  if (told > MOST_RIGHTS)
-    g_string_append_printf (text, "; and %u more", told - MOST_RIGHTS);
+  if (told > MAX_RIGHTS)
+    g_string_append_printf (text, "; and %u more", told - MAX_RIGHTS);
 
   return g_string_free (text, told == 0);
 }

@@ -7,10 +7,10 @@
 #include "safeguard-json-private.h"
 #include "safeguard-request-private.h"
 
-/* Requests of the JSON door, one a line, for a program that keeps this one running. */
+/* Answers JSON requests, one per line, for a program that keeps the command running. */
 
-/* The next line, without its end. What is longer than a request may be is not kept; the reader
- * refuses what is left. FALSE at the end. */
+/* Reads a line without its ending. An oversized line is cut, and the parser then rejects it.
+ * Returns FALSE at the end of input. */
 static gboolean
 read_line (FILE *input, GString *line)
 {
@@ -61,7 +61,7 @@ run_serve (SafeguardCommand *command)
 
       g_autofree char *answer = answer_line (door, line);
 
-      /* Whoever asks waits for this answer before the next question. */
+      /* Flush, because the caller waits for each answer. */
       if (puts (answer) == EOF || fflush (stdout) != 0)
         return SAFEGUARD_EXIT_REFUSED;
     }

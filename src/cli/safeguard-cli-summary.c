@@ -3,7 +3,7 @@
 
 #include "safeguard-cli-first-private.h"
 
-/* The first screen of an answer, laid out as its summary has it. Nothing is decided here. */
+/* Prints an answer's summary. Nothing is decided here. */
 
 /* "Hold the review. (the council; by Tue 26 Jan 2027)" */
 static char *
@@ -174,7 +174,7 @@ safeguard_cli_print_summary (JsonObject *answer, SafeguardPage *page)
   JsonObject *summary = safeguard_json_object (answer, "summary");
   gboolean danger = safeguard_json_boolean (summary, "danger");
 
-  /* Danger is told before everything else, and once. */
+  /* Danger is shown first, and only once. */
   if (summary == NULL || page->summarised)
     return;
   page->summarised = TRUE;

@@ -3,17 +3,15 @@
 
 #include <gio/gio.h>
 
-/* What one operating system does otherwise than another: a file for each, with the same functions.
- */
+/* Functions that each operating system implements in its own file. */
 
-/* What stands between the names of folders: a slash everywhere, and on Windows the other one too.
- */
+/* Path separators. Windows also accepts a backslash. */
 #define SAFEGUARD_SLASHES "/" G_DIR_SEPARATOR_S
 
-/* The words of the command line, @argv having been its beginning; sets up in which encoding texts
- * come and go. (transfer none), until the end of the program. */
+/* Sets up the encoding of input and output, and returns the arguments from @argv. They last until
+ * the program ends. (transfer none) */
 char **safeguard_cli_begin (int *argc, char **argv);
 /* (transfer full) */
 GInputStream *safeguard_cli_standard_input (void);
-/* Whether what is printed goes into the file at @path, which holds nothing as yet. */
+/* Whether standard output is redirected to @path, and that file is still empty. */
 gboolean safeguard_cli_is_output (const char *path);

@@ -12,9 +12,9 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-/* A reader that has gone is an answer that could not be written, and not a reason to end without a
- * word. Where the shell closed an output, the next file that is opened would take its number, and
- * what is printed would go into it: something stands there that takes nothing. */
+/* A closed pipe must give a write error, not a silent exit. If the shell closed an output, the next
+ * file that we open would get its descriptor and our output. So fill it with one that rejects
+ * writes. */
 static void
 set_up_output (void)
 {
@@ -41,8 +41,8 @@ prepare_heap (void)
 #endif
 }
 
-/* In which encoding arguments are; what is printed is the same in every language. In the C locale,
- * as of cron and containers, "Ynys Môn" would be no text at all: there it is UTF-8. */
+/* The locale gives only the arguments' encoding. In the C locale, as in cron and containers, assume
+ * UTF-8 so that "Ynys Môn" can be read. */
 char **
 safeguard_cli_begin (int *argc, char **argv)
 {

@@ -15,7 +15,7 @@
 
 static UINT encoding_before;
 
-/* The console is that of the shell, which goes on using it. */
+/* The shell uses the same console afterwards. */
 static void
 restore_encoding (void)
 {
@@ -47,8 +47,8 @@ compare_names (gconstpointer a, gconstpointer b)
   return strcmp (*(const char *const *)a, *(const char *const *)b);
 }
 
-/* The files that "*.json" stands for: shells leave that to the command here. What stands for none
- * stays as it is, as in a Unix shell. */
+/* Expands a pattern such as "*.json", which Windows shells do not. One with no matches is
+ * unchanged, as on Unix. */
 static void
 add_files (GPtrArray *words, const char *typed)
 {
@@ -75,7 +75,7 @@ add_files (GPtrArray *words, const char *typed)
   g_ptr_array_extend_and_steal (words, g_steal_pointer (&found));
 }
 
-/* The arguments of main() have lost each letter that the language of the machine does not write. */
+/* The arguments of main() lose any character that is not in the system's code page. */
 char **
 safeguard_cli_begin (int *argc, char **argv)
 {
@@ -83,7 +83,7 @@ safeguard_cli_begin (int *argc, char **argv)
   g_auto (GStrv) typed = g_win32_get_command_line ();
   g_autoptr (GPtrArray) words = g_ptr_array_new ();
 
-  /* A calendar has the ends of lines that its format wants; nobody adds to them. */
+  /* A calendar file has its own line endings, which must not be translated. */
   for (guint i = 0; i < G_N_ELEMENTS (streams); i++)
     _setmode (_fileno (streams[i]), _O_BINARY);
   set_up_console (STD_OUTPUT_HANDLE);

@@ -17,9 +17,9 @@ static const GOptionEntry option_entries[] = {
     {NULL},
 };
 
-/* So many of each stand on the first screen; of the seats, all that fit. */
-#define MOST_RIGHTS 5
-#define MOST_OWED 4
+/* The summary shows this many of each, and as many members as fit. */
+#define MAX_RIGHTS 5
+#define MAX_OWED 4
 #define EDITION_LINES 2
 
 static char *
@@ -84,7 +84,7 @@ print_delegation (JsonObject *who, SafeguardPage *page)
                         safeguard_json_text (who, "acts_for_name"));
 }
 
-/* How the holder of a seat takes part, where that is the same in all of them. */
+/* Prints how a member takes part, if that is the same in every group. */
 static void
 print_class (JsonObject *who, SafeguardPage *page)
 {
@@ -136,7 +136,7 @@ print_rights (SafeguardCommand *command,
               const char *label,
               SafeguardPage *page)
 {
-  guint n = 0, most = command->explain ? G_MAXUINT : MOST_RIGHTS;
+  guint n = 0, most = command->explain ? G_MAXUINT : MAX_RIGHTS;
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < safeguard_json_length (who, list); i++)
@@ -162,7 +162,7 @@ print_rights (SafeguardCommand *command,
 static void
 print_owed (SafeguardCommand *command, JsonObject *who, SafeguardPage *page)
 {
-  guint n = safeguard_json_length (who, "owes"), most = command->explain ? n : MOST_OWED;
+  guint n = safeguard_json_length (who, "owes"), most = command->explain ? n : MAX_OWED;
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < MIN (n, most); i++)
@@ -204,8 +204,8 @@ print_open_once (JsonObject *object, GPtrArray *told, SafeguardPage *page)
   safeguard_page_field (page, "not settled", open);
 }
 
-/* What the documents leave open of it. Of the seats of a body or an agency, and of all that it may
- * and owes, there is too much for a first screen. */
+/* Prints its own gaps. Those about all its members, rights and duties would not fit in a
+ * summary. */
 static void
 print_open (SafeguardCommand *command, JsonObject *who, SafeguardPage *page)
 {
@@ -310,7 +310,7 @@ print_who (SafeguardCommand *command, JsonObject *who, SafeguardPage *page)
 
 /* --- a matter */
 
-/* What comes first, and what the text leaves open; each once. */
+/* Prints each earlier step and gap once. */
 static void
 print_terms (JsonObject *act, GPtrArray *told, SafeguardPage *page)
 {
@@ -369,7 +369,7 @@ print_decides (SafeguardCommand *command, JsonObject *matter, SafeguardPage *pag
       g_autofree char *text = g_strdup_printf ("%s: %s", safeguard_json_text (right, "holders"),
                                                safeguard_json_text (right, "words"));
 
-      /* Who decides nothing at all is no news of this matter. */
+      /* A general ban on deciding says nothing about this matter. */
       if (safeguard_json_text (right, "matter") != NULL || command->explain)
         safeguard_page_field (page, "may not", text);
     }
@@ -384,7 +384,7 @@ count_seats (JsonObject *body, const char *member)
 {
   gint64 n = json_object_get_int_member (body, member);
 
-  /* What some seats add up to is not who belongs to it. */
+  /* A partial list of members must not be shown as the whole membership. */
   return n > 0 && safeguard_json_text (body, "members_in_words") == NULL
              ? g_strdup_printf ("%" G_GINT64_FORMAT, n)
              : NULL;

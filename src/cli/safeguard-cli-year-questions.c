@@ -5,7 +5,8 @@
 
 #include "safeguard-cli-append-private.h"
 
-/* What cannot be told from an office's files: asked once, and kept beside them for next month. */
+/* Asks about anything that is unclear in a business unit's files, and saves the answers beside
+ * them. */
 
 /* The table of questions has a row for each choice. This finds the row after the last choice of the
  * question that starts at @first. */

@@ -7,7 +7,7 @@
 #include "safeguard-cli-save-private.h"
 #include "safeguard-cli-system-private.h"
 
-/* The pages and workbooks of a year, saved: never over a file of the office. */
+/* Saves a year's pages and workbooks, without overwriting the business unit's files. */
 
 /* What the name of the document for a group starts with. */
 #define GROUPS "groups/"
@@ -31,7 +31,7 @@ safeguard_cli_year_is_output (const char *path)
              || safeguard_cli_has_ending (path, ".htm"));
 }
 
-/* The folders in a folder are read with it. */
+/* Subfolders are read too. */
 static gboolean
 is_within (const char *path, const char *folder)
 {

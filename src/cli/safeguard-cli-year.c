@@ -8,7 +8,7 @@
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-response-private.h"
 
-/* The records of a partnership's office: what is late and what is due, and then any table. */
+/* The `year` command: a business unit's overdue and upcoming work, and its tables. */
 
 enum
 {
@@ -154,7 +154,7 @@ print_briefly (SafeguardPage *page, SafeguardTable *table)
                              to_row, table);
 }
 
-/* All columns are too many to stand side by side: each row has its lines. */
+/* There are too many columns for a table, so each row gets several lines. */
 static void
 print_in_full (SafeguardPage *page, SafeguardTable *table)
 {
@@ -269,7 +269,7 @@ print_text (const SafeguardCommand *command, SafeguardResponse *response)
   return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
 
-/* Beside the answer, whatever its form: a day that was guessed, and the first open question. */
+/* Reports a guessed date and the first open question, whatever the output format. */
 static void
 print_aside (const SafeguardCommand *command, SafeguardResponse *response)
 {
@@ -424,7 +424,7 @@ answer (SafeguardCommand *command, SafeguardDayNumber on)
                              : print_text (command, response);
 
   print_aside (command, response);
-  /* One that cannot be written costs nobody the answer. */
+  /* Still print the answer if the file cannot be written. */
   if (options.output == NULL
       || (safeguard_cli_year_is_folder (options.output)
               ? safeguard_cli_year_save_pages (command, response, options.output, &error)

@@ -4,8 +4,8 @@
 #include "safeguard-counted-private.h"
 #include "safeguard-table-inside-private.h"
 
-/* All facts begin in one class. Each place of a term parts those that stand there from the rest of
- * their class. */
+/* All facts start in one class. Each position in a term splits its facts from the rest of their
+ * class. */
 typedef struct
 {
   guint *classes; /* by fact */
@@ -14,10 +14,10 @@ typedef struct
   gint64 *budget;
 } Likeness;
 
-/* Where those of a class go that stand at the place in hand. */
+/* The new class for a class's facts at the current position. */
 typedef struct
 {
-  guint stamp; /* of that place; an older one says nothing */
+  guint stamp; /* the position that it is for. Older values are stale */
   guint class;
 } Next;
 
@@ -44,8 +44,8 @@ class_after (Likeness *likeness, guint class)
   return g_array_index (likeness->next, Next, class).class;
 }
 
-/* Parts the facts that the term, but for its parts, asks for @cells from all others. Returns the
- * next higher cells that it asks for, or 0. */
+/* Splits off the facts for which the term's own literals require @cells. Returns the next higher
+ * cells that it requires, or 0. */
 static guint64
 part_by_cells (Likeness *likeness, const SafeguardTerm *term, guint64 cells)
 {
@@ -102,7 +102,7 @@ static guint *
 list_classes (const SafeguardDecisionTable *table)
 {
   g_autoptr (GPtrArray) terms = g_ptr_array_new ();
-  gint64 budget = 0; /* as much as it takes, which is once the size of the table */
+  gint64 budget = 0; /* no limit is needed, because the work is linear in the table */
 
   for (guint row = 0; row < table->n_rows; row++)
     {

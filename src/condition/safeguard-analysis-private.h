@@ -4,13 +4,13 @@
 #include "safeguard-table-private.h"
 #include "safeguard-terms-private.h"
 
-/* What can be said of a table without a case: for policy check and policy diff. Exact: never by
- * sampling. A case here is one with every fact known. */
+/* Analyses a table without a case, for `policy check` and `policy diff`. The results are exact, not
+ * sampled. Here, a case has every fact known. */
 
-/* Of a difference that is told by what a row asks: which of the two tables asks it. */
+/* For a difference that is described by a row's condition: which table has that condition. */
 typedef enum
 {
-  SAFEGUARD_COUNTS_ALIKE, /* it is told by what the two decide */
+  SAFEGUARD_COUNTS_ALIKE, /* it is described by the two outcomes */
   SAFEGUARD_COUNTS_IN_FIRST,
   SAFEGUARD_COUNTS_IN_SECOND,
 } SafeguardCountsIn;
@@ -20,32 +20,31 @@ typedef struct
 {
   guint n_facts;
   char *text; /* "complex-needs present, score under 12"; "always" without facts */
-  /* What the table says there; of a difference also what the other says. */
+  /* The table's outcome in the region and, for a difference, the other table's. */
   SafeguardOutcome outcome;
   gint32 rank; /* of the winner, 0 without */
   SafeguardOutcome other_outcome;
   gint32 other_rank;
-  /* Of a difference: the position of the row that prevails in each, or SAFEGUARD_NO_ROW. */
+  /* For a difference: the winning row in each table, or SAFEGUARD_NO_ROW. */
   int row;
   int other_row;
   /* Of a difference: the facts, each with its text. */
   char **facts;
   char **conditions;
-  SafeguardCondition *condition; /* that says the same, whatever the cells */
+  SafeguardCondition *condition; /* the same region, independent of the cells */
   SafeguardTerm *term;           /* over the cells of both tables together */
-  /* The two differ everywhere in the region, but not always in the same way: what they say is said
-   * of an example. */
+  /* The tables differ throughout the region, but not always in the same way. The outcomes are for
+   * one example. */
   gboolean varies;
-  /* Where that would take too many facts to tell: the two differ in some cases of the region alone,
-   * for what it names counts towards the answer of one table and not of the other. */
+  /* Used if an exact region would need too many facts. The tables differ in only some of its cases,
+   * because its facts count in one table but not the other. */
   SafeguardCountsIn counts_in;
 } SafeguardRegion;
 
 typedef struct
 {
   GPtrArray *regions; /* (element-type SafeguardRegion): the fewest facts first */
-  gboolean complete;  /* there are no others. If not, there are more than are listed; and if none is
-                         listed, the search was given up */
+  gboolean complete; /* if FALSE, there are more regions or, with none listed, the search gave up */
 } SafeguardRegions;
 
 #define SAFEGUARD_MAX_REGIONS 16
@@ -61,8 +60,8 @@ SafeguardRegions *safeguard_table_find_silent (const SafeguardDecisionTable *sel
 /* Positions of rows whose condition no case meets. (transfer full): GArray of guint. */
 GArray *safeguard_table_find_impossible (const SafeguardDecisionTable *self);
 
-/* How much work the checks of one table may take together. What is asked after it is spent is
- * answered as if nothing was to be complained of, and @budget, no longer above 0, says so. */
+/* The total work for checking one table. Once @budget is no longer above 0, further checks find
+ * nothing. */
 #define SAFEGUARD_CHECK_BUDGET 200000000
 
 /* Positions of rows that never prevail, since rows that outrank them fire whenever they do. */
@@ -90,26 +89,25 @@ gboolean safeguard_table_is_covered (const SafeguardDecisionTable *self,
                                      guint row,
                                      const gboolean *among,
                                      gint64 *budget);
-/* The same of wherever both @row and @other may, which may be nowhere. */
+/* The same for the cases, if any, in which both @row and @other may fire. */
 gboolean safeguard_table_are_both_covered (const SafeguardDecisionTable *self,
                                            guint row,
                                            guint other,
                                            const gboolean *among,
                                            gint64 *budget);
 
-/* Where a table stands in the packs. */
+/* A table's position in the packs. */
 typedef struct
 {
   SafeguardLayers *layers;
-  const char *section;      /* its rows stand under `rows` there */
-  const char *const *where; /* what gaps call it; ends in NULL */
-  const char *silent;       /* "no row says which level this is"; NULL: silence is an answer */
+  const char *section;      /* has the table under `rows` */
+  const char *const *where; /* its paths for gaps, ending in NULL */
+  const char *silent;       /* the message if no row applies, or NULL if that is allowed */
   gboolean every;           /* every row that is met counts, not the first alone */
 } SafeguardTableCheck;
 
-/* Rows that no facts meet, that contradict another, or that never make a difference; combinations
- * about which neither a row nor a declared gap says anything. The index of each row is that of its
- * rule in the section. */
+/* Reports rows that are impossible, contradictory or redundant, and cases that no row or gap
+ * covers. Each row's index is that of its rule in the section. */
 void safeguard_table_check (const SafeguardDecisionTable *self,
                             const SafeguardTableCheck *about,
                             SafeguardIssueLog *log);

@@ -19,11 +19,11 @@ struct _SafeguardCaseClass
   gboolean answers_any_note; /* a note is accepted even if nothing in it is understood */
 };
 
-/* For a room's constructor. */
+/* For a module's constructor. */
 void safeguard_case_set_up (SafeguardCase *self, SafeguardVocabulary *vocabulary);
 void safeguard_case_copy_facts (SafeguardCase *self, SafeguardCase *other);
-/* The same facts, by name, over another vocabulary; those that it has no place for are added to
- * @left_out, which may be NULL and borrows their ids. */
+/* Moves the facts to another vocabulary, by name. The borrowed ids of any that it lacks go in
+ * @left_out, which may be NULL. */
 void
 safeguard_case_move (SafeguardCase *self, SafeguardVocabulary *vocabulary, GPtrArray *left_out);
 /* The facts over the vocabulary that judges them; (transfer full). NULL with

@@ -9,8 +9,8 @@
  * (transfer full)
  */
 GPtrArray *safeguard_case_take_words (SafeguardCase *self, const char *text, GError **error);
-/* The name of a fact, or else people's own words: then @taken is what was taken of them, and else
- * NULL. A name with a slip in it is refused. */
+/* Adds a fact by name, or reads people's own words. @taken gets what was found in the words, or
+ * otherwise NULL. A misspelt name is rejected. */
 gboolean
 safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **taken, GError **error);
 /* Records that there was a note in which nothing was understood. */

@@ -9,7 +9,7 @@
 
 /* Adds people's own words to a case, as suggestions. */
 
-#define MOST_OF_A_PHRASE 5
+#define MAX_OF_A_PHRASE 5
 /* A shorter text that is not understood may be the wrong name for a fact. */
 #define MIN_WORDS_OF_A_NOTE 3
 
@@ -51,12 +51,12 @@ count_words (const char *text)
   return n;
 }
 
-/* A few words that start nothing by themselves, "lives with nan", are understood; a note in which
- * nothing else was found is not. */
+/* A short harmless phrase such as "lives with nan" counts as understood. A longer note with no
+ * other match does not. */
 static gboolean
 is_phrase (const char *text)
 {
-  return count_words (text) <= MOST_OF_A_PHRASE;
+  return count_words (text) <= MAX_OF_A_PHRASE;
 }
 
 /* "Toddler" is understood; "toddler" beside unknown words is not, nor "3A", which may be a code. */
@@ -149,8 +149,8 @@ safeguard_case_take_words (SafeguardCase *self, const char *text, GError **error
   return g_steal_pointer (&taken);
 }
 
-/* "complex-neds" is the name of a fact with a slip in it, which only whoever wrote it can mend, and
- * "care-leaver-under-25" one of another edition; "neglected" is a word. */
+/* Whether the text looks like an id. "complex-neds" is a typo for its writer to correct, and
+ * "care-leaver-under-25" is from another edition. "neglected" is just a word. */
 static gboolean
 is_name (const char *text, const GError *error)
 {
@@ -165,11 +165,11 @@ is_name (const char *text, const GError *error)
              && safeguard_nearly_alike (text, nearest));
 }
 
-/* What is said of a text in which nothing was understood. */
+/* Sets the error for text in which nothing was understood. */
 static void
-refuse_words (const char *said, GError *unread, GError *failure, GError **error)
+reject_words (const char *said, GError *unread, GError *failure, GError **error)
 {
-  /* Why a note could not be read says more than that it is the name of no fact. */
+  /* The reason why a note could not be read is more useful than "unknown fact". */
   if (g_error_matches (unread, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE))
     g_propagate_error (error, g_error_copy (unread));
   else if (strchr (said, ' ') != NULL
@@ -217,7 +217,7 @@ safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **take
   g_autoptr (GError) failure = NULL, unread = NULL;
 
   *taken = take_other_name (self, said);
-  /* To look for the nearest name takes longer than to read a note. */
+  /* Finding the nearest name is slower than reading a note. */
   if ((strchr (said, ' ') != NULL || (strchr (said, '-') == NULL && safeguard_words_have (said)))
       && safeguard_vocabulary_understand (vocabulary, said) < 0)
     *taken = safeguard_case_take_words (self, said, &unread);
@@ -227,7 +227,7 @@ safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **take
       && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_FACT))
     *taken = safeguard_case_take_words (self, said, &unread);
   if (*taken == NULL)
-    refuse_words (said, unread, failure, error);
+    reject_words (said, unread, failure, error);
 
   return *taken != NULL;
 }

@@ -4,9 +4,8 @@
 #include "safeguard-condition-private.h"
 #include "safeguard-facts-private.h"
 
-/* The values of each fact, as far as conditions tell them apart: absent and present; the values of
- * a choice; the intervals into which the constants that a number is compared with cut it. At most
- * 64 a fact, so that a set of cells is one word. */
+/* A "cell" is a set of a fact's values that conditions treat alike: absent or present, one choice,
+ * or an interval of a number. A fact has at most 64, so a set of cells fits in one word. */
 typedef struct
 {
   guint n_cells;

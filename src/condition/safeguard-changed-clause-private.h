@@ -3,24 +3,22 @@
 
 #include "safeguard-terms-private.h"
 
-/* What a row asks and the other table does not, told by itself: "sign 7 counts towards level 4".
- * Told by outcome, one of thirty indicators that was dropped takes a case in which the other
- * twenty-nine are absent, once for each answer that is then given instead. */
+/* Describes a difference by the condition that only one table has, such as "sign 7 counts towards
+ * level 4". Describing it by outcome would mean listing all the other indicators as absent, once
+ * for each new answer. */
 
-/* More facts than this in one set of cases nobody reads. */
+/* A set of cases with more facts than this is unreadable. */
 #define SAFEGUARD_MOST_TOLD_FACTS 8
 
 typedef struct
 {
-  SafeguardTerm *term; /* what counts */
+  SafeguardTerm *term; /* the condition that only one table has */
   guint64 *example;    /* cases that are decided differently for it */
 } SafeguardChangedClause;
 
-/* Finds what of @term, one of those of a @row, makes a difference: where it holds and none of
- * @avoid does.
- * @others are the terms of the other table that lead to the same answer. (element-type
- * SafeguardChangedClause); NULL where the cases themselves are soon told. Clears @complete if the
- * search was given up. */
+/* Finds the parts of @term, from @row, that change the answer where none of @avoid holds. @others
+ * are the other table's terms with the same answer. Returns SafeguardChangedClause items, or NULL
+ * if the cases are short enough to list. Clears @complete if the search gives up. */
 GPtrArray *safeguard_term_find_changed_clauses (const SafeguardTerm *term,
                                                 const GPtrArray *row,
                                                 const SafeguardPartition *partition,

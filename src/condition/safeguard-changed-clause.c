@@ -20,12 +20,12 @@ changed_clause_free (SafeguardChangedClause *self)
   g_free (self);
 }
 
-/* How many facts each case is told with in which @term holds and none of @avoid does: its own, and
- * every one that decides by itself and so has to be otherwise. */
+/* The number of facts needed to describe a case that meets @term but none of @avoid. That is the
+ * term's own, and each that would decide the case alone. */
 static guint
-count_told_facts (const SafeguardTerm *term,
-                  const SafeguardPartition *partition,
-                  const GPtrArray *avoid)
+count_facts_to_describe (const SafeguardTerm *term,
+                         const SafeguardPartition *partition,
+                         const GPtrArray *avoid)
 {
   g_autofree gboolean *told = g_new0 (gboolean, (gsize)partition->n_facts + 1);
   guint n = term->n_literals;
@@ -94,7 +94,7 @@ count_shared (const SafeguardTerm *one, const SafeguardTerm *two)
   return n;
 }
 
-/* The list of the other table of which as many must hold, and which is most like this one. */
+/* The other table's most similar list with the same required count. */
 static const SafeguardTerm *
 find_counterpart (const SafeguardTerm *term, const GPtrArray *others)
 {
@@ -119,8 +119,8 @@ find_counterpart (const SafeguardTerm *term, const GPtrArray *others)
   return nearest;
 }
 
-/* Of "at least 3 of 28": where the other's list of as many is not met, one is that only this has.
- */
+/* For "at least 3 of 28": if the other table's list is not met, one of the items that only this
+ * list has must be. */
 static gboolean
 add_counted (Search *search, const SafeguardTerm *term, const GPtrArray *others)
 {
@@ -140,8 +140,7 @@ add_counted (Search *search, const SafeguardTerm *term, const GPtrArray *others)
   return TRUE;
 }
 
-/* What a plain term asks and no term of the other table that leads as high; NULL if it is nothing.
- */
+/* The part of a plain term that no equally high term in the other table requires, or NULL. */
 static SafeguardTerm *
 find_unasked (const SafeguardTerm *term, const GPtrArray *others)
 {
@@ -162,8 +161,8 @@ find_unasked (const SafeguardTerm *term, const GPtrArray *others)
              : NULL;
 }
 
-/* "At least 2 of 12" may be spread out into its pairs. Of one that is new there, all pairs with it
- * are, and it is told by itself. */
+/* "At least 2 of 12" may be expanded into pairs. A new item makes all its pairs new, so report the
+ * item instead. */
 static void
 join_pairs (SafeguardChangedClause *changed, const GPtrArray *row, const GPtrArray *others)
 {
@@ -189,7 +188,7 @@ safeguard_term_find_changed_clauses (const SafeguardTerm *term,
 {
   Search search = {partition, avoid, NULL, complete};
 
-  if (count_told_facts (term, partition, avoid) <= SAFEGUARD_MOST_TOLD_FACTS)
+  if (count_facts_to_describe (term, partition, avoid) <= SAFEGUARD_MOST_TOLD_FACTS)
     return NULL;
 
   search.found = g_ptr_array_new_with_free_func ((GDestroyNotify)changed_clause_free);

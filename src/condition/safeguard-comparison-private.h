@@ -5,8 +5,8 @@
 
 /* Two tables of different policies, each over its own vocabulary, compared by what they decide. */
 
-/* What a row leads to, as a text that tells answers apart, and people read; (transfer full). Rows
- * whose texts are equal lead to the same, whatever their ids and ranks. @index is the row's own. */
+/* A row's outcome as readable text. Rows with equal text have the same outcome, whatever their ids
+ * and ranks. @index is the row's own. (transfer full) */
 typedef char *(*SafeguardRowAnswerFunc) (gconstpointer rules, guint index);
 /* What the other policy calls a fact; borrowed. The id itself if it has no other name. */
 typedef const char *(*SafeguardFactNameFunc) (gconstpointer rules, const char *id);
@@ -45,10 +45,10 @@ typedef struct
 void safeguard_table_differences_free (SafeguardTableDifferences *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardTableDifferences, safeguard_table_differences_free)
 
-/* Every case, with each fact known, that the two tables decide differently. A fact that only one of
- * them asks about matters to that one alone; one that both know in different types is two facts, of
- * which the second's is called "ID (second)". @name, which may be NULL, gives a fact of the second
- * the name that the first knows it by. NULL with SAFEGUARD_ERROR_CONDITION_TOO_LARGE. */
+/* Finds every fully known case that the two tables decide differently. A fact that only one uses
+ * affects only that one. A fact with a different type in each becomes two, and the second is called
+ * "ID (second)". @name, which may be NULL, maps the second table's facts to the first's names.
+ * Returns NULL with SAFEGUARD_ERROR_CONDITION_TOO_LARGE. */
 SafeguardTableDifferences *safeguard_tables_compare (const SafeguardComparedTable *first,
                                                      const SafeguardComparedTable *second,
                                                      SafeguardFactNameFunc name,
@@ -60,13 +60,14 @@ struct _SafeguardJoinedVocabulary
 {
   SafeguardVocabulary *vocabulary;
   SafeguardVocabulary *own[2]; /* NULL: a policy without rules */
-  guint *facts[2];             /* by the fact of each: the fact here */
-  guint8 **values[2];          /* by the fact of each: of a choice, by its value, the value here */
+  guint *facts[2];             /* maps each side's facts to the joined ones */
+  guint8 **values[2];          /* the same for the values of each choice */
   guint n_facts[2];
 };
 
-/* Of two of which either may be NULL. NULL with SAFEGUARD_ERROR_CONDITION_TOO_LARGE if a choice has
- * more than 64 values together. (transfer full) */
+/* Joins two vocabularies, either of which may be NULL. Returns NULL with
+ * SAFEGUARD_ERROR_CONDITION_TOO_LARGE if a joined choice has more than 64 values.
+ * (transfer full) */
 SafeguardJoinedVocabulary *safeguard_vocabularies_join (SafeguardVocabulary *first,
                                                         SafeguardVocabulary *second,
                                                         SafeguardFactNameFunc name,
@@ -75,13 +76,12 @@ SafeguardJoinedVocabulary *safeguard_vocabularies_join (SafeguardVocabulary *fir
 SafeguardJoinedVocabulary *safeguard_joined_vocabulary_ref (SafeguardJoinedVocabulary *self);
 void safeguard_joined_vocabulary_unref (SafeguardJoinedVocabulary *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardJoinedVocabulary, safeguard_joined_vocabulary_unref)
-/* What is known over either of the two, over both. Either may be NULL. What one knows otherwise
- * than the other is as the first has it. NULL if one of them is over a vocabulary that was not
- * joined. (transfer full) */
+/* Merges each side's facts, either of which may be NULL. The first wins a conflict. Returns NULL if
+ * one uses a vocabulary that was not joined. (transfer full) */
 SafeguardFacts *safeguard_joined_vocabulary_join_facts (const SafeguardJoinedVocabulary *self,
                                                         const SafeguardFacts *first,
                                                         const SafeguardFacts *second);
-/* Whether all that the condition of a difference asks is known to be so. */
+/* Whether a difference's whole condition is known to be true. */
 gboolean safeguard_condition_is_met (const SafeguardCondition *self, const SafeguardFacts *facts);
 /* @condition of one of the two (0 or 1), over the joined vocabulary. (transfer full) */
 SafeguardCondition *safeguard_joined_vocabulary_translate (const SafeguardJoinedVocabulary *self,

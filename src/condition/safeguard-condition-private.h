@@ -3,7 +3,7 @@
 
 #include "safeguard-vocabulary-private.h"
 
-/* What a row asks of the facts. Immutable, reference counted, not bound to a table. */
+/* A row's condition. It is immutable, reference counted and independent of any table. */
 typedef struct _SafeguardCondition SafeguardCondition;
 
 typedef enum

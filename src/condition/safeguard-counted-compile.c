@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-counted-private.h"
 
-/* Conditions as counted terms, one for most. A fact that is asked now one way and now the other
- * ("two of them under 5, else three") divides the term: for each set of its cells what holds
- * throughout the set. */
+/* Compiles a condition to counted terms, usually just one. A fact that is tested in both
+ * directions, as in "two of them under 5, otherwise three", splits the term. Each set of its cells
+ * gets the term that holds throughout that set. */
 
-/* Beyond these the divisions are no fewer than the prime implicants. */
+/* Beyond this, splitting is no smaller than listing the prime implicants. */
 #define MAX_TERMS 64
 #define MAX_DIVISIONS 512
 #define MAX_CLASSES 5

@@ -3,13 +3,13 @@
 
 #include "safeguard-terms-private.h"
 
-/* Terms of which so many literals and parts must hold; see SafeguardTerm. The state of a term is
- * exact as long as it asks each fact in one direction only: of two literals on a fact one then lies
- * within the other. safeguard_terms_count() makes only such terms; those that
- * safeguard_term_negate() and safeguard_term_and() make are for the searches, which need no more
- * than that a term whose facts are all known is exact. */
+/* A counted term holds if enough of its literals and parts do. See SafeguardTerm. Its state is
+ * exact if it tests each fact in only one direction, so that of two literals on a fact, one
+ * contains the other. safeguard_terms_count() makes only such terms. safeguard_term_negate() and
+ * safeguard_term_and() may not, but the searches that use them need exact states only when every
+ * fact is known. */
 
-/* What is always so, and what never is. */
+/* Whether a term is always true, or never true. */
 gboolean safeguard_term_is_always (const SafeguardTerm *self);
 gboolean safeguard_term_is_never (const SafeguardTerm *self);
 
@@ -25,14 +25,14 @@ SafeguardTerm *safeguard_term_and (const SafeguardPartition *partition,
 /* (transfer full): holds where @self does not. */
 SafeguardTerm *safeguard_term_negate (const SafeguardPartition *partition,
                                       const SafeguardTerm *self);
-/* (transfer full): what is left of the question when the fact is in one of the cells, all of which
- * the term treats alike. */
+/* The term that remains if the fact is in one of the cells. The term must treat them all alike.
+ * (transfer full) */
 SafeguardTerm *safeguard_term_restrict (const SafeguardPartition *partition,
                                         const SafeguardTerm *self,
                                         guint fact,
                                         guint64 cells);
-/* The prime implicant of which fewest literals are not met; of several, the first. (transfer full),
- * NULL if the term never holds. */
+/* The first prime implicant with the fewest unmet literals, or NULL if the term never holds.
+ * (transfer full) */
 SafeguardTerm *safeguard_term_get_nearest (const SafeguardPartition *partition,
                                            const SafeguardTerm *self,
                                            const guint64 *domains);
@@ -42,20 +42,20 @@ guint safeguard_term_count_missing (const SafeguardTerm *self,
                                     const guint64 *domains,
                                     SafeguardTermState least);
 
-/* A literal for which the term waits, or NULL. */
+/* An undecided literal that the term depends on, or NULL. */
 const SafeguardLiteral *safeguard_term_find_open (const SafeguardTerm *self,
                                                   const guint64 *domains);
-/* The same of the first term that waits. */
+/* The same for the first undecided term. */
 const SafeguardLiteral *safeguard_terms_find_open (const SafeguardTerms *self,
                                                    const guint64 *domains);
-/* Whether it waits for the fact. */
+/* Whether the term still depends on the fact. */
 gboolean safeguard_term_waits_for (const SafeguardTerm *self, guint fact, const guint64 *domains);
 /* Adds every literal, those of parts after the term's own: (element-type SafeguardLiteral),
  * borrowed. */
 void safeguard_term_list_literals (const SafeguardTerm *self, GPtrArray *literals);
 gboolean safeguard_term_asks (const SafeguardTerm *self, guint fact);
 guint safeguard_term_count_literals (const SafeguardTerm *self);
-/* Of two terms with equal literals. */
+/* Compares two terms that have equal literals. */
 int safeguard_term_compare_counts (const SafeguardTerm *a, const SafeguardTerm *b);
 
 const SafeguardTerm *safeguard_term_get_part (const SafeguardTerm *self,
@@ -65,7 +65,7 @@ const SafeguardTerm *safeguard_term_get_part (const SafeguardTerm *self,
   for (const SafeguardTerm *part = safeguard_term_get_part (self, NULL); part != NULL;             \
        part = safeguard_term_get_part (self, part))
 
-/* The condition as few counted terms, which have together the states of the set of all its prime
- * implicants. NULL if it asks so many facts now one way and now the other that they are not few. */
+/* The condition as a few counted terms, which are equivalent to all its prime implicants. Returns
+ * NULL if too many facts are tested in both directions. */
 SafeguardTerms *safeguard_terms_count (const SafeguardCondition *condition,
                                        const SafeguardPartition *partition);

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* What is being put together: so many of the literals and parts. */
+/* A counted term that is being built. */
 typedef struct
 {
   const SafeguardPartition *partition;
@@ -124,7 +124,7 @@ compare_facts (gconstpointer a, gconstpointer b)
   return one->cells < two->cells ? -1 : one->cells > two->cells;
 }
 
-/* One literal a fact, where all must hold or one is enough. */
+/* Keeps one literal per fact, in a term that needs all of them or any one. */
 static void
 merge_literals (Maker *maker, gboolean all)
 {
@@ -168,7 +168,7 @@ finish (Maker *maker)
   if (all || maker->count == 1)
     merge_literals (maker, all);
 
-  /* Nothing but one part: that is the term. */
+  /* A term with only one part is that part. */
   if (maker->literals->len == 0 && maker->parts->len == 1)
     self = safeguard_term_copy (g_ptr_array_index (maker->parts, 0));
   else
@@ -212,7 +212,7 @@ safeguard_term_and (const SafeguardPartition *partition,
   return safeguard_term_new_counted (partition, 2, both, 2);
 }
 
-/* Fewer than count hold: so many do not. */
+/* "Fewer than count hold" means that a certain number must not. */
 SafeguardTerm *
 safeguard_term_negate (const SafeguardPartition *partition, const SafeguardTerm *self)
 {
@@ -242,7 +242,7 @@ restrict_plain (const SafeguardTerm *self, guint fact, guint64 cells)
       rest->literals[n++] = self->literals[i];
     else if ((self->literals[i].cells & cells) == 0)
       {
-        /* One must hold of none: never. */
+        /* "At least one of none" is never true. */
         rest->n_literals = 0;
         rest->count = 1;
         rest->size = sizeof *rest;

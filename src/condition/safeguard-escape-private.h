@@ -3,8 +3,8 @@
 
 #include "safeguard-terms-private.h"
 
-/* The one question to which most others about a table come down: is there a case, within what is
- * known, that meets none of these terms? Answered exactly. */
+/* Finds whether any case that fits the known facts meets none of these terms. The answer is exact,
+ * and most analysis of tables depends on it. */
 typedef enum
 {
   SAFEGUARD_ESCAPE_NONE,
@@ -14,8 +14,8 @@ typedef enum
 
 #define SAFEGUARD_ESCAPE_BUDGET 20000000
 
-/* @domains has the cells that each fact may be in; if a way was found it is narrowed to one, all of
- * which meets no term, else it is as before. @terms is permuted. */
+/* @domains has each fact's possible cells. On success, it is narrowed to a region that meets no
+ * term. Otherwise it is unchanged. @terms is reordered. */
 SafeguardEscape safeguard_escape_find (const SafeguardPartition *partition,
                                        guint64 *domains,
                                        const SafeguardTerm **terms,

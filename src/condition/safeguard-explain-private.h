@@ -58,7 +58,7 @@ typedef struct
 {
   guint fact;
   GArray *ranks;  /* gint32, highest first: the ranks that hinge on it */
-  guint n_others; /* unknown facts beside it in the shortest way to the first of them */
+  guint n_others; /* the other unknown facts needed to reach the first of them */
 } SafeguardTableQuestion;
 
 /* (transfer full) (element-type SafeguardTableQuestion): those that lead highest first, then those

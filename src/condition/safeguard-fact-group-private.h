@@ -3,8 +3,8 @@
 
 #include <glib.h>
 
-/* What people call a group of facts, as a heading: "Harmful practices". One of an area's own is
- * called what its id says. (transfer full) */
+/* The heading for a group of facts, such as "Harmful practices". An area's own group is named from
+ * its id. (transfer full) */
 char *safeguard_fact_group_get_name (const char *group);
 /* "needs-unclear" as the beginning of a sentence: "Needs unclear". (transfer full) */
 char *safeguard_fact_id_to_words (const char *id);

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* Headings that say more to whoever fills in a form than the ids in packs do. */
+/* Headings that are clearer in a form than the packs' ids. */
 static const struct
 {
   const char *id;

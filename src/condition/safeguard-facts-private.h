@@ -52,8 +52,8 @@ SafeguardFacts *safeguard_facts_rebind (const SafeguardFacts *self,
                                         SafeguardVocabulary *vocabulary,
                                         GError **error);
 
-/* As rebind, of what @vocabulary has a place for; the ids of the other known facts are added to
- * @left_out, which may be NULL and borrows them. */
+/* Like rebind, but skips the facts that @vocabulary lacks. Their borrowed ids go in @left_out,
+ * which may be NULL. */
 SafeguardFacts *safeguard_facts_project (const SafeguardFacts *self,
                                          SafeguardVocabulary *vocabulary,
                                          GPtrArray *left_out);

@@ -3,7 +3,7 @@
 
 #include "safeguard-node-private.h"
 
-/* What people write for a fact that is there or not there. */
+/* Words for a fact that is present or absent. */
 static const struct
 {
   const char *text;

@@ -45,7 +45,7 @@ typedef struct
   guint n_cuts;
   gint64 *cuts;    /* NULL for a choice, whose cells are its values */
   guint64 *killed; /* [cell][term word] */
-  guint64 *open;   /* [term word]: the terms that wait while it is unknown */
+  guint64 *open;   /* [term word]: the terms left open if it is unknown */
 } SafeguardValueTables;
 
 typedef struct
@@ -76,12 +76,12 @@ typedef struct
   guint n_maybe;   /* terms of the first part */
   gboolean direct; /* term n is row n */
   gboolean has_gaps;
-  guint64 *real;   /* without those that stand in for a row that has none */
+  guint64 *real;   /* excludes the placeholders for rows with no terms */
   guint32 *row_of; /* per term */
   guint32 *end_of; /* per term: the first term of the next row */
   guint64 *gapped; /* rows with a gap */
   GArray *counted; /* of SafeguardCountedRow: judged one by one */
-  GArray *asked;   /* of SafeguardAskedFact: by those that do not ask flags alone */
+  GArray *asked;   /* of SafeguardAskedFact, for counted rows that use more than flags */
   guint cost;      /* of judging the table by sets of cells */
   GArray *few;     /* of SafeguardFlagLiteral, in place of the three tables; or NULL */
   SafeguardFlagTables absent;
@@ -124,9 +124,9 @@ SafeguardRowTerms *safeguard_row_terms_new (const SafeguardTableRow *rows,
                                             gint64 spread,
                                             gint64 *work,
                                             GError **error);
-/* safeguard_table_new() with other limits than the usual. The alternatives of a condition are
- * spread out if that takes no more work than @spread, else counted; those that cannot be counted
- * are spread out as far as @work goes, of which all rows take. */
+/* Like safeguard_table_new(), with other limits. A condition is expanded if that takes no more work
+ * than @spread, and is otherwise counted. One that cannot be counted is expanded within @work,
+ * which all rows share. */
 SafeguardDecisionTable *safeguard_table_new_within (SafeguardVocabulary *vocabulary,
                                                     SafeguardPick pick,
                                                     const SafeguardTableRow *rows,
@@ -146,7 +146,7 @@ void safeguard_table_judge (const SafeguardDecisionTable *self,
                             SafeguardMatch *match);
 SafeguardRowState safeguard_row_terms_get_state (const SafeguardRowTerms *terms,
                                                  const guint64 *domains);
-/* Whether no completion of what is unknown could make the verdict another. */
+/* Whether the verdict is the same whatever the unknown facts are. */
 gboolean safeguard_table_is_settled (const SafeguardDecisionTable *self,
                                      const SafeguardMatch *match);
 

@@ -16,7 +16,7 @@ typedef struct _SafeguardDecisionTable SafeguardDecisionTable;
 typedef enum
 {
   SAFEGUARD_PICK_HIGHEST, /* the row of highest rank */
-  SAFEGUARD_PICK_FIRST,   /* the row that stands first */
+  SAFEGUARD_PICK_FIRST,   /* the first row */
   SAFEGUARD_PICK_ONLY,    /* one row may fire; two are a conflict in the document */
 } SafeguardPick;
 
@@ -52,15 +52,15 @@ typedef struct
   const SafeguardNode *node;
 } SafeguardTableRow;
 
-/* Rows and their texts are copied, conditions referenced; nodes must outlive this call only. NULL
- * with SAFEGUARD_ERROR_CONDITION_TOO_LARGE at the row that is. */
+/* Copies the rows and texts, and references the conditions. Nodes are needed only during the call.
+ * Returns NULL with SAFEGUARD_ERROR_CONDITION_TOO_LARGE at the row concerned. */
 SafeguardDecisionTable *safeguard_table_new (SafeguardVocabulary *vocabulary,
                                              SafeguardPick pick,
                                              const SafeguardTableRow *rows,
                                              guint n_rows,
                                              GError **error);
-/* The same of rows in a pack: errors go to @log, and all tables that are read with it take of one
- * budget of work. */
+/* The same for a pack's rows. Errors go in @log, and all tables that use it share one work
+ * budget. */
 SafeguardDecisionTable *safeguard_table_compile (SafeguardVocabulary *vocabulary,
                                                  SafeguardPick pick,
                                                  const SafeguardTableRow *rows,

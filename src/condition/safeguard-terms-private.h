@@ -3,7 +3,7 @@
 
 #include "safeguard-cells-private.h"
 
-/* A fact lies in one of the cells: neither none of them nor all. */
+/* Requires a fact to be in a set of cells, which is neither empty nor complete. */
 typedef struct
 {
   guint32 fact;
@@ -21,7 +21,7 @@ typedef struct
 typedef struct
 {
   guint n_literals;
-  guint count;       /* must hold; of a plain term all literals */
+  guint count;       /* how many must hold. For a plain term, all literals */
   guint n_parts;     /* terms that follow the literals in the same block */
   guint size;        /* of the block, in bytes */
   guint64 signature; /* a bit for each fact, folded to 64: tells most terms apart at once */
@@ -83,14 +83,14 @@ safeguard_term_get_state (const SafeguardTerm *self, const guint64 *domains)
 /* A set of terms, none of which absorbs another: (element-type SafeguardTerm), owned. */
 typedef GPtrArray SafeguardTerms;
 
-/* How much of SAFEGUARD_TERMS_BUDGET before a condition is counted instead: some 200 alternatives.
- */
+/* The part of SAFEGUARD_TERMS_BUDGET to spend before counting a condition instead. It allows about
+ * 200 alternatives. */
 #define SAFEGUARD_TERMS_SPREAD_BUDGET 40000
 
 SafeguardTerms *safeguard_terms_new (void);
 /* Takes @term. FALSE if the set is full or the budget spent. */
 gboolean safeguard_terms_add (SafeguardTerms *self, SafeguardTerm *term, gint64 *budget);
-/* Makes the set all prime implicants of what it says. FALSE if that is too large. */
+/* Expands the set to all its prime implicants. Returns FALSE if there are too many. */
 gboolean safeguard_terms_complete (SafeguardTerms *self,
                                    const SafeguardPartition *partition,
                                    gint64 *budget);

@@ -3,8 +3,8 @@
 
 #include "safeguard-layers-private.h"
 
-/* What a policy asks about: the declared facts, in their order. Immutable and shared between
- * threads. Facts are named by their index from here on; ids stay at the doors. */
+/* A policy's declared facts, in order. Immutable and thread-safe. Internal code uses their indexes,
+ * and ids only for input and output. */
 typedef struct _SafeguardVocabulary SafeguardVocabulary;
 
 typedef enum
@@ -41,7 +41,7 @@ typedef struct
 typedef struct
 {
   guint64 least;
-  guint64 span; /* how far the most is above it */
+  guint64 span; /* the maximum minus the minimum */
 } SafeguardFactRange;
 
 static inline gboolean
@@ -50,8 +50,8 @@ safeguard_fact_range_holds (const SafeguardFactRange *range, guint64 word)
   return word - range->least <= range->span;
 }
 
-/* For tests, benchmarks and rooms whose facts do not stand in a pack (votes, counts). Everything is
- * copied. Ids must differ; a choice needs 1 to 64 values. */
+/* For tests, benchmarks and facts that are not in a pack, such as votes. Everything is copied. Ids
+ * must be unique, and a choice needs 1 to 64 values. */
 SafeguardVocabulary *safeguard_vocabulary_new (const SafeguardFactDeclaration *facts,
                                                guint n_facts);
 
@@ -63,7 +63,7 @@ typedef struct
   const char *member;
   guint fact;
   guint64 values;      /* of a choice: a bit for each value that fits */
-  SafeguardError code; /* what an unknown member of the family is */
+  SafeguardError code; /* the error for an unknown member */
 } SafeguardAtom;
 
 /* As new, with families. Several members may stand for one fact: other names of an agency. */
@@ -86,29 +86,29 @@ const char **safeguard_vocabulary_list_members (const SafeguardVocabulary *self,
  * and from `order-of-questions`, a list of facts in the order in which forms ask for them.
  * NULL if @log got an error. A policy without facts has an empty vocabulary. */
 SafeguardVocabulary *safeguard_vocabulary_compile (SafeguardLayers *layers, SafeguardIssueLog *log);
-/* The same facts, each as the lowest layer that has it declares it: what national rules speak of,
- * whatever an area has made of the name. */
+/* Each fact as its lowest layer declares it. National rules use this, even if an area has redefined
+ * the fact. */
 SafeguardVocabulary *safeguard_vocabulary_compile_lowest (SafeguardLayers *layers);
 SafeguardVocabulary *safeguard_vocabulary_ref (SafeguardVocabulary *self);
 void safeguard_vocabulary_unref (SafeguardVocabulary *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardVocabulary, safeguard_vocabulary_unref)
 
-/* The same one, or one that another reading of the same pack made: the same facts of the same types
- * and values, in the same order. */
+/* Whether two vocabularies have the same facts, types and values in the same order, as when a pack
+ * is read twice. */
 gboolean safeguard_vocabulary_is_alike (const SafeguardVocabulary *self,
                                         const SafeguardVocabulary *other);
 guint safeguard_vocabulary_get_n_facts (const SafeguardVocabulary *self);
 /* "injury that nobody can explain", or the id in words. (transfer full) */
 char *safeguard_vocabulary_name_fact (const SafeguardVocabulary *self, guint fact);
-/* The same of ids, with a comma between; what is no fact is told as it is. (transfer full) */
+/* The same for a list of ids, joined with commas. An unknown id is unchanged. (transfer full) */
 char *safeguard_vocabulary_name_facts (const SafeguardVocabulary *self, const char *const *ids);
 /* Borrowed; lives as long as the vocabulary. */
 const SafeguardFactDeclaration *safeguard_vocabulary_get_fact (const SafeguardVocabulary *self,
                                                                guint fact);
 /* SAFEGUARD_NO_FACT if none has that id, or is also called so. */
 int safeguard_vocabulary_find (const SafeguardVocabulary *self, const char *id);
-/* As find, for what people write: where no fact has that very name, capitals do not matter, and
- * blanks and underscores are hyphens. Packs are held to the ids. */
+/* Like find, but falls back to ignoring case and treating spaces and underscores as hyphens. Packs
+ * must use exact ids. */
 int safeguard_vocabulary_understand (const SafeguardVocabulary *self, const char *word);
 /* As understand, with SAFEGUARD_ERROR_UNKNOWN_FACT and the nearest id set. */
 int

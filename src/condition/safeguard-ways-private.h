@@ -3,7 +3,7 @@
 
 #include "safeguard-terms-private.h"
 
-/* A fact that is changed, and the cells to one of which. */
+/* A fact to change, and the cells that it can change to. */
 typedef struct
 {
   guint32 fact;

@@ -3,7 +3,7 @@
 
 #include "safeguard-explain-private.h"
 
-/* So many are written out before it is too many. */
+/* The most ways that are listed. */
 #define MAX_WAYS 1024
 
 static int
@@ -63,9 +63,9 @@ safeguard_way_equal (gconstpointer a, gconstpointer b)
   return one->len == two->len && compare_ways (&one, &two) == 0;
 }
 
-/* --- with facts of their own */
+/* --- expanding interchangeable facts */
 
-/* So many facts that are like this one are changed so. */
+/* A change that applies to a number of interchangeable facts. */
 typedef struct
 {
   SafeguardStep step;
@@ -85,7 +85,7 @@ typedef struct
 {
   GArray *wanted;     /* of Wanted */
   GArray *candidates; /* of Candidate, ascending by fact */
-  GArray *way;        /* as far as it is written */
+  GArray *way;        /* the way so far */
   guint length;
   GPtrArray *ways;
   guint most; /* of them all */
@@ -110,7 +110,8 @@ list_wanted (Writer *writer, const GArray *way)
 static void
 list_candidates (Writer *writer, const guint *alike, guint n_facts)
 {
-  g_autofree guint *places = g_new0 (guint, (gsize)n_facts + 1); /* among the wanted, and one */
+  g_autofree guint *places
+      = g_new0 (guint, (gsize)n_facts + 1); /* its index among the wanted, plus 1 */
 
   for (guint i = writer->wanted->len; i > 0; i--)
     places[g_array_index (writer->wanted, Wanted, i - 1).step.fact] = i;
@@ -127,8 +128,8 @@ list_candidates (Writer *writer, const guint *alike, guint n_facts)
 
 static void write_from (Writer *writer, guint from);
 
-/* Changes the candidate in each way that is still wanted. Returns of how many facts like it a
- * change is. */
+/* Tries each remaining change on the candidate. Returns how many interchangeable facts need a
+ * change. */
 static guint
 write_candidate (Writer *writer, guint at)
 {
@@ -170,7 +171,7 @@ write_from (Writer *writer, guint from)
       const Candidate *candidate = &g_array_index (writer->candidates, Candidate, i);
       guint n_alike = g_array_index (writer->wanted, Wanted, candidate->wanted).n_alike;
 
-      /* Without this one too few like it would be left. */
+      /* Skipping this one would leave too few interchangeable facts. */
       if (write_candidate (writer, i) + candidate->before >= n_alike)
         return;
     }
@@ -199,7 +200,7 @@ is_shared (const GArray *way, const gboolean *shared)
   return FALSE;
 }
 
-/* Of each of the @found at most so many, and of all. */
+/* Expands @found, with a limit for each way and for the total. */
 static GPtrArray *
 write_ways (const GPtrArray *found, const guint *alike, guint n_facts, guint each, guint all)
 {
@@ -210,7 +211,7 @@ write_ways (const GPtrArray *found, const guint *alike, guint n_facts, guint eac
     {
       GArray *way = g_ptr_array_index (found, i);
 
-      /* Nearly every way has facts of its own, and stands for itself. */
+      /* Most ways have no interchangeable facts, and need no expanding. */
       if (!is_shared (way, shared))
         {
           g_ptr_array_add (ways, g_array_ref (way));
@@ -231,10 +232,10 @@ write_ways (const GPtrArray *found, const guint *alike, guint n_facts, guint eac
   return ways;
 }
 
-/* --- told as one */
+/* --- merging */
 
-/* Two ways that differ in the cells of one fact become one way: "under 12" and "12" are "at most
- * 12". From the end, for ways that follow each other begin alike. */
+/* Merges two ways that differ only in one fact's cells, so "under 12" and "12" become "at most 12".
+ * It compares from the end, because neighbouring ways start alike. */
 static gboolean
 merge (GArray *into, const GArray *other)
 {
@@ -283,7 +284,7 @@ safeguard_ways_write_out (const GPtrArray *found,
   *complete = ways->len < MAX_WAYS;
   if (!*complete)
     {
-      /* The first of all are among the first of each. */
+      /* The first ways overall must be among the first from each expansion. */
       g_ptr_array_unref (ways);
       ways = write_ways (found, alike, n_facts, SAFEGUARD_MAX_CHANGES, G_MAXUINT);
     }

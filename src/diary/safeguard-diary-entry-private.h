@@ -9,17 +9,18 @@ struct _SafeguardDiaryEntry
   GObject parent_instance;
 
   char *record;            /* a GRefString: the entries of a record share it */
-  const char *area;        /* whose rules it rests on; interned */
+  const char *area;        /* the area whose rules apply; interned */
   SafeguardLayers *layers; /* those rules, for the names of events */
   SafeguardClock *clock;
   SafeguardDue due;
-  /* The first instant at which it is too late: what entries are ordered by. G_MAXINT64: no day. */
+  /* The first instant at which it is overdue, or G_MAXINT64 if it has no date. Entries are sorted
+   * by this. */
   gint64 late_from;
   guint place; /* among the clocks of that id that the record has, from 1 */
   guint round; /* 0: the clock's own due day; 1: the round after it */
-  /* Of an earlier entry: the instant from which on it is none; G_MININT64: it is none already. */
+  /* For a cancelled entry, when it stops applying. G_MININT64 means that it already has. */
   gint64 until;
-  char *due_text; /* once somebody asked: few of the entries of a query are ever written out */
+  char *due_text;       /* made on demand, because few entries are ever written */
   SafeguardMoment done; /* of an earlier entry that was completed */
   gboolean is_replaced; /* an earlier entry whose duty is still due, under another UID */
 
@@ -35,17 +36,17 @@ struct _SafeguardDiaryEntry
 /* Whether there is something to do, or an ending to be aware of: started and not met. */
 gboolean safeguard_diary_entry_is_open (SafeguardClock *clock);
 SafeguardDiaryEntry *safeguard_diary_entry_new (char *record, SafeguardClock *clock, guint place);
-/* The entry that a calendar which was written earlier may have of the clock, and that is none now:
- * it was met, fell away or is paused. NULL if there was none. (transfer full) */
+/* The entry that an earlier calendar may have had for a clock that is now met, ended or paused.
+ * Returns NULL if there was none. (transfer full) */
 SafeguardDiaryEntry *
 safeguard_diary_entry_new_earlier (char *record, SafeguardClock *clock, guint place);
 void safeguard_diary_entry_set_rules (SafeguardDiaryEntry *self,
                                       const char *area,
                                       SafeguardLayers *layers);
-/* From one due day of a clock that comes round again to the next, if each is met on its due day;
- * FALSE if there is none. */
+/* The next due date of a recurring duty, assuming that each is met on its due date. Returns FALSE
+ * if there is none. */
 gboolean safeguard_diary_entry_find_next_due (const SafeguardDiaryEntry *self, SafeguardDue *due);
-/* So many rounds after that of @self, which is round 0 and itself. */
+/* A later occurrence. Round 0 is @self. */
 SafeguardDiaryEntry *
 safeguard_diary_entry_new_round (SafeguardDiaryEntry *self, guint round, const SafeguardDue *due);
 
@@ -62,9 +63,9 @@ void safeguard_diary_entry_add_once (SafeguardDiaryEntry *self, GHashTable *set,
 gboolean safeguard_diary_entry_has_day (const SafeguardDiaryEntry *self);
 gboolean safeguard_diary_entry_repeats (const SafeguardDiaryEntry *self);
 gboolean safeguard_diary_entry_is_duty (const SafeguardDiaryEntry *self);
-/* Whether somebody can be late by its day: not by one that is assumed, or only proposed. */
+/* Whether it can become overdue. An assumed or proposed date cannot. */
 gboolean safeguard_diary_entry_binds (const SafeguardDiaryEntry *self);
-/* Whether its day only follows from an assumed first day. */
+/* Whether its date depends on an assumed start. */
 gboolean safeguard_diary_entry_is_assumed (const SafeguardDiaryEntry *self);
 /* Whether its source proposes it, and nobody has set a day for it. */
 gboolean safeguard_diary_entry_is_proposed (const SafeguardDiaryEntry *self);

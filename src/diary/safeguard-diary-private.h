@@ -17,24 +17,24 @@ struct _SafeguardDiary
   GHashTable *records;   /* GRefString -> GArray of gint32: the slots of a record */
   GHashTable *undated;   /* set of slots, as GINT_TO_POINTER */
   GHashTable *repeating; /* likewise: of dated entries that repeat or have a range */
-  /* GRefString -> GPtrArray of SafeguardDiaryEntry: what a calendar may still have of a record,
-   * though it is met, or has its round on another day. */
+  /* From a record's GRefString to a GPtrArray of SafeguardDiaryEntry. These are met or moved, but a
+   * calendar may still have them. */
   GHashTable *earlier;
   GHashTable *revisions;  /* GRefString -> SafeguardRevisions */
   gboolean skips_earlier; /* set before first use, if no calendar file will be written */
   SafeguardDueWheel *wheel;
 };
 
-/* For an array in which places are free. */
+/* Accepts NULL, for arrays with free slots. */
 void safeguard_diary_unref_entry (gpointer entry);
-/* Puts another entry in the place of one, which the caller lets go of once the lock is open. */
+/* Replaces an entry. The caller releases the old one after unlocking. */
 SafeguardDiaryEntry *
 safeguard_diary_replace (SafeguardDiary *self, gint32 slot, SafeguardDiaryEntry *entry);
-/* Keeps an entry that is none now among the earlier ones of its record. */
+/* Adds a cancelled entry to its record's earlier ones. */
 void safeguard_diary_keep_earlier (SafeguardDiary *self, SafeguardDiaryEntry *entry);
-/* The dated entries of a window of days, rounds among them, in due order; 0 is no bound.
- * (transfer full): an array of owned SafeguardDiaryEntry. Unless @earlier is NULL, it gets the
- * earlier ones of the same instant, of which some may be open still. */
+/* The dated SafeguardDiaryEntry items in a period, including repeats, in order. 0 means no bound.
+ * @earlier, unless NULL, gets the earlier entries from the same snapshot, some of which may still
+ * be open. (transfer full) */
 GPtrArray *safeguard_diary_find (SafeguardDiary *self,
                                  SafeguardDayNumber from,
                                  SafeguardDayNumber to,

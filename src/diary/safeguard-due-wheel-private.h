@@ -3,22 +3,21 @@
 
 #include <glib.h>
 
-/* An hour wheel: what is due when, so that time moves on by visiting the hours passed and nothing
- * else. Items are numbers from 0 that the caller gives out, and keeps small: they index an array.
- * Times are microseconds since 1970; those before 1978 or after 2100, where no calendar reaches,
- * stand at that end. Belongs to one thread. */
+/* A timing wheel with a slot for each hour, so that advancing visits only the hours that have
+ * passed. Items are small numbers from the caller, which index an array. Times are microseconds
+ * since 1970, clamped to the years 1978 to 2100. It is not thread-safe. */
 typedef struct _SafeguardDueWheel SafeguardDueWheel;
 
 SafeguardDueWheel *safeguard_due_wheel_new (void);
 void safeguard_due_wheel_free (SafeguardDueWheel *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDueWheel, safeguard_due_wheel_free)
 
-/* The item is due at @due from now on, wherever it stood before. What is due in the past already is
- * told by the next advance; unless it is @told, which is to say that it was told before. */
+/* Sets the item's due time. If that has passed, the next advance reports it, unless @told says that
+ * it was already reported. */
 void safeguard_due_wheel_schedule (SafeguardDueWheel *self, gint32 item, gint64 due, gboolean told);
 /* Nothing happens if the item is not scheduled. */
 void safeguard_due_wheel_cancel (SafeguardDueWheel *self, gint32 item);
-/* Whether an advance has told it. */
+/* Whether an advance has reported it. */
 gboolean safeguard_due_wheel_is_told (const SafeguardDueWheel *self, gint32 item);
 guint safeguard_due_wheel_get_n_items (const SafeguardDueWheel *self);
 
@@ -28,6 +27,6 @@ void safeguard_due_wheel_collect (const SafeguardDueWheel *self,
                                   gint64 after,
                                   gint64 upto,
                                   GArray *items);
-/* Moves on to @to, and adds to @items what fell due since it was last moved on. They stay where
- * they are. Time never moves back: to move on to the past tells only what was late. */
+/* Advances to @to, and adds the newly due items to @items. They stay scheduled. An earlier @to does
+ * not move time back, and reports only items that were scheduled late. */
 void safeguard_due_wheel_advance (SafeguardDueWheel *self, gint64 to, GArray *items);

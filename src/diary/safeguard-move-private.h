@@ -3,5 +3,5 @@
 
 #include "safeguard-diary-entry-private.h"
 
-/* What becomes of a clock on another calendar; @after has the same record and clock as @before. */
+/* How a due date moves under another calendar. @after has the same record and clock as @before. */
 SafeguardMove *safeguard_move_new (SafeguardDiaryEntry *before, SafeguardDiaryEntry *after);

@@ -12,10 +12,10 @@
 
 #include <string.h>
 
-/* The first screen of an answer on a disagreement: whose move it is and by when, and that help for
- * the child never waits for it. The words stand in the packs. */
+/* A disagreement's summary: who must act next and by when, and that help for the child must not
+ * wait. The wording is in the packs. */
 
-/* Whose move it is no policy that is held says. */
+/* No included policy says who must act next. */
 #define NO_STAGE "no-stage"
 #define BEGAN_AT "began-at-"
 /* In most processes for practitioners, senior managers come third. */
@@ -44,8 +44,8 @@ find_stage (SafeguardProceedingRuling *self)
              : NULL;
 }
 
-/* The kind of disagreement, the stage that it is at or, with "began-at-" before it, has been at
- * from the start, or that no stage is known. */
+/* Matches the kind of disagreement, its stage, or having no known stage. With "began-at-", the
+ * stage must also be where it started. */
 static gboolean
 fits_position (gpointer data, const char *rule)
 {
@@ -184,8 +184,7 @@ find_undated_limit (SafeguardProceedingRuling *self, SafeguardClockState state)
   return NULL;
 }
 
-/* A limit of the stage whose start its document does not give is told all the same. (transfer full)
- */
+/* Shows a stage's limit even if the document does not say when it starts. (transfer full) */
 static char *
 say_no_day (SafeguardProceedingRuling *self)
 {
@@ -209,9 +208,9 @@ say_no_day (SafeguardProceedingRuling *self)
                        : g_strdup (safeguard_phrase ("summary-agree-day"));
 }
 
-/* Where no day is set nobody is late, and nothing happens by itself. */
+/* With no due date, nobody is late and nothing escalates automatically. */
 static void
-tell_move (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+summarise_next_step (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
 {
   g_auto (GStrv) holders = safeguard_proceeding_ruling_get_holders (self);
   gboolean yours = g_strv_contains ((const char *const *)holders, SAFEGUARD_ACTOR_PARTIES);
@@ -226,7 +225,7 @@ tell_move (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
   safeguard_summary_add_notice (out, no_day);
 }
 
-/* The edition that has run out, if the ladder stands in one; or NULL. */
+/* The expired edition that the process comes from, or NULL. */
 static SafeguardPack *
 find_ended (const SafeguardLayers *layers, GListModel *citations)
 {
@@ -262,7 +261,7 @@ safeguard_dispute_ruling_find_reference (SafeguardDisputeRuling *self)
   return safeguard_node_say (reference, "name");
 }
 
-/* What there is to know of the steps themselves. */
+/* Adds caveats about the process itself. */
 static void
 add_doubts (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
 {
@@ -295,7 +294,7 @@ add_doubts (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
 }
 
 static void
-tell_outcome (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+summarise_outcome (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   const GPtrArray *findings = safeguard_ruling_peek_own_findings (ruling);
 
@@ -305,7 +304,7 @@ tell_outcome (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 }
 
 static void
-tell_findings (SafeguardRuling *ruling, const char *code, SafeguardSummaryParts *out)
+summarise_findings (SafeguardRuling *ruling, const char *code, SafeguardSummaryParts *out)
 {
   const GPtrArray *findings = safeguard_ruling_peek_own_findings (ruling);
 
@@ -315,7 +314,7 @@ tell_findings (SafeguardRuling *ruling, const char *code, SafeguardSummaryParts 
           out, safeguard_finding_get_message (g_ptr_array_index (findings, i)));
 }
 
-/* What the document leaves open of the stage that the matter is at. */
+/* Adds any gap about the current stage. */
 static void
 add_gap_of_stage (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
 {
@@ -466,9 +465,9 @@ uses_stages (const SafeguardScreen *screen)
 
 /* A suggested date leaves the urgency as it is without the model. */
 static void
-tell_position (SafeguardDisputeRuling *self,
-               const SafeguardScreen *screen,
-               SafeguardSummaryParts *out)
+summarise_position (SafeguardDisputeRuling *self,
+                    const SafeguardScreen *screen,
+                    SafeguardSummaryParts *out)
 {
   SafeguardProceedingRuling *proceeding = SAFEGUARD_PROCEEDING_RULING (self);
   SafeguardClockState state
@@ -513,7 +512,7 @@ tell_position (SafeguardDisputeRuling *self,
 }
 
 static void
-tell_risk_rule (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+summarise_risk_rule (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (ruling);
   SafeguardClock *clock = safeguard_proceeding_ruling_find_stage_clock (self);
@@ -571,7 +570,7 @@ safeguard_dispute_make_risk_headline (SafeguardProceedingRuling *self, const cha
 
 /* A child who is at risk does not wait for the stages. This is not an emergency. */
 static void
-tell_risk (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+summarise_risk (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (ruling);
   int senior = safeguard_dispute_find_senior_stage (self);
@@ -590,7 +589,7 @@ tell_risk (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   out->brief = g_strdup (is_senior ? "Today: agree how to keep the child safe"
                                    : "Today: escalate to senior managers");
   out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_TODAY);
-  tell_risk_rule (ruling, out);
+  summarise_risk_rule (ruling, out);
   safeguard_summary_add_step (out, "Agree how to keep the child safe. Keep helping the child.", who,
                               safeguard_phrase ("summary-today"), ruling->at.day);
   safeguard_dispute_identify_step (out, SAFEGUARD_EVENT_AT_RISK);
@@ -633,7 +632,7 @@ is_outdated (SafeguardProceedingRuling *self, const SafeguardScreen *screen)
 
 /* Replaces that advice. If there is a stage, it supplies the headline later. */
 static void
-tell_escalated (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+summarise_escalated (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
 {
   safeguard_summary_keep_steps (out, 0);
   g_free (out->headline);
@@ -665,11 +664,11 @@ tell_escalated (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
   safeguard_dispute_identify_step (out, SAFEGUARD_DISPUTE_STEP_NEXT_STAGE);
 }
 
-/* A pack may say itself how soon; else the stage does, and where none is known it is today. */
+/* The urgency comes from the pack's wording, or otherwise the stage. With no stage, it is today. */
 static void
-tell_stage (SafeguardProceedingRuling *self,
-            const SafeguardScreen *screen,
-            SafeguardSummaryParts *out)
+summarise_stage (SafeguardProceedingRuling *self,
+                 const SafeguardScreen *screen,
+                 SafeguardSummaryParts *out)
 {
   if (out->urgency == SAFEGUARD_URGENCY_UNKNOWN && screen != NULL)
     out->urgency = SAFEGUARD_URGENCY_TODAY;
@@ -692,11 +691,11 @@ tell_stage (SafeguardProceedingRuling *self,
         }
     }
   if (!safeguard_proceeding_ruling_tell_day (self, out))
-    tell_move (self, out);
+    summarise_next_step (self, out);
 }
 
 static void
-tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+summarise_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
   SafeguardDisputeRuling *self = SAFEGUARD_DISPUTE_RULING (ruling);
   SafeguardProceedingRuling *proceeding = SAFEGUARD_PROCEEDING_RULING (ruling);
@@ -722,7 +721,7 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
     }
   if (proceeding->progress->outcome != NULL)
     {
-      tell_outcome (ruling, out);
+      summarise_outcome (ruling, out);
       if (out->why == NULL)
         safeguard_summary_set_rule (out, ruling->layers,
                                     safeguard_procedure_get_citations (proceeding->procedure), NULL,
@@ -732,8 +731,8 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
       return;
     }
   safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-dispute"));
-  tell_findings (ruling, "process-assumed", out);
-  tell_findings (ruling, "ladder-may-be-for-it", out);
+  summarise_findings (ruling, "process-assumed", out);
+  summarise_findings (ruling, "ladder-may-be-for-it", out);
   if (lacks_officers_process (self))
     safeguard_summary_add_notice (out, NO_OFFICERS_PROCESS " " CAFCASS);
   if (elsewhere != NULL)
@@ -747,17 +746,17 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
         }
       return;
     }
-  /* Whoever is on the wrong ladder has to know first, and whose move it is may be left open. */
-  tell_findings (ruling, "ladder-not-for-it", out);
+  /* Using the wrong process is reported first. Who must act may also be undecided. */
+  summarise_findings (ruling, "ladder-not-for-it", out);
   if (is_holder_in_doubt (proceeding))
-    tell_findings (ruling, "stage-holder-undecided", out);
+    summarise_findings (ruling, "stage-holder-undecided", out);
   add_gap_of_stage (proceeding, out);
   add_doubts (self, out);
 
   const SafeguardScreen *screen = safeguard_screens_show (self->escalation->screens, &subject, out);
 
   if (is_outdated (proceeding, screen))
-    tell_escalated (proceeding, out);
+    summarise_escalated (proceeding, out);
   if (safeguard_procedure_get_reference (proceeding->procedure)->name != NULL)
     {
       if (out->headline == NULL)
@@ -774,10 +773,10 @@ tell_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   safeguard_dispute_tell_rule (self, out);
   if (safeguard_dispute_has_position (proceeding))
     {
-      tell_position (self, screen, out);
+      summarise_position (self, screen, out);
       return;
     }
-  tell_stage (proceeding, screen, out);
+  summarise_stage (proceeding, screen, out);
   qualify_advice (self, out);
 }
 
@@ -796,7 +795,7 @@ describe_escalation (SafeguardDisputeRuling *self)
 }
 
 static void
-tell_reading (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
+summarise_reading (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
 {
   g_autofree char *notice
       = g_strdup_printf ("This was read from your note and has not been confirmed. %s %s.",
@@ -881,13 +880,13 @@ safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
   SafeguardDisputeRuling *self = SAFEGUARD_DISPUTE_RULING (ruling);
   const SafeguardProgress *progress = SAFEGUARD_PROCEEDING_RULING (ruling)->progress;
 
-  tell_dispute (ruling, out);
+  summarise_dispute (ruling, out);
   if (progress->at_risk && !out->danger)
-    tell_risk (ruling, out);
+    summarise_risk (ruling, out);
   if (progress->outcome == NULL && !out->danger)
     add_further_steps (self, out);
   if (self->reading != NULL && !out->danger)
-    tell_reading (self, out);
+    summarise_reading (self, out);
   if (safeguard_dispute_ruling_is_provisional (self))
     out->provisional = TRUE;
 }

@@ -5,18 +5,18 @@
 
 #include <string.h>
 
-/* Which ladder a disagreement belongs to: by what it is about, and by who disagrees. */
+/* Chooses a disagreement's escalation process from its subject and parties. */
 
-/* How well a ladder fits the matter; who disagrees can only rule it out, or tell two apart. */
+/* How well a process fits the subject. The parties can only rule one out or break a tie. */
 enum
 {
   NOT_FOR_IT,
   NOT_SAID,  /* the document does not say what the ladder covers */
-  OTHERWISE, /* it is for whatever nothing else is for */
+  OTHERWISE, /* it covers whatever no other process does */
   NAMED,
 };
 
-/* ... and within each: perhaps for these parties, for anybody, for these parties. */
+/* Each of those has three ranks: possibly for these parties, for anybody, and for these parties. */
 #define WAYS 3
 
 /* Money and a partner's commitments are never a disagreement about a child. */
@@ -55,7 +55,7 @@ fit (const SafeguardLadder *ladder,
   if (by_matter == NOT_FOR_IT || state == SAFEGUARD_ROW_STATE_NO)
     return 0;
 
-  /* With one party on record, a ladder for others is none that the record speaks for. */
+  /* With only one party recorded, there is no evidence for a process that needs others. */
   if (state != SAFEGUARD_ROW_STATE_YES)
     return WAYS * by_matter;
 
@@ -188,7 +188,7 @@ safeguard_escalation_is_for (SafeguardEscalation *self,
   int own = fit (ladder, matter, matter != NULL, parties);
 
   *better = NULL;
-  /* Whoever names what no ladder is for means just that. */
+  /* If someone chooses a kind that has no process, keep their choice. */
   if (ladder->goes_to != NULL || own >= WAYS * NAMED)
     return TRUE;
   *better = safeguard_escalation_choose (self, matter, matter != NULL, parties, NULL);

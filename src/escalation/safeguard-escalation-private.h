@@ -10,19 +10,18 @@
 
 #define SAFEGUARD_MATTER_REVIEWING_OFFICER "reviewing-officer-challenge"
 
-/* What the policy has for one kind of disagreement: a ladder, or the place where it goes instead.
- */
+/* The rule for one kind of disagreement: an escalation process, or where to take it instead. */
 typedef struct
 {
   char *kind;
   SafeguardProcedure *procedure;
-  char *goes_to;       /* NULL: the ladder is for it */
-  gboolean to_officer; /* that is the designated officer, whose number is told */
+  char *goes_to;       /* NULL if it has a process */
+  gboolean to_officer; /* it goes to the designated officer, so show their number */
   GListModel *citations;
-  char **covers;                /* the matters that it is for; NULL: no document says */
-  gboolean otherwise;           /* it is for every matter that nothing else is for */
-  SafeguardDecisionTable *when; /* for whom it is; NULL: for all */
-  const SafeguardNode *node;    /* what says so; NULL: nothing does */
+  char **covers;                /* the subjects that it covers, or NULL if not stated */
+  gboolean otherwise;           /* it covers every other subject */
+  SafeguardDecisionTable *when; /* a condition on the parties, or NULL */
+  const SafeguardNode *node;    /* its node in the pack, or NULL */
   gboolean faulty;              /* compiling it found an error */
 } SafeguardLadder;
 
@@ -51,8 +50,8 @@ struct _SafeguardEscalation
   SafeguardIndex *by_kind;
   SafeguardNames *names;      /* what people call the kinds */
   SafeguardNames *matters;    /* likewise the matters that are covered, or go elsewhere */
-  SafeguardLadder *no_ladder; /* for what nothing covers; NULL: there is nothing such */
-  SafeguardEscalation *whole; /* whose rules these are, on another day; or NULL */
+  SafeguardLadder *no_ladder; /* the rule for subjects that nothing covers, or NULL */
+  SafeguardEscalation *whole; /* the owner of the shared rules, for another date; or NULL */
 };
 
 struct _SafeguardDispute
@@ -61,7 +60,7 @@ struct _SafeguardDispute
 
   SafeguardEscalation *escalation;
   char *about;                            /* a matter that the policy knows; or NULL */
-  gboolean was_found;                     /* nobody said the kind */
+  gboolean was_found;                     /* the kind was inferred */
   char *reading;                          /* what was read from a note; NULL without one */
   const SafeguardDisputeSubject *subject; /* guessed from words; or NULL */
   gboolean events_from_note;
@@ -91,15 +90,15 @@ struct _SafeguardDisputeRulingClass
   SafeguardProceedingRulingClass parent_class;
 };
 
-/* Never NULL; what is wrong is in @log. */
+/* Never returns NULL. Errors go in @log. */
 SafeguardEscalation *safeguard_escalation_compile (SafeguardLayers *layers,
                                                    SafeguardTimescales *timescales,
                                                    SafeguardActors *actors,
                                                    SafeguardIssueLog *log);
-/* The same on the day of @layers; (transfer full). */
+/* The same rules for the date of @layers. (transfer full) */
 SafeguardEscalation *safeguard_escalation_on (SafeguardEscalation *self, SafeguardLayers *layers);
 void safeguard_escalation_check (SafeguardEscalation *self, SafeguardIssueLog *log);
-/* The ladders that only one has, and what differs on those that both have. */
+/* Compares two policies' escalation processes. */
 void safeguard_escalation_diff (SafeguardEscalation *first,
                                 SafeguardEscalation *second,
                                 SafeguardDifferences *out);
@@ -118,8 +117,8 @@ const SafeguardLadder *safeguard_escalation_choose (SafeguardEscalation *self,
                                                     gboolean is_said,
                                                     const SafeguardParties *parties,
                                                     GError **error);
-/* Whether a disagreement that somebody took to @ladder belongs there. @better is the one that it
- * belongs to otherwise; NULL if several could be. */
+/* Whether a disagreement belongs in @ladder. If not, @better is the right process, or NULL if
+ * several could be. */
 gboolean safeguard_escalation_is_for (SafeguardEscalation *self,
                                       const SafeguardLadder *ladder,
                                       const char *matter,
@@ -148,7 +147,7 @@ SafeguardDispute *safeguard_dispute_new_from_note (SafeguardEscalation *escalati
 SafeguardDisputeRuling *safeguard_dispute_ruling_new (SafeguardEscalation *escalation,
                                                       SafeguardDispute *dispute,
                                                       SafeguardMoment at);
-/* Its first screen, in the words of the packs. */
+/* Fills in the summary with the packs' wording. */
 void safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
 /* The document that has the area's process, if we do not include it; or NULL. The model's stages
  * do not replace a named local document. */

@@ -4,8 +4,8 @@
 #include "safeguard-finding-private.h"
 #include "safeguard-fund-private.h"
 
-/* Where a fund stands after some of its events: the ledger, and what is promised, decided and
- * committed beside it. A function of the events alone. */
+/* A fund's position after some of its events: the ledger, pledges, decisions and commitments. It
+ * depends only on the events. */
 typedef struct _SafeguardBook SafeguardBook;
 
 /* What one contributor promised for one financial year. */
@@ -16,7 +16,7 @@ typedef struct
   gint64 pledged;
   gint64 received;
   gint64 given_up; /* lapsed or waived */
-  gint64 years;    /* for how many years on end it was promised; 0: it was not */
+  gint64 years;    /* the consecutive years that it covers, or 0 if not pledged */
   SafeguardDayNumber due;
   SafeguardDayNumber received_last;
   SafeguardDayNumber given_up_last;
@@ -36,7 +36,7 @@ typedef struct
   char *id;
   int heading;
   gint64 pence;
-  SafeguardCheck *check; /* what was found for each test; NULL: the documents have none */
+  SafeguardCheck *check; /* each test's result, or NULL if there are no tests */
   SafeguardMoment decided;
   SafeguardMoment signed_on;
   SafeguardMoment refused; /* cleared by a later approval */
@@ -86,7 +86,7 @@ typedef struct
   int contributor;
   gint first_year;
   gint last_year;
-  gint64 pence; /* for each; -1: the undertaking does not say */
+  gint64 pence; /* for each, or -1 if the undertaking does not say */
 } SafeguardUndertaking;
 
 typedef enum
@@ -128,7 +128,7 @@ struct _SafeguardBook
   GHashTable *entry_acts;   /* entry number -> the SafeguardFundAct; borrowed from acts */
   GHashTable *corrected;    /* entry number -> what its last correction set it to, in pence */
   GHashTable *reservations; /* id -> number plus one */
-  GPtrArray *acts;          /* of SafeguardFundAct: those that entries were made of, referenced */
+  GPtrArray *acts;          /* of SafeguardFundAct that made entries; referenced */
   GHashTable *cases_by_id;  /* borrowed id -> SafeguardSpendingCase */
   GHashTable *commitments_by_id;
   GPtrArray *other_receipts; /* acts from a contributor, under a heading that is not its own */
@@ -136,10 +136,10 @@ struct _SafeguardBook
   GHashTable *grants_by_id;
   GPtrArray *exceptions; /* of SafeguardBookException, as they came up */
   gboolean renewed;      /* further contributions were agreed */
-  GArray *talks;         /* of SafeguardTalk: what was discussed and agreed of contributions */
+  GArray *talks;         /* of SafeguardTalk, about contributions */
   GArray *tallies;       /* of SafeguardYearTally */
   struct _SafeguardPlans *plans;
-  SafeguardDayNumber latest; /* on which anything happened; 0: nothing did */
+  SafeguardDayNumber latest; /* the last event's date, or 0 */
 };
 
 /* A finding and the year that it belongs to. */
@@ -158,21 +158,21 @@ char *safeguard_book_name_account (const char *root, const char *id);
 void safeguard_book_retract (SafeguardBook *self, SafeguardFunding *funding);
 void safeguard_book_free (SafeguardBook *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardBook, safeguard_book_free)
-/* Takes an event in. FALSE, with nothing changed, if it is malformed or does not fit. */
+/* Applies an event. Returns FALSE, and changes nothing, if it is malformed or does not fit. */
 gboolean safeguard_book_take (SafeguardBook *self, SafeguardFundAct *act, GError **error);
 
-/* As it stands, for statements of it: without its entries, which it does not take to make one.
+/* A copy for making statements. It leaves out the entries, which they do not need.
  * (transfer full) */
 SafeguardBook *safeguard_book_snapshot (const SafeguardBook *self);
-/* A correction: the difference as an entry of its own, and what follows from it for promises,
- * commitments and what was carried forward. */
+/* Posts the difference as a new entry, and updates pledges, commitments and the amount carried
+ * forward. */
 gboolean
 safeguard_book_take_correction (SafeguardBook *self, SafeguardFundAct *act, GError **error);
 void safeguard_book_remember (SafeguardBook *self,
                               SafeguardFundAct *act,
                               guint32 entry,
                               const char *clause);
-/* Takes @finding; NULL is nothing. */
+/* Takes @finding, which may be NULL. */
 void safeguard_book_except (SafeguardBook *self, gint year, SafeguardFinding *finding);
 /* Posts from one account to another under the clause that @act names or @clause, and remembers the
  * entry by the id of the event. */
@@ -183,7 +183,7 @@ gboolean safeguard_book_move (SafeguardBook *self,
                               guint32 credit,
                               gint64 pence,
                               GError **error);
-/* As move, beside an entry that was made of the same event; it cannot fail once that was made. */
+/* Posts a second entry for the same event. This cannot fail if the first succeeded. */
 void safeguard_book_move_too (
     SafeguardBook *self, SafeguardFundAct *act, guint32 debit, guint32 credit, gint64 pence);
 SafeguardPromise *safeguard_book_get_promise (SafeguardBook *self, int contributor, gint year);
@@ -207,14 +207,13 @@ void safeguard_book_except_act (SafeguardBook *self,
 char **safeguard_book_list_tests (const SafeguardBook *self,
                                   const SafeguardSpendingCase *found,
                                   gboolean unanswered);
-/* What tells that a test of the business case which @act is about is answered with no; none if all
- * are passed. (transfer full), of SafeguardFinding */
+/* A SafeguardFinding for each test that the business case for @act has failed. (transfer full) */
 GPtrArray *safeguard_book_find_failed (const SafeguardBook *self, const SafeguardFundAct *act);
-/* FALSE if @first never was. */
+/* Returns FALSE if @first never happened. */
 gboolean safeguard_book_comes_before (const SafeguardMoment *first, const SafeguardMoment *second);
-/* What the ruling that @act names does for it: whether the decision counts. */
+/* Uses the result that @act names to work out whether the decision counts. */
 gboolean safeguard_book_take_ruling (SafeguardBook *self, const SafeguardFundAct *act);
-/* Whether a ruling on @subject is about who decides on the spending that @act is about. */
+/* Whether a result for @subject concerns whoever decides on the spending in @act. */
 gboolean safeguard_book_is_about (const SafeguardBook *self,
                                   const SafeguardFundAct *act,
                                   const char *subject);
@@ -228,10 +227,10 @@ SafeguardSpendingCase *
 safeguard_book_find_case (const SafeguardBook *self, const char *id, GError **error);
 SafeguardCommitment *
 safeguard_book_find_commitment (const SafeguardBook *self, const char *id, GError **error);
-/* What a commitment still ties up. */
+/* The unspent part of a commitment. */
 gint64 safeguard_commitment_rest (const SafeguardCommitment *commitment);
 
-/* What the fund holds, what is tied up, and what is promised and not received. */
+/* The fund's balance, commitments and unpaid pledges. */
 typedef struct
 {
   gint64 held;
@@ -241,11 +240,11 @@ typedef struct
   gint64 promised;
 } SafeguardCover;
 
-/* On @day: of what is promised for later years nothing is counted, and what is put by until an
- * earlier day is free. */
+/* The cover on @day. It excludes pledges for later years, and frees expired reservations. */
 SafeguardCover safeguard_book_get_cover (const SafeguardBook *self, SafeguardDayNumber day);
-/* What may still be committed: held and promised, without what is tied up or kept. */
+/* The amount that can still be committed: the balance and pledges, less commitments and
+ * reserves. */
 gint64 safeguard_cover_free (const SafeguardCover *cover);
-/* Why @act must not be done, as a text; NULL: nothing stands in its way. (transfer full) */
+/* Why @act is not allowed, or NULL if it is. (transfer full) */
 char *safeguard_book_bar_decision (SafeguardBook *self, const SafeguardFundAct *act);
 char *safeguard_book_bar_commitment (SafeguardBook *self, const SafeguardFundAct *act);

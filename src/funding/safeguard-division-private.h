@@ -12,8 +12,8 @@ typedef struct _SafeguardDivision
   gboolean is_short; /* written as amounts, percentages and "the rest" */
 } SafeguardDivision;
 
-/* Each key as @year has it, else as @node does; @year may be NULL. With a @funding its contributors
- * are the only ones. What is wrong is in @log. */
+/* Reads each key from @year, which may be NULL, or otherwise from @node. With @funding, only its
+ * contributors are allowed. Errors go in @log. */
 SafeguardDivision *safeguard_division_read (const SafeguardNode *node,
                                             const SafeguardNode *year,
                                             const SafeguardFunding *funding,
@@ -47,29 +47,29 @@ gboolean safeguard_division_check_total (const SafeguardDivision *self,
 const char *safeguard_division_name_contributor (const SafeguardFunding *funding, const char *who);
 void safeguard_division_free (SafeguardDivision *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDivision, safeguard_division_free)
-/* A copy, with the flat sums raised by so many hundredths of a per cent; NULL if that is too much.
- */
+/* A copy with the flat sums raised, in hundredths of a per cent. Returns NULL if they become too
+ * large. */
 SafeguardDivision *
 safeguard_division_uplift (const SafeguardDivision *self, gint64 basis_points, GError **error);
-/* The sum that it names, else what the flat sums come to; -1 with OUT_OF_RANGE if neither is
- * enough. */
+/* The stated total, or otherwise the total of the flat sums. Returns -1 with OUT_OF_RANGE if
+ * neither is enough. */
 gint64 safeguard_division_get_total (const SafeguardDivision *self, GError **error);
 SafeguardShares *safeguard_division_make_shares (const SafeguardDivision *self, gint64 pence);
 
-/* What the documents say of a financial year, or in general; NULL with SECTION_ABSENT if they do
- * not say how a sum is divided. Borrowed. */
+/* The documents' division for a financial year, or their general one. Borrowed, or NULL with
+ * SECTION_ABSENT if they give none. */
 const SafeguardDivision *
 safeguard_funding_get_division (const SafeguardFunding *self, gint year, GError **error);
-/* The same, though it may have a sum and no rules, or neither. */
+/* The same, but the result may have no rules or total. */
 const SafeguardDivision *safeguard_funding_peek_division (const SafeguardFunding *self, gint year);
-/* What the documents rule out of @shares, a list of SafeguardShare that divides @pence in @year (0:
- * any): a sentence for each. (transfer full) */
+/* A sentence for each way in which @shares breaks the documents' rules. It is a list of
+ * SafeguardShare that divides @pence in @year, where 0 means any year. (transfer full) */
 char **safeguard_funding_list_ruled_out (const SafeguardFunding *self,
                                          gint year,
                                          gint64 pence,
                                          GListModel *shares);
-/* (transfer container): contributors of whom the division says nothing; ends in NULL. */
+/* The contributors that the division omits, ending in NULL. (transfer container) */
 const char **safeguard_funding_list_without_share (const SafeguardFunding *self,
                                                    const SafeguardDivision *division);
-/* (transfer full): what the documents leave open of the division. */
+/* The gaps in the documents' division. (transfer full) */
 GListModel *safeguard_funding_get_share_gaps (const SafeguardFunding *self);

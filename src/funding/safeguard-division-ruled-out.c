@@ -4,13 +4,13 @@
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 
-/* A division that somebody proposes, held against what the area's own documents say. */
+/* Checks a proposed division against the area's documents. */
 
 typedef struct
 {
   const SafeguardFunding *funding;
   gint64 *given; /* by each contributor */
-  gint64 most;   /* that any one share is, of whomever */
+  gint64 most;   /* the largest share */
   GStrvBuilder *out;
 } Proposal;
 

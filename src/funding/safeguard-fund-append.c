@@ -12,14 +12,14 @@
 typedef struct
 {
   const char *at;
-  const char *rest; /* what stays behind them, up to the end */
+  const char *rest; /* the text that follows the new events */
   const char *end;
   gboolean in_list;
-  gboolean has_others; /* before them in the list */
+  gboolean has_others; /* the list already has events */
 } Slot;
 
-/* At the end of the list at @list, in the map that begins at @whole, or by itself. *@next gets what
- * comes behind. FALSE if it does not end. */
+/* Finds the end of the list at @list, which may be inside the map at @whole. *@next gets the text
+ * after it. Returns FALSE if it is not closed. */
 static gboolean
 find_in_list (const char *whole, const char *list, const char *end, Slot *slot, const char **next)
 {
@@ -44,8 +44,8 @@ find_in_list (const char *whole, const char *list, const char *end, Slot *slot, 
   return FALSE;
 }
 
-/* What is written by hand may be read as YAML, such as a list with a comma behind its last item,
- * and would not be read with an event more. */
+/* Hand-written text may be valid only as YAML, such as a list with a trailing comma. Adding an
+ * event would make it unreadable. */
 static gboolean
 is_json (const char *from, const char *end)
 {
@@ -57,7 +57,7 @@ is_json (const char *from, const char *end)
          == SAFEGUARD_JSON_READ;
 }
 
-/* FALSE if the text is no JSON. */
+/* Returns FALSE if the text is not JSON. */
 static gboolean
 find_slot (const char *text, const char *end, Slot *slot)
 {
@@ -90,7 +90,7 @@ find_slot (const char *text, const char *end, Slot *slot)
   return TRUE;
 }
 
-/* As the text ends its lines. */
+/* The line ending that the text uses. */
 static const char *
 line_end_of (const char *text, const char *end)
 {

@@ -6,11 +6,11 @@
 #include "safeguard-fund-private.h"
 #include "safeguard-sum-private.h"
 
-/* What a minus says before an amount under debit or credit. */
+/* The meaning of a minus sign in a debit or credit column. */
 typedef enum
 {
-  SAFEGUARD_MINUS_BACK,  /* that something is taken back */
-  SAFEGUARD_MINUS_EVERY, /* nothing: it stands before every amount of that column */
+  SAFEGUARD_MINUS_BACK,  /* a reversal */
+  SAFEGUARD_MINUS_EVERY, /* nothing, because every amount has one */
   SAFEGUARD_MINUS_UNKNOWN,
 } SafeguardMinus;
 
@@ -32,15 +32,15 @@ typedef struct
 {
   guint column;
   SafeguardMatchKind kind;
-  char **texts; /* folded; any of them fits. Ends in NULL */
+  char **texts; /* case-folded alternatives, ending in NULL */
 } SafeguardMappingTest;
 
 typedef struct
 {
   char *id;
-  GArray *tests; /* of SafeguardMappingTest: all of them fit */
+  GArray *tests; /* of SafeguardMappingTest, which must all match */
   SafeguardMoney money;
-  char *type;                /* of the event; NULL: the row is left out */
+  char *type;                /* the event's type, or NULL to skip the row */
   const SafeguardNode *then; /* the event's payload, and its type */
 } SafeguardMappingRule;
 
@@ -56,11 +56,11 @@ struct _SafeguardFundMapping
   char *date_format;
   GArray *columns;                                      /* of SafeguardMappingColumn */
   int date, amount, debit, credit, currency, direction; /* -1: there is no such column */
-  gboolean has_numbers;                                 /* in place of the columns' names */
-  gboolean says_sign; /* of money that comes in; else an extract may say it otherwise */
+  gboolean has_numbers;                                 /* columns are numbered instead of named */
+  gboolean says_sign;                                   /* the mapping fixes the sign of income */
   gboolean in_is_negative;
   SafeguardMinus debit_minus, credit_minus; /* UNKNOWN: the mapping does not say */
-  GArray *identity; /* of guint: the columns that tell rows apart; empty: the whole row does */
+  GArray *identity; /* of guint: the columns that identify a row. Empty means all */
   GPtrArray *rules; /* of SafeguardMappingRule */
   gboolean leaves_out_the_rest;
 };

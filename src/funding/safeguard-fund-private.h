@@ -4,7 +4,7 @@
 #include "safeguard-funding-private.h"
 #include "safeguard-record-private.h"
 
-/* What can happen to a fund. */
+/* A fund's types of event. */
 typedef enum
 {
   SAFEGUARD_FUND_PLEDGED,
@@ -51,21 +51,21 @@ typedef struct
   gint64 pence;
 } SafeguardNamedPosting;
 
-/* One event, read: ids have become numbers. */
+/* A parsed event, with numbers instead of ids. */
 typedef struct
 {
   gatomicrefcount references;
   SafeguardFundType type;
   SafeguardMoment moment;
   gint64 recorded;
-  char *id; /* of the event; NULL: it has none */
+  char *id; /* the event's id, or NULL */
   char *by;
-  int contributor; /* -1: none, as the next two */
+  int contributor; /* this and the next two are -1 for none */
   int heading;
   int reserve;
   gint64 pence; /* -1: not given */
-  gint year;    /* 0: not given; then the one of its day */
-  gint64 years; /* for how many, from that one on */
+  gint year;    /* 0 means the year of its date */
+  gint64 years; /* how many years it covers */
   guint first_quarter;
   guint n_quarters;
   SafeguardDayNumber until;
@@ -78,9 +78,9 @@ typedef struct
   gboolean answer;
   char *reason;
   char *clause;
-  char *ruling_subject; /* of the ruling that it rests on; NULL: it names none */
+  char *ruling_subject; /* of the result that it cites, or NULL */
   SafeguardAnswer ruling_answer;
-  gint64 index; /* of prices; or an uplift, in hundredths of a per cent */
+  gint64 index; /* a price index, or an uplift in hundredths of a per cent */
   gboolean has_uplift;
   gboolean generated;
   GArray *postings; /* of SafeguardNamedPosting; NULL: none are given */
@@ -98,10 +98,10 @@ SafeguardFundAct *safeguard_fund_act_ref (SafeguardFundAct *self);
 void safeguard_fund_act_unref (SafeguardFundAct *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardFundAct, safeguard_fund_act_unref)
 const char *safeguard_fund_type_text (SafeguardFundType type);
-/* What it was, with its id: "payment p-7". (transfer full) */
+/* Describes the event, such as "payment p-7". (transfer full) */
 char *safeguard_fund_act_describe (const SafeguardFundAct *self);
 gint safeguard_fund_act_get_year (const SafeguardFundAct *self);
-/* The financial year of its day, whatever year it names; 0: outside those of a ledger. */
+/* The financial year of its date, whatever year it names. Returns 0 outside the ledger's range. */
 gint safeguard_fund_act_get_day_year (const SafeguardFundAct *self);
 
 struct _SafeguardFund
@@ -111,7 +111,7 @@ struct _SafeguardFund
   SafeguardFunding *funding;
   char *id;
   GPtrArray *acts;             /* of SafeguardFundAct, by the position of their event */
-  struct _SafeguardBook *book; /* with everything that is on the record */
+  struct _SafeguardBook *book; /* after all the record's events */
 };
 
 struct _SafeguardFundClass
@@ -120,8 +120,8 @@ struct _SafeguardFundClass
 };
 
 gboolean safeguard_fund_is_filled (gpointer fund);
-/* What speaks against an act that nothing bars: criteria of the business case that are answered
- * with no. (transfer full): a list of SafeguardFinding */
+/* Warnings about an act that is allowed: a SafeguardFinding for each failed criterion of its
+ * business case. (transfer full) */
 GListModel *safeguard_fund_list_doubts (SafeguardFund *self, SafeguardEvent *event);
 gboolean
 safeguard_fund_check_policy (SafeguardFund *self, const SafeguardLayers *layers, GError **error);

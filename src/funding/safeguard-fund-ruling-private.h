@@ -13,9 +13,9 @@ struct _SafeguardFundRuling
   char *year_text;
   GPtrArray *misfits; /* of findings: events that did not fit what is left of the record */
   SafeguardStartedClocks clocks;
-  SafeguardBook *book; /* as of the moment that the ruling speaks for */
+  SafeguardBook *book; /* as at the time of the result */
   gint year;
-  SafeguardDayNumber day; /* of that moment; 0: none was named */
+  SafeguardDayNumber day; /* the date of the result, or 0 */
 };
 
 struct _SafeguardFundRulingClass
@@ -33,15 +33,15 @@ gboolean safeguard_fund_ruling_has_standstill (const SafeguardFundRuling *self);
 void safeguard_fund_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out);
 /* The findings about balances and grants, which the summary shows too. */
 void safeguard_fund_ruling_add_warnings (SafeguardFundRuling *self, GPtrArray *out);
-/* Whether a reserve was drawn on in the year although nothing says when it may be. */
+/* Whether a reserve with no rule for its use was drawn on in the year. */
 gboolean safeguard_fund_ruling_draws_without_rule (const SafeguardFundRuling *self,
                                                    const SafeguardReserveRule *reserve);
 /* How contributions were set and undertaken. */
 void safeguard_fund_ruling_add_promises (SafeguardFundRuling *self, GPtrArray *out);
 void safeguard_fund_ruling_write_promises (SafeguardFundRuling *self, SafeguardJson *builder);
-/* What its clocks say is late. */
+/* Adds findings for late timescales. */
 void safeguard_fund_ruling_add_lateness (SafeguardFundRuling *self, GPtrArray *out);
-/* Once the book is filled. */
+/* Call this once the book is complete. */
 void safeguard_fund_ruling_start_clocks (SafeguardFundRuling *self);
 void safeguard_fund_ruling_add_clocks (SafeguardRuling *ruling, GPtrArray *out);
 void safeguard_fund_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *builder);
@@ -63,7 +63,7 @@ SafeguardYearEnd safeguard_statement_get_year_end (const SafeguardBook *book, gi
 /* Any doubt about the balance that @year passes on. (transfer full) (nullable) */
 SafeguardFinding *safeguard_statement_check_year_end (const SafeguardBook *book, gint year);
 
-/* What came in, or went out, under a heading or a sub-total; above nothing. */
+/* The income or spending under a heading or sub-total, as a positive amount. */
 gint64 safeguard_statement_get_heading (const SafeguardBook *book, guint heading, gint year);
 gint64 safeguard_statement_get_quarter (const SafeguardBook *book,
                                         guint heading,

@@ -3,32 +3,31 @@
 
 #include <glib.h>
 
-/* Where events begin and end in the text of a fund, without reading them: so much of JSON as its
- * brackets and quotation marks. */
+/* Finds where events start and end in a fund's text. It looks only at JSON's brackets and quotation
+ * marks. */
 
-/* JSON text, letter by letter. */
+/* The state of a scan, one character at a time. */
 typedef struct
 {
   guint depth; /* how many brackets are open */
   gboolean in_text;
-  gboolean escaped; /* by a backslash, in a text */
-  char before;      /* the last letter that counts */
+  gboolean escaped; /* by a backslash, in a string */
+  char before;      /* the last significant character */
 } SafeguardScan;
 
-/* FALSE where the value cannot go on: a text that does not end in its line, or a map where a key
- * has to stand, which is what follows a line that was cut. */
+/* Returns FALSE if the value cannot continue: a string is still open at the end of a line, or a map
+ * appears instead of a key. That happens after an incomplete line. */
 gboolean safeguard_scan_step (SafeguardScan *scan, char letter);
-/* Past blanks, commas, and marks of byte order that came with a file which was appended. */
+/* Skips spaces, commas and the byte order marks of appended files. */
 const char *safeguard_scan_blank (const char *c, const char *end);
 const char *safeguard_scan_line (const char *c, const char *end);
-/* Behind the map that begins at @from; NULL if it does not end. */
+/* The position after the map that starts at @from, or NULL if it is not closed. */
 const char *safeguard_scan_end (const char *from, const char *end);
-/* The same, without looking for the end of what is nested deeper than any event, unless that is in
- * its line: a line that was cut within a list goes on through all that follow, and there may be
- * many. */
+/* The same, but gives up on nesting deeper than any event's, unless it ends on the same line.
+ * Otherwise each line that was cut inside a list would scan all the rest. */
 const char *safeguard_scan_event (const char *from, const char *end);
 /* Where the list of events of the map at @from begins; NULL if it has none. */
 const char *safeguard_scan_events (const char *from, const char *end);
-/* A program that was stopped while it wrote a line writes it anew when it runs again: what was @cut
- * then stands in front of the whole. Returns where that begins, or NULL. */
+/* A program that was interrupted while writing a line writes it again, straight after the @cut
+ * part. Returns the start of the complete copy, or NULL. */
 const char *safeguard_scan_again (const char *cut, const char *end);

@@ -34,7 +34,7 @@ step (SafeguardScan *scan, char letter)
       scan->escaped = !scan->escaped && letter == '\\';
       return letter != '\n';
     }
-  /* Digits, commas and colons, which are most of what stands in no text. */
+  /* Most characters outside strings are digits, commas and colons. */
   if (letter > '"' && letter < '[')
     {
       scan->before = letter;
@@ -60,7 +60,7 @@ safeguard_scan_step (SafeguardScan *scan, char letter)
   return step (scan, letter);
 }
 
-/* Up to where more than @deepest brackets are open. */
+/* Stops when more than @deepest brackets are open. */
 static const char *
 find_end (const char *from, const char *end, guint deepest)
 {
@@ -68,7 +68,7 @@ find_end (const char *from, const char *end, guint deepest)
 
   for (const char *c = from; c < end; c++)
     {
-      /* Most letters stand in a text, and mean nothing there. */
+      /* Most characters are inside strings, and can be skipped. */
       if (scan.in_text && !scan.escaped)
         while (c + 1 < end && *c != '"' && *c != '\\' && *c != '\n')
           c++;
@@ -95,7 +95,7 @@ safeguard_scan_event (const char *from, const char *end)
   return to != NULL ? to : find_end (from, safeguard_scan_line (from, end), G_MAXUINT);
 }
 
-/* Whether the list that opens at @list is the events of a fund: what its key says. */
+/* Whether the key of the list at @list shows that it has the fund's events. */
 static gboolean
 is_events (const char *from, const char *list)
 {

@@ -3,25 +3,24 @@
 
 #include "safeguard-node-private.h"
 
-/* The text that a fund is kept in, however its owner saved it: one event a line, one JSON list, or
- * a map that has the list under "entries" or "events". It is read part by part, so that what grows
- * with use has no limit on the whole: each event has its own. */
+/* Reads a saved fund: one event per line, a JSON list, or a map with that list under "entries" or
+ * "events". A fund grows with use, so it is read in parts and the size limit applies to each
+ * event. */
 typedef struct _SafeguardFundText SafeguardFundText;
 
-/* Where a part stands in the text. */
+/* A part's position in the text. */
 typedef struct
 {
   gsize from;
   gsize length;
 } SafeguardTextPart;
 
-/* How long the text is without the beginning of a letter that its last line was cut in. */
+/* The length of the text, without any incomplete character at its end. */
 gsize safeguard_fund_text_without_cut_letter (const char *text, gsize length);
 /* @bytes are as they were saved. NULL with NOT_UTF8 or CONTAINS_NUL. */
 SafeguardFundText *safeguard_fund_text_new (const char *name, GBytes *bytes, GError **error);
 void safeguard_fund_text_free (SafeguardFundText *self);
-/* The next part, read: an event, or a list or a map of them. NULL at the end, or with an error at
- * its place. */
+/* Parses the next event, or list or map of events. Returns NULL at the end, or with an error. */
 SafeguardDocument *
 safeguard_fund_text_next (SafeguardFundText *self, SafeguardTextPart *part, GError **error);
 /* All of it as one part. */
@@ -30,14 +29,13 @@ SafeguardTextPart safeguard_fund_text_get_whole (const SafeguardFundText *self);
 SafeguardDocument *safeguard_fund_text_read (const SafeguardFundText *self,
                                              const SafeguardTextPart *part,
                                              GError **error);
-/* @error, whose place is one within a part, at its place in the text. */
+/* Converts the position of @error from within a part to within the whole text. */
 void safeguard_fund_text_place (const SafeguardFundText *self,
                                 const SafeguardTextPart *part,
                                 GError **error);
-/* What to tell of lines that a program was stopped in while it wrote, and that are left out: of
- * SafeguardIssue. Borrowed. */
+/* A SafeguardIssue for each incomplete line that was skipped. Borrowed. */
 const GPtrArray *safeguard_fund_text_get_cut (const SafeguardFundText *self);
-/* The list of events that @node is, or has; NULL: it is one event. */
+/* The list of events that @node is or contains, or NULL if it is one event. */
 const SafeguardNode *safeguard_fund_find_list (const SafeguardNode *node);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardFundText, safeguard_fund_text_free)

@@ -7,11 +7,11 @@
 
 #include <string.h>
 
-/* One event is a record, and has the size of one. */
+/* An event has the same size limit as a record. */
 #define MAX_PART SAFEGUARD_DOCUMENT_MAX_BYTES
-/* A map of events that is longer is read event by event. */
+/* A longer map is read one event at a time. */
 #define MAX_WHOLE (1024 * 1024)
-/* Each is told. */
+/* Each incomplete line is reported. */
 #define MAX_CUT 10000
 /* In memory, an event takes about twice the sum of this and its text. */
 #define EVENT_BYTES 400
@@ -19,16 +19,16 @@
 struct _SafeguardFundText
 {
   char *name;
-  GBytes *bytes; /* that the text stands in, unless it was converted */
+  GBytes *bytes; /* owns the text, unless it was converted */
   char *converted;
   const char *text;
   const char *end;
-  const char *next;        /* what was not read yet */
-  const char *opened;      /* the list that is being read event by event; NULL: none is */
-  const char *whole;       /* the map that it stands in; NULL: none */
+  const char *next;        /* the unread text */
+  const char *opened;      /* the list that is being read, or NULL */
+  const char *whole;       /* the map that contains it, or NULL */
   gboolean has_parts;      /* something was read before */
   GPtrArray *cut;          /* of SafeguardIssue */
-  SafeguardPlace last_cut; /* of the last of them */
+  SafeguardPlace last_cut; /* the position of the last incomplete line */
   const char *last_cut_at; /* in the text */
 };
 
@@ -143,7 +143,7 @@ safeguard_fund_text_place (const SafeguardFundText *self,
 }
 
 static SafeguardDocument *
-refuse (const SafeguardFundText *self,
+reject (const SafeguardFundText *self,
         const char *at,
         SafeguardError code,
         const char *message,
@@ -187,9 +187,9 @@ take (SafeguardFundText *self,
   return safeguard_fund_text_read (self, part, error);
 }
 
-/* Whether an event that does not end is the last line. Where nothing stands before it, a whole
- * document may be meant, and no answer can do without it. None is written that is longer than what
- * is read. */
+/* Whether an unclosed event is an incomplete last line. It is not if nothing comes before it,
+ * because it may be the whole document. Nor is it if it is too long, because we never write such an
+ * event. */
 static gboolean
 is_cut (const SafeguardFundText *self, const char *from)
 {
@@ -197,14 +197,14 @@ is_cut (const SafeguardFundText *self, const char *from)
          && safeguard_scan_blank (safeguard_scan_line (from, self->end), self->end) == self->end;
 }
 
-/* Told, and left out: what comes next is at @next. */
+/* Reports and skips an incomplete line. Reading continues at @next. */
 static void
 leave_cut (SafeguardFundText *self, const char *from, const char *next)
 {
   SafeguardPlace *place = &self->last_cut;
   guint line = place->line, column = place->column;
 
-  /* Counted on from the one before, for there may be many. */
+  /* Count from the previous position, because there may be many. */
   safeguard_encoding_place (self->last_cut_at, (gsize)(from - self->last_cut_at), place);
   place->column += place->line == 1 ? column - 1 : 0;
   place->line += line - 1;
@@ -217,7 +217,7 @@ leave_cut (SafeguardFundText *self, const char *from, const char *next)
   self->next = next;
 }
 
-/* Whether the event at @from ends, and only beyond what is read of one. */
+/* Whether the event at @from is complete, but over the size limit. */
 static gboolean
 is_too_large (const SafeguardFundText *self, const char *from)
 {
@@ -225,18 +225,18 @@ is_too_large (const SafeguardFundText *self, const char *from)
 }
 
 static SafeguardDocument *
-refuse_unended (SafeguardFundText *self, const char *from, GError **error)
+reject_unclosed (SafeguardFundText *self, const char *from, GError **error)
 {
   const char *to = safeguard_scan_end (from, self->end);
   SafeguardTextPart part;
 
-  /* It is nested too deep, as its reader says. */
+  /* It is nested too deeply, which the parser will report. */
   if (to != NULL && to - from <= MAX_PART)
     return take (self, from, to, &part, error);
   if (is_too_large (self, from) || safeguard_scan_line (from, self->end) - from > MAX_PART)
-    return refuse (self, from, SAFEGUARD_ERROR_TOO_LARGE, "an event is larger than 8 MiB", error);
+    return reject (self, from, SAFEGUARD_ERROR_TOO_LARGE, "an event is larger than 8 MiB", error);
 
-  return refuse (self, from, SAFEGUARD_ERROR_MALFORMED_TEXT,
+  return reject (self, from, SAFEGUARD_ERROR_MALFORMED_TEXT,
                  "the event that starts here is missing a closing bracket or quotation mark",
                  error);
 }
@@ -252,8 +252,8 @@ open_list (SafeguardFundText *self, const char *whole, const char *list)
   self->has_parts = TRUE;
 }
 
-/* Blank, and as long as the text from @from to @to is in lines and in the last of them: what comes
- * next keeps its place. */
+/* Appends white space with the same lines and final column as the text from @from to @to, so that
+ * later positions do not change. */
 static void
 append_blank (GString *text, const char *from, const char *to)
 {
@@ -268,7 +268,7 @@ append_blank (GString *text, const char *from, const char *to)
     g_string_append_c (text, ' ');
 }
 
-/* Behind the list: what else the map around it holds is read as if the list were empty. */
+/* Parses the rest of the enclosing map, as if the list were empty. */
 static SafeguardDocument *
 close_list (SafeguardFundText *self, SafeguardTextPart *part, GError **error)
 {
@@ -299,23 +299,23 @@ close_list (SafeguardFundText *self, SafeguardTextPart *part, GError **error)
 static SafeguardDocument *
 end_text (SafeguardFundText *self, GError **error)
 {
-  return self->opened != NULL ? refuse (
+  return self->opened != NULL ? reject (
              self, self->opened, SAFEGUARD_ERROR_MALFORMED_TEXT,
              "the list of events that starts here is not closed, so the file is incomplete", error)
                               : NULL;
 }
 
-/* What is in no brackets is one document in YAML, or no event. */
+/* Text without brackets is either one YAML document or invalid. */
 static SafeguardDocument *
 take_other (SafeguardFundText *self, const char *from, SafeguardTextPart *part, GError **error)
 {
-  return self->has_parts ? refuse (self, from, SAFEGUARD_ERROR_MALFORMED_TEXT,
+  return self->has_parts ? reject (self, from, SAFEGUARD_ERROR_MALFORMED_TEXT,
                                    "expected an event, starting with '{'", error)
                          : take (self, from, self->end, part, error);
 }
 
-/* Behind the event that begins at @from, or the map of events that is read in one piece; else NULL,
- * and *@list gets where a list of events begins, if one does. */
+/* The position after the event, or small map of events, at @from. Otherwise returns NULL, and sets
+ * *@list to the start of any list of events. */
 static const char *
 find_part (const SafeguardFundText *self, const char *from, const char **list)
 {
@@ -354,12 +354,12 @@ safeguard_fund_text_next (SafeguardFundText *self, SafeguardTextPart *part, GErr
       if (list != NULL)
         open_list (self, *from == '{' ? from : NULL, list);
       else if ((to != NULL || is_cut (self, from)) && self->cut->len == MAX_CUT)
-        return refuse (self, from, SAFEGUARD_ERROR_TOO_LARGE,
+        return reject (self, from, SAFEGUARD_ERROR_TOO_LARGE,
                        "more than 10,000 lines in the fund's file are incomplete", error);
       else if (to != NULL || is_cut (self, from))
         leave_cut (self, from, to != NULL ? to : self->end);
       else
-        return refuse_unended (self, from, error);
+        return reject_unclosed (self, from, error);
     }
 }
 

@@ -10,13 +10,13 @@
 
 #define SAFEGUARD_NO_HEADING (-1)
 
-/* What the room records for the clocks of a fund; nothing else starts or meets them. */
+/* The only events that start or meet a fund's timescales. This module records them. */
 #define SAFEGUARD_EVENT_CONTRIBUTION_DUE "contribution-due"
 #define SAFEGUARD_EVENT_CONTRIBUTION_RECEIVED "contribution-received"
 #define SAFEGUARD_EVENT_CONTRIBUTION_GIVEN_UP "contribution-given-up"
 #define SAFEGUARD_EVENT_IN_FORCE "arrangements-in-force"
 
-/* A line of the statement. One that others stand under is their sub-total, and takes no money. */
+/* A line of the statement. A line with others under it is a sub-total, and cannot take entries. */
 typedef struct
 {
   char *id;
@@ -28,7 +28,7 @@ typedef struct
   GListModel *citations;
 } SafeguardHeading;
 
-/* What a document says of a share without a figure. */
+/* How a document describes a share when it gives no figure. */
 typedef enum
 {
   SAFEGUARD_SHARE_NOT_SAID,
@@ -54,14 +54,14 @@ typedef struct
   char *name;
   char *purpose;
   char *draw_down; /* NULL: no source says when it may be drawn on */
-  char *gap;       /* what is open of that; NULL: nothing is declared */
+  char *gap;       /* the gap about that, or NULL */
   gboolean outside;
-  int heading; /* of income, for what is drawn */
-  int cost;    /* of expenditure, which it is for; SAFEGUARD_NO_HEADING: of none in particular */
+  int heading; /* the income heading for money that is drawn */
+  int cost;    /* the spending that it is for, or SAFEGUARD_NO_HEADING */
   GListModel *citations;
 } SafeguardReserveRule;
 
-/* Who bears the cost under a heading, or is given it; or what income is for. */
+/* Who pays or receives the cost under a heading, or the purpose of income. */
 typedef struct
 {
   char *id;
@@ -72,7 +72,7 @@ typedef struct
   GListModel *citations;
 } SafeguardTie;
 
-/* What allows an entry, or is asked of the fund as a whole. */
+/* A clause that allows an entry, or sets a rule for the whole fund. */
 typedef struct
 {
   char *id;
@@ -103,7 +103,7 @@ typedef struct
   gint64 weight;
   gint64 least; /* -1: no bound */
   gint64 most;
-  gint64 each; /* the flat sum for each of @count, for whom it stands; 0: that is not said */
+  gint64 each; /* the flat sum for each of its @count members, or 0 */
   gint64 count;
   gint64 percent; /* of the total, in hundredths; safeguard_division_make_shares() sets @flat */
   gboolean takes_rest;
@@ -113,7 +113,7 @@ typedef struct
 /* As safeguard_shares_add(); @rule is copied. */
 void safeguard_shares_add_rule (SafeguardShares *self, const SafeguardShareRule *rule);
 
-/* What becomes of a year that ends over its income. */
+/* What happens to an overspend. */
 typedef enum
 {
   SAFEGUARD_OVERSPEND_OPEN,
@@ -122,7 +122,7 @@ typedef enum
   SAFEGUARD_OVERSPEND_BORNE_BY_ONE,
 } SafeguardOverspend;
 
-/* What stands under `funding`; ends in NULL. */
+/* The keys under `funding`, ending in NULL. */
 extern const char *const *const safeguard_funding_sections;
 
 struct _SafeguardFunding
@@ -141,25 +141,25 @@ struct _SafeguardFunding
   SafeguardUnderstood *said_contributors;
   GPtrArray *clauses;  /* of SafeguardFundClause */
   GPtrArray *access;   /* of SafeguardChecklist: the tests of a business case */
-  char *decision_by;   /* NULL: nothing is asked before a commitment */
+  char *decision_by;   /* NULL if a commitment needs no decision */
   char *decision_vote; /* the vote by which it is decided; NULL: none is named */
   char *signature_by;
   char *host;
   SafeguardTimescales *timescales;
-  /* The timescale of what is due from a contributor; NULL: none is held. */
+  /* The timescale for paying a contribution, or NULL. */
   char *contribution_clock;
   char **standstill_clocks; /* of the standstill and its renewal; NULL: none */
-  gint64 commitment_years; /* for how many contributions are asked at a time; 0: that is not said */
-  gint64 notice_months;    /* before a contribution may be cut; 0 if no rule gives a period */
+  gint64 commitment_years;  /* the years that each pledge should cover, or 0 */
+  gint64 notice_months;     /* before a contribution may be cut; 0 if no rule gives a period */
   gboolean asks_uplift;
   gboolean carries_underspend;
   SafeguardOverspend overspend;
   char *overspend_gap;
   SafeguardStandstill standstill;
   struct _SafeguardDivision *division; /* of contributions */
-  GHashTable *years;                   /* financial year -> what is said of it, likewise */
+  GHashTable *years;                   /* from a financial year to its division */
   GPtrArray *id_lists;     /* of vectors that end in NULL: headings, contributors, reserves */
-  SafeguardFunding *whole; /* whose rules these are, on another day; or NULL */
+  SafeguardFunding *whole; /* the owner of the shared rules, for another date; or NULL */
   gboolean accepts_any;    /* headings and contributors that are not listed */
   guint n_added;           /* if not 0, @headings and @contributors are not those of @whole */
 };
@@ -188,29 +188,29 @@ const char *safeguard_funding_find_share_typo (const char *said);
 /* Adds a finding for each name that a record added and that is probably a typo. */
 void safeguard_funding_add_typos (const SafeguardFunding *self, GPtrArray *findings);
 
-/* Never NULL; what is wrong is in @log. */
+/* Never returns NULL. Errors go in @log. */
 SafeguardFunding *safeguard_funding_compile (SafeguardLayers *layers,
                                              SafeguardVocabulary *vocabulary,
                                              SafeguardTimescales *timescales,
                                              SafeguardActors *actors,
                                              SafeguardIssueLog *log);
-/* The same on the day of @layers; (transfer full). */
+/* The same rules for the date of @layers. (transfer full) */
 SafeguardFunding *safeguard_funding_on (SafeguardFunding *self, SafeguardLayers *layers);
 /* As safeguard_funding_assess_at(), of the financial year that begins in @year. */
 SafeguardFundRuling *safeguard_funding_assess_year (
     SafeguardFunding *self, SafeguardFund *fund, gint year, GDateTime *at, GError **error);
 void safeguard_funding_compile_rules (SafeguardFunding *self, SafeguardIssueLog *log);
-/* An error, for a statement would go round for ever. */
+/* A cycle is an error, because making a statement would never finish. */
 void safeguard_funding_refuse_circles (SafeguardFunding *self, SafeguardIssueLog *log);
-/* Tests of business cases that nobody passes, or that others ask already. */
+/* Reports tests for business cases that are impossible or redundant. */
 void safeguard_funding_check (SafeguardFunding *self, SafeguardIssueLog *log);
 
-/* The tests of a business case, and what is asked of the fund. */
+/* Compares the tests for business cases, and the fund's rules. */
 void safeguard_funding_diff (const SafeguardFunding *first,
                              const SafeguardFunding *second,
                              SafeguardDifferences *out);
 
-/* Its headings, contributors and reserves. */
+/* Compares the headings, contributors and reserves. */
 void safeguard_fund_lists_diff (const SafeguardFunding *first,
                                 const SafeguardFunding *second,
                                 SafeguardDifferences *out);
@@ -219,11 +219,11 @@ void safeguard_fund_lists_diff (const SafeguardFunding *first,
 int safeguard_funding_find_heading (const SafeguardFunding *self, const char *id, GError **error);
 int
 safeguard_funding_find_contributor (const SafeguardFunding *self, const char *id, GError **error);
-/* The same of what an entry calls it: a name, or an agency that one stands for. */
+/* The same, but also accepts a name, or an agency that a contributor represents. */
 int safeguard_funding_understand_contributor (const SafeguardFunding *self,
                                               const char *said,
                                               GError **error);
-/* "largest", "core"; NULL where nothing is said. */
+/* "largest", "core", or NULL if not stated. */
 const char *safeguard_contributor_get_share (const SafeguardContributor *self);
 int safeguard_funding_find_reserve (const SafeguardFunding *self, const char *id, GError **error);
 const SafeguardHeading *safeguard_funding_get_heading (const SafeguardFunding *self, guint heading);
@@ -234,14 +234,14 @@ const SafeguardReserveRule *safeguard_funding_get_reserve (const SafeguardFundin
 /* NULL if the documents have no such clause. */
 const SafeguardFundClause *safeguard_funding_find_clause (const SafeguardFunding *self,
                                                           const char *id);
-/* The citations of one; NULL without it. Borrowed. */
+/* A clause's citations. Borrowed, or NULL if there is no such clause. */
 GListModel *safeguard_funding_cite (const SafeguardFunding *self, const char *clause);
 
-/* "£1,234.56", with a minus before it where that is below nothing; whole pounds without pence. */
+/* Formats an amount as "£1,234.56", with any minus sign first. Whole pounds have no pence. */
 char *safeguard_pence_to_text (gint64 pence);
 /* 3050 as "30.5%". */
 char *safeguard_percent_to_text (gint64 hundredths);
-/* @a times @b over @over, rounded down, and what is left; G_MAXUINT64 if that does not fit. */
+/* @a * @b / @over, rounded down, and the remainder. Returns G_MAXUINT64 on overflow. */
 guint64 safeguard_multiply_divide (guint64 a, guint64 b, guint64 over, guint64 *rest);
-/* @pence times @by over @over, to the nearest, a half to the even one. FALSE if it does not fit. */
+/* @pence * @by / @over, rounding halves to even. Returns FALSE on overflow. */
 gboolean safeguard_pence_scale (gint64 pence, gint64 by, gint64 over, gint64 *out);

@@ -12,13 +12,13 @@ struct _SafeguardLedger
   GHashTable *accounts;       /* borrowed name -> number */
   GPtrArray *clauses;         /* owned texts */
   GHashTable *clause_numbers; /* borrowed text -> number */
-  guint8 *kinds;              /* by account, as the next two */
+  guint8 *kinds;              /* this and the next two are indexed by account */
   gint64 *balances;
   gint64 *moved[SAFEGUARD_LEDGER_N_QUARTERS]; /* NULL: nothing moved in that quarter */
   guint32 accounts_room;
 
   SafeguardEntryHead *heads; /* by entry */
-  guint32 *first;            /* where its postings begin; one more than there are entries */
+  guint32 *first;            /* each entry's first posting, and one more for the end */
   guint32 n_entries;
   guint32 entries_room;
   guint32 *posting_accounts;
@@ -26,13 +26,13 @@ struct _SafeguardLedger
   guint32 n_postings;
   guint32 postings_room;
 
-  gint64 turnover; /* all that was ever debited */
+  gint64 turnover; /* the total of all debits */
   gboolean locked[SAFEGUARD_LEDGER_N_QUARTERS];
 
   GArray *reservations; /* of SafeguardReservation */
-  gint64 reserved;      /* the sum of those that are open */
-  GHashTable *ending;   /* what of it ends up to a day: day -> pence, as a tree of partial sums */
+  gint64 reserved;      /* the total of the open reservations */
+  GHashTable *ending;   /* the pence that expire by each date, as a tree of partial sums */
 };
 
-/* The reservations of another ledger, into one that has none. */
+/* Copies another ledger's reservations into one that has none. */
 void safeguard_ledger_copy_reservations (SafeguardLedger *self, const SafeguardLedger *other);

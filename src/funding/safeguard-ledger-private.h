@@ -3,9 +3,9 @@
 
 #include "safeguard-moment-private.h"
 
-/* Double entry in pence: balanced or refused, never changed afterwards. Each column is one flat
- * array, and what every account moved in each quarter is kept beside them, so that a yearly
- * statement is a sum over a few cells. */
+/* A double-entry ledger in pence. An entry must balance, and never changes. Each column is a flat
+ * array. Quarterly totals are kept for each account, so that a yearly statement adds only a few
+ * cells. */
 typedef struct _SafeguardLedger SafeguardLedger;
 
 typedef enum
@@ -13,25 +13,25 @@ typedef enum
   SAFEGUARD_ACCOUNT_ASSET,
   SAFEGUARD_ACCOUNT_INCOME,
   SAFEGUARD_ACCOUNT_EXPENDITURE,
-  SAFEGUARD_ACCOUNT_EQUITY,     /* reserves, what was carried forward */
+  SAFEGUARD_ACCOUNT_EQUITY,     /* reserves and amounts carried forward */
   SAFEGUARD_ACCOUNT_MEMORANDUM, /* promised, committed: no money yet */
   SAFEGUARD_ACCOUNT_IN_KIND,    /* valued, and never cash */
 } SafeguardAccountKind;
 
-/* A debit is above nothing, a credit below. */
+/* A debit is positive, and a credit is negative. */
 typedef struct
 {
   guint32 account;
   gint64 pence;
 } SafeguardPosting;
 
-/* What an entry has beside its postings. */
+/* An entry's details, apart from its postings. */
 typedef struct
 {
-  SafeguardDayNumber effective; /* the day that it is of */
-  gint64 recorded;  /* the instant of writing it down; G_MININT64 if that is not known */
-  guint32 clause;   /* what allows it; 0 is none, and refused */
-  guint32 corrects; /* the number of another entry, plus one; 0: none */
+  SafeguardDayNumber effective; /* the date on which it takes effect */
+  gint64 recorded;              /* when it was entered, or G_MININT64 if unknown */
+  guint32 clause;               /* the clause that allows it. 0 is rejected */
+  guint32 corrects;             /* the number of another entry, plus one; 0: none */
 } SafeguardEntryHead;
 
 typedef enum
@@ -41,18 +41,18 @@ typedef enum
   SAFEGUARD_RESERVATION_VOIDED,
 } SafeguardReservationState;
 
-/* Money put by for a purpose, which has not moved yet. */
+/* Money that is set aside, but has not moved yet. */
 typedef struct
 {
   SafeguardEntryHead head;
   guint32 debit;
   guint32 credit;
   gint64 pence;
-  SafeguardDayNumber expires; /* 0: never; the last day on which it may be posted */
+  SafeguardDayNumber expires; /* the last date for posting it, or 0 for no limit */
   SafeguardReservationState state;
 } SafeguardReservation;
 
-/* Financial years run from April to March; a year goes by the one that it begins in. */
+/* Financial years run from April to March, and are numbered by the year in which they start. */
 #define SAFEGUARD_LEDGER_FIRST_YEAR 1978
 #define SAFEGUARD_LEDGER_LAST_YEAR 2098
 #define SAFEGUARD_LEDGER_N_QUARTERS                                                                \
@@ -89,9 +89,9 @@ safeguard_ledger_find_account (const SafeguardLedger *self, const char *name, gu
 guint32 safeguard_ledger_add_clause (SafeguardLedger *self, const char *name);
 const char *safeguard_ledger_get_clause (const SafeguardLedger *self, guint32 clause);
 
-/* The number of the entry into @entry, which may be NULL. FALSE, with nothing changed:
- * UNBALANCED_ENTRY, PERIOD_LOCKED, NO_CITATION, OUT_OF_RANGE (nothing, or more than 64 bits hold),
- * OUTSIDE_CALENDAR. */
+/* Sets @entry, which may be NULL, to the entry's number. On failure nothing changes, and the error
+ * is UNBALANCED_ENTRY, PERIOD_LOCKED, NO_CITATION, OUTSIDE_CALENDAR or OUT_OF_RANGE (zero, or more
+ * than 64 bits). */
 gboolean safeguard_ledger_post (SafeguardLedger *self,
                                 const SafeguardEntryHead *head,
                                 const SafeguardPosting *postings,
@@ -111,7 +111,7 @@ safeguard_ledger_get_posting (const SafeguardLedger *self, guint32 entry, guint 
 /* Nothing more is posted into these quarters. */
 void safeguard_ledger_lock (SafeguardLedger *self, guint first_quarter, guint n_quarters);
 
-/* Puts money by. It is no movement until it is posted. */
+/* Sets money aside. No balance changes until it is posted. */
 gboolean safeguard_ledger_reserve (SafeguardLedger *self,
                                    const SafeguardReservation *reservation,
                                    guint32 *number,
@@ -130,11 +130,11 @@ gboolean safeguard_ledger_void_reservation (SafeguardLedger *self,
                                             GError **error);
 const SafeguardReservation *safeguard_ledger_get_reservation (const SafeguardLedger *self,
                                                               guint32 number);
-/* All that is put by and neither posted nor voided, nor expired before @day. */
+/* The total of the reservations that are not posted, voided or expired before @day. */
 gint64 safeguard_ledger_get_reserved (const SafeguardLedger *self, SafeguardDayNumber day);
 
 gint64 safeguard_ledger_get_balance (const SafeguardLedger *self, guint32 account);
-/* What an account moved in some quarters. */
+/* An account's net movement over some quarters. */
 gint64 safeguard_ledger_get_movement (const SafeguardLedger *self,
                                       guint32 account,
                                       guint first_quarter,
@@ -148,10 +148,10 @@ safeguard_ledger_get_year_total (const SafeguardLedger *self, SafeguardAccountKi
 /* The balance once a quarter has ended. */
 gint64
 safeguard_ledger_get_balance_after (const SafeguardLedger *self, guint32 account, guint quarter);
-/* What it came to, by account and quarter, without the entries. (transfer full) */
+/* A copy with the totals by account and quarter, but no entries. (transfer full) */
 SafeguardLedger *safeguard_ledger_snapshot (const SafeguardLedger *self);
-/* The entries of days up to @until that were recorded by @known, posted again one by one; what is
- * not known to be recorded later counts. */
+/* Posts again the entries up to @until that were recorded by @known. An entry with no recorded time
+ * is included. */
 SafeguardLedger *
 safeguard_ledger_replay (const SafeguardLedger *self, SafeguardDayNumber until, gint64 known);
 /* Whether two ledgers agree on every balance and every quarter. */

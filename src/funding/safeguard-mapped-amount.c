@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* What a row moves, and which way: under one column with a sign, or under debit and credit. */
+/* Reads a row's amount and direction, from one signed column or from debit and credit columns. */
 
 static const char mend_row[]
     = "Check with the bank which is right, correct the row, and import the extract again.";
@@ -28,8 +28,8 @@ read_pounds (const SafeguardMappedColumns *columns,
                                           safeguard_issue_get_message (issue));
 }
 
-/* What one side holds, in pence; below nothing it takes something back. @way is that of the side.
- */
+/* Reads the debit or credit column in pence. A negative amount is a reversal. @way is the column's
+ * direction. */
 static gboolean
 read_side (const SafeguardMappedColumns *columns,
            const SafeguardExtractRow *row,
@@ -51,7 +51,7 @@ read_side (const SafeguardMappedColumns *columns,
   return TRUE;
 }
 
-/* What the amount on one side moves, above nothing where it comes in. */
+/* Converts a debit or credit to a signed amount, which is positive for income. */
 static gboolean
 read_minus (const SafeguardMappedColumns *columns,
             const SafeguardExtractRow *row,
@@ -83,7 +83,7 @@ read_minus (const SafeguardMappedColumns *columns,
   return TRUE;
 }
 
-/* One of the two sides holds an amount; the other is empty, or nought. */
+/* Either the debit or the credit has an amount. The other is empty or zero. */
 static gboolean
 read_sides (const SafeguardMappedColumns *columns,
             const SafeguardExtractRow *row,
@@ -111,7 +111,7 @@ read_sides (const SafeguardMappedColumns *columns,
                            : read_minus (columns, row, &debit, FALSE, out, error);
 }
 
-/* What CR or DR beside the amount says, or the column that is there for it. */
+/* Reads the direction from CR or DR beside the amount, or from its own column. */
 static gboolean
 read_direction (const SafeguardMappedColumns *columns,
                 const SafeguardExtractRow *row,
@@ -135,7 +135,7 @@ read_direction (const SafeguardMappedColumns *columns,
   return TRUE;
 }
 
-/* Above nothing is money that comes in. */
+/* A positive amount is income. */
 static gboolean
 read_single (const SafeguardMappedColumns *columns,
              const SafeguardExtractRow *row,

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-/* The table in an extract: below which line it begins, and where each column stands. */
+/* Finds the heading row of an extract's table, and the position of each column. */
 
 static const SafeguardMappingColumn *
 column_at (const SafeguardMappedColumns *self, guint index)
@@ -48,7 +48,7 @@ place_names (SafeguardMappedColumns *self, const SafeguardExtractRow *row)
   return n;
 }
 
-/* A row below the names has a day or an amount, and may hold the names of people. */
+/* A data row has a date or an amount, and may contain people's names. */
 static gboolean
 is_data (const SafeguardMappedColumns *self, const SafeguardExtractRow *row)
 {
@@ -64,7 +64,7 @@ is_data (const SafeguardMappedColumns *self, const SafeguardExtractRow *row)
 }
 
 static gboolean
-refuse_names (const SafeguardMappedColumns *self, const SafeguardExtractRow *row, GError **error)
+reject_headings (const SafeguardMappedColumns *self, const SafeguardExtractRow *row, GError **error)
 {
   static const char remedy[]
       = "If the extract has no column headings, give the column numbers in the mapping, for "
@@ -86,9 +86,9 @@ refuse_names (const SafeguardMappedColumns *self, const SafeguardExtractRow *row
   return FALSE;
 }
 
-/* Of the row that comes nearest to having all names. */
+/* Reports the error for the row that has most of the headings. */
 static gboolean
-refuse_column (const SafeguardMappedColumns *self, const SafeguardExtractRow *row, GError **error)
+reject_column (const SafeguardMappedColumns *self, const SafeguardExtractRow *row, GError **error)
 {
   g_autofree const char **names = g_new0 (const char *, row->n_held + 1);
   const SafeguardMappingColumn *column = NULL;
@@ -116,8 +116,8 @@ refuse_column (const SafeguardMappedColumns *self, const SafeguardExtractRow *ro
 typedef struct
 {
   SafeguardMappedColumns *columns;
-  const SafeguardExtractRow *best; /* of those that lack a name, ... */
-  guint most;                      /* ... and how many it has */
+  const SafeguardExtractRow *best; /* the best incomplete heading row */
+  guint most;                      /* how many headings it has */
 } Search;
 
 static guint
@@ -145,8 +145,8 @@ find_names (SafeguardMappedColumns *self, guint from, GError **error)
 
   if (place < 0)
     return search.most > 0 && !is_data (self, search.best)
-               ? refuse_column (self, search.best, error)
-               : refuse_names (self, search.best, error);
+               ? reject_column (self, search.best, error)
+               : reject_headings (self, search.best, error);
   self->names = safeguard_extract_get_row (self->extract, (guint)place);
   self->n_columns = self->names->n_fields;
   self->first = (guint)place + 1;
@@ -156,7 +156,8 @@ find_names (SafeguardMappedColumns *self, guint from, GError **error)
 
 /* --- by their numbers */
 
-/* Above the first row with a figure under the date there may be a title, or names all the same. */
+/* There may still be a title or headings above the first row that has a digit in its date
+ * column. */
 static gboolean
 find_numbers (SafeguardMappedColumns *self, guint from)
 {

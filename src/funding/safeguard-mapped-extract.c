@@ -6,9 +6,9 @@
 
 #include <string.h>
 
-/* An extract from its bytes to its rows. */
+/* Parses an extract into rows. */
 
-/* Each becomes an event, with all that the books of the fund hold of it. */
+/* Each row becomes an event, which the fund keeps in memory. */
 #define MAX_ROWS 500000
 
 static gboolean
@@ -20,14 +20,14 @@ says_nothing (const char *text)
   if (*text == '\0')
     return TRUE;
 
-  /* Letters say something; noughts and dashes are what formulas leave in empty rows. */
+  /* Formulas leave zeros and dashes in empty rows, but not letters. */
   return !g_ascii_isalpha (*text) && safeguard_pounds_parse (text, &pounds, NULL)
          && pounds.pence == 0;
 }
 
-/* Systems that print pages write the names anew on each. */
+/* Systems that print pages repeat the headings on each. */
 static gboolean
-is_names_again (const SafeguardMappedColumns *self, const SafeguardExtractRow *row)
+repeats_headings (const SafeguardMappedColumns *self, const SafeguardExtractRow *row)
 {
   for (guint i = 0; self->names != NULL && i < self->mapping->columns->len; i++)
     if (strcmp (safeguard_mapped_columns_get (self, row, (int)i),
@@ -43,7 +43,7 @@ safeguard_mapped_columns_skips (const SafeguardMappedColumns *self, const Safegu
 {
   if (row->fault != NULL)
     return FALSE;
-  if (is_names_again (self, row))
+  if (repeats_headings (self, row))
     return TRUE;
   for (guint i = 0; i < row->n_held; i++)
     if (!says_nothing (row->held[i]))
@@ -54,8 +54,8 @@ safeguard_mapped_columns_skips (const SafeguardMappedColumns *self, const Safegu
 
 /* --- money that comes back */
 
-/* Where payments go out, a few of their kind that come in are refunds. Where they all seem to come
- * in, the extract has no signs, or the other ones. */
+/* A few incoming amounts among payments are refunds. If all seem to be incoming, the extract's
+ * signs are missing or reversed. */
 static gboolean
 has_refunds (const SafeguardMappedExtract *self)
 {
@@ -129,7 +129,7 @@ clear_row (SafeguardMappedRow *row)
 }
 
 static gboolean
-refuse_number (const SafeguardMappedExtract *self, GError **error)
+reject_number (const SafeguardMappedExtract *self, GError **error)
 {
   SafeguardPlace place = {safeguard_extract_get_name (self->extract), 0, 0, NULL};
   g_autofree char *message = g_strdup_printf (
@@ -154,7 +154,7 @@ read_rows (SafeguardMappedExtract *self, GError **error)
       if (safeguard_mapped_columns_skips (&self->columns, row))
         continue;
       if (self->rows->len == MAX_ROWS)
-        return refuse_number (self, error);
+        return reject_number (self, error);
       safeguard_mapped_row_read (&mapped, &self->columns, row);
       g_array_append_val (self->rows, mapped);
     }
@@ -181,8 +181,8 @@ has_columns (const SafeguardExtract *extract, gpointer mapping)
   return found ? 1 : 0;
 }
 
-/* Whether the columns are there; else it is tried whether they are under another delimiter, which a
- * spreadsheet may have put in. */
+/* If the columns are not found, tries other delimiters, because a spreadsheet may have changed
+ * it. */
 static gboolean
 find_columns (SafeguardMappedExtract *self, const SafeguardFundMapping *mapping, GError **error)
 {

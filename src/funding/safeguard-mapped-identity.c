@@ -5,11 +5,10 @@
 
 #include "safeguard-compare-private.h"
 
-/* What tells a row from every other, and which rows a fund has on its record. An extract may be
- * saved again by a spreadsheet, which spells days and amounts in its own way, and imported again.
- */
+/* Identifies a row, so that it is not imported twice. This must still work after a spreadsheet has
+ * saved the extract with its own formats for dates and amounts. */
 
-/* (transfer full): of @parts, which it sorts. */
+/* Sorts @parts and returns their digest. (transfer full) */
 static char *
 digest_of (GPtrArray *parts)
 {
@@ -22,7 +21,7 @@ digest_of (GPtrArray *parts)
   return g_strdup (g_checksum_get_string (checksum));
 }
 
-/* --- by what was read */
+/* --- identity from the parsed values */
 
 static gboolean
 is_sum (const SafeguardMappedColumns *columns, guint place)
@@ -37,9 +36,9 @@ is_sum (const SafeguardMappedColumns *columns, guint place)
   return FALSE;
 }
 
-/* Whether a field tells how things stand with a payment, which changes while it is the same. */
+/* Whether a field is a payment's status, which can change between extracts. */
 static gboolean
-is_standing (const SafeguardMappedColumns *columns, guint place, const char *text)
+is_status (const SafeguardMappedColumns *columns, guint place, const char *text)
 {
   static const char *const names[] = {"status", "balance", "reconciled", "cleared"};
   static const char *const words[]
@@ -60,9 +59,9 @@ is_standing (const SafeguardMappedColumns *columns, guint place, const char *tex
   return g_strv_contains (words, folded);
 }
 
-/* One of 32,768 marks for each text: enough to see whether a row has the same texts as another of
- * its day and amount, and too little to tell what they are, or to find one of them elsewhere. An
- * odd one is of what a spreadsheet may have cut. */
+/* Hashes a text to one of 32,768 "marks". That is enough to compare rows with the same date and
+ * amount, but too little to reveal or trace the text. An odd mark is for text that a spreadsheet
+ * may have shortened. */
 static char *
 mark_of (const char *text, const SafeguardMappedRow *row)
 {
@@ -92,7 +91,7 @@ marks_of (const GPtrArray *parts, const SafeguardMappedRow *row)
   return g_string_free (out, FALSE);
 }
 
-/* The first mark from @marks on, of what may have been cut or of the rest; NULL: there is none. */
+/* The next odd or even mark from @marks, or NULL. */
 static const char *
 next_mark (const char *marks, gboolean exact)
 {
@@ -119,7 +118,8 @@ includes (const char *all, const char *some, gboolean exact)
   return TRUE;
 }
 
-/* Where @by_columns, the event has all texts of the row; else either has all of the other. */
+/* With @by_columns, the event must have all the row's texts. Otherwise either can include the
+ * other. */
 static gboolean
 marks_agree (const char *of_event, const char *of_row, gboolean by_columns)
 {
@@ -127,8 +127,7 @@ marks_agree (const char *of_event, const char *of_row, gboolean by_columns)
          && (includes (of_event, of_row, TRUE) || includes (of_row, of_event, TRUE));
 }
 
-/* What the row says, but for what it moves. Neither the names nor the order of the columns say
- * anything of it. */
+/* The row's contents apart from its amount. Column names and order do not matter. */
 static GPtrArray *
 parts_of (const SafeguardMappedRow *self, const SafeguardMappedColumns *columns)
 {
@@ -142,7 +141,7 @@ parts_of (const SafeguardMappedRow *self, const SafeguardMappedColumns *columns)
 
       const char *text = safeguard_extract_field (self->row, place);
 
-      if (!is_sum (columns, place) && (identity->len > 0 || !is_standing (columns, place, text)))
+      if (!is_sum (columns, place) && (identity->len > 0 || !is_status (columns, place, text)))
         safeguard_mapped_columns_add_parts (columns, text, parts);
     }
 
@@ -170,7 +169,8 @@ safeguard_mapped_row_identify (SafeguardMappedRow *self, const SafeguardMappedCo
   self->digest = digest_moving (parts, self->written);
 }
 
-/* Whether @marks, which end with the first character that is none, have that one. */
+/* Whether @marks includes a mark. The list ends at the first character that cannot be part of
+ * one. */
 static gboolean
 has_mark (const char *marks, const char *mark)
 {
@@ -181,9 +181,9 @@ has_mark (const char *marks, const char *mark)
   return FALSE;
 }
 
-/* Two texts in 32,768 have one mark. Where the row has a text for each mark of the event, the
- * digest of these texts is to be that of the event; a column for what comes in and one for what
- * goes out may have taken the place of a sign. Where it has fewer, nothing more can be known. */
+/* Marks can collide. So if the row has a text for each of the event's marks, their digest must
+ * match too, allowing for debit and credit columns that replaced a sign. With fewer texts, no more
+ * can be checked. */
 gboolean
 safeguard_mapped_row_may_be (const SafeguardMappedRow *self,
                              const SafeguardMappedColumns *columns,
@@ -213,8 +213,8 @@ safeguard_mapped_row_may_be (const SafeguardMappedRow *self,
 
 /* --- as version 1.0 did */
 
-/* Of the texts as they are spelt, each with the name of its column. Funds hold ids that were made
- * of it: it stays as it is. */
+/* A digest of the exact texts and their column names. Never change it, because stored ids depend on
+ * it. */
 char *
 safeguard_mapped_columns_digest_spelt (const SafeguardMappedColumns *columns,
                                        const SafeguardExtractRow *row)

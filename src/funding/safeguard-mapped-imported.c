@@ -3,25 +3,24 @@
 
 #include <string.h>
 
-/* Which rows of an extract are on the record of a fund. Each event stands for one row: two payments
- * that are alike are two.
- *
- * An id is "bank-row-", 32 digits of the row's digest, its marks and a number among rows that are
- * alike. Version 1.0 wrote "bank-", 32 digits of another digest and the number. */
+/* Finds the rows that a fund has already imported. Each event matches one row, so two identical
+ * payments stay separate. An id has "bank-row-", 32 digits of the row's digest, its marks and its
+ * number among identical rows. Version 1.0 wrote "bank-", 32 digits of another digest and the
+ * number. */
 
-/* Rows of one day and amount are compared one by one. Where there are more of them, a row counts as
- * the same only if all of it is. */
+/* Up to this many rows with one date and amount are compared individually. Beyond that, only exact
+ * matches count. */
 #define MAX_ALIKE 1000
 
 struct _SafeguardImported
 {
   const char *source;
   const SafeguardMappedColumns *columns;
-  gboolean has_spelt;    /* events that version 1.0 recorded */
+  gboolean has_spelt;    /* some events have version 1.0's ids */
   SafeguardRecord *fund; /* borrowed */
   GHashTable *known;  /* SafeguardExtractRow on the record -> key of its event's day and amount */
   GHashTable *n_like; /* digest and marks -> the highest number given */
-  GHashTable *events; /* id -> key of its day and amount: those for which no row was found yet */
+  GHashTable *events; /* from each unmatched event's id to its key of date and amount */
   GHashTable *groups; /* that key -> GPtrArray of ids */
 };
 
@@ -33,7 +32,7 @@ key_of (SafeguardDayNumber day, SafeguardMoney money, gint64 pence)
   return g_strdup_printf ("%d %d %" G_GINT64_FORMAT, (int)day, (int)money, pence);
 }
 
-/* What follows the source in an id that an import made; NULL: it made none. */
+/* The part of an imported id after its source, or NULL for any other id. */
 static const char *
 rest_of (const char *id, const char *source, gboolean *spelt)
 {
@@ -87,7 +86,7 @@ list_events (SafeguardImported *self, const SafeguardFund *fund)
     }
 }
 
-/* Whether there is such an event, and no other row had it. */
+/* Claims the event, if it exists and no other row has matched it. */
 static gboolean
 take_event (SafeguardImported *self, const char *id, const SafeguardExtractRow *row)
 {
@@ -112,8 +111,7 @@ count_like (GHashTable *counts, char *key)
   return n;
 }
 
-/* As version 1.0 looked for them: the second of a day is the second again when the extract is
- * written out anew. */
+/* Matches as version 1.0 did, which assumed that a day's rows keep their order in each extract. */
 static void
 find_spelt (SafeguardImported *self, const SafeguardMappedColumns *columns)
 {
@@ -136,7 +134,7 @@ stem_of (const SafeguardImported *self, const SafeguardMappedRow *row)
   return g_strdup_printf ("%s-row-%.32s-%s", self->source, row->digest, row->marks);
 }
 
-/* Numbers of rows that are alike have no gaps, but where a fund has been cut. */
+/* Identical rows have consecutive numbers, unless events were removed from the fund. */
 static void
 find_same (SafeguardImported *self, const SafeguardMappedRow *row)
 {
@@ -150,7 +148,7 @@ find_same (SafeguardImported *self, const SafeguardMappedRow *row)
     g_free (stem);
 }
 
-/* Of what version 1.0 recorded the texts are not known. */
+/* Version 1.0's ids do not identify the row's texts. */
 static gboolean
 may_be (const SafeguardImported *self, const char *id, const SafeguardMappedRow *row)
 {

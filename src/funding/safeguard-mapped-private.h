@@ -4,16 +4,16 @@
 #include "safeguard-extract-private.h"
 #include "safeguard-fund-mapping-private.h"
 
-/* An extract as a mapping reads it. Texts of a row may name people: no message repeats one. */
+/* An extract that is read through a mapping. A row may name people, so messages never quote it. */
 
-/* Where the columns of the mapping stand, and what they tell as a whole. */
+/* The positions of the mapping's columns, and what the whole extract shows about them. */
 typedef struct
 {
   const SafeguardFundMapping *mapping;
   const SafeguardExtract *extract;
-  const SafeguardExtractRow *names; /* the row of the names; NULL: it has none */
+  const SafeguardExtractRow *names; /* the heading row, or NULL */
   guint n_columns;
-  guint first;   /* the row below the names */
+  guint first;   /* the first data row */
   guint *places; /* by column of the mapping */
   int direction; /* the field that says which way the money goes; -1: none does */
   SafeguardMinus debit_minus, credit_minus;
@@ -23,33 +23,32 @@ typedef struct
 {
   const SafeguardExtractRow *row;
   SafeguardDayNumber day; /* 0: it cannot be read */
-  gint64 written;         /* what the row moves, with the sign that it has there */
+  gint64 written;         /* the amount, with its original sign */
   gint64 pence;           /* above nothing */
   SafeguardMoney money;
   const SafeguardMappingRule *rule; /* NULL: the row is left out */
-  gboolean refund;                  /* money comes back that the rule has as spent */
-  gboolean taken_back;              /* a minus says so, under debit or credit */
-  gboolean unsure; /* refused since nothing shows which way the money goes; it may be on record */
-  SafeguardIssue *issue; /* why it is refused; NULL: it is not */
-  char *digest; /* of what was read, however it was spelt; NULL where nothing is to be imported */
-  char *marks;  /* one for each of its texts, in their order: four hexadecimal digits */
+  gboolean refund;                  /* incoming money that the rule treats as spending */
+  gboolean taken_back;              /* a negative debit or credit */
+  gboolean unsure;       /* rejected because its direction is unknown. It may already be imported */
+  SafeguardIssue *issue; /* why it was rejected, or NULL */
+  char *digest;          /* of the parsed values, or NULL if the row is not imported */
+  char *marks;           /* one for each of its texts, in their order: four hexadecimal digits */
 } SafeguardMappedRow;
 
-/* FALSE with UNKNOWN_COLUMN or MALFORMED_ROW. Clear it all the same. */
+/* Fails with UNKNOWN_COLUMN or MALFORMED_ROW. Clear the struct even then. */
 gboolean safeguard_mapped_columns_find (SafeguardMappedColumns *self,
                                         const SafeguardFundMapping *mapping,
                                         const SafeguardExtract *extract,
                                         GError **error);
 void safeguard_mapped_columns_clear (SafeguardMappedColumns *self);
-/* Looks at all rows before any is read by itself. FALSE with IMPOSSIBLE_DATE where the days are
- * written in another way than the mapping says. */
+/* Examines all rows before any is read. Fails with IMPOSSIBLE_DATE if the dates are not in the
+ * mapping's format. */
 gboolean safeguard_mapped_columns_survey (SafeguardMappedColumns *self, GError **error);
-/* What stands under a column of the mapping; "" where the row is too short. */
+/* The cell in one of the mapping's columns, or "" if the row is too short. */
 const char *safeguard_mapped_columns_get (const SafeguardMappedColumns *self,
                                           const SafeguardExtractRow *row,
                                           int column);
-/* Whether there is nothing to read in a row: it is empty, holds noughts alone, or the names again.
- */
+/* Whether a row is empty, has only zeros, or repeats the headings. */
 gboolean safeguard_mapped_columns_skips (const SafeguardMappedColumns *self,
                                          const SafeguardExtractRow *row);
 /* Whether a rule leaves the row out, whichever way its money goes. */
@@ -59,13 +58,13 @@ gboolean safeguard_mapped_columns_leaves_out (const SafeguardMappedColumns *self
 void safeguard_mapped_row_read (SafeguardMappedRow *self,
                                 const SafeguardMappedColumns *columns,
                                 const SafeguardExtractRow *row);
-/* Fills in what it moves, and which way. */
+/* Sets the row's amount and direction. */
 gboolean safeguard_mapped_row_read_amount (SafeguardMappedRow *self,
                                            const SafeguardMappedColumns *columns,
                                            const SafeguardExtractRow *row,
                                            GError **error);
-/* FALSE, with an error at the row and, unless it is below nothing, the column of the mapping.
- * @remedy may be NULL: then it is that of the code. */
+/* Sets an error at the row, and at the mapping's column unless that is negative. A NULL @remedy
+ * means the code's usual one. Returns FALSE. */
 gboolean safeguard_mapped_columns_refuse (const SafeguardMappedColumns *columns,
                                           const SafeguardExtractRow *row,
                                           SafeguardError code,
@@ -81,18 +80,18 @@ void safeguard_mapped_row_refuse (SafeguardMappedRow *self,
                                   const char *message,
                                   const char *remedy);
 
-/* A part of what may be cut when the extract is saved again. */
+/* Marks a part that may be lost when the extract is saved again. */
 #define SAFEGUARD_PART_EXACT "exact"
-/* Adds what @text says, however it is spelt: nothing, or a part or two. */
+/* Adds up to two normalised parts for @text. */
 void safeguard_mapped_columns_add_parts (const SafeguardMappedColumns *self,
                                          const char *text,
                                          GPtrArray *parts);
 /* Fills in its digest and its marks. */
 void safeguard_mapped_row_identify (SafeguardMappedRow *self,
                                     const SafeguardMappedColumns *columns);
-/* Whether an event may be of the row, though the texts are not quite the same: a column was added
- * or taken out, or a remark written. @digest is the first 32 digits of the event's; @marks end with
- * the first character that is none. */
+/* Whether an event may match the row although its texts differ, because a column or a remark was
+ * added or removed. @digest is the first 32 digits of the event's. @marks ends at the first
+ * character that cannot be part of one. */
 gboolean safeguard_mapped_row_may_be (const SafeguardMappedRow *self,
                                       const SafeguardMappedColumns *columns,
                                       const char *digest,
@@ -106,7 +105,7 @@ typedef struct
 {
   SafeguardExtract *extract;
   SafeguardMappedColumns columns;
-  GArray *rows; /* of SafeguardMappedRow, without those that hold nothing */
+  GArray *rows; /* of SafeguardMappedRow, without empty rows */
 } SafeguardMappedExtract;
 
 SafeguardMappedExtract *safeguard_fund_mapping_read (const SafeguardFundMapping *self,
@@ -115,13 +114,13 @@ SafeguardMappedExtract *safeguard_fund_mapping_read (const SafeguardFundMapping 
                                                      GError **error);
 void safeguard_mapped_extract_free (SafeguardMappedExtract *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardMappedExtract, safeguard_mapped_extract_free)
-/* The first day, from @from on, of a row that is to be imported, or if there is none, of any; 0 if
- * no later day can be read. */
+/* The first date on or after @from of a row to import, or failing that of any row. Returns 0 if
+ * there is none. */
 SafeguardDayNumber safeguard_mapped_extract_get_first_day (const SafeguardMappedExtract *self,
                                                            SafeguardDayNumber from);
-/* Refuses the rows of the days before @day, for which no edition is held. */
+/* Rejects the rows before @day, which no included edition covers. */
 void safeguard_mapped_extract_refuse_before (SafeguardMappedExtract *self, SafeguardDayNumber day);
-/* That no edition is in force on that day, told at the row that has it. */
+/* Attaches the error about a missing edition to the row with that date. */
 void safeguard_mapped_extract_place_error (const SafeguardMappedExtract *self,
                                            SafeguardDayNumber day,
                                            GError **error);
@@ -134,14 +133,14 @@ SafeguardImported *safeguard_imported_new (SafeguardFund *fund,
 void safeguard_imported_free (SafeguardImported *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardImported, safeguard_imported_free)
 gboolean safeguard_imported_has (const SafeguardImported *self, const SafeguardMappedRow *row);
-/* Whether the event of a row that it has is of another day, or has its money go the other way: the
- * mapping has changed since. */
+/* Whether an imported row's event has another date or direction, which means that the mapping has
+ * changed. */
 gboolean safeguard_imported_differs (const SafeguardImported *self, const SafeguardMappedRow *row);
-/* The id for the event of a row that it does not have. (transfer full) */
+/* The id for a new row's event. (transfer full) */
 char *safeguard_imported_make_id (const SafeguardImported *self, const SafeguardMappedRow *row);
 
-/* As safeguard_fund_import_extract(), of an extract that was read. @fund may be NULL if no row has
- * a day. */
+/* Like safeguard_fund_import_extract(), for a parsed extract. @fund may be NULL if no row has a
+ * date. */
 SafeguardFundImport *safeguard_fund_take_extract (SafeguardFund *fund,
                                                   const SafeguardMappedExtract *extract,
                                                   GDateTime *recorded,

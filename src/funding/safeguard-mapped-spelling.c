@@ -3,12 +3,12 @@
 
 #include <string.h>
 
-/* What a field says, however it is spelt. A spreadsheet that saves an extract again writes days,
- * numbers and some references in its own way, and its encoding may lack a dash or an accent. */
+/* Normalises a field. A spreadsheet that saves an extract reformats dates, numbers and some
+ * references, and its encoding may lose a dash or an accent. */
 
-/* A spreadsheet shows a longer number by its first six digits, as in 2.01704E+13; */
+/* A spreadsheet shortens a longer number to six digits, as in 2.01704E+13. */
 #define MAX_SHOWN 11
-/* and keeps as many digits of any number. */
+/* A spreadsheet stores only this many digits. */
 #define MAX_KEPT 15
 
 static void
@@ -20,7 +20,7 @@ take_part (GPtrArray *parts, const char *kind, char *what)
 
 /* --- numbers */
 
-/* Both spellings have the short form; only the whole number has the exact one beside it. */
+/* Both formats give the short form. Only the full number also gives the exact form. */
 static gboolean
 add_long_number (const char *text, GPtrArray *parts)
 {
@@ -87,8 +87,8 @@ is_of_spreadsheet (const char *text)
 
 /* --- words */
 
-/* Dashes, quotation marks and accents are what an encoding loses or a spreadsheet replaces: letters
- * and figures count. (transfer full) */
+/* Keeps only letters and digits, because saving can change dashes, quotation marks and accents.
+ * (transfer full) */
 static char *
 words_of (const char *text)
 {

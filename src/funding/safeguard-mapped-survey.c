@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-/* What an extract tells as a whole and no row by itself: which way unsigned money goes, what a
- * minus among the debits means, and whether the mapping has the order of its days. */
+/* Examines a whole extract to find the direction of unsigned amounts, the meaning of a negative
+ * debit, and whether the mapping's date format is right. */
 
 static const SafeguardExtractRow *
 row_at (const SafeguardMappedColumns *self, guint i)
@@ -16,8 +16,8 @@ row_at (const SafeguardMappedColumns *self, guint i)
 
 /* --- money */
 
-/* Where a side has amounts without a minus too, one with it is taken back. Where all have it, they
- * may be taken back, or the bank writes every amount of that side so. */
+/* If only some of a column's amounts are negative, they are reversals. If all are, that may just be
+ * the bank's format. */
 static SafeguardMinus
 find_minus (const SafeguardMappedColumns *self, int side)
 {
@@ -60,15 +60,15 @@ has_signs (const SafeguardMappedColumns *self)
   return FALSE;
 }
 
-/* What stands in a column. */
+/* Counts of a column's contents. */
 typedef struct
 {
-  guint n_ends;        /* rows whose fields end before it */
-  guint n_said, n_out; /* rows that say in or out in one of the words for it; those that say out */
-  gboolean has_other_texts; /* it has something else to say */
+  guint n_ends;             /* rows whose fields end before it */
+  guint n_said, n_out;      /* rows with a word for in or out, and those for out */
+  gboolean has_other_texts; /* it has other text too */
 } Column;
 
-/* (transfer full): one a column, and one behind them. */
+/* Returns an item for each column, and one more. (transfer full) */
 static Column *
 look_at_columns (const SafeguardMappedColumns *self)
 {
@@ -98,15 +98,14 @@ look_at_columns (const SafeguardMappedColumns *self)
   return columns;
 }
 
-/* Whether in or out stands there, beside most of the rows that have the column, and money goes out
- * in one. */
+/* Whether most of the column's rows say in or out, and at least one says out. */
 static gboolean
 says_directions (const Column *column, guint n_rows)
 {
   return !column->has_other_texts && column->n_out > 0 && column->n_said > n_rows - column->n_said;
 }
 
-/* Takings by debit card come in like those by credit card. */
+/* "Debit" and "credit" in a column of card types are not directions. */
 static gboolean
 is_of_cards (const SafeguardMappedColumns *self, guint place)
 {
@@ -145,8 +144,7 @@ find_direction (const SafeguardMappedColumns *self)
 
 /* --- days */
 
-/* The dates of all rows that are to be read, and the first of them that is not in the mapping's
- * format; NULL: all are. */
+/* Lists the dates to be read, and finds the first that is not in the mapping's format, if any. */
 static const SafeguardExtractRow *
 list_dates (const SafeguardMappedColumns *self, GPtrArray *dates)
 {
@@ -173,8 +171,8 @@ list_dates (const SafeguardMappedColumns *self, GPtrArray *dates)
   return odd;
 }
 
-/* One format for a whole extract: where another fits every row, or most while the mapping's fits
- * none, the mapping is wrong, and even what it can read may be another day. */
+/* An extract has one date format. The mapping is wrong if another format fits every row, or fits
+ * most while its own fits none. Even the dates that it can read may then be wrong. */
 static gboolean
 check_days (const SafeguardMappedColumns *self, GError **error)
 {

@@ -7,19 +7,18 @@ struct _SafeguardProvision
 {
   GObject parent_instance;
 
-  const char *section; /* of a list that lives for ever */
+  const char *section; /* a static string */
   char *id;
   char *name;
   GHashTable *values; /* key -> vector of texts */
   GListModel *citations;
-  SafeguardDayNumber last_day; /* of a sunset that is by a date; else 0 */
-  guint months;   /* for which a submission is due each time; 0: it is made on request */
-  gboolean meets; /* of a grade: whether it meets a standard */
+  SafeguardDayNumber last_day; /* a sunset's date, or 0 */
+  guint months;                /* the interval between submissions, or 0 if on request */
+  gboolean meets;              /* of a grade: whether it meets a standard */
 };
 
-/* One rule as a provision: its name, its citations, and all that it says under @keys (of which the
- * frame of every rule is no value). @section lives for ever. (transfer full); what is wrong is in
- * @log. */
+/* Reads a rule's name, citations and values under @keys, apart from the keys that all rules share.
+ * @section must be static. Errors go in @log. (transfer full) */
 SafeguardProvision *safeguard_provision_read (const char *section,
                                               const char *const *keys,
                                               const SafeguardRule *rule,
@@ -36,8 +35,8 @@ SafeguardProvision *safeguard_provisions_find (const SafeguardAssuranceRules *se
 const char *safeguard_provision_get_value (SafeguardProvision *self, const char *key);
 /* "partners" or "relevant-agencies". */
 gboolean safeguard_provision_is_of_all (const char *id);
-/* The agencies under @key, such as "by", by which it is to be supplied: actors, "partners" and
- * "relevant-agencies" written out. (transfer container): of borrowed ids */
+/* The ids of the agencies under @key, such as "by". It expands "partners" and "relevant-agencies".
+ * (transfer container) */
 GPtrArray *safeguard_provision_list_agencies (const SafeguardAssuranceRules *self,
                                               SafeguardProvision *provision,
                                               const char *key);
@@ -57,13 +56,13 @@ struct _SafeguardAssuranceClass
   SafeguardRecordClass parent_class;
 };
 
-/* What a day belongs to, where something is due each quarter, year and so on. */
+/* One period of a recurring duty, such as a quarter. */
 typedef struct
 {
   SafeguardDayNumber from;
   SafeguardDayNumber to;
 } SafeguardPeriod;
 
-/* The periods of so many months that lie in the window, from its first day. (transfer full): of
- * SafeguardPeriod */
+/* Divides the window into SafeguardPeriod items of that many months, from its first day.
+ * (transfer full) */
 GArray *safeguard_periods_list (SafeguardDayNumber from, SafeguardDayNumber to, guint months);

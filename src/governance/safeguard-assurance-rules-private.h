@@ -7,20 +7,19 @@
 #include "safeguard-silences-private.h"
 #include "safeguard-timescales-private.h"
 
-/* What the packs say of risk, decision rights, checklists, attendance, pieces of work and the
- * assurance programme: the half of the governance section that the rules object holds in one piece.
- */
+/* The compiled rules for risks, decision rights, checklists, attendance, workstreams and the
+ * assurance programme. */
 
-/* What becomes of a risk; one a row of the table. */
+/* How a risk is handled. Each row of the table has one. */
 typedef struct
 {
   char *id;
   gboolean escalated;
-  char *to; /* the body that it goes up to, or NULL */
+  char *to; /* the group that it is escalated to, or NULL */
   GListModel *citations;
 } SafeguardRiskRow;
 
-/* What a body finds goes on a register whatever its score. */
+/* A group whose findings go on a register whatever their score. */
 typedef struct
 {
   char *body;
@@ -30,7 +29,7 @@ typedef struct
 
 typedef struct
 {
-  SafeguardVocabulary *vocabulary; /* of the one number, the score */
+  SafeguardVocabulary *vocabulary; /* has only the score */
   SafeguardDecisionTable *table;   /* NULL: the documents have no rule */
   SafeguardSilences *silences;
   GPtrArray *rows;       /* of SafeguardRiskRow */
@@ -41,26 +40,26 @@ typedef struct
   gint64 max_impact;
 } SafeguardRiskRules;
 
-/* Who may do what in which matter, and what comes before; or who may not. */
+/* Who may, or may not, act on a matter, and which steps come first. */
 typedef struct
 {
   char *id;
   char *name;
   char **bodies; /* empty: anybody */
-  char **with;   /* those who do it together with them; or NULL */
+  char **with;   /* who must act jointly with them, or NULL */
   char *act;
-  char *matter;  /* NULL: whatever it is about, of what is forbidden */
+  char *matter;  /* NULL if the act is forbidden for every matter */
   GArray *after; /* of guint: positions of rights */
   gboolean any;  /* one of them is enough */
   gboolean forbidden;
   gboolean reserved; /* nobody else may */
-  gboolean implied;  /* by what is said of a body or an incident: who chairs, who notifies */
-  gboolean duty;     /* of notifying: it has to, where an incident meets the criteria */
+  gboolean implied;  /* derived from another rule, such as who chairs or notifies */
+  gboolean duty;     /* notifying is required if an incident meets the criteria */
   GPtrArray *limits; /* of its duty: "Notification of a serious incident: 5 working days" */
   SafeguardDayNumber from;
   SafeguardDayNumber until; /* 0: no end */
-  char *gap;                /* whose it is, is left open; or NULL */
-  char *note;               /* on what terms, in words that go on with the right; or NULL */
+  char *gap;                /* the gap about who has the right, or NULL */
+  char *note;               /* its conditions in words, or NULL */
   GListModel *citations;
 } SafeguardRight;
 
@@ -68,12 +67,12 @@ typedef struct
 {
   char *id;
   int per_cent;
-  char **of;     /* classes and seats; empty: which, the document does not say */
+  char **of;     /* classes and members. Empty if the document does not say */
   char **bodies; /* empty: all */
   GListModel *citations;
 } SafeguardMinimum;
 
-/* A seat, as far as attendance asks after it. */
+/* A member's details that matter for attendance. */
 typedef struct
 {
   char *id;
@@ -81,7 +80,7 @@ typedef struct
   char **bodies;
   char *seat_class;   /* or NULL */
   gboolean is_member; /* not only invited, or proposed */
-  int per_cent;       /* of its own, or 0 */
+  int per_cent;       /* the member's own minimum, or 0 */
   GListModel *citations;
 } SafeguardSeatTerms;
 
@@ -101,34 +100,33 @@ struct _SafeguardAssuranceRules
   SafeguardRiskRules risks;
   GPtrArray *rights;     /* of SafeguardRight */
   GPtrArray *minimums;   /* of SafeguardMinimum */
-  char *minimums_gap;    /* which seats they are for is left open; or NULL */
+  char *minimums_gap;    /* the gap about who they apply to, or NULL */
   GPtrArray *seats;      /* of SafeguardSeatTerms */
   GPtrArray *checklists; /* of SafeguardChecklist */
   GPtrArray *procedures; /* of SafeguardProcedure */
   GPtrArray *kinds;      /* their ids, borrowed; ends in NULL */
   GPtrArray *provisions; /* of SafeguardProvision */
-  gboolean
-      is_borrowed; /* all but the layers, checklists and procedures, from those of another day */
+  gboolean is_borrowed;  /* shared with another date, except layers, checklists and procedures */
 };
 typedef struct _SafeguardAssuranceRules SafeguardAssuranceRules;
 
-/* Never NULL; what is wrong is in @log. */
+/* Never returns NULL. Errors go in @log. */
 SafeguardAssuranceRules *safeguard_assurance_rules_compile (SafeguardLayers *layers,
                                                             SafeguardVocabulary *vocabulary,
                                                             SafeguardTimescales *timescales,
                                                             SafeguardActors *actors,
                                                             SafeguardIssueLog *log);
-/* The same on the day of @layers, as long as @self lives; (transfer full). */
+/* The same rules for the date of @layers. @self must outlive them. (transfer full) */
 SafeguardAssuranceRules *safeguard_assurance_rules_on (const SafeguardAssuranceRules *self,
                                                        SafeguardLayers *layers);
 void safeguard_assurance_rules_free (SafeguardAssuranceRules *self);
 void safeguard_assurance_rules_check (SafeguardAssuranceRules *self, SafeguardIssueLog *log);
-/* Whether a timescale is of something that was for a time, and has ended by the day. */
+/* Whether a timescale belongs to a temporary arrangement that has ended by that date. */
 gboolean safeguard_assurance_rules_has_ended (const SafeguardAssuranceRules *self,
                                               const char *timescale,
                                               SafeguardDayNumber day);
-/* A body that meets so often in its first year meets after it too: the gap that leaves open how
- * often then, or NULL if the timescale just ends. */
+/* A group still meets after a first year with a fixed frequency. Returns the gap about how often,
+ * or NULL if the timescale simply ends. */
 const char *safeguard_assurance_rules_find_open_rhythm (const SafeguardAssuranceRules *self,
                                                         const SafeguardTimescaleRule *rule);
 /* Of the rules object. */
@@ -152,26 +150,26 @@ void safeguard_provisions_compile (SafeguardAssuranceRules *self, SafeguardIssue
 gboolean safeguard_assurance_rules_require_body (const SafeguardAssuranceRules *self,
                                                  const char *id,
                                                  GError **error);
-/* What people call it; the id if no pack says. Borrowed. */
+/* The display name, or otherwise the id. Borrowed. */
 const char *safeguard_assurance_rules_body_name (const SafeguardAssuranceRules *self,
                                                  const char *id);
 /* "the Executive and the Partnership"; (transfer full) */
 char *safeguard_assurance_rules_list_bodies (const SafeguardAssuranceRules *self,
                                              const char *const *ids);
-/* The bodies that @node names, one or a list; complains of those that no pack has. (transfer full):
- * empty if @node is NULL. */
+/* Reads one group or a list, and reports any that are unknown. The result is empty if @node is
+ * NULL. (transfer full) */
 char **safeguard_assurance_rules_read_bodies (const SafeguardAssuranceRules *self,
                                               const SafeguardNode *node,
                                               SafeguardIssueLog *log);
-/* As read_bodies, of whoever has a right, which a seat may. */
+/* The same for the holders of a right, who can also be members. */
 char **safeguard_assurance_rules_read_holders (const SafeguardAssuranceRules *self,
                                                const SafeguardNode *node,
                                                SafeguardIssueLog *log);
-/* FALSE with OTHER_POLICY unless the record was made for rules that say the same. */
+/* Fails with OTHER_POLICY unless the record was made for identical rules. */
 gboolean safeguard_assurance_rules_check_policy (const SafeguardAssuranceRules *self,
                                                  const SafeguardAssuranceRules *own,
                                                  GError **error);
-/* An id that a caller gives: not empty, and UTF-8. */
+/* Checks that a caller's id is UTF-8, and is not empty. */
 gboolean safeguard_label_check (const char *label, GError **error);
 /* A period; FALSE with IMPOSSIBLE_DATE, or WRONG_VALUE if it ends before it begins. */
 gboolean safeguard_period_read (const GDate *from,
@@ -186,10 +184,10 @@ safeguard_event_check_type (SafeguardEvent *event, const char *const *types, GEr
 /* What the event carries under @key; FALSE with MISSING_KEY if it carries nothing. (transfer full)
  */
 const char *safeguard_event_require_text (SafeguardEvent *event, const char *key, GError **error);
-/* Who the event says did it is a body of the partnership, or an actor; nobody is TRUE too. */
+/* Checks that the event's `by`, if it has one, is a group or an actor. */
 gboolean safeguard_assurance_rules_check_by (const SafeguardAssuranceRules *self,
                                              SafeguardEvent *event,
                                              GError **error);
-/* The events of a record that happened by @at, in their order; all if it has no day. (transfer
- * container): of SafeguardEvent. */
+/* The record's SafeguardEvent items up to @at, in order. If @at has no day, it lists them all.
+ * (transfer container) */
 GPtrArray *safeguard_record_list_by (SafeguardRecord *record, const SafeguardMoment *at);

@@ -3,7 +3,7 @@
 
 #include "safeguard-governance-unlisted-private.h"
 
-/* What is known of a seat beyond what the packs say. */
+/* A member's details that are not in the packs. */
 typedef struct
 {
   char *seat_class; /* or NULL */
@@ -30,7 +30,7 @@ struct _SafeguardAttendanceClass
 /* Records that the group has this member, even if it attended no meeting. */
 void safeguard_attendance_expect (SafeguardAttendance *self, const char *seat);
 
-/* The numbers of one seat. */
+/* One member's attendance figures. */
 typedef struct
 {
   guint attended;
@@ -39,9 +39,8 @@ typedef struct
   int minimum; /* per cent; 0: it is not decided */
   const char *seat_class;
   GListModel *citations; /* of the minimum; may be NULL */
-  /* Where it is not decided which minimum is for the seat: the least and the most that it could be.
-   */
-  const SafeguardMinimum *least; /* NULL: it could be that none is */
+  /* The lowest and highest possible minimum, if it is not decided which applies. */
+  const SafeguardMinimum *least; /* NULL if there may be no minimum */
   const SafeguardMinimum *most;
 } SafeguardSeatCount;
 
@@ -49,11 +48,12 @@ typedef struct
 SafeguardSeatAttendance *safeguard_seat_attendance_new (const SafeguardSeatTerms *seat,
                                                         const SafeguardSeatCount *count,
                                                         GArray *planned);
-/* Whether the answer hangs on which minimum is for the seat. */
+/* Whether the answer depends on which minimum applies. */
 gboolean safeguard_seat_attendance_is_open (const SafeguardSeatAttendance *self);
 /* What people call the seat; borrowed. */
 const char *safeguard_seat_attendance_get_name (const SafeguardSeatAttendance *self);
-/* "80 %"; "50 % or 80 %" where it could be either; NULL where none is said. (transfer full) */
+/* Such as "80 %", or "50 % or 80 %" if undecided. Returns NULL if there is no minimum.
+ * (transfer full) */
 char *safeguard_seat_attendance_name_minimum (const SafeguardSeatAttendance *self);
 /* The least and the most that the minimum could be, in per cent; 0: none. */
 void
@@ -65,8 +65,8 @@ void safeguard_seat_attendance_add_findings (SafeguardSeatAttendance *self, GPtr
 char **safeguard_attendance_read_present (SafeguardEvent *event, GError **error);
 /* What people call the body; borrowed. */
 const char *safeguard_attendance_ruling_get_name (const SafeguardAttendanceRuling *self);
-/* Whom the entry of a meeting stands for: the id of a seat of the body, which may be the only one
- * of an agency, or that of an agency. Borrowed; NULL with UNKNOWN_SEAT and the nearest. */
+/* The id of the group's member, or the agency, that an attendee represents. An agency with one
+ * member gives that member. Borrowed, or NULL with UNKNOWN_SEAT. */
 const char *safeguard_attendance_find_present (const SafeguardGovernance *governance,
                                                const char *body,
                                                const char *said,

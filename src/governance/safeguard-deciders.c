@@ -11,15 +11,14 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-rights-private.h"
 
-/* Who decides in a matter: the question of `may`, asked of everybody at once, so that the two never
- * disagree. */
+/* Who decides on a matter. It asks `may` for everybody, so the two always agree. */
 
 typedef struct
 {
   SafeguardGovernance *governance;
   const char *matter;
   SafeguardDayNumber day;
-  GPtrArray *rights;    /* of SafeguardRight, borrowed: those about the matter that are in time */
+  GPtrArray *rights;    /* of SafeguardRight, borrowed: the matter's current rights */
   GPtrArray *everybody; /* borrowed ids */
 } Matter;
 
@@ -68,7 +67,7 @@ matter_look_up (Matter *self, SafeguardGovernance *governance, const char *matte
 
 #define OTHER_ACTS 2
 
-/* To decide comes before to sign what was decided, and both before all else. */
+/* Deciding ranks first, then signing, then everything else. */
 static guint
 rank_of (const char *act)
 {
@@ -77,7 +76,7 @@ rank_of (const char *act)
                                                  : OTHER_ACTS;
 }
 
-/* The acts that are somebody's, each once. (transfer container) */
+/* The distinct acts that someone has a right to do. (transfer container) */
 static GPtrArray *
 list_acts (const Matter *self)
 {
@@ -187,7 +186,7 @@ write_right (const Matter *self, const SafeguardRight *right, SafeguardJson *bui
   safeguard_json_end_object (builder);
 }
 
-/* Those of an act, or what is forbidden if @act is NULL. */
+/* Writes the rights for @act, or the prohibitions if it is NULL. */
 static void
 write_rights (const Matter *self, const char *name, const char *act, SafeguardJson *builder)
 {
@@ -202,8 +201,8 @@ write_rights (const Matter *self, const char *name, const char *act, SafeguardJs
   safeguard_json_end_array (builder);
 }
 
-/* Those whom the area's own document names for the act, or else the others; @open says whether it
- * is left open which of them it is. (transfer container): ends in NULL */
+/* Those whom the area's own document names for the act, or otherwise the others, ending in NULL.
+ * @open says whether it is undecided which of them has the right. (transfer container) */
 static const char **
 list_named_by (const Matter *self, const char *act, gboolean own, gboolean *open)
 {
@@ -241,8 +240,8 @@ name_some (const Matter *self, const char **ids, gboolean open)
   return g_string_free (text, FALSE);
 }
 
-/* "anybody" where a right is nobody's own. Whom national rules name beside the area's own document
- * does not decide jointly with them, and is told @apart or not at all. (transfer full) */
+/* Returns "anybody" if the right has no holder. Those whom only national rules name do not decide
+ * jointly with the local holders, so they are listed @apart or omitted. (transfer full) */
 static char *
 name_holders (const Matter *self, const char *act, gboolean apart)
 {
@@ -281,8 +280,8 @@ write_act (const Matter *self, const char *act, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
-/* "the budget: for the partners to agree, and for the Executive to set": whoever decides, or else
- * what comes first. */
+/* Names whoever decides, or otherwise the first step, as in "the budget: for the partners to agree,
+ * and for the Executive to set". */
 static char *
 sum_up (const Matter *self, const GPtrArray *acts, const char *name)
 {
@@ -308,7 +307,7 @@ sum_up (const Matter *self, const GPtrArray *acts, const char *name)
 }
 
 static void
-refuse (const SafeguardGovernance *self, const char *said, GError **error)
+reject (const SafeguardGovernance *self, const char *said, GError **error)
 {
   const GPtrArray *rights = self->assurance->rights;
   g_autoptr (SafeguardNames) names = safeguard_names_new ();
@@ -363,7 +362,7 @@ safeguard_deciders_write (SafeguardGovernance *self,
 
   if (!safeguard_rights_know_matter (self, matter))
     {
-      refuse (self, said, error);
+      reject (self, said, error);
       return FALSE;
     }
   matter_look_up (&asked, self, matter);

@@ -6,17 +6,17 @@
 #include "safeguard-silences-private.h"
 #include "safeguard-table-private.h"
 
-/* What a quorum and a vote have in common: a table whose first row that is met decides, and the
- * gaps that the documents leave where none is. */
+/* Shared by quorums and votes: a table in which the first matching row decides, and the gaps that
+ * apply if none does. */
 
 typedef struct
 {
   SafeguardVocabulary *vocabulary;
   char *section;                 /* "governance.votes.notify-serious-incident" */
-  char *where;                   /* what gaps call it */
-  SafeguardDecisionTable *table; /* NULL: no document held here has rows */
+  char *where;                   /* the path that gaps refer to */
+  SafeguardDecisionTable *table; /* NULL if no included document has rows */
   GPtrArray *citations;          /* of each row, by its index: GListModel of SafeguardCitation */
-  char *gap;                     /* what the documents leave open of the whole; may be NULL */
+  char *gap;                     /* a gap about the whole table, or NULL */
   SafeguardSilences *silences;
   const char *const *answers;
 } SafeguardDecision;
@@ -50,8 +50,8 @@ gint32
 safeguard_decision_judge (const SafeguardDecision *self, const SafeguardFacts *facts, int *row);
 /* Borrowed; of the row at that position. */
 GListModel *safeguard_decision_get_citations (const SafeguardDecision *self, int row);
-/* The gaps that leave @facts undecided: of rows, of the whole, and of what no row is about.
- * (element type SafeguardGap, owned by @out) */
+/* Adds each SafeguardGap that leaves @facts undecided. It can be about a row, the table or a case
+ * that no row covers. @out owns them. */
 void safeguard_decision_add_undecided (const SafeguardDecision *self,
                                        const SafeguardFacts *facts,
                                        const SafeguardGaps *gaps,

@@ -4,11 +4,11 @@
 #include "safeguard-governance-private.h"
 #include "safeguard-policy-difference-private.h"
 
-/* Who sits where, who has to be there, and which votes lead to what. */
+/* Compares membership, quorums and votes. */
 void safeguard_governance_diff (SafeguardGovernance *first,
                                 SafeguardGovernance *second,
                                 SafeguardDifferences *out);
-/* What becomes of which risks, whose right is what, which tests a candidate meets. */
+/* Compares the rules for risks, rights and checklists. */
 void safeguard_assurance_rules_diff (const SafeguardAssuranceRules *first,
                                      const SafeguardAssuranceRules *second,
                                      SafeguardDifferences *out);

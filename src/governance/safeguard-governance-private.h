@@ -29,8 +29,8 @@ typedef enum
 {
   SAFEGUARD_STANDING_MEMBER,
   SAFEGUARD_STANDING_INVITED,
-  SAFEGUARD_STANDING_PROPOSED,       /* the document only means to look at it */
-  SAFEGUARD_STANDING_ONE_OF_SEVERAL, /* what a record says that does not tell which seat it was */
+  SAFEGUARD_STANDING_PROPOSED,       /* the document only proposes it */
+  SAFEGUARD_STANDING_ONE_OF_SEVERAL, /* the record does not identify which member it was */
 } SafeguardSeatStanding;
 
 typedef struct
@@ -40,7 +40,7 @@ typedef struct
   char *note; /* may be NULL */
   char **bodies;
   char *agency;             /* an actor's own id; NULL: none */
-  SafeguardSeatClass klass; /* CORE where none is said */
+  SafeguardSeatClass klass; /* CORE by default */
   gboolean class_said;
   gboolean class_open; /* no document says whether the seat votes */
   SafeguardSeatStanding standing;
@@ -73,8 +73,8 @@ typedef struct
   char *chair;
   char **succeeds;
   char **meets;
-  char *members;       /* who belongs to it, in words, where the text names no seats; or NULL */
-  gboolean no_meeting; /* it stands for several groups, and nobody sits on it */
+  char *members;       /* the membership in words if no members are listed, or NULL */
+  gboolean no_meeting; /* a name for several groups, with no members */
   char *gap;
   GListModel *citations;
   guint size; /* how many members it has; 0 if the pack does not say */
@@ -88,9 +88,9 @@ typedef struct
   char *about;      /* what is agreed, such as "the budget"; or NULL */
   char *body;       /* may be NULL */
   char **voters;    /* actors' own ids; the facts of the table are in the same order */
-  char *voters_gap; /* what leaves open who else has a vote; or NULL */
+  char *voters_gap; /* the gap about who else can vote, or NULL */
   char *sign_off;
-  char *settles_kind; /* the kind of work in which an act rests on it; or NULL */
+  char *settles_kind; /* the kind of workstream that needs this vote, or NULL */
   char *settles_act;
   char *duty; /* the right that is a duty whatever the vote; or NULL */
   GListModel *citations;
@@ -105,7 +105,7 @@ typedef enum
   SAFEGUARD_TWO_SEATS_TWICE,
 } SafeguardTwoSeats;
 
-/* What stands under `governance`; ends in NULL. */
+/* The keys under `governance`, ending in NULL. */
 extern const char *const *const safeguard_governance_sections;
 
 struct _SafeguardGovernance
@@ -124,13 +124,13 @@ struct _SafeguardGovernance
   SafeguardIndex *body_places; /* of each list by id */
   SafeguardIndex *seat_places;
   SafeguardIndex *vote_places;
-  GHashTable *offices;                /* of one name: id -> the first of them, both borrowed */
-  SafeguardUnderstood *said_bodies;   /* what people call them */
-  SafeguardUnderstood *called_bodies; /* the same, where nothing is guessed */
+  GHashTable *offices;              /* from an id to the first with the same name, both borrowed */
+  SafeguardUnderstood *said_bodies; /* what people call them */
+  SafeguardUnderstood *called_bodies; /* the same, without guesses */
   SafeguardUnderstood *said_acts;
   SafeguardUnderstood *said_matters;
-  GListModel *substitutes;   /* citations of what is said of substitutes; may be NULL */
-  gboolean substitutes_said; /* FALSE: no document says who may stand in beside the deputies */
+  GListModel *substitutes;   /* citations for the rules on substitutes, or NULL */
+  gboolean substitutes_said; /* a document says who else can substitute, apart from deputies */
   gboolean substitutes_need_authority;
   gboolean substitutes_need_designation; /* nobody but a designated deputy stands in */
   char *substitutes_gap;
@@ -140,18 +140,18 @@ struct _SafeguardGovernance
   SafeguardBody *other_groups;          /* the rules for a group that is not listed; or NULL */
   const SafeguardVoteRule *other_votes; /* the rule for a decision that is not listed; or NULL */
   SafeguardAssuranceRules *assurance;
-  GPtrArray *screens; /* of SafeguardScreen: who decides what, in words of its own */
-  GPtrArray *roles;   /* of SafeguardProvision: what the rules say of each body, office and seat */
-  SafeguardGovernance *whole; /* whose rules these are, on another day; or NULL */
+  GPtrArray *screens;         /* of SafeguardScreen: wording for who decides what */
+  GPtrArray *roles;           /* of SafeguardProvision, about each group, office and member */
+  SafeguardGovernance *whole; /* the owner of the shared rules, for another date; or NULL */
 };
 
-/* Never NULL; what is wrong is in @log. */
+/* Never returns NULL. Errors go in @log. */
 SafeguardGovernance *safeguard_governance_compile (SafeguardLayers *layers,
                                                    SafeguardVocabulary *vocabulary,
                                                    SafeguardTimescales *timescales,
                                                    SafeguardActors *actors,
                                                    SafeguardIssueLog *log);
-/* The same on the day of @layers; (transfer full). */
+/* The same rules for the date of @layers. (transfer full) */
 SafeguardGovernance *safeguard_governance_on (SafeguardGovernance *self, SafeguardLayers *layers);
 void safeguard_body_free (SafeguardBody *body);
 void safeguard_governance_check (SafeguardGovernance *self, SafeguardIssueLog *log);
@@ -177,7 +177,7 @@ char *safeguard_governance_describe (SafeguardGovernance *self,
                                      const SafeguardDecision *decision,
                                      gint32 rank,
                                      guint size);
-/* FALSE with OTHER_POLICY if the record was made for the rules of others. */
+/* Fails with OTHER_POLICY if the record was made for different rules. */
 gboolean safeguard_governance_check_policy (SafeguardGovernance *self,
                                             SafeguardGovernance *of_record,
                                             GError **error);
@@ -191,7 +191,7 @@ gboolean safeguard_seat_is_of (const SafeguardSeat *seat, const char *body);
 typedef struct
 {
   guint n_agencies;
-  char **agencies; /* present: fact i; a nominee of it there: n_agencies + i */
+  char **agencies; /* fact i means present, and n_agencies + i that its nominee is */
   guint n_seats;
   char **seats; /* 2 * n_agencies + i */
   guint heads;  /* the numbers: facts too */
@@ -199,7 +199,7 @@ typedef struct
   guint n_agencies_fact;
 } SafeguardQuorumFacts;
 
-/* Adds what gaps and decisions call each seat of the body: "governance/seats/chair". */
+/* Adds the path of each of the group's members, such as "governance/seats/chair". */
 void safeguard_governance_add_seat_places (const SafeguardGovernance *self,
                                            const char *body,
                                            GStrvBuilder *places);
@@ -209,5 +209,5 @@ SafeguardVocabulary *safeguard_quorum_vocabulary_new (SafeguardGovernance *self)
 /* (transfer full); voters are actors' own ids. */
 SafeguardVocabulary *safeguard_vote_vocabulary_new (const SafeguardActors *actors,
                                                     const char *const *voters);
-/* A text that a ruling or a record may hold. FALSE with NOT_UTF8, or WRONG_VALUE if it is empty. */
+/* Checks text for a result or record. Fails with NOT_UTF8, or WRONG_VALUE if it is empty. */
 gboolean safeguard_governance_check_text (const char *text, const char *what, GError **error);

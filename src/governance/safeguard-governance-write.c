@@ -4,7 +4,7 @@
 #include "safeguard-citation-private.h"
 #include "safeguard-json-private.h"
 
-/* Who sits where, and who decides what, as a policy is shown. */
+/* Writes the membership and decision rights for `policy show`. */
 
 static void
 write_basis (GListModel *citations, SafeguardJson *builder)
@@ -84,7 +84,7 @@ write_question (gpointer item, SafeguardJson *builder)
   safeguard_json_put_text (builder, test->ask != NULL ? test->ask : test->id);
 }
 
-/* Under the name that a check is asked by. */
+/* Uses the name that a `check` request takes. */
 static void
 write_checklist (gpointer item, SafeguardJson *builder)
 {

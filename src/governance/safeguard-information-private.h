@@ -16,7 +16,7 @@ struct _SafeguardInformationLogClass
   SafeguardRecordClass parent_class;
 };
 
-/* What a partnership was asked for, and what one of its partners did about it. */
+/* Events for a request for information, and a partner's response. */
 #define SAFEGUARD_INFORMATION_REQUESTED "requested"
 #define SAFEGUARD_INFORMATION_ANSWERED "answered"
 #define SAFEGUARD_INFORMATION_EXEMPTIONS "exemptions-considered"
@@ -25,7 +25,7 @@ struct _SafeguardInformationLogClass
 #define SAFEGUARD_INFORMATION_AGREED "agreed"
 #define SAFEGUARD_INFORMATION_RETAINED "retained"
 
-/* One who has to answer, or who did. */
+/* A partner that must answer, or has answered. */
 typedef struct
 {
   char *agency;
@@ -42,12 +42,12 @@ typedef struct
   SafeguardIndex *agencies;
 } SafeguardInformationRequest;
 
-/* Something that is to be handed over or agreed, or that was all the same. */
+/* An item that must be handed over or agreed, or that was although no rule lists it. */
 typedef struct
 {
-  SafeguardProvision *provision; /* that lists it; NULL: none does */
+  SafeguardProvision *provision; /* the rule that lists it, or NULL */
   char *item;
-  const char *state; /* one of the above; NULL: nothing is recorded of it */
+  const char *state; /* one of the events above, or NULL if none is recorded */
   SafeguardMoment when;
   gboolean trail;
 } SafeguardInformationItem;

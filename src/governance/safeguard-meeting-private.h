@@ -18,17 +18,17 @@ struct _SafeguardAttendee
   char *person;
   SafeguardPresence as;
   char *agency;              /* an actor's own id, the name of another agency, or NULL */
-  char *role;                /* a seat or any words; may be NULL */
-  const SafeguardSeat *seat; /* the member's own, or the one stood in for; may be NULL */
+  char *role;                /* a member's id or free text, or NULL */
+  const SafeguardSeat *seat; /* their own, or the one that they substitute for, or NULL */
   SafeguardRecorded authority;
   SafeguardRecorded nominated;
-  const SafeguardAttendee *before; /* the entry of the same person made before this one, or NULL */
+  const SafeguardAttendee *before; /* the same person's previous entry, or NULL */
 };
 
 typedef struct
 {
   char *id;
-  SafeguardMoment moment; /* no day: that of the meeting */
+  SafeguardMoment moment; /* with no day, the meeting's time applies */
 } SafeguardMeetingItem;
 
 struct _SafeguardMeeting
@@ -41,7 +41,7 @@ struct _SafeguardMeeting
   SafeguardNaming naming;
   SafeguardMoment moment;
   GPtrArray *attendees;  /* of SafeguardAttendee */
-  GHashTable *people;    /* the last entry of each */
+  GHashTable *people;    /* each person's last entry */
   GHashTable *spellings; /* the set of their names, exactly as written */
   GPtrArray *items;      /* of SafeguardMeetingItem */
   SafeguardIndex *item_ids;
@@ -59,7 +59,7 @@ SafeguardMeeting *safeguard_meeting_make (SafeguardGovernance *governance,
                                           SafeguardMoment moment,
                                           GError **error);
 
-/* What somebody's being there counts for. */
+/* How an attendee counts towards the quorum. */
 typedef enum
 {
   SAFEGUARD_STANDING_COUNTS,
@@ -72,8 +72,7 @@ typedef enum
 } SafeguardStanding;
 
 SafeguardMeeting *safeguard_meeting_copy (SafeguardMeeting *self);
-/* Who of a meeting is there at a moment, called once for all. The meeting must outlive it, and
- * nothing may be added meanwhile. */
+/* A list of who is present at one time. The meeting must outlive it, and must not change. */
 typedef struct _SafeguardRoll SafeguardRoll;
 
 SafeguardRoll *safeguard_roll_new (SafeguardMeeting *meeting, const SafeguardMoment *at);
@@ -86,14 +85,14 @@ GPtrArray *safeguard_roll_list_absent (const SafeguardRoll *self);
 /* When the meeting came to the item. */
 SafeguardMoment safeguard_meeting_item_get_moment (SafeguardMeeting *self,
                                                    const SafeguardMeetingItem *item);
-/* For each item a number below that of the events and one: during items of the same number the same
- * people were there. (transfer full) */
+/* Numbers each agenda item, from 0 to the number of events. Items with the same number had the same
+ * people present. (transfer full) */
 guint *safeguard_meeting_list_spells (SafeguardMeeting *self);
 /* FALSE with TOO_LARGE if its items would take too long. */
 gboolean safeguard_meeting_check_size (SafeguardMeeting *self, GError **error);
 /* Whether a substitute is one of the deputies whom a document names for the seat. */
 gboolean safeguard_attendee_is_deputy (const SafeguardAttendee *attendee);
-/* Whether it is a substitute, and no document says that anybody but a deputy may be one. */
+/* Whether the attendee is a substitute but not a deputy, and no document allows that. */
 gboolean safeguard_meeting_is_stranger (SafeguardMeeting *self, const SafeguardAttendee *attendee);
 /* Whether no rule says if the member in @seat counts towards this meeting's quorum. */
 gboolean safeguard_meeting_is_seat_open (const SafeguardMeeting *self, const SafeguardSeat *seat);
@@ -103,23 +102,24 @@ const char *safeguard_attendee_get_agency (const SafeguardAttendee *attendee);
 gboolean safeguard_attendee_is_in_two_seats (const SafeguardAttendee *a,
                                              const SafeguardAttendee *b);
 
-/* What a quorum makes of who is there at one moment. */
+/* The quorum's result at one time. */
 typedef struct
 {
   SafeguardQuorate answer;
-  int row;                 /* the row that decides; or SAFEGUARD_NO_ROW */
-  gboolean two_seats_open; /* it hangs on how one person in two seats counts, which nobody says */
-  gboolean seats_open;     /* it hangs on whether some count, which no document says */
-  SafeguardFacts *facts;   /* as if nothing were in doubt; for the trace */
+  int row; /* the row that decides; or SAFEGUARD_NO_ROW */
+  gboolean
+      two_seats_open;    /* it depends on how one person in two roles counts, which is not stated */
+  gboolean seats_open;   /* it depends on whether some members count, which is not stated */
+  SafeguardFacts *facts; /* as if nothing were in doubt; for the trace */
 } SafeguardQuorumAnswer;
 
 void safeguard_quorum_judge (SafeguardMeeting *meeting,
                              const SafeguardMoment *at,
                              SafeguardQuorumAnswer *out);
 void safeguard_quorum_answer_clear (SafeguardQuorumAnswer *self);
-/* (transfer full): a list of SafeguardChange, the fewest people or particulars that would make it
- * quorate; empty if it is, or if there is no way. @complete, which may be NULL: FALSE if the search
- * was given up. */
+/* A list of SafeguardChange with the fewest people or details that would make it quorate. It is
+ * empty if none are needed, or none would do. @complete, which may be NULL, is FALSE if the search
+ * gave up. (transfer full) */
 GListModel *safeguard_quorum_find_missing (SafeguardMeeting *meeting,
                                            const SafeguardMoment *at,
                                            gboolean *complete);
@@ -132,12 +132,12 @@ typedef struct
   int seat;   /* among its seats; -1: none */
   SafeguardRecorded nominated;
   gboolean open;                     /* no document says whether this one counts */
-  const SafeguardAttendee *attendee; /* NULL: made up in the search for what is missing */
+  const SafeguardAttendee *attendee; /* NULL for someone invented while searching for a quorum */
 } SafeguardCounted;
 
 /* (transfer full): of SafeguardCounted. */
 GArray *safeguard_meeting_count (const SafeguardRoll *roll, const SafeguardQuorumFacts *all);
-/* The same answer over any list of those who count. */
+/* Evaluates the quorum for any list of attendees who count. */
 void safeguard_quorum_judge_counted (SafeguardGovernance *governance,
                                      const SafeguardBody *body,
                                      const SafeguardQuorumFacts *all,
@@ -148,7 +148,7 @@ struct _SafeguardMeetingRuling
 {
   SafeguardRuling parent_instance;
 
-  SafeguardMeeting *meeting; /* a copy: nothing is added to it */
+  SafeguardMeeting *meeting; /* an unchanging copy */
   SafeguardMoment at;
   SafeguardQuorumAnswer answer;
   SafeguardIndex *items; /* by id */
@@ -163,7 +163,7 @@ struct _SafeguardMeetingRulingClass
 
 SafeguardMeetingRuling *safeguard_meeting_ruling_new (SafeguardMeeting *meeting,
                                                       SafeguardMoment at);
-/* That it was before its body existed, or after. */
+/* Reports a meeting from before its group existed, or after it ended. */
 void safeguard_meeting_add_existence (const SafeguardMeeting *self, GPtrArray *out);
 void safeguard_meeting_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *out);
 void safeguard_meeting_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);

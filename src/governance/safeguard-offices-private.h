@@ -5,28 +5,28 @@
 #include "safeguard-governance-private.h"
 #include "safeguard-names-private.h"
 
-/* One office under several ids: what a document calls by one name is one, whether the pack has it
- * as a body, as somebody who acts or as a seat. */
+/* One office can have ids as a group, an actor and a member. They are the same if the document
+ * gives them the same name. */
 
-/* From every id of a name, or of an id that is such a name, that several have to the first of them:
- * bodies, then who acts, then seats. Needs the three. */
+/* Maps each id that shares a name to the first with that name: groups, then actors, then members.
+ * An id also counts as a name. All three lists must have been read. */
 GHashTable *safeguard_offices_new (SafeguardGovernance *self);
 /* The first id of the same name; @id itself if no other has it. Borrowed. */
 const char *safeguard_offices_first (const SafeguardGovernance *self, const char *id);
-/* Whether the two have one name; an agency is no seat that it fills. */
+/* Whether the two share a name. An agency is never the same as its member. */
 gboolean
 safeguard_offices_are_one (const SafeguardGovernance *self, const char *id, const char *other);
 /* The seat of that id, or else the one of that name on the body; NULL if there is none. */
 const SafeguardSeat *
 safeguard_offices_find_seat (SafeguardGovernance *self, const char *id, const char *body);
 
-/* The id of the body, the agency or the seat that people call so; @said itself if there is none.
- * Each text is worked out once. (transfer full) */
+/* The id of the group, agency or member that @said means, or otherwise @said itself. Results are
+ * cached. (transfer full) */
 char *safeguard_offices_understand (const SafeguardGovernance *self, const char *said);
-/* The same of a name or an abbreviation alone: where a right rests on it, nothing is guessed. */
+/* The same, but only for a name or abbreviation. A right must not depend on a guess. */
 char *safeguard_offices_find_called (const SafeguardGovernance *self, const char *said);
-/* What the list of all England has for it. */
+/* Looks it up in the names that are used across England. */
 void
 safeguard_offices_look_up (const SafeguardGovernance *self, const char *said, SafeguardCalled *out);
-/* Whatever there is, by all its names: for what is near. (transfer full) */
+/* Every name, for finding the nearest. (transfer full) */
 SafeguardNames *safeguard_offices_list_names (const SafeguardGovernance *self);

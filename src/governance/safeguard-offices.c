@@ -19,7 +19,7 @@ make_plain (const char *name)
   return g_steal_pointer (&lower);
 }
 
-/* What one has for its id, "designated-nurse", another may have for its name. */
+/* One entry's id, such as "designated-nurse", can be another's name. */
 static void
 add_name (GHashTable *by_name, GHashTable *offices, const char *id, const char *name)
 {
@@ -58,7 +58,7 @@ safeguard_offices_new (SafeguardGovernance *self)
     {
       const SafeguardSeat *seat = g_ptr_array_index (self->seats, i);
 
-      /* It is that of who acts, whatever the seat is called. */
+      /* An actor's id takes priority over a member's name. */
       if (safeguard_actors_find (self->actors, seat->id, NULL) == NULL)
         add_name (by_name, offices, seat->id, seat->name);
     }
@@ -107,7 +107,7 @@ safeguard_offices_find_seat (SafeguardGovernance *self, const char *id, const ch
   return seat;
 }
 
-/* --- what people call them */
+/* --- everyday names */
 
 SafeguardNames *
 safeguard_offices_list_names (const SafeguardGovernance *self)
@@ -169,7 +169,7 @@ is_printed_so (const char *name, const char *plain)
   return g_strcmp0 (own, plain) == 0;
 }
 
-/* Who is printed under this very name, whatever else it could be short for. Borrowed; or NULL. */
+/* Finds an exact display name, ignoring abbreviations. Borrowed, or NULL. */
 static const char *
 find_printed (const SafeguardGovernance *self, const char *said)
 {
@@ -197,8 +197,8 @@ find_printed (const SafeguardGovernance *self, const char *said)
   return NULL;
 }
 
-/* The names of the packs first, then those that all of England uses, and initials that happen to
- * fit before who only leads to an agency; last a guess. */
+/* Tries the packs' names, then national names, then matching initials, then posts that imply an
+ * agency, and lastly a guess. */
 static char *
 work_out (const SafeguardGovernance *self, const char *said, gboolean guess)
 {
@@ -212,7 +212,7 @@ work_out (const SafeguardGovernance *self, const char *said, gboolean guess)
   if (found == NULL && (called.id == NULL || called.leads_to))
     found = guess ? safeguard_names_understand (names, said)
                   : safeguard_names_find_called (names, said, TRUE);
-  /* A seat that is called "Children's Social Care" is one of that agency's. */
+  /* A member called "Children's Social Care" belongs to that agency. */
   if (found != NULL && called.id != NULL && !called.leads_to && fills (self, called.id, found))
     return g_strdup (called.id);
   if (found != NULL)

@@ -11,7 +11,7 @@ typedef enum
   SAFEGUARD_TERM_SUBSTITUTE,
 } SafeguardTenureKind;
 
-/* Somebody, or an organisation, in a place from a day to a day, both included. */
+/* A person's or organisation's term in a role. Both dates are included. */
 typedef struct
 {
   SafeguardTenureKind kind;
@@ -52,7 +52,7 @@ GPtrArray *safeguard_partnership_list_terms (SafeguardPartnership *self,
                                              SafeguardDayNumber day);
 /* Sorts an array of meetings by when they began. */
 int safeguard_meetings_compare (gconstpointer a, gconstpointer b);
-/* (transfer full): with copies of the meetings; nothing is added to it. */
+/* An unchanging copy, with copies of the meetings. (transfer full) */
 SafeguardPartnership *safeguard_partnership_copy (SafeguardPartnership *self);
 
 struct _SafeguardPartnershipRuling
@@ -70,13 +70,13 @@ struct _SafeguardPartnershipRulingClass
 
 /* Whether a body exists on a day. */
 gboolean safeguard_body_exists (const SafeguardBody *body, SafeguardDayNumber day);
-/* Whether one of a seat's bodies does. */
+/* Whether any of a member's groups exists on a date. */
 gboolean safeguard_seat_exists (const SafeguardSeat *seat,
                                 SafeguardGovernance *governance,
                                 SafeguardDayNumber day);
-/* The meetings by the day of the ruling, the first first; borrowed, (transfer container). */
+/* The meetings up to the date of the result, earliest first. (transfer container) */
 GPtrArray *safeguard_partnership_ruling_list_meetings (SafeguardPartnershipRuling *self);
-/* Whether a meeting was one of another edition, or of a body whose place another has taken. */
+/* Whether a meeting was under another edition, or of a group that has been replaced. */
 gboolean safeguard_partnership_ruling_is_carried_over (SafeguardPartnershipRuling *self,
                                                        const SafeguardMeeting *meeting);
 void safeguard_partnership_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out);

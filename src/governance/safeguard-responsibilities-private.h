@@ -4,16 +4,16 @@
 #include "safeguard-assurance-private.h"
 #include "safeguard-json-private.h"
 
-/* (transfer container): of borrowed SafeguardProvision, in the order of the documents. With @of
- * those of an actor, a body or a seat, and of an actor those of the seats that it fills; NULL with
- * UNKNOWN_ACTOR if it is none of them. */
+/* Lists SafeguardProvision items in document order. @of selects one actor, group or member, and an
+ * actor includes its members. Returns NULL with UNKNOWN_ACTOR if it is unknown.
+ * (transfer container) */
 GPtrArray *
 safeguard_responsibilities_list (SafeguardGovernance *self, const char *of, GError **error);
-/* The same without those of seats, of an id that somebody looked up. */
+/* The same for a known id, without its members. */
 GPtrArray *safeguard_responsibilities_list_own (SafeguardGovernance *self, const char *id);
 /* As the member "responsibilities". */
 void safeguard_responsibilities_write (const GPtrArray *list, SafeguardJson *builder);
-/* What the rules say of each body, office and seat, beside the responsibilities that a document
- * lists. (transfer full): of SafeguardProvision */
+/* A SafeguardProvision for each role that the rules imply, apart from the responsibilities that a
+ * document lists. (transfer full) */
 GPtrArray *safeguard_roles_compile (const SafeguardGovernance *self);
 gboolean safeguard_provision_is_role (SafeguardProvision *provision);

@@ -3,10 +3,9 @@
 
 #include <string.h>
 
-/* One vocabulary of what is decided and of what is done about it, for the national layer and every
- * area: each line names one thing in all the words that documents and people have for it. A word
- * may stand in two lines: whoever agrees on something has decided it, and may have signed it off;
- * but to sign what others decided is not to decide it. */
+/* Synonyms for acts and matters, for all areas. Each line has the words for one thing, and a word
+ * can be on two lines. To agree is to decide, and can be to sign off. But signing another's
+ * decision is not deciding. */
 
 static const char *const acts[] = {
     " sign sign-off ",
@@ -159,7 +158,7 @@ safeguard_right_limits_in_words (const SafeguardRight *right)
   return g_string_free (text, text->len == 0);
 }
 
-/* A word for a matter means the matter, also where a body is called so. */
+/* A matter's name takes priority over a group with the same name. */
 char *
 safeguard_right_matter_in_words (const SafeguardAssuranceRules *self, const char *matter)
 {

@@ -4,7 +4,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-phrase-private.h"
 
-/* One right as every answer tells it. */
+/* Describes a right in the same way for every answer. */
 
 char *
 safeguard_right_holders_in_words (const SafeguardAssuranceRules *self, const SafeguardRight *right)

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-/* What people ask of rights: their words for bodies, acts and matters, and what is none of them. */
+/* Matches people's words to groups, acts and matters, and reports those that are unknown. */
 
 static const SafeguardRight *
 right_at (const SafeguardGovernance *self, guint i)
@@ -14,7 +14,7 @@ right_at (const SafeguardGovernance *self, guint i)
   return g_ptr_array_index (self->assurance->rights, i);
 }
 
-/* --- what is asked */
+/* --- checking the question */
 
 gboolean
 safeguard_rights_require_body (SafeguardGovernance *self, const char *id, GError **error)
@@ -72,7 +72,7 @@ safeguard_rights_is_same_name (const char *id, const char *said)
   return safeguard_likeness (said, id) == SAFEGUARD_LIKENESS_SAME || strcmp (id, said) == 0;
 }
 
-/* --- what is meant */
+/* --- matching words */
 
 static char *
 find_act (const SafeguardGovernance *self, const char *said)
@@ -104,8 +104,8 @@ has_every_word (const char *matter, const char *said)
   return TRUE;
 }
 
-/* The one matter of this act, or of any if it is NULL, whose name has every word of it:
- * "rapid-review", of who chairs the rapid review panel. NULL if none has, or several. */
+/* The only matter whose name has all these words, for one act or for any if that is NULL. For
+ * example, "rapid-review" finds the rapid review panel. Returns NULL unless exactly one matches. */
 static const char *
 find_matter_of (const SafeguardGovernance *self, const char *act, const char *said)
 {
@@ -127,7 +127,7 @@ find_matter_of (const SafeguardGovernance *self, const char *act, const char *sa
   return found;
 }
 
-/* Each text is worked out once, however many events say it. */
+/* A cache, because many events use the same words. */
 typedef char *(*UnderstandFunc) (const SafeguardGovernance *self, const char *said);
 
 static char *
@@ -196,7 +196,7 @@ safeguard_rights_understand_matter (const SafeguardGovernance *self,
   return found;
 }
 
-/* --- what is not */
+/* --- unknown words */
 
 static const char *
 find_nearest (const SafeguardGovernance *self, gboolean of_acts, const char *word, char **words)
@@ -218,9 +218,10 @@ find_nearest (const SafeguardGovernance *self, gboolean of_acts, const char *wor
   return safeguard_nearest (word, (const char *const *)ids->pdata);
 }
 
-/* "sign action plan; decide improvement; and 4 more", or NULL where nothing is said of the body. */
+/* Such as "sign action plan; decide improvement; and 4 more". Returns NULL if the group has no
+ * rights. */
 static char *
-tell_rights (const SafeguardGovernance *self, const char *body)
+describe_rights (const SafeguardGovernance *self, const char *body)
 {
   static const guint most = 5;
   g_autoptr (GPtrArray) list
@@ -258,7 +259,7 @@ safeguard_rights_require (const SafeguardGovernance *self,
     return TRUE;
 
   words = safeguard_right_words (of_acts);
-  said = body != NULL ? tell_rights (self, body) : NULL;
+  said = body != NULL ? describe_rights (self, body) : NULL;
   name = body != NULL ? safeguard_assurance_rules_body_name (self->assurance, body) : "";
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_MATTER, NULL,
                        find_nearest (self, of_acts, of_acts ? act : matter, words),

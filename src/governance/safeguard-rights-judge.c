@@ -7,8 +7,7 @@
 #include "safeguard-gap-private.h"
 #include "safeguard-offices-private.h"
 
-/* Who may do what: the one answer that a question about a body, a log of decisions and what is said
- * of a body all rest on. */
+/* Decides who may do what. Questions, logs of decisions and descriptions of groups all use this. */
 
 static const SafeguardRight *
 right_at (const SafeguardGovernance *self, guint i)
@@ -43,7 +42,7 @@ leads_or_is_delegate (SafeguardProvision *lead, const char *id)
   return FALSE;
 }
 
-/* An organisation acts through who leads it, and through whom that person delegated it to. */
+/* An organisation acts through its lead, and through the lead's delegate. */
 static gboolean
 is_led_by (const SafeguardGovernance *self, const char *organisation, const char *id)
 {
@@ -86,7 +85,7 @@ safeguard_rights_is_agency (const SafeguardGovernance *self, const char *id)
   return FALSE;
 }
 
-/* Whoever observes, reads the papers or comes for an item commits nobody. */
+/* Someone who only observes, receives papers or attends for one item cannot commit their agency. */
 static gboolean
 commits_its_agency (const SafeguardSeat *seat)
 {
@@ -94,8 +93,8 @@ commits_its_agency (const SafeguardSeat *seat)
          && seat->klass != SAFEGUARD_SEAT_PAPERS_ONLY && seat->klass != SAFEGUARD_SEAT_ITEM_ONLY;
 }
 
-/* The text has a statutory member in a group for the agency. Another officer of it sits there for
- * what they know, and its duties are not theirs. */
+/* Only a statutory member acts for an agency. Its other officers attend for their expertise, and do
+ * not have its duties. */
 static gboolean
 acts_for_its_agency (const SafeguardSeat *seat)
 {
@@ -104,7 +103,7 @@ acts_for_its_agency (const SafeguardSeat *seat)
 
 typedef gboolean (*SeatFunc) (const SafeguardSeat *seat);
 
-/* The seat of a chair is that chair; one of an agency is the agency's where @is_its says so. */
+/* A chair's seat counts as the chair. An agency's seat counts as the agency if @is_its agrees. */
 static gboolean
 sits_for (const SafeguardGovernance *self, const char *id, const char *holder, SeatFunc is_its)
 {
@@ -142,8 +141,8 @@ count_partners (const SafeguardGovernance *self)
   return n;
 }
 
-/* Whether nobody but the safeguarding partners decides in the body, and all of them do: what it
- * decides, the partners have decided together. */
+/* Whether the group's decision makers are exactly the safeguarding partners. Its decisions are then
+ * their joint decisions. */
 static gboolean
 is_the_partners (const SafeguardGovernance *self, const char *id)
 {
@@ -161,7 +160,7 @@ is_the_partners (const SafeguardGovernance *self, const char *id)
       g_hash_table_add (partners, seat->agency);
     }
 
-  /* Nobody decides in it, and nobody acts for nobody. */
+  /* A group with no decision makers does not act for anyone. */
   if (g_hash_table_size (partners) == 0)
     return FALSE;
 
@@ -201,7 +200,7 @@ find_holder (const SafeguardGovernance *self, char **holders, const char *body)
   return NULL;
 }
 
-/* What is forbidden an organisation is forbidden who sits for it, and not the other way round. */
+/* A prohibition on an organisation applies to its members, but not the other way round. */
 static const char *
 find_forbidden (const SafeguardGovernance *self, char **forbidden, const char *body)
 {
@@ -213,7 +212,7 @@ find_forbidden (const SafeguardGovernance *self, char **forbidden, const char *b
   return NULL;
 }
 
-/* The gap that leaves open whether the body is the chair whose the right is; or NULL. */
+/* The gap about whether this is the chair who has the right, or NULL. */
 static const char *
 find_gap_of_chair (const SafeguardGovernance *self, const SafeguardRight *right, const char *id)
 {
@@ -239,7 +238,7 @@ find_gap_of_chair (const SafeguardGovernance *self, const SafeguardRight *right,
   return NULL;
 }
 
-/* --- what is said */
+/* --- matching the rules */
 
 static gboolean
 is_agency (const SafeguardAssuranceRules *self, const char *id)
@@ -259,7 +258,7 @@ is_agency (const SafeguardAssuranceRules *self, const char *id)
   return FALSE;
 }
 
-/* What is said of the organisations is said of each. */
+/* A rule about the organisations applies to each of them. */
 static gboolean
 is_of_matter (const SafeguardAssuranceRules *self, const char *asked, const char *written)
 {
@@ -299,7 +298,7 @@ safeguard_rights_change (const SafeguardAssuranceRules *self,
   return FALSE;
 }
 
-/* The very words count for more than others that mean the same. */
+/* An exact match ranks above a synonym. */
 static int
 nearness (const SafeguardRight *right, const char *act, const char *matter)
 {

@@ -14,15 +14,15 @@ char *safeguard_right_id_in_words (const char *id);
 /* The words that are known whatever a policy says; (transfer full) */
 char **safeguard_right_words (gboolean of_acts);
 
-/* What the documents say of a body that would do something in a matter, the strongest first. */
+/* Whether a group may act on a matter, with the strongest answer first. */
 typedef enum
 {
   SAFEGUARD_RIGHT_FORBIDDEN,
   SAFEGUARD_RIGHT_HELD,
   SAFEGUARD_RIGHT_OPEN,     /* a declared gap */
   SAFEGUARD_RIGHT_RESERVED, /* kept to another */
-  SAFEGUARD_RIGHT_ENDED,    /* given to it for a time that has passed */
-  SAFEGUARD_RIGHT_ANOTHERS, /* another is named for it, and nobody is kept from it */
+  SAFEGUARD_RIGHT_ENDED,    /* its right has expired */
+  SAFEGUARD_RIGHT_ANOTHERS, /* someone else is named, but not exclusively */
   SAFEGUARD_RIGHT_SILENT,
 } SafeguardRightGround;
 
@@ -30,19 +30,18 @@ typedef struct
 {
   SafeguardRightGround ground;
   int right;            /* the position of the rule that says so, or NO_RIGHT */
-  const char *acts_for; /* whose right it is, the body's own or of whom it acts for; or NULL */
-  const char *gap;      /* what leaves it open, or NULL */
+  const char *acts_for; /* the right's holder: the group or whoever it acts for, or NULL */
+  const char *gap;      /* the gap that applies, or NULL */
 } SafeguardRightFound;
 
-/* What people call an act and a matter, by the ids that the policy has; what means none of them, or
- * several, stays as it is. (transfer full) */
+/* Converts the words for an act or matter to the policy's id. Unknown or ambiguous words are
+ * unchanged. (transfer full) */
 char *safeguard_rights_understand_act (const SafeguardGovernance *self, const char *said);
 /* @act has been understood, or is NULL for any. */
 char *safeguard_rights_understand_matter (const SafeguardGovernance *self,
                                           const char *act,
                                           const char *said);
-/* By when what it has to do is due, one limit after the other; NULL if none is said. (transfer
- * full) */
+/* The duty's timescales in words, or NULL if it has none. (transfer full) */
 char *safeguard_right_limits_in_words (const SafeguardRight *right);
 /* Borrowed; NULL if no pack has it. */
 const SafeguardRight *safeguard_rights_find (const SafeguardAssuranceRules *self, const char *id);
@@ -53,8 +52,8 @@ char *safeguard_right_in_words (const SafeguardAssuranceRules *self, const Safeg
 /* "the Executive and the Partnership", or "anybody"; (transfer full) */
 char *safeguard_right_holders_in_words (const SafeguardAssuranceRules *self,
                                         const SafeguardRight *right);
-/* "together with the Executive; once it is completed": all that the text ties it to; NULL if
- * nothing. (transfer full) */
+/* The right's conditions, such as "together with the Executive; once it is completed", or NULL.
+ * (transfer full) */
 char *safeguard_right_terms_in_words (const SafeguardAssuranceRules *self,
                                       const SafeguardRight *right);
 /* Its members, in the JSON object that @builder is in. */
@@ -81,9 +80,9 @@ gboolean safeguard_right_is_about (const SafeguardAssuranceRules *self,
                                    const SafeguardRight *right,
                                    const char *act,
                                    const char *matter);
-/* Whether it is given on the day; 0 is any day. */
+/* Whether the right applies on that date. 0 means any date. */
 gboolean safeguard_right_is_in_time (const SafeguardRight *right, SafeguardDayNumber day);
-/* Whether a rule is given on one of the days and not on the other. */
+/* Whether any right applies on only one of the two dates. */
 gboolean safeguard_rights_change (const SafeguardAssuranceRules *self,
                                   SafeguardDayNumber day,
                                   SafeguardDayNumber other);
@@ -96,24 +95,25 @@ void safeguard_rights_judge (const SafeguardGovernance *self,
                              SafeguardRightFound *out);
 /* Whether it is one of the safeguarding partners or of the agencies that have a seat or a part. */
 gboolean safeguard_rights_is_agency (const SafeguardGovernance *self, const char *id);
-/* Whether it is the same, leads or is led by it, is its statutory member, or is its members in
- * another body. */
+/* Whether the two are the same, one leads the other, one is the other's statutory member, or a
+ * group is made up of the safeguarding partners. */
 gboolean
 safeguard_rights_acts_for (const SafeguardGovernance *self, const char *id, const char *holder);
-/* What is said of the body and of whom it acts for. (transfer container): of SafeguardRight */
+/* The SafeguardRight items of the group, and of those that it acts for. (transfer container) */
 GPtrArray *safeguard_rights_list_of (const SafeguardGovernance *self,
                                      const char *body,
                                      SafeguardDayNumber day);
-/* All that comes before it, the first first. (transfer container): of SafeguardRight */
+/* The SafeguardRight items that must come before it, earliest first. (transfer container) */
 GPtrArray *safeguard_rights_list_before (const SafeguardAssuranceRules *self, guint position);
-/* The bodies that may do it, those named in these words first; or those alone. (transfer full) */
+/* The groups that may do it. Those with the exact words come first, and can be listed alone.
+ * (transfer full) */
 char **safeguard_rights_list_bodies (const SafeguardAssuranceRules *self,
                                      const char *act,
                                      const char *matter,
                                      gboolean in_these_words,
                                      SafeguardDayNumber day);
 
-/* What was done, and what is said of it. */
+/* A recorded decision, and whether it was allowed. */
 typedef enum
 {
   SAFEGUARD_DECISION_IN_ORDER,
@@ -122,9 +122,9 @@ typedef enum
   SAFEGUARD_DECISION_OUT_OF_ORDER,
   SAFEGUARD_DECISION_SILENT,
   SAFEGUARD_DECISION_OPEN,
-  SAFEGUARD_DECISION_NOT_NAMED, /* another is named for it, and nobody is kept from it */
+  SAFEGUARD_DECISION_NOT_NAMED, /* someone else is named, but not exclusively */
   SAFEGUARD_DECISION_FORBIDDEN,
-  SAFEGUARD_DECISION_ENDED, /* it was given for a time that had passed */
+  SAFEGUARD_DECISION_ENDED, /* the right had expired */
 } SafeguardDecisionState;
 
 struct _SafeguardDecisionLog

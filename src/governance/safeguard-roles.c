@@ -7,8 +7,8 @@
 #include "safeguard-rights-private.h"
 #include "safeguard-join-private.h"
 
-/* What the rules themselves say of somebody, told beside the responsibilities that a document
- * lists: what it chairs, where it sits, and what it may and may not do. */
+/* Works out roles from the rules: who chairs and attends each group, and what they may or may not
+ * do. These are shown with the responsibilities that a document lists. */
 
 static const char *const section = "roles";
 
@@ -39,7 +39,7 @@ add_role (GPtrArray *out,
   g_ptr_array_add (out, role);
 }
 
-/* Whether that the chair chairs it is said with the body alone, and not as a right of its own. */
+/* Whether only the group's `chair` key says so, with no separate right. */
 static gboolean
 is_implied (const SafeguardGovernance *self, const char *body)
 {
@@ -78,7 +78,7 @@ add_seats (const SafeguardGovernance *self, GPtrArray *out)
       const SafeguardSeat *seat = g_ptr_array_index (self->seats, i);
       const char *const of[] = {seat->id, NULL};
 
-      /* A seat that was complained of may have none. */
+      /* An invalid member may have no groups. */
       if (seat->bodies == NULL || seat->bodies[0] == NULL)
         continue;
 
@@ -90,7 +90,7 @@ add_seats (const SafeguardGovernance *self, GPtrArray *out)
     }
 }
 
-/* Of a body, who sits on it: "the Director of Children's Services; the lay member (lay)". */
+/* Lists a group's members, such as "the Director of Children's Services; the lay member (lay)". */
 static void
 add_members (const SafeguardGovernance *self, const SafeguardBody *body, GPtrArray *out)
 {
@@ -163,7 +163,7 @@ add_agencies (const SafeguardGovernance *self, GPtrArray *out)
     }
 }
 
-/* "Agree the arrangements"; a name that the pack gives is its own. */
+/* Such as "Agree the arrangements", unless the pack gives a name. */
 static char *
 right_in_words (const SafeguardGovernance *self, const SafeguardRight *right)
 {
@@ -188,7 +188,7 @@ add_rights (const SafeguardGovernance *self, GPtrArray *out)
     {
       const SafeguardRight *right = g_ptr_array_index (self->assurance->rights, i);
 
-      /* One without an act has been complained of. */
+      /* A right with no act has already been reported. */
       if (right->act != NULL && right->bodies[0] != NULL && !right->implied
           && safeguard_right_is_in_time (right, safeguard_layers_get_on (self->layers)))
         add_role (out, g_strdup (right->id), right_in_words (self, right),

@@ -37,7 +37,7 @@ struct _SafeguardVoteClass
 
 SafeguardVote *safeguard_vote_copy (SafeguardVote *self);
 const char *safeguard_vote_name (SafeguardVote *self, const SafeguardVoterEntry *entry);
-/* Whether it voted, is not counted, and the documents leave open that it has a vote. */
+/* Whether a vote was not counted, but the documents leave open whether it should be. */
 gboolean safeguard_vote_is_right_open (SafeguardVote *self, const SafeguardVoterEntry *entry);
 /* Why the quorum of its meeting leaves the vote in doubt, as a clause. NULL if it does not. */
 const char *safeguard_vote_get_quorum_doubt (SafeguardVote *self);
@@ -45,14 +45,14 @@ const char *safeguard_vote_get_quorum_doubt (SafeguardVote *self);
 gboolean safeguard_vote_is_inquorate (SafeguardVote *self);
 /* Whether the vote was taken at a meeting of @actor, which may be NULL. */
 gboolean safeguard_vote_is_taken_by (const SafeguardVote *self, const char *actor);
-/* What happens when what is carried is signed off. */
+/* The event for signing off a decision that was carried. */
 #define SAFEGUARD_VOTE_SIGNED_OFF "signed-off"
 
 struct _SafeguardVoteRuling
 {
   SafeguardRuling parent_instance;
 
-  SafeguardVote *vote; /* a copy: nothing is added to it */
+  SafeguardVote *vote; /* an unchanging copy */
   SafeguardFacts *facts;
   SafeguardVoteOutcome outcome;
   SafeguardVoteOutcome counted; /* the outcome of the ballots alone, whatever the quorum */

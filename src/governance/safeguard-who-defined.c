@@ -9,7 +9,7 @@
 #include "safeguard-near-names-private.h"
 #include "safeguard-phrase-private.h"
 
-/* "Team around the School (TAS)" goes by both of its parts. @parts keeps them. */
+/* "Team around the School (TAS)" gives two names. @parts owns them. */
 static void
 add_names (SafeguardNames *names, const SafeguardRule *rule, GPtrArray *parts)
 {
@@ -26,7 +26,7 @@ add_names (SafeguardNames *names, const SafeguardRule *rule, GPtrArray *parts)
 static void
 write_term (const SafeguardRule *rule, gboolean is_near, SafeguardJson *builder)
 {
-  /* What is wrong with it was told when the policy was compiled. */
+  /* Any errors were reported when the policy was compiled. */
   g_autoptr (SafeguardIssueLog) ignored = safeguard_issue_log_new (FALSE);
   g_autoptr (GListModel) citations
       = safeguard_pack_read_citations (rule->pack, rule->node, ignored);

@@ -17,7 +17,7 @@
 #define MEETINGS "multi-agency-meetings"
 #define DAYS_OF_A_YEAR 365
 
-/* One id may be a body's, a seat's and an actor's at once: it is the same office then. */
+/* A group, member and actor with the same id are one office. */
 typedef struct
 {
   SafeguardGovernance *governance;
@@ -26,7 +26,7 @@ typedef struct
   const SafeguardBody *body;
   const SafeguardSeat *seat;
   gboolean actor;
-  const char *asked;   /* "a midwife works for: an NHS trust", where that led here; or NULL */
+  const char *asked;   /* such as "a midwife works for: an NHS trust", or NULL */
   const char *matched; /* a sentence that says what the name was taken to mean; or NULL */
 } Who;
 
@@ -90,8 +90,8 @@ kind_of (const Who *who)
   return is_partner (who) || find_agency (who) != NULL ? "agency" : "office";
 }
 
-/* The agency for which the holder of the post may act, by the text; NULL where that is none. What
- * the agency may and owes stands under the agency. */
+/* The agency that the post's holder may act for, or NULL. The agency's rights and duties are listed
+ * under the agency. */
 static const char *
 find_agency_of_post (const Who *who)
 {
@@ -114,7 +114,7 @@ find_agency_of_post (const Who *who)
   return agency;
 }
 
-/* Whether what is said of @holder belongs to an agency, and @who is a post or a body. */
+/* Whether @holder is an agency, while @who is a post or a group. */
 static gboolean
 is_of_agency (const Who *who, const char *holder)
 {
@@ -133,8 +133,7 @@ say_gap (const SafeguardGovernance *self, const char *gap)
 
 /* --- who sits there */
 
-/* The seats of a body, those that an agency fills, or the seat itself and what else is called by
- * its name. (transfer container) */
+/* A group's or agency's members, or a member and any others with its name. (transfer container) */
 static GPtrArray *
 list_seats (const Who *who)
 {
@@ -191,7 +190,7 @@ write_seat (const SafeguardGovernance *self, const SafeguardSeat *seat, Safeguar
   safeguard_json_end_object (builder);
 }
 
-/* --- who belongs to those who are named together */
+/* --- the members of collective names */
 
 static void
 add_member (GPtrArray *members, const char *id)
@@ -206,7 +205,7 @@ find_lead (const SafeguardGovernance *self, const char *organisation)
   return safeguard_provisions_find (self->assurance, "leads", organisation, NULL);
 }
 
-/* "lead" or "delegate", where that is what the partners have @id for together; else NULL. */
+/* "lead" or "delegate" if @id is the partners' collective name for that role, or otherwise NULL. */
 static const char *
 find_part_in_partners (const Who *who)
 {
@@ -220,8 +219,8 @@ find_part_in_partners (const Who *who)
   return NULL;
 }
 
-/* The partners; who leads for each of them; the agencies that the arrangements name. (transfer
- * container): of borrowed ids; ends in NULL */
+/* The ids of the partners, their leads or the named agencies, ending in NULL.
+ * (transfer container) */
 static const char **
 list_members (const Who *who)
 {
@@ -274,7 +273,7 @@ write_named (const SafeguardGovernance *self,
   safeguard_json_end_array (builder);
 }
 
-/* --- what it takes part in beside its seats */
+/* --- other ways of taking part */
 
 static gboolean
 takes_part (const Who *who, SafeguardProvision *meeting)
@@ -305,7 +304,7 @@ write_meetings (const Who *who, SafeguardJson *builder)
   safeguard_json_end_array (builder);
 }
 
-/* --- what it decides */
+/* --- decisions */
 
 static void
 write_right (const Who *who, const SafeguardRight *right, SafeguardJson *builder)
@@ -318,7 +317,7 @@ write_right (const Who *who, const SafeguardRight *right, SafeguardJson *builder
   const SafeguardGovernance *self = who->governance;
   SafeguardRightFound found = {.ground = SAFEGUARD_RIGHT_FORBIDDEN};
 
-  /* What is forbidden in every matter has none to be asked about. */
+  /* A general prohibition has no matter. */
   if (right->matter != NULL)
     safeguard_rights_judge (self, who->id, right->act, right->matter,
                             safeguard_layers_get_on (self->layers), &found);
@@ -331,7 +330,8 @@ write_right (const Who *who, const SafeguardRight *right, SafeguardJson *builder
   safeguard_json_end_object (builder);
 }
 
-/* Whether it is its own, or that of others than an agency, such as the partners together. */
+/* Whether the right is its own, or comes from a holder that is not an agency, such as the partners
+ * together. */
 static gboolean
 is_its_own (const Who *who, const SafeguardRight *right)
 {
@@ -344,7 +344,7 @@ is_its_own (const Who *who, const SafeguardRight *right)
   return FALSE;
 }
 
-/* What is said of it by name comes before what it does for others. */
+/* Its own rights come before those that it has for others. */
 static void
 write_rights (const Who *who, const char *id, const char *name, SafeguardJson *builder)
 {
@@ -365,10 +365,10 @@ write_rights (const Who *who, const char *id, const char *name, SafeguardJson *b
   safeguard_json_end_array (builder);
 }
 
-/* --- what it owes */
+/* --- duties */
 
-/* What an agency owes stands under the agency, and under no post; what is owed together, under
- * whoever acts for all. */
+/* An agency's duties are listed under the agency, not a post. Joint duties are listed under whoever
+ * acts for all. */
 static gboolean
 owes_for (const Who *who, const char *holder)
 {
@@ -418,7 +418,7 @@ has_ended (const SafeguardGovernance *self, const SafeguardTimescaleRule *rule)
                                               safeguard_layers_get_on (self->layers));
 }
 
-/* It was to be done by a day that is more than a year ago. */
+/* Whether its fixed due date was more than a year ago. */
 static gboolean
 is_past (const SafeguardGovernance *self, const SafeguardTimescaleRule *rule)
 {
@@ -439,9 +439,9 @@ owes_clock (const Who *who, const SafeguardTimescaleRule *rule)
              || safeguard_assurance_rules_find_open_rhythm (self->assurance, rule) != NULL);
 }
 
-/* Two rules of one holder that name the same day, and that one event meets, are one duty. */
+/* Two rules with the same holder, date and completing event are one duty. */
 static gboolean
-is_said_before (const SafeguardTimescaleRule *rule, SafeguardTimescales *timescales, guint position)
+is_duplicate (const SafeguardTimescaleRule *rule, SafeguardTimescales *timescales, guint position)
 {
   for (guint i = 0; rule->limit.unit == SAFEGUARD_UNIT_DAY && i < position; i++)
     {
@@ -457,7 +457,7 @@ is_said_before (const SafeguardTimescaleRule *rule, SafeguardTimescales *timesca
   return FALSE;
 }
 
-/* Its own, or those that it owes for others. @told gets the ids. */
+/* Writes either its own duties, or those that it has for others. @told gets their ids. */
 static void
 write_clocks (const Who *who, gboolean for_others, GHashTable *told, SafeguardJson *builder)
 {
@@ -469,7 +469,7 @@ write_clocks (const Who *who, gboolean for_others, GHashTable *told, SafeguardJs
       gboolean own = is_met_by (who, rule->id) || g_strcmp0 (rule->holder, who->id) == 0
                      || g_strcmp0 (rule->holder, who->own) == 0;
 
-      if (own == for_others || !owes_clock (who, rule) || is_said_before (rule, timescales, i))
+      if (own == for_others || !owes_clock (who, rule) || is_duplicate (rule, timescales, i))
         continue;
 
       gboolean ended = has_ended (who->governance, rule);
@@ -485,7 +485,7 @@ write_clocks (const Who *who, gboolean for_others, GHashTable *told, SafeguardJs
 }
 
 static gboolean
-is_told (SafeguardProvision *provision, GHashTable *told)
+is_listed (SafeguardProvision *provision, GHashTable *told)
 {
   const char *const *clocks = safeguard_provision_get_values (provision, "clocks");
 
@@ -510,7 +510,7 @@ is_by (const Who *who, SafeguardProvision *provision)
   return FALSE;
 }
 
-/* Reports, submissions and audits that have no clock among those told. */
+/* Reports, submissions and audits whose timescales have not been listed. */
 static void
 write_provided (const Who *who, const char *section, GHashTable *told, SafeguardJson *builder)
 {
@@ -522,7 +522,7 @@ write_provided (const Who *who, const char *section, GHashTable *told, Safeguard
       const char *per = safeguard_provision_get_value (provision, "per");
       g_autofree char *limit = per != NULL ? g_strconcat ("each ", per, NULL) : NULL;
 
-      if (!is_by (who, provision) || is_told (provision, told))
+      if (!is_by (who, provision) || is_listed (provision, told))
         continue;
       begin_debt (who, section, provision->id, provision->name, NULL, builder);
       safeguard_json_add_text (builder, "limit", limit);
@@ -532,7 +532,7 @@ write_provided (const Who *who, const char *section, GHashTable *told, Safeguard
     }
 }
 
-/* By itself, and not as one of many. */
+/* Whether it is named individually. */
 static gboolean
 is_named_in (const Who *who, SafeguardProvision *provision)
 {
@@ -549,7 +549,7 @@ is_named_in (const Who *who, SafeguardProvision *provision)
   return FALSE;
 }
 
-/* What it is there to do, without a day: what is said of it by itself, or of others too. */
+/* Writes either its individual or its shared responsibilities, which have no dates. */
 static void
 write_responsibilities (const Who *who, gboolean by_itself, SafeguardJson *builder)
 {
@@ -579,7 +579,7 @@ write_owed (const Who *who, SafeguardJson *builder)
   g_autoptr (GHashTable) told = g_hash_table_new (g_str_hash, g_str_equal);
 
   safeguard_json_begin_list (builder, "owes");
-  /* What somebody is there for is not lost among what the agency owes. */
+  /* List its own purpose first, so that the agency's duties do not hide it. */
   write_clocks (who, FALSE, told, builder);
   write_responsibilities (who, TRUE, builder);
   write_clocks (who, TRUE, told, builder);
@@ -611,7 +611,7 @@ sum_up_body (const Who *who, const GPtrArray *seats)
 {
   guint n = count_places (seats);
 
-  /* What some seats add up to is not who belongs to it. */
+  /* A partial list of members must not be shown as the whole membership. */
   if (who->body->members != NULL)
     return g_strdup (who->body->members);
 
@@ -653,7 +653,7 @@ sum_up_seat (const Who *who, const GPtrArray *seats)
   return g_string_free (text, FALSE);
 }
 
-/* Those of a list that stands elsewhere are some of it only. */
+/* If the full list is in another document, these are only some of the members. */
 static char *
 sum_up_members (const Who *who, const char *const *members)
 {
@@ -703,7 +703,7 @@ safeguard_who_find_chair (const SafeguardGovernance *self, const SafeguardBody *
              : chair;
 }
 
-/* The bodies whose place it took, and those that took its place. */
+/* The groups that it replaced, and those that replaced it. */
 static void
 write_succession (const Who *who, SafeguardJson *builder)
 {
@@ -771,7 +771,7 @@ find_note (const Who *who)
   return note != NULL ? note : safeguard_actors_get_note (who->governance->actors, who->own);
 }
 
-/* Those that are named are not all, where the documents have the others elsewhere. */
+/* Says that the list of agencies is incomplete, if the rest are in another document. */
 static void
 write_open_of_agencies (const SafeguardGovernance *self, SafeguardJson *builder)
 {
@@ -805,7 +805,7 @@ write_delegations (const Who *who, GPtrArray *leads, SafeguardJson *builder)
   safeguard_json_end_array (builder);
 }
 
-/* For whom a delegate acts: who leads the same organisation. */
+/* A delegate acts for the lead of the same organisation. */
 static void
 write_delegation (const Who *who, SafeguardJson *builder)
 {
@@ -871,7 +871,7 @@ write_who (const Who *who, SafeguardJson *builder)
   write_named (self, "members", members, builder);
   write_meetings (who, builder);
   write_rights (who, who->id, "decides", builder);
-  /* One of the partners decides nothing alone that is for the three together. */
+  /* A partner cannot make a joint decision alone. */
   if (is_partner (who))
     write_rights (who, PARTNERS, "decides_together", builder);
   write_owed (who, builder);
@@ -964,7 +964,7 @@ write_provided_alone (const SafeguardGovernance *self,
   safeguard_json_end_object (builder);
 }
 
-/* --- what people call it */
+/* --- everyday names */
 
 static SafeguardProvision *
 find_called (const SafeguardGovernance *self, const char *section, const char *said)
@@ -985,11 +985,10 @@ find_called (const SafeguardGovernance *self, const char *section, const char *s
   return id != NULL ? safeguard_provisions_find (self->assurance, section, id, NULL) : NULL;
 }
 
-/* What leads to an agency without being it: "a midwife works for: an NHS trust". NULL where @said
- * is
- * @who itself. (transfer full) */
+/* Explains how a post led to its agency, as in "a midwife works for: an NHS trust". Returns NULL if
+ * @said is @who itself. (transfer full) */
 static char *
-tell_whom_for (const Who *who, const char *said)
+describe_agency_of_post (const Who *who, const char *said)
 {
   SafeguardCalled called;
 
@@ -1033,9 +1032,9 @@ write_near (SafeguardGovernance *self, const char *said, SafeguardJson *builder)
   return TRUE;
 }
 
-/* What is near is told, and nothing else. */
+/* The error suggests only similar names. */
 static void
-refuse (SafeguardGovernance *self, const char *said, GError **error)
+reject (SafeguardGovernance *self, const char *said, GError **error)
 {
   g_autoptr (SafeguardNames) names = safeguard_offices_list_names (self);
   const char *area = safeguard_layers_get_area (self->layers);
@@ -1076,12 +1075,12 @@ safeguard_who_write (SafeguardGovernance *self,
                       && safeguard_governance_find_seat (self, id, NULL) == NULL
                       && safeguard_governance_find_body (self, id, NULL) == NULL;
   Who who = look_up (self, is_group ? own : id);
-  g_autofree char *asked = tell_whom_for (&who, said);
+  g_autofree char *asked = describe_agency_of_post (&who, said);
   SafeguardProvision *meeting;
 
   who.asked = asked;
 
-  /* What the document explains under this very name comes before a guess. */
+  /* An exact match in the definitions comes before a guess. */
   if (!is_called_so (self, said) && find_called (self, MEETINGS, said) == NULL
       && safeguard_who_write_defined (self->layers, said, builder))
     return TRUE;
@@ -1111,7 +1110,7 @@ safeguard_who_write (SafeguardGovernance *self,
     }
   if (write_near (self, said, builder))
     return TRUE;
-  refuse (self, said, error);
+  reject (self, said, error);
 
   return FALSE;
 }

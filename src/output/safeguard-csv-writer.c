@@ -6,7 +6,7 @@
 
 #include "safeguard-shown-private.h"
 
-/* What begins so is a formula to a spreadsheet; behind an apostrophe it stays a text. */
+/* A spreadsheet runs text that starts like this as a formula, unless an apostrophe comes first. */
 static gboolean
 looks_like_formula (const char *text)
 {

@@ -11,7 +11,7 @@
 
 typedef struct
 {
-  const char *id;      /* for programs: "days_late"; NULL: there is no further column */
+  const char *id;      /* such as "days_late". NULL ends the list */
   const char *heading; /* for people: "Days late" */
   SafeguardColumnType type;
   gboolean is_detail; /* a narrow display may leave it out */
@@ -23,7 +23,7 @@ typedef struct __attribute__ ((packed))
 {
   const char *text;
   bool has_number;
-  double number; /* of a day its SafeguardDayNumber */
+  double number; /* for a date, its SafeguardDayNumber */
 } SafeguardListingCell;
 
 /* A string in the cell must last as long as @data. Several threads may call it at once. */
@@ -57,8 +57,8 @@ SafeguardListing *safeguard_listing_new_computed (const char *id,
 void safeguard_listing_free (SafeguardListing *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardListing, safeguard_listing_free)
 
-/* The next cell; a row ends with its last column. NULL, the day 0 and a count below nothing are
- * empty. */
+/* Adds the next cell, and starts a new row after the last column. NULL, day 0 and a negative count
+ * are empty. */
 void safeguard_listing_put_text (SafeguardListing *self, const char *text);
 void safeguard_listing_put_day (SafeguardListing *self, SafeguardDayNumber day);
 void safeguard_listing_put_count (SafeguardListing *self, gint64 count);
@@ -74,7 +74,7 @@ safeguard_listing_get_cell (const SafeguardListing *self, guint row, guint colum
 void safeguard_listing_leave_out (SafeguardListing *self, const char *id);
 /* As people read it: "31 Dec 2025", "£1,240.00", "82.1%"; "" if it is empty. (transfer full) */
 char *safeguard_listing_say_cell (const SafeguardListing *self, guint row, guint column);
-/* The same of a number that stands in a sentence. (transfer full) */
+/* The same for a number in a sentence. (transfer full) */
 char *safeguard_listing_say_number (double number, SafeguardColumnType type);
 
 /* {"id", "title", "columns": [{"id", "heading", "type"}], "rows": [{COLUMN-ID: VALUE}]}; types are

@@ -10,7 +10,7 @@
 #include "safeguard-workbook-writer-private.h"
 
 #define COLUMN(self, i) (&g_array_index ((self)->columns, SafeguardListingColumn, i))
-/* Of a column of a sheet, in characters. */
+/* The widest column in a sheet, in characters. */
 #define WIDEST 60
 
 static const char *
@@ -173,7 +173,8 @@ say_boolean (double number)
   return number != 0 ? "yes" : "no";
 }
 
-/* With a point, in any locale. Pounds have their pence; other numbers two decimals at most. */
+/* Uses a decimal point in every locale. Pounds have two decimal places, and other numbers up to
+ * two. */
 static GString *
 write_number (double number, SafeguardColumnType type)
 {
@@ -346,7 +347,7 @@ safeguard_listing_write (const SafeguardListing *self, SafeguardJson *builder)
 
 /* --- for spreadsheets */
 
-/* A number stands without quotes, so that one below nothing needs no apostrophe. */
+/* Numbers are not quoted, so a negative one needs no apostrophe. */
 static void
 add_csv_number (GString *sheet, double number, SafeguardColumnType type)
 {
@@ -457,7 +458,7 @@ find_width (const SafeguardListing *self, guint column)
   return (double)MIN (width + 2, WIDEST);
 }
 
-/* A title may be too long for a sheet, or hold what somebody typed: the id names it. */
+/* A sheet is named by the id, because a title may be too long or contain users' text. */
 void
 safeguard_listing_write_sheet (const SafeguardListing *self, SafeguardWorkbookWriter *writer)
 {

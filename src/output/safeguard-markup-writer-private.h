@@ -3,8 +3,7 @@
 
 #include <glib.h>
 
-/* Adds @text to HTML or XML, between tags or in an attribute: whatever it holds stays text. NULL
- * adds nothing. */
+/* Escapes @text for HTML or XML, in content or an attribute. NULL adds nothing. */
 void safeguard_markup_add_text (GString *markup, const char *text);
 /* The same within an element, on a line of its own. */
 void safeguard_markup_add_element (GString *markup, const char *tag, const char *text);

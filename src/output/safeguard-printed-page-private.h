@@ -5,7 +5,7 @@
 
 /* The frame of a page to print or mail: one file of HTML that fetches nothing and runs nothing. */
 
-/* Up to its heading, which is @title. Who adds to it uses safeguard-markup-writer-private.h. */
+/* Starts a page with the heading @title. Add to it with safeguard-markup-writer-private.h. */
 GString *safeguard_printed_page_begin (const char *title);
 /* The same without a heading, for <article> elements that each start a new sheet of paper. */
 GString *safeguard_printed_page_begin_articles (const char *title);

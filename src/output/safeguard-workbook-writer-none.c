@@ -4,8 +4,7 @@
 #include "safeguard-error-private.h"
 #include "safeguard-issue-remedy-private.h"
 
-/* Where the library is built without libxlsxwriter. Nobody gets a writer to call the others with.
- */
+/* Used without libxlsxwriter. No writer can be created, so the other functions are never called. */
 
 SafeguardWorkbookWriter *
 safeguard_workbook_writer_new (GError **error)

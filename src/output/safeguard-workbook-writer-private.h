@@ -3,14 +3,13 @@
 
 #include "safeguard-moment-private.h"
 
-/* Writes a workbook (.xlsx): sheet by sheet, row by row, from left to right. What goes wrong on the
- * way is told at the end. */
+/* Writes a workbook (.xlsx) in order of sheet, row and column. Errors are reported at the end. */
 
 typedef struct _SafeguardWorkbookWriter SafeguardWorkbookWriter;
 
 typedef struct
 {
-  const char *name;        /* NULL: there is no further one */
+  const char *name;        /* NULL ends the list */
   double width;            /* in characters */
   SafeguardDayNumber date; /* if it is not 0, the cell has this date instead of the name */
 } SafeguardWorkbookHeading;
@@ -39,15 +38,14 @@ GBytes *safeguard_workbook_writer_finish (SafeguardWorkbookWriter *self, GError 
 void safeguard_workbook_begin_sheet (SafeguardWorkbookWriter *self,
                                      const char *name,
                                      const SafeguardWorkbookHeading *headings);
-/* Whoever fills in @column, from 0, of this sheet chooses one of @choices, which end in NULL. */
+/* Gives @column, from 0, a drop-down list of @choices, which ends in NULL. */
 void safeguard_workbook_offer_choices (SafeguardWorkbookWriter *self,
                                        guint column,
                                        const char *const *choices);
-/* Behind the last row of a sheet: its headings filter and sort it. */
+/* Adds filters to a sheet's headings. Call it after the last row. */
 void safeguard_workbook_add_filter (SafeguardWorkbookWriter *self);
 
-/* What people wrote: no number and no formula, even once the cell is edited. NULL: an empty cell.
- */
+/* Adds users' text, which stays text even if the cell is edited. NULL is an empty cell. */
 void safeguard_workbook_put_text (SafeguardWorkbookWriter *self, const char *text);
 /* The same for a word of the library's own, such as "yes", which takes less room. */
 void safeguard_workbook_put_word (SafeguardWorkbookWriter *self, const char *word);

@@ -23,7 +23,7 @@
 /* Excel's limit. It counts characters in UTF-16. */
 #define MAX_CELL_LENGTH 32767
 
-/* A list in a rule holds 255 characters and no comma; one on a sheet holds any. */
+/* The choices go on a sheet, because an inline list is limited to 255 characters and no commas. */
 #define CHOICES "Choices"
 
 /* Widths in characters. A landscape page is still easy to read when it is reduced to fit
@@ -47,7 +47,7 @@ struct _SafeguardWorkbookWriter
   size_t packed_size;
   lxw_workbook *book;
   lxw_format *heading, *date_heading, *plain, *text, *day, *numbers[SAFEGUARD_SHOWN_N];
-  SafeguardDayNumber day_0; /* from which a spreadsheet counts */
+  SafeguardDayNumber day_0; /* the spreadsheet's epoch */
   GPtrArray *choices;       /* of all columns, one list after the other */
   /* The next cell. Rows go to a temporary file one by one, and none is written twice. */
   lxw_worksheet *sheet; /* NULL: nothing more is written */

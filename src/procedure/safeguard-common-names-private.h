@@ -3,8 +3,8 @@
 
 #include <glib.h>
 
-/* What agencies, posts and groups are called all over England. What a pack calls its own comes
- * first, and is no matter of this list. */
+/* Names for agencies, posts and groups that are used across England. A pack's own names take
+ * priority. */
 
 typedef enum
 {
@@ -16,12 +16,12 @@ typedef enum
 
 typedef struct
 {
-  const char *id; /* borrowed of who was asked for it; NULL: nobody of the policy is meant */
+  const char *id; /* borrowed from the policy, or NULL if it has no match */
   SafeguardCalledKind kind;
-  const char *agency;    /* the id of the one for which it works or speaks; NULL: of none */
-  const char *name;      /* "a midwife"; NULL: nothing in the list is called so */
-  gboolean leads_to;     /* the id is not its own, but that of the agency */
-  const char *or_name;   /* two could be meant, this is the other */
+  const char *agency;    /* the id of the agency that it works for, or NULL */
+  const char *name;      /* such as "a midwife", or NULL if the name is not listed */
+  gboolean leads_to;     /* @id is its agency's */
+  const char *or_name;   /* the second meaning of an ambiguous name */
   gboolean of_elsewhere; /* it names another area, or one that is not known to be this */
   gboolean is_proper;    /* a particular one, such as "Elm Academy" */
 } SafeguardCalled;
@@ -29,7 +29,7 @@ typedef struct
 /* The id by which a policy knows @id; NULL if it does not. */
 typedef const char *(*SafeguardKnowsId) (gconstpointer policy, const char *id);
 
-/* @area is that of the policy: the police of another are not its own. */
+/* @area is the policy's area. Another area's police do not match. */
 void safeguard_common_names_look_up (const char *said,
                                      const char *area,
                                      SafeguardKnowsId knows,
@@ -37,6 +37,6 @@ void safeguard_common_names_look_up (const char *said,
                                      SafeguardCalled *out);
 /* "a midwife works for" */
 char *safeguard_called_to_text (const SafeguardCalled *self);
-/* Why nobody is meant: ends a sentence that begins with who asked. NULL if nothing is called so.
+/* Why the name has no match, as the end of a sentence. Returns NULL if the name is not listed.
  * (transfer full) */
 char *safeguard_called_explain (const SafeguardCalled *self, const char *area);

@@ -5,8 +5,8 @@
 
 #include "safeguard-places-private.h"
 
-/* No name of anything is as long. */
-#define MOST_LENGTH 200
+/* No real name is this long. */
+#define MAX_LENGTH 200
 
 typedef struct
 {
@@ -27,8 +27,8 @@ static const Entry entries[] = {
 typedef struct
 {
   const Entry *entry;
-  const Entry *other;      /* where the same is said of two; or NULL */
-  gboolean after_any_name; /* "NHS trust", not only of a place */
+  const Entry *other;      /* a second entry with the same name, or NULL */
+  gboolean after_any_name; /* it can follow any name, as "NHS trust" can */
 } Said;
 
 /* --- words */
@@ -63,7 +63,7 @@ make_plain (const char *said)
 }
 
 static void
-add_said (GHashTable *index, const Entry *entry, const char *text, const char *ending)
+add_spelling (GHashTable *index, const Entry *entry, const char *text, const char *ending)
 {
   g_autofree char *plain = make_plain (text);
   char *whole = g_strconcat (plain, ending, NULL);
@@ -94,18 +94,18 @@ index_entries (gpointer data)
 
       for (guint j = 0; all[j] != NULL; j++)
         {
-          add_said (index, &entries[i], all[j], "");
+          add_spelling (index, &entries[i], all[j], "");
           if (entries[i].kind == SAFEGUARD_CALLED_POST)
-            add_said (index, &entries[i], all[j], "s");
+            add_spelling (index, &entries[i], all[j], "s");
         }
     }
 
   return index;
 }
 
-/* What is called @plain, or several of them. */
+/* Finds @plain, which may be a plural. */
 static const Said *
-find_said (const char *plain)
+find_spelling (const char *plain)
 {
   static GOnce once = G_ONCE_INIT;
 
@@ -155,7 +155,7 @@ fill (const Said *said, SafeguardKnowsId knows, gconstpointer policy, SafeguardC
   out->id = NULL;
 }
 
-/* Whom a child is treated or taught by may be anywhere. */
+/* A child's hospital or school can be in any area. */
 static gboolean
 is_of_one_area (const Entry *entry)
 {
@@ -176,7 +176,7 @@ is_of_council (const Entry *entry)
          || strstr (entry->works_for, "local-authority") != NULL;
 }
 
-/* Whether what has the name of @place is meant at all; @elsewhere: but not that of @area. */
+/* Whether the entry can follow @place. @elsewhere is set if that is outside @area. */
 static gboolean
 is_meant (const Said *said, const char *place, const char *area, gboolean *elsewhere)
 {
@@ -188,7 +188,8 @@ is_meant (const Said *said, const char *place, const char *area, gboolean *elsew
   return where != SAFEGUARD_PLACE_UNKNOWN || said->after_any_name;
 }
 
-/* "greater manchester" "police": what more of the words are called comes first. */
+/* Splits a name into a place and an agency, such as "greater manchester" and "police". The longest
+ * agency name wins. */
 static const Said *
 find_with_place (const char *plain, const char *area, gboolean *elsewhere)
 {
@@ -196,17 +197,18 @@ find_with_place (const char *plain, const char *area, gboolean *elsewhere)
   const char *force = safeguard_place_of_force (plain);
 
   if (force != NULL)
-    return is_meant (find_said ("police"), force, area, elsewhere) ? find_said ("police") : NULL;
+    return is_meant (find_spelling ("police"), force, area, elsewhere) ? find_spelling ("police")
+                                                                       : NULL;
   for (guint i = 0; i < G_N_ELEMENTS (boroughs); i++)
     if (g_str_has_prefix (plain, boroughs[i])
-        && is_meant (find_said ("council"), plain + strlen (boroughs[i]), area, elsewhere))
-      return find_said ("council");
+        && is_meant (find_spelling ("council"), plain + strlen (boroughs[i]), area, elsewhere))
+      return find_spelling ("council");
   if (g_str_has_prefix (plain, "nhs "))
     plain += strlen ("nhs ");
   for (const char *blank = strchr (plain, ' '); blank != NULL; blank = strchr (blank + 1, ' '))
     {
       g_autofree char *place = g_strndup (plain, (gsize)(blank - plain));
-      const Said *found = find_said (blank + 1);
+      const Said *found = find_spelling (blank + 1);
 
       if (found != NULL && is_meant (found, place, area, elsewhere))
         return found;
@@ -223,12 +225,12 @@ safeguard_common_names_look_up (const char *said,
                                 SafeguardCalled *out)
 {
   *out = (SafeguardCalled){0};
-  if (strlen (said) > MOST_LENGTH)
+  if (strlen (said) > MAX_LENGTH)
     return;
 
   g_autofree char *plain = make_plain (said);
   gboolean elsewhere = FALSE;
-  const Said *found = find_said (plain);
+  const Said *found = find_spelling (plain);
   gboolean is_proper = found == NULL;
 
   if (is_proper)
@@ -242,7 +244,7 @@ safeguard_common_names_look_up (const char *said,
     out->id = NULL;
 }
 
-/* --- what is told */
+/* --- messages */
 
 char *
 safeguard_called_to_text (const SafeguardCalled *self)

@@ -13,9 +13,9 @@ typedef enum
 /* The area of the national rules. */
 #define SAFEGUARD_ENGLAND "england"
 
-/* Whether the council, or else the police or another agency, that has the name of @place is that of
- * @area. @place is as people write it, in small letters: "greater manchester". Every place of
- * England that is known is here for the national rules. */
+/* Whether the council, police force or other agency named after @place serves @area. @place is in
+ * lower case, such as "greater manchester". For the national rules, any known place in England
+ * counts. */
 SafeguardPlace safeguard_place_of (const char *place, const char *area, gboolean of_council);
 /* "greater-manchester" of "gmp"; NULL if no police force has these initials. */
 const char *safeguard_place_of_force (const char *initials);

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* Which agencies with a place in their name are those of an area. */
+/* Matches agencies that are named after a place to an area. */
 
 typedef struct
 {
@@ -11,7 +11,7 @@ typedef struct
   const char *also; /* ids, with blanks between them */
   const char *initials;
   const char *covers;   /* likewise */
-  const char *together; /* the area of all that it covers; or nothing */
+  const char *together; /* the id of the whole region, if any */
 } Force;
 
 static const Force forces[] = {
@@ -69,7 +69,7 @@ is_force (const Force *force, const char *place)
   return strcmp (force->id, place) == 0 || has_id (force->also, place);
 }
 
-/* The names of several forces may stand in that of one board: "Cheshire and Merseyside". */
+/* A board's name can include several forces' names, as in "Cheshire and Merseyside". */
 static gboolean
 is_policed_from (const char *place, const char *area)
 {

@@ -4,14 +4,13 @@
 #include "safeguard-policy-difference-private.h"
 #include "safeguard-procedure-private.h"
 
-/* Stages that one of two procedures lacks, that another holds, that lead elsewhere, are entered
- * otherwise or have other limits; steps likewise. @room is the room whose procedures they are. A
- * stage or a step that only has another name or id is the same. */
+/* Compares the stages and acts of two procedures, with their holders, routes, conditions and
+ * limits. @room is their module. A change of only the name or id is ignored. */
 void safeguard_procedures_compare (const SafeguardProcedure *first,
                                    const SafeguardProcedure *second,
                                    const char *room,
                                    SafeguardDifferences *out);
-/* All of them by their ids; (element-type SafeguardProcedure). */
+/* Compares two lists of SafeguardProcedure, matching them by id. */
 void safeguard_procedure_lists_compare (const GPtrArray *first,
                                         const GPtrArray *second,
                                         const char *room,

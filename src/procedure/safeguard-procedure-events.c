@@ -5,9 +5,8 @@
 
 #include "safeguard-stage-event-private.h"
 
-/* What the clocks under the stages wait for. An area may count from something that is no step of
- * the procedure, such as the day on which a hospital reports: that can be recorded all the same,
- * and moves nothing. */
+/* Events that the stages' timescales use, but that are not acts, such as a hospital's report. A
+ * record accepts them, and they do not change its stage. */
 
 static gboolean
 lists (const SafeguardNode *texts, const char *text)

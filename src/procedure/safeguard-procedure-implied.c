@@ -3,10 +3,10 @@
 #include "safeguard-ids-private.h"
 #include "safeguard-progress-private.h"
 
-/* What nobody recorded, and what was recorded says: who notifies the Panel tells the partners too,
- * and who commissions a review has decided on it. */
+/* Acts that other acts imply. For example, notifying the panel also informs the partners, and
+ * commissioning a review implies deciding on it. */
 
-/* A limit may count from such an act. That one was kept is not concluded: then the day matters. */
+/* An implied act can start a timescale. It cannot meet one, because its real date would matter. */
 static gboolean
 only_starts_clocks (const SafeguardProcedure *self, const char *act)
 {
@@ -30,7 +30,7 @@ only_starts_clocks (const SafeguardProcedure *self, const char *act)
   return starts;
 }
 
-/* The earliest moment from which each act is implied; one without a day is not. */
+/* Keeps the earliest time at which each act is implied. A time with no day means that it is not. */
 static void
 note_implied (const SafeguardProcedure *self,
               const SafeguardActRule *act,

@@ -13,7 +13,7 @@ struct _SafeguardProcedure
   gatomicrefcount ref_count;
   char *id;
   char *name;
-  char *place; /* "escalation/ladders/between-partners": what gaps call it */
+  char *place; /* its path for gaps, such as "escalation/ladders/between-partners" */
   GListModel *citations;
   SafeguardLayers *layers;
   SafeguardTimescales *timescales;
@@ -35,7 +35,8 @@ struct _SafeguardProcedure
   SafeguardStatement reference;
   SafeguardStatement whistleblowing;
   SafeguardStatement emergency;
-  SafeguardProcedure *whole; /* whose stages and acts these are, on another day; or NULL */
+  SafeguardProcedure
+      *whole; /* the owner of the shared stages and acts, for another date; or NULL */
 };
 
 SafeguardProcedure *safeguard_procedure_new (const char *id);
@@ -43,10 +44,11 @@ void safeguard_procedure_take_stage (SafeguardProcedure *self, SafeguardStageRul
 void safeguard_procedure_take_act (SafeguardProcedure *self, SafeguardActRule *act);
 SafeguardStageRule *safeguard_stage_rule_new (const char *id);
 SafeguardActRule *safeguard_act_rule_new (const char *id);
-/* Once all is read: what acts and stages are called is how records may name them. */
+/* Lets records use the names of acts and stages. Call it after reading them. */
 void safeguard_procedure_add_names (SafeguardProcedure *self,
                                     const SafeguardProcedureSource *source);
-/* Takes up what the clocks under @stages wait for and no act is; before conditions ask for it. */
+/* Adds the events that the timescales under @stages use but that are not acts. Call it before
+ * reading conditions. */
 void
 safeguard_procedure_name_events (SafeguardProcedure *self, const char *section, GArray *stages);
 /* Reads what the packs say of the acts and stages, once all their names are known. */

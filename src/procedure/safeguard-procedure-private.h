@@ -6,22 +6,21 @@
 #include "safeguard-json-private.h"
 #include "safeguard-timescales-private.h"
 
-/* A procedure, compiled from packs: stages under clocks, and the acts that move a matter through
- * them. What state a matter is in is a function of its events alone. Immutable, refcounted, shared
- * between threads. */
+/* A compiled procedure: stages with timescales, and the acts that move a matter between them. A
+ * matter's state depends only on its events. Immutable, reference counted and thread-safe. */
 typedef struct _SafeguardProcedure SafeguardProcedure;
 
 #define SAFEGUARD_NO_STAGE (-1)
 #define SAFEGUARD_NO_ACT (-1)
 
-/* Who holds a stage, and on which days. */
+/* Who is responsible for a stage, and between which dates. */
 typedef struct
 {
   char *id;
-  char *or_id;              /* who may hold it in its place, or NULL */
+  char *or_id;              /* an alternative holder, or NULL */
   SafeguardDayNumber from;  /* 0: from the first */
   SafeguardDayNumber until; /* 0: without end */
-  char *gap;                /* whether it holds the stage on those days is not decided; or NULL */
+  char *gap;                /* the gap about this term, or NULL */
 } SafeguardHolderTerm;
 
 typedef struct
@@ -32,15 +31,15 @@ typedef struct
   GArray *leads_to;                   /* of guint: positions of stages, the preferred first */
   GArray *clocks;                     /* of const char *: borrowed ids of timescales */
   SafeguardDecisionTable *when;       /* NULL: it may always be entered */
-  SafeguardDecisionTable *first_when; /* a matter of which this holds begins there; or NULL */
+  SafeguardDecisionTable *first_when; /* a matter starts here if this is met; or NULL */
   gboolean optional;                  /* entered only by naming it */
   gboolean final;                     /* what is decided here ends the matter */
   char *gap;                          /* what the document leaves open about it, or NULL */
   GListModel *citations;
-  const SafeguardNode *node; /* it says under "do" what is to be done there */
+  const SafeguardNode *node; /* its "do" key has the stage's instruction */
 } SafeguardStageRule;
 
-/* What an act does beside having happened. */
+/* An act's effect. */
 typedef enum
 {
   SAFEGUARD_ACT_PLAIN,
@@ -58,32 +57,31 @@ typedef struct
   char *id;
   char *name;
   char **also;            /* other words for it; NULL: none */
-  char *task;             /* what is to be done once it has happened; NULL: what the stage says */
+  char *task;             /* the instruction after it, or NULL for the stage's */
   char **by;              /* who may do it; empty: anybody */
   GArray *after;          /* of guint: acts that come before */
   gboolean any;           /* one of them is enough */
-  GArray *stages;         /* of guint: in which it is looked for next; empty: in all */
+  GArray *stages;         /* of guint: stages that offer it as a next step. Empty means all */
   GArray *in;             /* of guint: the stages that it belongs in; empty: any */
   GArray *expects;        /* of guint: acts that should have happened by then */
   GArray *implies;        /* of guint: acts that whoever does this one has done too */
   GArray *replaces;       /* of guint: earlier decisions that no longer apply after this one */
   GArray *replaces_until; /* of guint: acts after which it is too late for that */
-  char **particulars;     /* what its event has to carry */
+  char **particulars;     /* its event's required fields */
   int enters;             /* the stage that it moves the matter into, or NO_STAGE */
   SafeguardDecisionTable *when;
   char *closes; /* the outcome with which the matter is closed, or NULL */
   gboolean reopens;
   gboolean repeats;
-  gboolean provided; /* FALSE: every procedure of the kind knows it, this one has no place for it */
-  gboolean undeclared; /* no act of the procedure: a clock under one of its stages waits for it */
+  gboolean provided;   /* FALSE for a common act that this procedure does not use */
+  gboolean undeclared; /* only an event for one of the stages' timescales */
   SafeguardActRole role;
   GListModel *citations;
   const SafeguardNode *node; /* NULL: no pack says anything of it */
 } SafeguardActRule;
 
-/* An act that every procedure of a room has without a pack saying so: the vocabulary of the
- * records, not a rule of a document. The first of them is the one that begins; the others come
- * after it. */
+/* An act that all of a module's procedures have, whatever the packs say. The first in a list starts
+ * the procedure, and the others must follow it. */
 typedef struct
 {
   const char *id;
@@ -91,7 +89,7 @@ typedef struct
   SafeguardActRole role;
   const char *closes;
   gboolean repeats;
-  gboolean waits;   /* known, and provided only where a pack names it */
+  gboolean waits;   /* available only if a pack names it */
   const char *also; /* another word for it; NULL: none */
 } SafeguardCommonAct;
 
@@ -99,28 +97,26 @@ typedef struct
 {
   const char *section;     /* "escalation.ladders.between-partners" */
   const char *id;          /* "between-partners" */
-  const char *const *keys; /* that the section may have; ends in NULL */
+  const char *const *keys; /* the section's allowed keys, ending in NULL */
   const SafeguardCommonAct *acts;
   guint n_acts;
   SafeguardActors *actors;
 } SafeguardProcedureSource;
 
-/* Never NULL; what is wrong with it is in @log. */
+/* Never returns NULL. Errors go in @log. */
 SafeguardProcedure *safeguard_procedure_compile (const SafeguardProcedureSource *source,
                                                  SafeguardLayers *layers,
                                                  SafeguardTimescales *timescales,
                                                  SafeguardIssueLog *log);
 SafeguardProcedure *safeguard_procedure_ref (SafeguardProcedure *self);
 void safeguard_procedure_unref (SafeguardProcedure *self);
-/* The same on the day of @layers. */
+/* The same procedure for the date of @layers. */
 SafeguardProcedure *safeguard_procedure_on (SafeguardProcedure *self, SafeguardLayers *layers);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardProcedure, safeguard_procedure_unref)
-/* Stages that nothing leads into, that lead round in a circle, that nobody holds; timescales that
- * nothing of the procedure can start; acts that wait for one another; conditions that nothing
- * meets.
- */
+/* Reports stages that are unreachable, circular or have no holder, timescales that cannot start,
+ * acts that wait for each other, and impossible conditions. */
 void safeguard_procedure_check (const SafeguardProcedure *self, SafeguardIssueLog *log);
-/* As the members "stages" and "acts", without acts that it has no place for. */
+/* Writes the members "stages" and "acts", leaving out unused acts. */
 void safeguard_procedure_write (const SafeguardProcedure *self, SafeguardJson *builder);
 /* As the member "actors"; @self may be NULL. */
 void safeguard_actors_write (const SafeguardActors *self, SafeguardJson *builder);
@@ -131,7 +127,7 @@ GListModel *safeguard_procedure_get_citations (const SafeguardProcedure *self);
 SafeguardLayers *safeguard_procedure_peek_layers (const SafeguardProcedure *self);
 SafeguardTimescales *safeguard_procedure_peek_timescales (const SafeguardProcedure *self);
 const SafeguardActors *safeguard_procedure_peek_actors (const SafeguardProcedure *self);
-/* What gaps call the whole of it, such as "escalation/ladders/between-partners". */
+/* The path that gaps use for it, such as "escalation/ladders/between-partners". */
 const char *safeguard_procedure_get_place (const SafeguardProcedure *self);
 const SafeguardGaps *safeguard_procedure_peek_gaps (const SafeguardProcedure *self);
 guint safeguard_procedure_get_n_stages (const SafeguardProcedure *self);
@@ -160,7 +156,7 @@ void safeguard_procedure_reject_act (const SafeguardProcedure *self,
                                      GError **error);
 /* Whether @said is the id of an act, or one of the names that the packs give it. */
 gboolean safeguard_procedure_lists_act (const SafeguardProcedure *self, const char *said);
-/* The same of what people write in records, who need not know the ids: "rapid review done". */
+/* The same for everyday words, such as "rapid review done". */
 int safeguard_procedure_understand_act (const SafeguardProcedure *self,
                                         const char *said,
                                         GError **error);
@@ -168,8 +164,8 @@ int safeguard_procedure_understand_stage (const SafeguardProcedure *self,
                                           const char *said,
                                           GError **error);
 
-/* Appends to @chronology the acts that others on @record imply by @until, that stand nowhere on it,
- * and from which a limit may count. */
+/* Appends to @chronology each act that @record implies by @until but lacks, if it can start a
+ * timescale. */
 void safeguard_procedure_append_implied (const SafeguardProcedure *self,
                                          SafeguardRecord *record,
                                          SafeguardRecord *chronology,
@@ -183,12 +179,13 @@ typedef struct
   GListModel *citations;
 } SafeguardStatement;
 
-/* The policy in which the stages stand, which is not held; its name is NULL if they stand here. */
+/* The document that has the stages, if it is not included. Otherwise its name is NULL. */
 const SafeguardStatement *safeguard_procedure_get_reference (const SafeguardProcedure *self);
 const SafeguardStatement *safeguard_procedure_get_whistleblowing (const SafeguardProcedure *self);
 const SafeguardStatement *safeguard_procedure_get_emergency (const SafeguardProcedure *self);
-/* What comes before everything else: a procedure waits for nobody, and a child waits for no
- * procedure. @facts say so, or NULL; without a @procedure no document names the way. */
+/* Adds the findings about danger, which come first because a child must not wait for a procedure.
+ * @facts, which may be NULL, are the evidence. Without @procedure, there is no local route to
+ * name. */
 void safeguard_procedure_add_danger (const SafeguardProcedure *procedure,
                                      const char *const *facts,
                                      GPtrArray *out);
@@ -198,8 +195,8 @@ gboolean safeguard_stage_rule_is_suggested (const SafeguardStageRule *self);
 /* Whether the whole process is such a suggestion. */
 gboolean safeguard_procedure_is_suggested (const SafeguardProcedure *self);
 
-/* Who holds a stage on a day: ids, ends in NULL. @gap gets the gap of a term of which it is not
- * decided, or NULL. (transfer container) */
+/* The ids of a stage's holders on a date, ending in NULL. @gap gets the gap of any undecided term,
+ * or NULL. (transfer container) */
 const char **safeguard_stage_rule_list_holders (const SafeguardStageRule *self,
                                                 SafeguardDayNumber day,
                                                 const char **gap);
@@ -210,7 +207,7 @@ char *safeguard_stage_rule_name_holders (const SafeguardStageRule *self,
                                          const SafeguardActors *actors,
                                          SafeguardDayNumber day);
 
-/* Who disagrees, or takes part: what conditions know beside the acts. */
+/* The parties, in the form that conditions use. */
 typedef struct
 {
   gboolean known;         /* FALSE: nobody is named, so how many there are is unknown */
@@ -220,13 +217,13 @@ typedef struct
   gboolean is_guessed; /* they come from a note, so conditions treat them as unknown */
 } SafeguardParties;
 
-/* Whether a condition holds once the acts of which @counts is not 0 have happened; NULL holds.
- * Without @counts nothing has happened yet. */
+/* Evaluates a condition, given how often each act has happened in @counts. A NULL condition is met.
+ * NULL @counts means that nothing has happened. */
 SafeguardRowState safeguard_procedure_judge (const SafeguardProcedure *self,
                                              const SafeguardDecisionTable *when,
                                              const guint *counts,
                                              const SafeguardParties *parties);
-/* What conditions know of @ids, which end in NULL; with @known nobody else is one. */
+/* Counts the parties in @ids, which ends in NULL. @known means that the list is complete. */
 void safeguard_parties_count (SafeguardParties *self,
                               const SafeguardActors *actors,
                               const char *const *ids,

@@ -5,7 +5,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-stage-private.h"
 
-/* A procedure and those who act in it, as a policy is shown. */
+/* Writes procedures and actors for `policy show`. */
 
 void
 safeguard_actors_write (const SafeguardActors *self, SafeguardJson *builder)

@@ -6,7 +6,7 @@
 #include "safeguard-ruling-private.h"
 #include "safeguard-started-clocks-private.h"
 
-/* A room's record embeds this as its first member. */
+/* A module's record embeds this as its first member. */
 struct _SafeguardProceeding
 {
   SafeguardRecord parent_instance;
@@ -33,14 +33,14 @@ gboolean safeguard_proceeding_set_up (SafeguardProceeding *self,
                                       const char *kind,
                                       const char *const *parties,
                                       GError **error);
-/* FALSE with OTHER_POLICY unless it was made for the rules that these layers say. */
+/* Fails with OTHER_POLICY unless the record was made for these layers' rules. */
 gboolean safeguard_proceeding_check_policy (SafeguardProceeding *self,
                                             SafeguardLayers *layers,
                                             GError **error);
 /* For copy_as_known: everything but the events. */
 void safeguard_proceeding_copy (SafeguardProceeding *self, SafeguardProceeding *from);
 
-/* A room's ruling embeds this as its first member. */
+/* A module's result embeds this as its first member. */
 struct _SafeguardProceedingRuling
 {
   SafeguardRuling parent_instance;
@@ -59,28 +59,27 @@ struct _SafeguardProceedingRulingClass
 {
   SafeguardRulingClass parent_class;
 
-  /* "escalation": the room whose differences may have moved such a matter. */
+  /* The module whose differences can explain a changed result, such as "escalation". */
   const char *room;
-  /* What the room has to say before and after what every procedure says; may be NULL. */
+  /* Add the module's own findings before and after the common ones. Either may be NULL. */
   void (*add_first) (SafeguardProceedingRuling *self, GPtrArray *out);
   void (*add_last) (SafeguardProceedingRuling *self, GPtrArray *out);
   /* Further members of the result. */
   void (*write_more) (SafeguardProceedingRuling *self, SafeguardJson *builder);
 };
 
-/* @procedure is that of the rules that judge, which say the same as those that the record was made
- * for, and may count on another calendar. @at without a day: no moment is named, and every event
- * counts. */
+/* @procedure must match the one that the record was made for, but may use another calendar. If @at
+ * has no day, every event counts. */
 void safeguard_proceeding_ruling_set_up (SafeguardProceedingRuling *self,
                                          SafeguardProcedure *procedure,
                                          SafeguardProceeding *proceeding,
                                          SafeguardMoment at);
-/* The day that answers are for: that of the moment, or of the last act, or that of the editions. */
+/* The date of the result, or otherwise of the last act, or otherwise of the editions. */
 SafeguardDayNumber safeguard_proceeding_ruling_get_day (SafeguardProceedingRuling *self);
-/* As the base has it; goes with the kind that each room gives. */
+/* The base class's implementation. Each module supplies the kind. */
 void safeguard_proceeding_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *out);
 void safeguard_proceeding_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out);
-/* (transfer container): who holds the stage that the matter is at; empty if it is at none. */
+/* The holders of the current stage. It is empty if there is no stage. (transfer container) */
 const char **safeguard_proceeding_ruling_list_holders (SafeguardProceedingRuling *self,
                                                        const char **gap);
 /* Adds the step that the stage asks for, which is due by its clock, or else @by, which may be NULL.
@@ -88,12 +87,12 @@ const char **safeguard_proceeding_ruling_list_holders (SafeguardProceedingRuling
 SafeguardClock *safeguard_proceeding_ruling_add_stage (SafeguardProceedingRuling *self,
                                                        const char *by,
                                                        SafeguardSummaryParts *out);
-/* The headline is what is owed by a day, the nearest first. FALSE if no day is set. */
+/* Makes the earliest dated duty the headline. Returns FALSE if there is none. */
 gboolean safeguard_proceeding_ruling_tell_day (SafeguardProceedingRuling *self,
                                                SafeguardSummaryParts *out);
-/* What is owed first at the stage that it is at; borrowed, or NULL. */
+/* The current stage's earliest duty. Borrowed, or NULL. */
 SafeguardClock *safeguard_proceeding_ruling_find_soonest (SafeguardProceedingRuling *self);
-/* The stage is all that there is to say: @by says by when where no time limit does, or is NULL. */
+/* Summarises only the stage. @by, which may be NULL, is used if it has no timescale. */
 void safeguard_proceeding_ruling_tell_stage (SafeguardProceedingRuling *self,
                                              const char *by,
                                              SafeguardSummaryParts *out);

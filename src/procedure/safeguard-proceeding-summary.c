@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-/* What the stage that a matter is at asks for, as a step of a first screen. */
+/* Turns a matter's current stage into a step of the summary. */
 
 static gboolean
 is_clock_of (const SafeguardStageRule *stage, SafeguardClock *clock)
@@ -37,7 +37,7 @@ may_lead (SafeguardProceedingRuling *self, SafeguardClock *clock)
          && (!has_steps (self) || safeguard_timescale_rule_tell (clock->rule, "stage") == NULL);
 }
 
-/* What is due at the stage by a day; NULL if its source sets none. */
+/* The stage's dated duty, or NULL if its source sets none. */
 static SafeguardClock *
 find_clock (SafeguardProceedingRuling *self, const SafeguardStageRule *stage)
 {
@@ -98,8 +98,7 @@ safeguard_proceeding_ruling_add_stage (SafeguardProceedingRuling *self,
   return clock;
 }
 
-/* What is owed by a day sooner than the stage asks for something leads; @stage_clock may be NULL.
- */
+/* A duty that is due before the stage's own comes first. @stage_clock may be NULL. */
 static SafeguardClock *
 find_sooner (SafeguardProceedingRuling *self, SafeguardClock *stage_clock)
 {
@@ -133,7 +132,7 @@ add_other_clocks (SafeguardProceedingRuling *self,
 }
 
 static void
-tell_clock (SafeguardProceedingRuling *self, SafeguardClock *clock, SafeguardSummaryParts *out)
+summarise_clock (SafeguardProceedingRuling *self, SafeguardClock *clock, SafeguardSummaryParts *out)
 {
   g_autofree char *due = safeguard_summary_say_by (clock);
   gboolean today = clock->dates.due.day == SAFEGUARD_RULING (self)->at.day;
@@ -159,7 +158,7 @@ safeguard_proceeding_ruling_tell_day (SafeguardProceedingRuling *self, Safeguard
   SafeguardClock *clock = safeguard_proceeding_ruling_find_soonest (self);
 
   if (clock != NULL)
-    tell_clock (self, clock, out);
+    summarise_clock (self, clock, out);
 
   return clock != NULL;
 }
@@ -183,5 +182,5 @@ safeguard_proceeding_ruling_tell_stage (SafeguardProceedingRuling *self,
   out->why = safeguard_summary_cite (stage->name, stage->citations);
   out->headline = g_strdup (stage->name);
   if (clock != NULL)
-    tell_clock (self, clock, out);
+    summarise_clock (self, clock, out);
 }

@@ -9,28 +9,28 @@
 #define SAFEGUARD_EVENT_AT_RISK "at-risk"
 #define SAFEGUARD_EVENT_AT_RISK_ENDED "at-risk-ended"
 
-/* What a rule was found to say against an act, or of it. */
+/* A problem with an act, or a remark about it. */
 typedef enum
 {
-  SAFEGUARD_REMARK_OUT_OF_ORDER, /* @other: an act that comes before and had not happened */
+  SAFEGUARD_REMARK_OUT_OF_ORDER, /* @other: a required earlier act */
   SAFEGUARD_REMARK_AFTER_CLOSURE,
   SAFEGUARD_REMARK_BY_ANOTHER,    /* @who did it */
   SAFEGUARD_REMARK_OUTSIDE_STAGE, /* @other: the stage that the matter was at, or NO_STAGE */
   SAFEGUARD_REMARK_CONDITION_NOT_MET,
   SAFEGUARD_REMARK_CONDITION_OPEN,
   SAFEGUARD_REMARK_NOT_PROVIDED,
-  SAFEGUARD_REMARK_LACKS, /* @who: what its event should carry */
+  SAFEGUARD_REMARK_LACKS, /* @who: the missing field */
   SAFEGUARD_REMARK_REPEATED,
   SAFEGUARD_REMARK_STEP_MISSING,  /* @other: an act that should have happened by then */
-  SAFEGUARD_REMARK_SKIPPED,       /* @other: the stage entered, not from where it is led to */
+  SAFEGUARD_REMARK_SKIPPED,       /* @other: a stage entered from one that does not lead to it */
   SAFEGUARD_REMARK_PASSED_OVER,   /* @other: the stage that an act led to, past another */
-  SAFEGUARD_REMARK_NO_HOLDER,     /* @other: the stage, which nobody held */
+  SAFEGUARD_REMARK_NO_HOLDER,     /* @other: the stage, which had no holder */
   SAFEGUARD_REMARK_JUMPED,        /* likewise, for a child at immediate risk */
-  SAFEGUARD_REMARK_BACKWARDS,     /* @other: the stage entered, which lies before */
+  SAFEGUARD_REMARK_BACKWARDS,     /* @other: the earlier stage that was entered */
   SAFEGUARD_REMARK_ENTRY_NOT_MET, /* @other: the stage entered */
   SAFEGUARD_REMARK_ENTRY_OPEN,
   SAFEGUARD_REMARK_NOWHERE_TO_GO,
-  SAFEGUARD_REMARK_NO_MOVE, /* @other: the stage, at which it stood already */
+  SAFEGUARD_REMARK_NO_MOVE, /* @other: the stage that it was already at */
   SAFEGUARD_REMARK_RECORDED_LATER,
   /* The rest have no finding. */
   SAFEGUARD_REMARK_NOTHING_TO_END,
@@ -39,8 +39,7 @@ typedef enum
   SAFEGUARD_N_REMARKS,
 } SafeguardRemarkKind;
 
-/* The first time that it was found, and how often: a record of a hundred thousand acts after
- * closure is one remark. */
+/* The first occurrence and a count, so that 100,000 acts after closure make only one remark. */
 typedef struct
 {
   SafeguardRemarkKind kind;
@@ -56,12 +55,12 @@ typedef struct
 {
   guint stage;
   SafeguardMoment entered;
-  SafeguardMoment left;  /* no day: the matter is there still */
+  SafeguardMoment left;  /* has no day for the current stage */
   SafeguardEvent *event; /* the one that led there */
   gboolean is_reopening;
 } SafeguardVisit;
 
-/* Where a matter stands once certain events have happened. */
+/* A matter's state after some events. */
 typedef struct
 {
   guint n_acts;
@@ -75,7 +74,7 @@ typedef struct
   SafeguardMoment last; /* the last act that happened */
   gboolean escalated;   /* also where the stages are not included */
   gboolean begun;       /* something happened that is more than a remark */
-  const char *task;     /* what the last act leaves to do at the stage; NULL: what the stage says */
+  const char *task;     /* the last act's instruction, or NULL for the stage's */
   gboolean risk;        /* a child is at immediate risk */
   SafeguardMoment risk_since;
   gboolean at_risk; /* a child is at risk, which needs action today but is not an emergency */
@@ -86,8 +85,8 @@ typedef struct
   GHashTable *replaced; /* from an event that no longer applies to the event that replaced it */
 } SafeguardProgress;
 
-/* Replays the events that happened by @at (G_MAXINT64: all), in the order in which they happened.
- * Events of the record are acts of the procedure: the record saw to that. */
+/* Replays the events up to @at in date order. G_MAXINT64 means all. The record has already checked
+ * that each is an act. */
 SafeguardProgress *safeguard_progress_new (const SafeguardProcedure *procedure,
                                            SafeguardRecord *record,
                                            const SafeguardParties *parties,
@@ -103,8 +102,8 @@ gboolean safeguard_act_rule_continues (const SafeguardActRule *act,
 /* Whether @moment had happened by @at: a day counts from its first instant. */
 gboolean safeguard_progress_has_happened (const SafeguardMoment *moment, gint64 at);
 
-/* Where escalation leads from where the matter stands: the first stage that is not optional and
- * whose condition is not known to fail; NO_STAGE if there is none. */
+/* The stage that escalation leads to: the first that is neither optional nor ruled out, or
+ * NO_STAGE. */
 int safeguard_progress_find_next_stage (const SafeguardProgress *self,
                                         const SafeguardProcedure *procedure,
                                         const SafeguardParties *parties);
@@ -115,8 +114,7 @@ int safeguard_procedure_guess_stage (const SafeguardProcedure *procedure,
                                      gboolean *has_failed);
 /* The stage that the `to` of an escalation means, by its name or by such words; or NO_STAGE. */
 int safeguard_procedure_read_stage (const SafeguardProcedure *procedure, const char *name);
-/* Whether every act (or one, as the rule says) that comes before has happened; else @missing gets
- * one that has not. */
+/* Whether the required earlier acts have happened. If not, @missing gets one of them. */
 gboolean safeguard_progress_is_in_order (const SafeguardProgress *self,
                                          const SafeguardActRule *act,
                                          guint *missing);

@@ -16,7 +16,7 @@ SafeguardNextStep *safeguard_next_step_new (const SafeguardProcedure *procedure,
                                             SafeguardDayNumber day,
                                             SafeguardStepAnswer answer);
 void safeguard_next_step_write (gpointer step, SafeguardJson *builder);
-/* Adds a SafeguardNextStep for each that may be taken on @day from where the matter stands. */
+/* Adds a SafeguardNextStep for each act that is possible on @day. */
 void safeguard_progress_add_next (const SafeguardProgress *self,
                                   const SafeguardProcedure *procedure,
                                   const SafeguardParties *parties,

@@ -5,17 +5,17 @@
 
 #include <safeguard/safeguard.h>
 
-/* Of a number of days; -1 where there is none. */
+/* Statistics in days. Each is -1 if there are no values. */
 typedef struct
 {
   int shortest;
-  double median; /* half way between the two in the middle of an even number */
+  double median; /* for an even count, the mean of the middle two */
   int longest;
 } SafeguardSpread;
 
 /* @days holds ints in any order, and is sorted. */
 SafeguardSpread safeguard_spread_of (GArray *days);
-/* Null for -1; half a day is no whole number, and a whole number is written as one. */
+/* Writes null for -1, and an integer unless there is half a day. */
 void safeguard_statistics_write_days (SafeguardJson *builder, const char *name, double days);
 
 /* @days holds an int for each stay that is over, in any order; it is sorted. */

@@ -3,7 +3,7 @@
 
 #include "safeguard-node-private.h"
 
-/* What an event is made of, all of it copied. The texts are UTF-8; what is not known is NULL. */
+/* The parts of an event, which are all copied. Strings are UTF-8, or NULL if unknown. */
 typedef struct
 {
   const char *type;
@@ -11,19 +11,19 @@ typedef struct
   const char *id;
   GDateTime *recorded;
   const char *by;
-  const char *payload;     /* as JSON text, ... */
-  SafeguardDocument *read; /* ... or read: a map, written as text when somebody asks for that */
+  const char *payload;     /* as JSON text */
+  SafeguardDocument *read; /* or as a parsed map, which becomes text on demand */
 } SafeguardEventParts;
 
-/* NULL with an error if the type is no id, or nothing is computed so far away. */
+/* Returns NULL with an error if the type is not an id, or the date is out of range. */
 SafeguardEvent *safeguard_event_make (const SafeguardEventParts *parts, GError **error);
-/* The same of a moment as it was written; NULL: it was read before, and stands in @parts. */
+/* The same with the time as text. If that is NULL, the time in @parts is used. */
 SafeguardEvent *
 safeguard_event_make_at (const SafeguardEventParts *parts, const char *when, GError **error);
-/* What else belongs to the event; an empty map if nothing does. NULL with an error if it is no
- * JSON. Errors call it "payload". (transfer full) */
+/* Parses the event's other fields, which may be an empty map. Returns NULL with an error, whose
+ * source is "payload", if they are not JSON. (transfer full) */
 SafeguardDocument *safeguard_event_read_payload (SafeguardEvent *self, GError **error);
-/* The same for who asks more than once: it is read once, and kept. Borrowed. */
+/* The same, but cached. Borrowed. */
 const SafeguardNode *safeguard_event_peek_payload (SafeguardEvent *self, GError **error);
 /* One text of the payload; NULL without it. Borrowed. */
 const char *safeguard_event_peek_particular (SafeguardEvent *self, const char *name);

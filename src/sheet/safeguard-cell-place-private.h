@@ -3,7 +3,7 @@
 
 #include <glib.h>
 
-/* Where something stands in somebody's files. The texts are borrowed. */
+/* A position in a user's files. The strings are borrowed. */
 typedef struct
 {
   const char *file;

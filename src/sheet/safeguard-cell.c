@@ -5,8 +5,7 @@
 
 /* --- texts */
 
-/* Blanks that g_ascii_isspace() does not know: the one that does not break a line, one of no width,
- * and a mark of byte order within the text. */
+/* Spaces that g_ascii_isspace() misses: non-breaking, zero-width and a stray byte order mark. */
 static const char *const blanks[] = {"\302\240", "\342\200\213", "\357\273\277"};
 
 static gsize
@@ -57,8 +56,7 @@ is_one_of (const SafeguardCell *self, const char *const *words)
   return FALSE;
 }
 
-/* What databases, pandas and people write where there is nothing; #N/A is a search that found none.
- */
+/* How databases, pandas and people write a missing value. #N/A is a failed lookup. */
 static const char *const nothings[]
     = {"#N/A", "NULL", "<NULL>", "(null)", "N/A", "NaN", "NaT", "<NA>", "None", "-", "--", NULL};
 static const char *const errors[]
@@ -85,7 +83,7 @@ safeguard_cell_read (const char *field)
       self.text++;
       self.length--;
     }
-  /* Most cells begin with a figure, and say something. */
+  /* Most cells start with a digit, and need no more checks. */
   if (self.length == 0 || g_ascii_isdigit (self.text[0]))
     return self;
   if (is_one_of (&self, nothings))
@@ -248,7 +246,7 @@ safeguard_cell_find_day_0 (gboolean from_1904)
 {
   SafeguardDayNumber day = 0;
 
-  /* 1 January 1900 is 1, and they believe in a 29 February 1900. */
+  /* 1 January 1900 is day 1, and spreadsheets wrongly count 29 February 1900. */
   if (from_1904)
     safeguard_day_number_from_ymd (1904, 1, 1, &day);
   else
@@ -257,7 +255,7 @@ safeguard_cell_find_day_0 (gboolean from_1904)
   return day;
 }
 
-/* Numbers and what stands between them: "2023-09-11", "11/09/2023", "9/11/23". */
+/* A numeric date, such as "2023-09-11", "11/09/2023" or "9/11/23". */
 typedef struct
 {
   guint numbers[3];
@@ -325,7 +323,7 @@ read_date (const char *text, gsize length, gboolean month_first, SafeguardDayNum
   return safeguard_day_number_parse (written, NULL, out, NULL);
 }
 
-/* Where a time of day begins behind a day; @length if none does. */
+/* The start of any time after a date, or otherwise @length. */
 static gsize
 find_time (const char *text, gsize length)
 {
@@ -403,7 +401,7 @@ is_time (const char *text, gsize length)
   return hour <= 24;
 }
 
-/* Of a date in XML with a time zone: "2023-09-11Z", "2023-09-11+01:00". */
+/* The length of an XML date without its zone, as in "2023-09-11Z" or "2023-09-11+01:00". */
 static gsize
 measure_day_of_zone (const char *text, gsize length)
 {
@@ -438,7 +436,7 @@ read_day_and_time (const char *text, gsize length, gboolean month_first, Safegua
   return TRUE;
 }
 
-/* Without the name of the zone in which days are counted anyway. */
+/* Leaves out the name of London's zone, which is the default. */
 static gsize
 measure_without_london (const char *text, gsize length)
 {
@@ -452,7 +450,7 @@ measure_without_london (const char *text, gsize length)
   return length;
 }
 
-/* Java has the year behind the time: "Mon Sep 11 00:00:00 BST 2023". */
+/* Java puts the year after the time: "Mon Sep 11 00:00:00 BST 2023". */
 static gboolean
 read_year_last (const char *text, gsize length, gsize time, SafeguardDayNumber *out)
 {
@@ -495,7 +493,7 @@ safeguard_cell_read_number_of_day (const char *text,
       || (length > n && count_digits (text + n + 1, length - n - 1) != length - n - 1))
     return FALSE;
   *out = day_0 + (SafeguardDayNumber)g_ascii_strtoull (text, NULL, 10);
-  /* A midnight that was calculated may lie a moment before itself. */
+  /* Rounding can put a calculated midnight just before midnight. */
   if (length > n + 5 && memcmp (text + n, ".99999", 6) == 0)
     (*out)++;
 

@@ -3,13 +3,14 @@
 
 #include "safeguard-moment-private.h"
 
-/* Days of a column whose owner says how they are written. */
+/* Reads dates in a format that the user gives. */
 
-/* Whether @format is one: D, DD, M, MM, MMM, YY and YYYY, once each, and what divides them. */
+/* Whether @format is valid. It has one each of D or DD, M, MM or MMM, and YY or YYYY, with
+ * separators. */
 gboolean safeguard_date_format_check (const char *format);
 /* FALSE if @text is not written in that order, or is no day. */
 gboolean safeguard_date_format_read (const char *format, const char *text, SafeguardDayNumber *day);
-/* How many of @texts are written so. */
+/* How many of @texts match the format. */
 guint safeguard_date_format_count (const char *format, const GPtrArray *texts);
 /* The format that fits most of @texts, and how many they are; @other gets one that fits as many.
  * NULL if none fits any. */

@@ -5,9 +5,9 @@
 
 #include <string.h>
 
-/* Days as banks, finance systems and spreadsheets write them. The format says in which order day,
- * month and year stand, and whether the month has letters: 01/02/2024 is what it says. Noughts in
- * front, what divides the parts and a time behind them change nothing. */
+/* Dates from banks, finance systems and spreadsheets. The format gives the order of day, month and
+ * year, and whether the month is a word. Leading zeros, separators and a trailing time do not
+ * matter. */
 
 typedef enum
 {
@@ -24,7 +24,7 @@ divides (char c)
 
 /* --- formats */
 
-/* "MMM" at @format: which part it is of, and how many letters it has; 0: it is none. */
+/* Reads a part such as "MMM" at @format, and returns its length, or 0. */
 static guint
 read_part (const char *format, Part *part)
 {
@@ -101,8 +101,8 @@ read_month_name (const char **text, guint *month)
   return TRUE;
 }
 
-/* Two digits or four; but four alone where the year comes first, since "05-04-17" could be a day at
- * its beginning. Without anything between the parts each has as many digits as it has letters. */
+/* A year has two or four digits. It needs four if it comes first, because "05-04-17" could start
+ * with the day. Without separators, each part has as many digits as its format has letters. */
 static gboolean
 read_year (const char **text, guint letters, gboolean first, gboolean divided, guint *year)
 {
@@ -114,7 +114,7 @@ read_year (const char **text, guint letters, gboolean first, gboolean divided, g
   n = (guint)(*text - from);
   if (n == 3 || (n == 2 && letters == 4 && (first || !divided)))
     return FALSE;
-  /* No extract is of another century. */
+  /* Every extract is from this century. */
   *year += n == 2 ? 2000 : 0;
 
   return TRUE;
@@ -174,7 +174,7 @@ safeguard_date_format_read (const char *format, const char *text, SafeguardDayNu
 
 /* --- which format would fit */
 
-/* In the order in which people here are likely to mean them. */
+/* Most likely first, for the United Kingdom. */
 static const char *const usual[]
     = {"DD/MM/YYYY", "YYYY-MM-DD", "DD MMM YYYY", "MMM DD YYYY", "YYYY MMM DD",
        "MM/DD/YYYY", "DDMMYYYY",   "YYYYMMDD",    "DDMMMYYYY"};

@@ -4,28 +4,27 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-sheet-cells-private.h"
 
-/* Above what ten years of a busy account come to. */
+/* More than ten years of a busy account. */
 #define SAFEGUARD_EXTRACT_MAX_BYTES (256 * 1024 * 1024)
-/* Of a few bytes each there may be many more in it than can be held. Those at the end of a row that
- * are empty are not, as of a spreadsheet whose last column was given a format. */
+/* Fields can be tiny, so a file could have more than fit in memory. Empty fields at the end of a
+ * row are not stored, because formatting a distant column makes many. */
 #define SAFEGUARD_EXTRACT_MAX_FIELDS 20000000
 #define SAFEGUARD_EXTRACT_MAX_ROWS 5000000
 
-/* A text of rows and fields (CSV), as banks and finance systems write it out, or a sheet of a
- * workbook. A row that cannot be read says so and takes no other row with it. Immutable, unless it
- * is read on. */
+/* Rows and fields from a CSV file or a workbook's sheet. An unreadable row does not affect the
+ * others. It is immutable, unless it is read in batches. */
 typedef struct _SafeguardExtract SafeguardExtract;
 
 typedef struct
 {
-  guint line;        /* on which it begins, from 1 */
-  guint n_lines;     /* over which it goes: more than one where a quoted field does */
+  guint line;        /* its first line, from 1 */
+  guint n_lines;     /* more than 1 if a quoted field has line breaks */
   gsize below;       /* where the second of them begins in the text */
-  const char **held; /* the first n_held fields: all behind them are empty */
+  const char **held; /* the first n_held fields. The rest are empty */
   guint n_held;
   guint n_fields;
   const char *fault;  /* why it cannot be read; NULL: it can */
-  gboolean has_types; /* it is of a workbook */
+  gboolean has_types; /* it comes from a workbook */
 } SafeguardExtractRow;
 
 /* Valid UTF-8, borrowed from the extract; "" where the row has no such field. */
@@ -35,7 +34,7 @@ safeguard_extract_field (const SafeguardExtractRow *row, guint field)
   return field < row->n_held ? row->held[field] : "";
 }
 
-/* What the field is beside its text, which is for messages where it is a day. */
+/* The field's typed value. A date's text is only for messages. */
 static inline SafeguardCellValue
 safeguard_extract_value (const SafeguardExtractRow *row, guint field)
 {
@@ -43,30 +42,29 @@ safeguard_extract_value (const SafeguardExtractRow *row, guint field)
                         : (SafeguardCellValue){.type = SAFEGUARD_CELL_TYPE_TEXT};
 }
 
-/* @encoding is "UTF-8" or "WINDOWS-1252", and counts where the text does not show its own. NULL
- * with TOO_LARGE, or with NOT_UTF8 if it is no text but a workbook. */
+/* @encoding is "UTF-8" or "WINDOWS-1252", and is used unless the text shows its own. Returns NULL
+ * with TOO_LARGE, or with NOT_UTF8 for a workbook. */
 SafeguardExtract *safeguard_extract_read (const char *name,
                                           const char *text,
                                           gsize length,
                                           const char *encoding,
                                           char delimiter,
                                           GError **error);
-/* The same of bytes that need not be copied, a few thousand rows at a time: what is read only once,
- * row by row, takes no more memory however long it is. */
+/* The same, without copying the bytes. It reads a few thousand rows at a time, so memory does not
+ * grow with the file. */
 SafeguardExtract *safeguard_extract_read_part (
     const char *name, GBytes *bytes, const char *encoding, char delimiter, GError **error);
 /* The rows of what safeguard_workbook_read_sheet() gave: all, or a few thousand at a time. NULL
  * with TOO_LARGE. */
 SafeguardExtract *
 safeguard_extract_read_sheet (const char *name, GBytes *cells, gboolean in_parts, GError **error);
-/* The rows that come next, in place of those that it holds; none are left when it has no rows.
- * FALSE with TOO_LARGE. */
+/* Replaces the rows with the next batch, which is empty at the end. Fails with TOO_LARGE. */
 gboolean safeguard_extract_read_on (SafeguardExtract *self, GError **error);
-/* Holds the first rows again. */
+/* Goes back to the first batch. */
 gboolean safeguard_extract_start_again (SafeguardExtract *self, GError **error);
-/* Of a sheet its packed cells, among which each text stands as it is. */
+/* For a sheet, this is its packed cells, which contain each text unchanged. */
 const char *safeguard_extract_get_text (const SafeguardExtract *self, gsize *length);
-/* How far it has come in its text, in bytes. */
+/* The number of bytes read so far. */
 gsize safeguard_extract_get_read (const SafeguardExtract *self);
 /* The same text, divided by another delimiter. Not for a sheet. */
 SafeguardExtract *
@@ -80,15 +78,15 @@ const char *safeguard_extract_get_name (const SafeguardExtract *self);
 guint safeguard_extract_get_n_rows (const SafeguardExtract *self);
 const SafeguardExtractRow *safeguard_extract_get_row (const SafeguardExtract *self, guint row);
 
-/* Whether it is a workbook that was saved with a password, ... */
+/* Whether the file is a workbook with a password. */
 gboolean safeguard_extract_is_encrypted (const char *text, gsize length);
-/* ... and what is said of one. */
+/* Sets the error for such a workbook. */
 void safeguard_extract_refuse_encrypted (const char *name, GError **error);
 
-/* The text of an extract, in UTF-8 but for single bytes of Windows-1252. Where that is so already,
- * it is no copy. NULL with NOT_UTF8 if it is a workbook. (transfer full) */
+/* Converts an extract to UTF-8, except for stray Windows-1252 bytes. It copies only if necessary.
+ * Returns NULL with NOT_UTF8 for a workbook. (transfer full) */
 GBytes *
 safeguard_extract_decode (const char *name, GBytes *bytes, const char *encoding, GError **error);
-/* Without the NUL characters with which reports fill up what is shorter than its column. What is no
- * UTF-8 is read as Windows-1252: a wrong accent costs less than a lost row. (transfer full) */
+/* Removes the NULs that reports use as padding. Invalid UTF-8 is read as Windows-1252, because a
+ * wrong accent is better than a lost row. (transfer full) */
 char *safeguard_extract_mend (const char *text, gsize length);

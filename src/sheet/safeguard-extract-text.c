@@ -6,10 +6,9 @@
 #include <errno.h>
 #include <string.h>
 
-/* From the bytes of a file, as its owner saved it, to text. What the file shows of itself counts
- * before what is said of it. */
+/* Decodes a file. Evidence in the file takes priority over a stated encoding. */
 
-/* How files begin that are no text, whatever their name is. */
+/* Signatures of files that are not text, whatever their names. */
 static const struct
 {
   const char *bytes;
@@ -74,7 +73,7 @@ is_text (const char *name, const char *text, gsize length, GError **error)
   return FALSE;
 }
 
-/* One bad byte, or pair of them, becomes the character that stands for what cannot be read. */
+/* An invalid byte or pair becomes U+FFFD. */
 static GBytes *
 convert (const char *text, gsize length, const char *encoding)
 {
@@ -104,8 +103,8 @@ convert (const char *text, gsize length, const char *encoding)
   return g_string_free_to_bytes (out);
 }
 
-/* Without an encoding that is said or shown: UTF-8, or Windows-1252 where it can be nothing else.
- * What has some of both is left as it is, and each character is read by itself. */
+/* With no known encoding, uses UTF-8, or Windows-1252 if nothing else fits. A mixture is left for
+ * decoding one character at a time. */
 static GBytes *
 decode_plain (const char *name, GBytes *bytes)
 {
@@ -134,7 +133,7 @@ safeguard_extract_decode (const char *name, GBytes *bytes, const char *encoding,
     return g_bytes_new_from_bytes (bytes, mark, length - mark);
   if (shown == NULL && strcmp (encoding, "UTF-8") == 0)
     return decode_plain (name, bytes);
-  /* No text of Windows-1252 with a letter beyond ASCII in it happens to be UTF-8. */
+  /* In practice, non-ASCII text in Windows-1252 is never valid UTF-8. */
   if (shown == NULL && g_utf8_validate (text, (gssize)length, NULL))
     return g_bytes_ref (bytes);
   if (shown != NULL && ((guint8)*text == 0xff || (guint8)*text == 0xfe))

@@ -3,28 +3,27 @@
 
 #include "safeguard-extract-private.h"
 
-/* Where a table begins in a text, and how its columns are divided. Which names it should have is
- * known to whoever reads it. */
+/* Finds a table's heading row and delimiter. The caller recognises the headings. */
 
-/* Above the names may stand a title, an account and its period. */
+/* A title, an account and a period may come above the headings. */
 #define SAFEGUARD_HEADING_MAX_ABOVE 100
 /* No row can fit better. */
 #define SAFEGUARD_HEADING_FITS_WHOLLY G_MAXUINT
 
-/* How well a row fits as that of the names; 0: it is not. */
+/* Scores a row as the heading row. 0 means that it is not. */
 typedef guint (*SafeguardHeadingFit) (const SafeguardExtractRow *row, gpointer data);
 
-/* The place of the first row from @from on that fits, or of one directly below it that fits better:
- * above the names may stand what several of them have in common. -1: there is none. @fit has been
- * asked of that row last. */
+/* The index of the first row at or after @from that fits, or -1. A better row directly below wins,
+ * because headings can be grouped. @fit is called last for the chosen row. */
 int safeguard_heading_find (const SafeguardExtract *extract,
                             guint from,
                             SafeguardHeadingFit fit,
                             gpointer data);
 
-/* How much of the table is found in the text if it is divided so; 0: nothing. */
+/* Scores a delimiter by how much of the table it finds, or 0. */
 typedef guint (*SafeguardDelimiterFit) (const SafeguardExtract *extract, gpointer data);
 
-/* Of comma, semicolon, tab and bar the first that fits best; '\0' if none fits. */
+/* The best of comma, semicolon, tab and bar, preferring them in that order. Returns '\0' if none
+ * fits. */
 char
 safeguard_delimiter_find (const char *text, gsize length, SafeguardDelimiterFit fit, gpointer data);

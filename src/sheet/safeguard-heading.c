@@ -43,7 +43,7 @@ safeguard_delimiter_find (const char *text, gsize length, SafeguardDelimiterFit 
 
   for (const char *c = delimiters; *c != '\0'; c++)
     {
-      /* What keeps a text from being read is told when it is read for good. */
+      /* The real read will report any error. */
       g_autoptr (SafeguardExtract) extract
           = safeguard_extract_read ("", text, length, "UTF-8", *c, NULL);
       guint n = extract != NULL ? fit (extract, data) : 0;

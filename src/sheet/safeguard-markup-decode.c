@@ -5,7 +5,7 @@
 
 #include "safeguard-encoding-private.h"
 
-/* The encoding of an XML: a declaration in its first line names it. */
+/* Finds an XML file's encoding from its declaration. */
 
 /* The declaration is shorter. */
 #define START 1024
@@ -23,8 +23,8 @@ find_declared (const char *start, gsize length)
              : NULL;
 }
 
-/* An encoding of Unicode that no 8 bits show is none that the text has: programs declare UTF-16
- * because they hold the text so, and save it as UTF-8. */
+/* Programs often declare UTF-16, which they use in memory, but save UTF-8. So a Unicode encoding
+ * counts only if the bytes show it. */
 static gboolean
 is_unicode (const char *encoding)
 {
@@ -38,7 +38,7 @@ is_unicode (const char *encoding)
   return FALSE;
 }
 
-/* What the bytes show counts before what the declaration says. NULL for UTF-8. (transfer full) */
+/* The bytes take priority over the declaration. Returns NULL for UTF-8. (transfer full) */
 static char *
 find_encoding (const char *start, gsize length)
 {
@@ -56,7 +56,7 @@ find_encoding (const char *start, gsize length)
   return declared == NULL || is_unicode (declared) ? NULL : g_steal_pointer (&declared);
 }
 
-/* GLib takes a mark of byte order for a letter. */
+/* GLib treats a byte order mark as text. */
 static gsize
 measure_mark (const char *start, gsize length)
 {

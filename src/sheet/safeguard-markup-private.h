@@ -3,12 +3,11 @@
 
 #include <gio/gio.h>
 
-/* XML, whatever its encoding: its elements and their text, one after another. Nothing of it is
- * kept. */
+/* A streaming XML reader for any encoding. */
 
-/* A census nests seven of them. */
+/* A census is seven elements deep. */
 #define SAFEGUARD_MARKUP_MAX_DEPTH 256
-/* Without a tag between: one text, one tag with its attributes, or one comment. */
+/* The longest text, tag or comment. */
 #define SAFEGUARD_MARKUP_MAX_PIECE (10 * 1024 * 1024)
 
 typedef struct _SafeguardMarkup SafeguardMarkup;
@@ -19,8 +18,8 @@ typedef struct
   const char **names, **values;
 } SafeguardAttributes;
 
-/* Who reads it. Names come without the prefix of their namespace, and the text of an element may
- * come in pieces. All but the first may be NULL. */
+/* The callbacks, of which only the first is required. Names have no namespace prefix, and an
+ * element's text may come in pieces. */
 typedef struct
 {
   void (*begin) (SafeguardMarkup *self, const char *name, SafeguardAttributes attributes);
@@ -29,7 +28,7 @@ typedef struct
   void (*watch) (SafeguardMarkup *self, gsize read); /* so many bytes more */
 } SafeguardMarkupReader;
 
-/* Stands at the head of what the reader keeps, and is cleared but for these two. */
+/* The first member of a reader's state. Set the first two fields, and zero the rest. */
 struct _SafeguardMarkup
 {
   const SafeguardMarkupReader *reader;
@@ -38,7 +37,7 @@ struct _SafeguardMarkup
   guint uncounted; /* lines that GLib does not count */
   guint depth;     /* of the element that is open; that of the root is 1 */
   gboolean ended;  /* the root has */
-  gsize n_open;    /* bytes of the text, tag or comment that has not come to its end */
+  gsize n_open;    /* bytes of the unfinished text, tag or comment */
   GError *error;
 };
 
@@ -48,7 +47,7 @@ gboolean safeguard_markup_read (SafeguardMarkup *self, GInputStream *stream, GEr
 
 /* --- for the reader */
 
-/* Where the tag ends that begins or ends an element. */
+/* The line on which the current tag ends. */
 guint safeguard_markup_get_line (const SafeguardMarkup *self);
 /* Ends it with an error. (transfer full) */
 void safeguard_markup_stop (SafeguardMarkup *self, GError *error);

@@ -10,11 +10,11 @@
 
 #define CHUNK (256 * 1024)
 
-/* GLib's reader knows no declarations, encodings and namespaces. The first are refused, the second
- * have been converted, and of the third only the names count. */
+/* GLib's parser does not handle declarations, encodings or namespaces. We reject declarations,
+ * convert the encoding first and ignore namespaces. */
 
 static void
-refuse_at (SafeguardMarkup *self, guint line, SafeguardError code, const char *message)
+reject_at (SafeguardMarkup *self, guint line, SafeguardError code, const char *message)
 {
   SafeguardPlace place = {self->name, line, 0, NULL};
   GError *error = NULL;
@@ -26,22 +26,22 @@ refuse_at (SafeguardMarkup *self, guint line, SafeguardError code, const char *m
 }
 
 static void
-refuse (SafeguardMarkup *self, SafeguardError code, const char *message)
+reject (SafeguardMarkup *self, SafeguardError code, const char *message)
 {
-  refuse_at (self, safeguard_markup_get_line (self), code, message);
+  reject_at (self, safeguard_markup_get_line (self), code, message);
 }
 
 static void
-refuse_malformed (SafeguardMarkup *self)
+reject_malformed (SafeguardMarkup *self)
 {
-  refuse (self, SAFEGUARD_ERROR_MALFORMED_TEXT,
+  reject (self, SAFEGUARD_ERROR_MALFORMED_TEXT,
           "the XML is incomplete, or an element is not closed");
 }
 
 static void
-refuse_character (SafeguardMarkup *self)
+reject_character (SafeguardMarkup *self)
 {
-  refuse (
+  reject (
       self, SAFEGUARD_ERROR_NOT_UTF8,
       "a character is not valid in the XML's encoding, which is UTF-8 unless it declares another");
 }
@@ -54,7 +54,7 @@ without_prefix (const char *name)
   return colon != NULL ? colon + 1 : name;
 }
 
-/* What GLib has to be told for it to stop. */
+/* Gives GLib an error, so that it stops. */
 static void
 pass_error (const SafeguardMarkup *self, GError **error)
 {
@@ -74,9 +74,9 @@ on_begin (GMarkupParseContext *context,
 
   self->n_open = 0;
   if (self->ended)
-    refuse_malformed (self);
+    reject_malformed (self);
   else if (++self->depth > SAFEGUARD_MARKUP_MAX_DEPTH)
-    refuse (self, SAFEGUARD_ERROR_TOO_DEEP,
+    reject (self, SAFEGUARD_ERROR_TOO_DEEP,
             "elements are nested more than " G_STRINGIFY (SAFEGUARD_MARKUP_MAX_DEPTH) " deep");
   else
     self->reader->begin (self, without_prefix (name), (SafeguardAttributes){names, values});
@@ -106,8 +106,7 @@ on_end (GMarkupParseContext *context, const char *name, gpointer data, GError **
   pass_error (self, error);
 }
 
-/* Neither a return nor a workbook has declarations of its own; entities can only be meant to do
- * harm. */
+/* Returns and workbooks never have declarations, so any entities are malicious. */
 static void
 on_other (
     GMarkupParseContext *context, const char *text, gsize length, gpointer data, GError **error)
@@ -120,14 +119,14 @@ on_other (
     return;
   for (gsize i = 0; i < length; i++)
     line -= text[i] == '\n';
-  refuse_at (self, line, SAFEGUARD_ERROR_WRONG_VALUE,
+  reject_at (self, line, SAFEGUARD_ERROR_WRONG_VALUE,
              "the XML has a document type declaration (DOCTYPE), which is not allowed");
   pass_error (self, error);
 }
 
 /* --- the whole */
 
-/* GLib counts a line as soon as it comes to its end, and none that ends where it is given more. */
+/* GLib counts a line as soon as it reaches its end, but misses one that ends between two chunks. */
 guint
 safeguard_markup_get_line (const SafeguardMarkup *self)
 {
@@ -166,9 +165,9 @@ parse (SafeguardMarkup *self, const char *text, gsize length)
   self->n_open += length;
   self->uncounted += text[0] == '\n';
   if (!g_markup_parse_context_parse (self->context, text, (gssize)length, &found))
-    refuse_malformed (self);
+    reject_malformed (self);
   else if (self->n_open > SAFEGUARD_MARKUP_MAX_PIECE)
-    refuse (self, SAFEGUARD_ERROR_TOO_LARGE,
+    reject (self, SAFEGUARD_ERROR_TOO_LARGE,
             "a tag, comment or piece of text is larger than 10 MiB");
 
   return self->error == NULL;
@@ -190,8 +189,8 @@ skip_ascii (const char *text, const char *end)
   return text;
 }
 
-/* How much of the text is whole characters of UTF-8. GLib's reader may only be given those: of a
- * name that has others it complains twice, which is an error of the program. */
+/* The length of the valid UTF-8. GLib's parser must get nothing else, because an invalid name makes
+ * it set its error twice. */
 static gsize
 measure_whole (const char *text, gsize length, gboolean *good)
 {
@@ -209,8 +208,8 @@ measure_whole (const char *text, gsize length, gboolean *good)
   return (gsize)(end - text);
 }
 
-/* A byte that is of no character in UTF-8 is one of Windows-1252: a wrong accent costs less than a
- * return that is refused. Returns how much was read; what is left begins a character. */
+/* Reads invalid UTF-8 as Windows-1252, because a wrong accent is better than a rejected return.
+ * Returns the bytes used. Any remainder is an incomplete character. */
 static gsize
 parse_mending (SafeguardMarkup *self, const char *text, gsize length)
 {
@@ -226,7 +225,7 @@ parse_mending (SafeguardMarkup *self, const char *text, gsize length)
       if (good)
         return at;
       if (text[at] == '\0')
-        refuse_malformed (self);
+        reject_malformed (self);
       else
         parse (self, character,
                (gsize)g_unichar_to_utf8 (safeguard_encoding_windows_1252 ((guint8)text[at]),
@@ -240,7 +239,7 @@ static void
 read_all (SafeguardMarkup *self, GInputStream *stream)
 {
   g_autofree char *chunk = g_malloc (CHUNK);
-  gsize kept = 0; /* of a character whose other bytes come next */
+  gsize kept = 0; /* bytes of an incomplete character */
   gssize n;
 
   while ((n = g_input_stream_read (stream, chunk + kept, CHUNK - kept, NULL, &self->error)) > 0)
@@ -258,9 +257,9 @@ read_all (SafeguardMarkup *self, GInputStream *stream)
         return;
     }
   if (n == 0 && kept > 0)
-    refuse_character (self);
+    reject_character (self);
   else if (n == 0 && (!g_markup_parse_context_end_parse (self->context, NULL) || !self->ended))
-    refuse_malformed (self);
+    reject_malformed (self);
 }
 
 gboolean
@@ -273,12 +272,12 @@ safeguard_markup_read (SafeguardMarkup *self, GInputStream *stream, GError **err
     return FALSE;
   self->context = g_markup_parse_context_new (&parser, G_MARKUP_TREAT_CDATA_AS_TEXT, self, NULL);
   read_all (self, text);
-  /* A byte that is of no character in the encoding from which the text is converted. */
+  /* A byte that is invalid in the source encoding. */
   if (g_error_matches (self->error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA)
       || g_error_matches (self->error, G_IO_ERROR, G_IO_ERROR_PARTIAL_INPUT))
     {
       g_clear_error (&self->error);
-      refuse_character (self);
+      reject_character (self);
     }
   g_markup_parse_context_free (self->context);
   if (self->error == NULL)

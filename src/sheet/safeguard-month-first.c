@@ -9,7 +9,7 @@ typedef struct
   guint day_first, month_first;
 } Evidence;
 
-/* Whether the text may have such a day anywhere, which few do: "/28/" behind a number. */
+/* A quick check for text such as "/28/" after a number, which few files have. */
 static gboolean
 may_have_any (const char *text, gsize length)
 {

@@ -6,9 +6,8 @@
 
 #include "safeguard-cell-private.h"
 
-/* A cell is a byte for its type, the day and the seconds if it has them, and a text that ends in
- * NUL. That of a day is left empty where it is the usual one, and is made when its row is read.
- * These two are a byte alone: */
+/* A cell has a type byte, any date and seconds, and a NUL-terminated text. A date's usual text is
+ * omitted, and made when its row is read. These two are single bytes: */
 enum
 {
   EMPTY = SAFEGUARD_CELL_TYPE_UNREADABLE + 1,
@@ -18,7 +17,7 @@ enum
 #define DAY_LENGTH (sizeof "2025-04-24" - 1)
 #define MOMENT_LENGTH (sizeof "2025-04-24T14:30:00" - 1)
 
-/* What stands before the type and the text of a day that was read. */
+/* Stored before the type and text of a date that has been read. */
 typedef struct
 {
   SafeguardDayNumber day;

@@ -11,8 +11,8 @@ typedef enum
   SAFEGUARD_MONEY_OUT,
 } SafeguardMoney;
 
-/* An amount: in pence, below nothing where it has a minus or brackets, and what CR or DR beside it
- * say. */
+/* An amount in pence, which is negative for a minus or brackets, and the direction from any CR or
+ * DR. */
 typedef struct
 {
   gint64 pence;

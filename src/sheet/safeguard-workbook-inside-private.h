@@ -8,7 +8,7 @@
 
 /* For the readers of the parts of a workbook. */
 
-/* What stands in a cell with a formula and no value. */
+/* The text for a formula with no saved value. */
 #define SAFEGUARD_WORKBOOK_NOT_CALCULATED "="
 
 /* Adds the sheets of an OpenDocument spreadsheet. */
@@ -23,8 +23,8 @@ gboolean safeguard_workbook_read_part (SafeguardWorkbook *self,
                                        const char *part,
                                        SafeguardMarkup *markup,
                                        GError **error);
-/* The text of a cell, which may come in pieces of several looks; how it is pronounced (rPh) is no
- * part of it. Stands at the head of what the reader of cells keeps. */
+/* A cell's text, which may come in differently formatted pieces. Phonetic hints (rPh) are left out.
+ * This is the first member of a cell reader's state. */
 typedef struct
 {
   SafeguardMarkup markup;
@@ -42,8 +42,8 @@ void safeguard_cell_text_begin (SafeguardCellText *self,
 void safeguard_cell_text_add (SafeguardMarkup *markup, const char *text, gsize length);
 void safeguard_cell_text_end (SafeguardCellText *self, const char *name);
 
-/* Counts what the cells of all sheets come to, in bytes: a text that many share is one in the zip,
- * and a part that is many sheets too. FALSE if it is more than SAFEGUARD_WORKBOOK_MAX_BYTES. */
+/* Adds to the total bytes of all cells. This can far exceed the zip, because texts and sheets can
+ * be shared. Returns FALSE above SAFEGUARD_WORKBOOK_MAX_BYTES. */
 gboolean safeguard_workbook_count (SafeguardWorkbook *self, gsize said);
 /* NULL if there is none of that number. */
 const char *safeguard_workbook_get_text (const SafeguardWorkbook *self, guint64 number);

@@ -7,7 +7,7 @@
 #include "safeguard-error-private.h"
 #include "safeguard-opendocument-styles-private.h"
 
-/* The sheets of an OpenDocument spreadsheet (.ods), which stand in one part. */
+/* Reads an OpenDocument spreadsheet (.ods), whose sheets are all in one part. */
 
 /* Bytes that a row counts for, though it may be empty. */
 #define ROW 12
@@ -19,10 +19,10 @@ typedef struct
   GPtrArray *sheets; /* of SafeguardSheet */
   char *name;        /* of the table that is open */
   GString *cells, *row, *text;
-  char *value; /* of the cell, where its text only shows it; or NULL */
+  char *value;                                    /* the cell's underlying value, or NULL */
   void (*add) (GString *cells, const char *text); /* as is right for its type */
-  guint64 rows, columns;   /* that are empty, and stand before what comes next */
-  guint64 row_is, cell_is; /* so many times: what repeats is written once */
+  guint64 rows, columns;                          /* pending empty ones */
+  guint64 row_is, cell_is;                        /* repeat counts */
   guint64 n_cells;
   guint aside; /* elements that are open within a comment on the cell */
   gboolean in_cell, is_formula, is_percentage, is_boolean, has_formula;
@@ -36,7 +36,7 @@ typedef struct
 } Reading;
 
 static void
-refuse_size (Reading *self)
+reject_size (Reading *self)
 {
   GError *error = NULL;
 
@@ -47,7 +47,7 @@ refuse_size (Reading *self)
   safeguard_markup_stop (&self->markup, error);
 }
 
-/* FALSE, and the reading ends, if that is too much. */
+/* Stops reading and returns FALSE if the limit is exceeded. */
 static gboolean
 count (Reading *self, guint64 times, gsize bytes, guint64 cells)
 {
@@ -60,7 +60,7 @@ count (Reading *self, guint64 times, gsize bytes, guint64 cells)
           && safeguard_workbook_count (self->workbook, (gsize)(times * bytes)))
         return TRUE;
     }
-  refuse_size (self);
+  reject_size (self);
 
   return FALSE;
 }
@@ -317,7 +317,7 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
   /* An indent can show that a budget line is part of the line above. */
   else if (self->in_cell && self->styles != NULL && strcmp (name, "s") == 0 && self->text->len == 0)
     g_string_append_printf (self->text, "%*s", (int)MIN (read_times (attributes, ":c"), 16), "");
-  /* Of a text in several lines, or with several blanks, each is an element. */
+  /* Each line, and each run of spaces, is an element. */
   else if (self->in_cell
            && (strcmp (name, "s") == 0 || strcmp (name, "tab") == 0
                || strcmp (name, "line-break") == 0
@@ -333,7 +333,7 @@ on_text (SafeguardMarkup *markup, const char *text, gsize length)
 {
   const Reading *self = (const Reading *)markup;
 
-  /* What lies directly in the cell is how the file is laid out. */
+  /* Text directly inside a cell is only the file's indentation. */
   if (self->in_cell && self->aside == 0
       && (self->text->len > 0 || strspn (text, " \t\r\n") < length))
     g_string_append_len (self->text, text, (gssize)length);

@@ -18,9 +18,8 @@ typedef struct
   gpointer data;
 } SafeguardUnpacking;
 
-/* Takes @file, of the workbook @name. @unpacking outlives the stream, as the name does. It fails
- * with TOO_LARGE where nothing is left, with STOPPED, and with MALFORMED_TEXT where the zip is
- * damaged. */
+/* Takes @file, from the workbook @name. @unpacking and @name must outlive the stream. Reading can
+ * fail with TOO_LARGE, STOPPED, or MALFORMED_TEXT for a damaged zip. */
 GInputStream *
 safeguard_workbook_part_new (const char *name, zip_file_t *file, SafeguardUnpacking *unpacking);
 /* NULL if it is damaged. @bytes have to outlive it; zip_discard() ends it. */

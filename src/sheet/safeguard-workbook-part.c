@@ -11,7 +11,7 @@ typedef struct
   const char *name;
   zip_file_t *file;
   SafeguardUnpacking *unpacking;
-  gboolean is_over; /* whoever reads in pieces asks once more, and would get what comes behind */
+  gboolean is_over; /* stops a further read from going past the end */
 } SafeguardWorkbookPart;
 
 typedef GInputStreamClass SafeguardWorkbookPartClass;

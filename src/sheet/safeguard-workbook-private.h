@@ -6,9 +6,9 @@
 
 /* A workbook, of Excel (.xlsx) or OpenDocument (.ods), is a zip of parts in XML. */
 
-/* Above what the lists of any council come to. */
+/* Larger than any council's lists. */
 #define SAFEGUARD_WORKBOOK_MAX_BYTES (256 * 1024 * 1024)
-/* A cell far to the right takes a place for each that is left empty before it. */
+/* The empty cells to the left of a cell count too. */
 #define SAFEGUARD_WORKBOOK_MAX_CELLS 20000000
 /* Fonts, fills or OpenDocument styles. Later ones are ignored. Excel allows 65,490. */
 #define SAFEGUARD_WORKBOOK_MAX_STYLES 100000
@@ -28,7 +28,7 @@ typedef struct
 
 void safeguard_sheet_free (gpointer sheet);
 
-/* Is told how many bytes more of the file have been read. FALSE, with STOPPED, ends the reading. */
+/* Called with the number of new bytes read. Return FALSE with STOPPED to cancel. */
 typedef gboolean (*SafeguardWorkbookWatch) (gsize read, gpointer data, GError **error);
 
 /* Whether a file begins as a zip does. */
@@ -45,7 +45,7 @@ void safeguard_workbook_free (SafeguardWorkbook *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWorkbook, safeguard_workbook_free)
 /* SafeguardSheet, in the order of the tabs. */
 GPtrArray *safeguard_workbook_get_sheets (SafeguardWorkbook *self);
-/* From which it counts the days that it has as numbers. */
+/* The epoch of its serial dates. */
 SafeguardDayNumber safeguard_workbook_get_day_0 (const SafeguardWorkbook *self);
 /* Its cells, for safeguard_extract_read_sheet(). One that is shown as a day is a day or a moment,
  * with the text "2025-04-24" or "2025-04-24T14:30:00"; one that is shown as a percentage is that

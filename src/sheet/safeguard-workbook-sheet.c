@@ -18,7 +18,7 @@ typedef struct
   SafeguardCellText cell;
   SafeguardWorkbook *workbook;
   GString *cells;
-  guint row, column; /* where the packed cells have come to, from 1; column 0 begins a row */
+  guint row, column; /* the last packed position, from 1. Column 0 starts a row */
   guint at;          /* the column of the cell that is read */
   guint64 n_cells;
   char type; /* 'n' number, 's' shared text, 'd' date, 'b' Boolean, 'e' error or 't' text */
@@ -41,7 +41,7 @@ read_column (const char *place)
 }
 
 static void
-refuse_cells (Sheet *self)
+reject_cells (Sheet *self)
 {
   GError *error = NULL;
 
@@ -51,7 +51,7 @@ refuse_cells (Sheet *self)
   safeguard_markup_stop (&self->cell.markup, error);
 }
 
-/* Before it is written out. FALSE, and the reading ends, if that is too much. */
+/* Call this before adding a cell. It stops reading and returns FALSE if the limit is exceeded. */
 static gboolean
 count (Sheet *self, gsize bytes)
 {
@@ -140,8 +140,7 @@ begin_cell (Sheet *self, SafeguardAttributes attributes)
   g_string_truncate (self->cell.text, 0);
 }
 
-/* From 1927 to 2099. Any other number in a column that is shown as days is a number: a count of 4
- * is not 4 January 1900. */
+/* Only 1927 to 2099 count as dates, even in a date column. A count of 4 is not 4 January 1900. */
 #define FIRST_DAY 10000
 #define LAST_DAY 73050
 #define SECONDS 86400
@@ -159,7 +158,7 @@ read_day (const Sheet *self, SafeguardCellValue *out)
   if (*end != '\0' || !(value >= FIRST_DAY && value <= LAST_DAY))
     return FALSE;
 
-  /* A midnight that was calculated may lie a moment before itself. */
+  /* Rounding can put a calculated midnight just before midnight. */
   guint64 seconds = (guint64)(value * SECONDS + 0.9);
 
   *out = (SafeguardCellValue){
@@ -181,7 +180,7 @@ read_day (const Sheet *self, SafeguardCellValue *out)
   return TRUE;
 }
 
-/* XML cannot hold every character of a text: the end of a line in a heading is "_x000D_". */
+/* Decodes characters that XML cannot contain, such as "_x000D_" for a line break. */
 static void
 unescape (char *text)
 {
@@ -203,14 +202,14 @@ unescape (char *text)
     *to = '\0';
 }
 
-/* What the cell says: an id of many digits may be written as 1.2E+9. */
+/* The cell's text. A long id may be stored as 1.2E+9. */
 static char *
 say (const Sheet *self)
 {
   guint64 number;
   double value;
 
-  /* A formula of texts may come to an empty one. */
+  /* A text formula can give an empty string. */
   if (self->is_formula && strchr ("nbe", self->type) != NULL && self->cell.text->len == 0)
     return g_strdup (SAFEGUARD_WORKBOOK_NOT_CALCULATED);
   if (self->type == 'b' && self->cell.text->len > 0)
@@ -229,9 +228,9 @@ say (const Sheet *self)
   return g_strndup (self->cell.text->str, self->cell.text->len);
 }
 
-/* Without it the row would be another, or none. */
+/* A missing shared text is an error, because it would change or hide the row. */
 static void
-refuse_text (Sheet *self)
+reject_text (Sheet *self)
 {
   GError *error = NULL;
 
@@ -240,8 +239,8 @@ refuse_text (Sheet *self)
   safeguard_markup_stop (&self->cell.markup, error);
 }
 
-/* Adds the empty cells before one with a text of that length. FALSE, and the reading ends, if that
- * is too much. */
+/* Adds the empty cells before a text of that length. Stops reading and returns FALSE if the limit
+ * is exceeded. */
 static gboolean
 make_room (Sheet *self, gsize length)
 {
@@ -250,7 +249,7 @@ make_room (Sheet *self, gsize length)
   self->n_cells += self->at - self->column;
   if (self->n_cells > SAFEGUARD_WORKBOOK_MAX_CELLS)
     {
-      refuse_cells (self);
+      reject_cells (self);
       return FALSE;
     }
   for (guint column = self->column + 1; column < self->at; column++)
@@ -302,7 +301,7 @@ end_cell (Sheet *self)
   if (text != NULL)
     unescape (text);
   else if (self->cell.text->len > 0)
-    refuse_text (self);
+    reject_text (self);
   if (text == NULL || *text == '\0' || !make_room (self, strlen (text)))
     return;
   if (self->type == 'e' || (self->is_formula && self->cell.text->len == 0))

@@ -14,9 +14,9 @@ struct _SafeguardWorkbook
 {
   const char *name;
   zip_t *zip;
-  GHashTable *places; /* of the parts in the zip, from 1, by their names as make_name() has them */
+  GHashTable *places; /* from a make_name() name to the part's index, from 1 */
   SafeguardUnpacking unpacking;
-  gsize n_said; /* bytes that the cells came to so far */
+  gsize n_said; /* the total bytes of the cells so far */
   gboolean from_1904, is_formatted;
   GArray *styles;      /* of SafeguardCellStyle */
   GPtrArray *percents; /* the formats that those styles borrow */
@@ -95,8 +95,8 @@ safeguard_workbook_count (SafeguardWorkbook *self, gsize said)
 
 /* --- parts */
 
-/* Programs on .NET part the folders with a backslash, and capitals do not matter. (transfer full)
- */
+/* Normalises a part's name. .NET programs use backslashes, and case does not matter.
+ * (transfer full) */
 static char *
 make_name (const char *part)
 {
@@ -131,7 +131,7 @@ find_parts (SafeguardWorkbook *self)
 }
 
 static void
-refuse_damaged (const char *name, GError **error)
+reject_damaged (const char *name, GError **error)
 {
   SafeguardPlace place = {name, 0, 0, NULL};
 
@@ -153,26 +153,26 @@ safeguard_workbook_read_part (SafeguardWorkbook *self,
 
   if (file == NULL)
     {
-      refuse_damaged (self->name, error);
+      reject_damaged (self->name, error);
       return FALSE;
     }
   stream = safeguard_workbook_part_new (self->name, file, &self->unpacking);
   markup->name = self->name;
   if (safeguard_markup_read (markup, stream, &found))
     return TRUE;
-  /* Whatever else is wrong with a part, its user can only copy the workbook again. */
+  /* For any other error in a part, the only remedy is to copy the workbook again. */
   if (g_error_matches (found, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE)
       || g_error_matches (found, SAFEGUARD_ERROR, SAFEGUARD_ERROR_STOPPED))
     g_propagate_error (error, g_steal_pointer (&found));
   else
-    refuse_damaged (self->name, error);
+    reject_damaged (self->name, error);
 
   return FALSE;
 }
 
-/* --- what stands in all workbooks */
+/* --- the parts that every workbook has */
 
-/* Among the parts; no id has a blank. */
+/* A key among the parts that cannot clash, because no id has a space. */
 #define STYLES " styles"
 #define THEME " theme"
 
@@ -180,10 +180,10 @@ typedef struct
 {
   SafeguardMarkup markup;
   SafeguardWorkbook *workbook;
-  GHashTable *parts;  /* where they are, by their ids; the shared texts stand under "", ... */
-  char **first;       /* ... and the part with which a document begins here */
+  GHashTable *parts;  /* paths by id. The shared texts are under "" */
+  char **first;       /* the document's main part */
   const char *folder; /* from which the relations point, with its slash */
-  GHashTable *taken;  /* those that are sheets already: no program writes two of one */
+  GHashTable *taken;  /* parts already used as sheets. No program uses one twice */
 } Contents;
 
 /* What a relation points to, from the top of the zip. */
@@ -252,7 +252,7 @@ on_content (SafeguardMarkup *markup, const char *name, SafeguardAttributes attri
     {
       const char *from_1904 = safeguard_attributes_get (attributes, "date1904");
 
-      /* An extension of Excel has an element of this name too, which says nothing of it. */
+      /* An Excel extension has an element with the same name, but without this attribute. */
       if (from_1904 != NULL)
         self->workbook->from_1904 = strcmp (from_1904, "1") == 0 || strcmp (from_1904, "true") == 0;
     }
@@ -391,7 +391,7 @@ read_excel (SafeguardWorkbook *self, const char *first, GError **error)
                                            self->styles, error))
     return FALSE;
 
-  /* Some programs name it and write none, where no cell has a text. */
+  /* Some programs list the shared texts but omit the part if no cell has text. */
   return part == NULL || find_part (self, part) < 0
          || safeguard_workbook_read_part (self, part, &in_texts.cell.markup, error);
 }
@@ -415,7 +415,7 @@ read_opendocument (SafeguardWorkbook *self, GError **error)
   static const SafeguardMarkupReader reader = {on_manifest, NULL, NULL, NULL};
   Manifest manifest = {{.reader = &reader}, FALSE};
 
-  /* It is only asked for a password: without it the sheets tell what is wrong. */
+  /* The manifest is read only to detect a password. The sheets report any other error. */
   if (find_part (self, "META-INF/manifest.xml") >= 0)
     safeguard_workbook_read_part (self, "META-INF/manifest.xml", &manifest.markup, NULL);
   if (!manifest.is_encrypted)
@@ -441,15 +441,15 @@ read_contents (SafeguardWorkbook *self, GError **error)
   if (first == NULL)
     return FALSE;
 
-  /* Another kind of document is packed so too. */
+  /* Other kinds of document have the same structure. */
   return find_part (self, first) < 0 || !g_str_has_suffix (first, ".xml")
          || g_str_has_prefix (first, "word/") || g_str_has_prefix (first, "ppt/")
          || read_excel (self, first, error);
 }
 
-/* What a zip is that has no sheets, and how its tables can be read. */
+/* Says what a zip with no sheets is, and how to get its tables read. */
 static void
-refuse_other (const SafeguardWorkbook *self, GError **error)
+reject_other (const SafeguardWorkbook *self, GError **error)
 {
   static const struct
   {
@@ -477,7 +477,7 @@ refuse_other (const SafeguardWorkbook *self, GError **error)
 
 /* --- the whole */
 
-/* What a zip says of itself is no proof, but it is enough to refuse it at once. */
+/* A zip's stated size may be false, but is enough to reject it early. */
 static gboolean
 check_size (SafeguardWorkbook *self, GError **error)
 {
@@ -539,7 +539,7 @@ open_workbook (const char *name,
   self->zip = safeguard_zip_open (bytes);
   if (self->zip == NULL)
     {
-      refuse_damaged (name, error);
+      reject_damaged (name, error);
       return NULL;
     }
   find_parts (self);
@@ -547,7 +547,7 @@ open_workbook (const char *name,
     return NULL;
   if (self->sheets->len == 0)
     {
-      refuse_other (self, error);
+      reject_other (self, error);
       return NULL;
     }
 

@@ -3,7 +3,7 @@
 
 #include "safeguard-words-private.h"
 
-/* The lists as lexicon.py lays them out: constants, of which nothing is read at start. */
+/* The lists as constants from lexicon.py, so that nothing is parsed at start-up. */
 
 typedef struct
 {
@@ -12,7 +12,7 @@ typedef struct
   guint n;
 } SafeguardTexts;
 
-/* Numbers in groups: those of group N stand from from[N] up to from[N + 1]. */
+/* Groups of numbers. Group N runs from from[N] to from[N + 1]. */
 typedef struct
 {
   const guint32 *from;
@@ -35,7 +35,7 @@ typedef enum
   SAFEGUARD_CLASS_TALE,
   SAFEGUARD_CLASS_LONG_AGO,
   SAFEGUARD_CLASS_NO_CHILDREN,
-  SAFEGUARD_CLASS_THEN, /* what was denied before it is another matter */
+  SAFEGUARD_CLASS_THEN, /* ends the scope of an earlier denial */
   SAFEGUARD_CLASS_NUMBER,
   SAFEGUARD_CLASS_EARLIER, /* too long ago for the danger to be immediate */
   SAFEGUARD_CLASS_ONGOING, /* the danger has not ended */
@@ -55,8 +55,8 @@ enum
 enum
 {
   SAFEGUARD_FRAME_STRONG = 1,    /* no denial or doubt weakens it */
-  SAFEGUARD_FRAME_ASKS = 2,      /* its words doubt what they name */
-  SAFEGUARD_FRAME_ALONE = 4,     /* hardly anything else is in the text */
+  SAFEGUARD_FRAME_ASKS = 2,      /* its own words express doubt */
+  SAFEGUARD_FRAME_ALONE = 4,     /* counts only if the text has little else */
   SAFEGUARD_FRAME_DENIES = 8,    /* its words deny what they name */
   SAFEGUARD_FRAME_EXPLAINS = 16, /* its words put every mention of the meaning in doubt */
 };
@@ -100,14 +100,14 @@ typedef enum
 typedef struct
 {
   SafeguardTexts words, stems;    /* sorted */
-  SafeguardTexts typed, meant;    /* what is written for what; sorted by what is written */
-  SafeguardTexts kept;            /* words that are no slips; sorted */
+  SafeguardTexts typed, meant;    /* abbreviations and their meanings, sorted by abbreviation */
+  SafeguardTexts kept;            /* sorted words that are not typos */
   SafeguardTexts either, or_else; /* short words, sorted, and what else each may mean */
-  /* Of a word: how many more follow it, which, and the label of them all; and so on. */
+  /* For each word, repeated: how many words follow, those words, and the phrase's label. */
   SafeguardGroups members;
   SafeguardGroups labels;  /* of an element of a frame */
-  SafeguardGroups frames;  /* that begin with a label */
-  SafeguardGroups phrases; /* that have a stem, which is their longest */
+  SafeguardGroups frames;  /* by their first label */
+  SafeguardGroups phrases; /* by their longest stem */
   SafeguardGroups phrase_stems;
   const guint8 *element_flags;
   const guint16 *part_from; /* elements */
@@ -121,14 +121,14 @@ typedef struct
   const guint16 *pair_highs, *pair_lows; /* the halves of the sorted keys of the pairs */
   const SafeguardMeaning *meanings;
   guint n_classes, n_frames;
-  guint n_meanings; /* one more stands for what is ordinary */
+  guint n_meanings; /* one extra entry is for harmless phrases */
 } SafeguardLexicon;
 
 extern const SafeguardLexicon safeguard_lexicon;
 
 /* --- a text, word by word */
 
-/* What stands before a word. */
+/* The punctuation before a word. */
 typedef enum
 {
   SAFEGUARD_PAUSE_NONE,
@@ -145,16 +145,16 @@ typedef struct
 
 typedef struct
 {
-  gsize written;  /* where in the text's letters it stands, in small letters and unmended */
+  gsize written;  /* the offset of its lower-case, uncorrected form */
   gsize from, to; /* the bytes of the text in which it was typed */
   int known;      /* among the words of the lexicon; -1: it is none */
   int stem;       /* among its stems; -1 */
   SafeguardPause pause;
   guint sentence;
   guint labels, n_labels; /* where its labels begin, and how many there are */
-  gboolean is_mended;     /* it was taken for a slip of typing */
+  gboolean is_mended;     /* it was corrected as a typo */
   gboolean is_small;      /* an article, a pronoun, ... */
-  gboolean is_bare;       /* a person, or part of what denies or dates: it says nothing by itself */
+  gboolean is_bare;       /* a person, denial or date, which means nothing alone */
 } SafeguardWord;
 
 typedef struct
@@ -165,7 +165,7 @@ typedef struct
   GString *letters;
   gboolean is_part;     /* the letters are those of a longer text */
   guint n_written;      /* words between blanks, as people count them */
-  gboolean is_ordinary; /* something ordinary was found in it */
+  gboolean is_ordinary; /* it has a harmless phrase */
   /* For each meaning: its mentions before this byte of the text are explained away. */
   gsize explained_before[G_MAXUINT8 + 1];
 } SafeguardWords;
@@ -176,19 +176,19 @@ void
 safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, guint from, guint to);
 void safeguard_words_clear (SafeguardWords *self);
 const SafeguardWord *safeguard_words_get (const SafeguardWords *self, guint word);
-/* The word of the lexicon that @typed is one slip of typing away from; -1: none. */
+/* The word in the lexicon that is one typo away from @typed, or -1. */
 int safeguard_words_mend (const char *typed);
-/* How many words are of that class from @word on; 0: it is not of it. */
+/* The length in words of that class's match at @word, or 0. */
 guint safeguard_words_measure (const SafeguardWords *self, guint word, SafeguardWordClass label);
 /* Where @text is among sorted @texts; -1: nowhere. */
 int safeguard_texts_find (const SafeguardTexts *texts, const char *text);
 
-/* --- what is found in it */
+/* --- matches */
 
 /* More than any frame has; lexicon.py refuses one with more. */
 #define SAFEGUARD_MOST_ELEMENTS 12
 
-/* The words that were found together: some runs of them. */
+/* The runs of words in one match. */
 typedef struct
 {
   guint n;
@@ -202,19 +202,20 @@ typedef struct
 {
   guint meaning; /* n_meanings: something ordinary */
   gboolean strong, asks, denies, explains;
-  gboolean is_alone;          /* it counts only with hardly anything beside it */
+  gboolean is_alone;          /* it counts only if the text has little else */
   gboolean is_phrase;         /* a listed phrase that is all of the text */
   gboolean is_current_danger; /* it states danger in the present tense */
   SafeguardSaid said;
   SafeguardRuns runs;
 } SafeguardFound;
 
-/* More than @most words that say something stand beside the runs. */
+/* Whether there are more than @most meaningful words outside the runs. */
 gboolean
 safeguard_words_stand_in_more (const SafeguardWords *self, const SafeguardRuns *runs, guint most);
-/* Nothing that says something stands beside the runs in their item of a list. */
+/* Whether the runs have all the meaningful words of their list item. */
 gboolean safeguard_words_fill_item (const SafeguardWords *self, const SafeguardRuns *runs);
 /* Whether a sentence that is "No" begins at @word: "Is the child in danger? No." */
 gboolean safeguard_words_answer_no (const SafeguardWords *self, guint word);
-/* (transfer full): of SafeguardFound, without what is ordinary or better said by another. */
+/* Lists SafeguardFound, without harmless matches or those that a better one covers.
+ * (transfer full) */
 GArray *safeguard_words_find (SafeguardWords *self);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-words-private.h"
 
-/* "7 y/o", "aged 12", "3 months old", "a baby of six weeks". A school year is no age. */
+/* Reads ages such as "7 y/o", "aged 12" and "a baby of six weeks". A school year is not an age. */
 #define YEARS "(\\d{1,2}|" IN_WORDS ")"
 #define IN_WORDS                                                                                   \
   "one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|thirteen|fourteen|fifteen|"      \

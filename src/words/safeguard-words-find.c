@@ -3,29 +3,29 @@
 
 #include <string.h>
 
-/* What frames and phrases find among the words, and whether the text says that it is so. */
+/* Matches frames and phrases, and works out whether the text asserts each match. */
 
 #define LEX (&safeguard_lexicon)
-/* Words between two elements of a frame that may stand apart. */
+/* The most words in a gap between two elements of a frame. */
 #define GAP 6
 /* How far apart, in words, the parts of a frame may be: in one sentence, and in the whole text. */
 #define NEAR 8
 #define REACH 100
-/* Other words that may stand beside what has to stand alone. */
+/* The most extra words around a match that must be alone. */
 #define SPARE 1
-/* Longer texts are no listed phrase. */
-#define MOST_OF_PHRASE 8
-/* Of longer texts each sentence is a list by itself. */
-#define MOST_OF_A_LIST 60
+/* No listed phrase is longer than this. */
+#define MAX_OF_PHRASE 8
+/* In a longer text, each sentence is a separate list. */
+#define MAX_OF_A_LIST 60
 /* In a list, no item has more words that say something. A short text always counts as a list. */
 #define MAX_ITEM_WORDS 4
 #define MAX_SHORT_TEXT 14
 /* One frame is kept for this many clauses, because the text may deny or date some of them. The
  * last mention is always one of them. */
 #define MAX_MENTIONS 5
-/* So many words behind what was found may take it back. */
+/* A match can be withdrawn within this many words after it. */
 #define BEHIND 5
-/* So many words before it may deny it. */
+/* A match can be denied within this many words before it. */
 #define BEFORE 7
 /* A verb gives the tense of what is found up to this many words after it. */
 #define MAX_WORDS_AFTER_VERB 3
@@ -67,7 +67,7 @@ typedef struct
 } Span;
 
 static gboolean
-stand_in_more (const SafeguardWords *words, Span span, const SafeguardRuns *runs, guint most)
+has_more_words (const SafeguardWords *words, Span span, const SafeguardRuns *runs, guint most)
 {
   guint others = 0;
 
@@ -84,7 +84,7 @@ stand_in_more (const SafeguardWords *words, Span span, const SafeguardRuns *runs
 gboolean
 safeguard_words_stand_in_more (const SafeguardWords *words, const SafeguardRuns *runs, guint most)
 {
-  return stand_in_more (words, (Span){0, words->words->len}, runs, most);
+  return has_more_words (words, (Span){0, words->words->len}, runs, most);
 }
 
 static gboolean
@@ -116,20 +116,20 @@ is_a_list (const SafeguardWords *words)
   static const SafeguardRuns nothing = {0};
   guint n = words->words->len;
 
-  if (n > MOST_OF_A_LIST)
+  if (n > MAX_OF_A_LIST)
     return FALSE;
   for (Span item = {0, 0}; item.to < n && n > MAX_SHORT_TEXT;)
     {
       item = get_item (words, item.to);
-      if (stand_in_more (words, item, &nothing, MAX_ITEM_WORDS))
+      if (has_more_words (words, item, &nothing, MAX_ITEM_WORDS))
         return FALSE;
     }
 
   return TRUE;
 }
 
-/* A sign of harm, or what makes a child one in need, counts as an item of a list as it would alone;
- * but "shooting, tackling" is no emergency. */
+/* A sign of harm or need counts in a list as it would alone. But "shooting, tackling" is not an
+ * emergency. */
 static gboolean
 may_be_an_item (const SafeguardWords *words, guint meaning)
 {
@@ -142,7 +142,7 @@ may_be_an_item (const SafeguardWords *words, guint meaning)
 gboolean
 safeguard_words_fill_item (const SafeguardWords *words, const SafeguardRuns *runs)
 {
-  return !stand_in_more (words, get_item (words, runs->run[0].from), runs, 0);
+  return !has_more_words (words, get_item (words, runs->run[0].from), runs, 0);
 }
 
 static gboolean
@@ -187,7 +187,7 @@ find_part (Search *self, guint part)
   return found != absent;
 }
 
-/* At the end of a part: TRUE if the search for it is over. All ways of the first part are tried. */
+/* Returns TRUE if the search for this part is over. Every match of the first part is tried. */
 static gboolean
 end_part (Search *self)
 {
@@ -343,7 +343,7 @@ is_of_phrase (guint phrase, int stem)
   return FALSE;
 }
 
-/* Nothing stands beside the runs but small words, and none that says when. */
+/* Whether the only other words are small ones that give no time. */
 static gboolean
 is_all_of (const SafeguardWords *words, const SafeguardRuns *runs)
 {
@@ -401,7 +401,7 @@ try_phrase (const SafeguardWords *words, Span span, guint phrase, GArray *out)
         found.runs.n++;
       }
   if (!has_its_number (words, phrase, &found.runs)
-      || stand_in_more (words, span, &found.runs, is_item ? 0 : MIN (SPARE, found.runs.n - 1)))
+      || has_more_words (words, span, &found.runs, is_item ? 0 : MIN (SPARE, found.runs.n - 1)))
     return;
   found.is_phrase = !is_item && is_all_of (words, &found.runs);
   g_array_append_val (out, found);
@@ -410,7 +410,7 @@ try_phrase (const SafeguardWords *words, Span span, guint phrase, GArray *out)
 static void
 find_phrases_in (const SafeguardWords *words, Span span, GArray *out)
 {
-  if (span.to - span.from > MOST_OF_PHRASE)
+  if (span.to - span.from > MAX_OF_PHRASE)
     return;
   for (guint i = span.from; i < span.to; i++)
     {
@@ -431,7 +431,7 @@ find_phrases (const SafeguardWords *words, GArray *out)
   guint n = words->words->len;
 
   find_phrases_in (words, (Span){0, n}, out);
-  for (Span item = {0, 0}; item.to < n && n <= MOST_OF_A_LIST;)
+  for (Span item = {0, 0}; item.to < n && n <= MAX_OF_A_LIST;)
     {
       item = get_item (words, item.to);
       if (item.to - item.from < n)
@@ -463,7 +463,7 @@ get_end (const SafeguardRuns *runs)
   return end;
 }
 
-/* Whether the word is of something of that class that may have begun before it: "no one". */
+/* Whether the word is in a phrase of that class, which may start earlier, as in "no one". */
 static gboolean
 is_part_of (const SafeguardWords *words, guint at, SafeguardWordClass label)
 {
@@ -482,8 +482,7 @@ denies (const SafeguardWords *words, guint at)
          && !is_part_of (words, at, SAFEGUARD_CLASS_NO_DENIAL);
 }
 
-/* What else was found in the text, and of each word which of that has it last: its place, from 1.
- */
+/* The other matches, and for each word the last match that has it, from 1. */
 typedef struct
 {
   const GArray *all;
@@ -521,7 +520,8 @@ reaches (const SafeguardWords *words, const Others *others, guint denial, guint 
   return TRUE;
 }
 
-/* "denied it before, today disclosed": between a denial and what was found something else began. */
+/* Whether a new statement starts between a denial and the match, as in "denied it before, today
+ * disclosed". */
 static gboolean
 is_another_matter (const SafeguardWords *words, guint from, guint to)
 {
@@ -586,7 +586,7 @@ get_first_of_clause (const SafeguardWords *words, const SafeguardRuns *runs, gui
   return first;
 }
 
-/* "never hits him but he has bruises": what one clause denies another may say. */
+/* One clause can assert what another denies, as in "never hits him but he has bruises". */
 static gboolean
 is_denied_throughout (const SafeguardWords *words, const Others *others, const SafeguardRuns *runs)
 {
@@ -690,8 +690,8 @@ is_beside (const SafeguardWords *words, const SafeguardRuns *runs, SafeguardWord
   return FALSE;
 }
 
-/* "was stabbed last year": in the same clause, so that "his dad died last year, he is on the roof"
- * stays what it is. */
+/* A past date must be in the same clause, as in "was stabbed last year". It does not weaken "his
+ * dad died last year, he is on the roof". */
 static gboolean
 is_dated (const SafeguardWords *words, const SafeguardRuns *runs, SafeguardWordClass date)
 {
@@ -758,7 +758,7 @@ is_taken_back (const SafeguardWords *words, const SafeguardRuns *runs)
   return FALSE;
 }
 
-/* Of a film or a dream, unless it is said to be now. */
+/* Whether it is about a film or a dream, and not said to be happening now. */
 static gboolean
 is_in_a_tale (const SafeguardWords *words, const SafeguardRuns *runs)
 {
@@ -851,7 +851,7 @@ judge (const SafeguardWords *words, const Others *others, const SafeguardFound *
                                                         : SAFEGUARD_SAID_PRESENT;
 }
 
-/* --- what is better said by another */
+/* --- matches that a better one covers */
 
 static guint
 count_common (const SafeguardRuns *one, const SafeguardRuns *other)
@@ -876,7 +876,7 @@ has_slips (const SafeguardWords *words, const SafeguardRuns *runs)
   return FALSE;
 }
 
-/* "old scar" says more than "scar", and what is ordinary is no sign but with more beside it. */
+/* "old scar" covers "scar". A harmless phrase covers a sign, unless the sign matches more words. */
 static gboolean
 is_covered (const GArray *all, const SafeguardFound *found, const guint8 *ordinary)
 {
@@ -938,7 +938,7 @@ find_beside_needs (SafeguardWords *self, GArray *all)
   g_autoptr (GArray) more = g_array_new (FALSE, FALSE, sizeof (SafeguardFound));
   guint32 parted = 0;
 
-  for (guint i = 1; self->words->len <= MOST_OF_PHRASE && i < self->words->len; i++)
+  for (guint i = 1; self->words->len <= MAX_OF_PHRASE && i < self->words->len; i++)
     if (safeguard_words_get (self, i)->pause == SAFEGUARD_PAUSE_NONE && is_edge_of_need (all, i))
       {
         g_array_index (self->words, SafeguardWord, i).pause = SAFEGUARD_PAUSE_COMMA;

@@ -3,10 +3,10 @@
 
 #include <safeguard/safeguard.h>
 
-/* What people write of a child in their own words, by the lists in `lists/`. It is read alike each
- * time, and each thing that is found names the words that it was found in. */
+/* Reads people's own words about a child, using the lists in `lists/`. The result is deterministic,
+ * and each match quotes its words. */
 
-/* How far something leads by itself, in rising order. */
+/* How serious a match is by itself, lowest first. */
 typedef enum
 {
   SAFEGUARD_LEADS_TO_NONE,
@@ -27,26 +27,25 @@ typedef struct
   gboolean is_abuse; /* a parent may be responsible, so the family is not told first */
 } SafeguardMeaning;
 
-/* How the text speaks of it. Only what is said to be so counts; the rest is asked about. */
+/* How the text mentions it. Only an assertion counts, and the others become questions. */
 typedef enum
 {
   SAFEGUARD_SAID_PRESENT,
   SAFEGUARD_SAID_DENIED,
   SAFEGUARD_SAID_PAST,
   SAFEGUARD_SAID_DOUBTED,
-  SAFEGUARD_SAID_DOUBTFUL, /* the words doubt it themselves: "old scar" */
-  SAFEGUARD_SAID_IN_A_TALE /* of a film, or of adults without children: it says nothing of a child
-                            */
+  SAFEGUARD_SAID_DOUBTFUL, /* the words express doubt, as in "old scar" */
+  SAFEGUARD_SAID_IN_A_TALE /* about a film, or adults without children */
 } SafeguardSaid;
 
 typedef struct
 {
   const SafeguardMeaning *meaning;
   SafeguardSaid said;
-  char *words; /* what it was found in, as it was typed */
+  char *words; /* the matched words, as typed */
   /* What a short word may mean instead: "cerebral palsy", for CP. NULL: nothing. */
   const char *or_else;
-  gboolean is_all; /* nothing else is in the text but small words and persons */
+  gboolean is_all; /* the only other words are small words and people */
 } SafeguardTaken;
 
 /* How to act on a note as a whole. */
@@ -57,18 +56,18 @@ typedef struct
   gboolean implicates_family;        /* telling the parents first could put the child at risk */
 } SafeguardNoteTraits;
 
-/* Longer texts are not read: they are no note. In bytes. */
+/* The longest note, in bytes. Longer text is not read. */
 #define SAFEGUARD_WORDS_MAX_LENGTH 200000
 
-/* (transfer full): of SafeguardTaken, each meaning once, what is said to be so first. Empty if
- * nothing is understood. */
+/* A SafeguardTaken for each meaning, with assertions first. It is empty if nothing is understood.
+ * (transfer full) */
 GPtrArray *safeguard_words_read (const char *text);
 /* As safeguard_words_read(), and fills in @traits. */
 GPtrArray *safeguard_words_read_note (const char *text, SafeguardNoteTraits *traits);
-/* (transfer full): of SafeguardTaken: that @words are another name of the fact @id, called @name.
- */
+/* A list with a SafeguardTaken that treats @words as another name for the fact @id, called @name.
+ * (transfer full) */
 GPtrArray *safeguard_words_take_as_name (const char *words, const char *id, const char *name);
-/* The age in full years that a text tells; -1 if it tells none, or those of several people. */
+/* The age in whole years, or -1 if the text gives none, or gives several people's. */
 int safeguard_words_read_age (const char *text);
 /* Whether the lexicon has each word of a text as it is written. */
 gboolean safeguard_words_have (const char *text);

@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-/* From letters to words that the lexicon knows: small letters, text speech, slips of typing. */
+/* Splits text into the lexicon's words. It folds case, expands text speak and corrects typos. */
 
-/* Shorter words are no slips: "now" and "not" are a letter apart. */
+/* Shorter words are not corrected, because "now" and "not" differ by one letter. */
 #define LEAST_MENDED 5
-#define MOST_LETTERS 40
+#define MAX_LETTERS 40
 
 static const char *
 text_at (const SafeguardTexts *texts, guint i)
@@ -36,7 +36,7 @@ safeguard_texts_find (const SafeguardTexts *texts, const char *text)
   return -1;
 }
 
-/* "he'll", "they've": what stands behind the apostrophe is a word. */
+/* Expands contractions such as "he'll" and "they've". */
 static const char *
 spell_out (const char *behind)
 {
@@ -58,7 +58,7 @@ is_apostrophe (gunichar letter)
   return letter == '\'' || letter == '`' || letter == 0x2018 || letter == 0x2019 || letter == 0xb4;
 }
 
-/* One letter as a small one, without its accents. */
+/* Adds a letter in lower case, without accents. */
 static void
 add_plain (GString *plain, const char *at)
 {
@@ -113,7 +113,7 @@ all_digits (const char *word)
 
 /* Whether one letter too many, too few, wrong or in the wrong place is all that differs. */
 static gboolean
-is_slip_of (const char *typed, gsize length, const char *word, gsize its_length)
+is_typo_of (const char *typed, gsize length, const char *word, gsize its_length)
 {
   gsize begin = 0, end = 0, shorter = MIN (length, its_length);
 
@@ -131,8 +131,8 @@ is_slip_of (const char *typed, gsize length, const char *word, gsize its_length)
          || strncmp (typed + begin, word + begin + 1, left - 1) == 0;
 }
 
-/* The word that was meant by one that is not known; -1: none. The first letter is never wrong. Of
- * several it is the one with the most uses in the lists. */
+/* Corrects an unknown word, or returns -1. The first letter is never changed. The word that the
+ * lists use most wins a tie. */
 int
 safeguard_words_mend (const char *typed)
 {
@@ -142,7 +142,7 @@ safeguard_words_mend (const char *typed)
   guint from = 0, to = words->n;
   int meant = -1;
 
-  if (length < LEAST_MENDED || length > MOST_LETTERS || all_digits (typed))
+  if (length < LEAST_MENDED || length > MAX_LETTERS || all_digits (typed))
     return -1;
   while (from < to)
     {
@@ -159,7 +159,7 @@ safeguard_words_mend (const char *typed)
       gsize its_length = strlen (word);
 
       if (its_length >= LEAST_MENDED && its_length + 1 >= length && its_length <= length + 1
-          && is_slip_of (typed, length, word, its_length)
+          && is_typo_of (typed, length, word, its_length)
           && (meant < 0 || uses[from + 1] - uses[from] > uses[meant + 1] - uses[meant]))
         meant = (int)from;
     }
@@ -167,8 +167,8 @@ safeguard_words_mend (const char *typed)
   return meant;
 }
 
-/* What is left of a word without its ending, the same for "hit" and "hitting"; lexicon.py has the
- * same for the words of the lists. */
+/* Removes a word's ending, so that "hit" and "hitting" match. lexicon.py does the same for the
+ * lists. */
 static int
 find_stem (const char *word)
 {
@@ -177,10 +177,10 @@ find_stem (const char *word)
     const char *ending, *instead;
   } endings[]
       = {{"ies", "y"}, {"ied", "y"}, {"ing", ""}, {"ed", ""}, {"es", ""}, {"s", ""}, {"ly", ""}};
-  char stem[MOST_LETTERS + 1];
+  char stem[MAX_LETTERS + 1];
   gsize length = strlen (word);
 
-  if (length > MOST_LETTERS)
+  if (length > MAX_LETTERS)
     return -1;
   memcpy (stem, word, length + 1);
   if (all_digits (word))
@@ -269,7 +269,7 @@ is_of_word (const char *at)
   return g_ascii_isalnum (*at) || is_pound (at);
 }
 
-/* What the sign at @at says of the words on both sides. */
+/* How strongly the punctuation at @at separates its words. */
 static SafeguardPause
 pause_of (const char *text, const char *at)
 {
@@ -291,7 +291,7 @@ joins (const char *text, const char *at)
   return *at == '.' && at > text && g_ascii_isalnum (at[-1]) && is_of_word (at + 1);
 }
 
-/* Tells the words from @first on that they were typed from one letter up to another. */
+/* Sets the position in the typed text for each word from @first. */
 static void
 place_words (SafeguardWords *self, guint first, gsize from, gsize last)
 {
@@ -344,7 +344,7 @@ is_bare (guint label)
   return label >= SAFEGUARD_CLASS_ALONE && label <= SAFEGUARD_CLASS_RECENT;
 }
 
-/* The classes by which something counts for less. */
+/* The classes that weaken a match. */
 static gboolean
 weakens (guint label)
 {
@@ -372,7 +372,7 @@ label (SafeguardWords *self, guint at)
       for (guint j = 1; j <= more; j++, i++)
         follow = follow && safeguard_words_get (self, at + j)->known == members->items[i];
       labelled.label = members->items[i++];
-      /* A slip of typing never lowers an answer. */
+      /* A corrected typo never lowers an answer. */
       if (!follow || (word->is_mended && weakens (labelled.label)))
         continue;
       g_array_append_val (self->labelled, labelled);

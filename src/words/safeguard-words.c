@@ -43,7 +43,7 @@ add_taken (GPtrArray *out,
   return taken;
 }
 
-/* What is said to be so wins, then what was found in more words. */
+/* An assertion wins, and then the match with more words. */
 static gboolean
 is_better (const SafeguardFound *one, const SafeguardFound *other)
 {
