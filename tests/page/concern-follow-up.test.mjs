@@ -55,10 +55,10 @@ task('a childminder reports neglect, gets a written referral and adds a second i
 });
 
 task('a social worker takes a referral through to closure', () => pages, async ({open, check}) => {
-  let page = await open('#concern/kent/social-worker');
-  const add = async name => {
-    await chooseEvent(page, name);
-    await press(page, 'Add to the record');
+  const page = await open('#concern/kent/social-worker');
+  const add = async (name, tab = page) => {
+    await chooseEvent(tab, name);
+    await press(tab, 'Add to the record');
   };
   await type(page, '#q-known', FIRST);
   await page.check('#q-suggestion-neglect-q-yes');
@@ -70,13 +70,13 @@ task('a social worker takes a referral through to closure', () => pages, async (
   await add('Record as done: Decision on a referral');
   const first = await savedRecord(page);
 
-  page = await openFile(await open('', {now: new Date('2027-02-01T10:00:00Z')}), first);
-  await add('Record as done: Child and family assessment');
-  await add('Case closed');
-  assert.equal(await page.innerText('#record-status'), 'Status: Closed');
-  assert.match((await chronology(page)).at(-1), /1 Feb\w* 2027[^]*Case closed/);
+  const later = await openFile(await open('', {now: new Date('2027-02-01T10:00:00Z')}), first);
+  await add('Record as done: Child and family assessment', later);
+  await add('Case closed', later);
+  assert.equal(await later.innerText('#record-status'), 'Status: Closed');
+  assert.match((await chronology(later)).at(-1), /1 Feb\w* 2027[^]*Case closed/);
   await check('referral-closed');
-  const {result} = await evaluate(pages, await savedRecord(page), '2027-06-01T10:00');
+  const {result} = await evaluate(pages, await savedRecord(later), '2027-06-01T10:00');
   assert.deepEqual([result.status, result.due], ['closed', []]);
 });
 

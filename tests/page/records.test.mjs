@@ -297,10 +297,11 @@ test('danger in the reason for a step is listed as urgent until somebody checks 
   assert.match(await page.innerText('#urgent'), /C-2.*999/s);
   await page.locator('#urgent button').click();
   await answered(page);
+  await press(page, /^Record whether/);
   const no = page.locator('input[name$="immediate-danger"][value="no"]');
   assert.equal(await no.isChecked(), false);
   await no.check();
-  await answered(page);
+  await press(page, 'Add to the record');
   await page.getByRole('link', {name: 'Back', exact: true}).click();
   // The check has ended, and the referral's first due date is next week.
   const listed = page.locator('main li').filter({hasText: 'Not saved'});
