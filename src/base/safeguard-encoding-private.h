@@ -10,8 +10,7 @@
 gboolean safeguard_encoding_decode (
     const char *name, const char **text, gsize *length, char **decoded, GError **error);
 
-/* Detects "UTF-16LE" or "UTF-16BE" from the first bytes. Returns NULL if no conversion is
- * needed. */
+/* Detects "UTF-16LE" or "UTF-16BE" from the first bytes. Returns NULL for any other encoding. */
 const char *safeguard_encoding_of_start (const char *bytes, gsize n_bytes);
 
 /* The length of any UTF-8 byte order mark: 3 or 0. */

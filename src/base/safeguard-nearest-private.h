@@ -8,6 +8,7 @@
 const char *safeguard_nearest (const char *name, const char *const *candidates);
 /* Whether at most a third of @a differs from @b. */
 gboolean safeguard_nearly_spelt (const char *a, const char *b);
-/* Whether one could be a typo for the other. They can differ by two letters, and by a quarter of
- * the name. Numbered names such as "standard-1" and "standard-2" are not typos. */
+/* Whether one could be a typo for the other. They can differ by at most two letters, and by no more
+ * than a quarter of the longer name. Numbered names such as "standard-1" and "standard-2" are not
+ * typos. */
 gboolean safeguard_nearly_alike (const char *a, const char *b);

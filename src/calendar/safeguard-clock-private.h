@@ -131,7 +131,8 @@ SafeguardClock *safeguard_clock_new_unreckoned (SafeguardCircumstances *circumst
                                                 SafeguardTimescaleRule *source);
 SafeguardClock *safeguard_clock_new_not_applicable (SafeguardCircumstances *circumstances,
                                                     SafeguardTimescaleRule *rule);
-/* When the clock was last met, restarted, cancelled or paused. Returns FALSE if it never was. */
+/* When the clock was met (for a recurring one, last met), cancelled or paused. Returns FALSE if
+ * none of these applies now. */
 gboolean safeguard_clock_find_last_change (const SafeguardClock *self, gint64 *out);
 /* The clock as it stood before that instant; NULL if it could not be worked out then. (transfer
  * full) */

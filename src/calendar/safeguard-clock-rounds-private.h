@@ -13,8 +13,9 @@ typedef struct
 
 void safeguard_rounds_clear (SafeguardRounds *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardRounds, safeguard_rounds_clear)
-/* Counts the finished rounds that were due from @from to @to, where 0 means no bound. Returns FALSE
- * if there are none. Clear @out even then. */
+/* Counts the rounds that were due from @from to @to, where 0 means no bound. A round counts once
+ * its due date has passed, whether or not it was done. Returns FALSE if there are none. Clear @out
+ * even then. */
 gboolean safeguard_clock_count_rounds (const SafeguardClock *self,
                                        SafeguardDayNumber from,
                                        SafeguardDayNumber to,

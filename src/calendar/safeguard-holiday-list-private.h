@@ -58,8 +58,8 @@ typedef struct
   guint line;
 } SafeguardHolidayLine;
 
-/* Whether @text names a UK nation. @other gets its name unless England or Wales is included, and
- * otherwise NULL. */
+/* Whether @text names a UK nation. @other gets the nation's name, or NULL if the text names
+ * England, Wales or no nation. */
 gboolean safeguard_holiday_list_find_nation (const char *text, const char **other);
 /* Adds the line, unless it is for another nation. */
 void safeguard_holiday_list_add (SafeguardHolidayList *self, const SafeguardHolidayLine *line);
@@ -83,8 +83,8 @@ gboolean safeguard_holiday_list_read_table (SafeguardHolidayList *self,
 /* --- taken into a calendar */
 
 /* Applies a list, and updates each line with its effect. For @known, see
- * safeguard_holiday_law_list(). Returns the same object if nothing changes, or NULL with
- * WRONG_VALUE for an impossible line. (transfer full) */
+ * safeguard_holiday_law_list(). Returns a copy with the changes, or NULL with WRONG_VALUE for an
+ * impossible line. (transfer full) */
 SafeguardHolidayLaw *safeguard_holiday_law_with_list (const SafeguardHolidayLaw *self,
                                                       gint64 known,
                                                       SafeguardHolidayList *list,

@@ -11,7 +11,8 @@
  * or wrong. So a holiday is removed only if the list has its new date. Under the Banking and
  * Financial Dealings Act 1971, a holiday is never dropped without a replacement. */
 
-/* No holiday has moved by more than eight days. A date beyond this limit is a separate holiday. */
+/* A date more than this many days from a holiday is a separate holiday. The longest move so far has
+ * been eight days. */
 #define MAX_DAYS_MOVED 28
 /* A year's list has at least this many of its holidays. */
 #define LEAST_OF_A_LIST 3
@@ -187,7 +188,7 @@ check_move (const Taking *self,
   return TRUE;
 }
 
-/* Checks whether more of the dates would be yearly holidays if the month came first. */
+/* Fails if more of the dates would be yearly holidays if the month came first. */
 static gboolean
 check_order (const Taking *self, GError **error)
 {

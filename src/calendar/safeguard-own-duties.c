@@ -126,7 +126,8 @@ take_sources (SafeguardTimescaleRule *rule, const SafeguardTimescaleRule *other)
   rule->verified = safeguard_timescale_rule_all_verified (rule->citations);
 }
 
-/* The name comes from the higher layer, and the date from the firmer source. */
+/* Merges two rules for one duty. A recurring rule replaces a one-off one. Otherwise the name comes
+ * from the higher layer, and the date from the firmer source. */
 static void
 join (SafeguardTimescaleRule *first, SafeguardTimescaleRule *second)
 {

@@ -43,7 +43,7 @@ starts_as (const SafeguardTimescaleRule *self, const SafeguardTimescaleRule *bel
   return same_start (&self->start, &below->start);
 }
 
-/* A limit that is no longer can still end later, if it counts other days or has another start. */
+/* An equal or shorter limit can still end later, if it counts other days or has another start. */
 static void
 check_comparable (const SafeguardTimescaleRule *self,
                   const SafeguardTimescaleRule *below,

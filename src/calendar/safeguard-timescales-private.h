@@ -126,7 +126,8 @@ int safeguard_clock_count_days_late (const SafeguardClock *self);
 gboolean safeguard_clock_repeats (SafeguardClock *self);
 /* Whether its source gives a limit. */
 gboolean safeguard_clock_has_limit (const SafeguardClock *self);
-/* Whether the source says roughly when the duty falls, but gives no due date. */
+/* Whether the duty has only an assumed or proposed date, or a part of the year, so that it cannot
+ * be overdue. */
 gboolean safeguard_clock_is_on_no_set_day (const SafeguardClock *self);
 /* What else the source says of the timescale; borrowed, may be NULL. */
 const char *safeguard_clock_peek_note (SafeguardClock *self);
@@ -147,7 +148,8 @@ gboolean safeguard_clock_find_vain_pause (SafeguardClock *self, SafeguardMoment 
 gboolean safeguard_clock_is_before_window (SafeguardClock *self);
 /* Since when the clock is paused; FALSE unless that is its state. */
 gboolean safeguard_clock_get_paused_since (SafeguardClock *self, SafeguardMoment *out);
-/* The relaxation that covers a missed duty's due date. Borrowed, or NULL. */
+/* The relaxation that covers the due date of a duty that is still open or was done late. Borrowed,
+ * or NULL. */
 const SafeguardRelaxation *safeguard_clock_find_relaxation (SafeguardClock *self);
 /* Writes the clock as one JSON object; @with_days adds the explanation of its due day. */
 void safeguard_clock_write (SafeguardClock *clock, SafeguardJson *builder, gboolean with_days);

@@ -81,8 +81,8 @@ print_error (JsonObject *error, guint number, GHashTable *remedies)
   safeguard_page_close (&page, stderr);
 }
 
-/* Nobody in a list must be missed. Any danger comes first, even if the case has an answer, and then
- * cases that could not be evaluated. (transfer full) */
+/* A case's line of text. So that no child is missed, it reports any danger, even if the case has an
+ * answer or an error. Otherwise it warns if the case could not be evaluated. (transfer full) */
 static char *
 say (JsonObject *answer)
 {

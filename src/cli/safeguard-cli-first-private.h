@@ -8,7 +8,7 @@
 
 /* The number of lines added since the page was @from bytes long. */
 guint safeguard_page_count_lines (const SafeguardPage *self, gsize from);
-/* Prints one line, shortening @text to fit. @first identifies the record. */
+/* Prints one line, shortening @text to fit. @first identifies the record, and is never cut. */
 void safeguard_page_short (SafeguardPage *self, const char *first, const char *text);
 /* "  and 12 more"; nothing if @n is 0. @what may be NULL: "and 12 more due later". */
 void safeguard_page_more (SafeguardPage *self, guint n, const char *what);

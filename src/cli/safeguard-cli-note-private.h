@@ -4,7 +4,7 @@
 #include "safeguard-cli-page-private.h"
 #include "safeguard-cli-private.h"
 
-/* Whether a command's arguments are a note, because none of them names a file. */
+/* Whether a command's arguments are a note, because at least one does not name a file. */
 gboolean safeguard_cli_is_note (char *const *rest);
 /* Answers a note. At a terminal it first asks about each suggestion. Returns the exit status. */
 int safeguard_cli_ask_note (SafeguardCommand *command, SafeguardCliPrint print);

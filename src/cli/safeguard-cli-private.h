@@ -130,7 +130,7 @@ gboolean safeguard_command_check_policy (SafeguardCommand *self, guint least, gu
 
 /* Starts a request with the members that all commands share. */
 SafeguardJson *safeguard_command_begin (SafeguardCommand *self);
-/* Text output skips the unreadable parts of a contact. Programs get an error instead. */
+/* Text output skips the unreadable parts of a contact or journey. Programs get an error instead. */
 void safeguard_command_leave_out (SafeguardCommand *self, SafeguardJson *request);
 /* Adds a text to the request; nothing if it is NULL. */
 void safeguard_command_add (SafeguardJson *request, const char *name, const char *value);
@@ -167,7 +167,7 @@ char *safeguard_cli_prompt (const char *question, const char *answers);
 gboolean safeguard_cli_read_reply (const char *line, SafeguardAnswer *reply);
 /* Asks the questions, most important first. Returns the exit status. */
 int safeguard_cli_interview (SafeguardCommand *command, SafeguardCliPrint print);
-/* Whether the file has more than one case, one per line. */
+/* Whether the file has a JSON list of cases, or several cases with one per line. */
 gboolean safeguard_cli_holds_cases (const char *file);
 /* Evaluates the cases in order, and prints a line for each. Returns the exit status. */
 int safeguard_cli_judge_cases (SafeguardCommand *command, const char *file);

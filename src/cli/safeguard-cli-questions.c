@@ -52,7 +52,7 @@ leave_a_line (void)
   fputc ('\n', safeguard_cli_terminal ());
 }
 
-/* Converts the line to UTF-8, if it is text. An arrow key leaves control characters in it. */
+/* Converts the line to UTF-8. Returns NULL if it has control characters, as an arrow key leaves. */
 static char *
 take_text (const GString *line)
 {

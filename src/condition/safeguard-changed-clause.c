@@ -120,7 +120,7 @@ find_counterpart (const SafeguardTerm *term, const GPtrArray *others)
 }
 
 /* For "at least 3 of 28": if the other table's list is not met, one of the items that only this
- * list has must be. */
+ * list has must be present. */
 static gboolean
 add_counted (Search *search, const SafeguardTerm *term, const GPtrArray *others)
 {

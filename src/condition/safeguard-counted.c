@@ -212,7 +212,7 @@ safeguard_term_and (const SafeguardPartition *partition,
   return safeguard_term_new_counted (partition, 2, both, 2);
 }
 
-/* "Fewer than count hold" means that a certain number must not. */
+/* Fewer than `count` of n items hold if at least n + 1 - `count` of them do not. */
 SafeguardTerm *
 safeguard_term_negate (const SafeguardPartition *partition, const SafeguardTerm *self)
 {

@@ -100,7 +100,8 @@ gboolean safeguard_vocabulary_is_alike (const SafeguardVocabulary *self,
 guint safeguard_vocabulary_get_n_facts (const SafeguardVocabulary *self);
 /* "injury that nobody can explain", or the id in words. (transfer full) */
 char *safeguard_vocabulary_name_fact (const SafeguardVocabulary *self, guint fact);
-/* The same for a list of ids, joined with commas. An unknown id is unchanged. (transfer full) */
+/* The same for a list of ids, joined with commas. An unknown id is written as words.
+ * (transfer full) */
 char *safeguard_vocabulary_name_facts (const SafeguardVocabulary *self, const char *const *ids);
 /* Borrowed; lives as long as the vocabulary. */
 const SafeguardFactDeclaration *safeguard_vocabulary_get_fact (const SafeguardVocabulary *self,

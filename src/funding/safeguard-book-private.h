@@ -86,7 +86,7 @@ typedef struct
   int contributor;
   gint first_year;
   gint last_year;
-  gint64 pence; /* for each, or -1 if the undertaking does not say */
+  gint64 pence; /* per year, or -1 if the undertaking does not say */
 } SafeguardUndertaking;
 
 typedef enum
@@ -209,7 +209,7 @@ char **safeguard_book_list_tests (const SafeguardBook *self,
                                   gboolean unanswered);
 /* A SafeguardFinding for each test that the business case for @act has failed. (transfer full) */
 GPtrArray *safeguard_book_find_failed (const SafeguardBook *self, const SafeguardFundAct *act);
-/* Returns FALSE if @first never happened. */
+/* Whether @first is no later than @second. Returns FALSE if @first never happened. */
 gboolean safeguard_book_comes_before (const SafeguardMoment *first, const SafeguardMoment *second);
 /* Uses the result that @act names to work out whether the decision counts. */
 gboolean safeguard_book_take_ruling (SafeguardBook *self, const SafeguardFundAct *act);
@@ -227,7 +227,7 @@ SafeguardSpendingCase *
 safeguard_book_find_case (const SafeguardBook *self, const char *id, GError **error);
 SafeguardCommitment *
 safeguard_book_find_commitment (const SafeguardBook *self, const char *id, GError **error);
-/* The unspent part of a commitment. */
+/* The part of a commitment that has not been paid or released. */
 gint64 safeguard_commitment_rest (const SafeguardCommitment *commitment);
 
 /* The fund's balance, commitments and unpaid pledges. */
@@ -242,8 +242,8 @@ typedef struct
 
 /* The cover on @day. It excludes pledges for later years, and frees expired reservations. */
 SafeguardCover safeguard_book_get_cover (const SafeguardBook *self, SafeguardDayNumber day);
-/* The amount that can still be committed: the balance and pledges, less commitments and
- * reserves. */
+/* The amount that can still be committed: the balance and pledges, less commitments, reservations
+ * and reserves. */
 gint64 safeguard_cover_free (const SafeguardCover *cover);
 /* Why @act is not allowed, or NULL if it is. (transfer full) */
 char *safeguard_book_bar_decision (SafeguardBook *self, const SafeguardFundAct *act);

@@ -51,8 +51,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDivision, safeguard_division_free)
  * large. */
 SafeguardDivision *
 safeguard_division_uplift (const SafeguardDivision *self, gint64 basis_points, GError **error);
-/* The stated total, or otherwise the total of the flat sums. Returns -1 with OUT_OF_RANGE if
- * neither is enough. */
+/* The stated total, or otherwise the total of the flat sums. Returns -1 with MISSING_KEY if the
+ * shares need a stated total, or with OUT_OF_RANGE if the sums are too large. */
 gint64 safeguard_division_get_total (const SafeguardDivision *self, GError **error);
 SafeguardShares *safeguard_division_make_shares (const SafeguardDivision *self, gint64 pence);
 

@@ -91,7 +91,8 @@ marks_of (const GPtrArray *parts, const SafeguardMappedRow *row)
   return g_string_free (out, FALSE);
 }
 
-/* The next odd or even mark from @marks, or NULL. */
+/* The next odd mark from @marks if @exact, and otherwise the next even one. NULL if there is
+ * none. */
 static const char *
 next_mark (const char *marks, gboolean exact)
 {

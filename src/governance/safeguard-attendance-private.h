@@ -52,7 +52,7 @@ SafeguardSeatAttendance *safeguard_seat_attendance_new (const SafeguardSeatTerms
 gboolean safeguard_seat_attendance_is_open (const SafeguardSeatAttendance *self);
 /* What people call the seat; borrowed. */
 const char *safeguard_seat_attendance_get_name (const SafeguardSeatAttendance *self);
-/* Such as "80 %", or "50 % or 80 %" if undecided. Returns NULL if there is no minimum.
+/* Such as "80%", or "50% or 80%" if undecided. Returns NULL if there is no minimum.
  * (transfer full) */
 char *safeguard_seat_attendance_name_minimum (const SafeguardSeatAttendance *self);
 /* The least and the most that the minimum could be, in per cent; 0: none. */

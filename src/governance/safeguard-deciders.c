@@ -201,8 +201,9 @@ write_rights (const Matter *self, const char *name, const char *act, SafeguardJs
   safeguard_json_end_array (builder);
 }
 
-/* Those whom the area's own document names for the act, or otherwise the others, ending in NULL.
- * @open says whether it is undecided which of them has the right. (transfer container) */
+/* The ids of the act's holders, ending in NULL. With @own, they come from the area's own document,
+ * and otherwise from the other layers. @open says whether it is undecided which of them has the
+ * right. (transfer container) */
 static const char **
 list_named_by (const Matter *self, const char *act, gboolean own, gboolean *open)
 {

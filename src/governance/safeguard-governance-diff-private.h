@@ -8,7 +8,7 @@
 void safeguard_governance_diff (SafeguardGovernance *first,
                                 SafeguardGovernance *second,
                                 SafeguardDifferences *out);
-/* Compares the rules for risks, rights and checklists. */
+/* Compares the rules for risks, rights, attendance, checklists and workstreams. */
 void safeguard_assurance_rules_diff (const SafeguardAssuranceRules *first,
                                      const SafeguardAssuranceRules *second,
                                      SafeguardDifferences *out);

@@ -191,7 +191,7 @@ gboolean safeguard_seat_is_of (const SafeguardSeat *seat, const char *body);
 typedef struct
 {
   guint n_agencies;
-  char **agencies; /* fact i means present, and n_agencies + i that its nominee is */
+  char **agencies; /* fact i: agency i is present. n_agencies + i: its nominee is */
   guint n_seats;
   char **seats; /* 2 * n_agencies + i */
   guint heads;  /* the numbers: facts too */

@@ -52,7 +52,7 @@ char *safeguard_right_in_words (const SafeguardAssuranceRules *self, const Safeg
 /* "the Executive and the Partnership", or "anybody"; (transfer full) */
 char *safeguard_right_holders_in_words (const SafeguardAssuranceRules *self,
                                         const SafeguardRight *right);
-/* The right's conditions, such as "together with the Executive; once it is completed", or NULL.
+/* The right's conditions, such as "together with the Executive, once it is completed", or NULL.
  * (transfer full) */
 char *safeguard_right_terms_in_words (const SafeguardAssuranceRules *self,
                                       const SafeguardRight *right);
@@ -95,8 +95,9 @@ void safeguard_rights_judge (const SafeguardGovernance *self,
                              SafeguardRightFound *out);
 /* Whether it is one of the safeguarding partners or of the agencies that have a seat or a part. */
 gboolean safeguard_rights_is_agency (const SafeguardGovernance *self, const char *id);
-/* Whether the two are the same, one leads the other, one is the other's statutory member, or a
- * group is made up of the safeguarding partners. */
+/* Whether @id acts for @holder: they are the same, one leads the other, or @id is a statutory
+ * member for @holder. A group in which only the safeguarding partners decide, and all of them do,
+ * acts for them jointly. */
 gboolean
 safeguard_rights_acts_for (const SafeguardGovernance *self, const char *id, const char *holder);
 /* The SafeguardRight items of the group, and of those that it acts for. (transfer container) */
@@ -105,8 +106,8 @@ GPtrArray *safeguard_rights_list_of (const SafeguardGovernance *self,
                                      SafeguardDayNumber day);
 /* The SafeguardRight items that must come before it, earliest first. (transfer container) */
 GPtrArray *safeguard_rights_list_before (const SafeguardAssuranceRules *self, guint position);
-/* The groups that may do it. Those with the exact words come first, and can be listed alone.
- * (transfer full) */
+/* The groups that may do it. Those whose right has exactly this @act and @matter come first. With
+ * @in_these_words, only they are listed. (transfer full) */
 char **safeguard_rights_list_bodies (const SafeguardAssuranceRules *self,
                                      const char *act,
                                      const char *matter,

@@ -90,9 +90,11 @@ SafeguardClock *safeguard_proceeding_ruling_add_stage (SafeguardProceedingRuling
 /* Makes the earliest dated duty the headline. Returns FALSE if there is none. */
 gboolean safeguard_proceeding_ruling_tell_day (SafeguardProceedingRuling *self,
                                                SafeguardSummaryParts *out);
-/* The current stage's earliest duty. Borrowed, or NULL. */
+/* The matter's earliest dated duty, which need not be the current stage's own. Borrowed, or
+ * NULL. */
 SafeguardClock *safeguard_proceeding_ruling_find_soonest (SafeguardProceedingRuling *self);
-/* Summarises only the stage. @by, which may be NULL, is used if it has no timescale. */
+/* Summarises the stage and any other dated duties. @by, which may be NULL, is used if the stage has
+ * no timescale. */
 void safeguard_proceeding_ruling_tell_stage (SafeguardProceedingRuling *self,
                                              const char *by,
                                              SafeguardSummaryParts *out);

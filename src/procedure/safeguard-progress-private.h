@@ -114,7 +114,8 @@ int safeguard_procedure_guess_stage (const SafeguardProcedure *procedure,
                                      gboolean *has_failed);
 /* The stage that the `to` of an escalation means, by its name or by such words; or NO_STAGE. */
 int safeguard_procedure_read_stage (const SafeguardProcedure *procedure, const char *name);
-/* Whether the required earlier acts have happened. If not, @missing gets one of them. */
+/* Whether the required earlier acts have happened: all of them, or one if the rule says so. If not,
+ * @missing gets one of them. */
 gboolean safeguard_progress_is_in_order (const SafeguardProgress *self,
                                          const SafeguardActRule *act,
                                          guint *missing);

@@ -34,7 +34,7 @@ struct _SafeguardRecordClass
 
 /* Appends @event without any check. The caller has the lock. */
 void safeguard_record_store (SafeguardRecord *self, SafeguardEvent *event);
-/* Takes the already validated events of a record of the same kind. @self must be new and unshared,
+/* Adds the already validated events of a record of the same kind. @self must be new and unshared,
  * because it is not locked. */
 void safeguard_record_take_events (SafeguardRecord *self, SafeguardRecord *from);
 /* As safeguard_record_append_event(), of a moment that is known. */

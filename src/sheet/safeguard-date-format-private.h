@@ -5,8 +5,8 @@
 
 /* Reads dates in a format that the user gives. */
 
-/* Whether @format is valid. It has one each of D or DD, M, MM or MMM, and YY or YYYY, with
- * separators. */
+/* Whether @format has one day (D or DD), one month (M, MM or MMM) and one year (YY or YYYY).
+ * Separators are optional. */
 gboolean safeguard_date_format_check (const char *format);
 /* FALSE if @text is not written in that order, or is no day. */
 gboolean safeguard_date_format_read (const char *format, const char *text, SafeguardDayNumber *day);

@@ -21,7 +21,7 @@ typedef struct
   GString *cells, *row, *text;
   char *value;                                    /* the cell's underlying value, or NULL */
   void (*add) (GString *cells, const char *text); /* as is right for its type */
-  guint64 rows, columns;                          /* pending empty ones */
+  guint64 rows, columns;                          /* empty ones that have not been added yet */
   guint64 row_is, cell_is;                        /* repeat counts */
   guint64 n_cells;
   guint aside; /* elements that are open within a comment on the cell */

@@ -11,7 +11,7 @@ typedef struct
   const char *name;
   zip_file_t *file;
   SafeguardUnpacking *unpacking;
-  gboolean is_over; /* stops a further read from going past the end */
+  gboolean is_over; /* the size limit was exceeded, so later reads must fail too */
 } SafeguardWorkbookPart;
 
 typedef GInputStreamClass SafeguardWorkbookPartClass;

@@ -876,7 +876,8 @@ has_slips (const SafeguardWords *words, const SafeguardRuns *runs)
   return FALSE;
 }
 
-/* "old scar" covers "scar". A harmless phrase covers a sign, unless the sign matches more words. */
+/* "old scar" covers "scar". A harmless phrase covers a sign, unless the sign has at least three
+ * words outside it. */
 static gboolean
 is_covered (const GArray *all, const SafeguardFound *found, const guint8 *ordinary)
 {

@@ -43,7 +43,7 @@ add_taken (GPtrArray *out,
   return taken;
 }
 
-/* An assertion wins, and then the match with more words. */
+/* An assertion wins, and then the match with more runs of words. */
 static gboolean
 is_better (const SafeguardFound *one, const SafeguardFound *other)
 {

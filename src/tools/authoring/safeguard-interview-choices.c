@@ -8,8 +8,8 @@
 /* Reads a typed choice: its value, label, synonym or number in the list. The result is a set of
  * bits, because no list is longer than a screen. */
 
-/* Keeps only letters and digits, in lower case and without "the", so "S.47" matches "s 47".
- * (transfer full) */
+/* Converts to lower case, and removes a leading "the", spaces, full stops, hyphens and apostrophes,
+ * so "S.47" matches "s 47". (transfer full) */
 static char *
 squeeze (const char *text)
 {

@@ -38,7 +38,8 @@ safeguard_new_pack_add (SafeguardNewPack *self, SafeguardPackPart part, const ch
   g_string_append_c (self->parts[part], '\n');
 }
 
-/* Whether the text starts with a letter, and no version of YAML reads it as a boolean or null. */
+/* Whether the text needs no quotes: it starts with a letter, has only safe characters, and no
+ * version of YAML reads it as a boolean or null. */
 static gboolean
 is_plain (const char *text)
 {

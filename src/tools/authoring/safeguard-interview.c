@@ -15,7 +15,7 @@
 typedef struct
 {
   const char *name; /* under `read` */
-  const char *kind; /* of question */
+  const char *kind; /* the kind of question that it is asked as */
   SafeguardReplyReader *read;
 } Reading;
 

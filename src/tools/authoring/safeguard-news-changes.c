@@ -202,7 +202,7 @@ say_first (const SafeguardNode *rule, const char *const *keys, const char *other
   return otherwise;
 }
 
-/* Reports rules that only one policy has, each with its main detail. */
+/* Reports rules that only one policy has, each with its contact details or time limit. */
 static void
 compare_added_and_removed (SafeguardLayers *const sides[2],
                            const char *section,

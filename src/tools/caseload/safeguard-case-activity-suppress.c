@@ -68,7 +68,7 @@ find_turnover (const Reader *self, const SafeguardActivity *activity, gboolean i
 }
 
 /* Links a count's age bands to its total, and the total to its categories. The direction is
- * reversed for plans that are subtracted. */
+ * reversed for counts that are subtracted. */
 static void
 add_count (Reader *self, SafeguardActivity *activity, guint place)
 {

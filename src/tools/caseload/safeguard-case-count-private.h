@@ -42,7 +42,8 @@ safeguard_case_order_get (const guint32 *order, guint32 i)
   return order != NULL ? order[i] : i;
 }
 
-/* The date from which the files have every looked-after review. */
+/* The date from which the files have every looked-after review, or G_MAXUINT32 if they have no such
+ * date. */
 SafeguardDayNumber safeguard_case_rows_find_reviews (const SafeguardCaseRows *self);
 /* A latest visit or review that is after @until hides the earlier ones. This marks them as not
  * known in @reach. See safeguard_case_rows_find_reach(). */

@@ -12,5 +12,5 @@ typedef struct
 
 SafeguardListedChild safeguard_caseload_get_listed (const SafeguardCaseload *caseload,
                                                     const SafeguardCaseCounted *counted);
-/* A label for the items in the numerator, such as "In time". */
+/* A label for the items in the numerator, such as "Within timescale". */
 const char *safeguard_measure_name_hit (SafeguardMeasureKind kind);

@@ -34,10 +34,10 @@ typedef struct
 typedef struct
 {
   SafeguardDayNumber birth, death;   /* 0 if no file has it */
-  SafeguardDayNumber ended_by_death; /* when a case or care ended because of death */
+  SafeguardDayNumber ended_by_death; /* when a case or care ended, on or after a death */
   guint16 authority;                 /* from the first return that has the child, or 0 */
   guint16 told;                      /* the last financial year in which a file has the child */
-  guint16 referrals;                 /* the number read from the return below */
+  guint16 referrals;                 /* the number read from @in_return */
   guint8 in_return;                  /* the latest return that has the child, from 1 */
   guint shares_id : 1;               /* with a child of another authority */
   guint has_two_births : 1;
@@ -238,7 +238,8 @@ void safeguard_case_rows_have_field (SafeguardCaseRows *self, SafeguardCaseField
 /* Notes every field that a children in need census would include if it had happened. */
 void safeguard_case_rows_have_census (SafeguardCaseRows *self);
 gboolean safeguard_case_rows_know (const SafeguardCaseRows *self, SafeguardCaseKnows what);
-/* The name of the work if the files have its start but not its completion; otherwise NULL. */
+/* The name of the work if the files have the event that starts it, but no field for the work
+ * itself. Otherwise NULL. */
 const char *safeguard_case_rows_get_unknown (const SafeguardCaseRows *self,
                                              SafeguardCaseKnows what);
 
@@ -338,12 +339,12 @@ gboolean safeguard_case_rows_read_xml (SafeguardCaseRows *self,
                                        GError **error);
 /* Reads the tables of the Standard Safeguarding Dataset. Call it after the last file. */
 gboolean safeguard_case_rows_read_dataset (SafeguardCaseRows *self, GError **error);
-/* Reads one sheet, which may not be a list of children. */
+/* Reads one sheet. It is not an error if the sheet is not a list of children. */
 gboolean safeguard_case_rows_read_sheet (SafeguardCaseRows *self,
                                          const char *name,
                                          GBytes *cells,
                                          GError **error);
-/* Reads each sheet of an Excel workbook that is a list of children. */
+/* Reads each sheet of a workbook that is a list of children. */
 gboolean safeguard_case_rows_read_workbook (SafeguardCaseRows *self,
                                             const char *name,
                                             GBytes *bytes,

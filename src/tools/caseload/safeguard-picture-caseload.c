@@ -44,7 +44,7 @@ index_measures (GListModel *measures)
 }
 
 /* One year's files include the previous year only for children whose cases stayed open, which gives
- * a misleading figure. A real count does not differ by a third from one year to the next. */
+ * a misleading figure. A real count does not rise by more than half from one year to the next. */
 static gboolean
 is_comparable (SafeguardMeasure *before, SafeguardMeasure *now)
 {

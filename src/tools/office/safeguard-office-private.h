@@ -436,8 +436,8 @@ const char *safeguard_office_get_text (const SafeguardOfficeLine *line, const ch
 const char *safeguard_office_get_ref (const SafeguardOfficeLine *line);
 const char *safeguard_office_get_title (const SafeguardOfficeLine *line);
 const char *safeguard_office_get_agency (const SafeguardOfficeLine *line, const char *field);
-/* The group from the row's column, section or table. Later dates in the row are read using that
- * group's meetings. */
+/* The group from the row's column, section or table. After this call, the row's dates are read
+ * using that group's meetings. */
 const char *safeguard_office_get_group (SafeguardOfficeLine *line);
 void safeguard_office_use_meetings (SafeguardOfficeLine *line, const char *group);
 void safeguard_office_tell_unread (const SafeguardOfficeLine *line,
@@ -477,7 +477,8 @@ SafeguardDayNumber safeguard_office_get_noted_day (const SafeguardOfficeLine *li
 /* Reports that the row is left out because it has no @what. Returns FALSE. */
 gboolean
 safeguard_office_lacks (const SafeguardOfficeLine *line, const char *field, const char *what);
-/* Returns FALSE, and reports a duplicate, if an earlier row had this reference and title. */
+/* Returns FALSE, and reports a duplicate, if an earlier row had this reference and title, and the
+ * same owner, dates and scores. */
 gboolean
 safeguard_office_is_new (const SafeguardOfficeLine *line, const char *ref, const char *title);
 

@@ -184,7 +184,7 @@ read_listed (SafeguardOfficeLine *line, gpointer data)
   return meeting != NULL;
 }
 
-/* Whether it is a count of attendees. */
+/* Whether the row is a total of the attendees at each meeting. */
 static gboolean
 is_sum (const SafeguardOfficeLine *line)
 {

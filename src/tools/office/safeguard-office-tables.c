@@ -376,7 +376,7 @@ begin_table (const Area *area,
   if (table->is_mapped
       || (table->kind != NULL && (!is_inside || is_clear || table->score >= CLEAR_SCORE)))
     return g_steal_pointer (&table);
-  /* After an empty row, text continues the table unless it heads dates or numbers. */
+  /* After an empty row, text continues the table unless it heads references or numbers. */
   gboolean heads_values = FALSE;
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)

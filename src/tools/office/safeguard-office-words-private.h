@@ -97,7 +97,7 @@ SafeguardDayNumber safeguard_office_read_day (const char *text,
                                               const SafeguardDayContext *context,
                                               SafeguardDayNumber *other);
 /* The first date in a text that has a day and a month. If @list is not NULL, it must follow one of
- * its phrases. */
+ * its phrases, and a month with a year is then enough. */
 SafeguardDayNumber
 safeguard_office_find_day (const char *text, const char *list, const SafeguardDayContext *context);
 /* Whether it is short and names a day, a month or a quarter. */
@@ -145,8 +145,8 @@ gboolean safeguard_office_is_number (const char *text);
 int safeguard_office_read_count (const char *text);
 /* The length of a leading reference such as "A01", "12" or "QA-25/3", or 0. */
 gsize safeguard_office_measure_ref (const char *text);
-/* Reads a number or a usual word as 1 to 5, or returns NOT_COUNTED. @scale is "likelihood" or
- * "impact". */
+/* Reads a number from 1 to 10, or a usual word as 1 to 5, or returns NOT_COUNTED. @scale is
+ * "likelihood" or "impact". */
 int safeguard_office_read_scale (const char *scale, const char *text);
 /* "4 x 3", "L4 x I3 = 12" */
 gboolean safeguard_office_read_product (const char *text, int *first, int *second);

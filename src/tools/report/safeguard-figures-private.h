@@ -21,7 +21,7 @@ void safeguard_grid_free (gpointer self);
 /* (transfer none) */
 GPtrArray *safeguard_grid_add_row (SafeguardGrid *self);
 gboolean safeguard_grid_is_figure (const SafeguardGrid *self, guint row, guint column);
-/* Ignores the first cell, and years. */
+/* Whether the row has a figure after its first cell. Years do not count. */
 gboolean safeguard_grid_row_has_figures (const SafeguardGrid *self, guint row);
 
 /* Maps the address of a numeric cell's text to its value, so that the text is not parsed. (transfer

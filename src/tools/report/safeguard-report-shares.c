@@ -6,7 +6,7 @@
 /* Last year's final quarter, and this year's four. */
 #define N_QUARTERS 5
 #define LAST_QUARTER (N_QUARTERS - 1)
-/* A quarter is assumed to have at least this share of its year. */
+/* A yearly count is assumed to be at most this many times the count for any of its quarters. */
 #define MIN_PART_OF_A_YEAR 8
 /* With this many counts, every percentage fits one of them. */
 #define MAX_COUNTS 2000

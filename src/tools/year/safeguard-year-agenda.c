@@ -329,7 +329,7 @@ safeguard_year_list_agenda (const SafeguardYearAsked *asked)
         const SafeguardAgendaItem *item
             = &g_array_index (agenda.items[part], SafeguardAgendaItem, i);
 
-        /* A decision whose date fell between two meetings is reviewed in time. */
+        /* A decision that falls due between meetings can wait for the next, so it is not late. */
         put_item (listing, parts[part].heading, item,
                   part != SAFEGUARD_AGENDA_DECISIONS ? describe_lateness (&agenda, item) : NULL);
       }

@@ -26,7 +26,7 @@ gboolean safeguard_year_ask_records (SafeguardYearAsked *self,
                                      SafeguardYearRecords *records,
                                      GError **error);
 
-/* Every group in the records, starting with the first group. (transfer container) */
+/* Every group in the records, starting with the main group. (transfer container) */
 GPtrArray *safeguard_year_find_groups (const SafeguardYearRecords *records);
 /* Every agency that they name. (transfer container) */
 GPtrArray *safeguard_year_find_owners (const SafeguardYearRecords *records);

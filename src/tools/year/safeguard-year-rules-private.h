@@ -10,7 +10,7 @@
 /* The area's policy or its fallback, or the national one if no area is named. (transfer full) */
 SafeguardPolicy *
 safeguard_year_get_policy (const SafeguardYearAsked *asked, SafeguardDayNumber day, GError **error);
-/* The same, but fails unless there are local rules. */
+/* The same, but fails with UNKNOWN_AREA if no area is named. */
 SafeguardPolicy *safeguard_year_get_local_policy (const SafeguardYearAsked *asked,
                                                   SafeguardDayNumber day,
                                                   GError **error);
@@ -25,7 +25,7 @@ char *safeguard_year_find_body (SafeguardGovernance *governance, const char *gro
 const char *safeguard_year_find_actor (SafeguardGovernance *governance, const char *agency);
 /* Whether the list of agencies has it as a safeguarding partner. */
 gboolean safeguard_year_is_statutory (const SafeguardYearRecords *records, const char *agency);
-/* An item with no group belongs to the first group. */
+/* Whether the request includes items with no group, which belong to the main group. */
 gboolean safeguard_year_asks_for_partnership (const SafeguardYearAsked *asked);
 /* @write makes the event's payload from @item, and may be NULL. */
 gboolean safeguard_year_append_event (gpointer record,
@@ -41,7 +41,7 @@ int safeguard_year_count_working_days (SafeguardPolicy *policy,
 
 typedef enum
 {
-  SAFEGUARD_YEAR_TIMING_NONE, /* no duty applies yet */
+  SAFEGUARD_YEAR_TIMING_NONE, /* no duty applies, or not yet */
   SAFEGUARD_YEAR_TIMING_NOT_KNOWN,
   SAFEGUARD_YEAR_TIMING_DUE,
   SAFEGUARD_YEAR_TIMING_LATE,
@@ -150,7 +150,8 @@ SafeguardYearFund *
 safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, SafeguardDayNumber until);
 void safeguard_year_fund_free (SafeguardYearFund *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearFund, safeguard_year_fund_free)
-/* The requested date's year if it has entries, and otherwise the records' year. */
+/* The requested date's year if it has entries. Otherwise the earlier of that year and the records'
+ * year. */
 guint safeguard_year_find_fund_year (const SafeguardYearAsked *asked);
 /* Adds the members `fund_year` and `fund_events`. */
 void safeguard_year_write_fund_events (const SafeguardYearAsked *asked, SafeguardJson *json);

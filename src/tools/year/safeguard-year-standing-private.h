@@ -16,7 +16,7 @@ gboolean safeguard_year_risk_is_open (const SafeguardYearRisk *self, SafeguardDa
 /* Likelihood times impact, or otherwise the typed score, which may be NOT_COUNTED. */
 int safeguard_year_risk_get_score (const SafeguardYearRisk *self);
 
-/* Rounds a half up. Returns NOT_COUNTED if @whole is 0. */
+/* Rounds a half up. Returns NOT_COUNTED if @whole is 0, or either number is negative. */
 int safeguard_year_find_percent (gint64 part, gint64 whole);
 
 /* One agency's attendance at one group. NULL means all of them. */
@@ -36,8 +36,8 @@ GArray *safeguard_year_count_attendance (const SafeguardYearRecords *records,
                                          SafeguardDayNumber from,
                                          SafeguardDayNumber to);
 
-/* The 1 April from which attendance and training are counted. It is in the date's own year, or in
- * the records' year if they have no later meeting. */
+/* The 1 April from which attendance and training are counted. It is in the year of @on, unless that
+ * is after the records' year and has no attendance yet. Then it is in the records' year. */
 SafeguardDayNumber safeguard_year_find_start (const SafeguardYearRecords *records,
                                               SafeguardDayNumber on);
 
