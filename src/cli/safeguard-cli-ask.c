@@ -306,7 +306,10 @@ static void
 print_danger (JsonObject *danger, SafeguardPage *page)
 {
   g_autofree char *place = safeguard_cli_place_of (danger);
-  g_autofree char *named = g_strconcat (place, "this entry indicates danger.", NULL);
+  /* A path that starts with a hidden key tells the reader nothing. */
+  g_autofree char *named = g_str_has_prefix (place, "…")
+                               ? g_strdup ("What you entered indicates danger.")
+                               : g_strconcat (place, "this entry indicates danger.", NULL);
 
   safeguard_page_paragraph (page, SAFEGUARD_TONE_ALARM, "!!! ", "IMMEDIATE DANGER");
   for (guint i = 0; i < safeguard_json_length (danger, "do"); i++)

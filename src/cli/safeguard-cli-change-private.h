@@ -27,6 +27,10 @@ void safeguard_cli_change_set (JsonObject *self,
                                const char *typed);
 /* Prints what to do if the change reports immediate danger, and returns whether it does. */
 gboolean safeguard_cli_change_print_danger (JsonObject *self, SafeguardCommand *command);
+/* The same for the @words of a command line that was not understood. */
+gboolean safeguard_cli_print_danger_in_arguments (SafeguardCommand *command, char *const *words);
+/* The same for any files that the @words name. */
+void safeguard_cli_print_danger_in_files (SafeguardCommand *command, char **words);
 /* Locks the file, makes the change and saves it. */
 JsonObject *
 safeguard_cli_change_save (JsonObject *self, SafeguardCommand *command, JsonObject *schema);

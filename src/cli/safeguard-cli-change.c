@@ -160,7 +160,7 @@ safeguard_cli_change_set (JsonObject *self,
     add_value (fields, name, "");
   for (char **value = values; *value != NULL; value++)
     {
-      if (is_date (field))
+      if (is_date (field) || g_str_equal (name, "at"))
         safeguard_command_take_day (
             command, value, choose_direction (safeguard_json_text (self, "type"), name), NULL);
       add_value (fields, name, is_list ? g_strstrip (*value) : *value);
@@ -225,6 +225,64 @@ safeguard_cli_change_print_danger (JsonObject *self, SafeguardCommand *command)
   safeguard_command_print_danger (command, danger);
 
   return danger != NULL;
+}
+
+gboolean
+safeguard_cli_print_danger_in_arguments (SafeguardCommand *command, char *const *words)
+{
+  g_autoptr (JsonObject) change = safeguard_cli_change_new ("note");
+  JsonObject *fields = safeguard_json_object (change, "fields");
+  /* A note without quotes arrives as separate words. */
+  g_autoptr (GString) note = g_string_new (NULL);
+
+  for (; *words != NULL; words++)
+    {
+      g_autofree char *word = g_utf8_make_valid (*words + strspn (*words, "-"), -1);
+      g_auto (GStrv) pair = g_strsplit (word, "=", 2);
+      gboolean has_value = words[1] != NULL && words[1][0] != '-';
+
+      if (pair[0] == NULL)
+        continue;
+      if (**words == '-' && g_str_equal (pair[0], "reject"))
+        words += pair[1] == NULL && has_value;
+      else if (pair[1] != NULL && strchr (pair[0], ' ') == NULL)
+        {
+          add_value (fields, pair[0], pair[1]);
+          g_string_append_printf (note, ". %s",
+                                  has_value && g_ascii_isalpha (*pair[1]) ? pair[1] : "");
+        }
+      else if (**words == '-')
+        {
+          g_autofree char *value = g_utf8_make_valid (has_value ? words[1] : "yes", -1);
+
+          add_value (fields, word, value);
+          g_string_append_c (note, '.');
+        }
+      else
+        {
+          if (strpbrk (word, " -") != NULL)
+            add_value (fields, "text", word);
+          g_string_append_printf (note, " %s", word);
+        }
+    }
+  add_value (fields, "text", note->str);
+
+  return safeguard_cli_change_print_danger (change, command);
+}
+
+void
+safeguard_cli_print_danger_in_files (SafeguardCommand *command, char **words)
+{
+  SafeguardCommand reader = *command;
+
+  for (reader.rest = words; *reader.rest != NULL; reader.rest++)
+    if (g_file_test (*reader.rest, G_FILE_TEST_IS_REGULAR))
+      {
+        /* This request has no event, so it is rejected too. */
+        g_autoptr (JsonObject) answer = safeguard_cli_send_file (&reader, "record-add", NULL);
+
+        safeguard_command_print_danger (command, safeguard_json_object (answer, "danger"));
+      }
 }
 
 /* --- saving */

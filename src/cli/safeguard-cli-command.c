@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-cli-change-private.h"
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-private.h"
 
@@ -111,9 +112,59 @@ refuse_options (SafeguardCommand *self,
                                    name);
 }
 
+/* If words[0] is the option @entry, returns its value. Otherwise returns NULL. */
+static const char *
+find_value (const GOptionEntry *entry, char **words)
+{
+  const char *word = words[0];
+  gsize length = strlen (entry->long_name);
+
+  if (g_str_has_prefix (word, "--") && strncmp (word + 2, entry->long_name, length) == 0)
+    return word[2 + length] == '=' ? word + 3 + length : word[2 + length] == '\0' ? words[1] : NULL;
+
+  return word[0] == '-' && word[1] != '\0' && word[1] == entry->short_name && word[2] == '\0'
+             ? words[1]
+             : NULL;
+}
+
+static gboolean
+has_two_areas (char **words)
+{
+  const char *first = NULL;
+
+  for (; *words != NULL && !g_str_equal (*words, "--"); words++)
+    for (const GOptionEntry *entry = safeguard_cli_policy_options; entry->long_name != NULL;
+         entry++)
+      {
+        const char *area = find_value (entry, words);
+
+        if (first == NULL)
+          first = area;
+        else if (area != NULL && g_ascii_strcasecmp (area, first) != 0)
+          return TRUE;
+      }
+
+  return FALSE;
+}
+
+/* A mistake in the options must not hide danger in a note or an event. */
+static void
+print_danger (SafeguardCommand *self, char **words)
+{
+  static const char *const changes[] = {"new", "add", "correct", NULL};
+  static const char *const questions[]
+      = {"assess", "incident", "journey", "dispute", "review", NULL};
+
+  if (g_strv_contains (changes, self->verb->name))
+    safeguard_cli_print_danger_in_arguments (self, words + 1);
+  else if (g_strv_contains (questions, self->verb->name)
+           && !safeguard_cli_print_danger_in_arguments (self, words + 1))
+    safeguard_cli_print_danger_in_files (self, words + 1);
+}
+
 /* Reports shared options that do not go together. */
 static gboolean
-check_shared_options (SafeguardCommand *self)
+check_shared_options (SafeguardCommand *self, char **words)
 {
   const char *mistake = NULL;
 
@@ -127,10 +178,15 @@ check_shared_options (SafeguardCommand *self)
   else if (self->keys != NULL && !self->require_signed)
     mistake = "--key only works with --require-signed\n"
               "Add --require-signed, or remove --key.";
-  if (mistake != NULL)
-    safeguard_command_misuse (self, "%s", mistake);
+  else if (self->is_area_typed && has_two_areas (words))
+    mistake = "more than one area was given\n"
+              "Give --area once, and leave out --policy.";
+  if (mistake == NULL)
+    return TRUE;
+  print_danger (self, words);
+  safeguard_command_misuse (self, "%s", mistake);
 
-  return mistake == NULL;
+  return FALSE;
 }
 
 /* "- baby not breathing", as lists are written: a blank behind the hyphen makes it no option. */
@@ -159,21 +215,6 @@ spell_threshold (char **words)
           words[i] = g_strdup_printf ("%s%d", is_joined ? "--threshold=" : "", (int)number);
         }
     }
-}
-
-/* If words[0] is the option @entry, returns its value. Otherwise returns NULL. */
-static const char *
-find_value (const GOptionEntry *entry, char **words)
-{
-  const char *word = words[0];
-  gsize length = strlen (entry->long_name);
-
-  if (g_str_has_prefix (word, "--") && strncmp (word + 2, entry->long_name, length) == 0)
-    return word[2 + length] == '=' ? word + 3 + length : word[2 + length] == '\0' ? words[1] : NULL;
-
-  return word[0] == '-' && word[1] != '\0' && word[1] == entry->short_name && word[2] == '\0'
-             ? words[1]
-             : NULL;
 }
 
 /* GOption keeps only the last value of an option, and does not report the others. */
@@ -230,8 +271,12 @@ safeguard_command_parse (SafeguardCommand *self,
     self->verb->before_parsing (*words);
   if (!check_repeats (self, entries, *words))
     return FALSE;
+
+  g_auto (GStrv) typed = g_strdupv (*words);
+
   if (!g_option_context_parse_strv (context, words, &error))
     {
+      print_danger (self, typed);
       refuse_options (self, verbs, entries, error);
       return FALSE;
     }
@@ -242,7 +287,7 @@ safeguard_command_parse (SafeguardCommand *self,
     }
   safeguard_command_take_days (self);
 
-  return check_shared_options (self);
+  return check_shared_options (self, typed);
 }
 
 static void

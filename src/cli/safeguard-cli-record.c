@@ -163,6 +163,13 @@ create_file (const char *path, const char *record, GError **error)
 static int
 run_new (SafeguardCommand *command)
 {
+  if (command->rest != NULL && g_strv_length (command->rest) > 2)
+    {
+      safeguard_cli_print_danger_in_arguments (command, command->rest + 2);
+      return safeguard_command_misuse (command,
+                                       "there are too many arguments\n"
+                                       "Create the record first, and then use 'safeguard add'.");
+    }
   if (!safeguard_command_check_arguments (command, 2, 2))
     return SAFEGUARD_EXIT_MISUSED;
   if (command->policy == NULL)
@@ -217,26 +224,6 @@ print_danger_in (SafeguardCommand *command, const char *words)
 
   safeguard_cli_change_set (note, command, NULL, "text", text);
   safeguard_cli_change_print_danger (note, command);
-}
-
-/* A field is easily typed as an option, such as --text. The error must not hide any danger. */
-static void
-check_unknown_options (char **words)
-{
-  for (char **word = words; *word != NULL && !g_str_equal (*word, "--"); word++)
-    {
-      g_autofree char *name
-          = g_str_has_prefix (*word, "--") ? g_strndup (*word + 2, strcspn (*word + 2, "=")) : NULL;
-
-      if (name == NULL || g_str_equal (name, "help")
-          || safeguard_command_has_option (&safeguard_cli_command, name))
-        continue;
-
-      g_autofree char *all = g_strjoinv (". ", words);
-
-      print_danger_in (&safeguard_cli_command, g_strdelimit (all, "=", ' '));
-      return;
-    }
 }
 
 static gboolean
@@ -495,7 +482,6 @@ const SafeguardCliVerb safeguard_cli_add = {
                "  safeguard add c1.json facts at=yesterday neglect=yes\n"
                "  safeguard add c1.json referral-received --list",
     .options = {OPTIONS, add_entries},
-    .before_parsing = check_unknown_options,
     .run = run_add,
 };
 
@@ -522,7 +508,6 @@ const SafeguardCliVerb safeguard_cli_correct = {
                "  safeguard correct c1.json e1 at=yesterday --reason 'Wrong date'\n"
                "  safeguard correct c1.json e1 --erase --reason 'Wrong child'",
     .options = {OPTIONS, correct_entries},
-    .before_parsing = check_unknown_options,
     .run = run_correct,
 };
 

@@ -84,6 +84,22 @@ describes_danger (const SafeguardVocabulary *words, const char *text)
   return FALSE;
 }
 
+/* 999 is a call for help in a note or a list of facts, but not as an amount, a score or an id. */
+static gboolean
+is_only_a_number (const SafeguardNode *node)
+{
+  static const char *const keys[]
+      = {"event", "fact", "facts", "input", "note", "present", "reason", "text", "type"};
+
+  if (node->key == NULL || node->text[strspn (node->text, "0123456789£.,- ")] != '\0')
+    return FALSE;
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    if (safeguard_danger_is_word (node->key, keys[i]))
+      return FALSE;
+
+  return TRUE;
+}
+
 /* @is_danger: a key above the node names it. */
 static Says
 read_scalar (const SafeguardVocabulary *words, const SafeguardNode *node, gboolean is_danger)
@@ -91,7 +107,7 @@ read_scalar (const SafeguardVocabulary *words, const SafeguardNode *node, gboole
   if (is_danger)
     return safeguard_danger_is_affirmed (words, node->text) ? SAYS_DANGER : SAYS_NOTHING;
   if (safeguard_danger_is_name (words, node->text) || describes_danger (words, node->text))
-    return is_denied_by_sibling (node) ? SAYS_NOTHING : SAYS_DANGER;
+    return is_denied_by_sibling (node) || is_only_a_number (node) ? SAYS_NOTHING : SAYS_DANGER;
 
   return names_end (words, node->text) ? SAYS_ENDED : SAYS_NOTHING;
 }

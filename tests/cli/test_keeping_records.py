@@ -132,14 +132,37 @@ class Changes(RecordTest):
 
     def test_danger_comes_first_whatever_is_wrong(self):
         self.new('concern')
+        self.file('case.txt', '{"present": ["immediate-danger"]}')
         for line in ('add r.json facts immediate-danger=yes at=never', 'add none.json facts immediate-danger=yes',
                      'add none.json immediate-risk', 'add r.json note text=the baby is not breathing',
                      'add r.json "the baby is not breathing"', 'add r.json immediate-danger=yes',
                      'add r.json note --text "he is not breathing"', 'add r.json facts --immediate-danger=yes',
                      'add r.json facts immediate-danger=yes --list', 'correct r.json e1 --reason "he is not breathing"',
                      'correct r.json e1 immediate-danger=yes', 'add r.json facts immediate-danger=yes',
-                     'show r.json --events', 'show .'):
+                     'add r.json note "text=he is not breathing" -z', 'add none.json note text=999',
+                     'new concern n.json "he is not breathing"', 'assess --urgent --no-model baby not breathing',
+                     'assess "he is not breathing" --at', 'incident --model --no-model "he is not breathing"',
+                     'journey --urgent x --confirm immediate-danger', 'dispute --urgent immediate-risk',
+                     'assess --urgent case.txt', 'show r.json --events', 'show .'):
             self.assertRegex(self.run_command(*shlex.split(line))[1], '^!!! .*(DANGER|999)', line)
+
+    def test_a_mistake_alone_is_not_danger(self):
+        self.new('fund', 'received from=health pence=999')
+        for line in ('add r.json spent pence=999', 'add r.json spent pence=£999', 'add r.json spent --pence 999',
+                     'add r.json facts --immediate-danger no', 'add r.json facts immediate-danger=no -z',
+                     'assess --wrong "often late" --reject immediate-danger', 'assess --wrong "" - = --'):
+            status, out, _ = self.run_command(*shlex.split(line))
+            self.assertEqual((status > 0, out), (True, ''), line)
+
+    def test_two_areas(self):
+        self.assert_misused(('new', 'concern', 'r.json', '--area', 'leeds', '-p', 'kent'), '--area')
+        self.assertEqual(os.listdir(self.folder), [])
+
+    def test_a_correction_is_corrected_with_a_relative_date(self):
+        self.new('concern', 'contact-received')
+        for event, day in (('e1', '2026-01-05'), ('e2', 'today')):
+            self.text('correct', 'r.json', event, f'at={day}', '--reason', 'Wrong date')
+        self.assertNotEqual(self.events()[0]['at'], '2026-01-05')
 
 
 class Terminal(RecordTest):
