@@ -73,9 +73,9 @@ check_date (const SafeguardContext *context,
 static gboolean
 keeps_field (SafeguardEvent *event, SafeguardEvent *replaced, const char *name)
 {
-  return g_strcmp0 (safeguard_event_peek_particular (event, name),
-                    safeguard_event_peek_particular (replaced, name))
-         == 0;
+  return safeguard_node_equal (
+      safeguard_node_get (safeguard_event_peek_payload (event, NULL), name),
+      safeguard_node_get (safeguard_event_peek_payload (replaced, NULL), name));
 }
 
 gboolean
@@ -84,6 +84,9 @@ safeguard_transfer_check (const SafeguardContext *context,
                           SafeguardEvent *replaced,
                           GError **error)
 {
+  if (event != NULL && replaced != NULL && !keeps_field (event, replaced, OVERLAYS))
+    return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, OVERLAYS,
+                                              "Leave it out.", "the transfer sets this field");
   if (event != NULL && replaced != NULL && keeps_field (event, replaced, "from")
       && keeps_field (event, replaced, "to"))
     return check_date (context, event, replaced, error);

@@ -1008,7 +1008,7 @@ safeguard_journey_find_owed (const SafeguardJourney *self,
                              GArray *lapsed)
 {
   g_autoptr (GArray) duties = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
-  g_autoptr (SafeguardWayTurns) turns = safeguard_way_turns_new (way);
+  g_autoptr (SafeguardWayTurns) turns = safeguard_way_turns_new (way, self->is_for_checklist);
   Finder finder
       = {self, way, turns, *at, duties, g_array_new (FALSE, FALSE, sizeof (SafeguardOwed)),
          0,    0,   lapsed};

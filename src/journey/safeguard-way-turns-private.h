@@ -7,7 +7,8 @@
  * Events under different referrals never match. An event with no referral matches any. */
 typedef struct _SafeguardWayTurns SafeguardWayTurns;
 
-SafeguardWayTurns *safeguard_way_turns_new (const SafeguardWay *way);
+/* With @infers_conferences, a protection plan with no conference starts the timescales of one. */
+SafeguardWayTurns *safeguard_way_turns_new (const SafeguardWay *way, gboolean infers_conferences);
 void safeguard_way_turns_free (SafeguardWayTurns *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWayTurns, safeguard_way_turns_free)
 

@@ -14,16 +14,17 @@ struct _SafeguardWayTurns
 {
   const SafeguardWay *way;
   guint n;
-  guint *referrals;   /* for each event, or SAFEGUARD_NO_STRAND */
-  guint *alike;       /* for each event, its index in @kinds */
-  GArray *kinds;      /* of guint: one event of each kind */
-  guint8 *marks;      /* for each kind, its effect on the timescale */
-  guint *met, *ends;  /* for each event, the next that meets or ends the timescale */
-  guint *latest;      /* for each strand, used during a search */
-  guint8 *further;    /* for each event */
-  guint8 *went_on;    /* for each strand */
-  GArray *placements; /* of guint: events */
-  guint64 steps;      /* a bit for each step that happened */
+  guint *referrals;           /* for each event, or SAFEGUARD_NO_STRAND */
+  guint *alike;               /* for each event, its index in @kinds */
+  GArray *kinds;              /* of guint: one event of each kind */
+  guint8 *marks;              /* for each kind, its effect on the timescale */
+  guint *met, *ends;          /* for each event, the next that meets or ends the timescale */
+  guint *latest;              /* for each strand, used during a search */
+  guint8 *further;            /* for each event */
+  guint8 *implies_conference; /* for each event */
+  guint8 *went_on;            /* for each strand */
+  GArray *placements;         /* of guint: events */
+  guint64 steps;              /* a bit for each step that happened */
 };
 
 G_STATIC_ASSERT (SAFEGUARD_STEP_CLOSED < 64);
@@ -36,6 +37,32 @@ event_at (const SafeguardWayTurns *self, guint i)
 
 /* --- data shared by all timescales */
 
+/* Only a conference can make a plan, except the temporary plan of a child who has moved in. */
+static void
+infer_conferences (SafeguardWayTurns *self)
+{
+  gboolean awaits_conference = FALSE;
+  SafeguardDayNumber inferred = 0;
+
+  for (guint i = 0; i < self->n; i++)
+    {
+      const SafeguardWayEvent *event = event_at (self, i);
+
+      if (event->step == SAFEGUARD_STEP_MOVED_IN || event->step == SAFEGUARD_STEP_CONFERENCE
+          || event->closes)
+        awaits_conference = event->step == SAFEGUARD_STEP_MOVED_IN;
+      self->implies_conference[i]
+          = event->step == SAFEGUARD_STEP_PLAN && !awaits_conference
+            && event->strand != SAFEGUARD_NO_STRAND
+            && safeguard_way_get_strand (self->way, event->strand)->first_event == i;
+      if (self->implies_conference[i])
+        inferred = event->at.day;
+      /* That conference may be entered after its plan. */
+      else if (event->step == SAFEGUARD_STEP_CONFERENCE && event->at.day == inferred)
+        self->further[i] = TRUE;
+    }
+}
+
 static void
 number_kinds (SafeguardWayTurns *self)
 {
@@ -44,7 +71,8 @@ number_kinds (SafeguardWayTurns *self)
   for (guint i = 0; i < self->n; i++)
     {
       const SafeguardWayEvent *event = event_at (self, i);
-      char *key = g_strconcat (event->type, "\n", event->said, NULL);
+      char *key = g_strconcat (event->type, "\n", event->said,
+                               self->implies_conference[i] ? "\n" : "", NULL);
       guint kind = GPOINTER_TO_UINT (g_hash_table_lookup (known, key));
 
       if (kind == 0)
@@ -86,7 +114,7 @@ look_at_steps (SafeguardWayTurns *self)
 }
 
 SafeguardWayTurns *
-safeguard_way_turns_new (const SafeguardWay *way)
+safeguard_way_turns_new (const SafeguardWay *way, gboolean infers_conferences)
 {
   SafeguardWayTurns *self = g_new0 (SafeguardWayTurns, 1);
 
@@ -101,6 +129,9 @@ safeguard_way_turns_new (const SafeguardWay *way)
   self->further = g_new0 (guint8, self->n + 1);
   self->went_on = g_new0 (guint8, way->strands->len + 1);
   self->placements = g_array_new (FALSE, FALSE, sizeof (guint));
+  self->implies_conference = g_new0 (guint8, self->n + 1);
+  if (infers_conferences)
+    infer_conferences (self);
   number_kinds (self);
   self->marks = g_new0 (guint8, self->kinds->len + 1);
   look_at_steps (self);
@@ -122,6 +153,7 @@ safeguard_way_turns_free (SafeguardWayTurns *self)
   g_free (self->ends);
   g_free (self->latest);
   g_free (self->further);
+  g_free (self->implies_conference);
   g_free (self->went_on);
   g_array_unref (self->placements);
   g_free (self);
@@ -241,10 +273,14 @@ safeguard_way_turns_take_rule (SafeguardWayTurns *self, const SafeguardTimescale
 
   for (guint i = 0; i < self->kinds->len; i++)
     {
-      const SafeguardWayEvent *event = event_at (self, g_array_index (self->kinds, guint, i));
+      guint first = g_array_index (self->kinds, guint, i);
+      const SafeguardWayEvent *event = event_at (self, first);
+      gboolean starts = means (event, rule->start.events)
+                        || (self->implies_conference[first]
+                            && g_strv_contains ((const char *const *)rule->start.events,
+                                                "initial-conference-held"));
 
-      self->marks[i] = (guint8)((means (event, rule->start.events) ? STARTS : 0)
-                                | (means (event, rule->met_by) ? MEETS : 0)
+      self->marks[i] = (guint8)((starts ? STARTS : 0) | (means (event, rule->met_by) ? MEETS : 0)
                                 | (means (event, rule->falls_away) ? ENDS : 0));
       all |= self->marks[i];
     }

@@ -219,7 +219,7 @@ await test('arrangements', () => {
 await test('an imported plan is transferred', () => {
     const record = leeds.importRecord('concern', [{type: 'imported', at: '2026-11-02', stage: 'child-protection-plan'}]);
     const moved = Area.open('kent', {now: '2026-12-22T09:00'}).transfer(record, {at: '2026-12-01'});
-    assertEqual(moved.evaluate().due.map(clock => clock.dueText), ['2026-12-22', '2027-02-02']);
+    assertEqual(moved.evaluate().due.map(clock => clock.dueText), ['2026-11-16', '2026-12-22', '2027-02-02']);
 });
 
 await test('the year and the report take records', () => {

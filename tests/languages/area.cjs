@@ -19,7 +19,7 @@ async function incident() {
 test('an imported plan is transferred', async () => {
   const record = (await opened).importRecord('concern', [{type: 'imported', at: '2026-11-02', stage: 'child-protection-plan'}]);
   const moved = (await Area.open('kent', {now: '2026-12-22T09:00'})).transfer(record, {at: '2026-12-01'});
-  assert.deepEqual(moved.evaluate().due.map(clock => clock.dueText), ['2026-12-22', '2027-02-02']);
+  assert.deepEqual(moved.evaluate().due.map(clock => clock.dueText), ['2026-11-16', '2026-12-22', '2027-02-02']);
 });
 
 test('a result does not change with its record', async () => {

@@ -372,7 +372,7 @@ class ChecklistTest(unittest.TestCase):
     def test_an_imported_plan_is_transferred(self):
         event = {'type': 'imported', 'at': datetime.date(2026, 11, 2), 'stage': 'child-protection-plan'}
         moved = Safeguard.Area.open('kent', now=NOW).transfer(LEEDS.import_record('concern', [event]), at='2026-12-01')
-        self.assertEqual([str(clock.due) for clock in moved.evaluate().due], ['2026-12-22', '2027-02-02'])
+        self.assertEqual([str(clock.due) for clock in moved.evaluate().due], ['2026-11-16', '2026-12-22', '2027-02-02'])
         self.assertEqual((moved.area.id, moved.as_known('2026-12-21').area.id), ('kent', 'leeds'))
 
     def test_the_year_and_the_report_take_records(self):

@@ -113,8 +113,20 @@ class Transfer(Case):
         self.assertIn('rutland-own-rules', str(self.rejects('missing-layer', plain.transfer, record)))
         moved = KENT.transfer(record)
         moved.correct('e2', 'Wrong date', at='2026-12-21')
+        for overlays in (None, [], ['england-2023']):
+            self.rejects('wrong-value', moved.correct, 'e2', 'Not needed', overlays=overlays)
         for area in (KENT, plain):
             self.assertEqual('rutland-own-rules' in str(area.load(moved.to_json()).evaluate().summary), area is plain)
+
+    def test_a_plan_with_no_recorded_conference_needs_a_core_group(self):
+        for events, expected in (('imported 12-15 stage=child-protection-plan', ['2026-12-31']),
+                                 ('child-protection-plan-began 12-15', ['2026-12-31']),
+                                 ('initial-conference-held 12-14, child-protection-plan-began 12-15', ['2026-12-30']),
+                                 ('child-protection-plan-began 12-15, initial-conference-held 12-15', ['2026-12-31']),
+                                 ('child-protection-plan-began 12-15, core-group-held 12-18', []),
+                                 ('transferred-in 12-14, child-protection-plan-began 12-15', [])):
+            due = make(events).evaluate().due
+            self.assertEqual([str(clock.due) for clock in due if clock.id == 'core-group'], expected, events)
 
     def test_the_remedy_for_erasing_a_transfer_works(self):
         moved = KENT.transfer(make('neglect 12-01'), reason='Private')
@@ -157,7 +169,7 @@ class Import(Case):
         record = make(ON_PLAN)
         for step in ('referral-decision', 'assessment', 'strategy-discussion', 'make-safe'):
             self.assertEqual(states(record)[step], 'not-recorded', step)
-        self.assertEqual(due(record), {'first-review-conference': '2027-02-02'})
+        self.assertEqual(due(record), {'core-group': '2026-11-16', 'first-review-conference': '2027-02-02'})
         record.retract('e3', 'Wrong child')
         self.assertEqual(states(record)['assessment'], 'overdue')
 
