@@ -4,6 +4,7 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-names-private.h"
+#include "safeguard-whole-number-private.h"
 #include "safeguard-topics-private.h"
 
 /* The duty of each response in safeguard_grade_ids. */
@@ -111,7 +112,7 @@ safeguard_level_choices_find (SafeguardThresholds *thresholds, const char *text)
   gint64 number;
   guint place;
 
-  if (g_ascii_string_to_signed (text, 10, G_MININT64, G_MAXINT64, &number, NULL))
+  if (safeguard_whole_number_parse (text, G_MININT64, G_MAXINT64, &number))
     {
       SafeguardLevel *level = safeguard_thresholds_find_level (thresholds, number);
 

@@ -216,6 +216,12 @@ class RoutesTest(CommandTest):
              [*facts, {**decision, **kept, 'type': 'judgement', 'at': START}])
             for level, kept in (('targeted services', {'level': 'targeted services'}), (99, {}))])
 
+    def test_a_level_can_have_a_decimal_point(self):
+        whole, decimal = (self.ask({'verb': 'assess', 'policy': 'stockport', 'at': '2020-03-20', 'input': {
+            'judgements': [{'level': level, 'by': 'social worker', 'when': '2020-03-02', 'reason': 'Assessed'}]}})[0]
+            for level in (4, 4.0))
+        self.assertEqual(whole['summary'], decimal['summary'])
+
     def test_an_event_that_was_not_yet_known_does_not_describe_a_dispute(self):
         answer, = self.ask({'verb': 'dispute', 'policy': 'stockport', 'at': '2020-03-20', 'known-on': '2020-03-10',
                             'input': {'id': 'd-1', 'kind': 'between-partners', 'events': [

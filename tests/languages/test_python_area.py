@@ -63,6 +63,14 @@ class AreaTest(unittest.TestCase):
         self.assertEqual((first.id, first.at, first.by, 'x-ward' in first, record.revision),
                          ('e1', datetime.date(2026, 12, 1), 'local-authority', False, 3))
 
+    def test_own_fields_keep_their_decimal_point(self):
+        fields = {'at': '2026-12-01', 'age': 7.0, 'x-a': 3.0, 'x-b': {'c': [2.0, 2]}}
+        record = incident().area.import_record('concern', [{'type': 'facts', **fields}])
+        record.add('facts', fields)
+        record.correct('e2', 'Wrong date', at='2026-12-02')
+        for event in record.current_events:
+            self.assertEqual(json.dumps([event['age'], event['x-a'], event['x-b']]), '[7, 3.0, {"c": [2.0, 2]}]')
+
     def test_steps_have_schemas(self):
         record = incident()
         step = record.evaluate().next_steps[0]

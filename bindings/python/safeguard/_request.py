@@ -170,6 +170,8 @@ class Written:
     def _write_number(self, number: Union[float, decimal.Decimal], path: str) -> str:
         if not decimal.Decimal(number).is_finite():
             return self._refuse('wrong-type', f'expected a finite number, but found {number}', path)
+        if path.startswith('x-') or '.x-' in path:
+            return str(number)  # The caller's own values are stored as given.
         if path.endswith(_MONEY):
             return str(number)  # 12.0 may be pounds, and the library refuses it
         # One empty cell makes pandas keep a whole column of counts as 3.0.
