@@ -285,7 +285,33 @@ def fund_with(changes):
         return items(record)
 
 
+def area_with(council, now, sections):
+    with tempfile.TemporaryDirectory() as folder:
+        path = pathlib.Path(folder, 'own-steps.yaml')
+        path.write_text(json.dumps({'safeguard-pack': 1, 'id': 'own-steps', 'overlays': council,
+                                    'in-force': {'from': '2020-01-01'}, **sections}))
+        return Area.open(council, now=now, packs=path)
+
+
 class OwnWording(unittest.TestCase):
+    def test_a_pack_names_the_lead_partners_groups(self):
+        for groups, is_referred in (('board', True), ('board executive', False)):
+            steps = {'meeting': {'lead-safeguarding-partners': {'groups': groups}}}
+            record = area_with('rutland', '2026-11-10', {'record-steps': steps}).create('meeting')
+            record.add('opened', body='executive')
+            for agency in PARTNERS:
+                record.add('attended', person=agency, agency=agency)
+            record.add('vote', id='v1', decision='approve-budget', council='yes', health='yes', police='no')
+            self.assertEqual('lead safeguarding' in items(record)['refer-decision/v1'].to_do_label, is_referred)
+
+    def test_a_pack_says_which_steps_cover_the_whole_plan(self):
+        for is_whole in (True, False):
+            steps = {'checklist': {'action-plan-agreed': {'whole-plan': is_whole}}}
+            record = area_with('stockport', '2020-12-01', {'reviews': steps}).create('incident')
+            record.add('imported', at='2020-11-02', stage='learning-and-actions')
+            record.add('action-agreed', action='A1', what='Audit', due='2021-03-01')
+            self.assertEqual(items(record)['action-plan-agreed'].state == 'not-needed', is_whole)
+
     def test_a_pack_changes_the_order(self):
         for changes, expected in ((None, ['budgeted', 'contribution-requested', 'received']),
                                   ({'budgeted': {'order': 90}}, ['contribution-requested', 'received', 'budgeted'])):
