@@ -103,7 +103,7 @@ timescale-words:
     at-once: begin the enquiry. See the child, and agree with the police and health how to keep them safe
     at-once-by: the duty social worker
     first-screen:
-      headline: Continue the section 47 enquiry {by}
+      headline: See the child now, and continue the section 47 enquiry {by}
       short: section 47 enquiry
       steps:
         - {do: "See the child, and find out whether they are suffering or may suffer significant harm.", who: social worker, by: now, urgency: now, contact: true}

@@ -159,6 +159,13 @@ ask_what_happened (const SafeguardIncidentRuling *self, SafeguardSummaryParts *o
                               safeguard_phrase ("summary-council"),
                               safeguard_phrase ("summary-today"), 0);
   safeguard_summary_identify_step (out, "find-out", NULL, SAFEGUARD_URGENCY_TODAY);
+
+  const SafeguardTimescaleRule *notify
+      = safeguard_timescales_find (self->reviews->timescales, "notify-panel", NULL);
+
+  /* With no running timescale to cite, the summary would credit the area's own document. */
+  if (self->clocks.clocks->len == 0 && notify != NULL && !is_known)
+    safeguard_summary_set_rule (out, self->reviews->layers, notify->citations, NULL, NULL);
 }
 
 /* Gives the headline's urgency to the immediate action that it asks for. */

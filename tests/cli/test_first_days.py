@@ -75,7 +75,7 @@ class FirstDaysTest(CommandTest):
                     self.assertTrue(following[0]['due'] in (None, days[0]))
 
     def test_what_has_no_number_of_days_is_now(self):
-        for event, headline in (('strategy-discussion', 'Continue the section 47 enquiry today'),
+        for event, headline in (('strategy-discussion', 'See the child now, and continue the section 47 enquiry today'),
                                 ('child-death-known', 'Start the joint agency response now')):
             (_, answer), = self.journeys([event], [TODAY], ['england'])
             self.assertEqual((answer['summary']['urgency'], answer['summary']['headline']), ('now', headline))

@@ -53,7 +53,7 @@ SCREENS = (
      [('how to keep the child safe', 'duty social worker', None),
       ('section 47 (child protection) enquiry', 'duty social worker', None)]),
     ('2026-12-24T11:00', [('referral-received', '2026-12-22'), ('strategy-discussion', '2026-12-24T10:00')],
-     'now', 'Continue the section 47 enquiry today',
+     'now', 'See the child now, and continue the section 47 enquiry today',
      [('Decide whether', 'social worker', None),
       ('Hold the initial child protection conference', 'council', '2027-01-19')]),
     ('2026-12-24T11:00', [('strategy-discussion', '2026-09-18'), ('section-47-enquiry-completed', '2026-10-01'),

@@ -11,8 +11,9 @@ ASKED = (
     ('strategy discussion', '24 Dec 2026 21:00', 'Hold the strategy discussion tonight', NIGHT),
     ('strat meeting', '24 Dec 2026 11:00', 'Hold the strategy discussion today', DAY),
     ('strategy discussion', '25 Dec 2026 11:00', 'Hold the strategy discussion today', NIGHT),
-    ('s47', '27 Dec 2026 02:00', 'Continue the section 47 enquiry tonight', NIGHT),
-    ('section 47', '24 Dec 2025', 'Continue the section 47 enquiry today', 'or at night the emergency duty team'),
+    ('s47', '27 Dec 2026 02:00', 'See the child now, and continue the section 47 enquiry tonight', NIGHT),
+    ('section 47', '24 Dec 2025', 'See the child now, and continue the section 47 enquiry today',
+     'or at night the emergency duty team'),
     ('JAR', '26 Dec 2026 09:00', 'Start the joint agency response now', NIGHT),
     ('child death', '24 Dec 2026 09:00', 'Start the joint agency response now', DAY),
 )

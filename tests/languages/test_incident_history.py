@@ -57,6 +57,11 @@ def steps(record):
 
 
 class ChangedReviews(unittest.TestCase):
+    def test_an_empty_incident_cites_a_national_rule(self):
+        for council in ('leeds', 'kent', 'stockport', 'rutland'):
+            record = safeguard.Area.open(council, now=TODAY).create('incident')
+            self.assertIn(summary(record).basis, ('law', 'guidance'), council)
+
     SENT = [*HARMED, *REVIEWED]
     WRITTEN = [*SENT, event('local-review-decided', 4), event('local-review-commissioned', 5),
                event('review-written', 6)]

@@ -250,8 +250,8 @@ check_moderation (const SafeguardAuditScheme *scheme, SafeguardEvent *event, GEr
 
   return safeguard_field_error_with_remedy (
       error, SAFEGUARD_ERROR_MISSING_KEY, "agree-rest",
-      "Give at least one grade, or set 'agree-rest' to agree with the agency's own grades.",
-      "the event moderates no grade");
+      "Give at least one grade, or confirm that the agency's other grades are agreed.",
+      "no grade has been given or agreed");
 }
 
 static gboolean

@@ -519,9 +519,6 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   explain_danger (result, parts);
   explain_questions (result, parts);
   safeguard_text_danger_propose (context, plan, SAFEGUARD_EVENT_FACTS);
-  if (safeguard_history_get_events (context->history)->len == 0)
-    safeguard_summary_add_notice (
-        parts, "Record when the local authority became aware of the incident, and what is known.");
 }
 
 /* --- steps */
