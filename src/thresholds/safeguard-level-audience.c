@@ -65,11 +65,19 @@ compare_order (gconstpointer a, gconstpointer b, gpointer layers)
   return get_order (layers, *(gpointer const *)a) - get_order (layers, *(gpointer const *)b);
 }
 
+gboolean
+safeguard_level_ruling_has_no_lead (SafeguardLevelRuling *self)
+{
+  return safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_PUBLIC
+         || g_strcmp0 (self->reporter, "childminder") == 0;
+}
+
 void
 safeguard_summary_advise_record (SafeguardSummaryParts *out,
                                  const SafeguardLayers *layers,
                                  const char *contact,
-                                 gboolean is_left_out)
+                                 gboolean is_left_out,
+                                 gboolean has_no_lead)
 {
   out->urgency = is_left_out ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_NEXT;
   if (out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
@@ -81,26 +89,24 @@ safeguard_summary_advise_record (SafeguardSummaryParts *out,
       return;
     }
 
-  gboolean is_public = out->audience == SAFEGUARD_AUDIENCE_PUBLIC;
-
-  safeguard_summary_set_headline (out, is_public ? "summary-record-public" : "summary-record",
+  safeguard_summary_set_headline (out, has_no_lead ? "summary-record-public" : "summary-record",
                                   NULL);
   safeguard_own_step_insert (out, layers, AT_END, "write-down", NULL);
-  if (!is_public)
+  if (!has_no_lead)
     {
       safeguard_own_step_insert (out, layers, AT_END, "tell-lead", NULL);
       safeguard_own_step_insert (out, layers, AT_END, "check-history", NULL);
     }
   safeguard_own_step_insert (out, layers, AT_END, "call-if-worried", contact);
-  if (is_public)
+  if (has_no_lead)
     add_helpline (out, layers, AT_END);
   g_ptr_array_sort_with_data (out->steps, compare_order, (gpointer)layers);
 }
 
 void
-safeguard_summary_advise_second_opinion (SafeguardSummaryParts *out)
+safeguard_summary_advise_second_opinion (SafeguardSummaryParts *out, gboolean has_no_lead)
 {
-  const char *headline = out->audience == SAFEGUARD_AUDIENCE_PUBLIC ? "summary-talk-to-helpline"
+  const char *headline = has_no_lead ? "summary-talk-to-helpline"
                          : out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
                              ? "summary-decide-today"
                              : "summary-talk-to-lead";

@@ -331,6 +331,6 @@ safeguard_level_ruling_summarise_notes (SafeguardLevelRuling *self, SafeguardSum
     word_raised (self, out);
   add_second_service (notes->traits.service, out);
   if (notes->is_set_aside && out->action < SAFEGUARD_ACTION_REFER_TODAY)
-    safeguard_summary_advise_second_opinion (out);
+    safeguard_summary_advise_second_opinion (out, safeguard_level_ruling_has_no_lead (self));
   advise_on_family (self, out);
 }

@@ -185,11 +185,14 @@ void safeguard_level_ruling_summarise_notes (SafeguardLevelRuling *self,
 void safeguard_summary_advise_record (SafeguardSummaryParts *out,
                                       const SafeguardLayers *layers,
                                       const char *contact,
-                                      gboolean is_left_out);
+                                      gboolean is_left_out,
+                                      gboolean has_no_lead);
+/* Whether the reporter has no safeguarding lead to tell. */
+gboolean safeguard_level_ruling_has_no_lead (SafeguardLevelRuling *self);
 /* Whether harm was ruled out despite a sign, with no record of who decided. */
 gboolean safeguard_level_ruling_lacks_decider (SafeguardLevelRuling *self);
 /* Adds a second opinion today, for a serious note whose suggestions were rejected. */
-void safeguard_summary_advise_second_opinion (SafeguardSummaryParts *out);
+void safeguard_summary_advise_second_opinion (SafeguardSummaryParts *out, gboolean has_no_lead);
 /* Adds what the person who asks has to do. @duty is the id of the duty, or NULL. */
 void safeguard_summary_address_audience (SafeguardSummaryParts *out,
                                          const SafeguardLayers *layers,

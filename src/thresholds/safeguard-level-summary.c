@@ -626,7 +626,8 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
     safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-danger"));
   if (only_records)
     safeguard_summary_advise_record (out, self->thresholds->layers, contact,
-                                     safeguard_level_ruling_is_unclear (self));
+                                     safeguard_level_ruling_is_unclear (self),
+                                     safeguard_level_ruling_has_no_lead (self));
   else if (self->duty != NULL)
     summarise_duty (self, ring, contact, safeguard_level_ruling_peek_level_route (confirmed), out);
   advise (self, contact, out);
@@ -653,7 +654,7 @@ safeguard_level_ruling_get_headline (SafeguardLevelRuling *self)
   /* A running timescale may raise the urgency. A note, a judgement or a reporter changes the
    * wording. */
   if (self->clocks.clocks->len > 0 || self->cautious != NULL || self->judgements != NULL
-      || self->suggested_level != NULL
+      || self->suggested_level != NULL || self->reporter != NULL
       || safeguard_level_ruling_get_audience (self) != SAFEGUARD_AUDIENCE_ANYONE)
     return safeguard_ruling_get_summary (SAFEGUARD_RULING (self));
   say_headline (self, &parts);
