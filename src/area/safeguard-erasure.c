@@ -152,6 +152,23 @@ is_chosen (const Erasing *self, const char *name)
   return g_str_equal (name, SAFEGUARD_FIELD_REASON);
 }
 
+/* A list keeps its length, so that each agency in it still has its own due date. */
+static void
+write_placeholders (const SafeguardNode *list, SafeguardJson *json)
+{
+  guint count = 0;
+
+  safeguard_json_set_name (json, list->key);
+  safeguard_json_begin_array (json);
+  SAFEGUARD_NODE_FOREACH (item, list)
+    {
+      g_autofree char *text = g_strdup_printf (PLACEHOLDER " %u", ++count);
+
+      safeguard_json_put_text (json, text);
+    }
+  safeguard_json_end_array (json);
+}
+
 /* Without ONLY, an event that stays keeps just the fields that link it to others. */
 static void
 write_remainder (Erasing *self, SafeguardJson *json)
@@ -168,7 +185,9 @@ write_remainder (Erasing *self, SafeguardJson *json)
 
   safeguard_json_begin_object (json);
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (self->source, NULL))
-    if (is_chosen (self, value->key))
+    if (is_chosen (self, value->key) && value->kind == SAFEGUARD_NODE_LIST)
+      write_placeholders (value, json);
+    else if (is_chosen (self, value->key))
       safeguard_json_add_text (json, value->key, PLACEHOLDER);
     else if (self->only != NULL || g_strv_contains (kept, value->key))
       {
@@ -294,7 +313,8 @@ check_only (const Erasing *self, GError **error)
       const SafeguardField *field = safeguard_fields_find (fields, name->text);
 
       if (!has_field (self, name->text) || is_same_field (name->text, SAFEGUARD_FIELD_CORRECTS)
-          || (field != NULL && field->type != SAFEGUARD_FIELD_TEXT))
+          || (field != NULL && field->type != SAFEGUARD_FIELD_TEXT
+              && field->type != SAFEGUARD_FIELD_TEXTS))
         return reject_only (error, "the event has no text field with that name");
       if (g_str_equal (type, SAFEGUARD_EVENT_NOTE) && is_same_field (name->text, "text"))
         return reject_only (error, "a note's text cannot be erased without its suggestions");
