@@ -61,6 +61,7 @@ task('a local review that is already under way is put on hold', () => pages, asy
   await check('review-under-way-form');
   await press(page, 'Show what to do');
   await check('review-under-way');
+  assert.equal(await page.innerText('.sg-answer__when'), 'By Mon 4 Jan 2027 (suggested)');
   // Six months from the decision.
   assert.match(await page.textContent('.sg-checklist'), /Mon 1 Mar 2027/);
   assert.equal(await page.locator('.sg-tag--overdue, .sg-answer--today').count(), 0);
@@ -104,8 +105,10 @@ task('a subgroup’s action is on its next agenda until it is completed', () => 
   await check('meeting-action-form');
   await press(page, 'Add to the record');
   const earlier = {...JSON.parse(text.replaceAll('2026-12-10', '2026-11-10').replace('Audit ten cases', 'Revise the leaflet')), id: 'M0'};
-  const today = await agenda(page, '5/1/2027', [fileOf(JSON.stringify(earlier)), fileOf(text.slice(0, 60), 'cut.json')]);
-  assert.match(await page.innerText('#errors'), /cut\.json/);
+  const today = await agenda(page, '5/1/2027', [fileOf(JSON.stringify(earlier)), fileOf(text.slice(0, 60), 'cut.json'),
+    fileOf('', 'empty.json'), fileOf('{"a": 1}', 'other.json')]);
+  for (const name of [/cut\.json/, /empty\.json/, /other\.json/])
+    assert.match(await page.innerText('#errors'), name);
   assert.match(today, /Revise the leaflet/);
   assert.doesNotMatch(today, /Audit ten cases/);
 });

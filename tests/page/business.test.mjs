@@ -147,6 +147,20 @@ test('each correction shows the value that it replaced, until the text is erased
   assert.deepEqual([JSON.parse(text).area, JSON.parse(text).events[0].impact], ['kent', 4]);
 });
 
+test('lists and another program’s fields can be erased, and each return is still due', async () => {
+  const events = [{type: 'opened', at: '2026-12-01', under: 'section-175'},
+    {'type': 'return-requested', 'at': '2026-12-02', 'due': '2027-01-15', 'agencies': ['Elm Academy', 'Oak Academy'], 'x-note': 'Academy head'}];
+  const page = await reopen(await pages.open(),
+    {name: 'a.json', text: JSON.stringify({'safeguard-record': 1, kind: 'audit', id: 'a', area: 'leeds', events})});
+  await press(page, /^Change Wed 2 Dec/);
+  await page.getByText('If this entry must not be kept').click();
+  await press(page, 'Erase');
+  await page.getByLabel('Why are you erasing this?').fill('It names someone');
+  await press(page, 'Erase its text and lists');
+  assert.doesNotMatch((await save(page)).text, /Academy/);
+  assert.match(await page.innerText('.sg-checklist'), /Erased 1[^]*15 Jan 2027[^]*Erased 2[^]*15 Jan 2027/);
+});
+
 test('a removed entry can be read until it is erased', async () => {
   const page = await begin(await pages.open(), 'Manage a risk');
   await raiseRisk(page, 'Wording one');

@@ -3,7 +3,7 @@
 // A concern is saved, opened again and continued. The first visit is on Thursday 24 December 2026.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
-import {after, before} from 'node:test';
+import {after, before, test} from 'node:test';
 import {PYTHON, answered, chooseArea, press, start, type} from './browser.mjs';
 import {addReport, chooseEvent, evaluate, openFile, savedRecord} from './concern.mjs';
 import {task} from './task.mjs';
@@ -27,10 +27,12 @@ async function savedWords(page, name) {
 
 task('a childminder reports neglect, gets a written referral and adds a second incident', () => pages, async ({open, check}) => {
   let page = await open('#concern');
-  await page.getByLabel('What is your role?').selectOption('professional');
+  await page.getByLabel('What is your role?').selectOption('childminder');
   await chooseArea(page, 'Leeds');
   await type(page, '#q-known', FIRST);
   await page.check('#q-suggestion-neglect-q-yes');
+  await check('childminder-advice');
+  assert.doesNotMatch(await page.innerText('.sg-answer'), /your safeguarding lead/);
   assert.ok((await savedWords(page, 'Draft a referral')).includes(FIRST));
   const first = await savedRecord(page);
   assert.match((await evaluate(pages, first)).summary.action, /^refer-/);
@@ -66,6 +68,7 @@ task('a social worker takes a referral through to closure', () => pages, async (
   await add('Referral received');
   // 1 and 45 working days, with three bank holidays.
   assert.match(await page.innerText('.sg-due'), /Tuesday 29 December 2026[^]*Tuesday 2 March 2027/);
+  assert.ok((await page.locator('#answer').boundingBox()).y < (await page.locator('#level').boundingBox()).y, 'the action comes first');
   await check('referral-received');
   await add('Record as done: Decision on a referral');
   const first = await savedRecord(page);
@@ -78,6 +81,55 @@ task('a social worker takes a referral through to closure', () => pages, async (
   await check('referral-closed');
   const {result} = await evaluate(pages, await savedRecord(later), '2027-06-01T10:00');
   assert.deepEqual([result.status, result.due], ['closed', []]);
+});
+
+test('a childminder with a small concern gets a helpline, and a teacher gets their lead', async () => {
+  for (const [reporter, expected] of [['childminder', 'helpline'], ['teacher', 'tell-lead']]) {
+    const {checklist} = await evaluate(pages, {'safeguard-record': 1, kind: 'concern', id: 'r', area: 'kent',
+      events: [{type: 'facts', at: '2026-12-23', reporter}, {type: 'note', at: '2026-12-23', text: 'She forgot her hat.'}]});
+    assert.deepEqual(checklist.flatMap(({id}) => id.match(/helpline|tell-lead/) ?? []), [expected]);
+  }
+});
+
+test('a note can have an earlier date, which the next note does not inherit', async () => {
+  const page = await pages.open('#concern/kent');
+  await type(page, '#q-known', FIRST);
+  const headline = await page.innerText('#answer');
+  for (const wrong of ['31/02/2026', '25/12/2026', '1/1/1926']) {
+    await type(page, '#q-noted', wrong);
+    assert.ok(await page.isVisible('#q-noted-error'), wrong);
+    assert.equal(await page.innerText('#answer'), headline);
+  }
+  await type(page, '#q-noted', 'yesterday');
+  await savedRecord(page);
+  await type(page, '#q-known', SECOND);
+  assert.equal(await page.inputValue('#q-noted'), '');
+  assert.deepEqual((await savedRecord(page)).events.map(({at}) => at.slice(0, 10)), ['2026-12-23', '2026-12-24']);
+
+  await press(page, 'Continue to the record');
+  assert.equal((await page.innerText('main')).split(FIRST).length, 2, 'the note is shown once');
+  await page.getByText('See or change every entry').click();
+  await press(page, /^Change Wed 23 Dec/);
+  await page.fill('#q-text', `${FIRST} She has no coat.`);
+  await page.getByLabel('Why are you changing this?').fill('Incomplete');
+  await press(page, 'Save the correction');
+  assert.match((await chronology(page))[0], /no coat/);
+  await page.getByText('See or change every entry').click();
+  await press(page, /^Change Wed 23 Dec/);
+  await page.getByText('If this entry must not be kept').click();
+  await press(page, 'Erase');
+  assert.deepEqual(await page.getByRole('button', {name: /^Erase/}).allInnerTexts(), ['Erase this entry']);
+});
+
+test('an earlier date cannot hide a new report behind an earlier “no”', async () => {
+  const page = await addReport(await openFile(await pages.open(), {'safeguard-record': 1, kind: 'concern', id: 'r', area: 'kent',
+    events: [{type: 'facts', at: '2026-12-21', neglect: 'no'}, {type: 'referral-received', at: '2026-12-21'},
+      {type: 'case-closed', at: '2026-12-22'}].map(event => ({...event, recorded: '2026-12-24T05:00:00Z'}))}));
+  await type(page, '#q-known', 'She is neglected at home.');
+  const headline = await page.innerText('#answer');
+  await type(page, '#q-noted', '15/12/2026');
+  assert.equal(await page.innerText('#answer'), headline);
+  assert.ok(await page.isVisible('#q-noted-error'));
 });
 
 task('a search says whose rule it found, and notices a concern', () => pages, async ({open, check}) => {

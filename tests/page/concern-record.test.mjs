@@ -145,6 +145,7 @@ test('a concern is followed to closure, and a new report opens it again', async 
   await press('Add to the record');
   assert.deepEqual(entries(await savedRecord(page)).at(-1), {type: 'step-done', step: id});
   assert.ok(!(await page.innerText('.sg-answer')).includes(advice));
+  await page.getByText('See or change every entry').click();
   assert.ok((await page.locator('.sg-entries').last().innerText()).includes(checklist.find(item => item.id === id).done_label));
 
   await recordNext('No further action');

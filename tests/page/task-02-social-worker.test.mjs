@@ -55,6 +55,7 @@ task('a duty social worker wants Kent’s level, and a record', () => pages, asy
   await page.getByText('Copied. Paste it').waitFor();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   await page.emulateMedia({media: 'print'});
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   for (const text of [copied, await page.innerText('main')]) {
     for (const part of [/(Reference:|Concern) K-2041/, /Entered by: Duty desk 2/, /Level 4: Specialist Support/, new RegExp(REASON)])
       assert.match(text, part);

@@ -64,8 +64,9 @@ const isOpen = summary => summary.steps.length === 0 && summary.urgency !== 'nex
  * How soon, in the words of the strip, and the look that goes with it.
  * @param {Summary} summary
  * @param {any[]} clocks
+ * @param {import('./records/types').ChecklistItem[]} checklist
  */
-export function urgency(summary, clocks = []) {
+export function urgency(summary, clocks = [], checklist = []) {
   if (summary.urgency === 'now')
     return {words: 'Now', look: 'today'};
   if (summary.urgency === 'today')
@@ -78,8 +79,9 @@ export function urgency(summary, clocks = []) {
   const clock = clocks.find(one => one.due?.slice(0, 10) === due.slice(0, 10) && one.left !== null);
   const hasTimeLeft = clock?.state === 'running' && clock.slack > 0 && clock.slack_unit !== 'minutes';
   const left = clock?.left ? `: ${clock.left}${hasTimeLeft ? ' left' : ''}` : '';
+  const isSuggested = summary.steps.every(step => step.due !== due || checklist.find(({id}) => id === step.checklist_id)?.suggested);
   const soon = clock?.slack_unit === 'hours' || (clock?.slack ?? 3) <= 2;
-  return {words: `By ${dayInWords(due, 'short')}${left}`, look: soon ? 'today' : 'next'};
+  return {words: `By ${dayInWords(due, 'short')}${isSuggested ? ' (suggested)' : ''}${left}`, look: soon ? 'today' : 'next'};
 }
 
 /** @param {string} name @param {...(Node | string | null)} value */
@@ -120,7 +122,7 @@ export function stepList({steps}) {
 export function answerCard(summary, ruling, old, extra = {}) {
   const {top = null, contacts = []} = extra;
   const status = summary.urgency === 'next' ? statusOf(ruling) : null;
-  const {words, look} = urgency({...summary, strip: status ?? summary.strip}, ruling.clocks);
+  const {words, look} = urgency({...summary, strip: status ?? summary.strip}, ruling.clocks, ruling.checklist);
   const acts = look === 'today' || summary.urgency === 'by' || (summary.action !== 'none' && summary.steps.length > 0);
   const contact = isOpen(summary) ? ruling.result?.ring?.says : null;
   return element('section', {class: `sg-answer sg-answer--${look}`, 'aria-labelledby': 'answer'},

@@ -2,6 +2,7 @@
 // What has been entered on the concern screen since its record was last saved or opened.
 //
 //   known      the note
+//   noted      the note's date, as it was typed
 //   written    when the note was written, if that was before it was opened here
 //   topics, adults, history   the topics that were ticked
 //   topic:ID   the descriptions that were ticked for a topic
@@ -126,6 +127,8 @@ export function storeAnswer(answers, id, value, shown) {
     delete answers.rejected;
     delete answers.written;
   }
+  if (noteOf(answers) === '')
+    delete answers.noted;
   // The answer was about the reports as they were then.
   if (noteOf(answers) !== note || id === 'signs' || id.startsWith(TOPIC) || (value === 'yes' && id !== FACT + AGAIN))
     delete answers[FACT + AGAIN];
@@ -141,7 +144,7 @@ export function storeAnswer(answers, id, value, shown) {
  * @param {Answers} answers
  */
 export function forgetChanges(answers) {
-  for (const id of ['known', 'signs', 'rejected', 'cleared', 'before', 'written', 'consent', ...TOPIC_LISTS,
+  for (const id of ['known', 'noted', 'signs', 'rejected', 'cleared', 'before', 'written', 'consent', ...TOPIC_LISTS,
     ...answeredFacts(answers).map(fact => FACT + fact)])
     delete answers[id];
   dropDescriptions(answers);

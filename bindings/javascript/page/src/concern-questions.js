@@ -101,6 +101,10 @@ function nextFacts(asked, {result}) {
 const noteQuestion = (hasEarlierNotes, error) => ({id: 'known', kind: 'lines', error,
   ask: hasEarlierNotes ? 'What else do you know?' : 'What do you know?', hint: 'Write a note in your own words. Do not include names.'});
 
+/** @param {Concern} concern @returns {Question} */
+const dateQuestion = ({date, errors}) => ({id: 'noted', kind: 'text', ask: 'When did you see or hear this? (optional)',
+  hint: 'For example, yesterday or 21/12/2026. Leave this empty for today.', note: date, error: errors.noted});
+
 /**
  * The questions to ask if the library cannot make a record.
  * @param {import('./types').Tools} tools
@@ -137,6 +141,7 @@ export function concernQuestions(answers, shown, concern, suggested, tools) {
       ...short.slice(0, firstTopics),
       noteQuestion(result.form.notes.some(one => one.id !== note.id), errors.known),
       ...result.suggested ? [/** @type {Question} */ ({id: 'suggestions', kind: 'suggestions', ask: '', hint: result.hint_words, suggestions})] : [],
+      ...noteOf(answers) ? [dateQuestion(concern)] : [],
       ...short.slice(firstTopics),
       signsQuestion(concern),
       ...answered.length + next.length > 0 ? [/** @type {Question} */ ({id: 'more', kind: 'heading', ask: 'More questions (optional)'})] : [],

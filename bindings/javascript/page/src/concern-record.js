@@ -2,6 +2,7 @@
 // Turns the answers on the concern screen into a record. Each time, it adds them to the record as it was last saved or
 // opened. So a stored event never changes, and somebody who changes their mind before saving leaves no trail.
 import {FACT, forgetChanges, givenFacts, listOf, noteOf, textOf, tickedIndicators, tickedTopics} from './concern-answers.js';
+import {readDay} from './days.js';
 import {AreaRecord, Rejected} from './records/area-record.js';
 import {STEP_DONE} from './records/progress.js';
 import {defaultReference} from './records/reference.js';
@@ -18,6 +19,7 @@ import {capitalised, readField} from './records/step-fields.js';
 
 const NO_NOTE = {id: null, text: ''};
 const OTHER_TOPICS = 'This area has different topics, so the answer leaves out those that you chose. Choose them again.';
+const HIDDEN_BY_DATE = 'With this date, your note may be treated as already dealt with. Leave this empty, and put the date in your note.';
 const TOO_LONG = 'This note is too long, so none of it has been read. Shorten it.';
 
 /**
@@ -260,6 +262,29 @@ async function build(answers, kept, reference, tools, cache) {
 }
 
 /**
+ * Gives the note its date, unless that changes the advice. A "no" after that date was given without the note, but can cancel it.
+ * @type {typeof build}
+ */
+async function buildDated(answers, kept, reference, tools, cache) {
+  const current = await build(answers, kept, reference, tools, cache);
+  /** @param {string} noted */
+  const withError = noted => ({...current, errors: {...current.errors, noted}});
+  const {at, note: date, error} = await readDay(answers.noted, tools);
+  if (!at || tools.now().startsWith(at))
+    return error ? withError(error) : {...current, date};
+  /** @param {Concern} concern */
+  const advice = ({result: {summary, result}}) => [summary.action, summary.danger, summary.conditional, result.status].join();
+  try {
+    const dated = await build({...answers, written: at}, kept, reference, tools, cache);
+    return advice(dated) === advice(current) ? {...dated, date} : withError(HIDDEN_BY_DATE);
+  } catch (rejected) {
+    if (!(rejected instanceof Rejected))
+      throw rejected;
+    return withError(capitalised(rejected.message));
+  }
+}
+
+/**
  * @param {Answers} answers
  * @param {State} state
  * @param {AreaRecord | null} record
@@ -287,7 +312,7 @@ export async function concernOf(answers, tools, cache = new Map()) {
   const mine = ++state.builds;
   const given = {...answers};
   const reference = state.reference || defaultReference(answers, tools.now());
-  const concern = await build(given, state.kept, reference, tools, cache);
+  const concern = await buildDated(given, state.kept, reference, tools, cache);
   if (mine !== state.builds || state.text !== answers.record)
     return concern;
 

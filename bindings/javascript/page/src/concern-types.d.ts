@@ -53,6 +53,8 @@ export interface Concern {
   /** Of the event `facts`. */
   schema: Schema;
   note: Note;
+  /** The date that was entered for the note, in words. */
+  date?: string | null;
   reporter: string;
   /** By the id of the question. The record leaves these answers out. */
   errors: Record<string, string>;

@@ -27,7 +27,8 @@ export function nextAgendaOf(view) {
     const {error, docx, overview} = await tools.year(files, {on: tools.now().slice(0, 10), policy: record.area, group, docx: true});
     if (error)
       throw new Rejected({error});
-    showErrors([...overview.dangers, ...overview.caveats].map(text => ({text})));
+    const empty = files.filter(file => file.size === 0).map(file => `Not read: ${file.name} is empty.`);
+    showErrors([...overview.dangers, ...empty, ...overview.caveats].map(text => ({text})));
     saveBase64(fileName(['agenda', group], 'docx', tools), docx, DOCX);
   }
 

@@ -12,6 +12,7 @@ import {valueInWords} from './step-fields.js';
 /** @typedef {import('./types').StoredEvent} StoredEvent */
 
 const FIRST = 25;
+const HISTORY = 'history';
 const SHOW_ALL = 'show-all-entries';
 const WHY = 'correction-reason';
 
@@ -53,18 +54,24 @@ export const eventTitle = (view, event) => `${dayInWords(event.at, 'short')}: ${
 function erasureForm(view, event) {
   const title = `Erase: ${doneLabel(view, event.type)}`;
   const versions = [event, ...view.record.events.filter(one => one.id === event.id || one.corrects === event.id)];
-  const only = Object.entries(schemaOf(view, event.type).properties).filter(([name, {type, format, oneOf}]) =>
-    type === 'string' && !format && !oneOf && versions.some(one => name in one)).map(([name]) => name);
+  const {properties} = schemaOf(view, event.type);
+  // A note's suggestions quote its text, so a note can only be erased whole.
+  const names = event.type === 'note' ? [] : [...new Set(versions.flatMap(Object.keys))];
+  const texts = names.filter(name => name.startsWith('x-') || properties[name]?.type === 'string' && !properties[name].format && !properties[name].oneOf);
+  const lists = names.filter(name => properties[name]?.type === 'array' && !properties[name].items?.oneOf);
+  const choices = [...texts.length > 0 ? [{label: 'Erase only its text', only: texts}] : [],
+    ...lists.length > 0 ? [{label: 'Erase its text and lists', only: [...texts, ...lists]}] : []];
   const confirmation = 'Erased. Save the record, and delete your earlier copies';
   return {
     title, confirmation, button: 'Erase this entry',
     intro: [element('p', {class: 'govuk-body sg-corrections'}, element('strong', {}, eventTitle(view, event)), ...describeEvent(view, event).map(small)),
-      paragraph('You cannot undo this. If the entry is about another child, add it to their record first.', 'sg-note')],
+      paragraph('You cannot undo this. If the entry is about another child, add it to their record first.', 'sg-note'),
+      ...lists.length > 0 ? [paragraph('If you erase a list, check any other entries that use its names. They keep those names, and will no longer match.')] : []],
     schema: {title, required: [WHY], properties: {
       [WHY]: {type: 'string', title: 'Why are you erasing this?', description: 'The record keeps your reason, so do not name anyone.'}}},
     apply: (record, fields) => record.erase(event.id, String(fields[WHY] ?? '-'), view.author),
-    others: only.length === 0 ? [] : [{button: 'Erase only its text', needs: [WHY], confirmation,
-      apply: (record, fields) => record.erase(event.id, String(fields[WHY]), {only, ...view.author})}],
+    others: choices.map(({label, only}) => ({button: label, needs: [WHY], confirmation,
+      apply: (record, fields) => record.erase(event.id, String(fields[WHY]), {only, ...view.author})})),
   };
 }
 
@@ -165,8 +172,11 @@ export function historyOf(view) {
     all?.remove();
   });
   all?.setAttribute('id', SHOW_ALL);
-  return element('div', {}, element('h2', {class: 'govuk-heading-m'}, 'What has been recorded'), list, all, corrections(view));
+  return element('div', {id: HISTORY}, element('h2', {class: 'govuk-heading-m'}, 'What has been recorded'), list, all, corrections(view));
 }
 
 /** A printed record must have every entry. */
-export const showAllEntries = () => document.getElementById(SHOW_ALL)?.click();
+export function showAllEntries() {
+  document.getElementById(HISTORY)?.closest('details')?.setAttribute('open', '');
+  document.getElementById(SHOW_ALL)?.click();
+}

@@ -295,7 +295,7 @@ function show(screen, tools, answers, earlier) {
       element('div', {class: beside.some(Boolean) ? 'sg-two' : 'sg-narrow'},
         element('div', {}, card, actions(view)),
         element('div', {}, ...beside)),
-      ...below, element('div', {class: 'sg-narrow'}, isHistoryFolded ? details('Show every entry and correction', historyOf(view)) : historyOf(view),
+      ...below, element('div', {class: 'sg-narrow'}, isHistoryFolded ? details('See or change every entry', historyOf(view)) : historyOf(view),
         restsOn(evaluation), paragraph(basedOn(evaluation, tools), 'sg-onlyprint')));
     tools.say([confirmation, summary.danger ? '' : summary.headline].filter(Boolean).join('. '));
     confirmation = '';

@@ -49,10 +49,12 @@ export function openEvent(view, act, item) {
  */
 export function nextSteps(view, frequent = []) {
   const {checklist, result} = view.evaluation;
-  const listed = checklist.filter(isOpen).map(item => item.act);
+  // New facts can arrive at any time, so their button stays even if the checklist has a question.
+  const listed = checklist.filter(isOpen).map(item => item.act).filter(act => act !== 'facts');
   const likely = [...new Set(result.next_steps.map(step => step.act))]
     .filter(act => act !== STEP_DONE && act in view.schemas && !listed.includes(act))
-    .sort((a, b) => Number(frequent.includes(b)) - Number(frequent.includes(a))).slice(0, MAX_BUTTONS);
+    .sort((a, b) => Number(frequent.includes(b)) - Number(frequent.includes(a)))
+    .filter((act, place) => place < MAX_BUTTONS || frequent.includes(act));
   return element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Add to the record'),
     element('div', {class: 'sg-buttons'}, ...likely.map(act => button(view.schemas[act].title, () => openEvent(view, act)))),
     otherSteps(view, likely, act => openEvent(view, act)));

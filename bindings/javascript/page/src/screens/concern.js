@@ -346,6 +346,6 @@ export const concern = {
   async view(answers, tools) {
     const ruling = await concernOf(answers, tools).then(({result}) => result,
       async error => ({summary: await dangerDespite(error, answers, tools)}));
-    return {ruling, typed: [textOf(answers, 'reference'), textOf(answers, 'author')]};
+    return {ruling, typed: ['reference', 'author', 'noted'].map(id => textOf(answers, id))};
   },
 };

@@ -128,11 +128,15 @@ async function sections(view) {
   const {clocks, result} = await view.record.evaluate({'explain': true, 'with-checklist': false, 'with-tables': false});
   const running = result.due.map(clock => ({...clock, days: clocks.find(one => isSame(clock, one))?.days}));
   const needsOfficer = ownOfficer(view.record.area) && view.events.some(event => event.type === 'allegation-known');
+  const answer = resultOf(view).form.started ? concernCard(resultOf(view), view.record.areaName, view.tools.old()) : undefined;
+  // On a record, the action comes before the level.
+  answer?.querySelector('.sg-facts')?.before(answer.querySelector('#level') ?? '');
   return {
-    answer: resultOf(view).form.started ? concernCard(resultOf(view), view.record.areaName, view.tools.old()) : undefined,
+    answer,
     beside: [dangerCheck(view), needsOfficer ? paragraph(`Designated officer: ${ownOfficer(view.record.area)}`) : null,
       dueDates(running, clock => doneButton(view, clock)), additions(view), doneSteps(clocks), otherItems(view), documentsOf(view)],
     below: [chronology(view)],
+    isHistoryFolded: true,
   };
 }
 

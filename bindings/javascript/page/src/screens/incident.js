@@ -12,7 +12,7 @@ import {nextSteps, openEvent} from '../records/steps.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 
-const FREQUENT = ['facts', 'note', 'put-on-hold', 'hold-ended', 'attended', 'reviewer-appointed', 'action-agreed'];
+const FREQUENT = ['immediate-risk-ended', 'facts', 'note', 'note-reviewed', 'put-on-hold', 'hold-ended', 'attended', 'reviewer-appointed', 'action-agreed'];
 
 /** @type {Record<string, import('../records/types').StepOptions>} */
 const OPTIONS = {
