@@ -347,7 +347,8 @@ find_duty (const Reader *self, const char *of_level, const char *fact)
     duty = safeguard_duties_pick (duties, duty,
                                   safeguard_duties_find (duties, SAFEGUARD_DUTY_POSSIBLE_HARM));
 
-  return duty != NULL ? safeguard_duty_tell (duty, in_law, SAFEGUARD_TOLD_TO_ALL) : NULL;
+  return duty != NULL ? safeguard_duty_choose_variant (duty, in_law, SAFEGUARD_DUTY_VARIANT_GENERAL)
+                      : NULL;
 }
 
 static void

@@ -188,7 +188,7 @@ find_division (SafeguardRequest *request, Year *self, GError **error)
   self->is_proposed = self->own != NULL;
   if (self->is_proposed)
     {
-      /* It needs no policy, but is checked against one that has a fund. */
+      /* Shares in the input need no policy, but are checked against one that has a fund. */
       if (safeguard_node_get (request->root, "policy") != NULL)
         find_funding (request, self, NULL);
       return safeguard_request_check (request, error);

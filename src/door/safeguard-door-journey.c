@@ -57,8 +57,8 @@ describe_place (SafeguardIssue *issue)
                           path != NULL ? path : "");
 }
 
-/* Whether only this event is left out. That applies to an impossible date and, in a lenient
- * request, to an unknown event. */
+/* Reports the event as left out and returns TRUE, if the rest can be used without it. That applies
+ * to an impossible date and, in a lenient request, to an unknown event. */
 static gboolean
 leave_out (SafeguardRequest *request, SafeguardJourney *journey, const GError *failure)
 {
@@ -215,8 +215,8 @@ keep_sign (SafeguardRequest *request, SafeguardJourney *journey, const Safeguard
                                         NULL);
 }
 
-/* A future date is also a typo, unless the event can be planned. A sign of harm is asked about
- * whatever its date. */
+/* Whether danger, suspected harm or emergency protection has a future date. Nobody plans those, so
+ * it must be a typo. A sign of harm is asked about whatever its date. */
 static gboolean
 is_in_future (const SafeguardRequest *request, SafeguardEvent *event)
 {

@@ -24,7 +24,7 @@ SafeguardFund *safeguard_fund_read (SafeguardRequest *request,
 /* Reads the fund's existing events from the next attachment, or from "entries", which may be
  * missing. Returns NULL on error. (transfer full) */
 SafeguardFundEntries *safeguard_fund_read_record (SafeguardRequest *request, GError **error);
-/* As safeguard_fund_read(), for @entries. It uses the rules of @day if there are none. */
+/* As safeguard_fund_read(), for @entries. If @entries is empty, it uses the rules of @day. */
 SafeguardFund *safeguard_fund_read_entries (SafeguardRequest *request,
                                             const SafeguardFundEntries *entries,
                                             SafeguardDayNumber day,

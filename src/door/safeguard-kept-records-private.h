@@ -16,7 +16,7 @@ typedef struct
 /* Takes what the answer needs from @record, and may then drop its ruling to save memory. */
 typedef gboolean (*SafeguardKeepFunc) (SafeguardKeptRecord *record, gpointer data, GError **error);
 
-/* Evaluates each of the request's records at its time. A repeated id is an error. Returns
+/* Evaluates each of the request's records at the requested time. A repeated id is an error. Returns
  * SafeguardKeptRecords, or NULL on error. (transfer full) */
 GPtrArray *safeguard_request_judge_records (SafeguardRequest *request, GError **error);
 /* The same, calling @keep for each record as soon as it has been evaluated. */

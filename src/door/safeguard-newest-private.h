@@ -21,7 +21,7 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardNewest, safeguard_newest_clear)
 void safeguard_newest_ask (SafeguardNewest *self, SafeguardDoor *door, const SafeguardAside *aside);
 /* Compares the result with their advice, and adds any warning to its summary. */
 void safeguard_newest_compare (SafeguardNewest *self, SafeguardRuling *ruling);
-/* Uses the newest packs instead of @pinned. */
+/* Sets the notice that the newest packs are used instead of @pinned. */
 void safeguard_newest_take_over (SafeguardNewest *self, SafeguardCatalogue *pinned);
 /* Writes "pinned" if older packs are pinned. @self may be NULL. */
 void safeguard_newest_write (const SafeguardNewest *self,

@@ -14,7 +14,7 @@ typedef struct
 } SafeguardSubject;
 
 /* A ruling on the subject; NULL with an error. (transfer full) */
-typedef SafeguardRuling *(*SafeguardJudge) (const SafeguardSubject *subject, GError **error);
+typedef SafeguardRuling *(*SafeguardSubjectFunc) (const SafeguardSubject *subject, GError **error);
 
 /* Where a kind of record is accepted, apart from its own request type. */
 typedef enum
@@ -35,7 +35,7 @@ typedef struct
   const SafeguardNode *(*read_note) (SafeguardRequest *request,
                                      const SafeguardNode *record,
                                      GError **error);
-  SafeguardJudge judge;
+  SafeguardSubjectFunc judge;
   SafeguardError no_rule; /* the error if a policy has no rules for it */
   gboolean has_facts;     /* as a concern has them */
   /* It is about one child. If the area is unknown or has no rule for it, a request that accepts a
@@ -53,9 +53,9 @@ typedef struct
 
 /* The kind with that name, which must exist. */
 const SafeguardRecordKind *safeguard_record_kind_get (const char *name);
-/* The kind with that name, if it is accepted there. Otherwise NULL. */
+/* The kind with that name, if it has one of the flags in @taken. Otherwise NULL. */
 const SafeguardRecordKind *safeguard_record_kind_find (const char *name, SafeguardTakenBy taken);
-/* Adds the names of the kinds that are accepted there. */
+/* Adds the names of the kinds that have one of the flags in @taken. */
 void safeguard_record_kind_add_names (GPtrArray *names, SafeguardTakenBy taken);
 /* Recognises the kind of a record to compare, from its keys. */
 const SafeguardRecordKind *safeguard_record_kind_recognise (const SafeguardNode *record);

@@ -13,7 +13,8 @@ safeguard_record_require_day (SafeguardRequest *request, const SafeguardNode *ma
 /* The record's date, which is that of its first event, or 0. */
 SafeguardDayNumber safeguard_record_find_day (SafeguardRequest *request,
                                               const SafeguardNode *matter);
-/* For an incident: when someone became aware of it, or its given date. */
+/* For an incident: when someone became aware of it, or its given date. If the request accepts
+ * expired rules, the requested date replaces an earlier given date. */
 SafeguardDayNumber safeguard_incident_find_day (SafeguardRequest *request,
                                                 const SafeguardNode *record);
 /* For a journey: the requested date, or that of the last event. */

@@ -93,8 +93,8 @@ safeguard_request_leave_out (SafeguardRequest *request, const SafeguardNode *nod
   return TRUE;
 }
 
-/* Whether it has two longer words that are not a name: "father hit him", but not "St Mary's Primary
- * School". */
+/* Whether it has at least two longer words that are not a name: "father hit him", but not "St
+ * Mary's Primary School". */
 static gboolean
 is_prose (const char *text)
 {
@@ -145,7 +145,7 @@ safeguard_request_leave_out_keys (SafeguardRequest *request, const char *const *
   leave_out_keys (request, keys, FALSE);
 }
 
-/* If a fact is both present and absent, the more worrying value counts. */
+/* If a fact is given as both present and absent, it counts as present. */
 static void
 settle (SafeguardCase *record, const char *fact)
 {

@@ -82,9 +82,9 @@ typedef struct
 
 /* Answers one request type by writing a JSON value to @builder. On failure it returns FALSE, and
  * sets the error or adds an issue to the request's log. */
-typedef gboolean (*SafeguardVerb) (SafeguardRequest *request,
-                                   SafeguardJson *builder,
-                                   GError **error);
+typedef gboolean (*SafeguardRequestFunc) (SafeguardRequest *request,
+                                          SafeguardJson *builder,
+                                          GError **error);
 
 /* The roles of a request type's keys. */
 typedef struct
@@ -135,7 +135,7 @@ gboolean safeguard_request_check (SafeguardRequest *request, GError **error);
 /* The default date for choosing editions: that of the request's time, or today. 0 if it has
  * neither. */
 SafeguardDayNumber safeguard_request_get_asked_day (const SafeguardRequest *request);
-/* Records that the editions of @day were used. Several different dates count as none. */
+/* Records that the editions of @day were used. See `judged_on`. */
 void safeguard_request_note_day (SafeguardRequest *request, SafeguardDayNumber day);
 /* The policy for the request's area, or for @fallback, which may be NULL. The date is the request's
  * own, or otherwise @day, or otherwise the default. (transfer full) */
@@ -182,8 +182,8 @@ gboolean safeguard_request_add_event (SafeguardRequest *request,
                                       const char *type,
                                       SafeguardRecord *record,
                                       GError **error);
-/* Returns TRUE, and clears @failure, if it says that @what is unknown and the request only lists
- * unknown names. */
+/* When comparing policies, adds @what to `not_covered` if @failure says that it is unknown. It then
+ * clears @failure and returns TRUE. */
 gboolean
 safeguard_request_overhears (SafeguardRequest *request, const char *what, GError **failure);
 /* Gives @error the position of @node. */
@@ -216,9 +216,10 @@ gboolean safeguard_request_leave_out_fact (SafeguardRequest *request,
 /* The same for the input's keys that are not in @keys. */
 void safeguard_request_leave_out_keys (SafeguardRequest *request, const char *const *keys);
 /* Whether something that was left out may be an unrecognised sign of harm. A ward, a date or a
- * level is not. Nor is a contradictory fact, whose more worrying value counts. */
+ * level is not. Nor is a contradictory fact, which already counts as present. */
 gboolean safeguard_request_may_be_a_sign (const SafeguardRequest *request, guint left_out);
-/* Whether an unknown key has a note as its value, as in "Concern: not breathing". */
+/* Whether an unknown key and its value describe danger or a sign of harm, as in "Concern: not
+ * breathing". */
 gboolean safeguard_request_is_told (const SafeguardNode *node);
 /* Makes a record with plain text as a note under "present". Returns NULL if the text may be a
  * broken record. (transfer full) */

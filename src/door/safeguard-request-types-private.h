@@ -11,7 +11,7 @@ typedef struct
   /* Ends in NULL. Unless the type reads files, it also takes safeguard_request_any_verb_keys. */
   const char *const *keys;
   const char *day;
-  SafeguardVerb answer;
+  SafeguardRequestFunc answer;
   SafeguardFileHandler answer_files;
 } SafeguardRequestType;
 

@@ -103,7 +103,8 @@ safeguard_request_check_unread (SafeguardRequest *request,
         continue;
 
       gboolean refused = changes_answer (request, own, node);
-      /* It is a known key, so it is not personal, whatever its value is. */
+      /* The key is part of the request format, so the path can show it even if its value is
+       * personal. */
       SafeguardPlace place = {safeguard_document_get_name (request->document), node->key_line,
                               node->key_column, node->key};
       g_autofree char *why

@@ -115,7 +115,7 @@ add_owed (GString *page, const SafeguardNode *who)
   g_string_append (page, "</ul>\n");
 }
 
-/* Adds the group's own citations, once for each document. */
+/* Adds the group's own citations. */
 static void
 add_sources (GString *page, const SafeguardNode *who)
 {

@@ -83,7 +83,8 @@ SafeguardDayNumber safeguard_case_rules_add_working_days (const SafeguardCaseRul
 gint32 safeguard_case_rules_count_working_days (const SafeguardCaseRules *self,
                                                 SafeguardDayNumber from,
                                                 SafeguardDayNumber to);
-/* The due date, counted from @day. Returns 0 outside the calendar. */
+/* The national due date counted from @day, or an overlay's if that is earlier. Returns 0 outside
+ * the calendar. */
 SafeguardDayNumber safeguard_case_rules_find_due (const SafeguardCaseRules *self,
                                                   SafeguardCaseLimit limit,
                                                   SafeguardDayNumber day);
@@ -94,7 +95,7 @@ SafeguardDayNumber safeguard_case_rules_find_national_due (const SafeguardCaseRu
 /* The number of days or months in the limit. */
 gint32 safeguard_case_rules_get_count (const SafeguardCaseRules *self, SafeguardCaseLimit limit);
 
-/* Uses the last day of the month if that month is too short. */
+/* Adds @n months. If the resulting month is too short, it uses that month's last day. */
 SafeguardDayNumber safeguard_case_add_months (SafeguardDayNumber day, guint n);
 
 /* The reporting period. Every duty is evaluated at the end of its last day. */
@@ -110,7 +111,7 @@ safeguard_case_year_has (const SafeguardCaseYear *self, SafeguardDayNumber day)
 }
 
 /* Called for each row. Its duties are in @duties, starting at index @first. */
-typedef void (*SafeguardCaseJudged) (const SafeguardCaseRow *row, guint first, gpointer data);
+typedef void (*SafeguardCaseRowFunc) (const SafeguardCaseRow *row, guint first, gpointer data);
 
 typedef struct
 {
@@ -121,15 +122,15 @@ typedef struct
   guint32 child;                    /* the child's index */
   GArray *rows;                     /* from safeguard_case_gather() */
   GArray *duties;                   /* the output, of SafeguardCaseDuty */
-  SafeguardCaseJudged judged;
+  SafeguardCaseRowFunc judged;
   gpointer data;
   SafeguardDayNumber since; /* assessments are recorded from this date. 0 means the year's start */
   gboolean has_reviews_of_years; /* a child with none since @reviews_since had none */
   gboolean lists_lapsed; /* a review is listed as not required if its episode ended that day */
   gboolean is_complete;  /* no assessment is missing, so the first counts from its referral */
-} SafeguardCaseJudge;
+} SafeguardCaseEvaluator;
 
-void safeguard_case_judge (SafeguardCaseJudge *self);
+void safeguard_case_evaluate (SafeguardCaseEvaluator *self);
 /* Loops over the rows of one kind. An empty array's data can be NULL. */
 #define SAFEGUARD_FOREACH_CASE_ROW(row, rows, wanted)                                              \
   for (const SafeguardCaseRow *row = (const SafeguardCaseRow *)(rows)->data,                       \

@@ -193,14 +193,14 @@ safeguard_case_add_months (SafeguardDayNumber day, guint n)
 #define FOREACH_ROW(row, judge, wanted) SAFEGUARD_FOREACH_CASE_ROW (row, (judge)->rows, wanted)
 
 static gboolean
-knows (const SafeguardCaseJudge *judge, SafeguardCaseKnows what)
+knows (const SafeguardCaseEvaluator *judge, SafeguardCaseKnows what)
 {
   return (judge->knows & (1u << what)) != 0;
 }
 
 /* A duty cannot be late if its due date is outside the calendar. */
 static SafeguardCaseState
-find_state (const SafeguardCaseJudge *judge,
+find_state (const SafeguardCaseEvaluator *judge,
             SafeguardDayNumber due,
             SafeguardDayNumber done,
             SafeguardDayNumber ended)
@@ -216,7 +216,7 @@ find_state (const SafeguardCaseJudge *judge,
 }
 
 static SafeguardCaseDuty *
-add_duty (SafeguardCaseJudge *judge,
+add_duty (SafeguardCaseEvaluator *judge,
           SafeguardCaseDutyKind kind,
           SafeguardCaseLimit limit,
           guint16 episode,
@@ -237,7 +237,7 @@ add_duty (SafeguardCaseJudge *judge,
 
 /* Adds a duty whose limit is in working days. */
 static SafeguardCaseDuty *
-add_counted (SafeguardCaseJudge *judge,
+add_counted (SafeguardCaseEvaluator *judge,
              SafeguardCaseDutyKind kind,
              SafeguardCaseLimit limit,
              guint16 episode,
@@ -261,7 +261,7 @@ add_counted (SafeguardCaseJudge *judge,
 }
 
 static void
-report_row (const SafeguardCaseJudge *judge, const SafeguardCaseRow *row, guint first)
+report_row (const SafeguardCaseEvaluator *judge, const SafeguardCaseRow *row, guint first)
 {
   if (judge->judged != NULL)
     judge->judged (row, first, judge->data);
@@ -270,7 +270,7 @@ report_row (const SafeguardCaseJudge *judge, const SafeguardCaseRow *row, guint 
 /* --- assessments and conferences */
 
 static void
-evaluate_assessment (SafeguardCaseJudge *judge,
+evaluate_assessment (SafeguardCaseEvaluator *judge,
                      const SafeguardCaseRow *referral,
                      const SafeguardCaseRow *assessment,
                      gboolean first)
@@ -297,7 +297,7 @@ evaluate_assessment (SafeguardCaseJudge *judge,
 }
 
 static void
-evaluate_enquiry (SafeguardCaseJudge *judge,
+evaluate_enquiry (SafeguardCaseEvaluator *judge,
                   const SafeguardCaseRow *referral,
                   const SafeguardCaseRow *enquiry)
 {
@@ -318,7 +318,7 @@ evaluate_enquiry (SafeguardCaseJudge *judge,
 }
 
 static void
-evaluate_moved_in (SafeguardCaseJudge *judge, const SafeguardCaseRow *conference)
+evaluate_moved_in (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *conference)
 {
   add_duty (judge, SAFEGUARD_CASE_DUTY_TRANSFER_CONFERENCE, SAFEGUARD_CASE_LIMIT_CONFERENCE,
             conference->episode, 0, conference->from, 0);
@@ -327,7 +327,7 @@ evaluate_moved_in (SafeguardCaseJudge *judge, const SafeguardCaseRow *conference
 /* --- referrals */
 
 static const SafeguardCaseRow *
-find_referral (const SafeguardCaseJudge *judge, guint16 episode)
+find_referral (const SafeguardCaseEvaluator *judge, guint16 episode)
 {
   FOREACH_ROW (referral, judge, SAFEGUARD_CASE_REFERRAL)
   if (referral->episode == episode)
@@ -337,7 +337,7 @@ find_referral (const SafeguardCaseJudge *judge, guint16 episode)
 }
 
 static gboolean
-has_assessment (const SafeguardCaseJudge *judge, guint16 episode)
+has_assessment (const SafeguardCaseEvaluator *judge, guint16 episode)
 {
   FOREACH_ROW (assessment, judge, SAFEGUARD_CASE_ASSESSMENT)
   if (assessment->episode == episode)
@@ -352,7 +352,7 @@ has_assessment (const SafeguardCaseJudge *judge, guint16 episode)
 /* Whether an assessment that is not linked to @referral still answers it. It must have begun within
  * the referral's timescale, or just before it if it has no referral of its own. */
 static gboolean
-is_answered (const SafeguardCaseJudge *judge, const SafeguardCaseRow *referral)
+is_answered (const SafeguardCaseEvaluator *judge, const SafeguardCaseRow *referral)
 {
   SafeguardDayNumber due = safeguard_case_rules_find_due (
       judge->rules, SAFEGUARD_CASE_LIMIT_ASSESSMENT, referral->from);
@@ -367,7 +367,7 @@ is_answered (const SafeguardCaseJudge *judge, const SafeguardCaseRow *referral)
 
 /* Adds the duty to assess, if no assessment has begun. */
 static void
-evaluate_referral (SafeguardCaseJudge *judge, const SafeguardCaseRow *referral)
+evaluate_referral (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *referral)
 {
   SafeguardDayNumber since = judge->since != 0 ? judge->since : judge->year->from;
   const guint8 unknown = SAFEGUARD_CASE_LOST | SAFEGUARD_CASE_NOT_A_REFERRAL;
@@ -412,7 +412,7 @@ has_review (const Reviewed *self, const SafeguardCaseRow *review)
 
 /* A review counts as the first if it was held by the first review's due date. */
 static gboolean
-is_first_review (const SafeguardCaseJudge *judge, const Reviewed *self, SafeguardDayNumber day)
+is_first_review (const SafeguardCaseEvaluator *judge, const Reviewed *self, SafeguardDayNumber day)
 {
   return !self->start_unknown
          && day <= safeguard_case_rules_find_national_due (judge->rules, self->limits[0],
@@ -422,7 +422,7 @@ is_first_review (const SafeguardCaseJudge *judge, const Reviewed *self, Safeguar
 /* Adds a duty for each review that was held, and for the next one. If the files start later than
  * the period, any earlier reviews are unknown. */
 static void
-evaluate_reviews (SafeguardCaseJudge *judge, const Reviewed *self, gboolean whole)
+evaluate_reviews (SafeguardCaseEvaluator *judge, const Reviewed *self, gboolean whole)
 {
   SafeguardDayNumber last = whole ? self->from : 0;
   guint n = 0;
@@ -458,7 +458,7 @@ evaluate_reviews (SafeguardCaseJudge *judge, const Reviewed *self, gboolean whol
 
 /* Returns 0 if there is none. */
 static SafeguardDayNumber
-find_first_review (const SafeguardCaseJudge *judge, const Reviewed *self)
+find_first_review (const SafeguardCaseEvaluator *judge, const Reviewed *self)
 {
   FOREACH_ROW (review, judge, self->review)
   if (has_review (self, review))
@@ -470,7 +470,7 @@ find_first_review (const SafeguardCaseJudge *judge, const Reviewed *self)
 /* A census may list only its own year's reviews. Assume so if the first review was due before that
  * year, and the second was due before the earliest one listed. */
 static gboolean
-lacks_earlier_reviews (const SafeguardCaseJudge *judge, const Reviewed *self)
+lacks_earlier_reviews (const SafeguardCaseEvaluator *judge, const Reviewed *self)
 {
   SafeguardDayNumber held = find_first_review (judge, self);
   SafeguardDayNumber due
@@ -481,7 +481,7 @@ lacks_earlier_reviews (const SafeguardCaseJudge *judge, const Reviewed *self)
 }
 
 static void
-evaluate_plan (SafeguardCaseJudge *judge, const SafeguardCaseRow *plan)
+evaluate_plan (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *plan)
 {
   static const SafeguardCaseLimit limits[]
       = {SAFEGUARD_CASE_LIMIT_FIRST_PLAN_REVIEW, SAFEGUARD_CASE_LIMIT_LATER_PLAN_REVIEW};
@@ -505,7 +505,7 @@ evaluate_plan (SafeguardCaseJudge *judge, const SafeguardCaseRow *plan)
 /* --- looked-after children */
 
 static SafeguardDayNumber
-find_latest (const SafeguardCaseJudge *judge,
+find_latest (const SafeguardCaseEvaluator *judge,
              SafeguardCaseKind kind,
              const SafeguardCaseRow *care,
              SafeguardDayNumber from)
@@ -521,7 +521,7 @@ find_latest (const SafeguardCaseJudge *judge,
 
 /* For a child whose files give only the latest visit. */
 static void
-evaluate_latest_visit (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
+evaluate_latest_visit (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *care)
 {
   SafeguardDayNumber placed
       = MAX (find_latest (judge, SAFEGUARD_CASE_PLACEMENT, care, care->from), care->from);
@@ -536,7 +536,7 @@ evaluate_latest_visit (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
 
 /* From @placed until the next placement, or the end of care. */
 static void
-evaluate_placement (SafeguardCaseJudge *judge,
+evaluate_placement (SafeguardCaseEvaluator *judge,
                     const SafeguardCaseRow *care,
                     SafeguardDayNumber placed)
 {
@@ -563,7 +563,7 @@ evaluate_placement (SafeguardCaseJudge *judge,
 }
 
 static void
-evaluate_every_visit (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
+evaluate_every_visit (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *care)
 {
   gboolean placed_at_once = FALSE;
 
@@ -580,7 +580,7 @@ evaluate_every_visit (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
 /* The looked-after return omits reviews for children in short breaks, so having none proves
  * nothing. A list with a column for the latest review would show it. */
 static gboolean
-knows_reviews (const SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
+knows_reviews (const SafeguardCaseEvaluator *judge, const SafeguardCaseRow *care)
 {
   if (!knows (judge, SAFEGUARD_CASE_KNOWS_CARE_REVIEWS))
     return FALSE;
@@ -592,7 +592,7 @@ knows_reviews (const SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
 
 /* For a child who has no reviews in the files, and was looked after before their reviews start. */
 static void
-evaluate_unreviewed (SafeguardCaseJudge *judge,
+evaluate_unreviewed (SafeguardCaseEvaluator *judge,
                      const SafeguardCaseRow *care,
                      const Reviewed *reviewed)
 {
@@ -610,7 +610,7 @@ evaluate_unreviewed (SafeguardCaseJudge *judge,
 }
 
 static void
-evaluate_care (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
+evaluate_care (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *care)
 {
   static const SafeguardCaseLimit limits[]
       = {SAFEGUARD_CASE_LIMIT_FIRST_CARE_REVIEW, SAFEGUARD_CASE_LIMIT_SECOND_CARE_REVIEW,
@@ -656,7 +656,7 @@ evaluate_care (SafeguardCaseJudge *judge, const SafeguardCaseRow *care)
   }
 
 void
-safeguard_case_judge (SafeguardCaseJudge *self)
+safeguard_case_evaluate (SafeguardCaseEvaluator *self)
 {
   guint16 last = G_MAXUINT16;
 

@@ -22,7 +22,8 @@ sort (GArray *rows, GCompareFunc compare)
       }
 }
 
-/* Later dates are treated as not yet known. */
+/* Removes rows that start after @until, and clears later end dates, because they are not known
+ * yet. */
 static void
 leave_out_later (GArray *rows, SafeguardDayNumber until)
 {

@@ -14,15 +14,17 @@ void safeguard_case_find_starts (GArray *rows);
 /* Unlinks the rows under a referral that appears twice in one return, so that they are merged as if
  * they came from another file. The rows must be sorted by kind and date. */
 void safeguard_case_find_copies (GArray *rows);
-/* The rows must be sorted by kind and date. */
+/* Merges or ends overlapping cases, plans and periods of care. The rows must be sorted by kind and
+ * date. */
 void safeguard_case_join_overlaps (GArray *rows);
 /* Joins each separately recorded conference to its enquiry. The rows must already be linked to
  * referrals. */
 void safeguard_case_join_conferences (GArray *rows);
-/* Whether the row shows that work continued after @day. */
+/* Whether the row starts after @day, which shows that work continued. Reviews and visits are
+ * allowed some extra time. */
 gboolean safeguard_case_row_outlasts (const SafeguardCaseRow *row, SafeguardDayNumber day);
-/* Ends everything that is open on @day, or only care. Returns FALSE and ends nothing if work
- * continued, because the date must then be wrong. */
+/* Ends everything that is open on @day, or only care if @care is TRUE. Returns FALSE and ends
+ * nothing if work continued, because the date must then be wrong. */
 gboolean safeguard_case_end (GArray *rows, SafeguardDayNumber day, gboolean care);
 /* Marks the open referrals that a later case has replaced. Call it on sorted rows, before those
  * with the same date are merged. */

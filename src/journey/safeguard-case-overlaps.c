@@ -285,7 +285,7 @@ is_open_without_referral (const SafeguardCaseRow *row, gboolean care)
          && (row->kind == SAFEGUARD_CASE_ASSESSMENT || row->kind == SAFEGUARD_CASE_ENQUIRY);
 }
 
-/* The meeting that ends a plan, or a last visit, may be this many days later. */
+/* A last review or visit can be up to this many days after a child dies or turns 18. */
 #define DAYS_TO_WIND_UP 92
 
 gboolean

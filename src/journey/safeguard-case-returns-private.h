@@ -9,8 +9,9 @@
 #define SAFEGUARD_CASE_MAX_RETURNS 16
 #define SAFEGUARD_CASE_MAX_REFERRALS ((1 << SAFEGUARD_CASE_RETURN_SHIFT) - 1)
 
-/* Merges one child's rows from several returns, preferring the latest details, and gives each
+/* Merges one child's rows from several returns with safeguard_case_row_merge(), and gives each
  * referral a unique number. */
 void safeguard_case_join_returns (GArray *rows);
-/* Merges a duplicate from another return or file into @row. */
+/* Merges a duplicate from another return or file into @row. It combines their flags and keeps the
+ * later end date. */
 void safeguard_case_row_merge (SafeguardCaseRow *row, const SafeguardCaseRow *other);

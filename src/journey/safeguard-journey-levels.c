@@ -88,14 +88,14 @@ free_clocks (gpointer clocks)
 
 /* Lists each strand's clocks, or NULL if it has none. They go to the strand's first part. */
 static GPtrArray *
-find_clocks (const SafeguardWay *way, const GArray *owed)
+find_clocks (const SafeguardPathway *way, const GArray *owed)
 {
   GPtrArray *of_strands = g_ptr_array_new_with_free_func (free_clocks);
 
   g_ptr_array_set_size (of_strands, (int)way->strands->len);
   for (guint i = 0; i < owed->len; i++)
     {
-      const SafeguardOwed *one = &g_array_index (owed, SafeguardOwed, i);
+      const SafeguardJourneyDuty *one = &g_array_index (owed, SafeguardJourneyDuty, i);
 
       if (one->strand == SAFEGUARD_NO_STRAND || one->unknown)
         continue;
@@ -108,7 +108,7 @@ find_clocks (const SafeguardWay *way, const GArray *owed)
 }
 
 GPtrArray *
-safeguard_journey_make_episodes (const SafeguardWay *way,
+safeguard_journey_make_episodes (const SafeguardPathway *way,
                                  const GArray *owed,
                                  SafeguardDayNumber today)
 {
@@ -117,7 +117,7 @@ safeguard_journey_make_episodes (const SafeguardWay *way,
 
   for (guint i = 0; i < way->strands->len; i++)
     {
-      const SafeguardStrand *strand = safeguard_way_get_strand (way, i);
+      const SafeguardStrand *strand = safeguard_pathway_get_strand (way, i);
       Part parts[2];
       guint n = strand->dropped ? 0 : split (strand, parts);
 
@@ -161,7 +161,7 @@ add_open_since (GArray *turns, Level level, SafeguardDayNumber day)
 }
 
 static GArray *
-list_changes (const SafeguardWay *way, SafeguardDayNumber unanswered)
+list_changes (const SafeguardPathway *way, SafeguardDayNumber unanswered)
 {
   GArray *turns = g_array_new (FALSE, FALSE, sizeof (Turn));
 
@@ -170,7 +170,7 @@ list_changes (const SafeguardWay *way, SafeguardDayNumber unanswered)
 
   for (guint i = 0; i < way->strands->len; i++)
     {
-      const SafeguardStrand *strand = safeguard_way_get_strand (way, i);
+      const SafeguardStrand *strand = safeguard_pathway_get_strand (way, i);
       Part parts[2];
       guint n = strand->dropped || strand->kind == SAFEGUARD_STRAND_PLACEMENT
                     ? 0
@@ -211,7 +211,7 @@ add_level (GPtrArray *out, const Part *part, SafeguardDayNumber today)
 }
 
 GPtrArray *
-safeguard_journey_make_levels (const SafeguardWay *way,
+safeguard_journey_make_levels (const SafeguardPathway *way,
                                SafeguardDayNumber unanswered,
                                SafeguardDayNumber today)
 {

@@ -40,8 +40,8 @@ typedef struct
 /* All the notes, settled. Returns NULL if there are none. (transfer full) */
 SafeguardNotes *safeguard_journey_settle_notes (SafeguardJourney *self);
 /* Follows the recorded events and the confirmed suggestions, and the open suggestions too if
- * @is_cautious. @at is as for safeguard_way_new(). */
-SafeguardWay *safeguard_journey_make_way (SafeguardJourney *self,
-                                          gint64 at,
-                                          gboolean is_cautious,
-                                          SafeguardJourneyHarm *harm);
+ * @is_cautious. @at is as for safeguard_pathway_new(). */
+SafeguardPathway *safeguard_journey_make_way (SafeguardJourney *self,
+                                              gint64 at,
+                                              gboolean is_cautious,
+                                              SafeguardJourneyHarm *harm);

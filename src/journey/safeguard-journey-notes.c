@@ -516,7 +516,7 @@ static void
 find_unanswered (SafeguardJourney *self,
                  GHashTable *recorded,
                  const GArray *guesses,
-                 const SafeguardWay *way,
+                 const SafeguardPathway *way,
                  SafeguardJourneyHarm *harm)
 {
   g_autoptr (GHashTable) keys = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
@@ -542,14 +542,14 @@ find_unanswered (SafeguardJourney *self,
   harm->unanswered = settle (self, recorded, notes->pdata, notes->len);
 }
 
-SafeguardWay *
+SafeguardPathway *
 safeguard_journey_make_way (SafeguardJourney *self,
                             gint64 at,
                             gboolean is_cautious,
                             SafeguardJourneyHarm *harm)
 {
   if (safeguard_journey_count_notes (self) == 0)
-    return safeguard_way_new (SAFEGUARD_RECORD (self), at);
+    return safeguard_pathway_new (SAFEGUARD_RECORD (self), at);
 
   g_autoptr (GHashTable) recorded = list_recorded (self);
   g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (Guess));
@@ -571,7 +571,7 @@ safeguard_journey_make_way (SafeguardJourney *self,
       g_array_append_val (guesses, g_array_index (all, Guess, i));
 
   g_autoptr (SafeguardRecord) record = merge (SAFEGUARD_RECORD (self), guesses);
-  SafeguardWay *way = safeguard_way_new (record, at);
+  SafeguardPathway *way = safeguard_pathway_new (record, at);
 
   find_unanswered (self, recorded, guesses, way, harm);
   harm->is_set_aside = set_aside != 0 && set_aside >= way->last;

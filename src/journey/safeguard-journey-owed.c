@@ -15,8 +15,8 @@
 typedef struct
 {
   const SafeguardJourney *journey;
-  const SafeguardWay *way;
-  SafeguardWayTurns *turns;
+  const SafeguardPathway *way;
+  SafeguardEventIndex *turns;
   SafeguardMoment at;
   GArray *duties;
   GArray *owed;
@@ -40,13 +40,13 @@ typedef struct
 static void
 owed_clear (gpointer data)
 {
-  g_clear_object (&((SafeguardOwed *)data)->clock);
+  g_clear_object (&((SafeguardJourneyDuty *)data)->clock);
 }
 
-static const SafeguardWayEvent *
+static const SafeguardPathwayEvent *
 event_at (const Finder *self, guint i)
 {
-  return &g_array_index (self->way->events, SafeguardWayEvent, i);
+  return &g_array_index (self->way->events, SafeguardPathwayEvent, i);
 }
 
 /* --- one clock */
@@ -63,7 +63,7 @@ begin_round (SafeguardMoment from, guint strand, guint first_event)
 }
 
 static void
-end_round (const Finder *self, Round *round, const SafeguardWayEvent *event)
+end_round (const Finder *self, Round *round, const SafeguardPathwayEvent *event)
 {
   round->ended = event->at;
   round->ended_by = event->type;
@@ -136,30 +136,31 @@ append_second_start (const Finder *self,
                      const Round *round,
                      SafeguardRecord *record)
 {
-  guint referral = safeguard_way_find_referral (self->way, round->strand);
+  guint referral = safeguard_pathway_find_referral (self->way, round->strand);
   SafeguardMoment found = SAFEGUARD_MOMENT_NONE;
 
   for (guint i = 0; rule->latest_starts != NULL && i < self->way->events->len; i++)
     {
-      const SafeguardWayEvent *event = &g_array_index (self->way->events, SafeguardWayEvent, i);
+      const SafeguardPathwayEvent *event
+          = &g_array_index (self->way->events, SafeguardPathwayEvent, i);
 
       if ((strcmp (event->type, rule->latest_starts) == 0
            || strcmp (event->said, rule->latest_starts) == 0)
-          && safeguard_way_find_referral (self->way, event->strand) == referral
+          && safeguard_pathway_find_referral (self->way, event->strand) == referral
           && (found.day == 0 || safeguard_moment_compare (&event->at, &round->from) <= 0))
         found = event->at;
     }
   append (record, rule->latest_starts, &found);
 }
 
-static SafeguardOwed *
+static SafeguardJourneyDuty *
 add_clock (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
 {
   g_autoptr (SafeguardTimescaleRule) once = make_rule (rule, round);
   g_autoptr (SafeguardRecord) record = SAFEGUARD_RECORD (safeguard_chronology_new ());
   g_autoptr (SafeguardCircumstances) circumstances = NULL;
   g_autoptr (GError) error = NULL;
-  SafeguardOwed owed = {
+  SafeguardJourneyDuty owed = {
       .strand = round->strand, .first_event = round->first_event, .last_event = round->last_event};
   gboolean asked = self->at.has_time && !round->doubtful;
 
@@ -180,7 +181,7 @@ add_clock (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
     }
   g_array_append_val (self->owed, owed);
 
-  return &g_array_index (self->owed, SafeguardOwed, self->owed->len - 1);
+  return &g_array_index (self->owed, SafeguardJourneyDuty, self->owed->len - 1);
 }
 
 /* Keeps a duty that the event at @ended made unnecessary, or that it shows was done. */
@@ -194,7 +195,7 @@ add_lapsed (Finder *self,
   if (self->lapsed == NULL || rule == NULL)
     return;
 
-  SafeguardOwed owed = *add_clock (self, rule, round);
+  SafeguardJourneyDuty owed = *add_clock (self, rule, round);
 
   g_object_ref (owed.clock);
   owed.last_event = ended;
@@ -232,7 +233,7 @@ find_on_day (const Finder *self, SafeguardDayNumber day, SafeguardStep step, gui
 {
   guint found = SAFEGUARD_NO_EVENT;
 
-  for (guint i = safeguard_way_find_day (self->way, day);
+  for (guint i = safeguard_pathway_find_day (self->way, day);
        i < self->way->events->len && event_at (self, i)->at.day == day; i++)
     {
       if (event_at (self, i)->step != step)
@@ -252,7 +253,7 @@ make_round_of_duty (const Finder *self, const SafeguardCaseDuty *duty, guint pla
   Round round = begin_round (safeguard_moment_from_day (duty->from), place,
                              find_on_day (self, duty->from, starts, place));
   const SafeguardStrand *strand
-      = place != SAFEGUARD_NO_STRAND ? safeguard_way_get_strand (self->way, place) : NULL;
+      = place != SAFEGUARD_NO_STRAND ? safeguard_pathway_get_strand (self->way, place) : NULL;
 
   if (strand != NULL
       && (round.first_event == SAFEGUARD_NO_EVENT
@@ -274,8 +275,8 @@ keep_missed_visit (const Finder *self, const SafeguardCaseDuty *duty, Round *rou
   if (self->lapsed == NULL || duty->state != SAFEGUARD_CASE_STATE_MISSED)
     return FALSE;
 
-  guint visit = safeguard_way_find_step (self->way, safeguard_way_find_day (self->way, duty->due),
-                                         SAFEGUARD_STEP_BIT (VISIT));
+  guint visit = safeguard_pathway_find_step (
+      self->way, safeguard_pathway_find_day (self->way, duty->due), SAFEGUARD_STEP_BIT (VISIT));
 
   if (visit < round->last_event)
     {
@@ -289,14 +290,14 @@ keep_missed_visit (const Finder *self, const SafeguardCaseDuty *duty, Round *rou
 
 /* Whether the referral that @enquiry belongs to ended before the child moved away. */
 static gboolean
-closed_before_move (const SafeguardWay *way, const SafeguardStrand *enquiry)
+closed_before_move (const SafeguardPathway *way, const SafeguardStrand *enquiry)
 {
   guint end = enquiry->parent != SAFEGUARD_NO_STRAND
-                  ? safeguard_way_get_strand (way, enquiry->parent)->last_event
+                  ? safeguard_pathway_get_strand (way, enquiry->parent)->last_event
                   : SAFEGUARD_NO_EVENT;
 
   return end != SAFEGUARD_NO_EVENT
-         && safeguard_way_find_step (way, end + 1, SAFEGUARD_STEP_BIT (MOVED_OUT))
+         && safeguard_pathway_find_step (way, end + 1, SAFEGUARD_STEP_BIT (MOVED_OUT))
                 != SAFEGUARD_NO_EVENT;
 }
 
@@ -306,9 +307,9 @@ static void
 find_end (const Finder *self, const SafeguardCaseDuty *duty, Round *round)
 {
   for (guint i = round->strand; i != SAFEGUARD_NO_STRAND && round->ended_by == NULL;
-       i = safeguard_way_get_strand (self->way, i)->parent)
+       i = safeguard_pathway_get_strand (self->way, i)->parent)
     {
-      const SafeguardStrand *strand = safeguard_way_get_strand (self->way, i);
+      const SafeguardStrand *strand = safeguard_pathway_get_strand (self->way, i);
       gboolean outlasts_closure
           = strand->kind == SAFEGUARD_STRAND_CARE
             || (strand->kind == SAFEGUARD_STRAND_ENQUIRY
@@ -325,8 +326,8 @@ find_end (const Finder *self, const SafeguardCaseDuty *duty, Round *round)
     }
   if (duty->kind == SAFEGUARD_CASE_DUTY_CARE_VISIT && !keep_missed_visit (self, duty, round))
     {
-      const SafeguardWayEvent *moved
-          = safeguard_way_turns_find_placement (self->turns, round->strand, duty->from);
+      const SafeguardPathwayEvent *moved
+          = safeguard_event_index_find_placement (self->turns, round->strand, duty->from);
 
       if (moved != NULL)
         end_round (self, round, moved);
@@ -339,7 +340,7 @@ static gboolean
 may_be_recorded_elsewhere (const Finder *self, SafeguardStep step, SafeguardDayNumber due)
 {
   return self->journey->held == 0 && self->way->last > due
-         && !safeguard_way_turns_have (self->turns, step);
+         && !safeguard_event_index_has_step (self->turns, step);
 }
 
 static gboolean
@@ -357,7 +358,7 @@ static gboolean
 may_need_no_conference (const Finder *self, const SafeguardCaseDuty *duty, guint strand)
 {
   return duty->limit == SAFEGUARD_CASE_LIMIT_CONFERENCE && strand != SAFEGUARD_NO_STRAND
-         && safeguard_way_get_strand (self->way, strand)->enquired;
+         && safeguard_pathway_get_strand (self->way, strand)->enquired;
 }
 
 /* Returns FALSE for a visit that another timescale covers, or that may have been on time. An
@@ -389,7 +390,7 @@ counts (Finder *self, const SafeguardCaseRow *row, const SafeguardCaseDuty *duty
 static void
 add_duty (Finder *self, const SafeguardCaseRow *row, const SafeguardCaseDuty *duty)
 {
-  guint strand = safeguard_way_find_strand (self->way, row->strand);
+  guint strand = safeguard_pathway_find_strand (self->way, row->strand);
   SafeguardTimescaleRule *rule = safeguard_timescales_find (
       self->journey->journeys->timescales, safeguard_case_limit_get_timescale (duty->limit), NULL);
   gboolean undone
@@ -401,7 +402,7 @@ add_duty (Finder *self, const SafeguardCaseRow *row, const SafeguardCaseDuty *du
     return;
 
   Round round = make_round_of_duty (self, duty, strand);
-  SafeguardOwed *owed;
+  SafeguardJourneyDuty *owed;
 
   if (duty->state == SAFEGUARD_CASE_STATE_ENDED || duty->state == SAFEGUARD_CASE_STATE_MISSED
       || duty->state == SAFEGUARD_CASE_STATE_NOT_REQUIRED)
@@ -417,7 +418,7 @@ add_duty (Finder *self, const SafeguardCaseRow *row, const SafeguardCaseDuty *du
   if (!counts (self, row, duty, &round))
     {
       add_lapsed (self, rule, &round,
-                  safeguard_way_find_step (
+                  safeguard_pathway_find_step (
                       self->way, round.first_event + 1,
                       SAFEGUARD_STEP_BIT (VISIT) | SAFEGUARD_STEP_BIT (LASTING_PLACEMENT)
                           | SAFEGUARD_STEP_BIT (PLACEMENT) | SAFEGUARD_STEP_BIT (CARE_ENDED)),
@@ -464,12 +465,12 @@ ask_for_earlier_assessments (Finder *self)
     return;
   SAFEGUARD_FOREACH_CASE_ROW (referral, self->way->rows, SAFEGUARD_CASE_REFERRAL)
   {
-    guint strand = safeguard_way_find_strand (self->way, referral->strand);
+    guint strand = safeguard_pathway_find_strand (self->way, referral->strand);
     Round round
         = begin_round (safeguard_moment_from_day (referral->from), strand, SAFEGUARD_NO_EVENT);
 
     if (referral->from < self->journey->since && referral->to == 0
-        && !safeguard_way_turns_went_on (self->turns, strand))
+        && !safeguard_event_index_went_on (self->turns, strand))
       add_clock (self, rule, &round)->unknown = TRUE;
   }
 }
@@ -480,7 +481,7 @@ add_lapsed_of_strands (Finder *self)
 {
   for (guint i = 0; i < self->way->strands->len; i++)
     {
-      const SafeguardStrand *strand = safeguard_way_get_strand (self->way, i);
+      const SafeguardStrand *strand = safeguard_pathway_get_strand (self->way, i);
       gboolean is_referral = strand->kind == SAFEGUARD_STRAND_REFERRAL;
       Round round = begin_round (safeguard_moment_from_day (strand->from), i, strand->first_event);
 
@@ -501,7 +502,7 @@ add_duties (Finder *self)
 {
   guint32 held = self->journey->held;
   SafeguardCaseYear year = {self->journey->since, self->at.day != 0 ? self->at.day : G_MAXUINT32};
-  SafeguardCaseJudge judge = {
+  SafeguardCaseEvaluator judge = {
       .rules = self->journey->journeys->rules,
       .year = &year,
       .knows = held != 0 ? held : G_MAXUINT32,
@@ -520,7 +521,7 @@ add_duties (Finder *self)
     for (guint i = 0; i < self->way->rows->len; i++)
       g_array_index (self->way->rows, SafeguardCaseRow, i).says |= SAFEGUARD_CASE_VISITS_KNOWN;
   safeguard_case_gather (self->way->rows, year.to);
-  safeguard_case_judge (&judge);
+  safeguard_case_evaluate (&judge);
   safeguard_journey_tell_intervals (self->journey, self->way, self->n_unknown_visits,
                                     self->latest_unknown_visit);
   ask_for_earlier_assessments (self);
@@ -564,13 +565,13 @@ is_covered_by_record (const Finder *self, const char *timescale)
   return TRUE;
 }
 
-/* Whether later events show that it was done. For example, an assessed referral must have been
- * decided. */
+/* Whether later events show that the duty was met, although nobody recorded when. For example, an
+ * assessed referral must have been decided. */
 static gboolean
 was_done_by_now (const Finder *self, const char *timescale, guint strand)
 {
   const SafeguardStrand *found
-      = strand != SAFEGUARD_NO_STRAND ? safeguard_way_get_strand (self->way, strand) : NULL;
+      = strand != SAFEGUARD_NO_STRAND ? safeguard_pathway_get_strand (self->way, strand) : NULL;
 
   if (found == NULL)
     return FALSE;
@@ -578,7 +579,7 @@ was_done_by_now (const Finder *self, const char *timescale, guint strand)
     return found->to != 0;
 
   return strcmp (timescale, "referral-decision") == 0
-         && safeguard_way_turns_went_on (self->turns, strand);
+         && safeguard_event_index_went_on (self->turns, strand);
 }
 
 /* An order ends on the date stated in it. An impossible date is treated as a typo, and the
@@ -607,11 +608,11 @@ find_written_end (const Finder *self, const SafeguardTimescaleRule *rule, guint 
 
 /* An extension counts from the order's last day, or from its own date if that is unknown. */
 static SafeguardMoment
-find_end_of_order (const Finder *self, const SafeguardWayEvent *extension)
+find_end_of_order (const Finder *self, const SafeguardPathwayEvent *extension)
 {
   for (guint i = self->owed->len; i > 0; i--)
     {
-      const SafeguardOwed *owed = &g_array_index (self->owed, SafeguardOwed, i - 1);
+      const SafeguardJourneyDuty *owed = &g_array_index (self->owed, SafeguardJourneyDuty, i - 1);
 
       if (owed->strand == extension->strand
           && strcmp (owed->clock->rule->id, SAFEGUARD_TIMESCALE_ORDER) == 0
@@ -624,7 +625,7 @@ find_end_of_order (const Finder *self, const SafeguardWayEvent *extension)
 
 /* The duty to investigate continues after the strand in which it arose has ended. */
 static gboolean
-outlasts_strand (const SafeguardWayEvent *start)
+outlasts_strand (const SafeguardPathwayEvent *start)
 {
   return start->step == SAFEGUARD_STEP_HARM_SUSPECTED
          || start->step == SAFEGUARD_STEP_POLICE_PROTECTION
@@ -633,7 +634,7 @@ outlasts_strand (const SafeguardWayEvent *start)
 
 /* The council's own work with a child ends with the case. A report that is due to someone else,
  * such as the police or the national panel, does not. */
-static const SafeguardWayEvent *
+static const SafeguardPathwayEvent *
 find_closure (const Finder *self, const SafeguardTimescaleRule *rule, guint from, guint until)
 {
   static const char *const of_care[]
@@ -651,7 +652,7 @@ find_closure (const Finder *self, const SafeguardTimescaleRule *rule, guint from
     return NULL;
   for (guint i = from + 1; i < until; i++)
     {
-      const SafeguardWayEvent *event = event_at (self, i);
+      const SafeguardPathwayEvent *event = event_at (self, i);
 
       if ((event->closes && event->step != SAFEGUARD_STEP_NO_FURTHER_ACTION)
           || (is_of_care && event->step == SAFEGUARD_STEP_CARE_ENDED))
@@ -666,7 +667,7 @@ static gboolean
 is_for_later_round (const Finder *self, const Round *round, guint done)
 {
   for (guint i = round->last_event; i < done; i++)
-    if (safeguard_way_turns_starts (self->turns, i))
+    if (safeguard_event_index_starts (self->turns, i))
       return TRUE;
 
   return FALSE;
@@ -675,12 +676,12 @@ is_for_later_round (const Finder *self, const Round *round, guint done)
 static Round
 make_round (const Finder *self, const SafeguardTimescaleRule *rule, guint from, guint done)
 {
-  const SafeguardWayEvent *start = event_at (self, from);
+  const SafeguardPathwayEvent *start = event_at (self, from);
   const SafeguardStrand *strand = start->strand != SAFEGUARD_NO_STRAND
-                                      ? safeguard_way_get_strand (self->way, start->strand)
+                                      ? safeguard_pathway_get_strand (self->way, start->strand)
                                       : NULL;
   Round round = begin_round (start->at, start->strand, from);
-  const SafeguardWayEvent *fallen;
+  const SafeguardPathwayEvent *fallen;
 
   round.written = find_written_end (self, rule, from);
   /* The other area counts from when it was told, if that was later. */
@@ -689,7 +690,7 @@ make_round (const Finder *self, const SafeguardTimescaleRule *rule, guint from, 
     round.from = self->way->told_elsewhere;
   if (strcmp (rule->id, SAFEGUARD_TIMESCALE_ORDER_EXTENDED) == 0)
     round.from = find_end_of_order (self, start);
-  fallen = safeguard_way_turns_find_fallen (self->turns, from);
+  fallen = safeguard_event_index_find_cancelling (self->turns, from);
   if (fallen == NULL && strand == NULL)
     fallen = find_closure (self, rule, from, done);
   if (fallen != NULL)
@@ -713,12 +714,12 @@ make_round (const Finder *self, const SafeguardTimescaleRule *rule, guint from, 
 static guint
 find_outcome (const Finder *self, const Round *round)
 {
-  const SafeguardStrand *strand = safeguard_way_get_strand (self->way, round->strand);
+  const SafeguardStrand *strand = safeguard_pathway_get_strand (self->way, round->strand);
 
   for (guint i = round->first_event;
        strand->kind == SAFEGUARD_STRAND_REFERRAL && i < self->way->events->len; i++)
     if (event_at (self, i)->step > SAFEGUARD_STEP_DECISION
-        && safeguard_way_find_referral (self->way, event_at (self, i)->strand) == round->strand)
+        && safeguard_pathway_find_referral (self->way, event_at (self, i)->strand) == round->strand)
       return i;
 
   return strand->last_event;
@@ -727,7 +728,7 @@ find_outcome (const Finder *self, const Round *round)
 static void
 add_round (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
 {
-  SafeguardOwed *owed;
+  SafeguardJourneyDuty *owed;
 
   if (round->done.day == 0 && was_done_by_now (self, rule->id, round->strand))
     {
@@ -741,28 +742,28 @@ add_round (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
         = may_be_recorded_elsewhere (self, SAFEGUARD_STEP_CORE_GROUP, owed->clock->dates.due.day);
   if (strcmp (rule->id, SAFEGUARD_TIMESCALE_MOVED_IN) == 0 && round->done.day == 0
       && round->ended.day == 0)
-    owed->unknown = !safeguard_way_has_plan_elsewhere (self->way);
+    owed->unknown = !safeguard_pathway_has_plan_elsewhere (self->way);
 }
 
 static void
 start_clocks (Finder *self, const SafeguardTimescaleRule *rule, guint from)
 {
   gboolean renews = safeguard_timescale_rule_renews_itself (rule);
-  guint done = safeguard_way_turns_find_met (self->turns, from);
+  guint done = safeguard_event_index_find_met (self->turns, from);
   Round round = make_round (self, rule, from, done);
 
-  round.again = renews && from > 0 && safeguard_way_turns_meets (self->turns, from);
+  round.again = renews && from > 0 && safeguard_event_index_meets (self->turns, from);
   add_round (self, rule, &round);
   /* If it started again before it was met, the later rounds follow from that start. */
   for (guint i = from + 1; i < done; i++)
-    if (safeguard_way_turns_starts (self->turns, i)
-        && safeguard_way_turns_find_met (self->turns, i) == done
-        && !safeguard_way_turns_is_further (self->turns, i))
+    if (safeguard_event_index_starts (self->turns, i)
+        && safeguard_event_index_find_met (self->turns, i) == done
+        && !safeguard_event_index_is_repeat (self->turns, i))
       return;
   while (!renews && rule->repeats.kind == SAFEGUARD_REPEATS_EVERY && done < self->way->events->len)
     {
       guint strand = round.strand;
-      guint next = safeguard_way_turns_find_met (self->turns, done);
+      guint next = safeguard_event_index_find_met (self->turns, done);
 
       round = make_round (self, rule, done, next);
       round.again = TRUE;
@@ -775,7 +776,7 @@ start_clocks (Finder *self, const SafeguardTimescaleRule *rule, guint from)
 static gboolean
 is_dropped (const Finder *self, guint strand)
 {
-  return strand != SAFEGUARD_NO_STRAND && safeguard_way_get_strand (self->way, strand)->dropped;
+  return strand != SAFEGUARD_NO_STRAND && safeguard_pathway_get_strand (self->way, strand)->dropped;
 }
 
 /* Police protection followed by an order needs only one enquiry. An enquiry counts if it began on
@@ -783,14 +784,14 @@ is_dropped (const Finder *self, guint strand)
 static gboolean
 has_enquiry (const Finder *self, guint protection)
 {
-  const SafeguardWayEvent *start = event_at (self, protection);
+  const SafeguardPathwayEvent *start = event_at (self, protection);
 
   for (guint i = 0; i < self->way->events->len; i++)
     {
-      const SafeguardWayEvent *event = event_at (self, i);
+      const SafeguardPathwayEvent *event = event_at (self, i);
       const SafeguardStrand *enquiry
           = event->step == SAFEGUARD_STEP_ENQUIRY && event->strand != SAFEGUARD_NO_STRAND
-                ? safeguard_way_get_strand (self->way, event->strand)
+                ? safeguard_pathway_get_strand (self->way, event->strand)
                 : NULL;
 
       if (i > protection && event->strand != start->strand
@@ -812,7 +813,7 @@ has_enquiry (const Finder *self, guint protection)
 static gboolean
 is_held_on_day_of_move (const Finder *self, guint move)
 {
-  guint held = safeguard_way_turns_find_met (self->turns, move);
+  guint held = safeguard_event_index_find_met (self->turns, move);
 
   return held < self->way->events->len
          && event_at (self, held)->at.day == event_at (self, move)->at.day;
@@ -839,10 +840,10 @@ add_joint (Finder *self, SafeguardRecord *everything, SafeguardTimescaleRule *ru
   SafeguardTimescales *timescales = self->journey->journeys->timescales;
   g_autoptr (SafeguardCircumstances) circumstances
       = safeguard_circumstances_new (timescales, everything, NULL, NULL, at);
-  SafeguardOwed owed = {.clock = safeguard_clock_new (circumstances, rule, rule, NULL),
-                        .strand = SAFEGUARD_NO_STRAND,
-                        .first_event = SAFEGUARD_NO_EVENT,
-                        .last_event = SAFEGUARD_NO_EVENT};
+  SafeguardJourneyDuty owed = {.clock = safeguard_clock_new (circumstances, rule, rule, NULL),
+                               .strand = SAFEGUARD_NO_STRAND,
+                               .first_event = SAFEGUARD_NO_EVENT,
+                               .last_event = SAFEGUARD_NO_EVENT};
 
   if (owed.clock != NULL && safeguard_clock_has_begun (owed.clock))
     g_array_append_val (self->owed, owed);
@@ -857,7 +858,7 @@ list_everything (const Finder *self)
 
   for (guint i = 0; i < self->way->events->len; i++)
     {
-      const SafeguardWayEvent *event = event_at (self, i);
+      const SafeguardPathwayEvent *event = event_at (self, i);
 
       append (everything, event->type, &event->at);
       if (strcmp (event->said, event->type) != 0)
@@ -877,34 +878,35 @@ add_timescale (Finder *self, SafeguardRecord *everything, SafeguardTimescaleRule
       add_joint (self, everything, rule);
       return;
     }
-  if (!safeguard_way_turns_take_rule (self->turns, rule))
+  if (!safeguard_event_index_take_rule (self->turns, rule))
     return;
   for (guint j = 0; j < self->way->events->len; j++)
     {
       guint strand = event_at (self, j)->strand;
 
-      if (!safeguard_way_turns_starts (self->turns, j)
-          || safeguard_way_turns_is_further (self->turns, j))
+      if (!safeguard_event_index_starts (self->turns, j)
+          || safeguard_event_index_is_repeat (self->turns, j))
         continue;
       if (!is_dropped (self, strand) && brings_duty (self, rule, j))
         start_clocks (self, rule, j);
       else if (strand != SAFEGUARD_NO_STRAND
-               && safeguard_way_get_strand (self->way, strand)->last_event != SAFEGUARD_NO_EVENT)
+               && safeguard_pathway_get_strand (self->way, strand)->last_event
+                      != SAFEGUARD_NO_EVENT)
         {
-          Round round = make_round (self, rule, j, safeguard_way_turns_find_met (self->turns, j));
+          Round round = make_round (self, rule, j, safeguard_event_index_find_met (self->turns, j));
 
           add_lapsed (
               self, rule, &round,
-              MIN (round.last_event, safeguard_way_get_strand (self->way, strand)->last_event),
+              MIN (round.last_event, safeguard_pathway_get_strand (self->way, strand)->last_event),
               FALSE);
         }
     }
 }
 
-static SafeguardOwed *
+static SafeguardJourneyDuty *
 owed_at (const Finder *self, guint i)
 {
-  return &g_array_index (self->owed, SafeguardOwed, i);
+  return &g_array_index (self->owed, SafeguardJourneyDuty, i);
 }
 
 /* An overlay's timescale may start and end with other events than the national one, so each runs by
@@ -926,7 +928,7 @@ add_with_national (Finder *self, SafeguardRecord *everything, const SafeguardTim
 
   for (guint i = end, j = first; i < self->owed->len; i++)
     {
-      SafeguardOwed local = *owed_at (self, i);
+      SafeguardJourneyDuty local = *owed_at (self, i);
       int order = is_pair ? 0 : -1;
 
       owed_at (self, i)->clock = NULL;
@@ -970,8 +972,8 @@ add_others (Finder *self)
 static int
 compare_begun (gconstpointer a, gconstpointer b)
 {
-  const SafeguardClock *one = ((const SafeguardOwed *)a)->clock;
-  const SafeguardClock *other = ((const SafeguardOwed *)b)->clock;
+  const SafeguardClock *one = ((const SafeguardJourneyDuty *)a)->clock;
+  const SafeguardClock *other = ((const SafeguardJourneyDuty *)b)->clock;
   int order = safeguard_moment_compare (&one->started, &other->started);
 
   return order != 0 ? order : strcmp (one->rule->id, other->rule->id);
@@ -984,12 +986,12 @@ name_clocks (const Finder *self)
   guint numbers[SAFEGUARD_STRAND_N] = {0};
 
   for (guint i = 0; i < self->way->strands->len; i++)
-    numbers[safeguard_way_get_strand (self->way, i)->kind]++;
+    numbers[safeguard_pathway_get_strand (self->way, i)->kind]++;
   for (guint i = 0; i < self->owed->len; i++)
     {
-      const SafeguardOwed *owed = &g_array_index (self->owed, SafeguardOwed, i);
+      const SafeguardJourneyDuty *owed = &g_array_index (self->owed, SafeguardJourneyDuty, i);
       const SafeguardStrand *strand = owed->strand != SAFEGUARD_NO_STRAND
-                                          ? safeguard_way_get_strand (self->way, owed->strand)
+                                          ? safeguard_pathway_get_strand (self->way, owed->strand)
                                           : NULL;
 
       if (strand == NULL || numbers[strand->kind] < 2)
@@ -1002,15 +1004,15 @@ name_clocks (const Finder *self)
 }
 
 GArray *
-safeguard_journey_find_owed (const SafeguardJourney *self,
-                             const SafeguardWay *way,
-                             const SafeguardMoment *at,
-                             GArray *lapsed)
+safeguard_journey_list_duties (const SafeguardJourney *self,
+                               const SafeguardPathway *way,
+                               const SafeguardMoment *at,
+                               GArray *lapsed)
 {
   g_autoptr (GArray) duties = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
-  g_autoptr (SafeguardWayTurns) turns = safeguard_way_turns_new (way, self->is_for_checklist);
+  g_autoptr (SafeguardEventIndex) turns = safeguard_event_index_new (way, self->is_for_checklist);
   Finder finder
-      = {self, way, turns, *at, duties, g_array_new (FALSE, FALSE, sizeof (SafeguardOwed)),
+      = {self, way, turns, *at, duties, g_array_new (FALSE, FALSE, sizeof (SafeguardJourneyDuty)),
          0,    0,   lapsed};
 
   if (lapsed != NULL)
@@ -1022,7 +1024,7 @@ safeguard_journey_find_owed (const SafeguardJourney *self,
   name_clocks (&finder);
   for (guint i = 0, place = 0; i < finder.owed->len; i++)
     {
-      SafeguardOwed *owed = &g_array_index (finder.owed, SafeguardOwed, i);
+      SafeguardJourneyDuty *owed = &g_array_index (finder.owed, SafeguardJourneyDuty, i);
 
       owed->place = place;
       place += owed->unknown ? 0 : 1;

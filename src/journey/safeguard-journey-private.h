@@ -95,14 +95,15 @@ typedef struct
   guint first_event;   /* index of the starting event, or SAFEGUARD_NO_EVENT */
   guint last_event;    /* index of the event that met or ended it */
   gboolean implied;    /* a later step shows that it was done */
-} SafeguardOwed;
+} SafeguardJourneyDuty;
 
-/* Lists SafeguardOwed in order of their start. Problems are added to the way's findings. Duties
- * that a later event made unnecessary go in @lapsed, unless that is NULL. (transfer full) */
-GArray *safeguard_journey_find_owed (const SafeguardJourney *self,
-                                     const SafeguardWay *way,
-                                     const SafeguardMoment *at,
-                                     GArray *lapsed);
+/* Lists each SafeguardJourneyDuty in order of its start. Problems are added to the findings of
+ * @way. Duties that a later event made unnecessary go in @lapsed, unless that is NULL. (transfer
+ * full) */
+GArray *safeguard_journey_list_duties (const SafeguardJourney *self,
+                                       const SafeguardPathway *way,
+                                       const SafeguardMoment *at,
+                                       GArray *lapsed);
 
 /* How far apart visits to a looked-after child may be. */
 typedef enum
@@ -112,17 +113,17 @@ typedef enum
   SAFEGUARD_VISIT_INTERVAL_UNKNOWN, /* late only if the short interval applies */
 } SafeguardVisitInterval;
 
-/* @until is when the visit was made or stopped being needed, or otherwise the date of the
- * result. */
+/* Finds which interval applies to a visit. @until is when the visit was made or stopped being
+ * needed, or otherwise the date of the result. */
 SafeguardVisitInterval safeguard_journey_find_interval (const SafeguardJourney *self,
-                                                        const SafeguardWay *way,
+                                                        const SafeguardPathway *way,
                                                         const SafeguardCaseRow *care,
                                                         const SafeguardCaseDuty *duty,
                                                         SafeguardDayNumber until);
 /* Reports how many visits have an unknown interval, and when the latest was due under the short
  * one. */
 void safeguard_journey_tell_intervals (const SafeguardJourney *self,
-                                       const SafeguardWay *way,
+                                       const SafeguardPathway *way,
                                        guint n,
                                        SafeguardDayNumber latest);
 
@@ -138,15 +139,15 @@ typedef struct
   gboolean lost;         /* it is over, and nothing on record says where the child has been since */
 } SafeguardProtection;
 
-/* Also ends any protection in @way that has expired with no recorded end. */
-SafeguardProtection safeguard_journey_find_protection (SafeguardWay *way, const GArray *owed);
+/* Finds the latest protection. Also ends any in @way that has expired with no recorded end. */
+SafeguardProtection safeguard_journey_find_protection (SafeguardPathway *way, const GArray *owed);
 /* @unasked means that no enquiry is recorded. */
 void safeguard_protection_add_findings (const SafeguardProtection *self,
-                                        const SafeguardWay *way,
+                                        const SafeguardPathway *way,
                                         gboolean unasked,
                                         GPtrArray *out);
 void safeguard_protection_write (const SafeguardProtection *self,
-                                 const SafeguardWay *way,
+                                 const SafeguardPathway *way,
                                  SafeguardJson *builder);
 
 /* --- episodes and levels */
@@ -160,12 +161,12 @@ SafeguardJourneyEpisode *safeguard_journey_episode_new (const char *id,
                                                         GPtrArray *clocks);
 void safeguard_journey_episode_write (gpointer episode, SafeguardJson *builder);
 /* Each strand from its first day to its last, with the clocks of @owed. (transfer full) */
-GPtrArray *safeguard_journey_make_episodes (const SafeguardWay *way,
+GPtrArray *safeguard_journey_make_episodes (const SafeguardPathway *way,
                                             const GArray *owed,
                                             SafeguardDayNumber today);
-/* The periods at each highest level, in order. @unanswered is the date of the first harm that
- * nobody has investigated, or 0. (transfer full) */
-GPtrArray *safeguard_journey_make_levels (const SafeguardWay *way,
+/* Divides the journey into periods, by the highest level that applied on each date. @unanswered is
+ * the date of the first harm that nobody has investigated, or 0. (transfer full) */
+GPtrArray *safeguard_journey_make_levels (const SafeguardPathway *way,
                                           SafeguardDayNumber unanswered,
                                           SafeguardDayNumber today);
 
@@ -175,8 +176,8 @@ struct _SafeguardJourneyRuling
 
   SafeguardJourneys *journeys;
   char *id;
-  SafeguardWay *way;
-  GArray *owed;   /* of SafeguardOwed */
+  SafeguardPathway *way;
+  GArray *owed;   /* of SafeguardJourneyDuty */
   GArray *lapsed; /* the same, or NULL unless the journey is for a checklist */
   SafeguardProtection protection;
   GPtrArray *unread;
@@ -193,10 +194,10 @@ struct _SafeguardJourneyRulingClass
 /* The caller must hold the journey's lock. */
 SafeguardJourneyRuling *safeguard_journey_ruling_new (SafeguardJourney *journey,
                                                       SafeguardMoment at);
-/* The outstanding SafeguardOwed, most urgent first. (transfer container) */
+/* The outstanding SafeguardJourneyDuty, most urgent first. (transfer container) */
 GPtrArray *safeguard_journey_ruling_pick_next (const SafeguardJourneyRuling *self);
 /* Whether the duty is to investigate immediately. */
-gboolean safeguard_owed_is_at_once (const SafeguardOwed *self);
+gboolean safeguard_journey_duty_is_immediate (const SafeguardJourneyDuty *self);
 void safeguard_journey_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
 
 /* --- results that depend on words */

@@ -6,19 +6,19 @@
 #include "safeguard-json-private.h"
 
 static gboolean
-is_protection (const SafeguardWay *way, guint place)
+is_protection (const SafeguardPathway *way, guint place)
 {
   SafeguardStrandKind kind;
 
   if (place == SAFEGUARD_NO_STRAND)
     return FALSE;
-  kind = safeguard_way_get_strand (way, place)->kind;
+  kind = safeguard_pathway_get_strand (way, place)->kind;
 
   return kind == SAFEGUARD_STRAND_POLICE_PROTECTION || kind == SAFEGUARD_STRAND_PROTECTION_ORDER;
 }
 
 static guint
-find_latest (const SafeguardWay *way)
+find_latest (const SafeguardPathway *way)
 {
   for (guint i = way->strands->len; i > 0; i--)
     if (is_protection (way, i - 1))
@@ -35,7 +35,7 @@ find_clock (const GArray *owed, guint strand)
 
   for (guint i = 0; i < owed->len; i++)
     {
-      const SafeguardOwed *one = &g_array_index (owed, SafeguardOwed, i);
+      const SafeguardJourneyDuty *one = &g_array_index (owed, SafeguardJourneyDuty, i);
 
       if (one->strand == strand
           && safeguard_clock_get_kind (one->clock) == SAFEGUARD_TIMESCALE_KIND_EXPIRY
@@ -70,11 +70,11 @@ find_end (const SafeguardStrand *strand, const SafeguardClock *clock)
 }
 
 static void
-end_by_clocks (SafeguardWay *way, const GArray *owed)
+end_by_clocks (SafeguardPathway *way, const GArray *owed)
 {
   for (guint i = 0; i < owed->len; i++)
     {
-      const SafeguardOwed *one = &g_array_index (owed, SafeguardOwed, i);
+      const SafeguardJourneyDuty *one = &g_array_index (owed, SafeguardJourneyDuty, i);
       SafeguardStrand *strand
           = is_protection (way, one->strand) ? g_ptr_array_index (way->strands, one->strand) : NULL;
 
@@ -120,18 +120,19 @@ is_after (const SafeguardMoment *event, const SafeguardMoment *end)
 }
 
 static gboolean
-is_lost (const SafeguardWay *way, const SafeguardMoment *ended)
+is_lost (const SafeguardPathway *way, const SafeguardMoment *ended)
 {
   for (guint i = 0; i < way->strands->len; i++)
     {
-      const SafeguardStrand *strand = safeguard_way_get_strand (way, i);
+      const SafeguardStrand *strand = safeguard_pathway_get_strand (way, i);
 
       if (strand->kind == SAFEGUARD_STRAND_CARE && strand->to == 0)
         return FALSE;
     }
   for (guint i = way->events->len; i > 0; i--)
     {
-      const SafeguardWayEvent *event = &g_array_index (way->events, SafeguardWayEvent, i - 1);
+      const SafeguardPathwayEvent *event
+          = &g_array_index (way->events, SafeguardPathwayEvent, i - 1);
 
       if (event->at.day < ended->day)
         break;
@@ -143,7 +144,7 @@ is_lost (const SafeguardWay *way, const SafeguardMoment *ended)
 }
 
 SafeguardProtection
-safeguard_journey_find_protection (SafeguardWay *way, const GArray *owed)
+safeguard_journey_find_protection (SafeguardPathway *way, const GArray *owed)
 {
   SafeguardProtection self = {find_latest (way), NULL, SAFEGUARD_MOMENT_NONE, FALSE};
 
@@ -151,7 +152,7 @@ safeguard_journey_find_protection (SafeguardWay *way, const GArray *owed)
     return self;
   end_by_clocks (way, owed);
   self.clock = find_clock (owed, self.strand);
-  self.ended = find_end (safeguard_way_get_strand (way, self.strand), self.clock);
+  self.ended = find_end (safeguard_pathway_get_strand (way, self.strand), self.clock);
   self.lost = self.ended.day != 0 && is_lost (way, &self.ended);
 
   return self;
@@ -184,12 +185,13 @@ say_end (const SafeguardProtection *self)
 
 void
 safeguard_protection_add_findings (const SafeguardProtection *self,
-                                   const SafeguardWay *way,
+                                   const SafeguardPathway *way,
                                    gboolean unasked,
                                    GPtrArray *out)
 {
-  const SafeguardStrand *strand
-      = self->strand != SAFEGUARD_NO_STRAND ? safeguard_way_get_strand (way, self->strand) : NULL;
+  const SafeguardStrand *strand = self->strand != SAFEGUARD_NO_STRAND
+                                      ? safeguard_pathway_get_strand (way, self->strand)
+                                      : NULL;
   gboolean lasts = self->ended.day == 0;
   g_autoptr (GListModel) citations = NULL;
   g_autofree char *when = NULL;
@@ -213,11 +215,12 @@ safeguard_protection_add_findings (const SafeguardProtection *self,
 
 void
 safeguard_protection_write (const SafeguardProtection *self,
-                            const SafeguardWay *way,
+                            const SafeguardPathway *way,
                             SafeguardJson *builder)
 {
-  const SafeguardStrand *strand
-      = self->strand != SAFEGUARD_NO_STRAND ? safeguard_way_get_strand (way, self->strand) : NULL;
+  const SafeguardStrand *strand = self->strand != SAFEGUARD_NO_STRAND
+                                      ? safeguard_pathway_get_strand (way, self->strand)
+                                      : NULL;
   g_autofree char *ended = self->ended.day != 0 ? safeguard_moment_to_iso (&self->ended) : NULL;
   SafeguardMoment latest = self->clock != NULL ? safeguard_due_to_latest (&self->clock->dates.due)
                                                : SAFEGUARD_MOMENT_NONE;

@@ -36,7 +36,7 @@ safeguard_journey_ruling_finalize (GObject *object)
   g_free (self->id);
   g_clear_pointer (&self->owed, g_array_unref);
   g_clear_pointer (&self->lapsed, g_array_unref);
-  g_clear_pointer (&self->way, safeguard_way_free);
+  g_clear_pointer (&self->way, safeguard_pathway_free);
   g_clear_pointer (&self->unread, g_ptr_array_unref);
   g_clear_pointer (&self->episodes, g_ptr_array_unref);
   g_clear_pointer (&self->levels, g_ptr_array_unref);
@@ -46,10 +46,10 @@ safeguard_journey_ruling_finalize (GObject *object)
   G_OBJECT_CLASS (safeguard_journey_ruling_parent_class)->finalize (object);
 }
 
-static const SafeguardOwed *
+static const SafeguardJourneyDuty *
 owed_at (const SafeguardJourneyRuling *self, guint i)
 {
-  return &g_array_index (self->owed, SafeguardOwed, i);
+  return &g_array_index (self->owed, SafeguardJourneyDuty, i);
 }
 
 /* Leaves out duties whose state is unknown. */
@@ -72,7 +72,7 @@ find_latest_harm (const SafeguardJourneyRuling *self)
   gboolean open = protection->strand != SAFEGUARD_NO_STRAND
                   && (protection->ended.day == 0 || protection->lost);
   SafeguardDayNumber protected
-      = open ? safeguard_way_get_strand (self->way, protection->strand)->from : 0;
+      = open ? safeguard_pathway_get_strand (self->way, protection->strand)->from : 0;
 
   return MAX (MAX (self->way->danger.day, self->way->harm.day), protected);
 }
@@ -105,7 +105,7 @@ add_harm (const SafeguardJourneyRuling *self, GPtrArray *out)
 }
 
 static void
-add_clock_findings (const char *code, const SafeguardOwed *owed, GPtrArray *out)
+add_clock_findings (const char *code, const SafeguardJourneyDuty *owed, GPtrArray *out)
 {
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (owed->clock);
   g_autofree char *due = safeguard_day_number_to_text (owed->clock->dates.due.day);
@@ -121,10 +121,11 @@ add_open_after_closure (const SafeguardJourneyRuling *self, GPtrArray *out)
 {
   for (guint i = 0; i < self->way->strands->len; i++)
     {
-      const SafeguardStrand *strand = safeguard_way_get_strand (self->way, i);
-      const SafeguardStrand *referral = strand->parent != SAFEGUARD_NO_STRAND
-                                            ? safeguard_way_get_strand (self->way, strand->parent)
-                                            : NULL;
+      const SafeguardStrand *strand = safeguard_pathway_get_strand (self->way, i);
+      const SafeguardStrand *referral
+          = strand->parent != SAFEGUARD_NO_STRAND
+                ? safeguard_pathway_get_strand (self->way, strand->parent)
+                : NULL;
       g_autofree char *when = NULL;
 
       if ((strand->kind != SAFEGUARD_STRAND_PLAN && strand->kind != SAFEGUARD_STRAND_CARE
@@ -156,12 +157,12 @@ add_moves (const SafeguardJourneyRuling *self, GPtrArray *out)
 
   for (guint i = 0; i < self->way->strands->len; i++)
     {
-      const SafeguardStrand *strand = safeguard_way_get_strand (self->way, i);
+      const SafeguardStrand *strand = safeguard_pathway_get_strand (self->way, i);
 
       if (strand->to != 0 || strand->dropped)
         continue;
       if (strand->kind == SAFEGUARD_STRAND_MOVED_IN
-          && !safeguard_way_has_plan_elsewhere (self->way))
+          && !safeguard_pathway_has_plan_elsewhere (self->way))
         add_move ("moved-in-with-a-plan", NULL, strand->from, out);
       if (strand->moved != 0
           && (strand->kind == SAFEGUARD_STRAND_PLAN || strand->kind == SAFEGUARD_STRAND_ENQUIRY))
@@ -170,7 +171,7 @@ add_moves (const SafeguardJourneyRuling *self, GPtrArray *out)
       shared |= strand->kind == SAFEGUARD_STRAND_ENQUIRY && !strand->enquired
                 && (strand->moved != 0 || strand->elsewhere);
     }
-  if (safeguard_way_has_plan_elsewhere (self->way))
+  if (safeguard_pathway_has_plan_elsewhere (self->way))
     g_ptr_array_add (out, safeguard_finding_new ("plan-from-elsewhere", NULL, NULL, (char *)NULL));
   if (self->way->left != 0)
     add_move ("moved-with-work-open", NULL, self->way->left, out);
@@ -180,14 +181,14 @@ add_moves (const SafeguardJourneyRuling *self, GPtrArray *out)
 }
 
 static gboolean
-has_timescale (const SafeguardOwed *owed, const char *timescale)
+has_timescale (const SafeguardJourneyDuty *owed, const char *timescale)
 {
   return strcmp (owed->clock->rule->id, timescale) == 0;
 }
 
 /* The code of the finding that says what the record lacks. */
 static const char *
-find_question (const SafeguardOwed *owed)
+find_question (const SafeguardJourneyDuty *owed)
 {
   if (has_timescale (owed, SAFEGUARD_TIMESCALE_MOVED_IN))
     return "transfer-conference-not-known";
@@ -266,7 +267,7 @@ safeguard_journey_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
 /* --- outstanding and late duties */
 
 gboolean
-safeguard_owed_is_at_once (const SafeguardOwed *owed)
+safeguard_journey_duty_is_immediate (const SafeguardJourneyDuty *owed)
 {
   return has_timescale (owed, "strategy-discussion")
          || has_timescale (owed, SAFEGUARD_TIMESCALE_PROTECTED);
@@ -276,12 +277,12 @@ safeguard_owed_is_at_once (const SafeguardOwed *owed)
  * during emergency protection. Then come safety duties with no fixed limit, then dated duties in
  * order, and lastly undated ones. */
 static int
-rank (const SafeguardJourneyRuling *self, const SafeguardOwed *owed)
+rank (const SafeguardJourneyRuling *self, const SafeguardJourneyDuty *owed)
 {
   gboolean lasts
       = self->protection.strand != SAFEGUARD_NO_STRAND && self->protection.ended.day == 0;
 
-  if (safeguard_owed_is_at_once (owed))
+  if (safeguard_journey_duty_is_immediate (owed))
     return 0;
   if (lasts && has_timescale (owed, "section-47-enquiry"))
     return 1;
@@ -313,8 +314,8 @@ static int
 compare_next (gconstpointer a, gconstpointer b, gpointer data)
 {
   const SafeguardJourneyRuling *self = data;
-  const SafeguardOwed *one = *(const SafeguardOwed *const *)a;
-  const SafeguardOwed *other = *(const SafeguardOwed *const *)b;
+  const SafeguardJourneyDuty *one = *(const SafeguardJourneyDuty *const *)a;
+  const SafeguardJourneyDuty *other = *(const SafeguardJourneyDuty *const *)b;
   int order = rank (self, one) - rank (self, other);
 
   SafeguardDayNumber day = one->clock->dates.due.day;
@@ -330,7 +331,7 @@ compare_next (gconstpointer a, gconstpointer b, gpointer data)
 
 /* The expiry of a power is not a task. */
 static gboolean
-is_next (const SafeguardOwed *owed)
+is_next (const SafeguardJourneyDuty *owed)
 {
   if (safeguard_clock_get_kind (owed->clock) == SAFEGUARD_TIMESCALE_KIND_EXPIRY)
     return FALSE;
@@ -341,7 +342,7 @@ is_next (const SafeguardOwed *owed)
     case SAFEGUARD_CLOCK_STATE_OVERDUE:
     case SAFEGUARD_CLOCK_STATE_PAUSED:
       return !owed->unknown;
-    /* It was done, but without a time we cannot say whether it was late. */
+    /* If it was done, it is not outstanding, even if we cannot say whether it was late. */
     case SAFEGUARD_CLOCK_STATE_UNDECIDED:
     case SAFEGUARD_CLOCK_STATE_NOT_ASKED:
       return !owed->unknown && owed->clock->dates.met.day == 0;
@@ -351,14 +352,14 @@ is_next (const SafeguardOwed *owed)
 }
 
 static gboolean
-was_late (const SafeguardOwed *owed)
+was_late (const SafeguardJourneyDuty *owed)
 {
   return owed->missed || owed->clock->state == SAFEGUARD_CLOCK_STATE_MET_LATE;
 }
 
-/* Borrowed, of SafeguardOwed. (transfer container) */
+/* Borrowed, of SafeguardJourneyDuty. (transfer container) */
 static GPtrArray *
-pick (const SafeguardJourneyRuling *self, gboolean (*wanted) (const SafeguardOwed *owed))
+pick (const SafeguardJourneyRuling *self, gboolean (*wanted) (const SafeguardJourneyDuty *owed))
 {
   GPtrArray *picked = g_ptr_array_new ();
 
@@ -385,8 +386,9 @@ list_clocks (GPtrArray *picked)
   GPtrArray *clocks = g_ptr_array_new_with_free_func (g_object_unref);
 
   for (guint i = 0; i < picked->len; i++)
-    g_ptr_array_add (clocks,
-                     g_object_ref (((const SafeguardOwed *)g_ptr_array_index (picked, i))->clock));
+    g_ptr_array_add (
+        clocks,
+        g_object_ref (((const SafeguardJourneyDuty *)g_ptr_array_index (picked, i))->clock));
   g_ptr_array_unref (picked);
 
   return safeguard_list_new_take (SAFEGUARD_TYPE_CLOCK, clocks);
@@ -395,11 +397,13 @@ list_clocks (GPtrArray *picked)
 /* --- the result */
 
 static void
-write_owed (const SafeguardJourneyRuling *self, const SafeguardOwed *owed, SafeguardJson *builder)
+write_owed (const SafeguardJourneyRuling *self,
+            const SafeguardJourneyDuty *owed,
+            SafeguardJson *builder)
 {
   SafeguardClock *clock = owed->clock;
   const SafeguardStrand *strand = owed->strand != SAFEGUARD_NO_STRAND
-                                      ? safeguard_way_get_strand (self->way, owed->strand)
+                                      ? safeguard_pathway_get_strand (self->way, owed->strand)
                                       : NULL;
   int late = safeguard_clock_count_days_late (clock);
 
@@ -434,7 +438,7 @@ write_list (const SafeguardJourneyRuling *self,
 }
 
 static gboolean
-is_unknown (const SafeguardOwed *owed)
+is_unknown (const SafeguardJourneyDuty *owed)
 {
   return owed->unknown;
 }
@@ -449,9 +453,9 @@ write_at_once (const SafeguardJourneyRuling *self, SafeguardJson *builder)
 
   if (at->day == 0 || next->len == 0)
     return;
-  at_once = safeguard_at_once_new (self->journeys->layers,
-                                   safeguard_timescales_peek_calendar (self->journeys->timescales),
-                                   ((const SafeguardOwed *)g_ptr_array_index (next, 0))->clock, at);
+  at_once = safeguard_at_once_new (
+      self->journeys->layers, safeguard_timescales_peek_calendar (self->journeys->timescales),
+      ((const SafeguardJourneyDuty *)g_ptr_array_index (next, 0))->clock, at);
   safeguard_at_once_write (at_once, builder);
 }
 
@@ -530,7 +534,7 @@ find_unanswered (const SafeguardJourneyRuling *self, SafeguardDayNumber today)
   if (self->protection.lost)
     since = find_earlier (since, self->protection.ended.day);
   for (guint i = 0; i < self->owed->len; i++)
-    if (safeguard_owed_is_at_once (owed_at (self, i)) && is_next (owed_at (self, i)))
+    if (safeguard_journey_duty_is_immediate (owed_at (self, i)) && is_next (owed_at (self, i)))
       since = find_earlier (since, owed_at (self, i)->clock->started.day);
 
   return MIN (since, today);
@@ -548,8 +552,8 @@ follow (SafeguardJourney *journey, SafeguardMoment at, gboolean is_cautious)
   self->way = safeguard_journey_make_way (journey, at.has_time ? at.instant : G_MAXINT64,
                                           is_cautious, &self->harm);
   if (journey->is_for_checklist)
-    self->lapsed = g_array_new (FALSE, FALSE, sizeof (SafeguardOwed));
-  self->owed = safeguard_journey_find_owed (journey, self->way, &at, self->lapsed);
+    self->lapsed = g_array_new (FALSE, FALSE, sizeof (SafeguardJourneyDuty));
+  self->owed = safeguard_journey_list_duties (journey, self->way, &at, self->lapsed);
   self->unread = g_ptr_array_new_with_free_func (g_object_unref);
   for (guint i = 0; i < journey->unread->len; i++)
     g_ptr_array_add (self->unread, g_object_ref (g_ptr_array_index (journey->unread, i)));

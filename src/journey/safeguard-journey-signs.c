@@ -121,7 +121,7 @@ safeguard_journey_ruling_is_open (const SafeguardJourneyRuling *self)
 {
   for (guint i = 0; i < self->way->strands->len; i++)
     {
-      const SafeguardStrand *strand = safeguard_way_get_strand (self->way, i);
+      const SafeguardStrand *strand = safeguard_pathway_get_strand (self->way, i);
 
       if (strand->to == 0 && !strand->dropped && strand->kind != SAFEGUARD_STRAND_EARLY_HELP)
         return TRUE;
@@ -211,13 +211,14 @@ set_known (SafeguardFacts *facts, const GArray *signs)
 
 /* Also sets facts for events after the last sign, such as a missing child's return. */
 static void
-set_events (SafeguardFacts *facts, const SafeguardWay *way)
+set_events (SafeguardFacts *facts, const SafeguardPathway *way)
 {
   const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (facts);
 
   for (guint i = way->events->len; i > 0; i--)
     {
-      const SafeguardWayEvent *event = &g_array_index (way->events, SafeguardWayEvent, i - 1);
+      const SafeguardPathwayEvent *event
+          = &g_array_index (way->events, SafeguardPathwayEvent, i - 1);
       int fact = safeguard_vocabulary_find (vocabulary, event->type);
 
       if (event->step == SAFEGUARD_STEP_SIGN_OF_HARM)

@@ -23,21 +23,21 @@ typedef struct
   SafeguardSummaryParts *out;
   SafeguardLimitScreen limits;
   const char *when;      /* "tonight" or "today" */
-  GPtrArray *next;       /* of SafeguardOwed: outstanding, and not shown yet */
+  GPtrArray *next;       /* of SafeguardJourneyDuty: outstanding, and not shown yet */
   GPtrArray *unrecorded; /* of SafeguardClock: may be overdue, and not shown yet */
   gboolean *discussed;   /* the strategy discussion has been shown */
 } Screen;
 
 /* --- outstanding duties */
 
-static const SafeguardOwed *
+static const SafeguardJourneyDuty *
 owed_at (const Screen *screen, guint i)
 {
   return g_ptr_array_index (screen->next, i);
 }
 
 /* Returns NULL if it is not outstanding, or has been shown. */
-static const SafeguardOwed *
+static const SafeguardJourneyDuty *
 find_owed (const Screen *screen, const char *timescale)
 {
   for (guint i = 0; i < screen->next->len; i++)
@@ -51,7 +51,7 @@ static void
 add_first_part (const Screen *screen, const SafeguardTimescaleRule *rule)
 {
   const SafeguardNode *after = safeguard_timescale_rule_find_screen (rule, "after");
-  const SafeguardOwed *part = after != NULL ? find_owed (screen, after->text) : NULL;
+  const SafeguardJourneyDuty *part = after != NULL ? find_owed (screen, after->text) : NULL;
 
   if (part == NULL)
     return;
@@ -65,7 +65,7 @@ add_rest (const Screen *screen, const SafeguardTimescaleRule *rule)
 {
   for (guint i = 0; i < screen->next->len; i++)
     {
-      const SafeguardOwed *owed = owed_at (screen, i);
+      const SafeguardJourneyDuty *owed = owed_at (screen, i);
       const SafeguardNode *after
           = safeguard_timescale_rule_find_screen (owed->clock->rule, "after");
 
@@ -102,7 +102,7 @@ list_unrecorded (const SafeguardJourneyRuling *self)
 
   for (guint i = 0; i < self->owed->len; i++)
     {
-      const SafeguardOwed *owed = &g_array_index (self->owed, SafeguardOwed, i);
+      const SafeguardJourneyDuty *owed = &g_array_index (self->owed, SafeguardJourneyDuty, i);
 
       if (owed->unrecorded && owed->clock->dates.due.day != 0
           && !g_ptr_array_find_with_equal_func (clocks, owed->clock, is_same_timescale, NULL))
@@ -174,7 +174,8 @@ add_others (const Screen *screen)
       add_unrecorded (screen);
     else
       safeguard_limit_screen_add_act (
-          &screen->limits, ((SafeguardOwed *)g_ptr_array_steal_index (screen->next, 0))->clock);
+          &screen->limits,
+          ((SafeguardJourneyDuty *)g_ptr_array_steal_index (screen->next, 0))->clock);
 }
 
 /* --- the leading advice */
@@ -313,7 +314,7 @@ summarise_danger (const Screen *screen)
 static void
 add_discussion (const Screen *screen, gboolean leads)
 {
-  const SafeguardOwed *owed = find_owed (screen, STRATEGY_DISCUSSION);
+  const SafeguardJourneyDuty *owed = find_owed (screen, STRATEGY_DISCUSSION);
   const SafeguardTimescaleRule *rule
       = owed != NULL ? owed->clock->rule
                      : safeguard_timescales_find (screen->self->journeys->timescales,
@@ -418,8 +419,8 @@ summarise_protection (const Screen *screen)
     add_discussion (screen, FALSE);
 }
 
-/* Findings that need action today, although no source gives a timescale. The first two come before
- * any sign of harm. */
+/* Findings that need action today, although no source gives a timescale. The first two need action
+ * now, and come before any sign of harm. */
 static const char *const acts[]
     = {"whereabouts-not-known", "harm-in-another-area", "enquiry-between-areas",
        "plan-from-elsewhere",   "moved-in-with-a-plan", "moved-out-with-a-plan"};
@@ -463,7 +464,7 @@ summarise_findings (const Screen *screen, guint from, guint to)
 static SafeguardClock *
 summarise_next_duty (const Screen *screen)
 {
-  const SafeguardOwed *first = owed_at (screen, 0);
+  const SafeguardJourneyDuty *first = owed_at (screen, 0);
   SafeguardClock *clock = first->clock;
 
   g_ptr_array_remove (screen->next, (gpointer)first);
@@ -472,11 +473,11 @@ summarise_next_duty (const Screen *screen)
 
   g_autofree char *by = safeguard_limit_screen_say_by (&screen->limits, clock);
 
-  screen->out->urgency = safeguard_owed_is_at_once (first)
+  screen->out->urgency = safeguard_journey_duty_is_immediate (first)
                              ? SAFEGUARD_URGENCY_NOW
                              : safeguard_limit_screen_rate (&screen->limits, clock);
   safeguard_limit_screen_tell (&screen->limits, clock->rule, clock, by);
-  if (safeguard_owed_is_at_once (first))
+  if (safeguard_journey_duty_is_immediate (first))
     screen->out->tell_family = SAFEGUARD_TELL_FAMILY_NOT_FIRST;
   safeguard_limit_screen_add_steps (&screen->limits, clock->rule, clock);
   if (!safeguard_limit_is_late (clock))
@@ -501,12 +502,12 @@ add_notices (const Screen *screen, SafeguardClock *clock, SafeguardClock *soones
 
 /* Whether the child's latest event is a contact. */
 static gboolean
-is_contact_open (const SafeguardWay *way)
+is_contact_open (const SafeguardPathway *way)
 {
   guint n = way->strands->len;
 
-  return n > 0 && safeguard_way_get_strand (way, n - 1)->kind == SAFEGUARD_STRAND_CONTACT
-         && way->last == safeguard_way_get_strand (way, n - 1)->from;
+  return n > 0 && safeguard_pathway_get_strand (way, n - 1)->kind == SAFEGUARD_STRAND_CONTACT
+         && way->last == safeguard_pathway_get_strand (way, n - 1)->from;
 }
 
 static void
@@ -537,7 +538,7 @@ fill_screen (const Screen *screen)
       safeguard_journey_ruling_advise (self, NULL, NULL, screen->out);
       return;
     }
-  if (protects || (soonest != NULL && safeguard_owed_is_at_once (owed_at (screen, 0))))
+  if (protects || (soonest != NULL && safeguard_journey_duty_is_immediate (owed_at (screen, 0))))
     screen->out->action = SAFEGUARD_ACTION_REFER_NOW;
   else if (self->way->harm.day != 0)
     screen->out->action = SAFEGUARD_ACTION_REFER_TODAY;
@@ -549,7 +550,7 @@ fill_screen (const Screen *screen)
       if (screen->out->headline == NULL && self->way->harm.day != 0)
         summarise_sign (screen);
       else if (screen->out->headline == NULL && screen->next->len > 0
-               && (safeguard_owed_is_at_once (owed_at (screen, 0))
+               && (safeguard_journey_duty_is_immediate (owed_at (screen, 0))
                    || safeguard_limit_is_late (soonest)))
         told = summarise_next_duty (screen);
       summarise_findings (screen, FIRST_ACTS, G_N_ELEMENTS (acts));

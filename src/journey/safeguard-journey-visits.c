@@ -41,7 +41,7 @@ find_placed (const GArray *rows, const SafeguardCaseRow *care, SafeguardDayNumbe
 
 /* Whether the record says that the placement is long-term, which ends the shorter interval. */
 static gboolean
-is_long_term (const SafeguardWay *way, SafeguardDayNumber placed, const SafeguardCaseDuty *duty)
+is_long_term (const SafeguardPathway *way, SafeguardDayNumber placed, const SafeguardCaseDuty *duty)
 {
   SafeguardDayNumber until = duty->done != 0 ? MIN (duty->done, duty->due) : duty->due;
 
@@ -64,7 +64,7 @@ is_long_term (const SafeguardWay *way, SafeguardDayNumber placed, const Safeguar
 
 SafeguardVisitInterval
 safeguard_journey_find_interval (const SafeguardJourney *self,
-                                 const SafeguardWay *way,
+                                 const SafeguardPathway *way,
                                  const SafeguardCaseRow *care,
                                  const SafeguardCaseDuty *duty,
                                  SafeguardDayNumber until)
@@ -88,7 +88,7 @@ safeguard_journey_find_interval (const SafeguardJourney *self,
 
 void
 safeguard_journey_tell_intervals (const SafeguardJourney *self,
-                                  const SafeguardWay *way,
+                                  const SafeguardPathway *way,
                                   guint n,
                                   SafeguardDayNumber latest)
 {

@@ -25,7 +25,8 @@ void safeguard_harm_watch_take (SafeguardHarmWatch *self,
                                 const SafeguardMoment *at,
                                 SafeguardDayNumber begun,
                                 const char *about);
-/* The earliest that has had no response, or NULL. */
+/* The earliest danger that has not ended, and the earliest unanswered sign. NULL if there is
+ * none. */
 const SafeguardHarmSign *safeguard_harm_watch_get_danger (const SafeguardHarmWatch *self);
 const SafeguardHarmSign *safeguard_harm_watch_get_sign (const SafeguardHarmWatch *self);
 /* Adds all unanswered signs, or all dangers, earliest first. */

@@ -8,7 +8,7 @@
 /* Counts the strands that have begun here. Contacts are left out, because they may be the other
  * area's. */
 static guint
-count_begun (const SafeguardWay *way)
+count_begun (const SafeguardPathway *way)
 {
   guint n = 0;
 
@@ -39,11 +39,11 @@ continues_after_move (SafeguardStrandKind kind)
 
 /* A referral stays open while any work under it does. */
 static gboolean
-has_continuing_work (const SafeguardWay *way, guint referral)
+has_continuing_work (const SafeguardPathway *way, guint referral)
 {
   for (guint i = referral + 1; i < way->strands->len; i++)
     {
-      const SafeguardStrand *strand = safeguard_way_get_strand (way, i);
+      const SafeguardStrand *strand = safeguard_pathway_get_strand (way, i);
 
       if (strand->parent == referral && strand->to == 0 && !strand->dropped
           && continues_after_move (strand->kind))
@@ -54,21 +54,21 @@ has_continuing_work (const SafeguardWay *way, guint referral)
 }
 
 static void
-end_with_row (SafeguardHappening *happening, guint place)
+end_with_row (SafeguardEventContext *context, guint place)
 {
-  const SafeguardStrand *strand = safeguard_way_get_strand (happening->way, place);
+  const SafeguardStrand *strand = safeguard_pathway_get_strand (context->way, place);
 
-  safeguard_happening_end (happening, place);
+  safeguard_event_context_end (context, place);
   if (strand->row != 0 && strand->kind != SAFEGUARD_STRAND_ENQUIRY
-      && safeguard_way_own_row (happening->way, place)->to == 0)
-    safeguard_way_own_row (happening->way, place)->to = happening->at.day;
+      && safeguard_pathway_own_row (context->way, place)->to == 0)
+    safeguard_pathway_own_row (context->way, place)->to = context->at.day;
 }
 
 static void
-leave (SafeguardHappening *happening, guint place)
+leave (SafeguardEventContext *context, guint place)
 {
-  SafeguardWay *way = happening->way;
-  SafeguardStrand *strand = safeguard_way_strand_at (way, place);
+  SafeguardPathway *way = context->way;
+  SafeguardStrand *strand = safeguard_pathway_strand_at (way, place);
   gboolean stays
       = continues_after_move (strand->kind)
         || (strand->kind == SAFEGUARD_STRAND_REFERRAL && has_continuing_work (way, place));
@@ -78,29 +78,29 @@ leave (SafeguardHappening *happening, guint place)
   g_array_append_val (way->gone, place);
   if (!stays)
     {
-      end_with_row (happening, place);
-      way->left = happening->at.day;
+      end_with_row (context, place);
+      way->left = context->at.day;
       return;
     }
   /* If there are two moves, the duty to inform the other area runs from the first. */
   if (strand->moved != 0)
     return;
-  strand->moved = happening->at.day;
+  strand->moved = context->at.day;
   if (strand->kind == SAFEGUARD_STRAND_PLAN)
-    happening->strand = place;
+    context->strand = place;
 }
 
 gboolean
-safeguard_happening_move_out (SafeguardHappening *happening)
+safeguard_event_context_move_out (SafeguardEventContext *context)
 {
-  SafeguardWay *way = happening->way;
+  SafeguardPathway *way = context->way;
   guint n_before = way->gone->len;
 
   way->begun_by_move = count_begun (way);
-  way->away = happening->at.day;
+  way->away = context->at.day;
   for (guint kind = 0; kind < SAFEGUARD_STRAND_N; kind++)
     SAFEGUARD_FOREACH_OPEN (i, way, kind)
-  leave (happening, i);
+  leave (context, i);
   /* Recording a move twice transfers nothing more. */
   if (way->gone->len > n_before)
     g_array_remove_range (way->gone, 0, n_before);
@@ -111,31 +111,31 @@ safeguard_happening_move_out (SafeguardHappening *happening)
 /* --- the other area's response */
 
 static void
-hand_over (SafeguardHappening *happening, guint place)
+hand_over (SafeguardEventContext *context, guint place)
 {
-  SafeguardStrand *strand = safeguard_way_strand_at (happening->way, place);
+  SafeguardStrand *strand = safeguard_pathway_strand_at (context->way, place);
 
   if (strand->to != 0)
     return;
   if (strand->kind == SAFEGUARD_STRAND_ENQUIRY)
-    safeguard_way_own_row (happening->way, place)->says |= SAFEGUARD_CASE_NOT_REQUIRED;
-  end_with_row (happening, place);
+    safeguard_pathway_own_row (context->way, place)->says |= SAFEGUARD_CASE_NOT_REQUIRED;
+  end_with_row (context, place);
 }
 
 /* @kinds has a bit for each kind of strand to hand over. */
 static gboolean
-hand_over_each (SafeguardHappening *happening, guint kinds)
+hand_over_each (SafeguardEventContext *context, guint kinds)
 {
-  SafeguardWay *way = happening->way;
+  SafeguardPathway *way = context->way;
   gboolean any = FALSE;
 
   for (guint i = 0; i < way->gone->len; i++)
     {
       guint place = g_array_index (way->gone, guint, i);
 
-      if ((kinds & (1u << safeguard_way_get_strand (way, place)->kind)) == 0)
+      if ((kinds & (1u << safeguard_pathway_get_strand (way, place)->kind)) == 0)
         continue;
-      hand_over (happening, place);
+      hand_over (context, place);
       any = TRUE;
     }
   /* A referral ends once all the work under it has been handed over. */
@@ -143,44 +143,44 @@ hand_over_each (SafeguardHappening *happening, guint kinds)
     {
       guint place = g_array_index (way->gone, guint, i);
 
-      if (any && safeguard_way_get_strand (way, place)->kind == SAFEGUARD_STRAND_REFERRAL
+      if (any && safeguard_pathway_get_strand (way, place)->kind == SAFEGUARD_STRAND_REFERRAL
           && !has_continuing_work (way, place))
-        hand_over (happening, place);
+        hand_over (context, place);
     }
 
   return any;
 }
 
 gboolean
-safeguard_happening_take_over (SafeguardHappening *happening, gboolean at_conference)
+safeguard_event_context_take_over (SafeguardEventContext *context, gboolean at_conference)
 {
   guint kinds = 1u << SAFEGUARD_STRAND_ENQUIRY | 1u << SAFEGUARD_STRAND_NEED_PLAN
                 | 1u << SAFEGUARD_STRAND_EARLY_HELP;
-  gboolean moved = happening->way->away != 0;
-  gboolean left = happening->way->left != 0;
+  gboolean moved = context->way->away != 0;
+  gboolean left = context->way->left != 0;
 
   if (at_conference)
     kinds |= 1u << SAFEGUARD_STRAND_PLAN;
-  happening->way->left = 0;
+  context->way->left = 0;
 
   /* A written handover only promises to take over a plan. */
-  return hand_over_each (happening, kinds) || left || (moved && !at_conference);
+  return hand_over_each (context, kinds) || left || (moved && !at_conference);
 }
 
 gboolean
-safeguard_happening_require_no_conference (SafeguardHappening *happening)
+safeguard_event_context_require_no_conference (SafeguardEventContext *context)
 {
-  SafeguardWay *way = happening->way;
-  guint enquiry = safeguard_happening_find_lasting (happening, SAFEGUARD_STRAND_ENQUIRY);
+  SafeguardPathway *way = context->way;
+  guint enquiry = safeguard_event_context_find_lasting (context, SAFEGUARD_STRAND_ENQUIRY);
 
   if (enquiry == SAFEGUARD_NO_STRAND)
-    return safeguard_happening_end_open (happening, SAFEGUARD_STRAND_MOVED_IN);
+    return safeguard_event_context_end_open (context, SAFEGUARD_STRAND_MOVED_IN);
   /* If more work has begun here since the move, the event may be about that work. */
-  if (safeguard_way_get_strand (way, enquiry)->moved != 0)
+  if (safeguard_pathway_get_strand (way, enquiry)->moved != 0)
     return count_begun (way) == way->begun_by_move
-           && hand_over_each (happening, 1u << SAFEGUARD_STRAND_ENQUIRY);
-  safeguard_way_own_row (way, enquiry)->says |= SAFEGUARD_CASE_NOT_REQUIRED;
-  safeguard_happening_end (happening, enquiry);
+           && hand_over_each (context, 1u << SAFEGUARD_STRAND_ENQUIRY);
+  safeguard_pathway_own_row (way, enquiry)->says |= SAFEGUARD_CASE_NOT_REQUIRED;
+  safeguard_event_context_end (context, enquiry);
 
   return TRUE;
 }
@@ -188,55 +188,54 @@ safeguard_happening_require_no_conference (SafeguardHappening *happening)
 /* --- moving in */
 
 void
-safeguard_happening_mark_elsewhere (SafeguardHappening *happening, guint plan)
+safeguard_event_context_mark_elsewhere (SafeguardEventContext *context, guint plan)
 {
-  SafeguardStrand *strand = safeguard_way_strand_at (happening->way, plan);
+  SafeguardStrand *strand = safeguard_pathway_strand_at (context->way, plan);
 
   strand->elsewhere = TRUE;
   /* Reviews count from the conference, whose date is not that of the move. A transferred record,
    * whose move has "to", does have that date. */
-  if (strand->from == happening->at.day
-      && safeguard_event_peek_particular (happening->way->kept->pdata[happening->event], "to")
-             == NULL)
-    safeguard_way_own_row (happening->way, plan)->from = 0;
+  if (strand->from == context->at.day
+      && safeguard_event_peek_particular (context->way->kept->pdata[context->event], "to") == NULL)
+    safeguard_pathway_own_row (context->way, plan)->from = 0;
 }
 
 /* Work that stayed open while the child was away belongs only to this area again. */
 static void
-come_back (SafeguardWay *way)
+come_back (SafeguardPathway *way)
 {
   for (guint i = 0; i < way->gone->len; i++)
-    safeguard_way_strand_at (way, g_array_index (way->gone, guint, i))->moved = 0;
+    safeguard_pathway_strand_at (way, g_array_index (way->gone, guint, i))->moved = 0;
   g_array_set_size (way->gone, 0);
   way->away = way->left = 0;
   way->told_elsewhere = SAFEGUARD_MOMENT_NONE;
 }
 
 gboolean
-safeguard_happening_move_in (SafeguardHappening *happening)
+safeguard_event_context_move_in (SafeguardEventContext *context)
 {
-  SafeguardWay *way = happening->way;
+  SafeguardPathway *way = context->way;
 
   if (way->away == 0)
     {
       SAFEGUARD_FOREACH_OPEN (plan, way, SAFEGUARD_STRAND_PLAN)
-      if (safeguard_way_get_strand (way, plan)->to == 0)
-        safeguard_happening_mark_elsewhere (happening, plan);
+      if (safeguard_pathway_get_strand (way, plan)->to == 0)
+        safeguard_event_context_mark_elsewhere (context, plan);
       SAFEGUARD_FOREACH_OPEN (enquiry, way, SAFEGUARD_STRAND_ENQUIRY)
-      safeguard_way_strand_at (way, enquiry)->elsewhere = TRUE;
+      safeguard_pathway_strand_at (way, enquiry)->elsewhere = TRUE;
     }
   come_back (way);
-  safeguard_happening_begin (happening, SAFEGUARD_STRAND_MOVED_IN, SAFEGUARD_NO_STRAND);
+  safeguard_event_context_begin (context, SAFEGUARD_STRAND_MOVED_IN, SAFEGUARD_NO_STRAND);
 
   return TRUE;
 }
 
 static guint
-find_plan_from_elsewhere (const SafeguardWay *way)
+find_plan_from_elsewhere (const SafeguardPathway *way)
 {
   SAFEGUARD_FOREACH_OPEN (plan, way, SAFEGUARD_STRAND_PLAN)
   {
-    const SafeguardStrand *strand = safeguard_way_get_strand (way, plan);
+    const SafeguardStrand *strand = safeguard_pathway_get_strand (way, plan);
 
     if (strand->to == 0 && !strand->dropped && strand->elsewhere)
       return plan;
@@ -246,33 +245,33 @@ find_plan_from_elsewhere (const SafeguardWay *way)
 }
 
 gboolean
-safeguard_way_has_plan_elsewhere (const SafeguardWay *self)
+safeguard_pathway_has_plan_elsewhere (const SafeguardPathway *self)
 {
   return find_plan_from_elsewhere (self) != SAFEGUARD_NO_STRAND;
 }
 
 gboolean
-safeguard_happening_adopt_plan (SafeguardHappening *happening, guint referral)
+safeguard_event_context_adopt_plan (SafeguardEventContext *context, guint referral)
 {
-  SafeguardWay *way = happening->way;
+  SafeguardPathway *way = context->way;
   guint plan = find_plan_from_elsewhere (way);
   SafeguardStrand *strand;
 
   if (plan == SAFEGUARD_NO_STRAND)
     return FALSE;
-  strand = safeguard_way_strand_at (way, plan);
+  strand = safeguard_pathway_strand_at (way, plan);
   strand->elsewhere = FALSE;
-  happening->strand = plan;
-  if (happening->no_plan)
+  context->strand = plan;
+  if (context->no_plan)
     {
-      end_with_row (happening, plan);
+      end_with_row (context, plan);
       return TRUE;
     }
-  safeguard_way_own_row (way, plan)->to = happening->at.day;
+  safeguard_pathway_own_row (way, plan)->to = context->at.day;
   strand->parent = referral;
   strand->implied = TRUE;
   strand->row = 0;
-  safeguard_happening_add_row (happening, SAFEGUARD_CASE_PLAN, plan);
+  safeguard_event_context_add_row (context, SAFEGUARD_CASE_PLAN, plan);
 
   return TRUE;
 }

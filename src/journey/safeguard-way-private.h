@@ -6,9 +6,9 @@
 #include "safeguard-record-private.h"
 #include "safeguard-way-harm-private.h"
 
-/* A "way" is a child's chronology, worked out from a record's events. Each "strand" is one episode,
- * such as a referral or a plan. The way also has rows, so that the caseload's rules can find its
- * duties. */
+/* A pathway ("way" in variable and file names) is a child's chronology, worked out from a record's
+ * events. Each "strand" is one episode, such as a referral or a plan. The pathway also has rows, so
+ * that the caseload's rules can find its duties. */
 
 typedef enum
 {
@@ -61,7 +61,7 @@ typedef struct
   SafeguardMoment at;
   guint strand;    /* an index, or SAFEGUARD_NO_STRAND */
   gboolean closes; /* it closed the case, and left no statutory work open */
-} SafeguardWayEvent;
+} SafeguardPathwayEvent;
 
 typedef struct
 {
@@ -72,8 +72,8 @@ typedef struct
   guint latest_referral;             /* SAFEGUARD_NO_STRAND: none */
   GArray *assessing;                 /* row indexes of assessments that may be open */
   GArray *rows;                      /* of SafeguardCaseRow */
-  GArray *events;                    /* of SafeguardWayEvent, in the order in which they happened */
-  GPtrArray *kept;                   /* of SafeguardEvent, which @events borrow from */
+  GArray *events;          /* of SafeguardPathwayEvent, in the order in which they happened */
+  GPtrArray *kept;         /* of SafeguardEvent, which @events borrow from */
   GArray *lasting;         /* of SafeguardDayNumber: first anniversaries of long-term placements */
   GArray *gone;            /* indexes of the strands that were open at the last move away */
   guint begun_by_move;     /* how many strands had begun by then */
@@ -87,25 +87,25 @@ typedef struct
   GArray *signs;                  /* of SafeguardHarmSign: all that nobody has answered yet */
   GArray *dangers;                /* the same for dangers */
   SafeguardDayNumber last;        /* the last event's date */
-} SafeguardWay;
+} SafeguardPathway;
 
 /* Uses the events up to @at, in microseconds since 1970. G_MAXINT64 means all events. */
-SafeguardWay *safeguard_way_new (SafeguardRecord *record, gint64 at);
-void safeguard_way_free (SafeguardWay *self);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWay, safeguard_way_free)
-const SafeguardStrand *safeguard_way_get_strand (const SafeguardWay *self, guint place);
+SafeguardPathway *safeguard_pathway_new (SafeguardRecord *record, gint64 at);
+void safeguard_pathway_free (SafeguardPathway *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardPathway, safeguard_pathway_free)
+const SafeguardStrand *safeguard_pathway_get_strand (const SafeguardPathway *self, guint place);
 /* The index of the first event on or after @day, or the number of events. */
-guint safeguard_way_find_day (const SafeguardWay *self, SafeguardDayNumber day);
+guint safeguard_pathway_find_day (const SafeguardPathway *self, SafeguardDayNumber day);
 /* The index of the first event at or after @from that is in @steps, or SAFEGUARD_NO_EVENT. */
-guint safeguard_way_find_step (const SafeguardWay *self, guint from, guint64 steps);
+guint safeguard_pathway_find_step (const SafeguardPathway *self, guint from, guint64 steps);
 /* The latest strand of @kind that has not ended, or NULL. */
-const SafeguardStrand *safeguard_way_find_lasting (const SafeguardWay *self,
-                                                   SafeguardStrandKind kind);
+const SafeguardStrand *safeguard_pathway_find_lasting (const SafeguardPathway *self,
+                                                       SafeguardStrandKind kind);
 /* The strand whose rows have that number; SAFEGUARD_NO_STRAND if none does. */
-guint safeguard_way_find_strand (const SafeguardWay *self, guint16 number);
+guint safeguard_pathway_find_strand (const SafeguardPathway *self, guint16 number);
 /* The referral that a strand belongs to. For a referral, that is the strand itself. */
-guint safeguard_way_find_referral (const SafeguardWay *self, guint place);
+guint safeguard_pathway_find_referral (const SafeguardPathway *self, guint place);
 /* Whether a child who moved in has a plan from their previous area. */
-gboolean safeguard_way_has_plan_elsewhere (const SafeguardWay *self);
+gboolean safeguard_pathway_has_plan_elsewhere (const SafeguardPathway *self);
 /* "Child protection plan" */
 const char *safeguard_strand_kind_get_name (SafeguardStrandKind kind);

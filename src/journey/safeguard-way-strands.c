@@ -40,35 +40,35 @@ safeguard_strand_free (gpointer data)
 }
 
 SafeguardStrand *
-safeguard_way_strand_at (const SafeguardWay *self, guint place)
+safeguard_pathway_strand_at (const SafeguardPathway *self, guint place)
 {
   return g_ptr_array_index (self->strands, place);
 }
 
 const SafeguardStrand *
-safeguard_way_get_strand (const SafeguardWay *self, guint place)
+safeguard_pathway_get_strand (const SafeguardPathway *self, guint place)
 {
-  return safeguard_way_strand_at (self, place);
+  return safeguard_pathway_strand_at (self, place);
 }
 
 guint
-safeguard_way_find_strand (const SafeguardWay *self, guint16 number)
+safeguard_pathway_find_strand (const SafeguardPathway *self, guint16 number)
 {
   return number > 0 && number <= self->strands->len ? number - 1u : SAFEGUARD_NO_STRAND;
 }
 
 guint
-safeguard_way_find_referral (const SafeguardWay *self, guint place)
+safeguard_pathway_find_referral (const SafeguardPathway *self, guint place)
 {
   while (place != SAFEGUARD_NO_STRAND
-         && safeguard_way_strand_at (self, place)->kind != SAFEGUARD_STRAND_REFERRAL)
-    place = safeguard_way_strand_at (self, place)->parent;
+         && safeguard_pathway_strand_at (self, place)->kind != SAFEGUARD_STRAND_REFERRAL)
+    place = safeguard_pathway_strand_at (self, place)->parent;
 
   return place;
 }
 
 guint
-safeguard_way_find_day (const SafeguardWay *self, SafeguardDayNumber day)
+safeguard_pathway_find_day (const SafeguardPathway *self, SafeguardDayNumber day)
 {
   guint from = 0, to = self->events->len;
 
@@ -76,7 +76,7 @@ safeguard_way_find_day (const SafeguardWay *self, SafeguardDayNumber day)
     {
       guint middle = from + (to - from) / 2;
 
-      if (g_array_index (self->events, SafeguardWayEvent, middle).at.day < day)
+      if (g_array_index (self->events, SafeguardPathwayEvent, middle).at.day < day)
         from = middle + 1;
       else
         to = middle;
@@ -86,21 +86,21 @@ safeguard_way_find_day (const SafeguardWay *self, SafeguardDayNumber day)
 }
 
 guint
-safeguard_way_find_step (const SafeguardWay *self, guint from, guint64 steps)
+safeguard_pathway_find_step (const SafeguardPathway *self, guint from, guint64 steps)
 {
   for (guint i = from; i < self->events->len; i++)
-    if ((steps >> g_array_index (self->events, SafeguardWayEvent, i).step & 1) != 0)
+    if ((steps >> g_array_index (self->events, SafeguardPathwayEvent, i).step & 1) != 0)
       return i;
 
   return SAFEGUARD_NO_EVENT;
 }
 
 const SafeguardStrand *
-safeguard_way_find_lasting (const SafeguardWay *self, SafeguardStrandKind kind)
+safeguard_pathway_find_lasting (const SafeguardPathway *self, SafeguardStrandKind kind)
 {
   SAFEGUARD_FOREACH_OPEN (i, self, kind)
   {
-    const SafeguardStrand *strand = safeguard_way_strand_at (self, i);
+    const SafeguardStrand *strand = safeguard_pathway_strand_at (self, i);
 
     if (strand->to == 0 && !strand->dropped)
       return strand;
@@ -110,79 +110,83 @@ safeguard_way_find_lasting (const SafeguardWay *self, SafeguardStrandKind kind)
 }
 
 guint
-safeguard_happening_begin (SafeguardHappening *happening, SafeguardStrandKind kind, guint parent)
+safeguard_event_context_begin (SafeguardEventContext *context,
+                               SafeguardStrandKind kind,
+                               guint parent)
 {
-  SafeguardWay *way = happening->way;
+  SafeguardPathway *way = context->way;
   SafeguardStrand *strand = g_new0 (SafeguardStrand, 1);
 
   strand->kind = kind;
-  strand->label = happening->label != NULL
-                      ? g_strdup (happening->label)
+  strand->label = context->label != NULL
+                      ? g_strdup (context->label)
                       : g_strdup_printf ("%s-%u", kinds[kind].id, way->numbers[kind] + 1);
   strand->number = (guint16)MIN (way->strands->len + 1, G_MAXUINT16);
   strand->parent = parent;
-  strand->first_event = happening->event;
+  strand->first_event = context->event;
   strand->last_event = SAFEGUARD_NO_EVENT;
-  strand->from = happening->at.day;
+  strand->from = context->at.day;
   g_ptr_array_add (way->strands, strand);
-  happening->strand = way->strands->len - 1;
+  context->strand = way->strands->len - 1;
   way->numbers[kind]++;
-  g_array_append_val (way->open[kind], happening->strand);
+  g_array_append_val (way->open[kind], context->strand);
   if (kind == SAFEGUARD_STRAND_REFERRAL)
     {
-      way->latest_referral = happening->strand;
+      way->latest_referral = context->strand;
       if (!g_hash_table_contains (way->referrals, strand->label))
-        g_hash_table_insert (way->referrals, strand->label,
-                             GUINT_TO_POINTER (happening->strand + 1));
+        g_hash_table_insert (way->referrals, strand->label, GUINT_TO_POINTER (context->strand + 1));
     }
 
-  return happening->strand;
+  return context->strand;
 }
 
 void
-safeguard_happening_end (SafeguardHappening *happening, guint place)
+safeguard_event_context_end (SafeguardEventContext *context, guint place)
 {
-  SafeguardStrand *strand = safeguard_way_strand_at (happening->way, place);
+  SafeguardStrand *strand = safeguard_pathway_strand_at (context->way, place);
 
   if (strand->to != 0)
     return;
-  strand->to = happening->at.day;
-  strand->ended_by = happening->entry->id;
-  strand->last_event = happening->event;
+  strand->to = context->at.day;
+  strand->ended_by = context->entry->id;
+  strand->last_event = context->event;
 }
 
 SafeguardCaseRow *
-safeguard_happening_add_row (SafeguardHappening *happening, SafeguardCaseKind kind, guint strand)
+safeguard_event_context_add_row (SafeguardEventContext *context,
+                                 SafeguardCaseKind kind,
+                                 guint strand)
 {
-  SafeguardWay *way = happening->way;
-  guint referral = safeguard_way_find_referral (way, strand);
+  SafeguardPathway *way = context->way;
+  guint referral = safeguard_pathway_find_referral (way, strand);
   SafeguardCaseRow row = {
       .episode
-      = referral != SAFEGUARD_NO_STRAND ? safeguard_way_strand_at (way, referral)->number : 0,
+      = referral != SAFEGUARD_NO_STRAND ? safeguard_pathway_strand_at (way, referral)->number : 0,
       .kind = (guint8)kind,
-      .says = happening->latest ? SAFEGUARD_CASE_LATEST : 0,
-      .from = happening->at.day,
-      .strand = strand != SAFEGUARD_NO_STRAND ? safeguard_way_strand_at (way, strand)->number : 0,
+      .says = context->latest ? SAFEGUARD_CASE_LATEST : 0,
+      .from = context->at.day,
+      .strand
+      = strand != SAFEGUARD_NO_STRAND ? safeguard_pathway_strand_at (way, strand)->number : 0,
   };
 
   g_array_append_val (way->rows, row);
-  if (strand != SAFEGUARD_NO_STRAND && safeguard_way_strand_at (way, strand)->row == 0)
-    safeguard_way_strand_at (way, strand)->row = way->rows->len;
+  if (strand != SAFEGUARD_NO_STRAND && safeguard_pathway_strand_at (way, strand)->row == 0)
+    safeguard_pathway_strand_at (way, strand)->row = way->rows->len;
 
   return &g_array_index (way->rows, SafeguardCaseRow, way->rows->len - 1);
 }
 
 static SafeguardCaseRow *
-row_at (const SafeguardWay *way, guint place)
+row_at (const SafeguardPathway *way, guint place)
 {
   return &g_array_index (way->rows, SafeguardCaseRow, place);
 }
 
 SafeguardCaseRow *
-safeguard_way_take_assessment (const SafeguardWay *way, guint strand)
+safeguard_pathway_take_assessment (const SafeguardPathway *way, guint strand)
 {
   guint16 number
-      = strand != SAFEGUARD_NO_STRAND ? safeguard_way_strand_at (way, strand)->number : 0;
+      = strand != SAFEGUARD_NO_STRAND ? safeguard_pathway_strand_at (way, strand)->number : 0;
 
   for (guint i = 0; i < way->assessing->len; i++)
     {
@@ -198,55 +202,56 @@ safeguard_way_take_assessment (const SafeguardWay *way, guint strand)
 }
 
 SafeguardCaseRow *
-safeguard_way_own_row (const SafeguardWay *way, guint strand)
+safeguard_pathway_own_row (const SafeguardPathway *way, guint strand)
 {
-  return row_at (way, safeguard_way_strand_at (way, strand)->row - 1);
+  return row_at (way, safeguard_pathway_strand_at (way, strand)->row - 1);
 }
 
 /* --- which strand an event belongs to */
 
 static gboolean
-has_label (const SafeguardWay *way, guint place, const char *label)
+has_label (const SafeguardPathway *way, guint place, const char *label)
 {
-  for (; place != SAFEGUARD_NO_STRAND; place = safeguard_way_strand_at (way, place)->parent)
-    if (strcmp (safeguard_way_strand_at (way, place)->label, label) == 0)
+  for (; place != SAFEGUARD_NO_STRAND; place = safeguard_pathway_strand_at (way, place)->parent)
+    if (strcmp (safeguard_pathway_strand_at (way, place)->label, label) == 0)
       return TRUE;
 
   return FALSE;
 }
 
 gboolean
-safeguard_happening_is_open (const SafeguardHappening *happening, const SafeguardStrand *strand)
+safeguard_event_context_is_open (const SafeguardEventContext *context,
+                                 const SafeguardStrand *strand)
 {
-  return !strand->dropped && (strand->to == 0 || strand->to >= happening->at.day);
+  return !strand->dropped && (strand->to == 0 || strand->to >= context->at.day);
 }
 
 static void
-report_guess (const SafeguardHappening *happening, guint place)
+report_guess (const SafeguardEventContext *context, guint place)
 {
-  g_autofree char *when = safeguard_moment_to_text (&happening->at);
+  g_autofree char *when = safeguard_moment_to_text (&context->at);
 
-  g_ptr_array_add (happening->way->told,
+  g_ptr_array_add (context->way->told,
                    safeguard_finding_new ("strand-guessed", NULL, NULL, "event",
-                                          happening->entry->name, "when", when, "strand",
-                                          safeguard_way_strand_at (happening->way, place)->label,
+                                          context->entry->name, "when", when, "strand",
+                                          safeguard_pathway_strand_at (context->way, place)->label,
                                           (char *)NULL));
 }
 
 guint
-safeguard_happening_find_open (SafeguardHappening *happening, SafeguardStrandKind kind)
+safeguard_event_context_find_open (SafeguardEventContext *context, SafeguardStrandKind kind)
 {
-  const SafeguardWay *way = happening->way;
+  const SafeguardPathway *way = context->way;
   guint found = SAFEGUARD_NO_STRAND, n_lasting = 0;
 
   SAFEGUARD_FOREACH_OPEN (i, way, kind)
   {
-    const SafeguardStrand *strand = safeguard_way_strand_at (way, i);
+    const SafeguardStrand *strand = safeguard_pathway_strand_at (way, i);
 
     /* Events come in date order, so an ended strand cannot be open for a later one. */
-    if (!safeguard_happening_is_open (happening, strand))
+    if (!safeguard_event_context_is_open (context, strand))
       g_array_remove_index (way->open[kind], n_i - 1);
-    else if (happening->label == NULL || has_label (way, i, happening->label))
+    else if (context->label == NULL || has_label (way, i, context->label))
       {
         if (found == SAFEGUARD_NO_STRAND || (strand->to == 0 && n_lasting == 0))
           found = i;
@@ -256,49 +261,50 @@ safeguard_happening_find_open (SafeguardHappening *happening, SafeguardStrandKin
       }
   }
   if (n_lasting > 1)
-    report_guess (happening, found);
+    report_guess (context, found);
   if (found != SAFEGUARD_NO_STRAND)
-    happening->strand = found;
+    context->strand = found;
 
   return found;
 }
 
 guint
-safeguard_happening_find_lasting (SafeguardHappening *happening, SafeguardStrandKind kind)
+safeguard_event_context_find_lasting (SafeguardEventContext *context, SafeguardStrandKind kind)
 {
-  guint strand = safeguard_happening_find_open (happening, kind);
+  guint strand = safeguard_event_context_find_open (context, kind);
 
-  return strand != SAFEGUARD_NO_STRAND && safeguard_way_strand_at (happening->way, strand)->to == 0
+  return strand != SAFEGUARD_NO_STRAND
+                 && safeguard_pathway_strand_at (context->way, strand)->to == 0
              ? strand
              : SAFEGUARD_NO_STRAND;
 }
 
 gboolean
-safeguard_happening_end_open (SafeguardHappening *happening, SafeguardStrandKind kind)
+safeguard_event_context_end_open (SafeguardEventContext *context, SafeguardStrandKind kind)
 {
-  guint strand = safeguard_happening_find_open (happening, kind);
+  guint strand = safeguard_event_context_find_open (context, kind);
 
   if (strand == SAFEGUARD_NO_STRAND)
     return FALSE;
-  safeguard_happening_end (happening, strand);
+  safeguard_event_context_end (context, strand);
 
   return TRUE;
 }
 
 guint
-safeguard_happening_find_referral (SafeguardHappening *happening)
+safeguard_event_context_find_referral (SafeguardEventContext *context)
 {
-  const SafeguardWay *way = happening->way;
-  const char *label = happening->label;
-  const char *wanted = happening->under != NULL ? happening->under : label;
+  const SafeguardPathway *way = context->way;
+  const char *label = context->label;
+  const char *wanted = context->under != NULL ? context->under : label;
   guint found
       = wanted != NULL ? GPOINTER_TO_UINT (g_hash_table_lookup (way->referrals, wanted)) : 0;
 
   if (found != 0)
     return found - 1;
-  happening->label = NULL;
-  found = safeguard_happening_find_open (happening, SAFEGUARD_STRAND_REFERRAL);
-  happening->label = label;
+  context->label = NULL;
+  found = safeguard_event_context_find_open (context, SAFEGUARD_STRAND_REFERRAL);
+  context->label = label;
 
   return found != SAFEGUARD_NO_STRAND ? found : way->latest_referral;
 }

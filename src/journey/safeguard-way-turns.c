@@ -10,9 +10,9 @@ enum
   ENDS = 1 << 2,
 };
 
-struct _SafeguardWayTurns
+struct _SafeguardEventIndex
 {
-  const SafeguardWay *way;
+  const SafeguardPathway *way;
   guint n;
   guint *referrals;           /* for each event, or SAFEGUARD_NO_STRAND */
   guint *alike;               /* for each event, its index in @kinds */
@@ -29,24 +29,24 @@ struct _SafeguardWayTurns
 
 G_STATIC_ASSERT (SAFEGUARD_STEP_CLOSED < 64);
 
-static const SafeguardWayEvent *
-event_at (const SafeguardWayTurns *self, guint i)
+static const SafeguardPathwayEvent *
+event_at (const SafeguardEventIndex *self, guint i)
 {
-  return &g_array_index (self->way->events, SafeguardWayEvent, i);
+  return &g_array_index (self->way->events, SafeguardPathwayEvent, i);
 }
 
 /* --- data shared by all timescales */
 
 /* Only a conference can make a plan, except the temporary plan of a child who has moved in. */
 static void
-infer_conferences (SafeguardWayTurns *self)
+infer_conferences (SafeguardEventIndex *self)
 {
   gboolean awaits_conference = FALSE;
   SafeguardDayNumber inferred = 0;
 
   for (guint i = 0; i < self->n; i++)
     {
-      const SafeguardWayEvent *event = event_at (self, i);
+      const SafeguardPathwayEvent *event = event_at (self, i);
 
       if (event->step == SAFEGUARD_STEP_MOVED_IN || event->step == SAFEGUARD_STEP_CONFERENCE
           || event->closes)
@@ -54,7 +54,7 @@ infer_conferences (SafeguardWayTurns *self)
       self->implies_conference[i]
           = event->step == SAFEGUARD_STEP_PLAN && !awaits_conference
             && event->strand != SAFEGUARD_NO_STRAND
-            && safeguard_way_get_strand (self->way, event->strand)->first_event == i;
+            && safeguard_pathway_get_strand (self->way, event->strand)->first_event == i;
       if (self->implies_conference[i])
         inferred = event->at.day;
       /* That conference may be entered after its plan. */
@@ -64,13 +64,13 @@ infer_conferences (SafeguardWayTurns *self)
 }
 
 static void
-number_kinds (SafeguardWayTurns *self)
+number_kinds (SafeguardEventIndex *self)
 {
   g_autoptr (GHashTable) known = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (guint i = 0; i < self->n; i++)
     {
-      const SafeguardWayEvent *event = event_at (self, i);
+      const SafeguardPathwayEvent *event = event_at (self, i);
       char *key = g_strconcat (event->type, "\n", event->said,
                                self->implies_conference[i] ? "\n" : "", NULL);
       guint kind = GPOINTER_TO_UINT (g_hash_table_lookup (known, key));
@@ -87,15 +87,15 @@ number_kinds (SafeguardWayTurns *self)
 }
 
 static void
-look_at_steps (SafeguardWayTurns *self)
+look_at_steps (SafeguardEventIndex *self)
 {
   /* The last entry is for discussions that have no enquiry. */
   g_autofree guint8 *discussed = g_new0 (guint8, self->way->strands->len + 1);
 
   for (guint i = 0; i < self->n; i++)
     {
-      const SafeguardWayEvent *event = event_at (self, i);
-      guint referral = safeguard_way_find_referral (self->way, event->strand);
+      const SafeguardPathwayEvent *event = event_at (self, i);
+      guint referral = safeguard_pathway_find_referral (self->way, event->strand);
 
       self->referrals[i] = referral;
       self->steps |= G_GUINT64_CONSTANT (1) << event->step;
@@ -113,10 +113,10 @@ look_at_steps (SafeguardWayTurns *self)
     }
 }
 
-SafeguardWayTurns *
-safeguard_way_turns_new (const SafeguardWay *way, gboolean infers_conferences)
+SafeguardEventIndex *
+safeguard_event_index_new (const SafeguardPathway *way, gboolean infers_conferences)
 {
-  SafeguardWayTurns *self = g_new0 (SafeguardWayTurns, 1);
+  SafeguardEventIndex *self = g_new0 (SafeguardEventIndex, 1);
 
   self->way = way;
   self->n = way->events->len;
@@ -140,7 +140,7 @@ safeguard_way_turns_new (const SafeguardWay *way, gboolean infers_conferences)
 }
 
 void
-safeguard_way_turns_free (SafeguardWayTurns *self)
+safeguard_event_index_free (SafeguardEventIndex *self)
 {
   if (self == NULL)
     return;
@@ -160,27 +160,27 @@ safeguard_way_turns_free (SafeguardWayTurns *self)
 }
 
 gboolean
-safeguard_way_turns_have (const SafeguardWayTurns *self, SafeguardStep step)
+safeguard_event_index_has_step (const SafeguardEventIndex *self, SafeguardStep step)
 {
   return (self->steps & (G_GUINT64_CONSTANT (1) << step)) != 0;
 }
 
 gboolean
-safeguard_way_turns_went_on (const SafeguardWayTurns *self, guint strand)
+safeguard_event_index_went_on (const SafeguardEventIndex *self, guint strand)
 {
   return strand != SAFEGUARD_NO_STRAND && self->went_on[strand];
 }
 
 gboolean
-safeguard_way_turns_is_further (const SafeguardWayTurns *self, guint event)
+safeguard_event_index_is_repeat (const SafeguardEventIndex *self, guint event)
 {
   return self->further[event];
 }
 
-const SafeguardWayEvent *
-safeguard_way_turns_find_placement (const SafeguardWayTurns *self,
-                                    guint care,
-                                    SafeguardDayNumber day)
+const SafeguardPathwayEvent *
+safeguard_event_index_find_placement (const SafeguardEventIndex *self,
+                                      guint care,
+                                      SafeguardDayNumber day)
 {
   guint from = 0, to = self->placements->len;
 
@@ -195,7 +195,7 @@ safeguard_way_turns_find_placement (const SafeguardWayTurns *self,
     }
   for (; from < self->placements->len; from++)
     {
-      const SafeguardWayEvent *event
+      const SafeguardPathwayEvent *event
           = event_at (self, g_array_index (self->placements, guint, from));
 
       if (event->strand == care)
@@ -209,7 +209,7 @@ safeguard_way_turns_find_placement (const SafeguardWayTurns *self,
 
 /* Also matches an event's other names, and an outcome that implies a decision. */
 static gboolean
-means (const SafeguardWayEvent *event, char **types)
+means (const SafeguardPathwayEvent *event, char **types)
 {
   for (guint i = 0; types[i] != NULL; i++)
     {
@@ -228,14 +228,14 @@ means (const SafeguardWayEvent *event, char **types)
 }
 
 static gboolean
-does (const SafeguardWayTurns *self, guint event, guint8 what)
+does (const SafeguardEventIndex *self, guint event, guint8 what)
 {
   return (self->marks[self->alike[event]] & what) != 0;
 }
 
 /* Works backwards from the last event, remembering the nearest match for each referral. */
 static void
-find_next (SafeguardWayTurns *self, guint8 what, guint *next)
+find_next (SafeguardEventIndex *self, guint8 what, guint *next)
 {
   guint of_none = self->n;
   guint of_any = of_none;
@@ -267,14 +267,14 @@ find_next (SafeguardWayTurns *self, guint8 what, guint *next)
 }
 
 gboolean
-safeguard_way_turns_take_rule (SafeguardWayTurns *self, const SafeguardTimescaleRule *rule)
+safeguard_event_index_take_rule (SafeguardEventIndex *self, const SafeguardTimescaleRule *rule)
 {
   guint8 all = 0;
 
   for (guint i = 0; i < self->kinds->len; i++)
     {
       guint first = g_array_index (self->kinds, guint, i);
-      const SafeguardWayEvent *event = event_at (self, first);
+      const SafeguardPathwayEvent *event = event_at (self, first);
       gboolean starts = means (event, rule->start.events)
                         || (self->implies_conference[first]
                             && g_strv_contains ((const char *const *)rule->start.events,
@@ -294,27 +294,27 @@ safeguard_way_turns_take_rule (SafeguardWayTurns *self, const SafeguardTimescale
 }
 
 gboolean
-safeguard_way_turns_starts (const SafeguardWayTurns *self, guint event)
+safeguard_event_index_starts (const SafeguardEventIndex *self, guint event)
 {
   return does (self, event, STARTS);
 }
 
 gboolean
-safeguard_way_turns_meets (const SafeguardWayTurns *self, guint event)
+safeguard_event_index_meets (const SafeguardEventIndex *self, guint event)
 {
   return does (self, event, MEETS);
 }
 
 guint
-safeguard_way_turns_find_met (const SafeguardWayTurns *self, guint from)
+safeguard_event_index_find_met (const SafeguardEventIndex *self, guint from)
 {
   guint next = self->met[from];
 
   return next < self->n && does (self, next, MEETS) ? next : self->n;
 }
 
-const SafeguardWayEvent *
-safeguard_way_turns_find_fallen (const SafeguardWayTurns *self, guint from)
+const SafeguardPathwayEvent *
+safeguard_event_index_find_cancelling (const SafeguardEventIndex *self, guint from)
 {
   return self->ends[from] < self->n ? event_at (self, self->ends[from]) : NULL;
 }

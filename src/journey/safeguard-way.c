@@ -11,34 +11,34 @@
 /* --- applying each step. These return FALSE if the step's strand has not begun */
 
 static gboolean
-open_referral (SafeguardHappening *happening)
+open_referral (SafeguardEventContext *context)
 {
   guint strand
-      = safeguard_happening_begin (happening, SAFEGUARD_STRAND_REFERRAL, SAFEGUARD_NO_STRAND);
+      = safeguard_event_context_begin (context, SAFEGUARD_STRAND_REFERRAL, SAFEGUARD_NO_STRAND);
 
-  safeguard_happening_add_row (happening, SAFEGUARD_CASE_REFERRAL, strand);
+  safeguard_event_context_add_row (context, SAFEGUARD_CASE_REFERRAL, strand);
 
   return TRUE;
 }
 
 /* Closing a referral also ends its child in need plan and any completed enquiry. */
 static void
-end_with_referral (SafeguardHappening *happening, guint referral)
+end_with_referral (SafeguardEventContext *context, guint referral)
 {
-  const SafeguardWay *way = happening->way;
+  const SafeguardPathway *way = context->way;
 
   SAFEGUARD_FOREACH_OPEN (plan, way, SAFEGUARD_STRAND_NEED_PLAN)
-  if (safeguard_way_strand_at (way, plan)->parent == referral)
-    safeguard_happening_end (happening, plan);
+  if (safeguard_pathway_strand_at (way, plan)->parent == referral)
+    safeguard_event_context_end (context, plan);
   SAFEGUARD_FOREACH_OPEN (enquiry, way, SAFEGUARD_STRAND_ENQUIRY)
-  if (safeguard_way_strand_at (way, enquiry)->parent == referral
-      && safeguard_way_strand_at (way, enquiry)->enquired)
-    safeguard_happening_end (happening, enquiry);
+  if (safeguard_pathway_strand_at (way, enquiry)->parent == referral
+      && safeguard_pathway_strand_at (way, enquiry)->enquired)
+    safeguard_event_context_end (context, enquiry);
 }
 
 /* The move already ended the work here. A closure means that nobody needs to follow it up. */
 static gboolean
-close_after_move (SafeguardWay *way)
+close_after_move (SafeguardPathway *way)
 {
   gboolean left = way->left != 0;
 
@@ -48,57 +48,57 @@ close_after_move (SafeguardWay *way)
 }
 
 static gboolean
-names_strand (const SafeguardHappening *happening)
+names_strand (const SafeguardEventContext *context)
 {
-  return happening->label != NULL || happening->under != NULL;
+  return context->label != NULL || context->under != NULL;
 }
 
 /* Whether the event only repeats the start of something that is still open. */
 static gboolean
-is_repeat (SafeguardHappening *happening, SafeguardStrandKind kind)
+is_repeat (SafeguardEventContext *context, SafeguardStrandKind kind)
 {
-  return !names_strand (happening)
-         && safeguard_happening_find_lasting (happening, kind) != SAFEGUARD_NO_STRAND;
+  return !names_strand (context)
+         && safeguard_event_context_find_lasting (context, kind) != SAFEGUARD_NO_STRAND;
 }
 
 static void
-end_referral (SafeguardHappening *happening, guint referral, guint8 says)
+end_referral (SafeguardEventContext *context, guint referral, guint8 says)
 {
-  SafeguardCaseRow *row = safeguard_way_own_row (happening->way, referral);
+  SafeguardCaseRow *row = safeguard_pathway_own_row (context->way, referral);
 
-  row->to = happening->at.day;
+  row->to = context->at.day;
   row->says |= says;
-  happening->strand = referral;
-  safeguard_happening_end (happening, referral);
-  end_with_referral (happening, referral);
+  context->strand = referral;
+  safeguard_event_context_end (context, referral);
+  end_with_referral (context, referral);
 }
 
 static gboolean
-close_referral (SafeguardHappening *happening, guint8 says)
+close_referral (SafeguardEventContext *context, guint8 says)
 {
-  guint referral = safeguard_happening_find_open (happening, SAFEGUARD_STRAND_REFERRAL);
+  guint referral = safeguard_event_context_find_open (context, SAFEGUARD_STRAND_REFERRAL);
 
   if (referral == SAFEGUARD_NO_STRAND)
-    return close_after_move (happening->way);
-  end_referral (happening, referral, says);
+    return close_after_move (context->way);
+  end_referral (context, referral, says);
 
   return TRUE;
 }
 
 /* Routine work does not answer a contact, and its answer may be entered twice. */
 static gboolean
-follows_contact (const SafeguardHappening *happening)
+follows_contact (const SafeguardEventContext *context)
 {
   const guint64 routine = SAFEGUARD_STEP_BIT (OTHER) | SAFEGUARD_STEP_BIT (CORE_GROUP)
                           | SAFEGUARD_STEP_BIT (PLAN_REVIEW) | SAFEGUARD_STEP_BIT (PLACEMENT)
                           | SAFEGUARD_STEP_BIT (VISIT) | SAFEGUARD_STEP_BIT (CARE_REVIEW);
 
-  for (guint i = happening->event; i-- > 0;)
+  for (guint i = context->event; i-- > 0;)
     {
-      const SafeguardWayEvent *event
-          = &g_array_index (happening->way->events, SafeguardWayEvent, i);
+      const SafeguardPathwayEvent *event
+          = &g_array_index (context->way->events, SafeguardPathwayEvent, i);
       gboolean is_same_answer
-          = event->step == happening->entry->step && event->at.day == happening->at.day;
+          = event->step == context->entry->step && event->at.day == context->at.day;
 
       if (!is_same_answer && (routine >> event->step & 1) == 0)
         return event->step == SAFEGUARD_STEP_CONTACT;
@@ -109,51 +109,51 @@ follows_contact (const SafeguardHappening *happening)
 
 /* No further action on a new contact does not close the referral that was already open. */
 static gboolean
-take_no_action (SafeguardHappening *happening)
+take_no_action (SafeguardEventContext *context)
 {
-  return (!names_strand (happening) && follows_contact (happening))
-         || close_referral (happening, SAFEGUARD_CASE_NO_FURTHER_ACTION);
+  return (!names_strand (context) && follows_contact (context))
+         || close_referral (context, SAFEGUARD_CASE_NO_FURTHER_ACTION);
 }
 
 /* Early help goes on after social care closes its case, because that is how a case steps down. */
 static gboolean
-close_case (SafeguardHappening *happening)
+close_case (SafeguardEventContext *context)
 {
-  SafeguardWay *way = happening->way;
+  SafeguardPathway *way = context->way;
 
-  if (names_strand (happening))
-    return close_referral (happening, 0);
+  if (names_strand (context))
+    return close_referral (context, 0);
 
-  gboolean had_moved_in = !safeguard_way_has_plan_elsewhere (way)
-                          && safeguard_happening_end_open (happening, SAFEGUARD_STRAND_MOVED_IN);
-  gboolean had_plan = safeguard_happening_end_open (happening, SAFEGUARD_STRAND_NEED_PLAN);
+  gboolean had_moved_in = !safeguard_pathway_has_plan_elsewhere (way)
+                          && safeguard_event_context_end_open (context, SAFEGUARD_STRAND_MOVED_IN);
+  gboolean had_plan = safeguard_event_context_end_open (context, SAFEGUARD_STRAND_NEED_PLAN);
 
-  end_with_referral (happening, SAFEGUARD_NO_STRAND);
-  if (safeguard_way_find_lasting (way, SAFEGUARD_STRAND_REFERRAL) == NULL)
+  end_with_referral (context, SAFEGUARD_NO_STRAND);
+  if (safeguard_pathway_find_lasting (way, SAFEGUARD_STRAND_REFERRAL) == NULL)
     {
-      end_with_referral (happening, way->latest_referral);
-      return close_referral (happening, 0) || had_moved_in || had_plan
-             || safeguard_happening_end_open (happening, SAFEGUARD_STRAND_EARLY_HELP)
-             || follows_contact (happening);
+      end_with_referral (context, way->latest_referral);
+      return close_referral (context, 0) || had_moved_in || had_plan
+             || safeguard_event_context_end_open (context, SAFEGUARD_STRAND_EARLY_HELP)
+             || follows_contact (context);
     }
   SAFEGUARD_FOREACH_OPEN (referral, way, SAFEGUARD_STRAND_REFERRAL)
-  if (safeguard_way_strand_at (way, referral)->to == 0)
-    end_referral (happening, referral, 0);
+  if (safeguard_pathway_strand_at (way, referral)->to == 0)
+    end_referral (context, referral, 0);
 
   return TRUE;
 }
 
 /* The latest open referral that still needs this decision or assessment, or otherwise @found. */
 static guint
-find_waiting (const SafeguardHappening *happening, guint found)
+find_waiting (const SafeguardEventContext *context, guint found)
 {
-  gboolean is_decision = happening->entry->step == SAFEGUARD_STEP_DECISION;
+  gboolean is_decision = context->entry->step == SAFEGUARD_STEP_DECISION;
 
-  if (names_strand (happening))
+  if (names_strand (context))
     return found;
-  SAFEGUARD_FOREACH_OPEN (i, happening->way, SAFEGUARD_STRAND_REFERRAL)
+  SAFEGUARD_FOREACH_OPEN (i, context->way, SAFEGUARD_STRAND_REFERRAL)
   {
-    const SafeguardStrand *referral = safeguard_way_strand_at (happening->way, i);
+    const SafeguardStrand *referral = safeguard_pathway_strand_at (context->way, i);
 
     if (referral->to == 0 && referral->assessed == 0 && !(is_decision && referral->decided))
       return i;
@@ -163,30 +163,30 @@ find_waiting (const SafeguardHappening *happening, guint found)
 }
 
 static gboolean
-decide (SafeguardHappening *happening)
+decide (SafeguardEventContext *context)
 {
   guint referral = find_waiting (
-      happening, safeguard_happening_find_open (happening, SAFEGUARD_STRAND_REFERRAL));
+      context, safeguard_event_context_find_open (context, SAFEGUARD_STRAND_REFERRAL));
 
   if (referral == SAFEGUARD_NO_STRAND)
     return FALSE;
-  happening->strand = referral;
-  happening->begun = safeguard_way_strand_at (happening->way, referral)->from;
-  safeguard_way_strand_at (happening->way, referral)->decided = TRUE;
+  context->strand = referral;
+  context->begun = safeguard_pathway_strand_at (context->way, referral)->from;
+  safeguard_pathway_strand_at (context->way, referral)->decided = TRUE;
 
   return TRUE;
 }
 
 static gboolean
-start_assessment (SafeguardHappening *happening)
+start_assessment (SafeguardEventContext *context)
 {
-  guint referral = safeguard_happening_find_referral (happening);
+  guint referral = safeguard_event_context_find_referral (context);
 
-  guint row = happening->way->rows->len;
+  guint row = context->way->rows->len;
 
-  happening->strand = referral;
-  safeguard_happening_add_row (happening, SAFEGUARD_CASE_ASSESSMENT, referral);
-  g_array_append_val (happening->way->assessing, row);
+  context->strand = referral;
+  safeguard_event_context_add_row (context, SAFEGUARD_CASE_ASSESSMENT, referral);
+  g_array_append_val (context->way->assessing, row);
 
   return TRUE;
 }
@@ -194,95 +194,96 @@ start_assessment (SafeguardHappening *happening)
 /* By default, a referral's first assessment starts with the referral. A later one needs a recorded
  * start. */
 static gboolean
-complete_assessment (SafeguardHappening *happening)
+complete_assessment (SafeguardEventContext *context)
 {
-  guint referral = safeguard_happening_find_referral (happening);
-  SafeguardCaseRow *row = safeguard_way_take_assessment (happening->way, referral);
+  guint referral = safeguard_event_context_find_referral (context);
+  SafeguardCaseRow *row = safeguard_pathway_take_assessment (context->way, referral);
 
   /* The end of an assessment that was already under way does not answer a newer referral. */
-  SAFEGUARD_FOREACH_OPEN (i, happening->way, SAFEGUARD_STRAND_REFERRAL)
+  SAFEGUARD_FOREACH_OPEN (i, context->way, SAFEGUARD_STRAND_REFERRAL)
   {
-    if (row != NULL || names_strand (happening))
+    if (row != NULL || names_strand (context))
       break;
-    if (safeguard_way_strand_at (happening->way, i)->to == 0)
-      row = safeguard_way_take_assessment (happening->way, i);
+    if (safeguard_pathway_strand_at (context->way, i)->to == 0)
+      row = safeguard_pathway_take_assessment (context->way, i);
     if (row != NULL)
       referral = i;
   }
   if (row == NULL)
-    referral = find_waiting (happening, referral);
+    referral = find_waiting (context, referral);
 
-  SafeguardStrand *strand
-      = referral != SAFEGUARD_NO_STRAND ? safeguard_way_strand_at (happening->way, referral) : NULL;
+  SafeguardStrand *strand = referral != SAFEGUARD_NO_STRAND
+                                ? safeguard_pathway_strand_at (context->way, referral)
+                                : NULL;
 
-  happening->strand = referral;
+  context->strand = referral;
   if (row == NULL && strand != NULL && strand->assessed == 0)
     {
-      row = safeguard_happening_add_row (happening, SAFEGUARD_CASE_ASSESSMENT, referral);
+      row = safeguard_event_context_add_row (context, SAFEGUARD_CASE_ASSESSMENT, referral);
       row->from = strand->from;
     }
   if (row == NULL)
     return FALSE;
-  row->to = happening->at.day;
-  happening->begun = row->from;
+  row->to = context->at.day;
+  context->begun = row->from;
   if (strand != NULL && strand->assessed == 0)
-    strand->assessed = happening->at.day;
+    strand->assessed = context->at.day;
 
   return TRUE;
 }
 
 /* Later discussions belong to the enquiry that the first began, until it is completed. */
 static gboolean
-open_enquiry (SafeguardHappening *happening)
+open_enquiry (SafeguardEventContext *context)
 {
-  guint open = safeguard_happening_find_open (happening, SAFEGUARD_STRAND_ENQUIRY);
+  guint open = safeguard_event_context_find_open (context, SAFEGUARD_STRAND_ENQUIRY);
 
-  if (open != SAFEGUARD_NO_STRAND && safeguard_way_strand_at (happening->way, open)->to == 0
-      && !safeguard_way_strand_at (happening->way, open)->enquired)
+  if (open != SAFEGUARD_NO_STRAND && safeguard_pathway_strand_at (context->way, open)->to == 0
+      && !safeguard_pathway_strand_at (context->way, open)->enquired)
     return TRUE;
-  safeguard_happening_add_row (
-      happening, SAFEGUARD_CASE_ENQUIRY,
-      safeguard_happening_begin (happening, SAFEGUARD_STRAND_ENQUIRY,
-                                 safeguard_happening_find_referral (happening)));
+  safeguard_event_context_add_row (
+      context, SAFEGUARD_CASE_ENQUIRY,
+      safeguard_event_context_begin (context, SAFEGUARD_STRAND_ENQUIRY,
+                                     safeguard_event_context_find_referral (context)));
 
   return TRUE;
 }
 
 static gboolean
-complete_enquiry (SafeguardHappening *happening)
+complete_enquiry (SafeguardEventContext *context)
 {
-  guint enquiry = safeguard_happening_find_open (happening, SAFEGUARD_STRAND_ENQUIRY);
+  guint enquiry = safeguard_event_context_find_open (context, SAFEGUARD_STRAND_ENQUIRY);
 
   if (enquiry == SAFEGUARD_NO_STRAND)
     return FALSE;
-  safeguard_way_strand_at (happening->way, enquiry)->enquired = TRUE;
+  safeguard_pathway_strand_at (context->way, enquiry)->enquired = TRUE;
 
   return TRUE;
 }
 
 /* One outcome answers every completed enquiry, unless it names one. @except may be NULL. */
 static void
-end_completed_enquiries (SafeguardHappening *happening, const SafeguardStrand *except)
+end_completed_enquiries (SafeguardEventContext *context, const SafeguardStrand *except)
 {
-  if (names_strand (happening))
+  if (names_strand (context))
     return;
-  SAFEGUARD_FOREACH_OPEN (i, happening->way, SAFEGUARD_STRAND_ENQUIRY)
+  SAFEGUARD_FOREACH_OPEN (i, context->way, SAFEGUARD_STRAND_ENQUIRY)
   {
-    const SafeguardStrand *enquiry = safeguard_way_strand_at (happening->way, i);
+    const SafeguardStrand *enquiry = safeguard_pathway_strand_at (context->way, i);
 
     if (enquiry == except || enquiry->to != 0 || !enquiry->enquired || enquiry->moved != 0)
       continue;
-    safeguard_way_own_row (happening->way, i)->says |= SAFEGUARD_CASE_NOT_REQUIRED;
-    safeguard_happening_end (happening, i);
+    safeguard_pathway_own_row (context->way, i)->says |= SAFEGUARD_CASE_NOT_REQUIRED;
+    safeguard_event_context_end (context, i);
   }
 }
 
 static guint
-find_plan_under (const SafeguardWay *way, guint referral)
+find_plan_under (const SafeguardPathway *way, guint referral)
 {
   SAFEGUARD_FOREACH_OPEN (plan, way, SAFEGUARD_STRAND_PLAN)
   {
-    const SafeguardStrand *strand = safeguard_way_strand_at (way, plan);
+    const SafeguardStrand *strand = safeguard_pathway_strand_at (way, plan);
 
     if (strand->to == 0 && !strand->dropped && strand->parent == referral)
       return plan;
@@ -294,199 +295,199 @@ find_plan_under (const SafeguardWay *way, guint referral)
 /* Assume that a conference made a plan unless the record says otherwise. A child must not lose
  * their plan because nobody recorded its start. */
 static void
-imply_plan (SafeguardHappening *happening, guint referral)
+imply_plan (SafeguardEventContext *context, guint referral)
 {
-  guint plan = find_plan_under (happening->way, referral);
+  guint plan = find_plan_under (context->way, referral);
 
-  happening->strand = plan != SAFEGUARD_NO_STRAND ? plan : referral;
-  if (!happening->no_plan
-      && (plan != SAFEGUARD_NO_STRAND || is_repeat (happening, SAFEGUARD_STRAND_PLAN)))
+  context->strand = plan != SAFEGUARD_NO_STRAND ? plan : referral;
+  if (!context->no_plan
+      && (plan != SAFEGUARD_NO_STRAND || is_repeat (context, SAFEGUARD_STRAND_PLAN)))
     return;
-  plan = safeguard_happening_begin (happening, SAFEGUARD_STRAND_PLAN, referral);
-  safeguard_way_strand_at (happening->way, plan)->implied = TRUE;
+  plan = safeguard_event_context_begin (context, SAFEGUARD_STRAND_PLAN, referral);
+  safeguard_pathway_strand_at (context->way, plan)->implied = TRUE;
   /* Dropping the plan also drops its duties. */
-  safeguard_way_strand_at (happening->way, plan)->dropped = happening->no_plan;
-  if (!happening->no_plan)
-    safeguard_happening_add_row (happening, SAFEGUARD_CASE_PLAN, plan);
+  safeguard_pathway_strand_at (context->way, plan)->dropped = context->no_plan;
+  if (!context->no_plan)
+    safeguard_event_context_add_row (context, SAFEGUARD_CASE_PLAN, plan);
 }
 
 static gboolean
-hold_conference (SafeguardHappening *happening)
+hold_conference (SafeguardEventContext *context)
 {
-  guint enquiry = safeguard_happening_find_lasting (happening, SAFEGUARD_STRAND_ENQUIRY);
-  guint moved = safeguard_happening_find_open (happening, SAFEGUARD_STRAND_MOVED_IN);
+  guint enquiry = safeguard_event_context_find_lasting (context, SAFEGUARD_STRAND_ENQUIRY);
+  guint moved = safeguard_event_context_find_open (context, SAFEGUARD_STRAND_MOVED_IN);
   guint referral = enquiry != SAFEGUARD_NO_STRAND
-                       ? safeguard_way_strand_at (happening->way, enquiry)->parent
-                       : safeguard_happening_find_referral (happening);
+                       ? safeguard_pathway_strand_at (context->way, enquiry)->parent
+                       : safeguard_event_context_find_referral (context);
 
   if (enquiry != SAFEGUARD_NO_STRAND)
     {
-      safeguard_way_own_row (happening->way, enquiry)->to = happening->at.day;
-      safeguard_happening_end (happening, enquiry);
+      safeguard_pathway_own_row (context->way, enquiry)->to = context->at.day;
+      safeguard_event_context_end (context, enquiry);
     }
   else if (moved != SAFEGUARD_NO_STRAND)
-    safeguard_happening_add_row (happening, SAFEGUARD_CASE_MOVED_IN, referral);
+    safeguard_event_context_add_row (context, SAFEGUARD_CASE_MOVED_IN, referral);
   if (moved != SAFEGUARD_NO_STRAND)
-    safeguard_happening_end (happening, moved);
-  if (moved == SAFEGUARD_NO_STRAND || !safeguard_happening_adopt_plan (happening, referral))
-    imply_plan (happening, referral);
+    safeguard_event_context_end (context, moved);
+  if (moved == SAFEGUARD_NO_STRAND || !safeguard_event_context_adopt_plan (context, referral))
+    imply_plan (context, referral);
 
   return enquiry != SAFEGUARD_NO_STRAND || moved != SAFEGUARD_NO_STRAND;
 }
 
 static gboolean
-begin_plan (SafeguardHappening *happening)
+begin_plan (SafeguardEventContext *context)
 {
-  guint referral = safeguard_happening_find_referral (happening);
-  guint plan = find_plan_under (happening->way, referral);
+  guint referral = safeguard_event_context_find_referral (context);
+  guint plan = find_plan_under (context->way, referral);
   SafeguardStrand *strand
-      = plan != SAFEGUARD_NO_STRAND ? safeguard_way_strand_at (happening->way, plan) : NULL;
+      = plan != SAFEGUARD_NO_STRAND ? safeguard_pathway_strand_at (context->way, plan) : NULL;
 
   if (strand == NULL || !strand->implied)
     {
-      if (is_repeat (happening, SAFEGUARD_STRAND_PLAN))
+      if (is_repeat (context, SAFEGUARD_STRAND_PLAN))
         return TRUE;
-      plan = safeguard_happening_begin (happening, SAFEGUARD_STRAND_PLAN, referral);
-      safeguard_happening_add_row (happening, SAFEGUARD_CASE_PLAN, plan);
-      if (safeguard_happening_find_lasting (happening, SAFEGUARD_STRAND_MOVED_IN)
+      plan = safeguard_event_context_begin (context, SAFEGUARD_STRAND_PLAN, referral);
+      safeguard_event_context_add_row (context, SAFEGUARD_CASE_PLAN, plan);
+      if (safeguard_event_context_find_lasting (context, SAFEGUARD_STRAND_MOVED_IN)
               != SAFEGUARD_NO_STRAND
-          && safeguard_happening_find_lasting (happening, SAFEGUARD_STRAND_ENQUIRY)
+          && safeguard_event_context_find_lasting (context, SAFEGUARD_STRAND_ENQUIRY)
                  == SAFEGUARD_NO_STRAND)
-        safeguard_happening_mark_elsewhere (happening, plan);
-      happening->strand = plan;
+        safeguard_event_context_mark_elsewhere (context, plan);
+      context->strand = plan;
       return TRUE;
     }
   strand->implied = FALSE;
-  strand->from = happening->at.day;
-  if (happening->label != NULL)
+  strand->from = context->at.day;
+  if (context->label != NULL)
     {
       g_free (strand->label);
-      strand->label = g_strdup (happening->label);
+      strand->label = g_strdup (context->label);
     }
-  safeguard_way_own_row (happening->way, plan)->from = happening->at.day;
-  happening->strand = plan;
+  safeguard_pathway_own_row (context->way, plan)->from = context->at.day;
+  context->strand = plan;
 
   return TRUE;
 }
 
 static gboolean
-make_no_plan (SafeguardHappening *happening)
+make_no_plan (SafeguardEventContext *context)
 {
-  guint plan = find_plan_under (happening->way, safeguard_happening_find_referral (happening));
+  guint plan = find_plan_under (context->way, safeguard_event_context_find_referral (context));
   SafeguardStrand *strand
-      = plan != SAFEGUARD_NO_STRAND ? safeguard_way_strand_at (happening->way, plan) : NULL;
+      = plan != SAFEGUARD_NO_STRAND ? safeguard_pathway_strand_at (context->way, plan) : NULL;
 
   if (strand == NULL || !strand->implied)
     return FALSE;
   strand->dropped = TRUE;
-  strand->last_event = happening->event;
+  strand->last_event = context->event;
   /* A row with no start date is ignored. */
-  safeguard_way_own_row (happening->way, plan)->from = 0;
-  happening->strand = strand->parent;
+  safeguard_pathway_own_row (context->way, plan)->from = 0;
+  context->strand = strand->parent;
 
   return TRUE;
 }
 
 /* Adds a row for an event within a strand. */
 static gboolean
-add_within_strand (SafeguardHappening *happening, SafeguardStrandKind kind, SafeguardCaseKind row)
+add_within_strand (SafeguardEventContext *context, SafeguardStrandKind kind, SafeguardCaseKind row)
 {
-  guint strand = safeguard_happening_find_open (happening, kind);
+  guint strand = safeguard_event_context_find_open (context, kind);
 
   if (strand == SAFEGUARD_NO_STRAND)
     return FALSE;
-  safeguard_happening_add_row (happening, row, strand);
+  safeguard_event_context_add_row (context, row, strand);
   /* A review shows that the conference did make a plan. */
-  if (safeguard_way_own_row (happening->way, strand)->from < happening->at.day)
-    safeguard_way_strand_at (happening->way, strand)->implied = FALSE;
+  if (safeguard_pathway_own_row (context->way, strand)->from < context->at.day)
+    safeguard_pathway_strand_at (context->way, strand)->implied = FALSE;
 
   return TRUE;
 }
 
 static gboolean
-end_with_row (SafeguardHappening *happening, SafeguardStrandKind kind)
+end_with_row (SafeguardEventContext *context, SafeguardStrandKind kind)
 {
-  guint strand = safeguard_happening_find_open (happening, kind);
+  guint strand = safeguard_event_context_find_open (context, kind);
 
-  if (strand == SAFEGUARD_NO_STRAND || safeguard_way_strand_at (happening->way, strand)->to != 0)
+  if (strand == SAFEGUARD_NO_STRAND || safeguard_pathway_strand_at (context->way, strand)->to != 0)
     return FALSE;
-  safeguard_happening_end (happening, strand);
-  safeguard_way_own_row (happening->way, strand)->to = happening->at.day;
+  safeguard_event_context_end (context, strand);
+  safeguard_pathway_own_row (context->way, strand)->to = context->at.day;
 
   return TRUE;
 }
 
 static gboolean
-begin_care (SafeguardHappening *happening)
+begin_care (SafeguardEventContext *context)
 {
-  safeguard_happening_add_row (
-      happening, SAFEGUARD_CASE_CARE,
-      safeguard_happening_begin (happening, SAFEGUARD_STRAND_CARE,
-                                 safeguard_happening_find_referral (happening)));
+  safeguard_event_context_add_row (
+      context, SAFEGUARD_CASE_CARE,
+      safeguard_event_context_begin (context, SAFEGUARD_STRAND_CARE,
+                                     safeguard_event_context_find_referral (context)));
 
   return TRUE;
 }
 
 static void
-end_placements (SafeguardHappening *happening, guint care)
+end_placements (SafeguardEventContext *context, guint care)
 {
-  SAFEGUARD_FOREACH_OPEN (placement, happening->way, SAFEGUARD_STRAND_PLACEMENT)
+  SAFEGUARD_FOREACH_OPEN (placement, context->way, SAFEGUARD_STRAND_PLACEMENT)
   {
-    const SafeguardStrand *strand = safeguard_way_strand_at (happening->way, placement);
+    const SafeguardStrand *strand = safeguard_pathway_strand_at (context->way, placement);
 
     if (strand->parent == care)
-      safeguard_happening_end (happening, placement);
+      safeguard_event_context_end (context, placement);
     if (strand->to != 0)
-      g_array_remove_index (happening->way->open[SAFEGUARD_STRAND_PLACEMENT], n_placement - 1);
+      g_array_remove_index (context->way->open[SAFEGUARD_STRAND_PLACEMENT], n_placement - 1);
   }
 }
 
 static gboolean
-place (SafeguardHappening *happening)
+place (SafeguardEventContext *context)
 {
-  guint care = safeguard_happening_find_open (happening, SAFEGUARD_STRAND_CARE);
+  guint care = safeguard_event_context_find_open (context, SAFEGUARD_STRAND_CARE);
 
   if (care == SAFEGUARD_NO_STRAND)
     return FALSE;
-  safeguard_happening_add_row (happening, SAFEGUARD_CASE_PLACEMENT, care);
-  end_placements (happening, care);
-  safeguard_happening_begin (happening, SAFEGUARD_STRAND_PLACEMENT, care);
-  happening->strand = care;
+  safeguard_event_context_add_row (context, SAFEGUARD_CASE_PLACEMENT, care);
+  end_placements (context, care);
+  safeguard_event_context_begin (context, SAFEGUARD_STRAND_PLACEMENT, care);
+  context->strand = care;
 
   return TRUE;
 }
 
 static gboolean
-end_care (SafeguardHappening *happening)
+end_care (SafeguardEventContext *context)
 {
-  if (!end_with_row (happening, SAFEGUARD_STRAND_CARE))
+  if (!end_with_row (context, SAFEGUARD_STRAND_CARE))
     return FALSE;
-  end_placements (happening, happening->strand);
+  end_placements (context, context->strand);
 
   return TRUE;
 }
 
 static void
-end_protections (SafeguardHappening *happening)
+end_protections (SafeguardEventContext *context)
 {
   for (guint kind = SAFEGUARD_STRAND_POLICE_PROTECTION; kind <= SAFEGUARD_STRAND_PROTECTION_ORDER;
        kind++)
-    SAFEGUARD_FOREACH_OPEN (i, happening->way, kind)
-  safeguard_happening_end (happening, i);
+    SAFEGUARD_FOREACH_OPEN (i, context->way, kind)
+  safeguard_event_context_end (context, i);
 }
 
 /* A child has one emergency protection at a time, so an order replaces police protection. A repeat
  * on the same day is ignored. */
 static gboolean
-protect (SafeguardHappening *happening, SafeguardStrandKind kind)
+protect (SafeguardEventContext *context, SafeguardStrandKind kind)
 {
-  guint open = safeguard_happening_find_lasting (happening, kind);
+  guint open = safeguard_event_context_find_lasting (context, kind);
 
   if (open != SAFEGUARD_NO_STRAND
-      && safeguard_way_get_strand (happening->way, open)->from == happening->at.day)
+      && safeguard_pathway_get_strand (context->way, open)->from == context->at.day)
     return TRUE;
-  end_protections (happening);
-  safeguard_happening_begin (happening, kind, SAFEGUARD_NO_STRAND);
+  end_protections (context);
+  safeguard_event_context_begin (context, kind, SAFEGUARD_NO_STRAND);
 
   return TRUE;
 }
@@ -494,134 +495,136 @@ protect (SafeguardHappening *happening, SafeguardStrandKind kind)
 /* A care order starts care, unless the child is already looked after. It replaces any emergency
  * protection. */
 static gboolean
-make_care_order (SafeguardHappening *happening)
+make_care_order (SafeguardEventContext *context)
 {
-  end_protections (happening);
+  end_protections (context);
 
-  return safeguard_happening_find_lasting (happening, SAFEGUARD_STRAND_CARE) != SAFEGUARD_NO_STRAND
-         || begin_care (happening);
+  return safeguard_event_context_find_lasting (context, SAFEGUARD_STRAND_CARE)
+             != SAFEGUARD_NO_STRAND
+         || begin_care (context);
 }
 
-/* A visit counts as a statutory visit only if the child is looked after. */
+/* Only a visit to a looked-after child gets a row. Other visits are accepted during a protection
+ * plan, an enquiry or emergency protection. */
 static gboolean
-visit (SafeguardHappening *happening)
+visit (SafeguardEventContext *context)
 {
   static const SafeguardStrandKind others[]
       = {SAFEGUARD_STRAND_PLAN, SAFEGUARD_STRAND_ENQUIRY, SAFEGUARD_STRAND_PROTECTION_ORDER,
          SAFEGUARD_STRAND_POLICE_PROTECTION};
 
-  if (add_within_strand (happening, SAFEGUARD_STRAND_CARE, SAFEGUARD_CASE_VISIT))
+  if (add_within_strand (context, SAFEGUARD_STRAND_CARE, SAFEGUARD_CASE_VISIT))
     return TRUE;
   for (guint i = 0; i < G_N_ELEMENTS (others); i++)
-    if (safeguard_happening_find_open (happening, others[i]) != SAFEGUARD_NO_STRAND)
+    if (safeguard_event_context_find_open (context, others[i]) != SAFEGUARD_NO_STRAND)
       return TRUE;
 
   return FALSE;
 }
 
 static gboolean
-take_step (SafeguardHappening *happening)
+take_step (SafeguardEventContext *context)
 {
-  switch (happening->entry->step)
+  switch (context->entry->step)
     {
     case SAFEGUARD_STEP_CONTACT:
-      safeguard_happening_end (
-          happening,
-          safeguard_happening_begin (happening, SAFEGUARD_STRAND_CONTACT, SAFEGUARD_NO_STRAND));
+      safeguard_event_context_end (
+          context,
+          safeguard_event_context_begin (context, SAFEGUARD_STRAND_CONTACT, SAFEGUARD_NO_STRAND));
       return TRUE;
     case SAFEGUARD_STEP_EARLY_HELP:
-      if (!is_repeat (happening, SAFEGUARD_STRAND_EARLY_HELP))
-        safeguard_happening_begin (happening, SAFEGUARD_STRAND_EARLY_HELP, SAFEGUARD_NO_STRAND);
+      if (!is_repeat (context, SAFEGUARD_STRAND_EARLY_HELP))
+        safeguard_event_context_begin (context, SAFEGUARD_STRAND_EARLY_HELP, SAFEGUARD_NO_STRAND);
       return TRUE;
     case SAFEGUARD_STEP_EARLY_HELP_ENDED:
-      return safeguard_happening_end_open (happening, SAFEGUARD_STRAND_EARLY_HELP);
+      return safeguard_event_context_end_open (context, SAFEGUARD_STRAND_EARLY_HELP);
     case SAFEGUARD_STEP_REFERRAL:
-      return open_referral (happening);
+      return open_referral (context);
     case SAFEGUARD_STEP_DECISION:
-      return decide (happening);
+      return decide (context);
     case SAFEGUARD_STEP_NO_FURTHER_ACTION:
-      return take_no_action (happening);
+      return take_no_action (context);
     case SAFEGUARD_STEP_CLOSED:
-      return close_case (happening);
+      return close_case (context);
     case SAFEGUARD_STEP_ASSESSMENT_STARTED:
-      return start_assessment (happening);
+      return start_assessment (context);
     case SAFEGUARD_STEP_ASSESSMENT_COMPLETED:
-      return complete_assessment (happening);
+      return complete_assessment (context);
     case SAFEGUARD_STEP_NEED_PLAN:
-      if (!is_repeat (happening, SAFEGUARD_STRAND_NEED_PLAN))
-        safeguard_happening_begin (happening, SAFEGUARD_STRAND_NEED_PLAN,
-                                   safeguard_happening_find_referral (happening));
+      if (!is_repeat (context, SAFEGUARD_STRAND_NEED_PLAN))
+        safeguard_event_context_begin (context, SAFEGUARD_STRAND_NEED_PLAN,
+                                       safeguard_event_context_find_referral (context));
       return TRUE;
     case SAFEGUARD_STEP_NEED_PLAN_ENDED:
-      return safeguard_happening_end_open (happening, SAFEGUARD_STRAND_NEED_PLAN);
+      return safeguard_event_context_end_open (context, SAFEGUARD_STRAND_NEED_PLAN);
     case SAFEGUARD_STEP_ENQUIRY:
-      return open_enquiry (happening);
+      return open_enquiry (context);
     case SAFEGUARD_STEP_ENQUIRY_COMPLETED:
-      return complete_enquiry (happening);
+      return complete_enquiry (context);
     case SAFEGUARD_STEP_CONFERENCE_NOT_REQUIRED:
     case SAFEGUARD_STEP_CONFERENCE:
       end_completed_enquiries (
-          happening, safeguard_way_find_lasting (happening->way, SAFEGUARD_STRAND_ENQUIRY));
-      return happening->entry->step == SAFEGUARD_STEP_CONFERENCE
-                 ? hold_conference (happening)
-                 : safeguard_happening_require_no_conference (happening);
+          context, safeguard_pathway_find_lasting (context->way, SAFEGUARD_STRAND_ENQUIRY));
+      return context->entry->step == SAFEGUARD_STEP_CONFERENCE
+                 ? hold_conference (context)
+                 : safeguard_event_context_require_no_conference (context);
     case SAFEGUARD_STEP_NO_PLAN:
-      return make_no_plan (happening);
+      return make_no_plan (context);
     case SAFEGUARD_STEP_PLAN:
-      return begin_plan (happening);
+      return begin_plan (context);
     case SAFEGUARD_STEP_CORE_GROUP:
-      return safeguard_happening_find_open (happening, SAFEGUARD_STRAND_PLAN)
+      return safeguard_event_context_find_open (context, SAFEGUARD_STRAND_PLAN)
              != SAFEGUARD_NO_STRAND;
     case SAFEGUARD_STEP_PLAN_REVIEW:
-      return add_within_strand (happening, SAFEGUARD_STRAND_PLAN, SAFEGUARD_CASE_PLAN_REVIEW);
+      return add_within_strand (context, SAFEGUARD_STRAND_PLAN, SAFEGUARD_CASE_PLAN_REVIEW);
     case SAFEGUARD_STEP_PLAN_ENDED:
-      if (safeguard_way_find_lasting (happening->way, SAFEGUARD_STRAND_PLAN) != NULL
-          && !safeguard_way_has_plan_elsewhere (happening->way))
-        end_completed_enquiries (happening, NULL);
-      return end_with_row (happening, SAFEGUARD_STRAND_PLAN);
+      if (safeguard_pathway_find_lasting (context->way, SAFEGUARD_STRAND_PLAN) != NULL
+          && !safeguard_pathway_has_plan_elsewhere (context->way))
+        end_completed_enquiries (context, NULL);
+      return end_with_row (context, SAFEGUARD_STRAND_PLAN);
     case SAFEGUARD_STEP_CARE:
-      return is_repeat (happening, SAFEGUARD_STRAND_CARE) || begin_care (happening);
+      return is_repeat (context, SAFEGUARD_STRAND_CARE) || begin_care (context);
     case SAFEGUARD_STEP_PLACEMENT:
-      return place (happening);
+      return place (context);
     case SAFEGUARD_STEP_VISIT:
-      return visit (happening);
+      return visit (context);
     case SAFEGUARD_STEP_LASTING_PLACEMENT:
-      if (safeguard_happening_find_open (happening, SAFEGUARD_STRAND_CARE) == SAFEGUARD_NO_STRAND)
+      if (safeguard_event_context_find_open (context, SAFEGUARD_STRAND_CARE) == SAFEGUARD_NO_STRAND)
         return FALSE;
-      g_array_append_val (happening->way->lasting, happening->at.day);
+      g_array_append_val (context->way->lasting, context->at.day);
       return TRUE;
     case SAFEGUARD_STEP_CARE_REVIEW:
-      return add_within_strand (happening, SAFEGUARD_STRAND_CARE, SAFEGUARD_CASE_CARE_REVIEW);
+      return add_within_strand (context, SAFEGUARD_STRAND_CARE, SAFEGUARD_CASE_CARE_REVIEW);
     case SAFEGUARD_STEP_CARE_ENDED:
-      return end_care (happening);
+      return end_care (context);
     case SAFEGUARD_STEP_CARE_ORDER:
-      return make_care_order (happening);
+      return make_care_order (context);
     case SAFEGUARD_STEP_POLICE_PROTECTION:
-      return protect (happening, SAFEGUARD_STRAND_POLICE_PROTECTION);
+      return protect (context, SAFEGUARD_STRAND_POLICE_PROTECTION);
     case SAFEGUARD_STEP_POLICE_PROTECTION_ENDED:
-      return safeguard_happening_end_open (happening, SAFEGUARD_STRAND_POLICE_PROTECTION);
+      return safeguard_event_context_end_open (context, SAFEGUARD_STRAND_POLICE_PROTECTION);
     case SAFEGUARD_STEP_PROTECTION_ORDER:
-      return protect (happening, SAFEGUARD_STRAND_PROTECTION_ORDER);
+      return protect (context, SAFEGUARD_STRAND_PROTECTION_ORDER);
     case SAFEGUARD_STEP_PROTECTION_ORDER_EXTENDED:
-      return safeguard_happening_find_lasting (happening, SAFEGUARD_STRAND_PROTECTION_ORDER)
+      return safeguard_event_context_find_lasting (context, SAFEGUARD_STRAND_PROTECTION_ORDER)
                  != SAFEGUARD_NO_STRAND
-             || protect (happening, SAFEGUARD_STRAND_PROTECTION_ORDER);
+             || protect (context, SAFEGUARD_STRAND_PROTECTION_ORDER);
     case SAFEGUARD_STEP_PROTECTION_ORDER_ENDED:
-      return safeguard_happening_end_open (happening, SAFEGUARD_STRAND_PROTECTION_ORDER);
+      return safeguard_event_context_end_open (context, SAFEGUARD_STRAND_PROTECTION_ORDER);
     case SAFEGUARD_STEP_MOVED_IN:
-      return is_repeat (happening, SAFEGUARD_STRAND_MOVED_IN)
-             || safeguard_happening_move_in (happening);
+      return is_repeat (context, SAFEGUARD_STRAND_MOVED_IN)
+             || safeguard_event_context_move_in (context);
     case SAFEGUARD_STEP_MOVED_OUT:
-      return safeguard_happening_move_out (happening);
+      return safeguard_event_context_move_out (context);
     case SAFEGUARD_STEP_TOLD_ELSEWHERE:
-      happening->way->told_elsewhere = happening->at;
+      context->way->told_elsewhere = context->at;
       return TRUE;
     case SAFEGUARD_STEP_CONFERENCE_ELSEWHERE:
-      return safeguard_happening_take_over (happening, TRUE);
+      return safeguard_event_context_take_over (context, TRUE);
     case SAFEGUARD_STEP_TAKEN_OVER_ELSEWHERE:
-      return safeguard_happening_take_over (happening, FALSE);
+      return safeguard_event_context_take_over (context, FALSE);
     case SAFEGUARD_STEP_HARM_SUSPECTED:
-      safeguard_happening_find_open (happening, SAFEGUARD_STRAND_REFERRAL);
+      safeguard_event_context_find_open (context, SAFEGUARD_STRAND_REFERRAL);
       return TRUE;
     case SAFEGUARD_STEP_SOME_CONFERENCE:
     case SAFEGUARD_STEP_SOME_MOVE:
@@ -665,7 +668,7 @@ add_future_event (Later *self, SafeguardEvent *event)
 }
 
 static void
-report_future_events (SafeguardWay *way, const Later *self)
+report_future_events (SafeguardPathway *way, const Later *self)
 {
   if (self->n == 0)
     return;
@@ -677,7 +680,7 @@ report_future_events (SafeguardWay *way, const Later *self)
 
 /* Danger and harm are never planned, so ask about them whatever their date. */
 static void
-find_harm (SafeguardWay *way, const SafeguardHarmWatch *harm, const Later *later)
+find_harm (SafeguardPathway *way, const SafeguardHarmWatch *harm, const Later *later)
 {
   const SafeguardHarmSign *danger = safeguard_harm_watch_get_danger (harm);
   const SafeguardHarmSign *sign = safeguard_harm_watch_get_danger (later->harm);
@@ -704,24 +707,24 @@ typedef struct
 } Waiting;
 
 static gboolean
-has_statutory_work (const SafeguardWay *way)
+has_statutory_work (const SafeguardPathway *way)
 {
   for (guint kind = SAFEGUARD_STRAND_REFERRAL; kind <= SAFEGUARD_STRAND_CARE; kind++)
-    if (safeguard_way_find_lasting (way, kind) != NULL)
+    if (safeguard_pathway_find_lasting (way, kind) != NULL)
       return TRUE;
 
   return FALSE;
 }
 
 static gboolean
-apply_event (SafeguardWay *way, const Waiting *waiting, SafeguardHarmWatch *harm)
+apply_event (SafeguardPathway *way, const Waiting *waiting, SafeguardHarmWatch *harm)
 {
   const char *label = safeguard_event_peek_particular (waiting->event, "strand");
   const char *under = safeguard_event_peek_particular (waiting->event, "under");
   const char *plan = safeguard_event_peek_particular (waiting->event, "plan");
   const char *latest = safeguard_event_peek_particular (waiting->event, "latest");
   const char *about = safeguard_event_peek_particular (waiting->event, "about");
-  SafeguardHappening happening = {
+  SafeguardEventContext context = {
       way,
       waiting->entry,
       *safeguard_event_peek_moment (waiting->event),
@@ -738,16 +741,16 @@ apply_event (SafeguardWay *way, const Waiting *waiting, SafeguardHarmWatch *harm
   gboolean is_handover
       = step == SAFEGUARD_STEP_CONFERENCE_ELSEWHERE || step == SAFEGUARD_STEP_TAKEN_OVER_ELSEWHERE;
   /* A stored closure is not tried again, or it would close a referral that was entered later. */
-  gboolean taken = take_step (&happening)
+  gboolean taken = take_step (&context)
                    || (is_closure && safeguard_event_peek_recorded (waiting->event) != G_MININT64);
 
   if (taken && step == SAFEGUARD_STEP_REFERRAL)
-    safeguard_way_strand_at (way, happening.strand)->in_need
+    safeguard_pathway_strand_at (way, context.strand)->in_need
         = g_strcmp0 (safeguard_event_peek_particular (waiting->event, "in-need"), "true") == 0;
   if (taken)
-    safeguard_harm_watch_take (harm, waiting->entry, &happening.at, happening.begun, about);
-  g_array_index (way->events, SafeguardWayEvent, waiting->place).strand = happening.strand;
-  g_array_index (way->events, SafeguardWayEvent, waiting->place).closes
+    safeguard_harm_watch_take (harm, waiting->entry, &context.at, context.begun, about);
+  g_array_index (way->events, SafeguardPathwayEvent, waiting->place).strand = context.strand;
+  g_array_index (way->events, SafeguardPathwayEvent, waiting->place).closes
       = (is_closure || (is_handover && taken)) && !has_statutory_work (way);
 
   return taken;
@@ -755,7 +758,7 @@ apply_event (SafeguardWay *way, const Waiting *waiting, SafeguardHarmWatch *harm
 
 /* An event's strand may be started by a later entry on the same day. */
 static void
-try_again (SafeguardWay *way, GArray *waiting, SafeguardHarmWatch *harm)
+try_again (SafeguardPathway *way, GArray *waiting, SafeguardHarmWatch *harm)
 {
   for (guint i = 0; i < waiting->len; i++)
     {
@@ -773,11 +776,12 @@ try_again (SafeguardWay *way, GArray *waiting, SafeguardHarmWatch *harm)
 }
 
 static gboolean
-has_anything_open (const SafeguardWay *way)
+has_anything_open (const SafeguardPathway *way)
 {
   for (guint kind = 0; kind < SAFEGUARD_STRAND_N; kind++)
     SAFEGUARD_FOREACH_OPEN (i, way, kind)
-  if (safeguard_way_get_strand (way, i)->to == 0 && !safeguard_way_get_strand (way, i)->dropped)
+  if (safeguard_pathway_get_strand (way, i)->to == 0
+      && !safeguard_pathway_get_strand (way, i)->dropped)
     return TRUE;
 
   return FALSE;
@@ -785,7 +789,7 @@ has_anything_open (const SafeguardWay *way)
 
 /* The event does not say whether the child moved in or out. */
 static const SafeguardStepEntry *
-guess_move (SafeguardWay *way, const SafeguardMoment *at)
+guess_move (SafeguardPathway *way, const SafeguardMoment *at)
 {
   const SafeguardStepEntry *entry = safeguard_step_find_id (
       has_anything_open (way) ? SAFEGUARD_EVENT_MOVED_OUT : SAFEGUARD_EVENT_MOVED_IN);
@@ -818,7 +822,7 @@ recall_step (const char *type)
 
 /* People say "conference" for both kinds, and "moved" for both ways. */
 static const SafeguardStepEntry *
-find_step (SafeguardWay *way, const char *type, const SafeguardMoment *at)
+find_step (SafeguardPathway *way, const char *type, const SafeguardMoment *at)
 {
   const SafeguardStepEntry *entry = recall_step (type);
 
@@ -827,25 +831,26 @@ find_step (SafeguardWay *way, const char *type, const SafeguardMoment *at)
   if (entry == NULL || entry->step != SAFEGUARD_STEP_SOME_CONFERENCE)
     return entry;
   SAFEGUARD_FOREACH_OPEN (plan, way, SAFEGUARD_STRAND_PLAN)
-  if (safeguard_way_strand_at (way, plan)->to == 0 && !safeguard_way_strand_at (way, plan)->dropped)
+  if (safeguard_pathway_strand_at (way, plan)->to == 0
+      && !safeguard_pathway_strand_at (way, plan)->dropped)
     return safeguard_step_find_id ("review-conference-held");
 
   return safeguard_step_find_id ("initial-conference-held");
 }
 
 static void
-add_event (SafeguardWay *way, SafeguardEvent *event, SafeguardHarmWatch *harm, GArray *waiting)
+add_event (SafeguardPathway *way, SafeguardEvent *event, SafeguardHarmWatch *harm, GArray *waiting)
 {
   static const SafeguardStepEntry other = {NULL, SAFEGUARD_STEP_OTHER, NULL, {NULL}};
   const char *type = safeguard_event_get_event_type (event);
   const SafeguardMoment *at = safeguard_event_peek_moment (event);
   const SafeguardStepEntry *entry = find_step (way, type, at);
-  SafeguardWayEvent here = {entry != NULL ? entry->id : type,
-                            type,
-                            entry != NULL ? entry->step : SAFEGUARD_STEP_OTHER,
-                            *at,
-                            SAFEGUARD_NO_STRAND,
-                            FALSE};
+  SafeguardPathwayEvent here = {entry != NULL ? entry->id : type,
+                                type,
+                                entry != NULL ? entry->step : SAFEGUARD_STEP_OTHER,
+                                *at,
+                                SAFEGUARD_NO_STRAND,
+                                FALSE};
   Waiting one = {event, entry != NULL ? entry : &other, way->events->len};
 
   if (at->day != way->last)
@@ -863,10 +868,10 @@ had_happened (const SafeguardMoment *moment, gint64 at)
   return (moment->has_time ? moment->instant : safeguard_day_number_to_instant (moment->day)) <= at;
 }
 
-SafeguardWay *
-safeguard_way_new (SafeguardRecord *record, gint64 at)
+SafeguardPathway *
+safeguard_pathway_new (SafeguardRecord *record, gint64 at)
 {
-  SafeguardWay *self = g_new0 (SafeguardWay, 1);
+  SafeguardPathway *self = g_new0 (SafeguardPathway, 1);
   g_autoptr (GArray) waiting = g_array_new (FALSE, FALSE, sizeof (Waiting));
   g_autofree guint *order = safeguard_record_order (record);
   g_autoptr (GString) named = g_string_new (NULL);
@@ -881,7 +886,7 @@ safeguard_way_new (SafeguardRecord *record, gint64 at)
   self->latest_referral = SAFEGUARD_NO_STRAND;
   self->assessing = g_array_new (FALSE, FALSE, sizeof (guint));
   self->rows = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseRow));
-  self->events = g_array_new (FALSE, FALSE, sizeof (SafeguardWayEvent));
+  self->events = g_array_new (FALSE, FALSE, sizeof (SafeguardPathwayEvent));
   self->lasting = g_array_new (FALSE, FALSE, sizeof (SafeguardDayNumber));
   self->gone = g_array_new (FALSE, FALSE, sizeof (guint));
   self->signs = g_array_new (FALSE, FALSE, sizeof (SafeguardHarmSign));
@@ -905,7 +910,7 @@ safeguard_way_new (SafeguardRecord *record, gint64 at)
 }
 
 void
-safeguard_way_free (SafeguardWay *self)
+safeguard_pathway_free (SafeguardPathway *self)
 {
   if (self == NULL)
     return;

@@ -47,7 +47,7 @@ void safeguard_amendment_drop_key (SafeguardAmendment *self, SafeguardNode *map,
 /* Adds the citations in @cites (nodes) to those of the rule that @node is or is part of. */
 void safeguard_amendment_cite (SafeguardAmendment *self, SafeguardNode *node, GPtrArray *cites);
 /* A copy of @citation with @key set to @value, which must live as long as the packs. If @citation
- * is NULL, @at gives the position. */
+ * is NULL, it makes a new one at the position of @at. */
 const SafeguardNode *safeguard_amendment_mark (SafeguardAmendment *self,
                                                const SafeguardNode *citation,
                                                const SafeguardNode *at,

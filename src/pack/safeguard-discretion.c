@@ -184,7 +184,8 @@ is_known (SafeguardError code)
   return code == SAFEGUARD_ERROR_CONTRADICTION || code == SAFEGUARD_ERROR_MISSING_KEY;
 }
 
-/* Whether the field gives the event's kind. That was understood, or the error would be about it. */
+/* Whether the field gives the event's kind. That is safe to show, because an unrecognised kind
+ * would have had its own error. */
 static gboolean
 is_kind (const SafeguardNode *node)
 {

@@ -25,16 +25,16 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardEditions, safeguard_editions_unref)
  * with higher precedence is used. A tie is reported. An overlay applies above the area's overlays
  * that were added earlier. */
 void safeguard_editions_add (SafeguardEditions *self, SafeguardPack *pack, SafeguardIssueLog *log);
-/* A copy in which @pack replaces the one with its id. Unless it is an overlay, it also replaces its
- * area's editions on the same dates. The cost depends only on the number of that area's packs.
- * (transfer full) */
+/* A copy in which @pack replaces the one with its id. If it is a draft and not an overlay, it also
+ * replaces its area's editions on the same dates. The cost depends only on the number of that
+ * area's packs, unless @self is itself such a copy. (transfer full) */
 SafeguardEditions *safeguard_editions_with (SafeguardEditions *self,
                                             SafeguardPack *pack,
                                             gboolean is_draft,
                                             SafeguardIssueLog *log);
-/* Once all packs are added, overlays on an area with no edition are reported. */
 /* Whether an area is known, although it has no pack. */
 typedef gboolean (*SafeguardKnowsArea) (const char *area);
+/* Reports overlays for an unknown area. Call it once all packs are added. */
 void safeguard_editions_check_overlays (const SafeguardEditions *self,
                                         SafeguardKnowsArea knows,
                                         SafeguardIssueLog *log);

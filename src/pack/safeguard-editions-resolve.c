@@ -230,7 +230,7 @@ covers (const SafeguardPack *pack, SafeguardDayNumber day)
 }
 
 /* Overlays apply to the current edition, not to one that it carries over. An expired edition gets
- * its `beside` packs, and then the overlays from its last day and from today. */
+ * its `beside` packs, and then the overlays in force on its last day or on the requested date. */
 static void
 add_overlays (Resolution *resolution, SafeguardPack *pack)
 {

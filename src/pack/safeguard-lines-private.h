@@ -6,8 +6,8 @@
 /* Reads JSON Lines, with one record per line. Blank lines are skipped, and an invalid line does not
  * affect the others. */
 
-/* Whether a text has one record per line. @first is its first line, and @next is the next character
- * that is not a space, or NUL. */
+/* Whether a text has one record per line. @first is its first line. @next is the first character
+ * after it that is not white space, or NUL if there is none. */
 gboolean safeguard_lines_are_records (const char *first, gsize length, char next);
 
 /* Reads the records one at a time, so that there can be any number. */

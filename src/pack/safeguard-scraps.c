@@ -62,7 +62,7 @@ skip_marks (SafeguardScraps *self)
     }
 }
 
-/* Whether there is a colon anywhere between this scrap and the next. */
+/* Whether the next character is a colon, ignoring spaces, quotation marks and backslashes. */
 static gboolean
 is_before_colon (const char *at, const char *end)
 {

@@ -130,7 +130,7 @@ safeguard_diary_to_svg (SafeguardDiary *self, const GDate *from, const GDate *to
   g_autofree char *window = say_window (from, to);
   SafeguardSvg *svg = safeguard_svg_new (answer, window);
 
-  safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, window);
+  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, window);
   safeguard_timeline_draw (&timeline, svg);
 
   return safeguard_svg_finish (svg);

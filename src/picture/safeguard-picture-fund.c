@@ -148,14 +148,14 @@ add_exceptions (SafeguardSvg *svg, SafeguardFundRuling *self)
 
       g_autofree char *text = safeguard_picture_say (safeguard_finding_get_message (finding));
 
-      safeguard_svg_add_text (svg, breach ? SAFEGUARD_LETTERS_ALARM : SAFEGUARD_LETTERS_PLAIN,
+      safeguard_svg_add_text (svg, breach ? SAFEGUARD_TEXT_STYLE_ALARM : SAFEGUARD_TEXT_STYLE_PLAIN,
                               text);
     }
   if (n > MAX_POINTS)
     {
       g_autofree char *more = g_strdup_printf ("and %u more points to check", n - MAX_POINTS);
 
-      safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, more);
+      safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, more);
     }
 }
 

@@ -7,7 +7,7 @@
 /* Adds the clocks, a list of SafeguardClock, under a heading. */
 void
 safeguard_timeline_add_clocks (SafeguardTimeline *self, GListModel *clocks, const char *strand);
-/* Makes @text into a sentence. (transfer full) */
+/* Copies @text with a capital first letter. (transfer full) */
 char *safeguard_picture_say (const char *text);
 /* Starts a result's picture with its answer, its notices and @says, which may be NULL. */
 SafeguardSvg *

@@ -22,8 +22,8 @@ safeguard_picture_begin (SafeguardRuling *ruling, const char *answer, const char
   g_autofree char *sentence = safeguard_picture_say (answer);
   SafeguardSvg *svg = safeguard_svg_new (sentence, says);
 
-  safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_ALARM, notice);
-  safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, says);
+  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_ALARM, notice);
+  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, says);
 
   return svg;
 }
@@ -45,9 +45,10 @@ begin_with_clocks (SafeguardRuling *ruling, const char *id, const char *task)
   SafeguardSvg *svg = safeguard_svg_new (answer, *says != '\0' ? says : NULL);
 
   for (guint i = 0; notices[i] != NULL; i++)
-    safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_ALARM, notices[i]);
-  safeguard_svg_add_text (svg, overdue ? SAFEGUARD_LETTERS_ALARM : SAFEGUARD_LETTERS_PLAIN, next);
-  safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, task);
+    safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_ALARM, notices[i]);
+  safeguard_svg_add_text (svg, overdue ? SAFEGUARD_TEXT_STYLE_ALARM : SAFEGUARD_TEXT_STYLE_PLAIN,
+                          next);
+  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, task);
 
   return svg;
 }
@@ -63,7 +64,7 @@ safeguard_picture_end (SafeguardSvg *svg, SafeguardRuling *ruling)
                                            at != NULL ? "; as at " : "", at != NULL ? at : "");
 
   svg->y += 6;
-  safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_FAINT, text);
+  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_FAINT, text);
 
   return safeguard_svg_finish (svg);
 }

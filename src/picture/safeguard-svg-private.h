@@ -26,14 +26,14 @@ typedef struct
 
 typedef enum
 {
-  SAFEGUARD_LETTERS_ANSWER,
-  SAFEGUARD_LETTERS_HEADING,
-  SAFEGUARD_LETTERS_NAME,
-  SAFEGUARD_LETTERS_PLAIN,
-  SAFEGUARD_LETTERS_ALARM,
-  SAFEGUARD_LETTERS_FAINT,
+  SAFEGUARD_TEXT_STYLE_ANSWER,
+  SAFEGUARD_TEXT_STYLE_HEADING,
+  SAFEGUARD_TEXT_STYLE_NAME,
+  SAFEGUARD_TEXT_STYLE_PLAIN,
+  SAFEGUARD_TEXT_STYLE_ALARM,
+  SAFEGUARD_TEXT_STYLE_FAINT,
   SAFEGUARD_N_LETTERS,
-} SafeguardLetters;
+} SafeguardTextStyle;
 
 /* Each can be told from the others without colour. */
 typedef enum
@@ -52,12 +52,12 @@ SafeguardSvg *safeguard_svg_new (const char *answer, const char *says);
 /* Ends the picture; (transfer full): its text. */
 char *safeguard_svg_finish (SafeguardSvg *self);
 /* An upper limit on the width of @text in any usual font, without loading one. */
-int safeguard_svg_measure (SafeguardLetters letters, const char *text);
+int safeguard_svg_measure (SafeguardTextStyle letters, const char *text);
 /* Writes @text from @y, wrapped to @width. Returns the position of the next line. */
 int safeguard_svg_write (
-    SafeguardSvg *self, SafeguardLetters letters, int x, int y, int width, const char *text);
+    SafeguardSvg *self, SafeguardTextStyle letters, int x, int y, int width, const char *text);
 /* A paragraph across the picture; nothing if @text is NULL. */
-void safeguard_svg_add_text (SafeguardSvg *self, SafeguardLetters letters, const char *text);
+void safeguard_svg_add_text (SafeguardSvg *self, SafeguardTextStyle letters, const char *text);
 
 /* Starts a list of rows, under @heading unless that is NULL. */
 void safeguard_svg_begin_rows (SafeguardSvg *self, const char *heading);

@@ -8,9 +8,9 @@
 
 /* Attributes give the light colours, which every SVG reader understands. A browser with a dark
  * theme uses the style instead. The picture has its own background, because a notebook may be dark
- * when the system is light. LibreOffice ignores @media and would draw white on white, but it
- * ignores :root too. CairoSVG draws nothing if the height is "auto", but skips everything in
- * @media. */
+ * when the system is light. LibreOffice applies rules whatever their @media, and would draw white
+ * on white. The dark rules use :root, which it skips. CairoSVG draws nothing if the height is
+ * "auto", so that rule is in @media, which it skips. */
 #define STYLE                                                                                      \
   "<style>@media all{.sg-picture{max-width:100%;height:auto}}"                                     \
   "@media screen and (prefers-color-scheme:dark){"                                                 \
@@ -27,17 +27,17 @@ static const struct
   gboolean bold;
   const char *look;
 } looks[SAFEGUARD_N_LETTERS] = {
-    [SAFEGUARD_LETTERS_ANSWER]
+    [SAFEGUARD_TEXT_STYLE_ANSWER]
     = {20, 26, TRUE, "class=\"sg-ink\" fill=\"#1a1a1a\" font-size=\"20\" font-weight=\"bold\""},
-    [SAFEGUARD_LETTERS_HEADING]
+    [SAFEGUARD_TEXT_STYLE_HEADING]
     = {15, 20, TRUE, "class=\"sg-ink\" fill=\"#1a1a1a\" font-size=\"15\" font-weight=\"bold\""},
-    [SAFEGUARD_LETTERS_NAME]
+    [SAFEGUARD_TEXT_STYLE_NAME]
     = {14, 18, TRUE, "class=\"sg-ink\" fill=\"#1a1a1a\" font-size=\"14\" font-weight=\"bold\""},
-    [SAFEGUARD_LETTERS_PLAIN]
+    [SAFEGUARD_TEXT_STYLE_PLAIN]
     = {14, 18, FALSE, "class=\"sg-ink\" fill=\"#1a1a1a\" font-size=\"14\""},
-    [SAFEGUARD_LETTERS_ALARM]
+    [SAFEGUARD_TEXT_STYLE_ALARM]
     = {14, 18, TRUE, "class=\"sg-alarm\" fill=\"#a3180e\" font-size=\"14\" font-weight=\"bold\""},
-    [SAFEGUARD_LETTERS_FAINT]
+    [SAFEGUARD_TEXT_STYLE_FAINT]
     = {12, 16, FALSE, "class=\"sg-faint\" fill=\"#505357\" font-size=\"12\""},
 };
 
@@ -70,7 +70,7 @@ width_of (gunichar letter, gboolean bold)
 }
 
 int
-safeguard_svg_measure (SafeguardLetters letters, const char *text)
+safeguard_svg_measure (SafeguardTextStyle letters, const char *text)
 {
   guint64 width = 0;
 
@@ -127,7 +127,7 @@ is_blank (char letter)
 /* Where to end the line from @start so that it fits @width. It splits a word only if that is wider
  * than the line. */
 static const char *
-find_end (const char *start, SafeguardLetters letters, int width)
+find_end (const char *start, SafeguardTextStyle letters, int width)
 {
   guint64 room = (guint64)width * 100 / (guint64)looks[letters].size, used = 0;
   const char *next = start, *end = NULL;
@@ -154,7 +154,7 @@ find_end (const char *start, SafeguardLetters letters, int width)
 
 int
 safeguard_svg_write (
-    SafeguardSvg *self, SafeguardLetters letters, int x, int y, int width, const char *text)
+    SafeguardSvg *self, SafeguardTextStyle letters, int x, int y, int width, const char *text)
 {
   const char *start = text;
 
@@ -184,7 +184,7 @@ safeguard_svg_write (
 }
 
 void
-safeguard_svg_add_text (SafeguardSvg *self, SafeguardLetters letters, const char *text)
+safeguard_svg_add_text (SafeguardSvg *self, SafeguardTextStyle letters, const char *text)
 {
   if (text == NULL)
     return;
@@ -212,7 +212,7 @@ safeguard_svg_new (const char *answer, const char *says)
   g_string_append (self->text, STYLE "\n<rect class=\"sg-paper\" width=\"100%\" height=\"100%\" "
                                      "fill=\"#ffffff\"/>\n");
   self->y = SAFEGUARD_SVG_MARGIN - 6;
-  safeguard_svg_add_text (self, SAFEGUARD_LETTERS_ANSWER, answer);
+  safeguard_svg_add_text (self, SAFEGUARD_TEXT_STYLE_ANSWER, answer);
   self->y += 4;
 
   return self;
@@ -245,7 +245,7 @@ void
 safeguard_svg_begin_rows (SafeguardSvg *self, const char *heading)
 {
   self->y += heading != NULL ? 14 : 4;
-  safeguard_svg_add_text (self, SAFEGUARD_LETTERS_HEADING, heading);
+  safeguard_svg_add_text (self, SAFEGUARD_TEXT_STYLE_HEADING, heading);
   g_string_append (self->text, "<g role=\"list\">\n");
 }
 
@@ -275,7 +275,7 @@ append_lines (SafeguardSvg *self, const char *look, const int *places, guint n)
 void
 safeguard_svg_begin_row (SafeguardSvg *self, const SafeguardSvgRow *row)
 {
-  SafeguardLetters letters = row->alarm ? SAFEGUARD_LETTERS_ALARM : SAFEGUARD_LETTERS_PLAIN;
+  SafeguardTextStyle letters = row->alarm ? SAFEGUARD_TEXT_STYLE_ALARM : SAFEGUARD_TEXT_STYLE_PLAIN;
   int width
       = (row->n_lines > 0 ? SAFEGUARD_SVG_LEFT - 20 : SAFEGUARD_SVG_WIDTH - SAFEGUARD_SVG_MARGIN)
         - SAFEGUARD_SVG_MARGIN;
@@ -292,11 +292,11 @@ safeguard_svg_begin_row (SafeguardSvg *self, const SafeguardSvgRow *row)
     }
   g_string_append (self->text, "</title><g aria-hidden=\"true\">\n");
   self->row = self->y;
-  self->y = safeguard_svg_write (self, SAFEGUARD_LETTERS_NAME, SAFEGUARD_SVG_MARGIN,
+  self->y = safeguard_svg_write (self, SAFEGUARD_TEXT_STYLE_NAME, SAFEGUARD_SVG_MARGIN,
                                  self->row + ABOVE, width, row->name);
   self->y = safeguard_svg_write (self, letters, SAFEGUARD_SVG_MARGIN, self->y, width, row->says);
   if (row->more != NULL)
-    self->y = safeguard_svg_write (self, SAFEGUARD_LETTERS_FAINT, SAFEGUARD_SVG_MARGIN, self->y,
+    self->y = safeguard_svg_write (self, SAFEGUARD_TEXT_STYLE_FAINT, SAFEGUARD_SVG_MARGIN, self->y,
                                    width, row->more);
   self->y = MAX (self->y, self->row + ABOVE + (int)row->n_lines * LINE);
   self->drawn = row->n_lines > 0;
@@ -380,7 +380,7 @@ safeguard_svg_add_left_out (SafeguardSvg *self, guint n, const char *says)
     return;
   g_string_append (self->text, "<g role=\"listitem\">");
   self->y += ABOVE;
-  safeguard_svg_add_text (self, SAFEGUARD_LETTERS_PLAIN, text);
+  safeguard_svg_add_text (self, SAFEGUARD_TEXT_STYLE_PLAIN, text);
   g_string_append (self->text, "</g>\n");
 }
 
@@ -397,7 +397,7 @@ safeguard_svg_add_key (SafeguardSvg *self, const char *const *words)
       if ((self->marks & 1u << i) == 0)
         continue;
 
-      int width = safeguard_svg_measure (SAFEGUARD_LETTERS_FAINT, words[i]) + 48;
+      int width = safeguard_svg_measure (SAFEGUARD_TEXT_STYLE_FAINT, words[i]) + 48;
 
       if (x + width > SAFEGUARD_SVG_WIDTH)
         {
@@ -406,7 +406,7 @@ safeguard_svg_add_key (SafeguardSvg *self, const char *const *words)
         }
       draw_mark (self, (SafeguardMark)i, x, i >= SAFEGUARD_MARK_LIMIT ? x + 12 : x + 24,
                  self->y + 1);
-      safeguard_svg_write (self, SAFEGUARD_LETTERS_FAINT, x + 30, self->y, width, words[i]);
+      safeguard_svg_write (self, SAFEGUARD_TEXT_STYLE_FAINT, x + 30, self->y, width, words[i]);
       x += width;
     }
   self->y += LINE;
@@ -421,7 +421,7 @@ safeguard_svg_add_label (SafeguardSvg *self, int x, const char *label)
 {
   g_string_append_printf (self->text,
                           "<text x=\"%d\" y=\"%d\" text-anchor=\"middle\" aria-hidden=\"true\" %s>",
-                          x, self->y + 12, looks[SAFEGUARD_LETTERS_FAINT].look);
+                          x, self->y + 12, looks[SAFEGUARD_TEXT_STYLE_FAINT].look);
   append_all (self->text, label);
   g_string_append (self->text, "</text>\n");
 }
@@ -445,7 +445,7 @@ void
 safeguard_svg_add_moment (SafeguardSvg *self, int x, const char *label)
 {
   /* On the side where there is more room. */
-  int half = safeguard_svg_measure (SAFEGUARD_LETTERS_FAINT, label) / 2 + 5;
+  int half = safeguard_svg_measure (SAFEGUARD_TEXT_STYLE_FAINT, label) / 2 + 5;
 
   safeguard_svg_add_label (
       self, x < (SAFEGUARD_SVG_LEFT + SAFEGUARD_SVG_RIGHT) / 2 ? x + half : x - half, label);

@@ -22,7 +22,8 @@ gboolean safeguard_danger_is_denied (const char *text);
 /* Whether @key denies its values, as "absent" does. A single letter or digit is only an item's
  * number. */
 gboolean safeguard_danger_is_denial (const char *key);
-/* Whether a value confirms danger, as yes, 1 or a date does. A question mark alone does not. */
+/* Whether a value confirms danger. Anything does, except a denial, a doubt or punctuation such as
+ * "?". */
 gboolean safeguard_danger_is_affirmed (const SafeguardVocabulary *words, const char *text);
 /* The node at or below @node that reports danger, or NULL. @words has only the facts that mean
  * danger. */
@@ -30,7 +31,7 @@ const SafeguardNode *safeguard_danger_find (const SafeguardVocabulary *words,
                                             const SafeguardNode *node);
 /* Whether @node, which safeguard_danger_find() gave, has danger in words rather than as an id. */
 gboolean safeguard_danger_is_in_words (const SafeguardVocabulary *words, const SafeguardNode *node);
-/* Where a string reports danger, even if it cannot be parsed. */
+/* Where a text reports danger. It is found even if the text cannot be parsed. */
 typedef struct
 {
   gboolean is_named;

@@ -281,8 +281,9 @@ is_key (const SafeguardScraps *scraps)
   return scraps->is_key || g_strv_contains (keys, scraps->scrap);
 }
 
-/* Whether @scraps confirms the danger in the key before it, which ends at @behind. If another key
- * follows instead, the answer was lost or, in YAML, was empty. */
+/* Whether @scraps confirms the danger in the key before it, which ends at @behind. Another key on
+ * the same line means that the answer was lost, which counts as yes. A key on a later line means an
+ * empty YAML value, which does not. */
 static gboolean
 is_affirmed (const SafeguardVocabulary *words, const SafeguardScraps *scraps, const char *behind)
 {

@@ -202,7 +202,8 @@ ask (const Filling *self, const gboolean *is_known, GError **error)
   return ruling != NULL ? safeguard_ruling_get_questions (ruling) : NULL;
 }
 
-/* Answers the first open question, as a user would. Returns FALSE if there is none. */
+/* Replays the answer to the first remaining question that has one, as a user goes down a form.
+ * Returns FALSE if there is none. */
 static gboolean
 answer_next (Filling *self)
 {

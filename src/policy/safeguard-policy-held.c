@@ -88,7 +88,7 @@ write_by (const SafeguardAssuranceRules *rules,
   safeguard_json_add_text (builder, "by_names", names);
 }
 
-/* Writes the frequency, from the first timescale that has a limit. */
+/* Writes the provision's timescales, and the limit of the first. */
 static void
 write_limit (const SafeguardAssuranceRules *rules,
              SafeguardProvision *provision,

@@ -366,7 +366,8 @@ compare_section (const Section *section, SafeguardLayers *const sides[2], Safegu
   safeguard_differences_add_listed (out, &kind, first, second);
 }
 
-/* The value from every layer, or from the highest. It has the citations of its parent. */
+/* The value from every layer, or from the highest. @places gets its citations, or those of its
+ * nearest ancestor that has any. */
 static GPtrArray *
 find_single (SafeguardLayers *layers, const Single *single, GListModel **places)
 {

@@ -21,10 +21,13 @@ SafeguardCatalogue *
 safeguard_releases_open (const char *version, const char *const *paths, GError **error);
 
 /* Called for each pack of a release. */
-typedef void (*SafeguardKeptFunc) (const char *name, const char *text, gsize length, gpointer data);
+typedef void (*SafeguardReleasePackFunc) (const char *name,
+                                          const char *text,
+                                          gsize length,
+                                          gpointer data);
 /* Unpacks a listed version that is older than this library's. */
 gboolean safeguard_releases_unpack (const char *version,
-                                    SafeguardKeptFunc func,
+                                    SafeguardReleasePackFunc func,
                                     gpointer data,
                                     GError **error);
 /* Sets the error for a version that is not in @held. */

@@ -90,7 +90,7 @@ safeguard_releases_list (void)
 }
 
 static gboolean
-unpack_one (zip_t *zip, zip_uint64_t index, SafeguardKeptFunc func, gpointer data)
+unpack_one (zip_t *zip, zip_uint64_t index, SafeguardReleasePackFunc func, gpointer data)
 {
   zip_stat_t about;
   zip_file_t *file
@@ -111,7 +111,7 @@ unpack_one (zip_t *zip, zip_uint64_t index, SafeguardKeptFunc func, gpointer dat
 
 gboolean
 safeguard_releases_unpack (const char *version,
-                           SafeguardKeptFunc func,
+                           SafeguardReleasePackFunc func,
                            gpointer data,
                            GError **error)
 {

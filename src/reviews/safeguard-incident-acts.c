@@ -204,7 +204,8 @@ safeguard_adult_rule_excludes (const SafeguardAdultRule *self,
              && !has_any (facts, self->risks));
 }
 
-/* The action applies unless its exception is known to be true. */
+/* The action applies if `when` is known to be true. Its exception must be known to be true too, and
+ * `even_if` overrides it. Some actions do not apply to an adult. */
 gboolean
 safeguard_incident_act_holds (const SafeguardIncidentAct *self, const SafeguardFacts *facts)
 {

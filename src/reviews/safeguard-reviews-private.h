@@ -157,7 +157,8 @@ SafeguardReviews *safeguard_reviews_compile (SafeguardLayers *layers,
                                              SafeguardIssueLog *log);
 /* The same rules for the date of @layers. (transfer full) */
 SafeguardReviews *safeguard_reviews_on (SafeguardReviews *self, SafeguardLayers *layers);
-/* Reports criteria that can never be met. */
+/* Reports criteria that can never be met, incidents that no criterion covers, and problems in the
+ * review process. */
 void safeguard_reviews_check (SafeguardReviews *self, SafeguardIssueLog *log);
 /* Compares two policies' outcomes for incidents, and their review processes. */
 void safeguard_reviews_diff (const SafeguardReviews *first,
@@ -214,7 +215,7 @@ gboolean safeguard_incident_ruling_is_harm_ruled_out (SafeguardIncidentRuling *s
 void safeguard_review_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
 /* The acts that every review accepts, even if no pack lists them. */
 const SafeguardCommonAct *safeguard_review_common_acts (guint *n_acts);
-/* Adds any implied facts to @facts. */
+/* Adds any implied facts to @facts. One that was recorded as absent becomes unknown instead. */
 void safeguard_reviews_add_shown (const SafeguardReviews *self, SafeguardFacts *facts);
 /* Adds the missing returns, the steps that come before the due date of @binding, and whose rule
  * each is. @binding may be NULL. */

@@ -46,7 +46,8 @@ struct _SafeguardCheckClass
 };
 
 /* Compiles the checklists in a section such as "governance.checklists", and reports errors in @log.
- * @where is the section's name in gaps. Returns SafeguardChecklists. (transfer full) */
+ * The format is {id: {name, tests: [{id, ask, when, readings, gap, cite}], cite}}. @where is the
+ * section's name in gaps. Returns SafeguardChecklists. (transfer full) */
 GPtrArray *safeguard_checklists_compile (SafeguardLayers *layers,
                                          const char *section,
                                          const char *where,

@@ -83,11 +83,12 @@ gboolean safeguard_gaps_require (const SafeguardGaps *self,
                                  const char *id,
                                  const SafeguardNode *node,
                                  SafeguardIssueLog *log);
-/* The gap for a result, without differing readings. NULL if it is not declared. (transfer full) */
+/* The gap for a result, with each declared answer as a "possible" reading. NULL if it is not
+ * declared. (transfer full) */
 SafeguardGap *safeguard_gaps_make (const SafeguardGaps *self, const char *id);
 /* Adds the named gap, if it is declared and not yet listed. */
 void safeguard_gaps_add (const SafeguardGaps *self, const char *id, GPtrArray *out);
-/* Adds each unlisted gap that is declared for a place, such as "governance/risks". */
+/* Adds each gap that is declared for a place, such as "governance/risks", unless @out has it. */
 void safeguard_gaps_add_at (const SafeguardGaps *self, const char *where, GPtrArray *out);
 /* Writes every declared gap as the list @name. */
 void safeguard_gaps_write (const SafeguardGaps *self, const char *name, SafeguardJson *builder);

@@ -173,7 +173,7 @@ safeguard_differences_add_said (SafeguardDifferences *self,
   safeguard_differences_add_term (self, rule, term, was, is, citations);
 }
 
-/* The rule's values under a key. (transfer container) */
+/* A list with the rule's value for @key, or an empty list. (transfer container) */
 static GPtrArray *
 find_values (const SafeguardNode *rule, const char *key)
 {

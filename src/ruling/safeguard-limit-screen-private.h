@@ -31,8 +31,8 @@ char *safeguard_limit_screen_name_event (const SafeguardLimitScreen *self, const
 /* The urgency of @clock. */
 SafeguardUrgency safeguard_limit_screen_rate (const SafeguardLimitScreen *self,
                                               SafeguardClock *clock);
-/* Gives the name and frequency of a duty with no single due date, such as four meetings a year or a
- * reply with no time limit. Returns FALSE for any other @clock. */
+/* Summarises a duty with no binding due date, such as four meetings a year, a reply with no time
+ * limit or a suggested date. Returns FALSE for any other @clock. */
 gboolean safeguard_limit_screen_tell_undated (const SafeguardLimitScreen *self,
                                               SafeguardClock *clock);
 /* Such as "by Tue 2 Mar 2027", or "today" if it is due at once. @clock may be NULL.
@@ -43,8 +43,8 @@ void safeguard_limit_tell_headline (SafeguardSummaryParts *out,
                                     const SafeguardTimescaleRule *rule,
                                     const SafeguardClock *clock,
                                     const char *by);
-/* Also sets the advice about the family and the reason. @clock is NULL if the duty applies but no
- * event has started its timescale. */
+/* As safeguard_limit_tell_headline(), and also sets the reason and the advice about the family.
+ * @clock is NULL if the duty applies but no event has started its timescale. */
 void safeguard_limit_screen_tell (const SafeguardLimitScreen *self,
                                   const SafeguardTimescaleRule *rule,
                                   SafeguardClock *clock,

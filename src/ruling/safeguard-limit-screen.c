@@ -423,8 +423,8 @@ safeguard_limit_screen_tell_undated (const SafeguardLimitScreen *self, Safeguard
   return TRUE;
 }
 
-/* Deciding where the child will be safe needs a working day before the end. Otherwise it must be
- * decided now. */
+/* Whether the protection is counted in hours, or ends by the next working day. Deciding where the
+ * child will be safe then cannot wait for the office to open. */
 static gboolean
 ends_soon (const SafeguardLimitScreen *self, const SafeguardClock *clock)
 {
@@ -481,7 +481,8 @@ ask_until (const SafeguardLimitScreen *self, SafeguardClock *clock)
   safeguard_summary_add_safety_notice (self->out, text);
 }
 
-/* Someone who sends invitations may not realise how little time the holidays leave. */
+/* Warn about bank holidays if at most this many working days remain. Someone who sends invitations
+ * may not realise how little time is left. */
 #define MAX_DAYS_LEFT 10
 
 static void

@@ -172,7 +172,7 @@ char *safeguard_differences_words (const char *id);
 char *safeguard_differences_list (const char *const *ids);
 
 /* Takes @what, and adds the dates that are not 0: "executive from Sat 1 Jan 2022 until Thu 31 Mar
- * 2022". */
+ * 2022". (transfer full) */
 char *safeguard_differences_date (char *what, SafeguardDayNumber from, SafeguardDayNumber until);
 
 /* Compares the declared gaps and their possible answers. */

@@ -112,7 +112,8 @@ safeguard_summary_cite (const char *text, GListModel *citations)
              : safeguard_phrase_fill ("summary-why", "text", text, "source", source, (char *)NULL);
 }
 
-/* Keeps the clock that is due sooner. It takes @other. */
+/* Sets *@soonest to a new reference to @other, if that is due sooner. While *@soonest is NULL, it
+ * compares with @own. */
 static void
 take_sooner (SafeguardClock **soonest, SafeguardDayNumber own, SafeguardClock *other)
 {

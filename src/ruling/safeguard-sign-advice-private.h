@@ -4,10 +4,11 @@
 #include "safeguard-summary-private.h"
 #include "safeguard-table-private.h"
 
-/* Extra advice for a sign, whichever duty comes first, from `thresholds.beside-any-duty`. While the
- * child is in danger, advice about the family applies only if it is cautious or has `in-danger:
- * true`. Steps then apply only if they are marked `anywhere`, because those protect a child
- * directly. It is immutable, and must not outlive the layers. */
+/* Extra advice for a sign, whichever duty comes first. Each entry of `thresholds.beside-any-duty`
+ * is {when: condition, family: text or id under families, steps: [...]}. While the child is in
+ * danger, advice about the family applies only if it is cautious or has `in-danger: true`. Steps
+ * then apply only if they are marked `anywhere`, because those protect a child directly. It is
+ * immutable, and must not outlive the layers. */
 typedef struct _SafeguardSignAdvice SafeguardSignAdvice;
 
 SafeguardSignAdvice *safeguard_sign_advice_compile (SafeguardLayers *layers,
@@ -20,10 +21,11 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardSignAdvice, safeguard_sign_advice_free)
  * (transfer full) */
 typedef SafeguardClock *(*SafeguardFindClock) (gpointer of, const char *id, gboolean begun);
 
-/* Adds the first matching advice about the family, and each matching step that @out lacks. Unknown
- * @facts count as absent. @find is called with @of for each step's timescale, and may be NULL.
- * @contact is for steps that need one. @told is the id of a shared step that is already shown in
- * other words, or NULL. */
+/* Sets the first matching advice about the family, unless a later match is more cautious. If @acts,
+ * it also adds each matching step that @out lacks. To count unknown @facts as absent, call
+ * safeguard_facts_close() first. @find is called with @of for each step's timescale, and may be
+ * NULL. @contact is for steps that need one. @told is the id of a shared step that is already shown
+ * in other words, or NULL. */
 void safeguard_sign_advice_give (const SafeguardSignAdvice *self,
                                  const SafeguardFacts *facts,
                                  SafeguardFindClock find,

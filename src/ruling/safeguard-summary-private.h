@@ -106,11 +106,11 @@ void safeguard_summary_set_family (SafeguardSummaryParts *self,
 SafeguardTellFamily safeguard_tell_family_read (const SafeguardNode *node, SafeguardIssueLog *log);
 SafeguardEmergencyService safeguard_emergency_service_read (const SafeguardNode *node,
                                                             SafeguardIssueLog *log);
-/* Whether the duty is still open and has a due date. */
+/* Whether the duty is still open, and has a due date that is not just a suggestion. */
 gboolean safeguard_summary_is_owed (SafeguardClock *clock);
 /* "by Tue 5 Jan 2027", or "today: it was due on ..."; (transfer full) */
 char *safeguard_summary_say_by (SafeguardClock *clock);
-/* Adds the open duties as steps, in order of due date. */
+/* Adds the open duties as steps, in order of due date, until the summary is full. */
 void safeguard_summary_add_clocks (SafeguardSummaryParts *self,
                                    const SafeguardLayers *layers,
                                    GListModel *clocks);
@@ -118,7 +118,7 @@ void safeguard_summary_add_clocks (SafeguardSummaryParts *self,
  * a @text the source alone. (transfer full) */
 char *safeguard_summary_cite (const char *text, GListModel *citations);
 /* Records that a step's date depends on this timescale. The summary then warns if it has not been
- * checked against a newer edition. */
+ * checked against a newer edition, or if it is local and replaces an earlier due date. */
 void safeguard_summary_rest_on (SafeguardSummaryParts *self,
                                 const SafeguardLayers *layers,
                                 SafeguardClock *clock);

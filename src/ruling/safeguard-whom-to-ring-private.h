@@ -45,8 +45,8 @@ SafeguardWhomToRing *safeguard_whom_to_ring_in_office_hours (const SafeguardLaye
 void safeguard_whom_to_ring_free (SafeguardWhomToRing *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWhomToRing, safeguard_whom_to_ring_free)
 
-/* The date until which a child must be safe if nobody calls. That is the next working day, if the
- * office has closed for today or is shut tomorrow. Otherwise it is 0. */
+/* The date until which a child must be safe if nobody calls. That is today if the office has yet to
+ * open, or the next working day if it is closed now or tomorrow. Otherwise it is 0. */
 SafeguardDayNumber safeguard_whom_to_ring_find_return (const SafeguardWhomToRing *self,
                                                        SafeguardCalendar *calendar,
                                                        const SafeguardMoment *at);

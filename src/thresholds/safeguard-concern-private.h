@@ -41,8 +41,8 @@ SafeguardConcern *safeguard_concern_new_over (SafeguardThresholds *thresholds,
                                               SafeguardVocabulary *vocabulary);
 /* Records input that no rule recognises. No low response is given until someone explains it. */
 void safeguard_concern_add_not_understood (SafeguardConcern *self, const char *told);
-/* Whether @name, which may be NULL, is a sign of harm. If so, it overrides a "no" to any sign of
- * harm. */
+/* Whether @name, which may be NULL, is a sign of harm. If so, it clears a "no" to the general
+ * question about signs of harm. */
 gboolean safeguard_concern_hear_sign (SafeguardConcern *self, const char *name);
 /* A judgement of a level, or of a duty after considering @signs, which may be NULL. */
 SafeguardJudgement *safeguard_judgement_new (int level,

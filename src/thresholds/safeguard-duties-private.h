@@ -81,9 +81,9 @@ void safeguard_duties_add_questions (const SafeguardDuties *self,
 /* Who a duty's wording is for. */
 typedef enum
 {
-  SAFEGUARD_TOLD_TO_ALL,        /* anyone who knows about the child */
-  SAFEGUARD_TOLD_ONCE_REFERRED, /* children's social care, after a contact */
-} SafeguardTold;
+  SAFEGUARD_DUTY_VARIANT_GENERAL,  /* anyone who knows about the child */
+  SAFEGUARD_DUTY_VARIANT_REFERRED, /* children's social care, after a contact */
+} SafeguardDutyVariant;
 
 /* Adds the signs' own advice to that of the main duty. See safeguard_sign_advice_give(). */
 void safeguard_duties_advise (const SafeguardDuties *self,
@@ -133,22 +133,24 @@ const char *const *safeguard_duty_peek_clocks (SafeguardDuty *self);
 gboolean safeguard_duty_stays (SafeguardDuty *self);
 void safeguard_duty_set_stays (SafeguardDuty *self, gboolean stays);
 /* Sets the wording for one audience. Takes @told, which is NULL for the usual wording. */
-void safeguard_duty_take_told (SafeguardDuty *self, SafeguardTold how, SafeguardDuty *told);
+void
+safeguard_duty_take_variant (SafeguardDuty *self, SafeguardDutyVariant how, SafeguardDuty *told);
 /* The wording for one audience. Borrowed, or NULL. */
-SafeguardDuty *safeguard_duty_peek_told (SafeguardDuty *self, SafeguardTold how);
+SafeguardDuty *safeguard_duty_peek_variant (SafeguardDuty *self, SafeguardDutyVariant how);
 /* Adds a wording to use if the one-row table @when is met, and takes both. The most urgent match is
  * used, and the first wins a tie. */
 void
 safeguard_duty_take_case (SafeguardDuty *self, SafeguardDecisionTable *when, SafeguardDuty *told);
 /* The duty with the wording that fits @known, which uses the national vocabulary. Borrowed. */
-SafeguardDuty *
-safeguard_duty_tell (SafeguardDuty *self, const SafeguardFacts *known, SafeguardTold how);
+SafeguardDuty *safeguard_duty_choose_variant (SafeguardDuty *self,
+                                              const SafeguardFacts *known,
+                                              SafeguardDutyVariant how);
 /* Only one wording is used, but several may fit. Replaces *@told, which the caller owns, with a
  * copy that also has the urgent steps of each wording of @duty that fits. @duty may be NULL. */
 void safeguard_duty_keep_urgent_steps (SafeguardDuty **told,
                                        SafeguardDuty *duty,
                                        const SafeguardFacts *known,
-                                       SafeguardTold how);
+                                       SafeguardDutyVariant how);
 const SafeguardDutyTexts *safeguard_duty_peek_texts (SafeguardDuty *self);
 SafeguardUrgency safeguard_duty_peek_urgency (SafeguardDuty *self);
 /* The SafeguardDutyStep list, or NULL if the duty is its own only step. */

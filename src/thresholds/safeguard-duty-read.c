@@ -174,15 +174,16 @@ read_case (const SafeguardDutyReader *self,
   static const SafeguardDutyTexts same = {NULL};
   SafeguardDuty *told = read_wording (self, rule, node, duty);
   const SafeguardNode *own = safeguard_node_get (node, "once-referred");
-  SafeguardDuty *referred = safeguard_duty_peek_told (duty, SAFEGUARD_TOLD_ONCE_REFERRED);
+  SafeguardDuty *referred = safeguard_duty_peek_variant (duty, SAFEGUARD_DUTY_VARIANT_REFERRED);
   SafeguardUrgency urgency = safeguard_duty_peek_urgency (told);
 
   if (own != NULL && safeguard_node_is_map (own, self->log))
-    safeguard_duty_take_told (told, SAFEGUARD_TOLD_ONCE_REFERRED,
-                              read_wording (self, rule, own, referred != NULL ? referred : told));
+    safeguard_duty_take_variant (
+        told, SAFEGUARD_DUTY_VARIANT_REFERRED,
+        read_wording (self, rule, own, referred != NULL ? referred : told));
   else if (referred != NULL && urgency > safeguard_duty_peek_urgency (referred))
-    safeguard_duty_take_told (told, SAFEGUARD_TOLD_ONCE_REFERRED,
-                              safeguard_duty_new_reworded (referred, urgency, &same, NULL));
+    safeguard_duty_take_variant (told, SAFEGUARD_DUTY_VARIANT_REFERRED,
+                                 safeguard_duty_new_reworded (referred, urgency, &same, NULL));
 
   return told;
 }
@@ -229,8 +230,8 @@ safeguard_duty_read (SafeguardDutyReader *self, const SafeguardRule *rule)
                           : safeguard_pack_read_citations (rule->pack, rule->node, self->log));
   safeguard_duty_set_stays (duty, stays);
   if (referred != NULL && safeguard_node_is_map (referred, self->log))
-    safeguard_duty_take_told (duty, SAFEGUARD_TOLD_ONCE_REFERRED,
-                              read_wording (self, rule, referred, duty));
+    safeguard_duty_take_variant (duty, SAFEGUARD_DUTY_VARIANT_REFERRED,
+                                 read_wording (self, rule, referred, duty));
   read_cases (self, rule, duty);
 
   return duty;

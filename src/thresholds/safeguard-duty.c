@@ -24,8 +24,8 @@ struct _SafeguardDuty
   char **clocks;
   GListModel *citations;
   gboolean stays;
-  SafeguardDuty *told[SAFEGUARD_TOLD_ONCE_REFERRED + 1]; /* NULL for the usual wording */
-  GPtrArray *cases;                                      /* of Case, or NULL */
+  SafeguardDuty *told[SAFEGUARD_DUTY_VARIANT_REFERRED + 1]; /* NULL for the usual wording */
+  GPtrArray *cases;                                         /* of Case, or NULL */
 };
 
 /* A wording that depends on the facts. */
@@ -173,7 +173,7 @@ safeguard_duty_set_stays (SafeguardDuty *self, gboolean stays)
 }
 
 void
-safeguard_duty_take_told (SafeguardDuty *self, SafeguardTold how, SafeguardDuty *told)
+safeguard_duty_take_variant (SafeguardDuty *self, SafeguardDutyVariant how, SafeguardDuty *told)
 {
   g_clear_object (&self->told[how]);
   self->told[how] = told;
@@ -191,7 +191,7 @@ safeguard_duty_take_case (SafeguardDuty *self, SafeguardDecisionTable *when, Saf
 }
 
 SafeguardDuty *
-safeguard_duty_peek_told (SafeguardDuty *self, SafeguardTold how)
+safeguard_duty_peek_variant (SafeguardDuty *self, SafeguardDutyVariant how)
 {
   return self->told[how];
 }
@@ -227,7 +227,9 @@ find_case (SafeguardDuty *self, const SafeguardFacts *known)
 }
 
 SafeguardDuty *
-safeguard_duty_tell (SafeguardDuty *self, const SafeguardFacts *known, SafeguardTold how)
+safeguard_duty_choose_variant (SafeguardDuty *self,
+                               const SafeguardFacts *known,
+                               SafeguardDutyVariant how)
 {
   SafeguardDuty *found = find_case (self, known);
 
@@ -288,12 +290,12 @@ void
 safeguard_duty_keep_urgent_steps (SafeguardDuty **told,
                                   SafeguardDuty *duty,
                                   const SafeguardFacts *known,
-                                  SafeguardTold how)
+                                  SafeguardDutyVariant how)
 {
   if (duty == NULL || (*told)->steps == NULL)
     return;
   if (duty->told[how] != NULL)
-    keep_steps_of (told, safeguard_duty_tell (duty, known, how));
+    keep_steps_of (told, safeguard_duty_choose_variant (duty, known, how));
   else
     for (guint i = 0; duty->cases != NULL && i < duty->cases->len; i++)
       {

@@ -205,7 +205,7 @@ take (SafeguardLevelRuling *self, SafeguardConcern *concern, const Decision *one
     }
   if (place >= safeguard_duties_find_place (duties, self->judged.duty))
     return;
-  self->judged = (SafeguardJudged){
+  self->judged = (SafeguardJudgementEffect){
       .judgement = one->judgement,
       .duty = duty,
       .is_social_care = one->is_social_care,
@@ -246,7 +246,7 @@ SafeguardDuty *
 safeguard_level_ruling_raise_duty (SafeguardLevelRuling *self, SafeguardDuty *of_facts)
 {
   const SafeguardDuties *duties = self->thresholds->duties;
-  SafeguardJudged *judged = &self->judged;
+  SafeguardJudgementEffect *judged = &self->judged;
   SafeguardAction action = judged->duty != NULL ? safeguard_duties_get_action (duties, judged->duty)
                                                 : SAFEGUARD_ACTION_NONE;
 
@@ -268,7 +268,7 @@ safeguard_level_ruling_raise_duty (SafeguardLevelRuling *self, SafeguardDuty *of
 static gboolean
 is_below_facts (SafeguardLevelRuling *self)
 {
-  const SafeguardJudged *judged = &self->judged;
+  const SafeguardJudgementEffect *judged = &self->judged;
 
   /* The highest level may cover children in need as well as child protection. */
   if (is_highest_level (judged->judgement, self->thresholds))
@@ -282,7 +282,7 @@ is_below_facts (SafeguardLevelRuling *self)
 void
 safeguard_level_ruling_summarise_judgement (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
-  const SafeguardJudged *judged = &self->judged;
+  const SafeguardJudgementEffect *judged = &self->judged;
 
   if (judged->duty == NULL)
     return;

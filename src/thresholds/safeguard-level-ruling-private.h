@@ -16,7 +16,7 @@ typedef struct
   gboolean leads;               /* the facts bring no higher duty */
   gboolean raises;              /* and they bring a lower one, or none */
   gboolean is_with_social_care; /* so nobody needs to refer the child */
-} SafeguardJudged;
+} SafeguardJudgementEffect;
 
 struct _SafeguardLevelRuling
 {
@@ -27,7 +27,7 @@ struct _SafeguardLevelRuling
   SafeguardFacts *in_law; /* see safeguard_duties_project() */
   SafeguardMatch *match;
   GListModel *judgements; /* NULL: none */
-  SafeguardJudged judged;
+  SafeguardJudgementEffect judged;
   guint64 *decided; /* the signs that a decision ended, as a set of flags; or NULL */
   SafeguardStartedClocks clocks;
   SafeguardDayNumber reported;     /* as in SafeguardConcernHistory */
@@ -101,7 +101,7 @@ gboolean safeguard_level_ruling_asks_before_low (SafeguardLevelRuling *self);
 gboolean safeguard_level_ruling_is_unclear (SafeguardLevelRuling *self);
 /* Whether danger and harm are both ruled out. */
 gboolean safeguard_level_ruling_is_safe (SafeguardLevelRuling *self);
-/* Whether danger or harm is unanswered, so that no low response can be given. */
+/* Whether an unanswered question about danger or harm must come before a low response. */
 gboolean safeguard_level_ruling_is_open (SafeguardLevelRuling *self);
 /* Whether there is a sign of harm, and it is not known yet whether the child is harmed. */
 gboolean safeguard_level_ruling_asks_harm_first (SafeguardLevelRuling *self);

@@ -478,16 +478,17 @@ is_referred (SafeguardConcern *concern)
 static SafeguardDuty *
 word_duty (SafeguardLevelRuling *self, SafeguardConcern *concern, SafeguardDuty *duty)
 {
-  SafeguardTold how = safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
-                              || self->judged.is_with_social_care || is_referred (concern)
-                          ? SAFEGUARD_TOLD_ONCE_REFERRED
-                          : SAFEGUARD_TOLD_TO_ALL;
+  SafeguardDutyVariant how
+      = safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
+                || self->judged.is_with_social_care || is_referred (concern)
+            ? SAFEGUARD_DUTY_VARIANT_REFERRED
+            : SAFEGUARD_DUTY_VARIANT_GENERAL;
   const char *question
       = self->harm.answer == SAFEGUARD_ANSWER_UNDETERMINED ? "ask-of-harm" : "ask-of-danger";
 
   if (!is_low (self->thresholds->duties, duty) || !safeguard_level_ruling_is_open (self))
     {
-      SafeguardDuty *told = g_object_ref (safeguard_duty_tell (duty, self->in_law, how));
+      SafeguardDuty *told = g_object_ref (safeguard_duty_choose_variant (duty, self->in_law, how));
 
       if (self->harm.stands && self->harm.danger != SAFEGUARD_ANSWER_YES)
         safeguard_duty_keep_urgent_steps (&told, find_duty_of_signs (self), self->in_law, how);
@@ -600,7 +601,8 @@ list_also_owed (SafeguardLevelRuling *self, SafeguardDuty *duty, const GSList *s
   GPtrArray *also = g_ptr_array_new ();
 
   if (has_signs && safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
-    of_signs = safeguard_duty_tell (of_signs, self->in_law, SAFEGUARD_TOLD_ONCE_REFERRED);
+    of_signs
+        = safeguard_duty_choose_variant (of_signs, self->in_law, SAFEGUARD_DUTY_VARIANT_REFERRED);
   if (has_signs)
     g_ptr_array_add (also, g_object_ref (of_signs));
   for (; staying != NULL; staying = staying->next)
@@ -706,8 +708,9 @@ rule_out (SafeguardLevelRuling *self, SafeguardFacts *safe, guint fact, GArray *
   g_array_append_val (steps, step);
 }
 
-/* Whether the fact must be ruled out before a low level is shown. Danger always must. For the
- * universal level, so must each sign of harm and each fact that brings a statutory duty. */
+/* Whether the fact must be ruled out before a low level is shown. Reported danger always must. For
+ * the universal level, so must any reported sign of harm or fact that brings a statutory duty. For
+ * other low levels, so must unknown danger if there is a sign. */
 static gboolean
 must_rule_out (SafeguardLevelRuling *self, guint fact, gboolean universal)
 {

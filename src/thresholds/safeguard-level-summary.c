@@ -283,8 +283,8 @@ is_by_law (SafeguardLevelRuling *self)
          || g_str_equal (id, SAFEGUARD_DUTY_CHILD_IN_NEED);
 }
 
-/* Returns NULL for a low level if there is a statutory duty, because it is then only a minimum.
- * Danger or an open sign of harm hides any level. */
+/* The level to show, or NULL. A low level is hidden if there is a statutory duty, because it is
+ * then only a minimum. Danger or an open sign of harm hides any level. */
 static SafeguardLevel *
 find_level (SafeguardLevelRuling *self)
 {
@@ -418,7 +418,8 @@ say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
           = safeguard_duties_find (self->thresholds->duties, safeguard_duty_get_id (self->duty));
       const char *own = self->assumed != NULL
                             ? safeguard_duty_peek_texts (
-                                  safeguard_duty_tell (plain, self->in_law, SAFEGUARD_TOLD_TO_ALL))
+                                  safeguard_duty_choose_variant (plain, self->in_law,
+                                                                 SAFEGUARD_DUTY_VARIANT_GENERAL))
                                   ->headline
                             : NULL;
 

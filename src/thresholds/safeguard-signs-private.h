@@ -30,8 +30,8 @@ SafeguardSigns *safeguard_signs_compile (SafeguardLayers *layers,
 void safeguard_signs_free (SafeguardSigns *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardSigns, safeguard_signs_free)
 
-/* Sets `answer`, `sign` and `stands` for a packed case in the policy's vocabulary. @decided has a
- * flag for each sign that has been decided on, or is NULL. */
+/* Sets `answer`, `sign`, `stands` and `weighed` for a packed case in the policy's vocabulary.
+ * @decided has a flag for each sign that has been decided on, or is NULL. */
 SafeguardHarm
 safeguard_signs_judge (const SafeguardSigns *self, const guint64 *words, const guint64 *decided);
 /* The flags of word @i that are present and not over: an overdose is over once a hospital has seen
@@ -49,7 +49,7 @@ int safeguard_signs_get_needed (const SafeguardSigns *self, guint fact);
 int safeguard_signs_get_first (const SafeguardSigns *self);
 /* The facts that ask whether there is significant harm, as indexes: guint. Borrowed. */
 const GArray *safeguard_signs_get_asks (const SafeguardSigns *self);
-/* The ids of all yes-or-no signs. The first means any sign. Borrowed. */
+/* The ids of all yes-or-no signs. The first is the general fact for any sign of harm. Borrowed. */
 const GPtrArray *safeguard_signs_get_ids (const SafeguardSigns *self);
 /* The ids of the signs in the policy's @facts, ending in NULL. Those that are enough alone come
  * first. (transfer full) */

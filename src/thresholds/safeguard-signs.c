@@ -218,7 +218,8 @@ read_asks (SafeguardSigns *self, const SafeguardNode *node, SafeguardIssueLog *l
     }
 }
 
-/* Only the first layer can say what ends a sign. Adding more would weaken the law. */
+/* Only the first layer can say when danger or harm has ended. Adding more ways would weaken the
+ * law. */
 static void
 read_over (SafeguardSigns *self, const SafeguardNode *node, SafeguardIssueLog *log)
 {

@@ -142,7 +142,7 @@ SafeguardLevel *safeguard_thresholds_find_level (SafeguardThresholds *self, gint
 /* FALSE with SAFEGUARD_ERROR_UNKNOWN_LEVEL if there is no such level. */
 gboolean safeguard_thresholds_require_level (SafeguardThresholds *self, int number, GError **error);
 /* The danger and harm in a packed case. They are worked out separately from the level, so that no
- * other fact can hide them. For @decided, see safeguard_signs_judge(). */
+ * other fact, known or missing, can hide them. For @decided, see safeguard_signs_judge(). */
 SafeguardHarm safeguard_thresholds_get_harm (SafeguardThresholds *self,
                                              const guint64 *words,
                                              const guint64 *decided);

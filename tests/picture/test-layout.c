@@ -72,17 +72,17 @@ take_text (
     g_string_append_len (self->text, text, (gssize)length);
 }
 
-static SafeguardLetters
+static SafeguardTextStyle
 letters_of (const Reading *self)
 {
   if (self->size == 20)
-    return SAFEGUARD_LETTERS_ANSWER;
+    return SAFEGUARD_TEXT_STYLE_ANSWER;
   if (self->size == 15)
-    return SAFEGUARD_LETTERS_HEADING;
+    return SAFEGUARD_TEXT_STYLE_HEADING;
   if (self->size == 12)
-    return SAFEGUARD_LETTERS_FAINT;
+    return SAFEGUARD_TEXT_STYLE_FAINT;
 
-  return self->bold ? SAFEGUARD_LETTERS_NAME : SAFEGUARD_LETTERS_PLAIN;
+  return self->bold ? SAFEGUARD_TEXT_STYLE_NAME : SAFEGUARD_TEXT_STYLE_PLAIN;
 }
 
 static void

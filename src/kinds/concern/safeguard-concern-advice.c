@@ -421,7 +421,7 @@ was_open (const Maker *self, const SafeguardRound *round, SafeguardStrandKind ki
 {
   const SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (self->result);
   const SafeguardStrand *strand
-      = journey != NULL ? safeguard_way_find_lasting (journey->way, kind) : NULL;
+      = journey != NULL ? safeguard_pathway_find_lasting (journey->way, kind) : NULL;
 
   return strand != NULL && !strand->enquired && round->start.event != NULL
          && strand->from < safeguard_entry_get_day (&round->start);
@@ -652,10 +652,10 @@ follow_case (const Maker *self)
 
 /* Whether a conference, which the parents usually attend, has heard every report. */
 static gboolean
-has_been_to_conference (const Maker *self, const SafeguardWay *way)
+has_been_to_conference (const Maker *self, const SafeguardPathway *way)
 {
   for (guint i = way->events->len; i-- > 0;)
-    if (g_array_index (way->events, SafeguardWayEvent, i).step == SAFEGUARD_STEP_CONFERENCE)
+    if (g_array_index (way->events, SafeguardPathwayEvent, i).step == SAFEGUARD_STEP_CONFERENCE)
       return !self->is_lead_open && !has_open_item (self, SAFEGUARD_URGENCY_NOW)
              && safeguard_rounds_are_covered (self->rounds, way->kept->pdata[i]);
 
@@ -694,8 +694,8 @@ follow_protection (const Maker *self)
     }
   if ((self->advice->action < SAFEGUARD_ACTION_REFER_NOW
        || g_strcmp0 (duty, SAFEGUARD_DUTY_CHILD_IN_NEED) == 0)
-      && (safeguard_way_find_lasting (journey->way, SAFEGUARD_STRAND_ENQUIRY) != NULL
-          || safeguard_way_find_lasting (journey->way, SAFEGUARD_STRAND_PLAN) != NULL))
+      && (safeguard_pathway_find_lasting (journey->way, SAFEGUARD_STRAND_ENQUIRY) != NULL
+          || safeguard_pathway_find_lasting (journey->way, SAFEGUARD_STRAND_PLAN) != NULL))
     safeguard_summary_remove_rows (answer);
   if (self->advice->action <= SAFEGUARD_ACTION_CHILD_IN_NEED
       && (is_outgrown || safeguard_concern_has_plan (self->result)))

@@ -11,7 +11,7 @@
 /* One run of a timescale. */
 typedef struct
 {
-  SafeguardOwed owed; /* its clock is borrowed */
+  SafeguardJourneyDuty owed; /* its clock is borrowed */
   gboolean is_open;
   const char *started_by;
 } Run;
@@ -19,10 +19,10 @@ typedef struct
 typedef struct
 {
   SafeguardPlan *plan;
-  SafeguardJourneyRuling *journey; /* or NULL */
-  SafeguardLimitScreen screen;     /* each item has its own output */
-  const SafeguardOwed *next;       /* the journey's most urgent timescale, or NULL */
-  GHashTable *pressing;            /* the ids of the timescales that are certainly due by today */
+  SafeguardJourneyRuling *journey;  /* or NULL */
+  SafeguardLimitScreen screen;      /* each item has its own output */
+  const SafeguardJourneyDuty *next; /* the journey's most urgent timescale, or NULL */
+  GHashTable *pressing;             /* the ids of the timescales that are certainly due by today */
 } Maker;
 
 /* --- the runs and their ids */
@@ -61,7 +61,7 @@ find_place_in_packs (const SafeguardClock *clock)
 static int
 compare_runs (gconstpointer a, gconstpointer b)
 {
-  const SafeguardOwed *one = &((const Run *)a)->owed, *other = &((const Run *)b)->owed;
+  const SafeguardJourneyDuty *one = &((const Run *)a)->owed, *other = &((const Run *)b)->owed;
 
   if (one->first_event != other->first_event)
     return one->first_event < other->first_event ? -1 : 1;
@@ -86,7 +86,7 @@ list_runs (const Maker *self)
 
       for (guint i = 0; i < all->len; i++)
         {
-          const SafeguardOwed *owed = &g_array_index (all, SafeguardOwed, i);
+          const SafeguardJourneyDuty *owed = &g_array_index (all, SafeguardJourneyDuty, i);
 
           g_hash_table_add (followed, owed->clock);
           add_run (runs, places,
@@ -96,10 +96,10 @@ list_runs (const Maker *self)
     }
   for (guint i = 0; i < clocks->len; i++)
     {
-      SafeguardOwed owed = {.clock = clocks->pdata[i],
-                            .strand = SAFEGUARD_NO_STRAND,
-                            .first_event = SAFEGUARD_NO_EVENT,
-                            .last_event = SAFEGUARD_NO_EVENT};
+      SafeguardJourneyDuty owed = {.clock = clocks->pdata[i],
+                                   .strand = SAFEGUARD_NO_STRAND,
+                                   .first_event = SAFEGUARD_NO_EVENT,
+                                   .last_event = SAFEGUARD_NO_EVENT};
 
       if (!g_hash_table_contains (followed, owed.clock))
         add_run (
@@ -214,7 +214,7 @@ word_open (const Maker *self, const Run *run, const SafeguardLimitScreen *screen
 {
   SafeguardClock *clock = run->owed.clock;
   SafeguardSummaryParts *words = screen->out;
-  gboolean is_enquiry_due = self->next != NULL && safeguard_owed_is_at_once (self->next);
+  gboolean is_enquiry_due = self->next != NULL && safeguard_journey_duty_is_immediate (self->next);
   g_autofree char *by = safeguard_limit_screen_say_by (screen, clock);
 
   if (is_protection (self, run))
@@ -223,7 +223,7 @@ word_open (const Maker *self, const Run *run, const SafeguardLimitScreen *screen
       return;
     }
   words->urgency = safeguard_limit_screen_rate (screen, clock);
-  if (safeguard_owed_is_at_once (&run->owed))
+  if (safeguard_journey_duty_is_immediate (&run->owed))
     words->urgency = SAFEGUARD_URGENCY_NOW;
   else if (is_enquiry_due)
     words->urgency = MIN (words->urgency, SAFEGUARD_URGENCY_TODAY);
@@ -259,9 +259,11 @@ name_strand (const Maker *self, const Run *run, SafeguardItemParts *item)
       || safeguard_step_find_id (item->act) == NULL)
     return;
 
-  const SafeguardStrand *strand = safeguard_way_get_strand (self->journey->way, run->owed.strand);
+  const SafeguardStrand *strand
+      = safeguard_pathway_get_strand (self->journey->way, run->owed.strand);
 
-  if (strand->to != 0 || strand == safeguard_way_find_lasting (self->journey->way, strand->kind))
+  if (strand->to != 0
+      || strand == safeguard_pathway_find_lasting (self->journey->way, strand->kind))
     return;
   item->subject = strand->label;
   item->subject_field = "strand";
@@ -273,14 +275,14 @@ name_strand (const Maker *self, const Run *run, SafeguardItemParts *item)
 static char *
 end_item (const Maker *self, const Run *run, SafeguardItemParts *item)
 {
-  const SafeguardOwed *owed = &run->owed;
+  const SafeguardJourneyDuty *owed = &run->owed;
   gboolean is_expired = owed->clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED;
   guint place = owed->last_event;
 
   if (owed->clock->state == SAFEGUARD_CLOCK_STATE_NOT_STARTED)
     return NULL;
   if (place == SAFEGUARD_NO_EVENT && owed->strand != SAFEGUARD_NO_STRAND)
-    place = safeguard_way_get_strand (self->journey->way, owed->strand)->last_event;
+    place = safeguard_pathway_get_strand (self->journey->way, owed->strand)->last_event;
 
   SafeguardEvent *event
       = place != SAFEGUARD_NO_EVENT && !is_expired ? self->journey->way->kept->pdata[place] : NULL;
@@ -304,7 +306,7 @@ end_item (const Maker *self, const Run *run, SafeguardItemParts *item)
   if (safeguard_concern_is_replaced_by_plan (self->plan->result, owed))
     {
       const SafeguardStrand *plan
-          = safeguard_way_find_lasting (self->journey->way, SAFEGUARD_STRAND_PLAN);
+          = safeguard_pathway_find_lasting (self->journey->way, SAFEGUARD_STRAND_PLAN);
 
       /* A plan that is known only as a fact has no event of its own. */
       if (plan != NULL)
@@ -355,7 +357,7 @@ find_ending (const Maker *self, const Run *run, const char *step)
   if (steps == 0 || run->started_by == NULL)
     return NULL;
 
-  guint place = safeguard_way_find_step (self->journey->way, run->owed.first_event, steps);
+  guint place = safeguard_pathway_find_step (self->journey->way, run->owed.first_event, steps);
 
   return place < run->owed.last_event ? self->journey->way->kept->pdata[place] : NULL;
 }
@@ -508,7 +510,7 @@ add_overrun (const Maker *self, const Run *run, const SafeguardItemParts *main_i
       || safeguard_concern_step_get (self->screen.layers, step, "name") == NULL)
     return;
 
-  const SafeguardWay *way = self->journey->way;
+  const SafeguardPathway *way = self->journey->way;
   SafeguardResult *result = self->plan->result;
   g_autofree char *id = safeguard_item_make_id (clock->rule->id, "overrun", run->started_by);
   g_autofree char *because = NULL;
@@ -533,9 +535,9 @@ add_overrun (const Maker *self, const Run *run, const SafeguardItemParts *main_i
     }
   else if (main_item->done > due)
     {
-      guint closure = safeguard_way_find_step (way, run->owed.first_event,
-                                               SAFEGUARD_STEP_BIT (CLOSED)
-                                                   | SAFEGUARD_STEP_BIT (NO_FURTHER_ACTION));
+      guint closure = safeguard_pathway_find_step (way, run->owed.first_event,
+                                                   SAFEGUARD_STEP_BIT (CLOSED)
+                                                       | SAFEGUARD_STEP_BIT (NO_FURTHER_ACTION));
 
       end = closure != SAFEGUARD_NO_EVENT ? way->kept->pdata[closure] : NULL;
     }
@@ -624,7 +626,8 @@ add_item (const Maker *self, const Run *run, const char *id)
     item.by = NULL;
   if (run->is_open && !safeguard_item_parts_is_open (&item))
     item.state = SAFEGUARD_ITEM_STATE_DUE;
-  if (run->is_open && (is_protection (self, run) || safeguard_owed_is_at_once (&run->owed)))
+  if (run->is_open
+      && (is_protection (self, run) || safeguard_journey_duty_is_immediate (&run->owed)))
     {
       item.action = SAFEGUARD_ACTION_REFER_NOW;
       warn_of_harm (&self->plan->answer, &words);

@@ -115,22 +115,22 @@ add_open (SafeguardPlan *plan,
 }
 
 static guint
-find_end (const SafeguardWay *way, const Task *task, guint start)
+find_end (const SafeguardPathway *way, const Task *task, guint start)
 {
   if (task->starts != PROTECTION)
-    return safeguard_way_find_step (way, start + 1, task->starts | task->ends);
+    return safeguard_pathway_find_step (way, start + 1, task->starts | task->ends);
 
-  guint strand = g_array_index (way->events, SafeguardWayEvent, start).strand;
-  SafeguardDayNumber ended = safeguard_way_get_strand (way, strand)->to;
-  guint replaced = safeguard_way_find_step (way, start + 1,
-                                            PROTECTION | MOVES | STEP (CARE) | STEP (CARE_ORDER));
+  guint strand = g_array_index (way->events, SafeguardPathwayEvent, start).strand;
+  SafeguardDayNumber ended = safeguard_pathway_get_strand (way, strand)->to;
+  guint replaced = safeguard_pathway_find_step (
+      way, start + 1, PROTECTION | MOVES | STEP (CARE) | STEP (CARE_ORDER));
 
   if (ended == 0)
     return replaced;
 
   /* Only news from after the protection ended shows where the child is. */
-  guint seen = safeguard_way_find_step (way, MAX (start + 1, safeguard_way_find_day (way, ended)),
-                                        task->ends);
+  guint seen = safeguard_pathway_find_step (
+      way, MAX (start + 1, safeguard_pathway_find_day (way, ended)), task->ends);
 
   return seen != SAFEGUARD_NO_EVENT ? seen : replaced;
 }
@@ -138,11 +138,11 @@ find_end (const SafeguardWay *way, const Task *task, guint start)
 static void
 add_task (SafeguardPlan *plan, SafeguardJourneyRuling *journey, const Task *task)
 {
-  const SafeguardWay *way = journey->way;
+  const SafeguardPathway *way = journey->way;
 
-  if (safeguard_way_find_step (way, 0, task->needs) == SAFEGUARD_NO_EVENT)
+  if (safeguard_pathway_find_step (way, 0, task->needs) == SAFEGUARD_NO_EVENT)
     return;
-  for (guint start = safeguard_way_find_step (way, 0, task->starts), next;
+  for (guint start = safeguard_pathway_find_step (way, 0, task->starts), next;
        start != SAFEGUARD_NO_EVENT; start = next)
     {
       const char *started_by = safeguard_concern_get_event_id (way, start);
@@ -164,7 +164,7 @@ add_task (SafeguardPlan *plan, SafeguardJourneyRuling *journey, const Task *task
       if (why == NULL)
         why = safeguard_concern_say_event (plan->result, way->kept->pdata[start]);
       item.why = why;
-      next = safeguard_way_find_step (way, start + 1, task->starts);
+      next = safeguard_pathway_find_step (way, start + 1, task->starts);
       if ((next == SAFEGUARD_NO_EVENT && death == NULL && add_open (plan, journey, task, item))
           || ending == NULL)
         continue;
@@ -178,18 +178,18 @@ add_task (SafeguardPlan *plan, SafeguardJourneyRuling *journey, const Task *task
 }
 
 static void
-add_contacts (SafeguardPlan *plan, const SafeguardWay *way)
+add_contacts (SafeguardPlan *plan, const SafeguardPathway *way)
 {
   const guint64 responses = CLOSURES | PROTECTION | STEP (EARLY_HELP) | STEP (REFERRAL)
                             | STEP (DECISION) | STEP (ASSESSMENT_STARTED) | STEP (NEED_PLAN)
                             | STEP (HARM_SUSPECTED) | STEP (ENQUIRY) | STEP (CONFERENCE)
                             | STEP (CARE);
 
-  for (guint i = safeguard_way_find_step (way, 0, STEP (CONTACT)), end = 0; i != SAFEGUARD_NO_EVENT;
-       i = safeguard_way_find_step (way, i + 1, STEP (CONTACT)))
+  for (guint i = safeguard_pathway_find_step (way, 0, STEP (CONTACT)), end = 0;
+       i != SAFEGUARD_NO_EVENT; i = safeguard_pathway_find_step (way, i + 1, STEP (CONTACT)))
     {
       if (end <= i)
-        end = safeguard_way_find_step (way, i, responses);
+        end = safeguard_pathway_find_step (way, i, responses);
 
       const char *started_by = safeguard_concern_get_event_id (way, i);
       g_autofree char *id = safeguard_item_make_id ("contact-decision", NULL, started_by);
@@ -206,7 +206,7 @@ add_contacts (SafeguardPlan *plan, const SafeguardWay *way)
                                                 "contact-decision", "why")};
 
       if (end != SAFEGUARD_NO_EVENT)
-        item.done = g_array_index (way->events, SafeguardWayEvent, end).at.day;
+        item.done = g_array_index (way->events, SafeguardPathwayEvent, end).at.day;
       item.state = safeguard_item_parts_find_state (&item, plan->result->context.at.day);
       safeguard_plan_add_worded (plan, item.group, NULL, item);
     }

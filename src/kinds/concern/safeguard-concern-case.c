@@ -136,7 +136,7 @@ safeguard_concern_case_is_only_steps (SafeguardResult *result)
 }
 
 const char *
-safeguard_concern_get_event_id (const SafeguardWay *way, guint place)
+safeguard_concern_get_event_id (const SafeguardPathway *way, guint place)
 {
   return place != SAFEGUARD_NO_EVENT ? safeguard_event_get_id (way->kept->pdata[place]) : NULL;
 }
@@ -180,21 +180,21 @@ safeguard_concern_find_finding (SafeguardJourneyRuling *journey, const char *cod
 }
 
 gboolean
-safeguard_concern_has_episode (const SafeguardWay *way, SafeguardStrandKind least)
+safeguard_concern_has_episode (const SafeguardPathway *way, SafeguardStrandKind least)
 {
   for (guint kind = least; kind < SAFEGUARD_STRAND_N; kind++)
-    if (kind != SAFEGUARD_STRAND_MOVED_IN && safeguard_way_find_lasting (way, kind) != NULL)
+    if (kind != SAFEGUARD_STRAND_MOVED_IN && safeguard_pathway_find_lasting (way, kind) != NULL)
       return TRUE;
 
   return FALSE;
 }
 
 static gboolean
-is_answered (SafeguardResult *result, const SafeguardWay *way)
+is_answered (SafeguardResult *result, const SafeguardPathway *way)
 {
   for (guint i = way->events->len; i-- > 0;)
     {
-      const SafeguardWayEvent *event = &g_array_index (way->events, SafeguardWayEvent, i);
+      const SafeguardPathwayEvent *event = &g_array_index (way->events, SafeguardPathwayEvent, i);
 
       if (event->closes || event->step == SAFEGUARD_STEP_REFERRAL
           || event->step == SAFEGUARD_STEP_ENQUIRY || event->step == SAFEGUARD_STEP_CONFERENCE
@@ -208,24 +208,24 @@ is_answered (SafeguardResult *result, const SafeguardWay *way)
 }
 
 static gboolean
-is_judgement_overtaken (SafeguardLevelRuling *advice, const SafeguardWay *way)
+is_judgement_overtaken (SafeguardLevelRuling *advice, const SafeguardPathway *way)
 {
   if (advice->judged.judgement == NULL || !advice->is_answered)
     return FALSE;
 
-  guint later = safeguard_way_find_day (
+  guint later = safeguard_pathway_find_day (
       way, safeguard_judgement_peek_when (advice->judged.judgement)->day + 1);
 
-  return safeguard_way_find_step (way, later,
-                                  SAFEGUARD_STEP_BIT (REFERRAL) | SAFEGUARD_STEP_BIT (ENQUIRY)
-                                      | SAFEGUARD_STEP_BIT (CONFERENCE))
+  return safeguard_pathway_find_step (way, later,
+                                      SAFEGUARD_STEP_BIT (REFERRAL) | SAFEGUARD_STEP_BIT (ENQUIRY)
+                                          | SAFEGUARD_STEP_BIT (CONFERENCE))
          != SAFEGUARD_NO_EVENT;
 }
 
 /* --- timescales */
 
 gboolean
-safeguard_concern_is_owed (SafeguardResult *result, const SafeguardOwed *owed)
+safeguard_concern_is_owed (SafeguardResult *result, const SafeguardJourneyDuty *owed)
 {
   const SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (result);
   SafeguardClock *clock = owed->clock;
@@ -238,7 +238,7 @@ safeguard_concern_is_owed (SafeguardResult *result, const SafeguardOwed *owed)
   if (owed->last_event != SAFEGUARD_NO_EVENT
       || (clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY
           && owed->strand != SAFEGUARD_NO_STRAND
-          && safeguard_way_get_strand (journey->way, owed->strand)->to != 0))
+          && safeguard_pathway_get_strand (journey->way, owed->strand)->to != 0))
     return FALSE;
 
   return safeguard_result_is_clock_unmet (result, clock)
@@ -254,7 +254,7 @@ match_clock (GArray *all, SafeguardClock *clock)
 
   for (guint i = 0; i < all->len; i++)
     {
-      SafeguardOwed *owed = &g_array_index (all, SafeguardOwed, i);
+      SafeguardJourneyDuty *owed = &g_array_index (all, SafeguardJourneyDuty, i);
 
       if (!g_str_equal (owed->clock->rule->id, clock->rule->id))
         continue;
@@ -289,7 +289,7 @@ list_clocks (SafeguardResult *result, const GArray *all)
 
   for (guint i = 0; i < all->len; i++)
     {
-      const SafeguardOwed *owed = &g_array_index (all, SafeguardOwed, i);
+      const SafeguardJourneyDuty *owed = &g_array_index (all, SafeguardJourneyDuty, i);
 
       if (safeguard_concern_is_owed (result, owed))
         g_ptr_array_add (open, g_object_ref (owed->clock));
@@ -373,10 +373,10 @@ safeguard_concern_case_add_items (SafeguardPlan *plan)
 /* --- closure */
 
 static guint
-find_closure (const SafeguardWay *way)
+find_closure (const SafeguardPathway *way)
 {
   for (guint i = way->events->len; i-- > 0;)
-    if (g_array_index (way->events, SafeguardWayEvent, i).closes)
+    if (g_array_index (way->events, SafeguardPathwayEvent, i).closes)
       return i;
 
   return SAFEGUARD_NO_EVENT;
@@ -392,7 +392,7 @@ safeguard_concern_case_find_closure (SafeguardResult *result)
 }
 
 static gboolean
-is_closed (SafeguardResult *result, const SafeguardWay *way)
+is_closed (SafeguardResult *result, const SafeguardPathway *way)
 {
   guint closure = find_closure (way);
 
@@ -400,12 +400,12 @@ is_closed (SafeguardResult *result, const SafeguardWay *way)
     return FALSE;
   for (guint kind = 0; kind < SAFEGUARD_STRAND_N; kind++)
     {
-      const SafeguardStrand *strand = safeguard_way_find_lasting (way, kind);
+      const SafeguardStrand *strand = safeguard_pathway_find_lasting (way, kind);
 
       /* Earlier early help does not keep a case open once someone has closed it. */
       if (strand != NULL
           && (kind != SAFEGUARD_STRAND_EARLY_HELP || strand->first_event > closure
-              || g_array_index (way->events, SafeguardWayEvent, closure).step
+              || g_array_index (way->events, SafeguardPathwayEvent, closure).step
                      != SAFEGUARD_STEP_CLOSED))
         return FALSE;
     }
@@ -416,7 +416,7 @@ is_closed (SafeguardResult *result, const SafeguardWay *way)
 
 /* Any later step or report ends the pause. */
 static gboolean
-is_on_hold (SafeguardResult *result, const SafeguardWay *way)
+is_on_hold (SafeguardResult *result, const SafeguardPathway *way)
 {
   SafeguardEvent *last = way->kept->len > 0 ? way->kept->pdata[way->kept->len - 1] : NULL;
 
@@ -500,31 +500,31 @@ answer_with (SafeguardPlan *plan, char *headline, const char *brief)
 
 /* Help that goes on without a timescale, or NULL. */
 static const char *
-say_what_continues (SafeguardResult *result, const SafeguardWay *way)
+say_what_continues (SafeguardResult *result, const SafeguardPathway *way)
 {
-  if (safeguard_way_find_lasting (way, SAFEGUARD_STRAND_CARE) != NULL)
+  if (safeguard_pathway_find_lasting (way, SAFEGUARD_STRAND_CARE) != NULL)
     return "The child's care plan continues";
-  if (safeguard_way_find_lasting (way, SAFEGUARD_STRAND_PLAN) != NULL
+  if (safeguard_pathway_find_lasting (way, SAFEGUARD_STRAND_PLAN) != NULL
       || safeguard_concern_is_on_plan (result, way))
     return "The child protection plan continues";
-  if (safeguard_way_find_lasting (way, SAFEGUARD_STRAND_NEED_PLAN) != NULL)
+  if (safeguard_pathway_find_lasting (way, SAFEGUARD_STRAND_NEED_PLAN) != NULL)
     return "The child in need plan continues";
 
-  return safeguard_way_find_lasting (way, SAFEGUARD_STRAND_EARLY_HELP) != NULL
+  return safeguard_pathway_find_lasting (way, SAFEGUARD_STRAND_EARLY_HELP) != NULL
              ? "Early help continues"
              : NULL;
 }
 
 /* Explains why a closure has not closed the case. */
 static void
-warn_of_open_work (SafeguardPlan *plan, const SafeguardWay *way)
+warn_of_open_work (SafeguardPlan *plan, const SafeguardPathway *way)
 {
   for (guint kind = SAFEGUARD_STRAND_ENQUIRY; kind <= SAFEGUARD_STRAND_CARE; kind++)
     {
-      const SafeguardStrand *strand = safeguard_way_find_lasting (way, kind);
+      const SafeguardStrand *strand = safeguard_pathway_find_lasting (way, kind);
 
       if (strand != NULL
-          && safeguard_way_find_step (way, strand->first_event, SAFEGUARD_STEP_BIT (CLOSED))
+          && safeguard_pathway_find_step (way, strand->first_event, SAFEGUARD_STEP_BIT (CLOSED))
                  != SAFEGUARD_NO_EVENT)
         g_ptr_array_add (
             plan->answer.notices,
@@ -535,11 +535,11 @@ warn_of_open_work (SafeguardPlan *plan, const SafeguardWay *way)
 }
 
 static void
-warn_of_early_handover (SafeguardPlan *plan, const SafeguardWay *way)
+warn_of_early_handover (SafeguardPlan *plan, const SafeguardPathway *way)
 {
-  if (way->away != 0 && safeguard_way_find_lasting (way, SAFEGUARD_STRAND_PLAN) != NULL
-      && safeguard_way_find_step (way, safeguard_way_find_day (way, way->away),
-                                  SAFEGUARD_STEP_BIT (TAKEN_OVER_ELSEWHERE))
+  if (way->away != 0 && safeguard_pathway_find_lasting (way, SAFEGUARD_STRAND_PLAN) != NULL
+      && safeguard_pathway_find_step (way, safeguard_pathway_find_day (way, way->away),
+                                      SAFEGUARD_STEP_BIT (TAKEN_OVER_ELSEWHERE))
              != SAFEGUARD_NO_EVENT)
     g_ptr_array_add (plan->answer.notices,
                      safeguard_plan_word_step (plan, "early-handover", "notice", NULL));
@@ -547,13 +547,13 @@ warn_of_early_handover (SafeguardPlan *plan, const SafeguardWay *way)
 
 /* A conference that makes no new plan does not end the plan that the child already has. */
 static void
-warn_of_earlier_plan (SafeguardPlan *plan, const SafeguardWay *way)
+warn_of_earlier_plan (SafeguardPlan *plan, const SafeguardPathway *way)
 {
-  const SafeguardStrand *strand = safeguard_way_find_lasting (way, SAFEGUARD_STRAND_PLAN);
+  const SafeguardStrand *strand = safeguard_pathway_find_lasting (way, SAFEGUARD_STRAND_PLAN);
   gboolean makes_plan = TRUE;
 
   for (guint i = strand != NULL ? strand->first_event : way->kept->len; i < way->kept->len; i++)
-    if (g_array_index (way->events, SafeguardWayEvent, i).step == SAFEGUARD_STEP_CONFERENCE)
+    if (g_array_index (way->events, SafeguardPathwayEvent, i).step == SAFEGUARD_STEP_CONFERENCE)
       safeguard_node_as_boolean (
           safeguard_node_get (safeguard_event_peek_payload (way->kept->pdata[i], NULL), "plan"),
           NULL, &makes_plan);
@@ -669,8 +669,8 @@ safeguard_concern_case_set_status (SafeguardPlan *plan)
       return;
     }
   if (help == NULL && safeguard_concern_find_death (result) == NULL && journey->way->away == 0
-      && safeguard_way_find_step (journey->way, 0,
-                                  SAFEGUARD_STEP_BIT (CONFERENCE) | SAFEGUARD_STEP_BIT (PLAN_ENDED))
+      && safeguard_pathway_find_step (
+             journey->way, 0, SAFEGUARD_STEP_BIT (CONFERENCE) | SAFEGUARD_STEP_BIT (PLAN_ENDED))
              != SAFEGUARD_NO_EVENT)
     g_ptr_array_add (plan->answer.notices,
                      safeguard_plan_word_step (plan, "without-plan", "notice", NULL));

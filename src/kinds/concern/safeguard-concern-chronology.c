@@ -17,9 +17,10 @@ index_episodes (const SafeguardJourneyRuling *journey)
 
   for (guint i = 0; journey != NULL && i < journey->way->events->len; i++)
     {
-      guint place = g_array_index (journey->way->events, SafeguardWayEvent, i).strand;
-      const SafeguardStrand *strand
-          = place != SAFEGUARD_NO_STRAND ? safeguard_way_get_strand (journey->way, place) : NULL;
+      guint place = g_array_index (journey->way->events, SafeguardPathwayEvent, i).strand;
+      const SafeguardStrand *strand = place != SAFEGUARD_NO_STRAND
+                                          ? safeguard_pathway_get_strand (journey->way, place)
+                                          : NULL;
 
       if (strand != NULL && !strand->dropped)
         g_hash_table_insert (names, journey->way->kept->pdata[i],

@@ -7,9 +7,9 @@
 /* Shared by the files that follow the course of a concern's case. */
 
 /* The id of the event at @place in @way, or NULL for SAFEGUARD_NO_EVENT. */
-const char *safeguard_concern_get_event_id (const SafeguardWay *way, guint place);
+const char *safeguard_concern_get_event_id (const SafeguardPathway *way, guint place);
 /* Whether an episode of the kind @least, or of a more serious kind, is open. */
-gboolean safeguard_concern_has_episode (const SafeguardWay *way, SafeguardStrandKind least);
+gboolean safeguard_concern_has_episode (const SafeguardPathway *way, SafeguardStrandKind least);
 /* Whether the facts say that the child has a child protection plan. */
 gboolean safeguard_concern_has_plan (SafeguardResult *result);
 /* "Case closed, Tue 8 Sep 2026." (transfer full) */
@@ -22,7 +22,7 @@ char *safeguard_concern_name_event (SafeguardResult *result, const char *type);
 SafeguardFinding *safeguard_concern_find_finding (SafeguardJourneyRuling *journey,
                                                   const char *code);
 /* Whether someone still has to act on one of the journey's timescales. */
-gboolean safeguard_concern_is_owed (SafeguardResult *result, const SafeguardOwed *owed);
+gboolean safeguard_concern_is_owed (SafeguardResult *result, const SafeguardJourneyDuty *owed);
 
 void safeguard_concern_add_timescale_items (SafeguardPlan *plan);
 void safeguard_concern_add_task_items (SafeguardPlan *plan, SafeguardJourneyRuling *journey);
@@ -39,13 +39,14 @@ gboolean safeguard_concern_step_ends_at_death (SafeguardResult *result,
                                                const char *step,
                                                const SafeguardMoment *start);
 gboolean safeguard_concern_timescale_ends_at_death (SafeguardResult *result,
-                                                    const SafeguardOwed *owed);
+                                                    const SafeguardJourneyDuty *owed);
 void safeguard_concern_add_death_item (SafeguardPlan *plan);
 /* Whether the events, or otherwise the facts, show that the child has this council's plan now. */
-gboolean safeguard_concern_is_on_plan (SafeguardResult *result, const SafeguardWay *way);
+gboolean safeguard_concern_is_on_plan (SafeguardResult *result, const SafeguardPathway *way);
 /* Whether @owed is an initial conference for a child who already has this council's plan. */
-gboolean safeguard_concern_is_replaced_by_plan (SafeguardResult *result, const SafeguardOwed *owed);
-void safeguard_concern_warn_of_enquiry_on_plan (SafeguardPlan *plan, const SafeguardWay *way);
+gboolean safeguard_concern_is_replaced_by_plan (SafeguardResult *result,
+                                                const SafeguardJourneyDuty *owed);
+void safeguard_concern_warn_of_enquiry_on_plan (SafeguardPlan *plan, const SafeguardPathway *way);
 /* Ends the timescales that the work on a later referral has made unnecessary. */
 void safeguard_concern_end_timescales (SafeguardResult *result, SafeguardJourneyRuling *journey);
 

@@ -65,7 +65,7 @@ safeguard_concern_add_date_findings (const SafeguardContext *context,
   /* A conference with a mistyped date looks like an earlier plan, which ends its timescale. */
   for (guint i = 0; journey != NULL && i < journey->owed->len; i++)
     {
-      const SafeguardOwed *owed = &g_array_index (journey->owed, SafeguardOwed, i);
+      const SafeguardJourneyDuty *owed = &g_array_index (journey->owed, SafeguardJourneyDuty, i);
 
       if (safeguard_concern_is_replaced_by_plan (result, owed))
         check_clock (result, events, owed->clock, out);

@@ -84,7 +84,8 @@ safeguard_concern_step_ends_at_death (SafeguardResult *result,
 }
 
 gboolean
-safeguard_concern_timescale_ends_at_death (SafeguardResult *result, const SafeguardOwed *owed)
+safeguard_concern_timescale_ends_at_death (SafeguardResult *result,
+                                           const SafeguardJourneyDuty *owed)
 {
   const SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (result);
 
@@ -143,9 +144,9 @@ safeguard_concern_add_death_item (SafeguardPlan *plan)
 /* The fact has no end date, so it counts only until the case has an event that may have changed it.
  */
 gboolean
-safeguard_concern_is_on_plan (SafeguardResult *result, const SafeguardWay *way)
+safeguard_concern_is_on_plan (SafeguardResult *result, const SafeguardPathway *way)
 {
-  const SafeguardStrand *plan = safeguard_way_find_lasting (way, SAFEGUARD_STRAND_PLAN);
+  const SafeguardStrand *plan = safeguard_pathway_find_lasting (way, SAFEGUARD_STRAND_PLAN);
   const guint64 changes = SAFEGUARD_STEP_BIT (CONFERENCE) | SAFEGUARD_STEP_BIT (PLAN_ENDED)
                           | SAFEGUARD_STEP_BIT (NO_PLAN) | SAFEGUARD_STEP_BIT (CLOSED)
                           | SAFEGUARD_STEP_BIT (MOVED_IN) | SAFEGUARD_STEP_BIT (MOVED_OUT);
@@ -154,11 +155,11 @@ safeguard_concern_is_on_plan (SafeguardResult *result, const SafeguardWay *way)
     return !plan->elsewhere;
 
   return safeguard_concern_has_plan (result)
-         && safeguard_way_find_step (way, 0, changes) == SAFEGUARD_NO_EVENT;
+         && safeguard_pathway_find_step (way, 0, changes) == SAFEGUARD_NO_EVENT;
 }
 
 gboolean
-safeguard_concern_is_replaced_by_plan (SafeguardResult *result, const SafeguardOwed *owed)
+safeguard_concern_is_replaced_by_plan (SafeguardResult *result, const SafeguardJourneyDuty *owed)
 {
   return owed->strand != SAFEGUARD_NO_STRAND
          && g_str_equal (owed->clock->rule->id,
@@ -168,14 +169,14 @@ safeguard_concern_is_replaced_by_plan (SafeguardResult *result, const SafeguardO
 }
 
 void
-safeguard_concern_warn_of_enquiry_on_plan (SafeguardPlan *plan, const SafeguardWay *way)
+safeguard_concern_warn_of_enquiry_on_plan (SafeguardPlan *plan, const SafeguardPathway *way)
 {
-  const SafeguardStrand *enquiry = safeguard_way_find_lasting (way, SAFEGUARD_STRAND_ENQUIRY);
+  const SafeguardStrand *enquiry = safeguard_pathway_find_lasting (way, SAFEGUARD_STRAND_ENQUIRY);
 
   if (enquiry != NULL && safeguard_concern_is_on_plan (plan->result, way)
       && safeguard_concern_find_death (plan->result) == NULL
-      && safeguard_way_find_step (way, enquiry->first_event,
-                                  SAFEGUARD_STEP_BIT (PLAN) | SAFEGUARD_STEP_BIT (PLAN_REVIEW))
+      && safeguard_pathway_find_step (way, enquiry->first_event,
+                                      SAFEGUARD_STEP_BIT (PLAN) | SAFEGUARD_STEP_BIT (PLAN_REVIEW))
              == SAFEGUARD_NO_EVENT)
     g_ptr_array_add (plan->answer.notices,
                      safeguard_plan_word_step (plan, "enquiry-on-plan", "notice", NULL));
@@ -183,7 +184,7 @@ safeguard_concern_warn_of_enquiry_on_plan (SafeguardPlan *plan, const SafeguardW
 
 /* No further action, and an event that names its referral, apply to that referral only. */
 static gboolean
-covers_earlier (const SafeguardWay *way, const SafeguardOwed *owed)
+covers_earlier (const SafeguardPathway *way, const SafeguardJourneyDuty *owed)
 {
   if (owed->last_event == SAFEGUARD_NO_EVENT || owed->first_event == SAFEGUARD_NO_EVENT
       || (!owed->implied && owed->clock->dates.met.day == 0))
@@ -191,7 +192,7 @@ covers_earlier (const SafeguardWay *way, const SafeguardOwed *owed)
 
   SafeguardEvent *event = way->kept->pdata[owed->last_event];
 
-  return g_array_index (way->events, SafeguardWayEvent, owed->last_event).step
+  return g_array_index (way->events, SafeguardPathwayEvent, owed->last_event).step
              != SAFEGUARD_STEP_NO_FURTHER_ACTION
          && safeguard_event_peek_particular (event, "strand") == NULL
          && safeguard_event_peek_particular (event, "under") == NULL;
@@ -210,7 +211,7 @@ end_earlier_runs (SafeguardResult *result, SafeguardJourneyRuling *journey, cons
   for (guint list = 0; list < G_N_ELEMENTS (lists); list++)
     for (guint i = 0; i < lists[list]->len; i++)
       {
-        const SafeguardOwed *owed = &g_array_index (lists[list], SafeguardOwed, i);
+        const SafeguardJourneyDuty *owed = &g_array_index (lists[list], SafeguardJourneyDuty, i);
 
         if (g_str_equal (owed->clock->rule->id, timescale) && covers_earlier (journey->way, owed))
           ends[owed->first_event] = owed->last_event;
@@ -219,7 +220,7 @@ end_earlier_runs (SafeguardResult *result, SafeguardJourneyRuling *journey, cons
     ends[i] = MIN (ends[i], ends[i + 1]);
   for (guint i = 0; i < journey->owed->len; i++)
     {
-      SafeguardOwed *owed = &g_array_index (journey->owed, SafeguardOwed, i);
+      SafeguardJourneyDuty *owed = &g_array_index (journey->owed, SafeguardJourneyDuty, i);
 
       if (g_str_equal (owed->clock->rule->id, timescale) && owed->first_event < n
           && safeguard_concern_is_owed (result, owed))
@@ -234,7 +235,7 @@ end_imported_runs (SafeguardResult *result, SafeguardJourneyRuling *journey)
 {
   for (guint i = 0, place; i < journey->owed->len; i++)
     {
-      SafeguardOwed *owed = &g_array_index (journey->owed, SafeguardOwed, i);
+      SafeguardJourneyDuty *owed = &g_array_index (journey->owed, SafeguardJourneyDuty, i);
       SafeguardEvent *start = safeguard_imported_find (result, owed->clock->rule->id);
 
       if (start == NULL || owed->last_event != SAFEGUARD_NO_EVENT || owed->clock->dates.met.day != 0

@@ -315,14 +315,14 @@ remove_departure (GPtrArray *steps, guint *place)
 /* Replaces the timescales in @own that began before @move with those in @old. */
 static void
 take_timescales (
-    Moves *self, const Move *move, const SafeguardWay *way, GArray *own, const GArray *old)
+    Moves *self, const Move *move, const SafeguardPathway *way, GArray *own, const GArray *old)
 {
   guint n_own = own->len;
 
   for (guint i = n_own + old->len; i-- > 0;)
     {
-      SafeguardOwed owed = i < n_own ? g_array_index (own, SafeguardOwed, i)
-                                     : g_array_index (old, SafeguardOwed, i - n_own);
+      SafeguardJourneyDuty owed = i < n_own ? g_array_index (own, SafeguardJourneyDuty, i)
+                                            : g_array_index (old, SafeguardJourneyDuty, i - n_own);
       const char *start = safeguard_concern_get_event_id (way, owed.first_event);
 
       if (start == NULL || g_hash_table_lookup (self->next, start) != move
@@ -363,11 +363,11 @@ safeguard_moves_follow (SafeguardResult *result, SafeguardJourney *journey, gboo
 
         if ((has_plan
              && (then == NULL
-                 || safeguard_way_find_step (
+                 || safeguard_pathway_find_step (
                         then->way, 0, SAFEGUARD_STEP_BIT (PLAN_ENDED) | SAFEGUARD_STEP_BIT (CLOSED))
                         == SAFEGUARD_NO_EVENT))
             || (then != NULL
-                && safeguard_way_find_lasting (then->way, SAFEGUARD_STRAND_PLAN) != NULL))
+                && safeguard_pathway_find_lasting (then->way, SAFEGUARD_STRAND_PLAN) != NULL))
           g_ptr_array_insert (steps, (int)place,
                               safeguard_event_retype (moved, SAFEGUARD_EVENT_MOVED_IN,
                                                       safeguard_area_get_id (context->area)));

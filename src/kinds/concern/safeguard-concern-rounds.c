@@ -191,7 +191,7 @@ index_news (const SafeguardRounds *self)
 
 /* Whether children's social care takes a new look at everything that is known. */
 static gboolean
-takes_up_reports (const SafeguardWayEvent *event)
+takes_up_reports (const SafeguardPathwayEvent *event)
 {
   return event->step == SAFEGUARD_STEP_REFERRAL || event->step == SAFEGUARD_STEP_ENQUIRY
          || event->step == SAFEGUARD_STEP_ASSESSMENT_STARTED;
@@ -207,10 +207,11 @@ index_case (SafeguardRounds *self)
 
   for (guint i = 0; journey != NULL && i < journey->way->events->len; i++)
     {
-      const SafeguardWayEvent *event = &g_array_index (journey->way->events, SafeguardWayEvent, i);
+      const SafeguardPathwayEvent *event
+          = &g_array_index (journey->way->events, SafeguardPathwayEvent, i);
       gpointer id = (gpointer)safeguard_concern_get_event_id (journey->way, i);
       guint first = event->strand != SAFEGUARD_NO_STRAND
-                        ? safeguard_way_get_strand (journey->way, event->strand)->first_event
+                        ? safeguard_pathway_get_strand (journey->way, event->strand)->first_event
                         : SAFEGUARD_NO_EVENT;
 
       /* A contact only passes a report on. It counts once someone has decided on it. */

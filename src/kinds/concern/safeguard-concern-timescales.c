@@ -245,7 +245,7 @@ is_with_social_care (SafeguardResult *result)
 
   for (guint i = 0; journey != NULL && i < G_N_ELEMENTS (kinds); i++)
     {
-      const SafeguardStrand *strand = safeguard_way_find_lasting (journey->way, kinds[i]);
+      const SafeguardStrand *strand = safeguard_pathway_find_lasting (journey->way, kinds[i]);
       SafeguardEvent *start = strand != NULL && strand->first_event != SAFEGUARD_NO_EVENT
                                   ? journey->way->kept->pdata[strand->first_event]
                                   : NULL;
@@ -273,8 +273,8 @@ safeguard_concern_is_referred (SafeguardResult *result)
   if (safeguard_episodes_need_referral (episodes, referral))
     return FALSE;
   if (closure != NULL
-      && safeguard_way_find_lasting (safeguard_concern_case_peek_journey (result)->way,
-                                     SAFEGUARD_STRAND_REFERRAL)
+      && safeguard_pathway_find_lasting (safeguard_concern_case_peek_journey (result)->way,
+                                         SAFEGUARD_STRAND_REFERRAL)
              == NULL)
     return safeguard_episodes_are_covered (episodes, closure, SAFEGUARD_NO_FACT);
 
@@ -335,7 +335,7 @@ add_case_steps (SafeguardResult *result, GPtrArray *out)
 
   for (guint kind = 0; journey != NULL && kind < SAFEGUARD_STRAND_N; kind++)
     {
-      open[kind] = safeguard_way_find_lasting (journey->way, kind);
+      open[kind] = safeguard_pathway_find_lasting (journey->way, kind);
       is_protected |= open[kind] != NULL && kind >= SAFEGUARD_STRAND_ENQUIRY;
       for (const char *const *type = next_in[kind]; open[kind] != NULL && *type != NULL; type++)
         safeguard_acts_add_step (result, out, *type, NULL);

@@ -63,10 +63,11 @@ list_used (SafeguardResult *result, SafeguardJourneyRuling *journey)
       safeguard_timescale_rule_add_events (SAFEGUARD_CLOCK (own->pdata[i])->rule, types);
   for (guint i = 0; i < journey->owed->len; i++)
     safeguard_timescale_rule_add_events (
-        g_array_index (journey->owed, SafeguardOwed, i).clock->rule, types);
+        g_array_index (journey->owed, SafeguardJourneyDuty, i).clock->rule, types);
   for (guint i = 0; i < journey->way->events->len; i++)
     {
-      const SafeguardWayEvent *event = &g_array_index (journey->way->events, SafeguardWayEvent, i);
+      const SafeguardPathwayEvent *event
+          = &g_array_index (journey->way->events, SafeguardPathwayEvent, i);
 
       if ((event->strand != SAFEGUARD_NO_STRAND || (always_used >> event->step & 1) != 0)
           && !g_ptr_array_find_with_equal_func (types, event->said, g_str_equal, NULL))
@@ -98,12 +99,12 @@ safeguard_concern_warn_of_unused (SafeguardResult *result,
 
       g_autofree char *date
           = safeguard_moment_to_text (safeguard_event_peek_moment (events->pdata[i]));
-      guint strand = g_array_index (journey->way->events, SafeguardWayEvent, i).strand;
+      guint strand = g_array_index (journey->way->events, SafeguardPathwayEvent, i).strand;
       const char *reason = NULL;
 
       if (!g_hash_table_add (seen, g_strdup_printf ("%s %s %u", type, date, strand)))
         reason = "it is already recorded. Correct its date, or retract it";
-      else if (g_array_index (journey->way->events, SafeguardWayEvent, i).step
+      else if (g_array_index (journey->way->events, SafeguardPathwayEvent, i).step
                == SAFEGUARD_STEP_SIGNS_DECIDED)
         reason
             = "only children's social care can decide this. Give their role, or record a judgement";

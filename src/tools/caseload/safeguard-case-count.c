@@ -12,7 +12,7 @@
 
 typedef struct
 {
-  SafeguardCaseJudge judge;
+  SafeguardCaseEvaluator judge;
   SafeguardTally *tally;
   SafeguardCaseCounting *counting; /* NULL if the lists are not wanted */
   /* For each kind of duty, the date from which it is not known for this child, or 0. */
@@ -501,7 +501,7 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
       counter.judge.child = child;
       counter.tally
           = &g_array_index (tallies, SafeguardTally, group_of != NULL ? group_of[child] : 0);
-      safeguard_case_judge (&counter.judge);
+      safeguard_case_evaluate (&counter.judge);
       care.child = child;
       care.is_lost = lost == SAFEGUARD_CASE_LOST_WHOLLY;
       care.tally = counter.tally;

@@ -234,18 +234,18 @@ safeguard_caseload_to_svg (SafeguardCaseload *self, SafeguardCaseload *before)
   g_autoptr (GPtrArray) unknown = safeguard_caseload_list_unknown (self);
   g_autoptr (GPtrArray) scopes = safeguard_caseload_describe_scopes (self);
 
-  safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, says);
+  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, says);
   for (guint i = 0; i < unknown->len; i++)
     {
       g_autofree char *text
           = g_strconcat ("The files do not include ", g_ptr_array_index (unknown, i), ".", NULL);
 
-      safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, text);
+      safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, text);
     }
   for (guint i = 0; i < scopes->len; i++)
-    safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN, scopes->pdata[i]);
+    safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, scopes->pdata[i]);
   if (before != NULL && !has_comparable (measures, earlier))
-    safeguard_svg_add_text (svg, SAFEGUARD_LETTERS_PLAIN,
+    safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN,
                             "The files do not include the previous year.");
   safeguard_svg_add_per_cents (svg);
   add_measures (svg, measures, earlier, has_comparable (measures, earlier));
