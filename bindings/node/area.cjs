@@ -4,7 +4,7 @@
 'use strict';
 // Open an area, create or load a record, add or correct events, evaluate, and save.
 const {checkObject, checkOptions, checkText, membersOf, openForRecords, refuse, typeOf, write, SafeguardError} = require('./door.cjs');
-const {classes, parse, readWhen, Result} = require('./values.cjs');
+const {classes, parse, readColumns, readWhen, Result} = require('./values.cjs');
 
 // The library keeps a longer record between requests, so that adding an event does not read all the others.
 const MAX_SENT_LENGTH = 2000;
@@ -85,11 +85,12 @@ class Client {
    * @param {string} verb
    * @param {string} keys
    * @param {string} [record] is sent beside the request, so it can be of any length
+   * @param {(text: string) => any} read
    */
-  ask(verb, keys, record) {
+  ask(verb, keys, record, read = parse) {
     const type = verb === 'arrangements' ? verb : `record-${verb}`;
     const request = `${this.#start}${type}"${verb === 'describe' ? '' : ',"compact":true'}${keys}}`;
-    const answer = parse(this.#answer(request, record));
+    const answer = read(this.#answer(request, record));
     if (answer.error)
       throw new SafeguardError(answer.error, answer.danger);
     return answer;
@@ -117,15 +118,16 @@ class Revision {
   /**
    * @param {string} verb
    * @param {string} keys
+   * @param {(text: string) => any} read
    */
-  ask(verb, keys) {
+  ask(verb, keys, read = parse) {
     if (this.start.length <= MAX_SENT_LENGTH)
-      return this.client.ask(verb, `${keys},"input":${this.text()}`);
-    const answer = this.askKept(verb, keys, this.token);
+      return this.client.ask(verb, `${keys},"input":${this.text()}`, undefined, read);
+    const answer = this.askKept(verb, keys, this.token, read);
     if (answer)
       return answer;
     this.token = this.client.ask('open', `${this.client.now()},"keep":true`, this.text()).kept;
-    return this.client.ask(verb, `${keys},"kept":"${this.token}"`);
+    return this.client.ask(verb, `${keys},"kept":"${this.token}"`, undefined, read);
   }
 
   /**
@@ -133,27 +135,17 @@ class Revision {
    * @param {string} verb
    * @param {string} keys
    * @param {string} [token]
+   * @param {(text: string) => any} read
    */
-  askKept(verb, keys, token) {
+  askKept(verb, keys, token, read = parse) {
     try {
-      return token ? this.client.ask(verb, `${keys},"kept":"${token}"`) : null;
+      return token ? this.client.ask(verb, `${keys},"kept":"${token}"`, undefined, read) : null;
     } catch (error) {
       if (!(error instanceof SafeguardError) || error.code !== 'unknown-entry' || error.path !== 'kept')
         throw error;
       return null;
     }
   }
-}
-
-/** @param {any[][]} table the first row has the names */
-function readRows([names, ...rows]) {
-  const blank = Object.fromEntries(names.map(name => [name, null]));
-  return rows.map(row => {
-    const item = {...blank};
-    for (let i = 0; i < names.length; i++)
-      item[names[i]] = row[i];
-    return item;
-  });
 }
 
 /**
@@ -167,12 +159,12 @@ function fetchResult(revision, times, erased) {
   let token;
   /** @type {Record<string, Record<string, unknown>[]>} */
   const lists = {};
-  const ask = (/** @type {string} */ path, detail = '') => {
+  const ask = (/** @type {string} */ path, detail = '', read = parse) => {
     const keys = `${times},"attribute":"${path}"${detail}`;
     // The library must not keep erased text again.
     if (erased.revision > revision.number)
-      return revision.client.ask('evaluate', keys, revision.text());
-    const answer = revision.askKept('evaluate', keys, token) ?? revision.ask('evaluate', `${keys},"keep":true`);
+      return revision.client.ask('evaluate', keys, revision.text(), read);
+    const answer = revision.askKept('evaluate', keys, token, read) ?? revision.ask('evaluate', `${keys},"keep":true`, read);
     token = answer.kept ?? token;
     return answer;
   };
@@ -182,7 +174,7 @@ function fetchResult(revision, times, erased) {
     if (path === 'summary')
       return ask(path, SHALLOW).value;
     if (SHALLOW_LISTS.includes(path))
-      return readRows(ask(path, SHALLOW).value);
+      return ask(path, SHALLOW, readColumns).value;
     const [name, ...rest] = path.split('.');
     if (SHALLOW_LISTS.includes(name) && rest.length === 2) {
       const item = (lists[name] ??= ask(name).value)[Number(rest[0])];

@@ -152,8 +152,12 @@ function write(value, depth = 0) {
     return 'null';
   if (Array.isArray(value) || typeOf(value) === 'Set')
     return `[${Array.from(value, item => write(item, depth + 1)).join()}]`;
-  return `{${membersOf(value).filter(([, member]) => member !== undefined)
-    .map(([key, member]) => `${JSON.stringify(String(key))}:${write(member, depth + 1)}`).join()}}`;
+  let members = '';
+  for (const [key, member] of membersOf(value)) {
+    if (member !== undefined)
+      members += `${members && ','}${JSON.stringify(String(key))}:${write(member, depth + 1)}`;
+  }
+  return `{${members}}`;
 }
 
 /**
@@ -271,11 +275,16 @@ function answerFiles(number, verb, files, options) {
  */
 function openForRecords(packs, version) {
   const number = openPacks(packs, version);
+  // These are reused, because a new typed array is slow to pass to C.
+  const encoder = new (/** @type {any} */ (globalThis)).TextEncoder();
+  const sizes = new BigInt64Array(1);
+  const stopped = new Uint8Array(1);
   const answer = (/** @type {string} */ request, /** @type {string | undefined} */ record) => {
     if (record === undefined)
       return addon.answer(number, request);
-    const data = new (/** @type {any} */ (globalThis)).TextEncoder().encode(record);
-    return addon.answer(number, request, [data, sizesOf([{data}]), new Uint8Array(1)]);
+    const data = encoder.encode(record);
+    sizes[0] = BigInt(data.length);
+    return addon.answer(number, request, [data, sizes, stopped]);
   };
   answer.answerFiles = answerFiles.bind(null, number);
   forgotten.register(answer, number);

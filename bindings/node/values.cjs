@@ -35,6 +35,88 @@ function readWhen(text) {
   return text.includes('T') ? new Date(text) : text;
 }
 
+const COLUMNS_START = '{"safeguard-answer":1,"value":{"';
+// Quotation marks are escaped inside a string, so a search for a column's name never matches there.
+const NEXT_COLUMN = /\],"\w+":\[/g;
+
+/** A shallow list, with a column for each attribute. Each is parsed from the text when it is first read. */
+class Columns {
+  #text;
+  #parsed;
+
+  /**
+   * @param {Record<string, unknown[]>} parsed
+   * @param {string} text
+   */
+  constructor(parsed, text = '') {
+    this.#text = text;
+    this.#parsed = new Map(Object.entries(parsed));
+    const first = Object.keys(parsed)[0] ?? text.slice(COLUMNS_START.length, text.indexOf('":['));
+    this.length = this.get(first).length;
+  }
+
+  /** @param {string} name */
+  get(name) {
+    let column = this.#parsed.get(name);
+    if (column === undefined)
+      this.#parsed.set(name, column = this.#parse(`"${name}":[`));
+    return column;
+  }
+
+  /**
+   * @param {string} opening
+   * @returns {unknown[]}
+   */
+  #parse(opening) {
+    const start = this.#text.indexOf(opening);
+    if (start < 0)
+      return [];
+    NEXT_COLUMN.lastIndex = start;
+    const end = NEXT_COLUMN.exec(this.#text)?.index ?? this.#text.length - ']}}'.length;
+    return parse(this.#text.slice(start + opening.length - 1, end + 1));
+  }
+}
+
+/**
+ * Reads an answer whose value is a shallow list. If it has any other member, all of it is parsed.
+ * @param {string} text
+ */
+function readColumns(text) {
+  if (text.startsWith(COLUMNS_START) && text.endsWith(']}}'))
+    return {value: new Columns({}, text)};
+  const answer = parse(text);
+  return {...answer, value: new Columns(answer.value ?? {})};
+}
+
+/**
+ * What an object knows. For an item of a shallow list, `row` is its place, and `data` and `path` are those of the list.
+ * @typedef {{data: any, fetch: Fetch, path: string, row: number, children: Record<string, unknown> | null}} State
+ */
+const NO_ROW = -1;
+
+/**
+ * @param {State} state
+ * @param {string} name
+ */
+function pathTo({path, row}, name) {
+  return row === NO_ROW ? path + name : `${path}${row}.${name}`;
+}
+
+/**
+ * @param {typeof Value} Item
+ * @param {Columns | Record<string, unknown>[]} list
+ * @param {Fetch} fetch
+ * @param {string} path
+ */
+function makeItems(Item, list, fetch, path) {
+  if (Array.isArray(list))
+    return list.map((item, i) => new Item(item, fetch, `${path}${i}.`));
+  const items = [];
+  for (let row = 0; row < list.length; row++)
+    items.push(new Item(list, fetch, path, row));
+  return items;
+}
+
 /** @type {Record<string, typeof Value>} */
 const classes = {};
 /** @type {(owner: Value, name: string, kind: string, type: string) => any} */
@@ -49,39 +131,38 @@ class Value {
    * @type {string[]}
    */
   static shown = [];
-  #data;
-  #fetch;
-  #path;
-  /** @type {Record<string, unknown>} */
-  #children = {};
+  /** @type {State} */
+  #state;
 
   /**
    * @param {Record<string, any>} data
    * @param {Fetch} fetch
    * @param {string} path ends in a full stop, unless it is empty
+   * @param {number} row
    */
-  constructor(data, fetch, path) {
-    this.#data = data;
-    this.#fetch = fetch;
-    this.#path = path;
+  constructor(data, fetch, path, row = NO_ROW) {
+    this.#state = {data, fetch, path, row, children: null};
   }
 
   static {
     changesSince = function (earlier) {
       const brief = earlier?.toBriefJson?.() ?? (earlier?.['safeguard-brief'] ? JSON.stringify(earlier) : earlier ?? null);
-      return Object.freeze(Array.from(this.#fetch('status', brief), item => new classes.ResultChange(item, this.#fetch, '')));
+      const {fetch} = this.#state;
+      return Object.freeze(Array.from(fetch('status', brief), item => new classes.ResultChange(item, fetch, '')));
     };
     read = (owner, name, kind, type) => {
-      const fetch = owner.#fetch;
-      if (owner.#data[name] === undefined)
-        owner.#data[name] = fetch(owner.#path + name);
-      const value = owner.#data[name];
+      const state = owner.#state;
+      const {data, fetch, row} = state;
+      let value = row === NO_ROW ? data[name] : data.get(name)[row];
+      if (value === undefined && row === NO_ROW)
+        value = data[name] = fetch(pathTo(state, name));
+      else if (value === undefined)
+        value = data.get(name)[row] = fetch(pathTo(state, name));
       switch (value === null ? 'null' : kind) {
         case 'OBJECT':
-          return owner.#children[name] ??= new classes[type](value, fetch, `${owner.#path}${name}.`);
+          return (state.children ??= {})[name] ??= new classes[type](value, fetch, `${pathTo(state, name)}.`);
         case 'LIST':
-          return owner.#children[name] ??= Object.freeze(Array.from(
-            value, (item, i) => new classes[type](item, fetch, `${owner.#path}${name}.${i}.`)));
+          return (state.children ??= {})[name] ??= Object.freeze(makeItems(classes[type], value, fetch, `${pathTo(state, name)}.`));
         case 'TEXTS':
           return [...value];
         case 'TIME':
@@ -166,4 +247,4 @@ for (const alias of ['findTable', 'find_table']) {
   });
 }
 
-module.exports = {classes, parse, readWhen, Result: classes.Result};
+module.exports = {classes, parse, readColumns, readWhen, Result: classes.Result};

@@ -16,14 +16,6 @@ typedef enum
   NESTED = 1 << 5,
 } Flags;
 
-/* A shallow list names its attributes once, in its first row. */
-typedef enum
-{
-  WRITE_MEMBERS,
-  WRITE_NAMES,
-  WRITE_VALUES,
-} Layout;
-
 typedef struct
 {
   SafeguardJson *json;
@@ -31,7 +23,8 @@ typedef struct
   SafeguardDetail detail;
   gboolean is_nested; /* inside a RECURSIVE attribute */
   gboolean is_found;
-  Layout layout;
+  GListModel *rows; /* a list that is being written one column at a time; or NULL */
+  guint row;
 } Walk;
 
 typedef void (*WriteAttributes) (Walk *walk, gpointer self, gboolean is_seeking);
@@ -61,12 +54,27 @@ enter (Walk *walk, gboolean is_seeking, const char *name, Flags flags)
     return FALSE;
   if ((flags & NESTED) != 0 && walk->detail == SAFEGUARD_DETAIL_SHALLOW)
     return FALSE;
-  if (walk->layout == WRITE_MEMBERS)
-    safeguard_json_set_name (walk->json, name);
-  else if (walk->layout == WRITE_NAMES)
-    safeguard_json_put_text (walk->json, name);
+  safeguard_json_set_name (walk->json, name);
+  if (walk->rows != NULL)
+    safeguard_json_begin_array (walk->json);
 
-  return walk->layout != WRITE_NAMES;
+  return TRUE;
+}
+
+/* Moves @object down the column. At the end, it goes back to the first row and returns FALSE. */
+static gboolean
+next_row (Walk *walk, gpointer *object)
+{
+  if (walk->rows == NULL)
+    return FALSE;
+  *object = safeguard_list_peek (walk->rows, ++walk->row);
+  if (*object != NULL)
+    return TRUE;
+  safeguard_json_end_array (walk->json);
+  walk->row = 0;
+  *object = safeguard_list_peek (walk->rows, 0);
+
+  return FALSE;
 }
 
 static void
@@ -165,26 +173,18 @@ put_object (Walk *walk, gpointer object, Flags flags, WriteAttributes write)
 }
 
 static void
-put_row (Walk *walk, gpointer object, Layout layout, WriteAttributes write)
-{
-  walk->layout = layout;
-  safeguard_json_begin_array (walk->json);
-  write (walk, object, FALSE);
-  safeguard_json_end_array (walk->json);
-}
-
-static void
 put_list (Walk *walk, GListModel *list, Flags flags, WriteAttributes write)
 {
   guint n = g_list_model_get_n_items (list);
 
   if (*walk->path == '\0' && walk->detail == SAFEGUARD_DETAIL_SHALLOW)
     {
-      safeguard_json_begin_array (walk->json);
-      put_row (walk, NULL, WRITE_NAMES, write);
-      for (guint i = 0; i < n; i++)
-        put_row (walk, safeguard_list_peek (list, i), WRITE_VALUES, write);
-      safeguard_json_end_array (walk->json);
+      walk->rows = list;
+      safeguard_json_begin_object (walk->json);
+      if (n > 0)
+        write (walk, safeguard_list_peek (list, 0), FALSE);
+      safeguard_json_end_object (walk->json);
+      walk->rows = NULL;
     }
   else if (*walk->path == '\0')
     {
@@ -257,7 +257,9 @@ write_Object (Walk *walk, gpointer self, gboolean is_seeking)
 #define ATTRIBUTE(name, flags, put)                                                                \
   if (enter (walk, is_seeking, #name, flags))                                                      \
     {                                                                                              \
-      put;                                                                                         \
+      do                                                                                           \
+        put;                                                                                       \
+      while (next_row (walk, &self));                                                              \
       walk->is_found |= is_seeking;                                                                \
     }
 #define END }

@@ -32,6 +32,15 @@ test('a result does not change with its record', async () => {
   assert.ok(String(result.summary).includes(result.summary.headline.slice(0, 20)));
 });
 
+test('text that looks like a column stays text, whether or not the result is kept', async () => {
+  const record = await incident();
+  const what = '"],"state":["done"]}} é \\';
+  record.add('action-agreed', {action: 'A1', what, owner: 'police', due: '2026-12-31'});
+  const results = Array.from({length: 12}, () => record.evaluate());
+  assert.ok(results[11].checklist.some(item => item.toDoLabel.includes(what)));
+  assert.equal(JSON.stringify(results[11].checklist), JSON.stringify(results[0].checklist));
+});
+
 test('a result lists its changes, and the time of the next', async () => {
   const record = await incident(), earlier = record.evaluate();
   record.correct('e1', 'Wrong date entered', {at: '2026-12-21'});

@@ -126,6 +126,15 @@ class AreaTest(unittest.TestCase):
                 self.assertEqual([dict(item) for item in result[name]], [dict(item) for item in whole[name]])
         self.assertEqual([result.at.day for result in results], list(range(2, 14)))
 
+    def test_text_that_looks_like_a_column_stays_text(self):
+        record = incident()
+        what = '"],"state":["done"]}} é \\'
+        record.add('action-agreed', action='A1', what=what, owner='police', due='2026-12-31')
+        items = record.evaluate().checklist
+        self.assertTrue(any(what in item.to_do_label for item in items))
+        for item, whole in zip(items, pickle.loads(pickle.dumps(items))):
+            self.assertEqual((dict(item), repr(item)), (dict(whole), repr(whole)))
+
     def test_results_do_not_push_out_a_kept_record(self):
         door = safeguard.Door()
 
@@ -140,8 +149,8 @@ class AreaTest(unittest.TestCase):
         usual, shallow = (ask('record-evaluate', kept=record, attribute='next_steps.0', shallow=flag)['value']
                           for flag in (False, True))
         self.assertEqual(set(usual) - set(shallow), {'citations', 'clock', 'schema'})
-        names, first, *_ = ask('record-evaluate', kept=record, attribute='next_steps', shallow=True)['value']
-        self.assertEqual(dict(zip(names, first)), shallow)
+        columns = ask('record-evaluate', kept=record, attribute='next_steps', shallow=True)['value']
+        self.assertEqual({name: column[0] for name, column in columns.items()}, shallow)
 
     def test_long_records(self):
         """There are more than the library keeps, so some are sent again."""

@@ -17,8 +17,10 @@ from ._door import Door, pack_names
 from ._error import Error, refusal
 from ._event import Event
 from ._files import Files
+from ._library import Read
 from ._report import Report
 from ._request import Path, Written, encode, members, read_mapping
+from ._values import read_columns
 from ._year import Year
 from .results import Result
 
@@ -129,7 +131,7 @@ class Area:
 
     def load(self, json: Union[str, bytes, Fields], kind: Optional[str] = None) -> AreaRecord:
         """Loads a record saved with `to_json()`. With `kind`, it also converts one of the command's older files."""
-        if isinstance(json, Mapping):
+        if not isinstance(json, str) and isinstance(json, Mapping):
             json = _write_exactly(json)
         if not isinstance(json, (str, bytes)):
             raise refusal('wrong-type', f'expected a stored record, but found {type(json).__name__}', 'json')
@@ -177,9 +179,9 @@ class Area:
     def _now(self) -> str:
         return self._fixed_now or _current_time()
 
-    def _ask(self, verb: str, keys: str, record: Optional[bytes] = None) -> Dict[str, Any]:
+    def _ask(self, verb: str, keys: str, record: Optional[bytes] = None, read: Optional[Read] = None) -> Dict[str, Any]:
         compact = '' if verb == 'describe' else ',"compact":true'
-        return _library.answer_of_record(self._door, f'{self._start}{verb}"{compact}{keys}}}'.encode(), record)
+        return _library.answer_of_record(self._door, f'{self._start}{verb}"{compact}{keys}}}'.encode(), record, read)
 
 
 class Arrangements(results.Arrangements):
@@ -242,21 +244,21 @@ class _Revision:
     def text(self) -> str:
         return ''.join(self.parts[:self.n_parts]) + ']}'
 
-    def ask(self, verb: str, keys: str) -> Dict[str, Any]:
+    def ask(self, verb: str, keys: str, read: Optional[Read] = None) -> Dict[str, Any]:
         if self.length <= _MAX_SENT_LENGTH:
-            return self.area._ask(verb, f'{keys},"input":{self.text()}')
+            return self.area._ask(verb, f'{keys},"input":{self.text()}', None, read)
         while True:
             if self.token is None:
                 self.token = self.area._ask('open', self.area._now() + ',"keep":true', self.text().encode())['kept']
-            answer = self.ask_kept(verb, keys, self.token)
+            answer = self.ask_kept(verb, keys, self.token, read)
             if answer is not None:
                 return answer
             self.token = None
 
-    def ask_kept(self, verb: str, keys: str, token: Optional[str]) -> Optional[Dict[str, Any]]:
+    def ask_kept(self, verb: str, keys: str, token: Optional[str], read: Optional[Read]) -> Optional[Dict[str, Any]]:
         """Returns None if the library does not have the record."""
         try:
-            return None if token is None else self.area._ask(verb, f'{keys},"kept":"{token}"')
+            return None if token is None else self.area._ask(verb, f'{keys},"kept":"{token}"', None, read)
         except Error as error:
             if (error.code, error.path) != ('unknown-entry', 'kept'):
                 raise
@@ -283,8 +285,7 @@ class _Evaluation:
         if path == 'summary':
             return self._ask(path, _SHALLOW)
         if path in _SHALLOW_LISTS:
-            names, *rows = self._ask(path, _SHALLOW)
-            return [dict(zip(names, row)) for row in rows]
+            return self._ask(path, _SHALLOW, read=read_columns)
         name, *rest = path.split('.')
         if name in _SHALLOW_LISTS and len(rest) == 2:
             if name not in self._lists:
@@ -294,14 +295,14 @@ class _Evaluation:
                 return item[rest[1]]
         return self._ask(path, '')
 
-    def _ask(self, path: str, detail: str, member: str = 'value') -> Any:
+    def _ask(self, path: str, detail: str, member: str = 'value', read: Optional[Read] = None) -> Any:
         keys = f'{self._keys},"attribute":"{path}"{detail}'
         if self._erased and self._erased[-1] > self._revision.number:
             # The library must not keep erased text again.
-            return self._revision.area._ask('evaluate', keys, self._revision.text().encode())[member]
-        answer = self._revision.ask_kept('evaluate', keys, self._token)
+            return self._revision.area._ask('evaluate', keys, self._revision.text().encode(), read)[member]
+        answer = self._revision.ask_kept('evaluate', keys, self._token, read)
         if answer is None:
-            answer = self._revision.ask('evaluate', keys + ',"keep":true')
+            answer = self._revision.ask('evaluate', keys + ',"keep":true', read)
             self._token = answer['kept']
         return answer[member]
 

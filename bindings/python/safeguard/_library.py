@@ -9,7 +9,7 @@ import json
 import os
 import sys
 import threading
-from typing import Any, Dict, Optional, Sequence
+from typing import Any, Callable, Dict, Optional, Sequence
 
 from ._error import Error
 from ._long_answer import PART_BYTES, parse
@@ -20,6 +20,8 @@ _NO_WATCH = _WATCH(0)
 _TEXT, _NUMBER, _POINTER = ctypes.c_char_p, ctypes.c_int64, ctypes.c_void_p
 _WRITE_PRIVATE, _WRITE_FORCE = 1, 2
 _decode = json.JSONDecoder().raw_decode
+# Decodes the text of an answer.
+Read = Callable[[str], Dict[str, Any]]
 # What each returns, then what it takes. An answer is a pointer, since it has to be freed.
 _FUNCTIONS: Dict[str, Sequence[Any]] = {
     'open_pinned': (_NUMBER, _TEXT, _TEXT),
@@ -109,7 +111,7 @@ def answer(door: int, request: bytes) -> Dict[str, Any]:
     return _take(_load().safeguard_plain_answer(door, request))
 
 
-def answer_of_record(door: int, request: bytes, record: Optional[bytes]) -> Dict[str, Any]:
+def answer_of_record(door: int, request: bytes, record: Optional[bytes], read: Optional[Read] = None) -> Dict[str, Any]:
     """Most of these answers are short, so this does as little as it can. `record` goes beside the request."""
     library = _load()
     pointer = (library.safeguard_plain_answer(door, request) if record is None else
@@ -117,9 +119,10 @@ def answer_of_record(door: int, request: bytes, record: Optional[bytes]) -> Dict
     if not pointer:
         raise _last_error()
     try:
-        answer: Dict[str, Any] = _decode((_TEXT(pointer).value or b'').decode())[0]
+        text = (_TEXT(pointer).value or b'').decode()
     finally:
         library.safeguard_plain_free(pointer)
+    answer: Dict[str, Any] = _decode(text)[0] if read is None else read(text)
     if 'error' in answer:
         raise Error(answer['error'], answer.get('danger'))
     return answer

@@ -21,6 +21,35 @@ Fetch = Callable[..., Any]
 # Takes the JSON value, and the object and name that it belongs to.
 Convert = Callable[[Any, 'Value', str], Any]
 _TYPES: Dict[str, Type[Value]] = {}
+_COLUMNS_START = '{"safeguard-answer":1,"value":{"'
+_decode = json.JSONDecoder().raw_decode
+_UNREAD = object()
+
+
+class Columns(Dict[str, List[Any]]):
+    """A shallow list, with a column for each attribute. Each is decoded from `text` when it is first read."""
+
+    __slots__ = ('_text', 'n_rows')
+
+    def __init__(self, decoded: Dict[str, List[Any]], text: str = '') -> None:
+        super().__init__(decoded)
+        self._text = text
+        self.n_rows = len(next(iter(decoded.values()), ()))
+
+    def __missing__(self, name: str) -> List[Any]:
+        # This cannot match inside a string, where quotation marks are escaped.
+        start = self._text.find(f'"{name}":[')
+        column = [_UNREAD] * self.n_rows if start < 0 else _decode(self._text, start + len(name) + len('"":'))[0]
+        return self.setdefault(name, column)
+
+
+def read_columns(text: str) -> Dict[str, Any]:
+    """Reads an answer whose value is a shallow list. If it has any other member, all of it is decoded."""
+    if text.startswith(_COLUMNS_START) and text.endswith(']}}'):
+        name, end = _decode(text, len(_COLUMNS_START) - 1)
+        return {'value': Columns({name: _decode(text, end + 1)[0]}, text)}
+    answer = json.loads(text)
+    return {**answer, 'value': Columns(answer.get('value', {}))}
 
 
 class Id(str):
@@ -55,12 +84,10 @@ class Attribute(Generic[T]):
         self._name = name.rstrip('_')
 
     def read(self, owner: Value) -> Any:
-        name, data = self._name, owner._data
-        if name not in data:
-            if owner._fetch is None:
-                raise AttributeError(f'{name} was not saved with this {type(owner).__name__}')
-            data[name] = owner._fetch(owner._path + name, False)
-        value = data[name]
+        name, row = self._name, owner._row
+        value = owner._data.get(name, _UNREAD) if row is None else owner._data[name][row]
+        if value is _UNREAD:
+            value = owner._load(name)
         return value if value is None or self._convert is None else self._convert(value, owner, name)
 
     def __get__(self, owner: Optional[Value], _type: Optional[type] = None) -> T:
@@ -79,7 +106,7 @@ class Method(Attribute[Callable[[], T]]):
 class Value:
     """An immutable result, or part of a result. `dict(value)` gives its attributes."""
 
-    __slots__ = ('_data', '_fetch', '_path', '_children')
+    __slots__ = ('_data', '_fetch', '_path', '_row', '_children')
     _attributes: ClassVar[Dict[str, Attribute[Any]]] = {}
 
     def __init_subclass__(cls) -> None:
@@ -87,11 +114,26 @@ class Value:
         cls._attributes = {**cls._attributes, **{name: member for name, member in vars(cls).items()
                                                  if type(member) is Attribute}}
 
-    def __init__(self, data: Dict[str, Any], fetch: Optional[Fetch] = None, path: str = '') -> None:
+    def __init__(self, data: Dict[str, Any], fetch: Optional[Fetch] = None, path: str = '',
+                 row: Optional[int] = None) -> None:
         self._data = data
         self._fetch = fetch
         self._path = path  # ends in a full stop, unless it is empty
+        self._row = row  # if this is set, the data and the path are those of the whole list
         self._children: Dict[str, Any] = {}
+
+    def _path_to(self, name: str) -> str:
+        return self._path + name if self._row is None else f'{self._path}{self._row}.{name}'
+
+    def _load(self, name: str) -> Any:
+        if self._fetch is None:
+            raise AttributeError(f'{name} was not saved with this {type(self).__name__}')
+        value = self._fetch(self._path_to(name), False)
+        if self._row is None:
+            self._data[name] = value
+        else:
+            self._data[name][self._row] = value
+        return value
 
     def keys(self) -> List[str]:
         return [name for name in self._attributes if self._fetch is not None or name.rstrip('_') in self._data]
@@ -114,14 +156,17 @@ class Value:
 
     def __reduce__(self) -> Tuple[Any, ...]:
         """A copy has every detail, so it needs neither the record nor the packs."""
-        return type(self), (self._data if self._fetch is None else self._fetch(self._path[:-1], True),)
+        return type(self), (self._data if self._fetch is None else self._fetch(self._path_to('')[:-1], True),)
 
     def __str__(self) -> str:
-        return str(self.to_text()) if hasattr(self, 'to_text') else repr(self)
+        to_text = getattr(self, 'to_text', None)
+        return repr(self) if to_text is None else str(to_text())
 
     def __repr__(self) -> str:
         """Shows no words about a child, because it may be logged."""
-        name = next(filter(None, map(self._data.get, ('id', 'code', 'fact', 'heading', 'checklist_id'))), None)
+        names = (self._data.get(key) if self._row is None else self._data[key][self._row]
+                 for key in ('id', 'code', 'fact', 'heading', 'checklist_id'))
+        name = next((name for name in names if name and name is not _UNREAD), None)
         return f'<safeguard.{type(self).__name__}{f" {name}" if name else ""}>'
 
 
@@ -206,8 +251,12 @@ def objects(type_name: str) -> Convert:
     """Converts one object, or a list of them to a tuple."""
     def convert(value: Any, owner: Value, name: str) -> Any:
         if name not in owner._children:
-            make, fetch, path = _TYPES[type_name], owner._fetch, f'{owner._path}{name}.'
-            owner._children[name] = (make(value, fetch, path) if isinstance(value, dict) else
-                                     tuple([make(item, fetch, f'{path}{i}.') for i, item in enumerate(value)]))
+            make, fetch, path = _TYPES[type_name], owner._fetch, owner._path_to(name) + '.'
+            if isinstance(value, Columns):
+                owner._children[name] = tuple([make(value, fetch, path, row) for row in range(value.n_rows)])
+            elif isinstance(value, dict):
+                owner._children[name] = make(value, fetch, path)
+            else:
+                owner._children[name] = tuple([make(item, fetch, f'{path}{i}.') for i, item in enumerate(value)])
         return owner._children[name]
     return convert
