@@ -33,6 +33,10 @@ visibility = share_internals ? 'default' : 'hidden'
 if share_internals
   library_args += cc.get_supported_arguments('-fno-semantic-interposition')
 endif
+# An answer makes thousands of short calls to GLib and the C library. This saves a jump in each.
+if host_machine.system() == 'linux' and get_option('optimization') != '0'
+  library_args += cc.get_supported_arguments('-fno-plt')
+endif
 
 # Compiled apart from the rest, because they have to define _GNU_SOURCE before any header is included.
 system_sources = [output_system_source, files('base/safeguard-c-locale.c')]

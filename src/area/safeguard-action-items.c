@@ -14,8 +14,8 @@ typedef struct
 {
   SafeguardPlan *plan;
   gboolean is_review;
-  const GPtrArray *changes; /* to the wording */
-  GHashTable *events;       /* from make_key() to the id of the last such event */
+  GHashTable *changes; /* to the wording */
+  GHashTable *events;  /* from make_key() to the id of the last such event */
 } Actions;
 
 /* Users' text on one line, cut short if it is long. The table has all of it. (transfer full) */
@@ -216,9 +216,8 @@ safeguard_actions_propose (SafeguardPlan *plan,
       = safeguard_action_plan_find_body (actions, SAFEGUARD_PLAN_SIGNED_OFF, today);
   g_autoptr (GHashTable) index = index_events (actions, events);
   gboolean is_review = actions->procedure != NULL;
-  g_autoptr (GPtrArray) changes = is_review ? safeguard_review_steps_list_changes (
-                                      safeguard_procedure_peek_layers (actions->procedure))
-                                            : g_ptr_array_new ();
+  GHashTable *changes = safeguard_review_steps_peek (
+      is_review ? safeguard_procedure_peek_layers (actions->procedure) : NULL);
   Actions self = {plan, is_review, changes, index};
 
   warn_of_danger (plan, actions);

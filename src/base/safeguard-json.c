@@ -312,7 +312,9 @@ safeguard_json_to_text (SafeguardJson *self)
 
   gsize size = (gsize)(self->at - self->text);
 
-  return g_realloc (g_steal_pointer (&self->text), size);
+  /* The allocator can reuse the first buffer at once, unless it has been split. */
+  return size <= FIRST_SIZE ? g_memdup2 (self->text, size)
+                            : g_realloc (g_steal_pointer (&self->text), size);
 }
 
 gboolean

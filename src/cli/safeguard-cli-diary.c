@@ -181,26 +181,29 @@ add_row (GPtrArray *rows, JsonObject *entry, Group groups[3], guint shown)
 }
 
 /* The entries without a day of their own, each duty of a record once however many rounds it has.
- * @suggested picks the model's entries, or the others. */
+ * The model's entries go in @suggested instead. */
 static GPtrArray *
-list_undated (JsonObject *answer, gboolean suggested, guint shown)
+list_undated (JsonObject *answer, guint shown, GPtrArray **suggested)
 {
   static const char *const lists[] = {"entries", "later", "undated"};
   g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   GPtrArray *rows = g_ptr_array_new_with_free_func ((GDestroyNotify)json_object_unref);
-  Group groups[3] = {{0}};
+  Group groups[2][3] = {{{0}}};
 
+  *suggested = g_ptr_array_new_with_free_func ((GDestroyNotify)json_object_unref);
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     SAFEGUARD_FOREACH_ROW (entry, answer, lists[i])
       {
         const char *clock = safeguard_json_text (entry, "clock");
+        gboolean is_optional = is_suggested (entry);
 
         /* Matters of a kind that have no limit are told one by one. */
-        if (is_undated (entry) && is_suggested (entry) == suggested
+        if (is_undated (entry)
             && (strcmp (lists[i], "undated") == 0
-                || g_hash_table_add (
-                    seen, g_strconcat (safeguard_json_text (entry, "record"), "\n", clock, NULL))))
-          add_row (rows, entry, groups, shown);
+                || g_hash_table_add (seen, g_strconcat (is_optional ? "?" : "!",
+                                                        safeguard_json_text (entry, "record"), "\n",
+                                                        clock, NULL))))
+          add_row (is_optional ? *suggested : rows, entry, groups[is_optional ? 1 : 0], shown);
       }
 
   return rows;
@@ -436,8 +439,8 @@ print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
 {
   g_autoptr (GPtrArray) dated = list_dated (answer, "entries", FALSE, MOST_TOGETHER);
   g_autoptr (GPtrArray) ending = list_dated (answer, "entries", TRUE, MOST_TOGETHER);
-  g_autoptr (GPtrArray) loose = list_undated (answer, FALSE, MOST_TOGETHER);
-  g_autoptr (GPtrArray) suggested = list_undated (answer, TRUE, MOST_TOGETHER);
+  g_autoptr (GPtrArray) suggested = NULL;
+  g_autoptr (GPtrArray) loose = list_undated (answer, MOST_TOGETHER, &suggested);
   g_autoptr (GPtrArray) urgent = g_ptr_array_new_with_free_func ((GDestroyNotify)json_object_unref);
 
   take_urgent (loose, urgent);
@@ -556,8 +559,8 @@ print_tables (JsonObject *answer,
   g_autoptr (GPtrArray) inside = list_dated (answer, "entries", FALSE, MANY);
   g_autoptr (GPtrArray) later = list_dated (answer, "later", FALSE, MANY);
   g_autoptr (GPtrArray) ending = list_dated (answer, "entries", TRUE, MANY);
-  g_autoptr (GPtrArray) loose = list_undated (answer, FALSE, MANY);
-  g_autoptr (GPtrArray) suggested = list_undated (answer, TRUE, MANY);
+  g_autoptr (GPtrArray) suggested = NULL;
+  g_autoptr (GPtrArray) loose = list_undated (answer, MANY, &suggested);
   g_autoptr (GPtrArray) not_kept = list_not_kept (answer);
 
   safeguard_page_table (page, "Recurring duties that were missed", rounds_columns, not_kept);

@@ -110,7 +110,6 @@ safeguard_escalation_choose (SafeguardEscalation *self,
                              const SafeguardParties *parties,
                              GError **error)
 {
-  g_autoptr (GString) choices = g_string_new (NULL);
   const SafeguardLadder *best = self->no_ladder;
   int most = 0;
   guint n = 0;
@@ -123,19 +122,21 @@ safeguard_escalation_choose (SafeguardEscalation *self,
       if (fits == 0 || fits < most)
         continue;
       if (fits > most)
-        {
-          g_string_truncate (choices, 0);
-          n = 0;
-        }
+        n = 0;
       best = ladder;
       most = fits;
       n++;
-      append_choice (choices, ladder);
     }
   if (n > 1)
     best = break_tie (self, matter, is_said, parties, most);
-  if (best != NULL)
+  if (best != NULL || error == NULL)
     return best;
+
+  g_autoptr (GString) choices = g_string_new (NULL);
+
+  for (guint i = 0; n > 0 && i < self->ladders->len; i++)
+    if (fit (self->ladders->pdata[i], matter, is_said, parties) == most)
+      append_choice (choices, self->ladders->pdata[i]);
 
   g_autofree char *message = g_strdup_printf (
       "more than one escalation process could apply. The possible kinds are %s", choices->str);

@@ -624,11 +624,22 @@ safeguard_layers_find_decision (const SafeguardLayers *self, const char *gap)
   return NULL;
 }
 
+/* What was kept may point into the packs. They change only before the layers are shared. */
+static void
+forget_steps (SafeguardLayers *self)
+{
+  g_clear_pointer (&self->kept[SAFEGUARD_KEPT_STEP_CHANGES],
+                   self->free_kept[SAFEGUARD_KEPT_STEP_CHANGES]);
+  g_clear_pointer (&self->kept[SAFEGUARD_KEPT_REVIEW_STEPS],
+                   self->free_kept[SAFEGUARD_KEPT_REVIEW_STEPS]);
+}
+
 void
 safeguard_layers_replace_pack (SafeguardLayers *self, guint layer, SafeguardPack *pack)
 {
   safeguard_pack_unref (self->packs->pdata[layer]);
   self->packs->pdata[layer] = pack;
+  forget_steps (self);
 }
 
 void
@@ -794,6 +805,7 @@ safeguard_layers_insert_pack (SafeguardLayers *self, guint layer, SafeguardPack 
       self->regions = g_strconcat (safeguard_pack_get_digest (pack), earlier, NULL);
     }
   g_ptr_array_insert (self->packs, (int)layer, pack);
+  forget_steps (self);
   self->ids = g_renew (const char *, self->ids, self->packs->len + 1);
   memmove (self->ids + layer + 1, self->ids + layer,
            (self->packs->len - layer) * sizeof *self->ids);

@@ -11,6 +11,8 @@
 #define MOST_NODES 256
 /* With the document itself: an event has a handful, and there are many thousand events. */
 #define FIRST_NODES 8
+/* A short document grows by blocks of under 1 KiB, which are much quicker to allocate. */
+#define SMALL_BLOCK_NODES (1024 / sizeof (SafeguardNode))
 
 SafeguardDocument *
 safeguard_document_new (const char *name)
@@ -58,13 +60,13 @@ safeguard_document_add_node (SafeguardDocument *self)
     {
       if (self->n_free == 0)
         {
-          self->n_free = MIN (4 * n, MOST_NODES);
-          self->free = add_block (self, g_new0 (SafeguardNode, self->n_free));
+          self->n_free = n < MOST_NODES / 2 ? SMALL_BLOCK_NODES : MOST_NODES;
+          self->free = add_block (self, g_new (SafeguardNode, self->n_free));
         }
       self->n_free--;
       node = self->free++;
     }
-  node->document = self;
+  *node = (SafeguardNode){.document = self};
 
   return node;
 }

@@ -346,13 +346,19 @@ get_best_of_area (SafeguardCatalogue *self,
                   gboolean with_model,
                   GError **error)
 {
+  /* This comes first, because it is slow to find out again that no edition is in force. */
+  g_autofree char *key = safeguard_catalogue_make_key (area, day, "/lapsed", with_model);
+  SafeguardPolicy *policy = safeguard_catalogue_find_kept (self, key);
+
+  if (policy != NULL)
+    return policy;
+
   const SafeguardEditions *editions = safeguard_catalogue_peek_editions (self);
   gboolean held = safeguard_editions_find_area (editions, area) != NULL
                   || safeguard_adopts_find (editions, area, day, "by") != NULL;
   g_autoptr (GError) failure = NULL;
-  SafeguardPolicy *policy
-      = held ? safeguard_catalogue_get_in_force (self, area, day, with_model, &failure) : NULL;
 
+  policy = held ? safeguard_catalogue_get_in_force (self, area, day, with_model, &failure) : NULL;
   if (policy != NULL)
     return policy;
   /* The national rules have no fallback. */
@@ -363,11 +369,6 @@ get_best_of_area (SafeguardCatalogue *self,
       g_propagate_error (error, g_steal_pointer (&failure));
       return NULL;
     }
-
-  g_autofree char *key = g_strdup_printf ("%u/%s/lapsed%s", day, area, with_model ? "/model" : "");
-  policy = safeguard_catalogue_find_kept (self, key);
-  if (policy != NULL)
-    return policy;
 
   if (!held)
     policy = get_national (self, area, day, NULL, with_model, error);

@@ -91,6 +91,11 @@ const char *safeguard_catalogue_find_area (SafeguardCatalogue *self, const char 
 void safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GError **error);
 /* Looks up a compiled policy in the cache. Returns a new reference, or NULL. */
 SafeguardPolicy *safeguard_catalogue_find_kept (SafeguardCatalogue *self, const char *key);
+/* @variant is "" for the policy in force. (transfer full) */
+char *safeguard_catalogue_make_key (const char *area,
+                                    SafeguardDayNumber day,
+                                    const char *variant,
+                                    gboolean with_model);
 /* Adds one to the cache, if there is space. */
 void safeguard_catalogue_keep (SafeguardCatalogue *self, const char *key, SafeguardPolicy *policy);
 /* The last check's cached issues, if it had the same layers and date. Returns a new reference, or

@@ -689,6 +689,21 @@ safeguard_catalogue_get_issues (SafeguardCatalogue *self)
   return g_object_ref (self->issues);
 }
 
+/* Every request makes a key, and printf() would take longer than the search. */
+char *
+safeguard_catalogue_make_key (const char *area,
+                              SafeguardDayNumber day,
+                              const char *variant,
+                              gboolean with_model)
+{
+  char digits[2 * sizeof day + 1] = "";
+
+  for (guint i = 0; i < 2 * sizeof day; i++)
+    digits[i] = (char)('a' + ((day >> (4 * i)) & 15));
+
+  return g_strconcat (digits, area, variant, with_model ? "/model" : NULL, NULL);
+}
+
 SafeguardPolicy *
 safeguard_catalogue_find_kept (SafeguardCatalogue *self, const char *key)
 {
@@ -833,7 +848,7 @@ safeguard_catalogue_get_in_force (SafeguardCatalogue *self,
                                   gboolean with_model,
                                   GError **error)
 {
-  g_autofree char *key = g_strdup_printf ("%u/%s%s", day, area, with_model ? "/model" : "");
+  g_autofree char *key = safeguard_catalogue_make_key (area, day, "", with_model);
   SafeguardPolicy *policy = safeguard_catalogue_find_kept (self, key);
   SafeguardLayers *layers = NULL;
 

@@ -142,9 +142,13 @@ add_holder_doubt (SafeguardProceedingRuling *self,
 {
   const SafeguardGaps *gaps = safeguard_procedure_peek_gaps (self->procedure);
   SafeguardDayNumber day = safeguard_proceeding_ruling_get_day (self);
-  g_autofree char *when = safeguard_day_number_to_text (day);
   const char *gap;
   g_autofree const char **holders = safeguard_stage_rule_list_holders (stage, day, &gap);
+
+  if (gap == NULL && holders[0] != NULL && stage->gap == NULL)
+    return;
+
+  g_autofree char *when = safeguard_day_number_to_text (day);
 
   if (gap != NULL)
     add_stage ("stage-holder-undecided", stage, when, "", safeguard_gaps_says (gaps, gap), out);

@@ -9,62 +9,95 @@
 
 #define DEFAULTS "/org/safeguard/defaults/review-checklist.yaml"
 
-/* From the id of a step to its node. */
-static GHashTable *
-get_index (void)
-{
-  static GHashTable *defaults;
-  static SafeguardDocument *read;
-
-  if (g_once_init_enter (&defaults))
-    {
-      GHashTable *index = g_hash_table_new (safeguard_id_hash, g_str_equal);
-
-      SAFEGUARD_NODE_FOREACH (step, safeguard_step_defaults_load (DEFAULTS, &read))
-        g_hash_table_insert (index, (gpointer)step->key, (gpointer)step);
-      g_once_init_leave (&defaults, index);
-    }
-
-  return defaults;
-}
-
 static const SafeguardNode *
 get_changes (const SafeguardLayers *layers, guint layer)
 {
   return safeguard_pack_find (safeguard_layers_get_pack (layers, layer), "reviews.checklist");
 }
 
-GPtrArray *
-safeguard_review_steps_list_changes (const SafeguardLayers *layers)
+/* One key of a step. Its first two letters rule out most searches without reading the node. */
+typedef struct
 {
-  GPtrArray *changes = g_ptr_array_new ();
+  char start[2];
+  const SafeguardNode *value;
+} Setting;
 
-  for (guint i = safeguard_layers_get_n_packs (layers); i-- > 0;)
-    if (get_changes (layers, i) != NULL)
-      g_ptr_array_add (changes, (gpointer)get_changes (layers, i));
+static void
+index_steps (GHashTable *index, const SafeguardNode *steps)
+{
+  if (steps == NULL || steps->kind != SAFEGUARD_NODE_MAP)
+    return;
+  SAFEGUARD_NODE_FOREACH (step, steps)
+    {
+      GArray *settings = g_hash_table_lookup (index, step->key);
 
-  return changes;
+      if (settings == NULL)
+        {
+          settings = g_array_sized_new (FALSE, FALSE, sizeof (Setting), step->n_children);
+          g_hash_table_insert (index, (gpointer)step->key, settings);
+        }
+      SAFEGUARD_NODE_FOREACH (value, step)
+        if (value->key != NULL && *value->key != '\0')
+          g_array_append_vals (settings, &(Setting){{value->key[0], value->key[1]}, value}, 1);
+    }
+}
+
+/* From the id of a step to its settings, with the highest layer's first. */
+static gpointer
+make_index (gpointer layers)
+{
+  static SafeguardDocument *defaults;
+  GHashTable *index
+      = g_hash_table_new_full (safeguard_id_hash, g_str_equal, NULL, (GDestroyNotify)g_array_unref);
+
+  for (guint i = layers != NULL ? safeguard_layers_get_n_packs (layers) : 0; i-- > 0;)
+    index_steps (index, get_changes (layers, i));
+  index_steps (index, safeguard_step_defaults_load (DEFAULTS, &defaults));
+
+  return index;
+}
+
+GHashTable *
+safeguard_review_steps_peek (const SafeguardLayers *layers)
+{
+  static GOnce once = G_ONCE_INIT;
+  gconstpointer index
+      = layers != NULL ? safeguard_layers_keep (layers, SAFEGUARD_KEPT_REVIEW_STEPS, NULL, NULL)
+                       : g_once (&once, make_index, NULL);
+
+  if (index == NULL)
+    index
+        = safeguard_layers_keep (layers, SAFEGUARD_KEPT_REVIEW_STEPS, make_index ((gpointer)layers),
+                                 (GDestroyNotify)g_hash_table_unref);
+
+  return (GHashTable *)index;
 }
 
 const SafeguardNode *
-safeguard_review_step_get (const GPtrArray *changes, const char *id, const char *key)
+safeguard_review_step_get (GHashTable *changes, const char *id, const char *key)
 {
-  const SafeguardNode *value = NULL;
+  const GArray *settings = g_hash_table_lookup (changes, id);
 
-  for (guint i = 0; value == NULL && i < changes->len; i++)
-    value = safeguard_node_get (safeguard_node_get (changes->pdata[i], id), key);
+  for (guint i = 0; settings != NULL && i < settings->len; i++)
+    {
+      const Setting *setting = &g_array_index (settings, Setting, i);
 
-  return value != NULL ? value : safeguard_node_get (g_hash_table_lookup (get_index (), id), key);
+      if (setting->start[0] == key[0] && setting->start[1] == key[1]
+          && strcmp (setting->value->key, key) == 0)
+        return setting->value;
+    }
+
+  return NULL;
 }
 
 const char *
-safeguard_review_step_say (const GPtrArray *changes, const char *id, const char *key)
+safeguard_review_step_say (GHashTable *changes, const char *id, const char *key)
 {
   return safeguard_node_as_text (safeguard_review_step_get (changes, id, key), NULL);
 }
 
 gboolean
-safeguard_review_step_is (const GPtrArray *changes, const char *id, const char *key)
+safeguard_review_step_is (GHashTable *changes, const char *id, const char *key)
 {
   gboolean value = FALSE;
 
@@ -74,7 +107,7 @@ safeguard_review_step_is (const GPtrArray *changes, const char *id, const char *
 }
 
 char *
-safeguard_review_step_fill (const GPtrArray *changes,
+safeguard_review_step_fill (GHashTable *changes,
                             const char *id,
                             const char *key,
                             const char *const *values)

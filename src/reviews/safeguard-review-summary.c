@@ -68,8 +68,7 @@ identify_stage_step (SafeguardProceedingRuling *self, SafeguardSummaryParts *out
 static void
 advise_hold (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
 {
-  g_autoptr (GPtrArray) changes
-      = safeguard_review_steps_list_changes (SAFEGUARD_RULING (self)->layers);
+  GHashTable *changes = safeguard_review_steps_peek (SAFEGUARD_RULING (self)->layers);
 
   for (guint i = out->steps->len; i-- > 0;)
     {

@@ -195,8 +195,8 @@ compare_step (const SafeguardReviews *const sides[2], const char *id, SafeguardD
   g_autoptr (GListModel) second = cite_step (sides[1]->layers, id);
   GListModel *const citations[2] = {first, second};
   SafeguardComparedRule rule = {"reviews", rule_id, SAFEGUARD_ASPECT_ACT, name};
-  g_autoptr (GPtrArray) before = safeguard_review_steps_list_changes (sides[0]->layers);
-  g_autoptr (GPtrArray) after = safeguard_review_steps_list_changes (sides[1]->layers);
+  GHashTable *before = safeguard_review_steps_peek (sides[0]->layers);
+  GHashTable *after = safeguard_review_steps_peek (sides[1]->layers);
   gboolean was_added = safeguard_review_step_get (before, id, "after") != NULL;
   gboolean is_added = safeguard_review_step_get (after, id, "after") != NULL;
 

@@ -28,7 +28,7 @@ struct _SafeguardFinding
   GObject parent_instance;
 
   const SafeguardFindingEntry *entry;
-  char *message;
+  char *message;    /* NULL until it is read */
   char **arguments; /* names and texts by turns, in one block */
   char **facts;
   char *event; /* the id of the event that it is about; or NULL */
@@ -109,8 +109,6 @@ safeguard_finding_new (const char *code, GListModel *citations, const char *cons
   self->arguments = safeguard_template_arguments (first, args);
   va_end (args);
   self->entry = lookup (code);
-  self->message
-      = safeguard_template_fill (self->entry->template_text, (const char *const *)self->arguments);
   self->facts = g_strdupv ((char **)(facts != NULL ? facts : no_facts));
   self->citations = citations != NULL ? g_object_ref (citations)
                                       : safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
@@ -129,8 +127,9 @@ safeguard_finding_about (const char *event, SafeguardFinding *self)
 void
 safeguard_finding_make_provisional (SafeguardFinding *self)
 {
-  g_autofree char *message = g_steal_pointer (&self->message);
+  g_autofree char *message = g_strdup (safeguard_finding_get_message (self));
 
+  g_free (self->message);
   self->message = safeguard_phrase_fill ("note-not-confirmed", "message", message, (char *)NULL);
   self->is_provisional = TRUE;
 }
@@ -193,7 +192,17 @@ safeguard_finding_get_message (SafeguardFinding *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_FINDING (self), NULL);
 
-  return self->message;
+  /* Threads that ask at once each make the message, and the first one is kept. */
+  if (self->arguments != NULL && g_atomic_pointer_get (&self->message) == NULL)
+    {
+      char *message = safeguard_template_fill (self->entry->template_text,
+                                               (const char *const *)self->arguments);
+
+      if (!g_atomic_pointer_compare_and_exchange (&self->message, NULL, message))
+        g_free (message);
+    }
+
+  return g_atomic_pointer_get (&self->message);
 }
 
 /**
@@ -316,7 +325,7 @@ safeguard_finding_write (gpointer finding, SafeguardJson *builder)
   safeguard_json_add_text (builder, "code", self->entry->code);
   safeguard_json_add_nick (builder, "severity", SAFEGUARD_TYPE_FINDING_SEVERITY,
                            (int)safeguard_finding_get_severity (self));
-  safeguard_json_add_text (builder, "message", self->message);
+  safeguard_json_add_text (builder, "message", safeguard_finding_get_message (self));
   if (self->event != NULL)
     write_event (self, builder);
   safeguard_json_set_name (builder, "args");

@@ -143,10 +143,10 @@ add_steps (const SafeguardScreenSubject *subject,
            SafeguardSummaryParts *out)
 {
   const GPtrArray *steps = screen->steps;
-  g_autoptr (SafeguardWhomToRing) ring = safeguard_whom_to_ring (
-      subject->layers,
-      subject->timescales != NULL ? safeguard_timescales_peek_calendar (subject->timescales) : NULL,
-      subject->at);
+  SafeguardCalendar *calendar = subject->timescales != NULL
+                                    ? safeguard_timescales_peek_calendar (subject->timescales)
+                                    : NULL;
+  g_autoptr (SafeguardWhomToRing) ring = NULL;
 
   for (guint i = 0; i < steps->len; i++)
     {
@@ -155,6 +155,8 @@ add_steps (const SafeguardScreenSubject *subject,
 
       if (step->fits != NULL && !is_any_met (subject, step->fits))
         continue;
+      if (step->contacts && ring == NULL)
+        ring = safeguard_whom_to_ring (subject->layers, calendar, subject->at);
       if (step->said->kind == SAFEGUARD_NODE_SCALAR)
         subject->add_rule (subject->ruling, step->said->text, out);
       else if (step->clock != NULL)

@@ -46,7 +46,10 @@ safeguard_level_ruling_finalize (GObject *object)
 static char *
 level_answer (gint32 rank, gconstpointer rules)
 {
-  return g_strdup_printf ("%d", safeguard_rank_to_level (rank));
+  int level = safeguard_rank_to_level (rank);
+
+  return level >= 0 && level <= 9 ? g_strnfill (1, (char)('0' + level))
+                                  : g_strdup_printf ("%d", level);
 }
 
 SafeguardExplained

@@ -2,6 +2,7 @@
 #include "safeguard-step-wording-private.h"
 
 #include "safeguard-bundled-images-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-packs.h"
 
 #define DEFAULTS "/org/safeguard/defaults/record-steps.yaml"
@@ -57,12 +58,57 @@ get_changes (const SafeguardLayers *layers, guint layer)
 }
 
 static const char *
-find_text (const SafeguardNode *kinds, const char *kind, const char *step, const char *key)
+find_text (const SafeguardNode *step, const char *key)
 {
-  const char *text
-      = safeguard_node_say (safeguard_node_get (safeguard_node_get (kinds, kind), step), key);
+  const char *text = safeguard_node_say (step, key);
 
   return text != NULL && *text != '\0' ? text : NULL;
+}
+
+/* The layers' changes, highest first. Most areas have none. */
+static const GPtrArray *
+peek_changes (const SafeguardLayers *layers)
+{
+  const GPtrArray *kept = safeguard_layers_keep (layers, SAFEGUARD_KEPT_STEP_CHANGES, NULL, NULL);
+
+  if (kept != NULL)
+    return kept;
+
+  GPtrArray *changes = g_ptr_array_new ();
+
+  for (guint i = safeguard_layers_get_n_packs (layers); i-- > 0;)
+    if (get_changes (layers, i) != NULL)
+      g_ptr_array_add (changes, (gpointer)get_changes (layers, i));
+
+  return safeguard_layers_keep (layers, SAFEGUARD_KEPT_STEP_CHANGES, changes,
+                                (GDestroyNotify)g_ptr_array_unref);
+}
+
+/* From a kind to a table of its default steps, by id. */
+static gpointer
+index_defaults (gpointer unused)
+{
+  GHashTable *kinds = g_hash_table_new (g_str_hash, g_str_equal);
+
+  SAFEGUARD_NODE_FOREACH (kind, get_defaults ())
+    {
+      GHashTable *steps = g_hash_table_new (safeguard_id_hash, g_str_equal);
+
+      SAFEGUARD_NODE_FOREACH (step, kind)
+        g_hash_table_insert (steps, (gpointer)step->key, (gpointer)step);
+      g_hash_table_insert (kinds, (gpointer)kind->key, steps);
+    }
+
+  return kinds;
+}
+
+static const SafeguardNode *
+find_default (const char *kind, const char *step)
+{
+  static GOnce once = G_ONCE_INIT;
+  GHashTable *steps = g_hash_table_lookup (g_once (&once, index_defaults, NULL), kind);
+
+  return steps != NULL ? g_hash_table_lookup (steps, step) : NULL;
 }
 
 const char *
@@ -71,12 +117,14 @@ safeguard_step_wording_peek (const SafeguardLayers *layers,
                              const char *step,
                              const char *key)
 {
+  const GPtrArray *changes = peek_changes (layers);
   const char *found = NULL;
 
-  for (guint i = safeguard_layers_get_n_packs (layers); found == NULL && i > 0; i--)
-    found = find_text (get_changes (layers, i - 1), kind, step, key);
+  for (guint i = 0; found == NULL && i < changes->len; i++)
+    found
+        = find_text (safeguard_node_get (safeguard_node_get (changes->pdata[i], kind), step), key);
 
-  return found != NULL ? found : find_text (get_defaults (), kind, step, key);
+  return found != NULL ? found : find_text (find_default (kind, step), key);
 }
 
 char *
@@ -88,12 +136,12 @@ safeguard_step_wording_fill (const SafeguardLayers *layers,
 {
   const char *found = safeguard_step_wording_peek (layers, kind, step, key);
 
-  if (found == NULL)
-    return NULL;
+  if (found == NULL || values == NULL)
+    return g_strdup (found);
 
   GString *text = g_string_new (found);
 
-  for (; values != NULL && values[0] != NULL && values[1] != NULL; values += 2)
+  for (; values[0] != NULL && values[1] != NULL; values += 2)
     g_string_replace (text, values[0], values[1], 0);
 
   return g_string_free (text, FALSE);

@@ -419,6 +419,9 @@ add_stages (const SafeguardDisputeLog *log, SafeguardPlan *plan)
 static SafeguardEvent *
 find_renewal (const SafeguardDisputeLog *log)
 {
+  if (log->reopened_by == log->raised_again_by)
+    return log->reopened_by;
+
   const SafeguardLadder *route = safeguard_dispute_ruling_find_elsewhere (get_ruling (log));
 
   return route != NULL && route->to_officer ? log->reopened_by : log->raised_again_by;

@@ -548,7 +548,7 @@ safeguard_incident_fill_plan (SafeguardPlan *plan)
 {
   SafeguardResult *result = plan->result;
   g_autoptr (SafeguardRapidReview) rapid = safeguard_rapid_review_new (result);
-  g_autoptr (GPtrArray) changes = safeguard_review_steps_list_changes (rapid->reviews->layers);
+  GHashTable *changes = safeguard_review_steps_peek (rapid->reviews->layers);
   g_autoptr (GHashTable) places = g_hash_table_new_full (NULL, NULL, g_object_unref, NULL);
   SafeguardIncidentPlan self = {plan,
                                 result,

@@ -17,7 +17,7 @@ typedef struct
   SafeguardItemState phase; /* of the rapid review */
   gboolean is_closed;
   gboolean is_past_first_steps; /* the rapid review was sent, or the review has moved on */
-  const GPtrArray *changes;     /* that the packs make to the steps */
+  GHashTable *changes;          /* that the packs make to the steps */
   GHashTable *places;           /* from each step's item to its stage and order, as one number */
   int rapid_stage;
 } SafeguardIncidentPlan;
