@@ -35,24 +35,21 @@ function readWhen(text) {
   return text.includes('T') ? new Date(text) : text;
 }
 
-const COLUMNS_START = '{"safeguard-answer":1,"value":{"';
-// Quotation marks are escaped inside a string, so a search for a column's name never matches there.
+// Quotation marks are escaped inside a string, so a search for a member's name never matches there.
+const COLUMNS_START = '"value":{"';
+const COLUMNS_END = /\]\},"\w/;
 const NEXT_COLUMN = /\],"\w+":\[/g;
 
 /** A shallow list, with a column for each attribute. Each is parsed from the text when it is first read. */
 class Columns {
   #text;
-  #parsed;
+  /** @type {Map<string, unknown[]>} */
+  #parsed = new Map();
 
-  /**
-   * @param {Record<string, unknown[]>} parsed
-   * @param {string} text
-   */
-  constructor(parsed, text = '') {
+  /** @param {string} text the members of the list's object */
+  constructor(text) {
     this.#text = text;
-    this.#parsed = new Map(Object.entries(parsed));
-    const first = Object.keys(parsed)[0] ?? text.slice(COLUMNS_START.length, text.indexOf('":['));
-    this.length = this.get(first).length;
+    this.length = this.get(text.slice(1, text.indexOf('"', 1))).length;
   }
 
   /** @param {string} name */
@@ -72,20 +69,24 @@ class Columns {
     if (start < 0)
       return [];
     NEXT_COLUMN.lastIndex = start;
-    const end = NEXT_COLUMN.exec(this.#text)?.index ?? this.#text.length - ']}}'.length;
+    const end = NEXT_COLUMN.exec(this.#text)?.index ?? this.#text.length;
     return parse(this.#text.slice(start + opening.length - 1, end + 1));
   }
 }
 
 /**
- * Reads an answer whose value is a shallow list. If it has any other member, all of it is parsed.
+ * Reads an answer whose value is a shallow list.
  * @param {string} text
  */
 function readColumns(text) {
-  if (text.startsWith(COLUMNS_START) && text.endsWith(']}}'))
-    return {value: new Columns({}, text)};
-  const answer = parse(text);
-  return {...answer, value: new Columns(answer.value ?? {})};
+  const found = text.indexOf(COLUMNS_START);
+  if (found < 0) // an error or an empty list
+    return {...parse(text), value: []};
+  const start = found + COLUMNS_START.length - 1;
+  const end = text.search(COLUMNS_END) + 1;
+  const answer = parse(text.slice(0, start) + text.slice(end));
+  answer.value = new Columns(text.slice(start, end));
+  return answer;
 }
 
 /**

@@ -34,10 +34,12 @@ test('a result does not change with its record', async () => {
 
 test('text that looks like a column stays text, whether or not the result is kept', async () => {
   const record = await incident();
-  const what = '"],"state":["done"]}} é \\';
+  const what = '"],"state":["done"]},"kept" é \\';
   record.add('action-agreed', {action: 'A1', what, owner: 'police', due: '2026-12-31'});
   const results = Array.from({length: 12}, () => record.evaluate());
   assert.ok(results[11].checklist.some(item => item.toDoLabel.includes(what)));
+  assert.deepEqual(results[11].checklist.map(item => [item.id, item.state]),
+    JSON.parse(results[11].toBriefJson()).checklist.map(item => [item.id, item.state]));
   assert.equal(JSON.stringify(results[11].checklist), JSON.stringify(results[0].checklist));
 });
 

@@ -128,7 +128,7 @@ class AreaTest(unittest.TestCase):
 
     def test_text_that_looks_like_a_column_stays_text(self):
         record = incident()
-        what = '"],"state":["done"]}} é \\'
+        what = '"],"state":["done"]},"kept" é \\'
         record.add('action-agreed', action='A1', what=what, owner='police', due='2026-12-31')
         items = record.evaluate().checklist
         self.assertTrue(any(what in item.to_do_label for item in items))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import datetime
 import functools
 import json
+import re
 import zoneinfo
 from typing import Any, Callable, ClassVar, Dict, Generic, List, NoReturn, Optional, Tuple, Type, TypeVar, Union
 from typing import TYPE_CHECKING, cast
@@ -21,7 +22,9 @@ Fetch = Callable[..., Any]
 # Takes the JSON value, and the object and name that it belongs to.
 Convert = Callable[[Any, 'Value', str], Any]
 _TYPES: Dict[str, Type[Value]] = {}
-_COLUMNS_START = '{"safeguard-answer":1,"value":{"'
+# Quotation marks are escaped inside a string, so a search for a member's name never matches there.
+_COLUMNS_START = '"value":{"'
+_COLUMNS_END = re.compile(r'\]\},"\w')
 _decode = json.JSONDecoder().raw_decode
 _UNREAD = object()
 
@@ -31,25 +34,26 @@ class Columns(Dict[str, List[Any]]):
 
     __slots__ = ('_text', 'n_rows')
 
-    def __init__(self, decoded: Dict[str, List[Any]], text: str = '') -> None:
-        super().__init__(decoded)
+    def __init__(self, text: str) -> None:
         self._text = text
-        self.n_rows = len(next(iter(decoded.values()), ()))
+        self.n_rows: int = len(self[_decode(text)[0]])
 
     def __missing__(self, name: str) -> List[Any]:
-        # This cannot match inside a string, where quotation marks are escaped.
         start = self._text.find(f'"{name}":[')
         column = [_UNREAD] * self.n_rows if start < 0 else _decode(self._text, start + len(name) + len('"":'))[0]
         return self.setdefault(name, column)
 
 
 def read_columns(text: str) -> Dict[str, Any]:
-    """Reads an answer whose value is a shallow list. If it has any other member, all of it is decoded."""
-    if text.startswith(_COLUMNS_START) and text.endswith(']}}'):
-        name, end = _decode(text, len(_COLUMNS_START) - 1)
-        return {'value': Columns({name: _decode(text, end + 1)[0]}, text)}
-    answer = json.loads(text)
-    return {**answer, 'value': Columns(answer.get('value', {}))}
+    """Reads an answer whose value is a shallow list."""
+    start = text.find(_COLUMNS_START)
+    end = _COLUMNS_END.search(text, start) if start >= 0 else None
+    if end is None:  # an error or an empty list
+        return {**json.loads(text), 'value': []}
+    start += len(_COLUMNS_START) - 1
+    answer: Dict[str, Any] = _decode(text[:start] + text[end.start() + 1:])[0]
+    answer['value'] = Columns(text[start:end.start() + 1])
+    return answer
 
 
 class Id(str):
