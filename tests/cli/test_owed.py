@@ -59,12 +59,12 @@ AGES = (
 # What began, and when: the day by which it ends, or something is done.
 BEGAN = (
     ('in-police-protection', {'taken-into-police-protection': '2026-12-24T02:00'}, '2026-12-27',
-     'Sun 27 Dec 2026 02:00'),
+     'by Sun 27 Dec 2026 02:00'),
     ('goes-missing', {'goes-missing': '2026-12-22', 'child-found-or-returned': '2026-12-23T20:00'}, '2026-12-26',
-     'Sat 26 Dec 2026 20:00'),
-    ('in-police-protection', {'taken-into-police-protection': '2026-12-23'}, '2026-12-26', 'Sat 26 Dec 2026 00:00'),
-    ('goes-missing', {'child-found-or-returned': '2026-12-23'}, '2026-12-26', 'Sat 26 Dec 2026 00:00'),
-    ('fgm-found', {'fgm-found': '2026-12-23'}, '2026-12-24', 'Thu 24 Dec 2026'),
+     'by Sat 26 Dec 2026 20:00'),
+    ('in-police-protection', {'taken-into-police-protection': '2026-12-23'}, '2026-12-26', 'by Sat 26 Dec 2026 00:00'),
+    ('goes-missing', {'child-found-or-returned': '2026-12-23'}, '2026-12-26', 'by Sat 26 Dec 2026 00:00'),
+    ('fgm-found', {'fgm-found': '2026-12-23'}, '2026-12-24', 'today, which is the due date'),
 )
 # What people call it, and the first line of the answer for 23 December 2026, 10 o'clock.
 ASKED = (
@@ -127,7 +127,7 @@ class Owed(CommandTest):
         for fact, events, due, by in BEGAN:
             with self.subTest(fact=fact):
                 steps = self.assess({fact}, events=events)['summary']['steps']
-                self.assertIn((due, f'by {by}'), [(step['due'], step['by']) for step in steps])
+                self.assertIn((due, by), [(step['due'], step['by']) for step in steps])
 
     def test_a_disabled_child_is_assessed_beside_a_sign(self):
         steps = self.assess({'disabled', 'young-carer', 'abuse'})['summary']['steps']
