@@ -99,6 +99,7 @@ task('other events and single timescales', () => pages, async ({open, check}) =>
   await page.getByLabel('Which event?').selectOption({label: 'The child was found or returned'});
   await send(page, '23/12/2026');
   assert.ok((await dates(page)).includes('Saturday 26 December 2026 at 00:00'));
+  await page.getByText('See or change every entry').click();
   await page.getByRole('button', {name: /^Change.*found or returned/}).click();
   await page.getByLabel('Why are you changing this?').fill('The time is now known');
   await send(page, '23/12/2026 22:00', 'Save the correction');
@@ -149,6 +150,7 @@ test('a correction that makes a step too early is queried, and can be kept', asy
   const page = await afterReferral();
   await press(page, 'Record as done: Decision on a referral');
   await send(page, '22/12/2026', 'Add to the record');
+  await page.getByText('See or change every entry').click();
   await page.getByRole('button', {name: /^Change.*Referral received/}).click();
   await page.getByLabel('Why are you changing this?').fill('Wrong date');
   await send(page, '23/12/2026', 'Save the correction');

@@ -20,7 +20,7 @@ export const FACT = 'fact:';
 export const AGAIN = 'happened-again';
 export const SUGGESTION = 'suggestion:';
 export const TOPIC = 'topic:';
-export const TOPIC_LISTS = ['topics', 'adults', 'history'];
+const TOPIC_LISTS = ['topics', 'adults', 'history'];
 
 /** @param {string | string[] | undefined} value */
 export const listOf = value => Array.isArray(value) ? value : [];

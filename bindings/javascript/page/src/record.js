@@ -56,7 +56,7 @@ export function asText(title, rows, ruling, tools, contacts = []) {
     ({isFirst: row.name === 'level' && ruling.form?.level.first, line: `${row.name[0].toUpperCase()}${row.name.slice(1)}: ${row.text}`}));
   const caveat = [tools.old(), summary.caveat].filter(Boolean).join(' ');
   const bullet = (/** @type {string} */ notice) => `- ${notice}`;
-  const when = summary.danger ? 'Now' : urgency(summary, ruling.clocks).words;
+  const when = summary.danger ? 'Now' : urgency(summary, ruling.clocks, ruling.checklist).words;
   return [
     `${title}, ${dayInWords(tools.now())}`,
     '',

@@ -398,9 +398,9 @@ function show(screen, tools, answers, earlier) {
  * @returns {import('../types').ScreenType}
  */
 export function withRecord(screen) {
-  const {title, kind, subject, accepts, upgrade} = screen;
+  const {title, kind, subject, upgrade} = screen;
   return {
-    title, kind, subject, accepts, upgrade,
+    title, kind, subject, upgrade,
     recordName: screen.name,
     isSaved: upgrade !== undefined,
     make: (tools, answers, earlier) => show(screen, tools, answers, earlier),

@@ -206,7 +206,7 @@ export interface Sections {
 }
 
 /** What is particular to the screen for one kind of record. */
-export interface RecordScreen extends Pick<ScreenType, 'subject' | 'accepts' | 'upgrade'> {
+export interface RecordScreen extends Pick<ScreenType, 'subject' | 'upgrade'> {
   title: string;
   /** Replaces the title once there is a record. */
   recordTitle?: string;
