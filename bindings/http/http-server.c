@@ -4,6 +4,11 @@
  * A few threads serve all the connections and answer small requests themselves, which keeps the
  * processor's caches warm. Anything that could be slow goes to a worker, so that it blocks nobody.
  */
+/* Without this, glibc resets a handler after one signal, and a second would end the program. */
+#ifndef _DEFAULT_SOURCE
+#define _DEFAULT_SOURCE
+#endif
+
 #include "http-server.h"
 
 #include <gio/gnetworking.h>
