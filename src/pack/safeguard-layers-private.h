@@ -148,7 +148,8 @@ const GPtrArray *safeguard_layers_get_ended (const SafeguardLayers *self);
 /* Replaces expired timescales and duties with current ones, and marks expired contacts with their
  * date. It does nothing if no pack has expired. Call it once, before the layers are compiled. */
 void safeguard_layers_lapse (SafeguardLayers *self);
-/* Its last step, which marks the layers as expired and gives them their own digest. */
+/* The last step of safeguard_layers_lapse(). Marks the layers as expired and gives them their own
+ * digest. */
 void safeguard_layers_seal_lapsed (SafeguardLayers *self);
 /* The last date of the area's own edition if it has expired, and otherwise 0. */
 SafeguardDayNumber safeguard_layers_get_lapsed (const SafeguardLayers *self);

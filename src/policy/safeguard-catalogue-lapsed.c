@@ -253,8 +253,8 @@ is_valid_without_overlays (SafeguardCatalogue *self, const char *area, Safeguard
   return policy != NULL;
 }
 
-/* Uses the last edition. Its author could not know today's national rules, so if it conflicts with
- * them, they are used alone. An error in an overlay is still reported. */
+/* Uses the last edition. Its author could not know the current national rules, so if it cannot be
+ * compiled with them, they are used alone. An error in an overlay is still reported. */
 static SafeguardPolicy *
 get_ended (SafeguardCatalogue *self,
            const char *area,

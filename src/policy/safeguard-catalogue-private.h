@@ -96,7 +96,7 @@ char *safeguard_catalogue_make_key (const char *area,
                                     SafeguardDayNumber day,
                                     const char *variant,
                                     gboolean with_model);
-/* Adds one to the cache, if there is space. */
+/* Adds a policy to the cache. A full cache is emptied first. */
 void safeguard_catalogue_keep (SafeguardCatalogue *self, const char *key, SafeguardPolicy *policy);
 /* The last check's cached issues, if it had the same layers and date. Returns a new reference, or
  * NULL. */

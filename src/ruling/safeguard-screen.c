@@ -174,7 +174,7 @@ add_steps (const SafeguardScreenSubject *subject,
 
 #define RECENT_DAYS 3
 
-/* This is not known if no time was given. */
+/* Whether the clock started in the last few days. If @at has no date, assume that it did. */
 static gboolean
 is_recent (const SafeguardClock *clock, const SafeguardMoment *at)
 {
