@@ -3,6 +3,7 @@
 
 #include "safeguard-cli-note-private.h"
 #include "safeguard-cli-output-private.h"
+#include "safeguard-cli-record-private.h"
 #include "safeguard-cli-stored-private.h"
 #include "safeguard-cli-year-private.h"
 #include "safeguard-cli-deadline-private.h"
@@ -243,6 +244,9 @@ add_to_json (JsonObject *answer, GError **error)
 static const char *
 find_misuse (SafeguardCommand *command)
 {
+  if (safeguard_cli_wants_events ())
+    return "--events cannot be used with --checklist, --tables, --table or --csv\nRun the command "
+           "with --events separately.";
   if (options.csv && command->json)
     return "--csv and --json cannot be used together\nRemove one of them.";
   if (options.csv && (options.tables || options.checklist == (options.table != NULL)))

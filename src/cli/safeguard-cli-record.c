@@ -7,6 +7,7 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-output-private.h"
+#include "safeguard-cli-record-private.h"
 #include "safeguard-cli-record-tables-private.h"
 #include "safeguard-output-private.h"
 
@@ -22,6 +23,12 @@ static struct
 } options;
 
 /* --- show */
+
+gboolean
+safeguard_cli_wants_events (void)
+{
+  return options.events;
+}
 
 static void
 print_result (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)

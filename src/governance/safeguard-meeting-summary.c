@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The summary of a meeting: whether it was quorate, who was missing, and whose quorum that is. */
-#include "safeguard-meeting-private.h"
+#include "safeguard-meeting-summary-private.h"
 
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-actors-partners-private.h"
@@ -174,6 +174,14 @@ say_attendance (SafeguardMeetingRuling *self)
   return g_string_free (reasons, FALSE);
 }
 
+#define LACKS_TIME "safeguard-lacks-time"
+
+void
+safeguard_meeting_ruling_note_missing_time (SafeguardMeetingRuling *self)
+{
+  g_object_set_data (G_OBJECT (self), LACKS_TIME, GINT_TO_POINTER (TRUE));
+}
+
 static void
 set_headline (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
 {
@@ -186,11 +194,15 @@ set_headline (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
                               : safeguard_moment_to_text (&self->at);
   g_autofree char *who = say_attendance (self);
   g_autofree char *sentence = safeguard_summary_make_sentence (who);
+  gboolean is_in_doubt = self->answer.answer != SAFEGUARD_QUORATE_YES
+                         && g_object_get_data (G_OBJECT (self), LACKS_TIME) != NULL;
+  const char *verb = is_in_doubt ? "may not have had a quorum" : verbs[self->answer.answer];
 
-  out->brief = safeguard_summary_shorten (out->headline);
+  out->brief = is_in_doubt ? g_strdup ("May not have had a quorum")
+                           : safeguard_summary_shorten (out->headline);
   g_free (out->headline);
-  out->headline = g_strdup_printf ("%s %s on %s%s%s.", name, verbs[self->answer.answer], when,
-                                   *who != '\0' ? ". " : "", sentence);
+  out->headline
+      = g_strdup_printf ("%s %s on %s%s%s.", name, verb, when, *who != '\0' ? ". " : "", sentence);
 }
 
 static const char *

@@ -14,6 +14,8 @@
 
 /* What the packs call the first day of the area's own edition. */
 #define IN_FORCE "arrangements-in-force"
+/* Two entries for a yearly duty that are this close are about the same piece of work. */
+#define MAX_DAYS_BETWEEN_REPEATS 31
 
 /**
  * SafeguardDutiesRuling:
@@ -344,8 +346,25 @@ is_one_of (SafeguardEvent *event, char **types)
   return g_strv_contains ((const char *const *)types, safeguard_event_get_event_type (event));
 }
 
+static gboolean
+repeats_yearly_duty (SafeguardTimescales *timescales, SafeguardEvent *event, SafeguardEvent *first)
+{
+  if (safeguard_event_peek_moment (event)->day
+      > safeguard_event_peek_moment (first)->day + MAX_DAYS_BETWEEN_REPEATS)
+    return FALSE;
+  for (guint i = 0; i < safeguard_timescales_get_n (timescales); i++)
+    {
+      const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
+
+      if (rule->repeats.kind == SAFEGUARD_REPEATS_YEARLY && is_one_of (event, rule->met_by))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 /* Of several events of a kind, such as trainings, each brings its own: what was done is for the
- * first that still lacked it. */
+ * first that still lacked it. A yearly report that is recorded twice is sent only once. */
 static void
 start_for_each (SafeguardDutiesRuling *ruling,
                 SafeguardTimescales *timescales,
@@ -355,7 +374,7 @@ start_for_each (SafeguardDutiesRuling *ruling,
   const SafeguardMoment *at = &SAFEGUARD_RULING (ruling)->at;
   g_autofree guint *order = safeguard_record_order (record);
   guint n = safeguard_record_get_n_events (record);
-  g_autofree gboolean *taken = g_new0 (gboolean, (gsize)n + 1);
+  g_autofree SafeguardEvent **taken_by = g_new0 (SafeguardEvent *, (gsize)n + 1);
 
   for (guint i = 0; i < n; i++)
     {
@@ -378,9 +397,11 @@ start_for_each (SafeguardDutiesRuling *ruling,
         {
           SafeguardEvent *later = safeguard_record_peek_event (record, order[j]);
 
-          if (taken[j] || !is_one_of (later, rule->met_by))
+          if (!is_one_of (later, rule->met_by)
+              || (taken_by[j] != NULL && !repeats_yearly_duty (timescales, event, taken_by[j])))
             continue;
-          taken[j] = TRUE;
+          if (taken_by[j] == NULL)
+            taken_by[j] = event;
           safeguard_record_append (SAFEGUARD_RECORD (own), later, NULL);
           break;
         }

@@ -74,6 +74,8 @@ class Checklist(CommandTest):
         self.assertIn('999', err)
 
     def test_mistakes(self):
+        for option in ('--checklist', '--tables', '--table=checklist', '--csv'):
+            self.assert_misused(['show', option, '--events', path('incident')], '--events')
         self.assert_misused(['review', '--csv', path('incident')], '--checklist')
         self.assert_misused(['review', '--table', 'nothing', path('incident')], '--table', 'checklist')
         self.assert_misused(['assess', '--checklist', 'bruise on baby'], 'stored record')

@@ -509,6 +509,57 @@ class Summaries(unittest.TestCase):
             history = History(Setting('stockport', date(2019, 10, 1)), kind, date(2020, 2, 7)).add('opened', fields)
             self.assertEqual(history.result.summary.headline.split()[0], verb)
 
+    def test_a_backdated_report_after_closure_gets_a_safety_notice(self):
+        def warns(history):
+            return any('3 Nov 2026' in notice for notice in history.result.summary.safety_notices)
+
+        start = make('concern').later(18).add('facts', {'at': '2026-11-02', 'neglect': 'no'})
+        referred = start.add(REFERRAL, {'at': '2026-11-04'})
+        for act, fields in (yes('neglect'), ('note', {'text': 'He is always hungry and dirty. He is neglected.'})):
+            report = act, {'at': '2026-11-03', **fields}
+            for day in ('2026-11-10', '2026-11-20'):
+                closure = 'case-closed', {'at': day}
+                history = referred.add(*closure).add(*report)
+                self.assertTrue(warns(history) and warns(history.later(30)), history.text)
+                self.assertTrue(warns(history.add(REFERRAL, {'at': '2026-11-01'})))
+                self.assertFalse(warns(history.add(REFERRAL, {})))
+                self.assertFalse(warns(history.add(DISCUSSION, {})))
+                self.assertFalse(warns(referred.add(*report).add(*closure)))
+
+    def test_a_repeated_import_is_named_as_it_was_entered(self):
+        imported = 'imported', {'stage': 'learning-and-actions'}
+        self.assertIn("'imported' on Wed 4 Nov 2026", make('incident', imported, imported, council='salford').text)
+
+    def test_a_yearly_report_that_is_recorded_twice_is_sent_once(self):
+        published, sent = ('annual-report-published', {}), ('annual-report-sent', {})
+        for council in ('rutland', 'cheshire-west-and-chester'):
+            once = make('partnership', 'opened', published, council=council)
+            for history, overdue in ((once.later(1).add(*published).add(*sent), 0),
+                                     (once.add(*sent).later(1).add(*published), 1),
+                                     (once.later(300).add(*published).add(*sent), 1)):
+                self.assertEqual([item.state for item in history.later(10).result.checklist
+                                  if item.subject == 'yearly-report-copies'].count('overdue'), overdue)
+
+    def test_the_contact_for_an_outcome_does_not_look_like_an_owner(self):
+        history = make('dispute', ('raised', {'kind': 'whether-to-notify', 'risk-not-known': 'yes'}), 'escalated')
+        self.assertRegex(history.result.summary.steps[1].contact, '^ask the ')
+
+    def test_a_missed_quorum_is_not_a_fact_if_it_depends_on_a_missing_time(self):
+        for council, body in (('rutland', 'executive'), ('cheshire-west-and-chester', 'quality-assurance')):
+            history = make('meeting', ('opened', {'body': body}), council=council)
+            for agency in ('health', 'police', 'local-authority'):
+                history = history.add('attended', {'person': agency, 'agency': agency})
+                headline = history.add('left', {'by': 'health'}).result.summary.headline
+                self.assertEqual('may not' in headline, agency == 'local-authority', headline)
+
+    def test_a_duty_that_is_done_for_this_quarter_shows_the_next(self):
+        history = make('partnership', 'opened', ('duty-done', {'duty': 'subgroup-reports'}), council='salford')
+        for days, state in ((0, 'later'), (100, 'due')):
+            result = history.later(days).result
+            item, = (item for item in result.checklist if item.id == 'subgroup-reports/2')
+            self.assertEqual((item.state, str(item.due)), (state, '2027-05-02'))
+            self.assertIn(item.id, [step.checklist_id for step in result.summary.steps])
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -4,6 +4,7 @@
 
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-imported-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-text-danger-private.h"
 
@@ -74,6 +75,28 @@ has_effect (SafeguardResult *result, const SafeguardRemark *remark, const Safegu
          && changes_timescale (result, remark, act->id);
 }
 
+/* An import is replayed as the act that begins its stage, but the user never entered that act. */
+static const char *
+name_as_entered (SafeguardResult *result, const SafeguardActRule *act, SafeguardDayNumber day)
+{
+  const GPtrArray *versions = safeguard_history_get_versions (result->context.history);
+
+  for (guint i = 0; i < versions->len; i++)
+    {
+      if (!safeguard_event_is_of_type (versions->pdata[i], SAFEGUARD_EVENT_IMPORTED))
+        continue;
+
+      SafeguardEvent *replayed = safeguard_history_find (
+          result->context.history, safeguard_event_get_id (versions->pdata[i]));
+
+      if (replayed != NULL && safeguard_event_is_of_type (replayed, act->id)
+          && safeguard_event_peek_moment (replayed)->day == day)
+        return SAFEGUARD_EVENT_IMPORTED;
+    }
+
+  return act->name;
+}
+
 /* (transfer full) */
 static char *
 explain (const char *name, const char *date, guint n, const char *because)
@@ -139,7 +162,8 @@ safeguard_unused_acts_summarise (SafeguardResult *result,
 
       g_autofree char *date = safeguard_day_number_to_text (last->when.day);
       const SafeguardActRule *act = safeguard_procedure_get_act (ruling->procedure, last->act);
-      g_autofree char *full = explain (act->name, date, n,
+      const char *name = name_as_entered (result, act, last->when.day);
+      g_autofree char *full = explain (name, date, n,
                                        act->role == SAFEGUARD_ACT_REOPENS && n == 1
                                            ? "the record was not closed at the time"
                                            : reasons[i].because);
@@ -149,7 +173,7 @@ safeguard_unused_acts_summarise (SafeguardResult *result,
           safeguard_summary_add_notice (parts, full);
           continue;
         }
-      g_string_append_printf (list, "%s'%s' on %s", total > 0 ? "; " : "", act->name, date);
+      g_string_append_printf (list, "%s'%s' on %s", total > 0 ? "; " : "", name, date);
       if (n > 1)
         g_string_append_printf (list, " and %u more", n - 1);
       g_string_append_printf (list, " (%s)",

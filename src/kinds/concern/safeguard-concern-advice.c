@@ -767,6 +767,23 @@ add_news_reviews (const Maker *self)
     }
 }
 
+/* It may be part of a past chronology, or something that nobody knew when the case was closed. */
+static void
+warn_of_backdated_report (const Maker *self, SafeguardEvent *closure)
+{
+  SafeguardDayNumber day = safeguard_rounds_find_backdated (self->rounds, closure);
+
+  if (day == 0 || self->plan->answer.danger
+      || (self->is_lead_open && self->advice->action >= SAFEGUARD_ACTION_REFER_TODAY))
+    return;
+
+  g_autofree char *date = safeguard_day_number_to_text (day);
+  g_autofree char *notice = safeguard_plan_word_step (self->plan, "backdated-report", "notice",
+                                                      (const char *[]){"{date}", date, NULL});
+
+  safeguard_summary_add_safety_notice (&self->plan->answer, notice);
+}
+
 /* The advice leads to the work on the case, so a checklist starts with it. */
 static void
 put_advice_first (const Maker *self)
@@ -811,7 +828,10 @@ safeguard_concern_advice_add_items (SafeguardPlan *plan)
   for (guint i = 0; i < history.periods->len; i++)
     add_period (&self, history.periods->pdata[i], lists->pdata[i]);
   if (closure != NULL)
-    add_news_reviews (&self);
+    {
+      add_news_reviews (&self);
+      warn_of_backdated_report (&self, closure);
+    }
   if (self.outlasts_closure && !plan->answer.danger)
     g_ptr_array_add (plan->answer.notices,
                      safeguard_plan_word_step (plan, "unanswered-report", "notice", NULL));

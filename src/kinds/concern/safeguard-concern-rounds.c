@@ -746,6 +746,49 @@ event_covers (const SafeguardRounds *self, SafeguardEvent *event, const News *ne
   return event == news->entry.event || covers (&entry, news);
 }
 
+/* The referral, decision or judgement that was entered last, or @closure if that came later. */
+static SafeguardEntry
+find_last_response (const SafeguardRounds *self, SafeguardEntry closure)
+{
+  const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
+  SafeguardEntry last = closure;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEntry entry = safeguard_episodes_find_entry (self->episodes, events->pdata[i]);
+      gboolean is_report
+          = GPOINTER_TO_UINT (g_hash_table_lookup (self->kinds, entry.event)) == NEWS_SERIOUS + 1;
+
+      if (entry.number > last.number
+          && (has_type (entry.event, SAFEGUARD_EVENT_REFERRAL)
+              || (has_type (entry.event, SAFEGUARD_EVENT_JUDGEMENT) && !is_report)
+              || g_hash_table_contains (self->decisions, entry.event)))
+        last = entry;
+    }
+
+  return last;
+}
+
+SafeguardDayNumber
+safeguard_rounds_find_backdated (const SafeguardRounds *self, SafeguardEvent *closure)
+{
+  SafeguardEntry end = safeguard_episodes_find_entry (self->episodes, closure);
+  SafeguardEntry response = find_last_response (self, end);
+
+  for (guint i = self->news->len; i-- > 0;)
+    {
+      const News *news = &g_array_index (self->news, News, i);
+
+      if (news->entry.number <= end.number || news->kind == NEWS_REFERRAL
+          || (response.number >= news->entry.number && covers (&response, news)))
+        continue;
+      if (covers (&end, news) || event_covers (self, self->taken_up, news))
+        return safeguard_entry_get_day (&news->entry);
+    }
+
+  return 0;
+}
+
 static void
 describe_open_round (const Search *self, SafeguardRound *round)
 {

@@ -306,6 +306,7 @@ word_outcome (const Advice *self)
   SafeguardItemParts parts = *peek (self->outcome);
   g_autofree char *action = NULL;
   g_autofree char *officer = NULL;
+  g_autofree char *contact = NULL;
 
   if (self->log->is_paused)
     {
@@ -322,7 +323,9 @@ word_outcome (const Advice *self)
         officer = safeguard_tell_designated_officer (
             SAFEGUARD_DISPUTE_RULING (self->ruling)->escalation->layers,
             &self->plan->result->context.at);
-      parts.contact = officer != NULL ? officer : self->log->goes_to;
+      /* A name alone would look like a second owner of the step. */
+      contact = g_strconcat ("ask ", self->log->goes_to, NULL);
+      parts.contact = officer != NULL ? officer : contact;
       parts.why = self->plan->answer.why;
     }
   else if (self->log->turn == SAFEGUARD_DISPUTE_TURN_ACCEPT

@@ -2,13 +2,13 @@
 /* Notices about the events of a meeting that have no effect. */
 #include "safeguard-kind-meeting-private.h"
 
-#include "safeguard-meeting-private.h"
+#include "safeguard-meeting-summary-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-unused-events-private.h"
 
-/* Whether it could have had a quorum if nobody had arrived late or left early. */
-static gboolean
-could_be_quorate (SafeguardMeeting *meeting)
+/* The answer if nobody had arrived late or left early. */
+static SafeguardQuorate
+find_best_answer (SafeguardMeeting *meeting)
 {
   g_autoptr (SafeguardRecord) unmoved
       = G_TYPE_INSTANCE_GET_CLASS (meeting, SAFEGUARD_TYPE_RECORD, SafeguardRecordClass)
@@ -18,7 +18,7 @@ could_be_quorate (SafeguardMeeting *meeting)
   safeguard_quorum_judge (SAFEGUARD_MEETING (unmoved), &meeting->moment, &best);
   safeguard_quorum_answer_clear (&best);
 
-  return meeting->body->quorum->table != NULL && best.answer != SAFEGUARD_QUORATE_NO;
+  return meeting->body->quorum->table != NULL ? best.answer : SAFEGUARD_QUORATE_NO;
 }
 
 static void
@@ -47,10 +47,19 @@ check_movements (SafeguardResult *result, const GPtrArray *events, SafeguardEven
       lacks_time |= safeguard_event_peek_moment (event)->day == start->day
                     && (!start->has_time || !safeguard_event_peek_moment (event)->has_time);
     }
-  if (lacks_time && ruling != NULL && could_be_quorate (ruling->meeting))
-    safeguard_result_take_warning (
-        result, g_strdup ("The quorum may be wrong, because a time is missing. Add the time when "
-                          "the meeting started, and when each person arrived or left."));
+  if (!lacks_time || ruling == NULL)
+    return;
+
+  SafeguardQuorate best = find_best_answer (ruling->meeting);
+
+  if (best == SAFEGUARD_QUORATE_NO
+      || (best == SAFEGUARD_QUORATE_CHAIR_DECIDES && best == ruling->answer.answer))
+    return;
+  if (best != SAFEGUARD_QUORATE_CHAIR_DECIDES)
+    safeguard_meeting_ruling_note_missing_time (ruling);
+  safeguard_result_take_warning (
+      result, g_strdup ("The quorum may be wrong, because a time is missing. Add the time when "
+                        "the meeting started, and when each person arrived or left."));
 }
 
 void

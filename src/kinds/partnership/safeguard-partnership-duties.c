@@ -6,6 +6,7 @@
 #include "safeguard-duties-ruling-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-processes-private.h"
+#include "safeguard-reckoning-private.h"
 #include "safeguard-record-private.h"
 #include "safeguard-worded-item-private.h"
 
@@ -102,8 +103,8 @@ safeguard_duties_evaluate (SafeguardResult *result,
   return TRUE;
 }
 
-/* Adds the rounds of a recurring duty that came before @current, and returns the id of that one. */
-static char *
+/* Adds the rounds of a recurring duty that came before @current, and returns its number. */
+static guint
 add_earlier_rounds (SafeguardPlan *plan, SafeguardClock *clock, const SafeguardItemParts *current)
 {
   const SafeguardTimescaleRule *rule = clock->rule;
@@ -133,7 +134,7 @@ add_earlier_rounds (SafeguardPlan *plan, SafeguardClock *clock, const SafeguardI
                                                       .citations = rule->citations});
     }
 
-  return g_strdup_printf ("%s/%u", rule->id, round);
+  return round;
 }
 
 /* The instruction for a duty that is already on the checklist. (transfer full) (nullable) */
@@ -153,6 +154,36 @@ word_repeat (SafeguardPlan *plan, SafeguardClock *clock)
   return NULL;
 }
 
+/* A duty that is done for this period is due again in the next, but cannot be done until then. */
+static void
+add_next_period (SafeguardPlan *plan, SafeguardClock *clock, SafeguardItemParts parts, guint round)
+{
+  SafeguardDue next = clock->dates.due;
+
+  if (clock->rule->repeats.kind != SAFEGUARD_REPEATS_TIMES_PER || parts.due == 0
+      || !safeguard_reckon_next (clock->rule,
+                                 safeguard_timescales_peek_calendar (clock->circumstances->set),
+                                 &clock->started, &next, NULL)
+      || next.day <= parts.due)
+    return;
+
+  g_autofree char *id = g_strdup_printf ("%s/%u", clock->rule->id, round);
+  g_autofree char *from = safeguard_day_number_to_text (parts.due + 1);
+  g_autofree char *due = safeguard_day_number_to_text (next.day);
+  g_autofree char *by
+      = g_strdup_printf ("between %s and %s%s", from, due, parts.suggested ? " (suggested)" : "");
+
+  parts.id = id;
+  parts.state = SAFEGUARD_ITEM_STATE_LATER;
+  parts.is_forecast = TRUE;
+  parts.done = 0;
+  parts.due = next.day;
+  parts.by = by;
+  safeguard_plan_add_worded (plan, SAFEGUARD_EVENT_DUTY_DONE,
+                             (const char *[]){"{duty}", safeguard_clock_get_name (clock), NULL},
+                             parts);
+}
+
 static void
 add_item (SafeguardPlan *plan, SafeguardClock *clock, GHashTable *ids)
 {
@@ -166,8 +197,9 @@ add_item (SafeguardPlan *plan, SafeguardClock *clock, GHashTable *ids)
   g_autofree char *due = parts.due != 0 ? safeguard_day_number_to_iso (parts.due) : NULL;
   gboolean recurs = rule->repeats.kind != SAFEGUARD_REPEATS_NEVER
                     || rule->start.kind == SAFEGUARD_START_NOT_STATED;
-  char *id = recurs && rule->met_by[0] != NULL ? add_earlier_rounds (plan, clock, &parts)
-                                               : safeguard_item_make_id (rule->id, due, NULL);
+  guint round = recurs && rule->met_by[0] != NULL ? add_earlier_rounds (plan, clock, &parts) : 0;
+  char *id = round != 0 ? g_strdup_printf ("%s/%u", rule->id, round)
+                        : safeguard_item_make_id (rule->id, due, NULL);
   g_autofree char *to_do = safeguard_plan_word_step (plan, rule->id, "do", NULL);
   g_autofree char *again = word_repeat (plan, clock);
   const char *values[] = {"{duty}", safeguard_clock_get_name (clock), NULL};
@@ -180,10 +212,13 @@ add_item (SafeguardPlan *plan, SafeguardClock *clock, GHashTable *ids)
       parts.subject = rule->id;
       parts.subject_field = "duty";
     }
-  if (g_hash_table_add (ids, id))
-    g_object_set_data (
-        G_OBJECT (safeguard_plan_add_worded (plan, SAFEGUARD_EVENT_DUTY_DONE, values, parts)),
-        IS_DUTY, GINT_TO_POINTER (TRUE));
+  if (!g_hash_table_add (ids, id))
+    return;
+  g_object_set_data (
+      G_OBJECT (safeguard_plan_add_worded (plan, SAFEGUARD_EVENT_DUTY_DONE, values, parts)),
+      IS_DUTY, GINT_TO_POINTER (TRUE));
+  if (round != 0 && parts.state == SAFEGUARD_ITEM_STATE_DONE)
+    add_next_period (plan, clock, parts, round + 1);
 }
 
 void

@@ -274,6 +274,10 @@ concern:
     notice: The child already has a protection plan. Ask the conference chair whether to bring the review conference forward.
   early-handover:
     notice: A written handover does not end the child protection plan. Record the new council's conference when it has been held.
+  backdated-report:
+    notice: >-
+      A report dated {date} was entered after the case was closed. Check today that children's social care has considered it.
+      Record their decision, or make a new referral.
   unanswered-report:
     notice: >-
       The case stays open, because the record does not show a response to a report of possible harm. If there was one, record

@@ -1,0 +1,7 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-meeting-private.h"
+
+/* Stops the summary from stating that the quorum was missed. Call it before the summary is made. */
+void safeguard_meeting_ruling_note_missing_time (SafeguardMeetingRuling *self);
