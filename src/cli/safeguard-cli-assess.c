@@ -16,7 +16,8 @@ static struct
 
 static const GOptionEntry option_entries[] = {
     {"as", 0, 0, G_OPTION_ARG_STRING, &options.reporter,
-     "your role: teacher, nurse, professional, police-officer, social-worker, parent or public",
+     "your role: teacher, childminder, nurse, professional, police-officer, social-worker, "
+     "parent or public",
      "ROLE"},
     {NULL},
 };

@@ -65,13 +65,6 @@ compare_order (gconstpointer a, gconstpointer b, gpointer layers)
   return get_order (layers, *(gpointer const *)a) - get_order (layers, *(gpointer const *)b);
 }
 
-gboolean
-safeguard_level_ruling_has_no_lead (SafeguardLevelRuling *self)
-{
-  return safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_PUBLIC
-         || g_strcmp0 (self->reporter, "childminder") == 0;
-}
-
 void
 safeguard_summary_advise_record (SafeguardSummaryParts *out,
                                  const SafeguardLayers *layers,

@@ -428,6 +428,13 @@ safeguard_level_ruling_get_audience (SafeguardLevelRuling *self)
              : safeguard_reporter_get_audience (reporter);
 }
 
+gboolean
+safeguard_level_ruling_has_no_lead (SafeguardLevelRuling *self)
+{
+  return safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_PUBLIC
+         || g_strcmp0 (find_reporter (self), "childminder") == 0;
+}
+
 SafeguardWhomToRing *
 safeguard_level_ruling_find_ring (SafeguardLevelRuling *self)
 {

@@ -158,6 +158,16 @@ class Changes(RecordTest):
         self.assert_misused(('new', 'concern', 'r.json', '--area', 'leeds', '-p', 'kent'), '--area')
         self.assertEqual(os.listdir(self.folder), [])
 
+    def test_two_names_for_one_area(self):
+        self.text('new', 'concern', 'r.json', '--area', 'hull', '-p', 'kingston-upon-hull')
+        self.assertIn('r.json', os.listdir(self.folder))
+
+    def test_a_role_that_the_packs_lack_is_accepted(self):
+        for verb in ('assess', 'incident'):
+            for role in ('childminder', 'dsl'):
+                case = self.file('c.json', '{"facts": {"reporter": "%s"}, "present": ["neglect"]}' % role)
+                self.assertEqual(self.run_command(verb, '-p', 'leeds', case)[0], 0, (verb, role))
+
     def test_a_correction_is_corrected_with_a_relative_date(self):
         self.new('concern', 'contact-received')
         for event, day in (('e1', '2026-01-05'), ('e2', 'today')):

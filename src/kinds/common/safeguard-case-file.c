@@ -59,11 +59,12 @@ safeguard_case_file_set_reporter (SafeguardCase *record, const char *role, GErro
       || safeguard_case_set_choice (record, SAFEGUARD_FACT_REPORTER,
                                     safeguard_reporter_understand (role), &failure))
     return TRUE;
-  /* Older packs do not have every role. */
-  if (SAFEGUARD_IS_CONCERN (record) && safeguard_reporter_is_known (role)
+  /* Older packs do not have every role. Only a concern's advice depends on the missing ones. */
+  if (safeguard_reporter_is_known (role)
       && !g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_CONTRADICTION))
     {
-      SAFEGUARD_CONCERN (record)->reporter = safeguard_reporter_understand (role);
+      if (SAFEGUARD_IS_CONCERN (record))
+        SAFEGUARD_CONCERN (record)->reporter = safeguard_reporter_understand (role);
       return TRUE;
     }
 
