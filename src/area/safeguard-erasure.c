@@ -152,9 +152,10 @@ is_chosen (const Erasing *self, const char *name)
   return g_str_equal (name, SAFEGUARD_FIELD_REASON);
 }
 
-/* A list keeps its length, so that each agency in it still has its own due date. */
+/* A list keeps its length, so that each agency in it still has its own due date. The id keeps
+ * them apart from the agencies of other events. */
 static void
-write_placeholders (const SafeguardNode *list, SafeguardJson *json)
+write_placeholders (const SafeguardNode *list, const char *id, SafeguardJson *json)
 {
   guint count = 0;
 
@@ -162,7 +163,7 @@ write_placeholders (const SafeguardNode *list, SafeguardJson *json)
   safeguard_json_begin_array (json);
   SAFEGUARD_NODE_FOREACH (item, list)
     {
-      g_autofree char *text = g_strdup_printf (PLACEHOLDER " %u", ++count);
+      g_autofree char *text = g_strdup_printf (PLACEHOLDER " %u in %s", ++count, id);
 
       safeguard_json_put_text (json, text);
     }
@@ -186,7 +187,7 @@ write_remainder (Erasing *self, SafeguardJson *json)
   safeguard_json_begin_object (json);
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (self->source, NULL))
     if (is_chosen (self, value->key) && value->kind == SAFEGUARD_NODE_LIST)
-      write_placeholders (value, json);
+      write_placeholders (value, safeguard_event_get_id (self->target), json);
     else if (is_chosen (self, value->key))
       safeguard_json_add_text (json, value->key, PLACEHOLDER);
     else if (self->only != NULL || g_strv_contains (kept, value->key))
@@ -318,6 +319,8 @@ check_only (const Erasing *self, GError **error)
         return reject_only (error, "the event has no text field with that name");
       if (g_str_equal (type, SAFEGUARD_EVENT_NOTE) && is_same_field (name->text, "text"))
         return reject_only (error, "a note's text cannot be erased without its suggestions");
+      if (g_str_equal (type, SAFEGUARD_EVENT_TRANSFERRED) && is_same_field (name->text, "overlays"))
+        return reject_only (error, "the rules need the previous council's overlays");
     }
 
   return TRUE;

@@ -89,6 +89,15 @@ set_item (SafeguardDiaryEntry *entry,
 static SafeguardDiaryEntry *
 make_ended (char *record, const SafeguardContext *context, const SafeguardItemParts *item)
 {
+  /* Once a period's duty is done, the clock's own entry is for the next period. */
+  SafeguardDiaryEntry *met
+      = item->clock != NULL && item->state == SAFEGUARD_ITEM_STATE_DONE
+                && item->clock->rule->repeats.kind == SAFEGUARD_REPEATS_TIMES_PER
+            ? safeguard_diary_entry_new_earlier (record, item->clock, 1)
+            : NULL;
+
+  if (met != NULL)
+    return met;
   if (item->clock != NULL && item->clock->dates.due.day != 0)
     return safeguard_diary_entry_new (record, item->clock, 1);
   if (item->due == 0 || item->suggested)

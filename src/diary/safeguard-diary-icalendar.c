@@ -210,35 +210,51 @@ static void
 add_cancelled_event (GString *calendar,
                      const SafeguardDiaryEntry *entry,
                      const char *uid,
+                     gboolean is_replaced,
                      gint64 stamp)
 {
   const SafeguardMoment *met = &entry->done;
   gboolean done = met->day != 0 && !safeguard_diary_entry_repeats (entry);
   g_autofree char *when = done ? safeguard_moment_to_text (met) : NULL;
   g_autofree char *what = make_summary (entry);
-  const char *state = entry->is_replaced ? "Replaced: " : done ? "Done: " : "No longer due: ";
+  const char *state = is_replaced ? "Replaced: " : done ? "Done: " : "No longer due: ";
   g_autofree char *summary = g_strconcat (state, what, NULL);
   g_autofree char *description
-      = entry->is_replaced ? g_strdup ("This is still due. Another event replaces this one.\n")
-        : done             ? g_strdup_printf ("Done: %s\n", when)
-                           : g_strdup ("No longer due on this date\n");
+      = is_replaced ? g_strdup ("This is still due. Another event replaces this one.\n")
+        : done      ? g_strdup_printf ("Done: %s\n", when)
+                    : g_strdup ("No longer due on this date\n");
 
   begin_event (calendar, entry, uid, summary, description, TRUE, stamp);
   safeguard_icalendar_end_event (calendar);
 }
 
+/* Identifies one date of a recurring duty, whichever checklist item has it. (transfer full) */
+static char *
+name_round (const SafeguardDiaryEntry *entry)
+{
+  return g_strdup_printf ("%s/%u/%s", entry->clock->rule->id, entry->due.day, entry->record);
+}
+
 /* What earlier files had and this one has not, each once: a calendar keeps what it is not told of.
  * What a ruling without a moment knows of, and happens after the file is made, is no news in it. */
 static void
-add_cancelled (GString *calendar, GPtrArray *earlier, GHashTable *uids, gint64 stamp)
+add_cancelled (
+    GString *calendar, GPtrArray *earlier, GPtrArray *open, GHashTable *uids, gint64 stamp)
 {
+  g_autoptr (GHashTable) rounds = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint i = 0; i < open->len; i++)
+    if (safeguard_diary_entry_repeats (open->pdata[i]))
+      g_hash_table_add (rounds, name_round (open->pdata[i]));
   for (guint i = 0; i < earlier->len; i++)
     {
       SafeguardDiaryEntry *entry = g_ptr_array_index (earlier, i);
       char *uid = entry->until <= stamp ? make_uid (entry) : NULL;
+      g_autofree char *round = safeguard_diary_entry_repeats (entry) ? name_round (entry) : NULL;
+      gboolean is_still_due = round != NULL && g_hash_table_contains (rounds, round);
 
       if (uid != NULL && g_hash_table_add (uids, uid))
-        add_cancelled_event (calendar, entry, uid, stamp);
+        add_cancelled_event (calendar, entry, uid, entry->is_replaced || is_still_due, stamp);
     }
 }
 
@@ -312,7 +328,7 @@ write_calendar (SafeguardDiary *self,
       if (g_hash_table_add (uids, uid))
         add_open_event (text, entry, uid, stamp);
     }
-  add_cancelled (text, earlier, uids, stamp);
+  add_cancelled (text, earlier, entries, uids, stamp);
   if (file != NULL)
     cancel_missing (text, file, first, last, uids, stamp);
 

@@ -43,6 +43,7 @@ infer_conferences (SafeguardEventIndex *self)
 {
   gboolean awaits_conference = FALSE;
   SafeguardDayNumber inferred = 0;
+  const SafeguardStrand *plan = NULL; /* it has had no meeting yet */
 
   for (guint i = 0; i < self->n; i++)
     {
@@ -56,10 +57,17 @@ infer_conferences (SafeguardEventIndex *self)
             && event->strand != SAFEGUARD_NO_STRAND
             && safeguard_pathway_get_strand (self->way, event->strand)->first_event == i;
       if (self->implies_conference[i])
-        inferred = event->at.day;
-      /* That conference may be entered after its plan. */
-      else if (event->step == SAFEGUARD_STEP_CONFERENCE && event->at.day == inferred)
-        self->further[i] = TRUE;
+        {
+          inferred = event->at.day;
+          plan = safeguard_pathway_get_strand (self->way, event->strand);
+        }
+      /* That conference may be entered, or dated, after its plan. The earlier due date stays. */
+      else if (event->step == SAFEGUARD_STEP_CONFERENCE)
+        self->further[i] = event->at.day == inferred
+                           || (plan != NULL && (plan->to == 0 || plan->last_event > i));
+      if (event->step == SAFEGUARD_STEP_CONFERENCE || event->step == SAFEGUARD_STEP_CORE_GROUP
+          || event->step == SAFEGUARD_STEP_PLAN_REVIEW || event->step == SAFEGUARD_STEP_MOVED_IN)
+        plan = NULL;
     }
 }
 

@@ -115,6 +115,7 @@ class Transfer(Case):
         moved.correct('e2', 'Wrong date', at='2026-12-21')
         for overlays in (None, [], ['england-2023']):
             self.rejects('wrong-value', moved.correct, 'e2', 'Not needed', overlays=overlays)
+        self.rejects('wrong-value', moved.erase, 'e2', 'Not needed', only=['overlays'])
         for area in (KENT, plain):
             self.assertEqual('rutland-own-rules' in str(area.load(moved.to_json()).evaluate().summary), area is plain)
 
@@ -123,10 +124,18 @@ class Transfer(Case):
                                  ('child-protection-plan-began 12-15', ['2026-12-31']),
                                  ('initial-conference-held 12-14, child-protection-plan-began 12-15', ['2026-12-30']),
                                  ('child-protection-plan-began 12-15, initial-conference-held 12-15', ['2026-12-31']),
+                                 ('child-protection-plan-began 11-02, initial-conference-held 11-03', ['2026-11-16']),
+                                 ('child-protection-plan-began 11-02, child-protection-plan-ended 11-03, '
+                                  'initial-conference-held 12-14', ['2026-12-30']),
                                  ('child-protection-plan-began 12-15, core-group-held 12-18', []),
                                  ('transferred-in 12-14, child-protection-plan-began 12-15', [])):
             due = make(events).evaluate().due
             self.assertEqual([str(clock.due) for clock in due if clock.id == 'core-group'], expected, events)
+
+    def test_a_reviewed_plan_is_the_same_with_or_without_its_conference(self):
+        plan = 'child-protection-plan-began 01-12, review-conference-held 04-01, review-conference-held 09-20'
+        for view in (due, states, lambda record: record.evaluate().summary.headline):
+            self.assertEqual(view(make(plan)), view(make('initial-conference-held 01-12, ' + plan)))
 
     def test_the_remedy_for_erasing_a_transfer_works(self):
         moved = KENT.transfer(make('neglect 12-01'), reason='Private')

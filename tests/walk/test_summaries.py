@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Short histories for faults that were found by reading random summaries."""
+import re
 import tempfile
 import unittest
 from datetime import date
@@ -509,9 +510,9 @@ class Summaries(unittest.TestCase):
             history = History(Setting('stockport', date(2019, 10, 1)), kind, date(2020, 2, 7)).add('opened', fields)
             self.assertEqual(history.result.summary.headline.split()[0], verb)
 
-    def test_a_backdated_report_after_closure_gets_a_safety_notice(self):
+    def test_a_backdated_report_after_closure_gets_a_step_for_today(self):
         def warns(history):
-            return any('3 Nov 2026' in notice for notice in history.result.summary.safety_notices)
+            return 'backdated-report' in to_do(history)
 
         start = make('concern').later(18).add('facts', {'at': '2026-11-02', 'neglect': 'no'})
         referred = start.add(REFERRAL, {'at': '2026-11-04'})
@@ -525,6 +526,26 @@ class Summaries(unittest.TestCase):
                 self.assertFalse(warns(history.add(REFERRAL, {})))
                 self.assertFalse(warns(history.add(DISCUSSION, {})))
                 self.assertFalse(warns(referred.add(*report).add(*closure)))
+                self.assertFalse(warns(start.add(*report).add(REFERRAL, {'at': '2026-11-04'}).add(*closure)))
+                summary, step = history.result.summary, 'backdated-report@w4'
+                self.assertEqual((summary.steps[0].checklist_id, summary.urgency), (step, 'today'))
+                self.assertIn('3 Nov 2026', summary.headline)
+                self.assertIn(step, [entry['checklist_id'] for entry in history.diary['undated']])
+                done = history.add('step-done', {'step': step})
+                self.assertEqual([item.state for item in done.result.checklist if item.id == step], ['done'])
+        closed = referred.add('case-closed', {'at': '2026-11-10'})
+        self.assertFalse(warns(closed.add('neglect', {'at': '2026-11-11'}).add('assessment-started', {'at': '2026-11-12'})))
+
+    def test_erased_agencies_keep_their_own_returns(self):
+        history = make('audit', ('opened', {'under': 'section-175'}),
+                       ('return-requested', {'due': '2026-11-10', 'agencies': ['Elm Academy', 'Oak Academy']}),
+                       ('return-requested', {'due': '2027-01-15', 'agencies': ['Ash Academy', 'Yew Academy']})).later(20)
+        record = history.record
+        for event in ('w2', 'w3'):
+            record.erase(event, 'Names someone', only=['agencies'])
+        self.assertNotIn('Academy', record.to_json())
+        self.assertEqual(*([(item.state, item.due) for item in result.checklist]
+                           for result in (record.evaluate(), history.result)))
 
     def test_a_repeated_import_is_named_as_it_was_entered(self):
         imported = 'imported', {'stage': 'learning-and-actions'}
@@ -559,6 +580,18 @@ class Summaries(unittest.TestCase):
             item, = (item for item in result.checklist if item.id == 'subgroup-reports/2')
             self.assertEqual((item.state, str(item.due)), (state, '2027-05-02'))
             self.assertIn(item.id, [step.checklist_id for step in result.summary.steps])
+
+    def test_the_next_quarter_stays_in_the_calendar(self):
+        def uids(history, day, label):
+            return {re.search(r'UID:\S+', event)[0] for event in history.diary['icalendar'].split('BEGIN:VEVENT')
+                    if f'DATE:{day}' in event and f'SUMMARY:{label}Suggested: Reports from the subgroups' in event}
+
+        opened = make('partnership', 'opened', council='salford')
+        done = opened.add('duty-done', {'duty': 'subgroup-reports'})
+        (first,), (second,) = uids(opened, 20270202, ''), uids(done, 20270502, '')
+        self.assertIn(first, uids(done, 20270202, 'No longer due: '))
+        self.assertEqual(uids(done, 20270502, 'No longer due: '), set())
+        self.assertEqual(uids(done.later(100), 20270502, ''), {second})
 
 
 if __name__ == '__main__':

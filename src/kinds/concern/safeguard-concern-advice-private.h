@@ -96,10 +96,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardRounds, safeguard_rounds_free)
 GArray *safeguard_rounds_list (SafeguardRounds *self, const SafeguardAdvicePeriod *period);
 /* The rounds of a step @rule for minor news about a closed case. (transfer full) */
 GArray *safeguard_rounds_list_after_closures (SafeguardRounds *self, const char *rule);
-/* The date of a report that was entered after @closure, and counts as answered only because of its
- * earlier date. 0 if there is none. */
-SafeguardDayNumber safeguard_rounds_find_backdated (const SafeguardRounds *self,
-                                                    SafeguardEvent *closure);
+/* The rounds of a step @rule for each report that was entered after a closure, and counts as
+ * answered only because of its earlier date. (transfer full) */
+GArray *safeguard_rounds_list_backdated (SafeguardRounds *self, const char *rule);
 /* Whether @decision covers all the news about the child. */
 gboolean safeguard_rounds_are_covered (const SafeguardRounds *self, SafeguardEvent *decision);
 

@@ -769,19 +769,28 @@ add_news_reviews (const Maker *self)
 
 /* It may be part of a past chronology, or something that nobody knew when the case was closed. */
 static void
-warn_of_backdated_report (const Maker *self, SafeguardEvent *closure)
+add_backdated_reports (const Maker *self)
 {
-  SafeguardDayNumber day = safeguard_rounds_find_backdated (self->rounds, closure);
+  g_autoptr (GArray) rounds = safeguard_rounds_list_backdated (self->rounds, "backdated-report");
 
-  if (day == 0 || self->plan->answer.danger
-      || (self->is_lead_open && self->advice->action >= SAFEGUARD_ACTION_REFER_TODAY))
-    return;
+  for (guint i = 0; i < rounds->len; i++)
+    {
+      const SafeguardRound *round = &g_array_index (rounds, SafeguardRound, i);
+      g_autofree char *date
+          = safeguard_day_number_to_text (safeguard_entry_get_day (&round->start));
+      SafeguardItemParts item = {.id = round->id,
+                                 .why = "The report was entered after the case was closed.",
+                                 .state = SAFEGUARD_ITEM_STATE_DUE,
+                                 .urgency = SAFEGUARD_URGENCY_TODAY,
+                                 .group = "backdated-report",
+                                 .started_by = get_id (&round->start)};
+      g_autofree char *because
+          = round->outcome != SAFEGUARD_ROUND_OPEN ? end_item (self, round, &item) : NULL;
 
-  g_autofree char *date = safeguard_day_number_to_text (day);
-  g_autofree char *notice = safeguard_plan_word_step (self->plan, "backdated-report", "notice",
-                                                      (const char *[]){"{date}", date, NULL});
-
-  safeguard_summary_add_safety_notice (&self->plan->answer, notice);
+      item.ended_because = because;
+      safeguard_plan_add_worded (self->plan, item.group, (const char *[]){"{date}", date, NULL},
+                                 item);
+    }
 }
 
 /* The advice leads to the work on the case, so a checklist starts with it. */
@@ -830,7 +839,7 @@ safeguard_concern_advice_add_items (SafeguardPlan *plan)
   if (closure != NULL)
     {
       add_news_reviews (&self);
-      warn_of_backdated_report (&self, closure);
+      add_backdated_reports (&self);
     }
   if (self.outlasts_closure && !plan->answer.danger)
     g_ptr_array_add (plan->answer.notices,

@@ -746,49 +746,6 @@ event_covers (const SafeguardRounds *self, SafeguardEvent *event, const News *ne
   return event == news->entry.event || covers (&entry, news);
 }
 
-/* The referral, decision or judgement that was entered last, or @closure if that came later. */
-static SafeguardEntry
-find_last_response (const SafeguardRounds *self, SafeguardEntry closure)
-{
-  const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
-  SafeguardEntry last = closure;
-
-  for (guint i = 0; i < events->len; i++)
-    {
-      SafeguardEntry entry = safeguard_episodes_find_entry (self->episodes, events->pdata[i]);
-      gboolean is_report
-          = GPOINTER_TO_UINT (g_hash_table_lookup (self->kinds, entry.event)) == NEWS_SERIOUS + 1;
-
-      if (entry.number > last.number
-          && (has_type (entry.event, SAFEGUARD_EVENT_REFERRAL)
-              || (has_type (entry.event, SAFEGUARD_EVENT_JUDGEMENT) && !is_report)
-              || g_hash_table_contains (self->decisions, entry.event)))
-        last = entry;
-    }
-
-  return last;
-}
-
-SafeguardDayNumber
-safeguard_rounds_find_backdated (const SafeguardRounds *self, SafeguardEvent *closure)
-{
-  SafeguardEntry end = safeguard_episodes_find_entry (self->episodes, closure);
-  SafeguardEntry response = find_last_response (self, end);
-
-  for (guint i = self->news->len; i-- > 0;)
-    {
-      const News *news = &g_array_index (self->news, News, i);
-
-      if (news->entry.number <= end.number || news->kind == NEWS_REFERRAL
-          || (response.number >= news->entry.number && covers (&response, news)))
-        continue;
-      if (covers (&end, news) || event_covers (self, self->taken_up, news))
-        return safeguard_entry_get_day (&news->entry);
-    }
-
-  return 0;
-}
-
 static void
 describe_open_round (const Search *self, SafeguardRound *round)
 {
@@ -961,6 +918,79 @@ safeguard_rounds_list_after_closures (SafeguardRounds *self, const char *rule)
         continue;
 
       last = add_review (self, rule, entry, rounds);
+    }
+
+  return rounds;
+}
+
+/* --- backdated reports */
+
+static gboolean
+is_closure (const SafeguardRounds *self, SafeguardEvent *event)
+{
+  return g_hash_table_contains (self->closures, safeguard_event_get_id (event));
+}
+
+/* The closures, referrals, decisions and judgements, in the order of entry.
+ * (transfer full) (element-type SafeguardEntry) */
+static GArray *
+list_decisions (const SafeguardRounds *self)
+{
+  const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
+  GArray *entries = g_array_new (FALSE, FALSE, sizeof (SafeguardEntry));
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEntry entry = safeguard_episodes_find_entry (self->episodes, events->pdata[i]);
+      gboolean is_report
+          = GPOINTER_TO_UINT (g_hash_table_lookup (self->kinds, entry.event)) == NEWS_SERIOUS + 1;
+
+      if (is_closure (self, entry.event) || has_type (entry.event, SAFEGUARD_EVENT_REFERRAL)
+          || (has_type (entry.event, SAFEGUARD_EVENT_JUDGEMENT) && !is_report)
+          || g_hash_table_contains (self->decisions, entry.event))
+        g_array_append_val (entries, entry);
+    }
+  g_array_sort (entries, compare_entries);
+
+  return entries;
+}
+
+static gboolean
+is_hidden_by_closure (const SafeguardRounds *self, const SafeguardEntry *closure, const News *news)
+{
+  SafeguardEvent *taken_up
+      = g_hash_table_lookup (self->closures, safeguard_event_get_id (closure->event));
+
+  return safeguard_entry_get_day (&news->entry) < safeguard_entry_get_day (closure)
+         && (covers (closure, news) || event_covers (self, taken_up, news));
+}
+
+GArray *
+safeguard_rounds_list_backdated (SafeguardRounds *self, const char *rule)
+{
+  g_autoptr (GArray) entries = list_decisions (self);
+  const SafeguardEntry *decisions = (const SafeguardEntry *)entries->data, *closure = NULL;
+  GArray *rounds = g_array_new (FALSE, FALSE, sizeof (SafeguardRound));
+  SafeguardRound *last = NULL;
+
+  for (guint i = 0, next = 0; i < self->news->len; i++)
+    {
+      const News *news = &g_array_index (self->news, News, i);
+
+      for (; next < entries->len && decisions[next].number < news->entry.number; next++)
+        if (is_closure (self, decisions[next].event)
+            && (closure == NULL || !safeguard_entry_is_dated_before (&decisions[next], closure)))
+          closure = &decisions[next];
+      if (closure == NULL || (last != NULL && last->start.number == news->entry.number)
+          || (next < entries->len && decisions[next].event == news->entry.event)
+          || !is_hidden_by_closure (self, closure, news))
+        continue;
+      last = add_review (self, rule, news->entry, rounds);
+      for (guint j = next; last->outcome == SAFEGUARD_ROUND_OPEN && j < entries->len; j++)
+        if (covers (&decisions[j], news))
+          end_round (last, decisions[j],
+                     is_closure (self, decisions[j].event) ? SAFEGUARD_ROUND_CLOSED
+                                                           : SAFEGUARD_ROUND_DONE);
     }
 
   return rounds;

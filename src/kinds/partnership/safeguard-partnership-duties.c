@@ -172,7 +172,18 @@ add_next_period (SafeguardPlan *plan, SafeguardClock *clock, SafeguardItemParts 
   g_autofree char *due = safeguard_day_number_to_text (next.day);
   g_autofree char *by
       = g_strdup_printf ("between %s and %s%s", from, due, parts.suggested ? " (suggested)" : "");
+  g_autoptr (SafeguardClock) ahead
+      = safeguard_clock_as_before (clock, safeguard_day_number_to_instant (parts.due + 1) + 1);
 
+  /* Its own clock keeps the date in the diary. It has no countdown until the period starts. */
+  if (ahead != NULL)
+    {
+      ahead->circumstances->at = clock->circumstances->at;
+      g_clear_pointer (&ahead->left, g_free);
+      ahead->slack = 0;
+      ahead->slack_unit = NULL;
+    }
+  parts.clock = ahead;
   parts.id = id;
   parts.state = SAFEGUARD_ITEM_STATE_LATER;
   parts.is_forecast = TRUE;

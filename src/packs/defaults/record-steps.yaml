@@ -275,9 +275,10 @@ concern:
   early-handover:
     notice: A written handover does not end the child protection plan. Record the new council's conference when it has been held.
   backdated-report:
-    notice: >-
-      A report dated {date} was entered after the case was closed. Check today that children's social care has considered it.
-      Record their decision, or make a new referral.
+    name: Check that children's social care has considered the report dated {date}.
+    short: Check that the report was considered
+    done: Backdated report considered
+    who: safeguarding lead or social worker
   unanswered-report:
     notice: >-
       The case stays open, because the record does not show a response to a report of possible harm. If there was one, record
