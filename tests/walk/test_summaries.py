@@ -533,13 +533,13 @@ class Summaries(unittest.TestCase):
                 self.assertIn(step, [entry['checklist_id'] for entry in history.diary['undated']])
                 done = history.add('step-done', {'step': step})
                 self.assertEqual([item.state for item in done.result.checklist if item.id == step], ['done'])
-        closed = referred.add('case-closed', {'at': '2026-11-10'})
-        self.assertFalse(warns(closed.add('neglect', {'at': '2026-11-11'}).add('assessment-started', {'at': '2026-11-12'})))
+        closed = referred.add('case-closed', {'at': '2026-11-10'}).add('neglect', {'at': '2026-11-11'})
+        self.assertFalse(warns(closed.add('assessment-started', {'at': '2026-11-12'})))
 
     def test_erased_agencies_keep_their_own_returns(self):
         history = make('audit', ('opened', {'under': 'section-175'}),
                        ('return-requested', {'due': '2026-11-10', 'agencies': ['Elm Academy', 'Oak Academy']}),
-                       ('return-requested', {'due': '2027-01-15', 'agencies': ['Ash Academy', 'Yew Academy']})).later(20)
+                       ('return-requested', {'due': '2027-01-15', 'agencies': ['Ash Academy', 'Yew School']})).later(20)
         record = history.record
         for event in ('w2', 'w3'):
             record.erase(event, 'Names someone', only=['agencies'])
