@@ -5,7 +5,6 @@
 
 #include <string.h>
 
-#include "safeguard-authorities-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-whole-number-private.h"
 
@@ -128,15 +127,6 @@ find_value (const GOptionEntry *entry, char **words)
              : NULL;
 }
 
-static const char *
-resolve_area (const char *name)
-{
-  g_autofree char *id = g_strdelimit (g_ascii_strdown (name, -1), " ", '-');
-  const SafeguardAuthority *council = safeguard_authorities_find (id);
-
-  return council != NULL ? council->id : name;
-}
-
 static gboolean
 has_two_areas (char **words)
 {
@@ -150,8 +140,7 @@ has_two_areas (char **words)
 
         if (first == NULL)
           first = area;
-        else if (area != NULL
-                 && g_ascii_strcasecmp (resolve_area (area), resolve_area (first)) != 0)
+        else if (area != NULL && g_ascii_strcasecmp (area, first) != 0)
           return TRUE;
       }
 

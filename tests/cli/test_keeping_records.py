@@ -158,10 +158,6 @@ class Changes(RecordTest):
         self.assert_misused(('new', 'concern', 'r.json', '--area', 'leeds', '-p', 'kent'), '--area')
         self.assertEqual(os.listdir(self.folder), [])
 
-    def test_two_names_for_one_area(self):
-        self.text('new', 'concern', 'r.json', '--area', 'hull', '-p', 'kingston-upon-hull')
-        self.assertIn('r.json', os.listdir(self.folder))
-
     def test_a_role_that_the_packs_lack_is_accepted(self):
         for verb in ('assess', 'incident'):
             for role in ('childminder', 'dsl'):
