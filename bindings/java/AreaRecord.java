@@ -119,10 +119,9 @@ public final class AreaRecord {
         event.add("fields", written);
         for (Map.Entry<String, ?> field : fields.entrySet())
             try {
-                if (field.getValue() == null && !event.has("corrects") && String.valueOf(field.getKey()).startsWith("x-"))
-                    continue;
+                boolean isOwn = String.valueOf(field.getKey()).startsWith("x-");
                 // A request ignores a null, but an empty string removes the field.
-                Object value = field.getValue() == null ? "" : field.getValue();
+                Object value = field.getValue() == null && !isOwn ? "" : field.getValue();
 
                 written.add(required("a field's name", field.getKey()), Area.write(value, 0));
             } catch (SafeguardException error) {

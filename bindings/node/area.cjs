@@ -545,6 +545,8 @@ class Area {
    * @param {string | null} [kind]
    */
   load(stored, kind) {
+    if (ArrayBuffer.isView(stored))
+      refuse('wrong-type', 'expected a stored record, but found bytes. Decode them as UTF-8 first', 'json');
     const json = typeof stored === 'object' && stored !== null ? write(stored) : stored;
     if (typeof json !== 'string')
       refuse('wrong-type', `expected a stored record, but found ${json === null ? 'null' : typeof json}`, 'json');
@@ -558,7 +560,9 @@ class Area {
    * @param {string | null} [id]
    */
   importRecord(kind, events, id) {
-    const keys = textKey('kind', kind) + optionalKey('id', id) + optionalKey('input', {events});
+    // An event's toJSON() turns a large integer into a string.
+    const exact = Array.isArray(events) ? events.map(event => event instanceof AreaEvent ? parse(event.toJson()) : event) : events;
+    const keys = textKey('kind', kind) + optionalKey('id', id) + optionalKey('input', {events: exact});
     return new AreaRecord(this, this.#client, this.#client.ask('import', this.#client.now() + keys));
   }
 

@@ -28,10 +28,14 @@ write_merged (gpointer merge, SafeguardJson *json)
   safeguard_json_begin_object (json);
   if (self->old != NULL)
     SAFEGUARD_NODE_FOREACH (value, self->old)
-      if (safeguard_node_get (self->changes, value->key) == NULL)
-        write_member (value, json);
+      {
+        const SafeguardNode *change = safeguard_node_get (self->changes, value->key);
+
+        if (change == NULL || !safeguard_node_is_nothing (change))
+          write_member (change != NULL ? change : value, json);
+      }
   SAFEGUARD_NODE_FOREACH (value, self->changes)
-    if (!safeguard_node_is_nothing (value))
+    if (!safeguard_node_is_nothing (value) && safeguard_node_get (self->old, value->key) == NULL)
       write_member (value, json);
   safeguard_json_end_object (json);
 }

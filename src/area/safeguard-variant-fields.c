@@ -2,6 +2,7 @@
 #include "safeguard-variant-fields-private.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-error-private.h"
@@ -22,7 +23,7 @@ write_double (Reading *self, double number, SafeguardJson *json)
 {
   char text[G_ASCII_DTOSTR_BUF_SIZE];
 
-  if (!isfinite (number) || number > MAX_EXACT_DOUBLE || number < -MAX_EXACT_DOUBLE)
+  if (!isfinite (number) || (!self->is_own && ABS (number) > MAX_EXACT_DOUBLE))
     {
       self->problem = "the number is not finite, or is too large to be exact";
       safeguard_json_put_null (json);
@@ -31,7 +32,22 @@ write_double (Reading *self, double number, SafeguardJson *json)
   g_ascii_formatd (text, sizeof text, "%.15g", number);
   if (g_ascii_strtod (text, NULL) < number || g_ascii_strtod (text, NULL) > number)
     g_ascii_dtostr (text, sizeof text, number);
+  if (self->is_own && strpbrk (text, ".e") == NULL)
+    g_strlcat (text, ".0", sizeof text);
   safeguard_json_put_plain (json, text);
+}
+
+/* GVariant has no integer over 64 bits, so its digits are given as a byte string. */
+static gboolean
+is_long_integer (GVariant *value)
+{
+  if (!g_variant_is_of_type (value, G_VARIANT_TYPE_BYTESTRING))
+    return FALSE;
+
+  const char *text = g_variant_get_bytestring (value);
+  gsize sign = *text == '-', n = strspn (text + sign, "0123456789");
+
+  return n > 0 && (n == 1 || text[sign] != '0') && sign + n + 1 == g_variant_get_size (value);
 }
 
 static void write_value (Reading *self, GVariant *value, SafeguardJson *json);
@@ -97,7 +113,12 @@ write_value (Reading *self, GVariant *value, SafeguardJson *json)
       break;
     case 'a':
     case '(':
-      write_container (self, value, json);
+      if (!is_long_integer (value))
+        write_container (self, value, json);
+      else if (self->is_own)
+        safeguard_json_put_plain (json, g_variant_get_bytestring (value));
+      else
+        safeguard_json_put_text (json, g_variant_get_bytestring (value));
       break;
     default:
       self->problem = "the value must be a string, a boolean, a number, a list or a dictionary";

@@ -98,6 +98,13 @@ test('null removes a field, and steps have schemas', async () => {
   assert.deepEqual(step.schema.properties.at, record.describe(step.act).properties.at);
 });
 
+test('an import keeps your own values, and bytes are not a record', async () => {
+  const record = await incident();
+  record.add('partners-aware', {'x-none': null, 'x-long': 2n ** 70n});
+  assert.equal(record.area.importRecord('incident', record.events).events[2].payload, `{"x-none":null,"x-long":${2n ** 70n}}`);
+  assert.throws(() => record.area.load(Buffer.from(record.toJson())), {code: 'wrong-type'});
+});
+
 test('errors name the field, and show danger', async () => {
   await assert.rejects(Area.open('leedz'), {code: 'unknown-area'});
   await assert.rejects(Area.open('leeds', {pack: 'ours.yaml'}), {code: 'unknown-key'});

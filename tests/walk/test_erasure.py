@@ -110,7 +110,7 @@ class Erasure(Case):
         record = AREA.create('concern')
         record.correct(record.add('note', text=NOTE, x_empty='', x_none=None), 'Typo', text='Seen')
         event = dict(AREA.load(record.to_json()).current_events[0])
-        self.assertEqual({name: event[name] for name in event if name.startswith('x-')}, {'x-empty': ''})
+        self.assertEqual({name: event[name] for name in event if name.startswith('x-')}, {'x-empty': '', 'x-none': None})
 
     def test_a_calendar_cancels_erased_dates(self):
         def export(**keys):
@@ -222,6 +222,12 @@ class OwnMembers(Case):
         self.assert_rejected('too-large', record.set_extra, 'x-own', [0] * 10_001)
         record.set_extra('x-own', None)
         self.assertNotIn('x-own', record.to_json())
+
+    def test_a_changed_member_keeps_its_place(self):
+        record = AREA.create('concern')
+        for value, name in enumerate(('x-b', 'x-a', 'x-b')):
+            record.set_extra(name, value)
+        self.assertIn('"x-b":2,"x-a":1,', record.to_json())
 
     def test_a_field_is_erased_however_it_was_spelt(self):
         area = safeguard.Area.open('leeds', now='2026-12-22')

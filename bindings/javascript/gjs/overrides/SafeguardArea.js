@@ -77,7 +77,7 @@ function toVariant(name, value) {
     if (typeof value === 'boolean')
         return Variant.new_boolean(value);
     if (typeof value === 'bigint')
-        return Variant.new_string(String(value));
+        return new Variant('ay', String(value));
     if (typeof value === 'number')
         return Number.isSafeInteger(value) ? Variant.new_int64(value) : Variant.new_double(value);
     if (value instanceof Date) {

@@ -40,7 +40,7 @@ def _to_variant(name: str, value: Any) -> Any:
     if isinstance(value, bool):
         return variant.new_boolean(value)
     if isinstance(value, int):
-        return variant.new_int64(value) if -1 << 63 <= value < 1 << 63 else variant.new_string(str(value))
+        return variant.new_int64(value) if -1 << 63 <= value < 1 << 63 else variant.new_bytestring(b'%d\0' % value)
     if isinstance(value, float):
         return variant.new_double(value)
     if isinstance(value, list):
@@ -111,6 +111,14 @@ def _pack_event(record: Any, type: Optional[str], fields: Any, named: Dict[str, 
 def _argument(name: str, value: Any, named: Dict[str, Any]) -> Any:
     """An event can have a field called `reason` or `id`, so the keyword is the argument only if that is missing."""
     return named.pop(name, None) if value is None else value
+
+
+def _to_plain(value: Any) -> Any:
+    """Converts a value that JSON lacks, such as a date."""
+    converted = values.payload('value', value, is_own=True)
+    if converted is value:
+        raise TypeError(f'{type(value).__name__} cannot be converted to JSON')
+    return converted
 
 
 def _stored_text(stored: Any) -> Any:
@@ -251,7 +259,7 @@ def _adapt_record(klass: Any) -> None:
         return erase_variant(self, id, reason, _pack(fields, named))
 
     def set_extra(self: Any, name: str, value: Any) -> Any:
-        return set_text(self, name, json.dumps(value, allow_nan=False))
+        return set_text(self, name, json.dumps(value, allow_nan=False, default=_to_plain))
 
     def find_extra(self: Any, name: str) -> Any:
         return json.loads(find_text(self, name) or 'null')

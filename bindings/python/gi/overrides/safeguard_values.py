@@ -390,12 +390,15 @@ def without_progress_data(function: Callable[..., Any], names: list) -> Callable
 
 # --- what belongs to an event, as JSON has it
 
-def payload(name: str, value: Any) -> Any:
+def payload(name: str, value: Any, is_own: bool = False) -> Any:
+    is_own = is_own or str(name).startswith('x-')
     value = plain(value)
     if hasattr(value, 'keys'):
-        return {key: payload(key, one) for key, one in read_mapping(value).items()}
+        return {key: payload(key, one, is_own) for key, one in read_mapping(value).items()}
     if hasattr(value, '__iter__') and not isinstance(value, (str, bytes)):
-        return [payload(name, one) for one in value]
+        return [payload(name, one, is_own) for one in value]
+    if is_own and isinstance(value, float):
+        return value
     if isinstance(value, decimal.Decimal) or (name in MONEY and isinstance(value, float)):
         return whole_number(name, value)
     return text(name, count(value))
