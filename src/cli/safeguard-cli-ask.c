@@ -475,9 +475,9 @@ print_lines_left_out (JsonObject *answer, SafeguardPage *page)
   safeguard_page_more (page, n > MOST_LINES ? n - MOST_LINES : 0, "(see --json)");
 }
 
-/* Above the answer: nobody is to think that a word was heard which no rule knows. */
+/* Lists the input that was not used. A diary also lists doubtful events that it did count. */
 static void
-print_left_out (JsonObject *answer, SafeguardPage *page)
+print_left_out (JsonObject *answer, gboolean is_diary, SafeguardPage *page)
 {
   guint n = safeguard_json_length (answer, "left_out");
 
@@ -499,13 +499,27 @@ print_left_out (JsonObject *answer, SafeguardPage *page)
                                    : g_strdup ("");
       g_autofree char *text = g_strconcat (place, message, meant, NULL);
 
-      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "LEFT OUT: ", text);
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN,
+                                is_diary ? "CHECK: " : "LEFT OUT: ", text);
     }
   if (n > 0)
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "",
-                              "This answer does not take that into account. If it may be a sign of "
-                              "harm, tell children's social care today, whatever the answer says. "
-                              "If a child is in immediate danger, call 999.");
+    safeguard_page_paragraph (
+        page, SAFEGUARD_TONE_PLAIN, "",
+        is_diary ? "If any of that may be a sign of harm, tell children's social care today. If a "
+                   "child is in immediate danger, call 999."
+                 : "This answer does not take that into account. If it may be a sign of "
+                   "harm, tell children's social care today, whatever the answer says. "
+                   "If a child is in immediate danger, call 999.");
+}
+
+static void
+print_left_out_of_file (JsonObject *answer, gboolean is_diary)
+{
+  SafeguardPage page;
+
+  safeguard_page_open (&page, stderr);
+  print_left_out (answer, is_diary, &page);
+  safeguard_page_close (&page, stderr);
 }
 
 /* Beside the answer, which is silent on them: lines that were not written to their end. */
@@ -602,11 +616,21 @@ safeguard_command_print (SafeguardCommand *self, JsonNode *answer, SafeguardCliP
           = !page.alarmed
             && safeguard_json_boolean (safeguard_json_object (object, "summary"), "danger");
 
-      print_notice (self, alarm_follows ? NULL : notice, &page);
-      print_left_out (object, &page);
+      gboolean is_diary = g_strcmp0 (self->verb->ask, "diary") == 0;
+      gboolean list_is_first = is_diary && !self->prints_file;
+
+      print_notice (self, alarm_follows || is_diary ? NULL : notice, &page);
+      if (self->prints_file)
+        print_left_out_of_file (object, is_diary);
+      else if (!is_diary)
+        print_left_out (object, FALSE, &page);
       print_cut (object);
       print (self, object, &page);
-      print_notice (self, alarm_follows ? notice : NULL, &page);
+      if (list_is_first && (notice != NULL || safeguard_json_length (object, "left_out") > 0))
+        safeguard_page_break (&page);
+      if (list_is_first)
+        print_left_out (object, TRUE, &page);
+      print_notice (self, alarm_follows || is_diary ? notice : NULL, &page);
     }
   if (error == NULL)
     print_guesses (self, &page);

@@ -270,31 +270,12 @@ print_line (JsonObject *entry, gboolean of_records, SafeguardPage *page)
   g_string_free (text, TRUE);
 }
 
-/* Of one record nobody has to be told which. */
-static gboolean
-has_several_records (JsonObject *answer)
-{
-  static const char *const lists[] = {"entries", "undated"};
-  const char *record = NULL;
-
-  for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
-    SAFEGUARD_FOREACH_ROW (entry, answer, lists[i])
-      {
-        if (record != NULL && g_strcmp0 (safeguard_json_text (entry, "record"), record) != 0)
-          return TRUE;
-        record = safeguard_json_text (entry, "record");
-      }
-
-  return FALSE;
-}
-
 /* The first @most of the rows that are overdue, or are not; how many there are. @page may be NULL:
  * then they are counted. */
 static guint
 print_some (
-    JsonObject *answer, const GPtrArray *rows, gboolean overdue, guint most, SafeguardPage *page)
+    gboolean of_records, const GPtrArray *rows, gboolean overdue, guint most, SafeguardPage *page)
 {
-  gboolean of_records = page != NULL && has_several_records (answer);
   guint n = 0;
 
   for (guint i = 0; i < rows->len; i++)
@@ -435,7 +416,7 @@ take_urgent (GPtrArray *rows, GPtrArray *urgent)
 }
 
 static void
-print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
+print_first (JsonObject *answer, gboolean of_records, const char *nothing, SafeguardPage *page)
 {
   g_autoptr (GPtrArray) dated = list_dated (answer, "entries", FALSE, MOST_TOGETHER);
   g_autoptr (GPtrArray) ending = list_dated (answer, "entries", TRUE, MOST_TOGETHER);
@@ -448,8 +429,8 @@ print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
   take_urgent (suggested, urgent);
 
   guint most_next = urgent->len > 0 ? MOST_NEXT - 2 : MOST_NEXT;
-  guint n_overdue = print_some (answer, dated, TRUE, 0, NULL);
-  guint n_next = print_some (answer, dated, FALSE, 0, NULL);
+  guint n_overdue = print_some (of_records, dated, TRUE, 0, NULL);
+  guint n_next = print_some (of_records, dated, FALSE, 0, NULL);
   guint n_undated = loose->len;
   guint n_before = MIN (n_overdue, MOST_OVERDUE) + MIN (urgent->len, MAX_URGENT)
                    + MIN (n_next, most_next) + MIN (ending->len, MOST_ENDING);
@@ -477,11 +458,11 @@ print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
     }
   safeguard_page_heading (page, at != NULL ? heading : plain);
   if (n_overdue > 0)
-    print_some (answer, dated, TRUE, MOST_OVERDUE, page);
+    print_some (of_records, dated, TRUE, MOST_OVERDUE, page);
   if (urgent->len > 0)
     {
       safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "To do today");
-      print_some (answer, urgent, FALSE, MAX_URGENT, page);
+      print_some (of_records, urgent, FALSE, MAX_URGENT, page);
     }
   n_not_kept = print_not_kept (answer, page);
   /* It is one screen all the same. */
@@ -489,22 +470,22 @@ print_first (JsonObject *answer, const char *nothing, SafeguardPage *page)
   if (n_next > 0)
     {
       safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "Due next");
-      print_some (answer, dated, FALSE, MAX (most_next - n_not_kept, 1), page);
+      print_some (of_records, dated, FALSE, MAX (most_next - n_not_kept, 1), page);
     }
   if (ending->len > 0)
     {
       safeguard_page_line (page, SAFEGUARD_TONE_STRONG, ENDING);
-      print_some (answer, ending, FALSE, MOST_ENDING, page);
+      print_some (of_records, ending, FALSE, MOST_ENDING, page);
     }
   if (n_undated > 0)
     {
       safeguard_page_line (page, SAFEGUARD_TONE_STRONG, "To do, with no due date");
-      print_some (answer, loose, FALSE, most, page);
+      print_some (of_records, loose, FALSE, most, page);
     }
   if (suggested->len > 0)
     {
       safeguard_page_line (page, SAFEGUARD_TONE_STRONG, SUGGESTED);
-      print_some (answer, suggested, FALSE, most_suggested, page);
+      print_some (of_records, suggested, FALSE, most_suggested, page);
     }
 }
 
@@ -580,7 +561,7 @@ print_duties (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
 
   if (is_unknown)
     json_object_set_array_member (answer, "rounds", json_array_new ());
-  print_first (answer, "No duties are due in this period", page);
+  print_first (answer, FALSE, "No duties are due in this period", page);
   if (is_unknown)
     safeguard_page_field (
         page, "note",
@@ -644,7 +625,7 @@ print_diary (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 
   print_alarms (answer, page);
   if (any)
-    print_first (answer, "Nothing is open in this period", page);
+    print_first (answer, TRUE, "Nothing is open in this period", page);
   print_matters (command, answer, page);
   if (!command->explain)
     {
