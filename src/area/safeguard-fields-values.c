@@ -8,6 +8,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-time-private.h"
 #include "safeguard-names-private.h"
+#include "safeguard-nearest-private.h"
 #include "safeguard-whole-number-private.h"
 #include "safeguard-join-private.h"
 
@@ -35,6 +36,21 @@ reject_choice (const SafeguardField *self, const char *nearest, GError **error)
                                 "the value must be %s", list);
 }
 
+/* If the error lists the choices, one shared word is not enough. Otherwise "CP plan" would suggest
+ * a child in need plan. */
+static const char *
+suggest_choice (const SafeguardField *self, SafeguardNames *names, const char *text)
+{
+  const char *ids[MAX_CHOICES_LISTED + 1] = {NULL};
+
+  if (self->choices->len > MAX_CHOICES_LISTED)
+    return safeguard_names_nearest (names, text);
+  for (guint i = 0; i < self->choices->len; i++)
+    ids[i] = self->choices->pdata[i];
+
+  return safeguard_nearest (text, ids);
+}
+
 /* A choice may be given by its id or its title. Anything less exact would be a guess. */
 static gboolean
 store_choice (const SafeguardField *self, const char *text, SafeguardJson *json, GError **error)
@@ -54,7 +70,7 @@ store_choice (const SafeguardField *self, const char *text, SafeguardJson *json,
   const char *id = safeguard_names_find_called (names, text, FALSE);
 
   if (id == NULL && !self->is_open)
-    return reject_choice (self, safeguard_names_nearest (names, text), error);
+    return reject_choice (self, suggest_choice (self, names, text), error);
   safeguard_json_put_text (json, id != NULL ? id : text);
 
   return TRUE;

@@ -50,6 +50,20 @@ class Tasks(RecordTest):
         self.assertEqual(self.result('2026-10-22')['status'], 'closed')
         self.assertEqual(self.answer('show', '.')['entries'], [])
 
+    def test_a_folder_shows_the_work_before_any_warning(self):
+        self.text('new', 'concern', 'r.json', '--area', 'stockport')
+        self.add('referral-received at=2026-09-07', 'referral-decided at=2062-09-08')
+        self.assertRegex(self.text('show', '.'), r'(?s)^\d+ overdue.*OVERDUE +r: .*CHECK: r: .*2062.*999.*expired')
+        status, calendar, warnings = self.run_command('diary', '--ics', '.')
+        self.assertEqual((status, calendar.split()[0], calendar.split()[-1]), (0, 'BEGIN:VCALENDAR', 'END:VCALENDAR'))
+        self.assertIn('2062', warnings)
+
+    def test_no_choice_is_suggested_if_two_are_as_near(self):
+        self.new('concern')
+        for stage, nearest in (('CP plan', None), ('protection plan', 'child-protection-plan')):
+            answer = self.run_command('add', 'r.json', 'imported', 'at=today', f'stage={stage}', '--json')[1]
+            self.assertEqual(json.loads(answer)['error']['nearest'], nearest)
+
     def test_a_risk_of_16_is_escalated(self):
         self.new('risk', 'raised at=2026-10-01 what="Too few chairs" likelihood=4 impact=4 owner=health')
         self.assertEqual(self.states('2026-10-01')['escalated'], 'due')
