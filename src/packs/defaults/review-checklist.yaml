@@ -228,9 +228,10 @@ suggested-new-reviewer: {do: Consider appointing another reviewer.}
 family-engaged:
   {order: 100, do: Invite the family to take part in the review., done: Family involved, in-summary: true, on-hold: waits}
 review-written:
-  {order: 200, stage: local-review, do: Make sure the report is written., done: Report written, in-summary: true}
-local-review-signed-off: {order: 130, stage: publication, do: Get the report signed off., done: Report signed off}
-report-endorsed: {do: Ask the Executive to endorse the report., done: Report endorsed, in-summary: true}
+  {order: 200, stage: local-review, do: Make sure the report is written., done: Report written, in-summary: true,
+   short: Make sure the report is written, on-hold: waits}
+local-review-signed-off: {order: 130, stage: publication, do: Get the report signed off., done: Report signed off, on-hold: waits}
+report-endorsed: {do: Ask the Executive to endorse the report., done: Report endorsed, in-summary: true, on-hold: waits}
 report-shared-with-family:
   {order: 140, stage: publication, do: Share the report with the family., done: Report shared with the family,
    on-hold: waits}
