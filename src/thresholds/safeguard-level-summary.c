@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-level-ruling-private.h"
 
+#include "safeguard-concern-steps-private.h"
 #include "safeguard-beside-private.h"
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
@@ -663,6 +664,23 @@ safeguard_level_ruling_get_headline (SafeguardLevelRuling *self)
   return safeguard_summary_new_headline (&parts);
 }
 
+static void
+reassign_steps_of_lead (const SafeguardLayers *layers, GPtrArray *steps)
+{
+  for (guint i = 0; i < steps->len; i++)
+    {
+      SafeguardSummaryStep *step = steps->pdata[i];
+      const char *who = step->rule != NULL
+                            ? safeguard_concern_step_get (layers, "without-lead", step->rule)
+                            : NULL;
+
+      if (who == NULL)
+        continue;
+      g_free (step->who);
+      step->who = g_strdup (who);
+    }
+}
+
 void
 safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
@@ -673,4 +691,6 @@ safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
   out->officer = officer;
   summarise (SAFEGUARD_LEVEL_RULING (ruling), out);
   out->officer = NULL;
+  if (safeguard_level_ruling_has_no_lead (SAFEGUARD_LEVEL_RULING (ruling)))
+    reassign_steps_of_lead (ruling->layers, out->steps);
 }

@@ -11,6 +11,8 @@ char *safeguard_plan_word_step (const SafeguardPlan *plan,
                                 const char *step,
                                 const char *key,
                                 const char *const *values);
+/* The wording for a due date that is today. */
+const char *safeguard_plan_peek_due_today (const SafeguardPlan *plan);
 /* Adds an item for @step. The packs give the labels that @parts lacks, and its owner. */
 SafeguardChecklistItem *safeguard_plan_add_worded (SafeguardPlan *plan,
                                                    const char *step,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-worded-item-private.h"
 
+#include "safeguard-level-ruling-private.h"
 #include "safeguard-step-wording-private.h"
 
 #define ORDER "safeguard-step-order"
@@ -15,6 +16,24 @@ safeguard_plan_word_step (const SafeguardPlan *plan,
                                       plan->result->kind->name, step, key, values);
 }
 
+const char *
+safeguard_plan_peek_due_today (const SafeguardPlan *plan)
+{
+  return safeguard_step_wording_peek (safeguard_policy_peek_layers (plan->result->context.policy),
+                                      "common", "due-today", "by");
+}
+
+static char *
+word_owner (const SafeguardPlan *plan, const char *step, const char *const *values)
+{
+  SafeguardLevelRuling *concern = safeguard_result_get_concern (plan->result);
+  char *who = concern != NULL && safeguard_level_ruling_has_no_lead (concern)
+                  ? safeguard_plan_word_step (plan, "without-lead", step, values)
+                  : NULL;
+
+  return who != NULL ? who : safeguard_plan_word_step (plan, step, "who", values);
+}
+
 SafeguardChecklistItem *
 safeguard_plan_add_worded (SafeguardPlan *plan,
                            const char *step,
@@ -25,7 +44,7 @@ safeguard_plan_add_worded (SafeguardPlan *plan,
   g_autofree char *to_do = safeguard_plan_word_step (plan, step, "do", values);
   g_autofree char *done = safeguard_plan_word_step (plan, step, "done", values);
   g_autofree char *brief = safeguard_plan_word_step (plan, step, "short", values);
-  g_autofree char *who = safeguard_plan_word_step (plan, step, "who", values);
+  g_autofree char *who = word_owner (plan, step, values);
   g_autofree char *order = safeguard_plan_word_step (plan, step, "order", NULL);
 
   parts.name = parts.name != NULL ? parts.name : name;

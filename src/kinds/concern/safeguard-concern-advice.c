@@ -206,7 +206,7 @@ reword_case_item (const Maker *self,
     parts.by = parts.clock != NULL && safeguard_concern_is_due_today (self->plan, parts.clock)
                        && period->step->urgency < SAFEGUARD_URGENCY_NOW
                        && get_timescale (period) != NULL && get_rule (period)->by == NULL
-                   ? SAFEGUARD_CONCERN_DUE_TODAY
+                   ? safeguard_plan_peek_due_today (self->plan)
                    : period->step->by;
   else if (parts.is_forecast && parts.due == 0)
     parts.by = limit;

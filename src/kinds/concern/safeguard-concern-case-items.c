@@ -605,7 +605,7 @@ add_item (const Maker *self, const Run *run, const char *id)
          .by = doubt != NULL ? doubt
                : safeguard_concern_is_due_today (self->plan, clock)
                        && step->urgency < SAFEGUARD_URGENCY_NOW
-                   ? SAFEGUARD_CONCERN_DUE_TODAY
+                   ? safeguard_plan_peek_due_today (self->plan)
                    : step->by,
          .stated_urgency = is_protection (self, run) ? words.urgency : step->urgency,
          .contact = step->contact,

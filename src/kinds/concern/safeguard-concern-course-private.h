@@ -51,5 +51,4 @@ void safeguard_concern_warn_of_enquiry_on_plan (SafeguardPlan *plan, const Safeg
 void safeguard_concern_end_timescales (SafeguardResult *result, SafeguardJourneyRuling *journey);
 
 /* A reader may not notice that a date is today's. */
-#define SAFEGUARD_CONCERN_DUE_TODAY "today, which is the due date"
 gboolean safeguard_concern_is_due_today (const SafeguardPlan *plan, const SafeguardClock *clock);

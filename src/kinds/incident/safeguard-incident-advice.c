@@ -13,8 +13,7 @@
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-summary-caveats-private.h"
 #include "safeguard-text-danger-private.h"
-
-#define DUE_TODAY "today, which is the due date"
+#include "safeguard-worded-item-private.h"
 
 #define RISK_ENDED "immediate-risk-ended"
 #define PARTS(item) safeguard_checklist_item_peek_parts (item)
@@ -166,7 +165,7 @@ word_item (const SafeguardIncidentPlan *self,
       if (parts.due == self->result->context.at.day && !parts.suggested && !is_forecast (step)
           && parts.clock != NULL && !parts.clock->dates.due.has_time
           && step->urgency < SAFEGUARD_URGENCY_TODAY)
-        parts.by = DUE_TODAY;
+        parts.by = safeguard_plan_peek_due_today (self->plan);
       parts.contact = step->contact;
       parts.anywhere = step->anywhere;
       parts.is_minor = FALSE;
@@ -430,7 +429,7 @@ word_undecided (const SafeguardIncidentPlan *self, const Advice *advice)
   SafeguardItemParts parts = *PARTS (item);
   g_autofree char *by
       = parts.due == self->result->context.at.day && !parts.clock->dates.due.has_time
-            ? g_strdup (DUE_TODAY)
+            ? g_strdup (safeguard_plan_peek_due_today (self->plan))
             : safeguard_summary_say_by (parts.clock);
   g_autofree char *headline = safeguard_review_step_fill (
       self->changes, "notification-undecided", "headline", (const char *[]){"{by}", by, NULL});

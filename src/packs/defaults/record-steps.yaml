@@ -2,6 +2,10 @@
 # The steps on the checklist of each kind of record below. These defaults apply to every edition, including pinned
 # ones. Under `record-steps`, a pack can change any key that is here, and can give any step a `who`.
 
+# Wording that concerns and incidents share.
+common:
+  due-today: {by: "today, which is the due date"}
+
 # `ended-by` lists the events that make a step unnecessary, and `covered-by` the steps that ask for the same thing.
 concern:
   # Added to any pack's advice. A step with no `by` is as urgent as the response.
@@ -56,6 +60,15 @@ concern:
     done: Safeguarding lead told
     who: you
     ended-by: referral-decided assessment-completed
+  # Who does each of these steps if the reporter has no safeguarding lead, such as a childminder or a parent.
+  without-lead:
+    refer: the person with the concern
+    keep-child-with-you: anyone with the child
+    weigh-harm: the person with the concern, with a social worker
+    prevent-referral: the person who noticed it
+    review-pattern: whoever keeps this record
+    backdated-report: whoever keeps this record
+    review-after-closure: whoever keeps this record, with a social worker
   call-if-worried:
     {order: 50,
      do: "Still worried? Call children's social care. You do not need to be sure.",
