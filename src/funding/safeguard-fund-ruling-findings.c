@@ -130,7 +130,8 @@ add_reserve (SafeguardFundRuling *self, const SafeguardReserveRule *reserve, GPt
             : 0;
   g_autofree char *drawn = safeguard_pence_to_text (drawn_pence);
 
-  if (cost_pence > drawn_pence)
+  /* Correcting an earlier year's drawing can make this year's negative. */
+  if (cost_pence > MAX (drawn_pence, 0))
     {
       const SafeguardHeading *cost
           = safeguard_funding_get_heading (self->funding, (guint)reserve->cost);

@@ -55,6 +55,13 @@ class AcceptedFunds(unittest.TestCase):
                         self.fail(f'{error} on {day}:\n{history}')
         self.assertGreater(min(accepted['correct'], accepted['retract']), 2)
 
+    def test_a_drawing_can_be_reduced_in_the_next_year(self):
+        record = safeguard.Area('rutland', now='2027-05-04').create('fund')
+        record.add('reserve-added', at='2027-03-01', reserve='review-reserve', pence=900)
+        drawing = record.add('reserve-drawn', at='2027-03-01', reserve='review-reserve', pence=500)
+        record.add('corrected', entry=drawing, pence=200, reason='Typo')
+        self.assertNotIn('reserve-short-of-cost', [finding.code for finding in record.evaluate().findings])
+
 
 if __name__ == '__main__':
     unittest.main()
