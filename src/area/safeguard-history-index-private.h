@@ -13,3 +13,7 @@ const GPtrArray *safeguard_history_get_firsts (SafeguardHistory *self);
  * record's own. */
 gboolean
 safeguard_history_is_agreed (SafeguardHistory *self, SafeguardEvent *event, SafeguardEvent *except);
+/* The events of a record's own history, with NULL where one was retracted. */
+const GPtrArray *safeguard_history_get_slots (SafeguardHistory *self);
+/* The slot of @event, or of the event that it corrects. Otherwise, the number of slots. */
+guint safeguard_history_find_slot (SafeguardHistory *self, SafeguardEvent *event);

@@ -156,6 +156,20 @@ safeguard_history_get_firsts (SafeguardHistory *self)
   return self->firsts;
 }
 
+const GPtrArray *
+safeguard_history_get_slots (SafeguardHistory *self)
+{
+  return self->slots;
+}
+
+guint
+safeguard_history_find_slot (SafeguardHistory *self, SafeguardEvent *event)
+{
+  gpointer position = g_hash_table_lookup (self->positions, safeguard_event_get_id (event));
+
+  return position != NULL ? GPOINTER_TO_UINT (position) - 1 : self->slots->len;
+}
+
 static const char *
 get_agreed (SafeguardEvent *event)
 {

@@ -5,6 +5,7 @@ safeguard_sources += files(
   'safeguard-book-income.c',
   'safeguard-book-snapshot.c',
   'safeguard-book-spending.c',
+  'safeguard-book-undo.c',
   'safeguard-book-zeros.c',
   'safeguard-book.c',
   'safeguard-contributions.c',

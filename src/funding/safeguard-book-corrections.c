@@ -72,20 +72,30 @@ correct_commitment (SafeguardBook *self,
           before - safeguard_commitment_rest (commitment));
 }
 
-static void
-correct_carried (SafeguardBook *self, gint year, gint64 difference)
+/* Every commitment reads this list, so a year has only its last amount and the sum of the others.
+ */
+void
+safeguard_book_carry (SafeguardBook *self, gint year, gint64 pence)
 {
-  SafeguardYearValue more = {year, difference};
+  SafeguardYearValue *values = (SafeguardYearValue *)self->carried->data, *others = NULL;
 
-  g_array_append_val (self->carried, more);
+  for (guint i = 0; i < self->carried->len; i++)
+    if (values[i].year == year && others == NULL)
+      others = &values[i];
+    else if (values[i].year == year)
+      {
+        others->value += values[i].value;
+        values[i].value = pence;
+        return;
+      }
+  g_array_append_vals (self->carried, &(SafeguardYearValue){year, pence}, 1);
 }
 
-/* What else rests on the entry. */
-static void
-follow_up (SafeguardBook *self,
-           SafeguardFundAct *act,
-           const SafeguardFundAct *original,
-           gint64 difference)
+void
+safeguard_book_follow_up (SafeguardBook *self,
+                          SafeguardFundAct *act,
+                          const SafeguardFundAct *original,
+                          gint64 difference)
 {
   safeguard_plans_add_review_cost (self->plans, original->review, difference);
   safeguard_grants_count (self, act, original, difference);
@@ -110,7 +120,7 @@ follow_up (SafeguardBook *self,
       correct_commitment (self, act, original, difference);
       break;
     case SAFEGUARD_FUND_CARRIED_FORWARD:
-      correct_carried (self, original->year, difference);
+      safeguard_book_carry (self, original->year, difference);
       break;
     default:
       break;
@@ -167,7 +177,7 @@ safeguard_book_take_correction (SafeguardBook *self, SafeguardFundAct *act, GErr
                        g_memdup2 (&act->pence, sizeof act->pence));
   safeguard_book_remember (self, act, entry, "correction");
   if (first != NULL)
-    follow_up (self, act, first, difference);
+    safeguard_book_follow_up (self, act, first, difference);
 
   g_autofree char *when = safeguard_day_number_to_text (act->moment.day);
   g_autofree char *pence = safeguard_pence_to_text (act->pence);

@@ -168,6 +168,12 @@ SafeguardBook *safeguard_book_snapshot (const SafeguardBook *self);
  * forward. */
 gboolean
 safeguard_book_take_correction (SafeguardBook *self, SafeguardFundAct *act, GError **error);
+/* Changes the totals that depend on the amount of @original. */
+void safeguard_book_follow_up (SafeguardBook *self,
+                               SafeguardFundAct *act,
+                               const SafeguardFundAct *original,
+                               gint64 difference);
+void safeguard_book_carry (SafeguardBook *self, gint year, gint64 pence);
 void safeguard_book_remember (SafeguardBook *self,
                               SafeguardFundAct *act,
                               guint32 entry,

@@ -382,12 +382,11 @@ take_carried (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 {
   gboolean allowed = act->pence > 0 ? self->funding->carries_underspend
                                     : self->funding->overspend == SAFEGUARD_OVERSPEND_CARRIED;
-  SafeguardYearValue carried = {act->year, act->pence};
 
   if (!safeguard_book_move (self, act, allowed ? "year-end" : NULL, self->result,
                             self->carried_forward, act->pence, error))
     return FALSE;
-  g_array_append_val (self->carried, carried);
+  safeguard_book_carry (self, act->year, act->pence);
 
   return TRUE;
 }

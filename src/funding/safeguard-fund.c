@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-book-private.h"
+#include "safeguard-book-undo-private.h"
 
 #include <string.h>
 
@@ -87,23 +87,14 @@ static gboolean
 safeguard_fund_accepts_event (SafeguardRecord *record, SafeguardEvent *event, GError **error)
 {
   SafeguardFund *self = SAFEGUARD_FUND (record);
-  g_autoptr (SafeguardFunding) funding = g_object_ref (self->funding);
-  g_autoptr (SafeguardFundAct) act = safeguard_fund_act_read (&funding, event, error);
+  SafeguardUndo undo;
 
-  if (act == NULL)
-    return FALSE;
-  if (funding != self->funding)
-    safeguard_book_extend (self->book, funding);
-  if (!safeguard_book_take (self->book, act, error))
-    {
-      if (funding != self->funding)
-        safeguard_book_retract (self->book, self->funding);
-      return FALSE;
-    }
-  g_set_object (&self->funding, funding);
-  g_ptr_array_add (self->acts, g_steal_pointer (&act));
+  if (safeguard_book_try (self->book, event, &undo, error))
+    g_ptr_array_add (self->acts, safeguard_fund_act_ref (undo.act));
+  g_set_object (&self->funding, self->book->funding);
+  safeguard_undo_clear (&undo);
 
-  return TRUE;
+  return undo.act != NULL;
 }
 
 static void

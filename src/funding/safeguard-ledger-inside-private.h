@@ -26,8 +26,8 @@ struct _SafeguardLedger
   guint32 n_postings;
   guint32 postings_room;
 
-  gint64 turnover; /* the total of all debits */
-  gboolean locked[SAFEGUARD_LEDGER_N_QUARTERS];
+  gint64 turnover;                           /* the total of all debits */
+  guint locked[SAFEGUARD_LEDGER_N_QUARTERS]; /* the number of locks on each */
 
   GArray *reservations; /* of SafeguardReservation */
   gint64 reserved;      /* the total of the open reservations */
@@ -36,3 +36,7 @@ struct _SafeguardLedger
 
 /* Copies another ledger's reservations into one that has none. */
 void safeguard_ledger_copy_reservations (SafeguardLedger *self, const SafeguardLedger *other);
+/* Settles an open reservation, or reopens a settled one. */
+void safeguard_ledger_set_reservation (SafeguardLedger *self,
+                                       guint32 number,
+                                       SafeguardReservationState state);

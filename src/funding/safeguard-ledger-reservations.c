@@ -86,13 +86,16 @@ safeguard_ledger_copy_reservations (SafeguardLedger *self, const SafeguardLedger
       add_ending (self, get (self, i), get (self, i)->pence);
 }
 
-static void
-settle (SafeguardLedger *self, guint32 number, SafeguardReservationState state)
+void
+safeguard_ledger_set_reservation (SafeguardLedger *self,
+                                  guint32 number,
+                                  SafeguardReservationState state)
 {
   SafeguardReservation *reservation = get (self, number);
+  gint64 pence = state == SAFEGUARD_RESERVATION_OPEN ? reservation->pence : -reservation->pence;
 
-  self->reserved -= reservation->pence;
-  add_ending (self, reservation, -reservation->pence);
+  self->reserved += pence;
+  add_ending (self, reservation, pence);
   reservation->state = state;
 }
 
@@ -148,7 +151,7 @@ safeguard_ledger_post_reservation (SafeguardLedger *self,
     }
   if (!safeguard_ledger_post (self, head, postings, G_N_ELEMENTS (postings), entry, error))
     return FALSE;
-  settle (self, number, SAFEGUARD_RESERVATION_POSTED);
+  safeguard_ledger_set_reservation (self, number, SAFEGUARD_RESERVATION_POSTED);
 
   return TRUE;
 }
@@ -161,7 +164,7 @@ safeguard_ledger_void_reservation (SafeguardLedger *self,
 {
   if (!require_open (self, number, error) || !require_unexpired (self, number, day, error))
     return FALSE;
-  settle (self, number, SAFEGUARD_RESERVATION_VOIDED);
+  safeguard_ledger_set_reservation (self, number, SAFEGUARD_RESERVATION_VOIDED);
 
   return TRUE;
 }

@@ -290,7 +290,7 @@ void
 safeguard_ledger_lock (SafeguardLedger *self, guint first_quarter, guint n_quarters)
 {
   for (guint i = 0; i < n_quarters && first_quarter + i < SAFEGUARD_LEDGER_N_QUARTERS; i++)
-    self->locked[first_quarter + i] = TRUE;
+    self->locked[first_quarter + i]++;
 }
 
 /* --- balances */

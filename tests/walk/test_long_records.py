@@ -4,36 +4,64 @@ import importlib
 import itertools
 import json
 import random
+import re
 import sys
 import unittest
+from datetime import date
 
 import safeguard
-from history import HERE, KINDS, SETTINGS, Entry, area_of
+from history import DAY, HERE, KINDS, SETTINGS, Entry, area_of
+from user import choices_of
 
 sys.path.insert(0, str(HERE.parent / 'bench'))
 growth = importlib.import_module('record-growth')
 AREA = area_of(SETTINGS[0])
+PADDING = {'x-padding': 'x' * 2000}  # Only a long record is kept.
 # Events that depend on each other. A value that is a type stands for the id of an event of that type.
+# A tuple is a choice, and None leaves the field out.
+PAYER, HEADING = ('police', 'police', 'Elm Trust'), ('Room hire', 'Printing', 'training')
+SOME, TYPO = (None, 1, 2, 5, 9), {'reason': 'Typo'}
 FUND_CHAINS = (
-    {'pledged': {'from': 'police'}, 'received': {'from': 'police'}, 'waived': {'from': 'police'}},
+    {'pledged': {'from': PAYER, 'years': (1, 1, 2), 'pence': (0, 9, 20)}, 'received': {'from': PAYER},
+     'due': {'from': PAYER, 'pence': SOME}, 'waived': {'from': PAYER, 'pence': SOME},
+     'corrected': {'entry': ('pledged', 'due', 'received', 'waived', 'corrected'), **TYPO}},
+    {'committed': {'heading': 'training', 'pence': (9, 20)}, 'paid': {'commitment': 'committed'},
+     'released': {'commitment': 'committed', 'pence': SOME},
+     'corrected': {'entry': ('paid', 'committed', 'released'), **TYPO}},
     {'case-submitted': {'heading': 'training'}, 'committed': {'case': 'case-submitted'},
-     'paid': {'commitment': 'committed'}, 'released': {'commitment': 'committed'},
-     'corrected': {'entry': 'paid', 'reason': 'Typo'}},
-    {'reserved': {'heading': 'training'}, 'reservation-posted': {'reservation': 'reserved'}},
-    {'reserve-added': {'reserve': 'review-reserve'}, 'reserve-drawn': {'reserve': 'review-reserve'}},
-    {'review-started': {'review': 'R1'}, 'review-ended': {'review': 'R1'}},
-    {'spent': {'heading': 'Room hire'}, 'paid': {'heading': 'training', 'clause': 'room-hire'}})
+     'case-refused': {'case': 'case-submitted', 'pence': None}},
+    {'reserved': {'heading': 'training'}, 'reservation-posted': {'reservation': 'reserved'},
+     'reservation-voided': {'reservation': 'reserved', 'pence': None}},
+    {'reserve-added': {'reserve': 'review-reserve'}, 'reserve-drawn': {'reserve': 'review-reserve'},
+     'corrected': {'entry': ('reserve-added', 'reserve-drawn'), **TYPO}},
+    {'review-started': {'review': tuple('ABCD')}, 'review-ended': {'review': tuple('ABCD'), 'pence': None}},
+    {'spent': {'heading': HEADING}, 'budgeted': {'heading': (*HEADING, 'Stalls')}, 'received': {'heading': 'Stalls'},
+     'paid': {'heading': 'training', 'clause': ('room-hire', 'printing', 'stalls')}},
+    {'spent': {'heading': 'training'}, 'period-locked': {'period': ('2026-27-q3', '2026-27-q4'), 'pence': None}},
+    {'spent': {'heading': 'training', 'pence': (1, 2, 2 ** 58, 2 ** 62)}})
 
 
-def make_fund_entry(chain, record, rng):
-    act, pence = rng.choice([*chain, *chain, 'correct', 'retract']), rng.randint(1, 9)
-    ids = {event['type']: event['id'] for event in json.loads(record.to_json())['events'] if 'corrects' not in event}
-    if act not in chain:
-        return Entry(rng.choice([*ids.values()] or ['none']), act, {'pence': pence}, growth.FIRST_DAY)
-    fields = {name: ids.get(value, value) for name, value in chain[act].items()}
-    if act != 'review-ended':
-        fields['pence'] = pence
-    return Entry(f'w{record.revision}', act, fields, growth.FIRST_DAY)
+def make_fund_entry(chain, events, number, rng):
+    """The next entry, and the fund's events by id if it is accepted. The dates run into a second financial year."""
+    today, target = date(2027, 3, 1) + number * DAY, rng.choice([*events][-rng.choice((3, 99)):] or [None])
+    act = rng.choice(('correct', 'retract') if events and rng.random() < 0.45 else [*chain])
+    if act == 'retract':
+        return Entry(target, act, {}, today), {name: event for name, event in events.items() if name != target}
+    event = events[target] if act == 'correct' else {'id': f'e{1000 + number}', 'type': act}
+    fields = {'at': str(today - rng.choice((0, 0, 10, 70)) * DAY)}
+    for name, value in {'pence': rng.randint(1, 9), **chain[event['type']]}.items():
+        value = rng.choice(value) if isinstance(value, tuple) else value
+        if value is not None and (act != 'correct' or rng.random() < 0.5):
+            fields[name] = rng.choice([key for key, other in events.items() if other['type'] == value][-2:] or [value])
+    return Entry(event['id'], act, fields, today), {**events, event['id']: {**event, **fields}}
+
+
+def repost(empty, events):
+    """The result or the error from posting every event. Loading a record does not check them."""
+    try:
+        return AREA.load({**empty, 'events': [*events.values()]}).evaluate()
+    except safeguard.Error as error:
+        return error
 
 
 def find_error(entry, record):
@@ -44,6 +72,8 @@ def find_error(entry, record):
 
 
 class LongRecordTest(unittest.TestCase):
+    seeds = range(6)
+
     def test_a_record_accepts_the_same_as_a_fresh_copy(self):
         for kind in KINDS:
             record = AREA.create(kind, 'R1')
@@ -51,18 +81,62 @@ class LongRecordTest(unittest.TestCase):
                 fresh = AREA.load(record.to_json())
                 self.assertEqual(find_error(entry, record), find_error(entry, fresh), (kind, entry))
 
-    def test_no_change_breaks_an_event_that_depends_on_another(self):
+    def check_fund(self, chain, rng):
+        record, events = AREA.create('fund', 'R1'), {}
+        empty = json.loads(record.to_json())
+        record.add('step-done', step='none', **PADDING)
+        for number in range(60):
+            entry, after = make_fund_entry(chain, events, number, rng)
+            try:
+                entry.apply(record, SETTINGS[0])
+            except safeguard.Error as error:
+                if error.code == 'period-locked' and error.path == 'at' and entry.act not in chain:
+                    continue  # An event in a locked period cannot be changed, even if the new version fits.
+                expected = repost(empty, after)
+                self.assertIsInstance(expected, safeguard.Error, (error, entry, events))
+                self.assertEqual(error.code, expected.code, (entry, events))
+                if error.path is not None:
+                    self.assertEqual(re.findall('£[0-9.]+', str(error)), re.findall('£[0-9.]+', str(expected)))
+                yield 'rejected'
+            else:
+                self.assertNotIsInstance(repost(empty, after), safeguard.Error, (entry, events))
+                events = after
+                yield entry.act
+
+    def test_a_fund_accepts_the_same_as_posting_every_event_again(self):
         for chain in FUND_CHAINS:
-            accepted = set()
-            for rng in map(random.Random, range(12)):
-                record = AREA.create('fund', 'R1')
-                record.add('step-done', step='none', **{'x-padding': 'x' * 2000})  # Only a long record is kept.
-                for _ in range(5 * len(chain)):
-                    entry = make_fund_entry(chain, record, rng)
-                    if find_error(entry, record) is None:
-                        accepted.add(entry.act)
-                        record.evaluate()  # Posts every event again, and raises an error if one does not fit.
-            self.assertEqual(accepted, {*chain, 'correct', 'retract'})
+            outcomes = {outcome for seed in self.seeds for outcome in self.check_fund(chain, random.Random(seed))}
+            self.assertEqual(outcomes, {*chain, 'correct', 'retract', 'rejected'})
+
+    def test_a_stored_fund_with_bad_events_can_be_corrected(self):
+        events = [{'id': name, 'type': 'waived', 'at': '2026-05-01', 'from': 'police', **PADDING}
+                  for name in ('first', 'second')]
+        record = AREA.load({**json.loads(AREA.create('fund').to_json()), 'events': events})
+        record.add('spent', heading='training', pence=1)
+        self.assertRaises(safeguard.Error, record.correct, 'first', 'Typo', pence=1)
+        for name in ('first', 'second'):
+            self.assertRaises(safeguard.Error, record.evaluate)
+            record.retract(name, 'Nothing was pledged')
+        record.evaluate()
+
+    def test_a_retracted_answer_contradicts_no_other(self):
+        record = safeguard.Area('stockport', now='2011-06-01').create('fund')
+        heading = choices_of(record.describe('case-submitted')['properties']['heading'])[0]
+        case = record.add('case-submitted', heading=heading, pence=1, **PADDING)
+        test = {'case': case, 'test': 'low-cost-tested', 'reason': 'Asked'}
+        for answer in [record.add('tested', answer='yes', **test) for _ in range(2)]:
+            self.assertRaises(safeguard.Error, record.add, 'tested', answer='no', **test)
+            record.retract(answer, 'Wrong case')
+        record.add('tested', answer='no', **test)
+
+    def test_a_rejected_event_opens_no_account(self):
+        record = AREA.create('fund')
+        record.add('spent', heading='training', pence=1, **PADDING)
+        postings = [{'account': 'Assets:Bank', 'pence': 1}, {'account': 'Equity:In-Kind:Given:Elm', 'pence': -1}]
+        self.assertRaises(safeguard.Error, record.add, 'waived', {'from': 'Elm'})
+        self.assertRaises(safeguard.Error, record.add, 'entry', clause='pool', postings=postings)
+        record.add('pledged', {'from': 'Elm', 'pence': 1})
+        record.add('entry', clause='pool', postings=postings)
 
     def test_a_meeting_follows_corrected_and_retracted_attendance(self):
         record = AREA.create('meeting')

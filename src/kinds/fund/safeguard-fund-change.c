@@ -1,59 +1,255 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Checks a change to the record of a fund. Most changes take a constant time. */
+/* Checks a change to the record of a fund, with the same outcome as posting every event again. */
 #include "safeguard-kind-fund-private.h"
 
-static SafeguardPosted *
-keep (const SafeguardContext *context, SafeguardPosted *posted, guint n_stored)
+#include "safeguard-book-private.h"
+#include "safeguard-history-index-private.h"
+#include "safeguard-ledger-inside-private.h"
+
+typedef struct
 {
-  if (*context->state != NULL)
-    safeguard_posted_free (*context->state);
-  *context->state = posted;
+  GPtrArray *slots;  /* a copy of the history's, with the change that was last checked */
+  GPtrArray *events; /* the same, with NULL for those that the fund ignores */
+  guint changed;     /* the slot of that change, which may not have been stored */
+  guint n_stored;
+  GTree *by_day;      /* the set of @events */
+  GTree *by_recorded; /* the set of @slots, which has the references */
+  GPtrArray *trials;  /* a SafeguardTrial for each policy that has been tried */
+  SafeguardTrial *current;
+  SafeguardDayNumber today;
+  gint checked_year; /* an earlier year whose rules need no separate check; or 0 */
+  SafeguardFunding *described;
+  SafeguardFields *fields[SAFEGUARD_FUND_N_TYPES]; /* for @described */
+} State;
+
+static gint
+compare_events (gconstpointer a, gconstpointer b, gpointer by_day)
+{
+  SafeguardEvent *events[] = {(gpointer)a, (gpointer)b};
+  gint64 keys[2];
+
+  for (guint i = 0; i < 2; i++)
+    keys[i] = by_day != NULL ? safeguard_event_peek_moment (events[i])->day
+                             : safeguard_event_peek_recorded (events[i]);
+
+  return keys[0] != keys[1] ? (keys[0] < keys[1] ? -1 : 1) : (a > b) - (a < b);
+}
+
+static State *
+state_new (void)
+{
+  State *self = g_new0 (State, 1);
+
+  self->slots = g_ptr_array_new ();
+  self->events = g_ptr_array_new ();
+  self->by_day = g_tree_new_with_data (compare_events, GINT_TO_POINTER (TRUE));
+  self->by_recorded = g_tree_new_full (compare_events, NULL, g_object_unref, NULL);
+  self->trials = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_trial_free);
+
+  return self;
+}
+
+static void
+clear_fields (State *self)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (self->fields); i++)
+    g_clear_pointer (&self->fields[i], safeguard_fields_unref);
+}
+
+void
+safeguard_fund_free_state (gpointer state)
+{
+  State *self = state;
+
+  clear_fields (self);
+  g_clear_object (&self->described);
+  g_ptr_array_unref (self->trials);
+  g_tree_unref (self->by_day);
+  g_tree_unref (self->by_recorded);
+  g_ptr_array_unref (self->events);
+  g_ptr_array_unref (self->slots);
+  g_free (self);
+}
+
+static void
+set_slot (State *self, guint slot, SafeguardEvent *event)
+{
+  g_ptr_array_set_size (self->slots, (gint)MAX (self->slots->len, slot + 1));
+  g_ptr_array_set_size (self->events, (gint)self->slots->len);
+  if (self->slots->pdata[slot] == event)
+    return;
+
+  SafeguardEvent *posted = event != NULL && !safeguard_fund_ignores (event) ? event : NULL;
+
+  for (guint i = 0; self->events->pdata[slot] != posted && i < self->trials->len; i++)
+    safeguard_trial_replace (self->trials->pdata[i], slot, posted);
+  if (self->slots->pdata[slot] != NULL)
+    {
+      g_tree_remove (self->by_day, self->slots->pdata[slot]);
+      g_tree_remove (self->by_recorded, self->slots->pdata[slot]);
+    }
+  if (event != NULL)
+    g_tree_insert (self->by_recorded, g_object_ref (event), NULL);
   if (posted != NULL)
-    posted->n_stored = n_stored;
-
-  return posted;
+    g_tree_insert (self->by_day, event, NULL);
+  self->slots->pdata[slot] = event;
+  self->events->pdata[slot] = posted;
 }
 
-/* A retraction has its own type, so the event that it retracts decides. */
-static gboolean
-is_ignored (const GPtrArray *stored, guint position)
+static SafeguardDayNumber
+get_first_day (const State *self)
 {
-  const char *id
-      = safeguard_event_peek_particular (stored->pdata[position], SAFEGUARD_FIELD_CORRECTS);
+  GTreeNode *first = g_tree_node_first (self->by_day);
 
-  for (guint i = position; id != NULL && i-- > 0;)
-    if (g_strcmp0 (safeguard_event_get_id (stored->pdata[i]), id) == 0)
-      return safeguard_fund_ignores (stored->pdata[i]);
-
-  return safeguard_fund_ignores (stored->pdata[position]);
+  return first != NULL ? safeguard_event_peek_moment (g_tree_node_key (first))->day : 0;
 }
 
-SafeguardPosted *
-safeguard_fund_peek_posted (const SafeguardContext *context, GError **error)
+static SafeguardTrial *
+get_trial (State *self, SafeguardPolicy *policy)
 {
-  SafeguardPosted *posted = *context->state;
+  for (guint i = 0; i < self->trials->len; i++)
+    if (safeguard_fund_is_same_policy (((SafeguardTrial *)self->trials->pdata[i])->policy, policy))
+      return self->trials->pdata[i];
+  g_ptr_array_add (self->trials, safeguard_trial_new (policy));
 
-  while (posted != NULL && posted->n_stored < context->stored->len
-         && is_ignored (context->stored, posted->n_stored))
-    posted->n_stored++;
-  if (posted != NULL && posted->n_stored == context->stored->len
-      && posted->today == context->at.day)
-    return posted;
+  return self->trials->pdata[self->trials->len - 1];
+}
 
-  return keep (context,
-               safeguard_posted_new (context, safeguard_history_get_events (context->history), NULL,
-                                     NULL, error),
-               context->stored->len);
+/* Posts events until one is rejected that is not in @excused, which may be NULL. Returns its index
+ * among the rejections, or -1. */
+static gint
+find_cause (const State *self, SafeguardTrial *trial, GHashTable *excused)
+{
+  for (guint i = 0;; i++)
+    {
+      while (i >= trial->rejected->len)
+        if (!safeguard_trial_advance (trial, self->events))
+          return -1;
+      if (excused == NULL
+          || !g_hash_table_contains (
+              excused, self->events->pdata[g_array_index (trial->rejected, guint, i)]))
+        return (gint)i;
+    }
+}
+
+/* The first candidate that the events fit, or otherwise the first. Fails if none has a fund. */
+static SafeguardTrial *
+choose (State *self, const SafeguardContext *context, GHashTable *excused, GError **error)
+{
+  GTreeNode *last = g_tree_node_last (self->by_recorded);
+  gint64 recorded
+      = last != NULL ? safeguard_event_peek_recorded (g_tree_node_key (last)) : G_MININT64;
+  SafeguardTrial *first = NULL;
+
+  for (guint i = 0; i < 2 * SAFEGUARD_FUND_N_POLICIES; i++)
+    {
+      g_autoptr (SafeguardPolicy) policy
+          = safeguard_fund_get_candidate (context, i, get_first_day (self), recorded);
+      SafeguardTrial *trial = policy != NULL ? get_trial (self, policy) : NULL;
+
+      if (trial != NULL && find_cause (self, trial, excused) < 0)
+        return trial;
+      first = first != NULL ? first : trial;
+    }
+
+  return first != NULL || safeguard_policy_get_funding (context->policy, error) ? first : NULL;
+}
+
+/* The state of the record in @context, brought up to date. */
+static State *
+peek_state (const SafeguardContext *context, GError **error)
+{
+  State *self = *context->state != NULL ? *context->state : (*context->state = state_new ());
+  const GPtrArray *slots = safeguard_history_get_slots (context->history);
+  const SafeguardTrial *previous = self->current;
+
+  set_slot (self, self->changed, self->changed < slots->len ? slots->pdata[self->changed] : NULL);
+  while (self->n_stored < context->stored->len)
+    {
+      guint slot = safeguard_history_find_slot (context->history,
+                                                context->stored->pdata[self->n_stored++]);
+
+      if (slot < slots->len)
+        set_slot (self, slot, slots->pdata[slot]);
+    }
+  if ((self->current = choose (self, context, NULL, error)) == NULL)
+    return NULL;
+  while (safeguard_trial_advance (self->current, self->events))
+    continue;
+  if (self->current != previous || self->today != context->at.day)
+    self->checked_year = 0;
+  if (g_set_object (&self->described, self->current->book->funding)
+      || self->today != context->at.day)
+    clear_fields (self);
+  self->today = context->at.day;
+
+  return self;
+}
+
+SafeguardFields *
+safeguard_fund_get_kept_fields (const SafeguardContext *context,
+                                SafeguardFundType type,
+                                GError **error)
+{
+  State *self = peek_state (context, error);
+
+  if (self != NULL && self->fields[type] == NULL)
+    self->fields[type] = safeguard_fund_fields_new (self->described, type, self->today);
+
+  return self != NULL ? safeguard_fields_ref (self->fields[type]) : NULL;
+}
+
+/* Checks an event from an earlier financial year against the rules of that year. */
+static gboolean
+check_date (State *self, const SafeguardContext *context, SafeguardEvent *event, GError **error)
+{
+  SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
+  gint year = safeguard_day_number_get_financial_year (day);
+  g_autoptr (GError) failure = NULL;
+
+  if (year == self->checked_year
+      || year >= safeguard_day_number_get_financial_year (context->at.day)
+      || !safeguard_financial_year_check (year, NULL))
+    return TRUE;
+  for (guint i = 0; i < SAFEGUARD_FUND_N_POLICIES; i++)
+    {
+      g_autoptr (SafeguardPolicy) policy
+          = safeguard_fund_get_policy (context, day, i, get_first_day (self));
+
+      if (policy == NULL)
+        continue;
+
+      g_autoptr (SafeguardFunding) funding
+          = g_object_ref (safeguard_policy_get_funding (policy, NULL));
+
+      if (funding->accepts_any || safeguard_fund_is_same_policy (policy, self->current->policy))
+        {
+          self->checked_year = year;
+          return TRUE;
+        }
+
+      g_autoptr (SafeguardEvent) plain = safeguard_event_for_rules (event);
+      g_autoptr (SafeguardFundAct) act
+          = safeguard_fund_act_read (&funding, plain, failure == NULL ? &failure : NULL);
+
+      if (act != NULL)
+        return TRUE;
+    }
+  if (failure == NULL)
+    return TRUE;
+  g_propagate_error (error, g_steal_pointer (&failure));
+
+  return FALSE;
 }
 
 static gboolean
-check_unlocked (const SafeguardPosted *posted, SafeguardEvent *event, GError **error)
+check_unlocked (const State *self, SafeguardEvent *event, GError **error)
 {
   guint quarter;
 
   if (event == NULL
       || !safeguard_ledger_quarter_of (safeguard_event_peek_moment (event)->day, &quarter)
-      || !posted->locked[quarter])
+      || self->current->book->ledger->locked[quarter] == 0)
     return TRUE;
 
   g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
@@ -64,231 +260,38 @@ check_unlocked (const SafeguardPosted *posted, SafeguardEvent *event, GError **e
       date);
 }
 
-/* Whether an event is accepted can depend on these parts of the fund. A correction that changes
- * none that is needed does not have to post the other events again. */
-#define PART_EVENT "event %s"
-#define PART_AMOUNT "amount %s"
-#define PART_PLEDGES "pledges %d"
-#define PART_REVIEW "review %s"
-#define PART_RESERVES "reserves"
-#define PART_OWN_NAMES "names"
-
-#define ADD_PART(parts, ...) g_ptr_array_add (parts, g_strdup_printf (__VA_ARGS__))
-
-static gboolean
-needs_amount_of_target (const SafeguardFundAct *act)
-{
-  return act->type == SAFEGUARD_FUND_CORRECTED || act->type == SAFEGUARD_FUND_RELEASED
-         || act->type == SAFEGUARD_FUND_RESERVATION_POSTED
-         || act->type == SAFEGUARD_FUND_RESERVATION_VOIDED;
-}
-
-/* The parts that decide whether @act is accepted. (transfer full) */
-static GPtrArray *
-list_needed (const SafeguardPosted *posted, const SafeguardFundAct *act)
-{
-  GPtrArray *parts = g_ptr_array_new_with_free_func (g_free);
-  gboolean needs_pledges = act->type == SAFEGUARD_FUND_LAPSED || act->type == SAFEGUARD_FUND_WAIVED
-                           || (act->type == SAFEGUARD_FUND_DUE && act->pence > 0);
-
-  if (act->target != NULL)
-    ADD_PART (parts, PART_EVENT, act->target);
-  if (needs_amount_of_target (act))
-    ADD_PART (parts, PART_AMOUNT, act->target);
-  if (needs_pledges)
-    ADD_PART (parts, PART_PLEDGES, act->contributor);
-  if (act->type == SAFEGUARD_FUND_REVIEW_ENDED)
-    ADD_PART (parts, PART_REVIEW, act->review);
-  if (act->type == SAFEGUARD_FUND_RESERVE_DRAWN)
-    ADD_PART (parts, PART_RESERVES);
-  if (needs_pledges || act->postings != NULL
-      || (act->clause != NULL
-          && safeguard_funding_find_clause (posted->fund->funding, act->clause) == NULL))
-    ADD_PART (parts, PART_OWN_NAMES);
-
-  return parts;
-}
-
-/* Adds the parts that one version of an event affects. @other is NULL for a retraction. */
-static void
-add_changed (const SafeguardFunding *funding,
-             const SafeguardFundAct *act,
-             const SafeguardFundAct *other,
-             GPtrArray *parts)
-{
-  const SafeguardFunding *listed = funding->n_added > 0 ? funding->whole : funding;
-
-  ADD_PART (parts, PART_AMOUNT, act->id);
-  if (other == NULL)
-    ADD_PART (parts, PART_EVENT, act->id);
-  if (needs_amount_of_target (act) || (act->type == SAFEGUARD_FUND_PAID && act->target != NULL))
-    ADD_PART (parts, PART_AMOUNT, act->target);
-  if (act->type <= SAFEGUARD_FUND_WAIVED)
-    ADD_PART (parts, PART_PLEDGES, act->contributor);
-  if (act->type == SAFEGUARD_FUND_REVIEW_STARTED)
-    ADD_PART (parts, PART_REVIEW, act->review);
-  if (act->reserve >= 0 || act->postings != NULL)
-    ADD_PART (parts, PART_RESERVES);
-  if ((other == NULL || other->heading != act->heading || other->contributor != act->contributor)
-      && (act->heading >= (int)listed->headings->len
-          || act->contributor >= (int)listed->contributors->len))
-    ADD_PART (parts, PART_OWN_NAMES);
-}
-
-static gboolean
-has_any (GHashTable *set, const GPtrArray *parts)
-{
-  for (guint i = 0; i < parts->len; i++)
-    if (g_hash_table_contains (set, parts->pdata[i]))
-      return TRUE;
-
-  return FALSE;
-}
-
-static void
-move_parts (GPtrArray *parts, GHashTable *set)
-{
-  while (parts->len > 0)
-    g_hash_table_add (set, g_ptr_array_steal_index (parts, parts->len - 1));
-}
-
-/* (transfer full) (nullable) */
-static SafeguardFundAct *
-read_act (const SafeguardPosted *posted, SafeguardEvent *event)
-{
-  g_autoptr (SafeguardEvent) plain = safeguard_event_for_rules (event);
-
-  return safeguard_fund_read_act (posted->fund, plain, NULL);
-}
-
-/* The old version stays in the fund, so the new one is posted last, under another id. That is a
- * fair check only if it needs nothing but the event that the old one named. */
-static gboolean
-post_version (SafeguardPosted *posted,
-              SafeguardEvent *event,
-              const SafeguardFundAct *act,
-              const SafeguardFundAct *old)
-{
-  g_autoptr (GPtrArray) needed = list_needed (posted, act);
-
-  if (needed->len > (act->target != NULL ? 1 : 0) || g_strcmp0 (act->target, old->target) != 0)
-    return FALSE;
-
-  g_autofree char *id = g_strdup_printf ("version-%u", posted->n_stored);
-  g_autoptr (SafeguardDocument) payload = safeguard_event_read_payload (event, NULL);
-  SafeguardEventParts parts = {.type = safeguard_event_get_event_type (event),
-                               .when = act->moment,
-                               .id = id,
-                               .by = act->by,
-                               .read = payload};
-  g_autoptr (SafeguardEvent) copy = safeguard_event_make (&parts, NULL);
-
-  g_hash_table_add (posted->stale, g_strdup_printf (PART_EVENT, id));
-
-  return safeguard_posted_add (posted, copy, NULL);
-}
-
-static gboolean
-correct_quickly (SafeguardPosted *posted, SafeguardEvent *event, SafeguardEvent *replaced)
-{
-  g_autoptr (SafeguardFundAct) old = read_act (posted, replaced);
-  g_autoptr (SafeguardFundAct) act = event != NULL ? read_act (posted, event) : NULL;
-  g_autoptr (GPtrArray) changed = g_ptr_array_new_with_free_func (g_free);
-
-  if (old == NULL || (event != NULL && act == NULL) || old->type == SAFEGUARD_FUND_PERIOD_LOCKED
-      || g_hash_table_size (posted->rejected) > 0)
-    return FALSE;
-  while (posted->n_indexed < posted->fund->acts->len)
-    {
-      g_autoptr (GPtrArray) needed
-          = list_needed (posted, posted->fund->acts->pdata[posted->n_indexed++]);
-
-      move_parts (needed, posted->needed);
-    }
-  add_changed (posted->fund->funding, old, act, changed);
-  if (act != NULL)
-    add_changed (posted->fund->funding, act, old, changed);
-  if (has_any (posted->needed, changed) || (act != NULL && !post_version (posted, event, act, old)))
-    return FALSE;
-  move_parts (changed, posted->stale);
-
-  return TRUE;
-}
-
-/* Sets @error only if the fund is up to date, because a corrected amount could be the cause. */
-static gboolean
-add_quickly (SafeguardPosted *posted, SafeguardEvent *event, GError **error)
-{
-  if (g_hash_table_size (posted->stale) == 0)
-    return safeguard_posted_add (posted, event, error);
-
-  g_autoptr (SafeguardFundAct) act = read_act (posted, event);
-  g_autoptr (GPtrArray) needed = act != NULL ? list_needed (posted, act) : NULL;
-
-  return act != NULL && !has_any (posted->stale, needed)
-         && safeguard_posted_add (posted, event, NULL);
-}
-
-/* Posts the whole record again, as it would be after the change. */
-static gboolean
-check_all (const SafeguardContext *context,
-           SafeguardEvent *event,
-           SafeguardEvent *replaced,
-           GError **error)
-{
-  const GPtrArray *before = safeguard_history_get_events (context->history);
-  g_autoptr (GPtrArray) after = g_ptr_array_sized_new (before->len + 1);
-  const SafeguardPosted *old = *context->state;
-
-  for (guint i = 0; i < before->len; i++)
-    if (before->pdata[i] != replaced || event != NULL)
-      g_ptr_array_add (after, before->pdata[i] == replaced ? event : before->pdata[i]);
-  if (replaced == NULL)
-    g_ptr_array_add (after, event);
-
-  g_autoptr (SafeguardPosted) posted
-      = safeguard_posted_new (context, after, old->rejected, NULL, error);
-
-  if (posted == NULL)
-    return FALSE;
-  if (posted->cause == NULL)
-    return keep (context, g_steal_pointer (&posted), context->stored->len + 1) != NULL;
-  g_propagate_error (error, g_steal_pointer (&posted->error));
-
-  return posted->cause != event && safeguard_error_blame_other_event (error, posted->cause);
-}
-
 gboolean
 safeguard_fund_check_change (const SafeguardContext *context,
                              SafeguardEvent *event,
                              SafeguardEvent *replaced,
                              GError **error)
 {
-  SafeguardPosted *posted = safeguard_fund_peek_posted (context, error);
-  g_autoptr (GError) failure = NULL;
+  State *self = peek_state (context, error);
 
-  if (posted == NULL
-      || (event != NULL && !safeguard_posted_check_date (posted, context, event, error))
+  if (self == NULL || (event != NULL && !check_date (self, context, event, error))
       || (replaced != NULL
-          && !(check_unlocked (posted, replaced, error) && check_unlocked (posted, event, error))))
+          && !(check_unlocked (self, replaced, error) && check_unlocked (self, event, error))))
     return FALSE;
-  if (replaced != NULL ? correct_quickly (posted, event, replaced)
-                       : add_quickly (posted, event, &failure))
-    {
-      /* An event that is accepted here is always stored. */
-      posted->n_stored++;
-      return TRUE;
-    }
-  if (replaced == NULL && failure == NULL)
-    {
-      keep (context, NULL, 0);
-      return safeguard_fund_check_change (context, event, NULL, error);
-    }
-  if (replaced != NULL
-      || safeguard_posted_has_other_policy (posted, context,
-                                            safeguard_event_peek_moment (event)->day))
-    return check_all (context, event, replaced, error);
-  g_propagate_error (error, g_steal_pointer (&failure));
 
-  return FALSE;
+  /* A stored event that is already rejected must not stop the others from being corrected. */
+  g_autoptr (GHashTable) excused = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < self->current->rejected->len; i++)
+    g_hash_table_add (excused,
+                      self->events->pdata[g_array_index (self->current->rejected, guint, i)]);
+  self->changed
+      = safeguard_history_find_slot (context->history, replaced != NULL ? replaced : event);
+  set_slot (self, self->changed, event);
+
+  SafeguardTrial *trial = choose (self, context, excused, error);
+  gint cause = trial != NULL ? find_cause (self, trial, excused) : -1;
+
+  if (cause < 0)
+    return trial != NULL;
+
+  SafeguardEvent *other = self->events->pdata[g_array_index (trial->rejected, guint, cause)];
+
+  g_propagate_error (error, g_error_copy (trial->errors->pdata[cause]));
+
+  return other != event && safeguard_error_blame_other_event (error, other);
 }

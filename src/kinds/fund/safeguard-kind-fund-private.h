@@ -8,58 +8,55 @@
 
 #define SAFEGUARD_FUND_MAX_EVENTS 1000000
 
-/* A record's events, posted to a fund under one policy. A record keeps one between changes, so that
- * a new event is checked without posting the others again. */
+/* The policies of a date, the start and end of its financial year, and the first event. */
+#define SAFEGUARD_FUND_N_POLICIES 4
+
+/* The one at @position, or NULL if it has no fund. (transfer full) */
+SafeguardPolicy *safeguard_fund_get_policy (const SafeguardContext *context,
+                                            SafeguardDayNumber day,
+                                            guint position,
+                                            SafeguardDayNumber first_day);
+gboolean safeguard_fund_is_same_policy (gconstpointer a, gconstpointer b);
+/* The same for the date in @context, and then for the date when events were last @recorded. */
+SafeguardPolicy *safeguard_fund_get_candidate (const SafeguardContext *context,
+                                               guint choice,
+                                               SafeguardDayNumber first_day,
+                                               gint64 recorded);
+/* Posts the events under the first candidate that they fit. @chosen and @choice may both be NULL.
+ * (transfer full) */
+SafeguardFund *safeguard_fund_post (const SafeguardContext *context,
+                                    SafeguardPolicy **chosen,
+                                    guint *choice,
+                                    GError **error);
+/* Gives @error the field of @event as its path, and returns FALSE. */
+gboolean safeguard_fund_blame_field (SafeguardEvent *event, GError **error);
+
+/* A record's first events, posted under one policy only to find out which are rejected. */
 typedef struct
 {
   SafeguardPolicy *policy;
-  SafeguardFund *fund;
-  gboolean uses_first_rules;    /* the events only fit the rules in force when they began */
-  gboolean uses_accepted_rules; /* they only fit those in force when they were recorded */
-  gint checked_year;            /* an earlier year whose rules need no separate check; or 0 */
+  struct _SafeguardBook *book;
+  GArray *undos;      /* a SafeguardUndo for each position that has been posted */
+  GArray *rejected;   /* positions, in order */
+  GPtrArray *errors;  /* a GError for each of those */
+  GHashTable *needed; /* from an event or a total to the last position that depends on it */
+  guint n_undone;
+  gboolean is_large;
+} SafeguardTrial;
 
-  GHashTable *rejected;  /* the events that the rules rejected, referenced */
-  SafeguardEvent *cause; /* the first of them that was not excused; borrowed; or NULL */
-  GError *error;         /* for @cause */
+SafeguardTrial *safeguard_trial_new (SafeguardPolicy *policy);
+void safeguard_trial_free (SafeguardTrial *self);
+/* Posts the next of @events, which may include NULL. Returns FALSE at the end. */
+gboolean safeguard_trial_advance (SafeguardTrial *self, const GPtrArray *events);
+/* Changes the event at @position, or removes it if @event is NULL. If later events could be
+ * affected, this goes back to that position instead. */
+void safeguard_trial_replace (SafeguardTrial *self, guint position, SafeguardEvent *event);
 
-  gboolean locked[SAFEGUARD_LEDGER_N_QUARTERS];
-  SafeguardDayNumber first_day;
-
-  guint n_stored;           /* the revision of the record that it matches */
-  SafeguardDayNumber today; /* when it was made */
-  GHashTable *needed;       /* the parts of @fund that its first @n_indexed acts depend on */
-  guint n_indexed;
-  GHashTable *stale; /* the parts of @fund that a correction has made out of date */
-  SafeguardFunding *described;
-  SafeguardFields *fields[SAFEGUARD_FUND_N_TYPES]; /* for @described */
-} SafeguardPosted;
-
-/* Posts @events under the first policy that they fit: that of the date in @context, of the start or
- * the end of its financial year, of the first event, or of the date when they were recorded. If
- * they fit none, the first policy is used and the result has a cause. An event in @excused, which
- * may be NULL, is never a cause. Nor is one after @until, unless that is NULL. Fails if none of the
- * policies has a fund. */
-SafeguardPosted *safeguard_posted_new (const SafeguardContext *context,
-                                       const GPtrArray *events,
-                                       GHashTable *excused,
-                                       const SafeguardMoment *until,
-                                       GError **error);
-void safeguard_posted_free (SafeguardPosted *self);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardPosted, safeguard_posted_free)
-/* Posts one more event. An error has the field as its path. */
-gboolean safeguard_posted_add (SafeguardPosted *self, SafeguardEvent *event, GError **error);
-/* Checks an event from an earlier financial year against the rules of that year. */
-gboolean safeguard_posted_check_date (SafeguardPosted *self,
-                                      const SafeguardContext *context,
-                                      SafeguardEvent *event,
-                                      GError **error);
-/* Whether another policy might accept what the policy of @self has rejected, on @day. */
-gboolean safeguard_posted_has_other_policy (SafeguardPosted *self,
-                                            const SafeguardContext *context,
-                                            SafeguardDayNumber day);
-
-/* The state of the record in @context, brought up to date. Borrowed. */
-SafeguardPosted *safeguard_fund_peek_posted (const SafeguardContext *context, GError **error);
+void safeguard_fund_free_state (gpointer state);
+/* The fields of @type, with the record's own headings and contributors. (transfer full) */
+SafeguardFields *safeguard_fund_get_kept_fields (const SafeguardContext *context,
+                                                 SafeguardFundType type,
+                                                 GError **error);
 gboolean safeguard_fund_check_change (const SafeguardContext *context,
                                       SafeguardEvent *event,
                                       SafeguardEvent *replaced,

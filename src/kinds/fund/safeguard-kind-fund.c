@@ -6,8 +6,6 @@
 #include "safeguard-outlook-private.h"
 #include "safeguard-unused-events-private.h"
 
-/* The forms offer the headings and contributors that the record has added, so a table lasts only
- * until it adds another. */
 static SafeguardFields *
 describe (const SafeguardContext *context, const char *name, GError **error)
 {
@@ -25,46 +23,31 @@ describe (const SafeguardContext *context, const char *name, GError **error)
       return funding != NULL ? safeguard_fund_fields_new (funding, type, context->at.day) : NULL;
     }
 
-  SafeguardPosted *posted = safeguard_fund_peek_posted (context, error);
-
-  if (posted == NULL)
-    return NULL;
-  if (g_set_object (&posted->described, posted->fund->funding))
-    for (guint i = 0; i < G_N_ELEMENTS (posted->fields); i++)
-      g_clear_pointer (&posted->fields[i], safeguard_fields_unref);
-  if (posted->fields[type] == NULL)
-    posted->fields[type] = safeguard_fund_fields_new (posted->described, type, context->at.day);
-
-  return safeguard_fields_ref (posted->fields[type]);
+  return safeguard_fund_get_kept_fields (context, type, error);
 }
 
 static gboolean
 evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
 {
   gint year = safeguard_day_number_get_financial_year (context->at.day);
-  g_autoptr (SafeguardPosted) posted
-      = safeguard_financial_year_check (year, error) ? safeguard_posted_new (
-            context, safeguard_history_get_events (context->history), NULL, &context->at, error)
-                                                     : NULL;
+  g_autoptr (SafeguardPolicy) policy = NULL;
+  guint choice = 0;
+  g_autoptr (SafeguardFund) fund = safeguard_financial_year_check (year, error)
+                                       ? safeguard_fund_post (context, &policy, &choice, error)
+                                       : NULL;
 
-  if (posted == NULL)
+  if (fund == NULL)
     return FALSE;
-  if (posted->cause != NULL)
-    {
-      g_propagate_error (error, g_steal_pointer (&posted->error));
-      return safeguard_error_explain_event (error, posted->cause,
-                                            safeguard_event_get_id (posted->cause));
-    }
-  if (posted->uses_first_rules || posted->uses_accepted_rules)
+  if (choice >= SAFEGUARD_FUND_N_POLICIES - 1)
     safeguard_result_take_warning (
-        result,
-        g_strdup_printf ("The entries do not fit the rules for this financial year, so this "
-                         "result uses the rules in force when %s.",
-                         posted->uses_first_rules ? "the fund began" : "they were recorded"));
-  safeguard_unused_events_check_fund (result, posted->fund);
+        result, g_strdup_printf (
+                    "The entries do not fit the rules for this financial year, so this "
+                    "result uses the rules in force when %s.",
+                    choice < SAFEGUARD_FUND_N_POLICIES ? "the fund began" : "they were recorded"));
+  safeguard_unused_events_check_fund (result, fund);
   safeguard_result_take_part (
-      result, safeguard_fund_ruling_new (safeguard_policy_get_funding (posted->policy, NULL),
-                                         posted->fund, year, context->at));
+      result, safeguard_fund_ruling_new (safeguard_policy_get_funding (policy, NULL), fund, year,
+                                         context->at));
 
   return TRUE;
 }
@@ -155,7 +138,7 @@ const SafeguardKind safeguard_kind_fund = {
     .add_types = add_types,
     .describe = describe,
     .check = safeguard_fund_check_change,
-    .free_state = (GDestroyNotify)safeguard_posted_free,
+    .free_state = safeguard_fund_free_state,
     .evaluate = evaluate,
     .add_findings = add_findings,
     .add_steps = add_steps,

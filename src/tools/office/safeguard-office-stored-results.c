@@ -29,11 +29,7 @@ SafeguardFund *
 safeguard_office_post_stored (SafeguardResult *result, GError **error)
 {
   /* A result may keep only the totals, so the entries come from posting its events. */
-  const SafeguardContext *context = &result->context;
-  g_autoptr (SafeguardPosted) posted = safeguard_posted_new (
-      context, safeguard_history_get_events (context->history), NULL, &context->at, error);
-
-  return posted != NULL ? g_object_ref (posted->fund) : NULL;
+  return safeguard_fund_post (&result->context, NULL, NULL, error);
 }
 
 SafeguardGovernance *
