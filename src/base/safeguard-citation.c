@@ -33,6 +33,7 @@ struct _SafeguardCitation
   const char *url;
   const char *decides;
   const char *replaces;
+  char *label; /* made when it is first written */
   gboolean verified;
   SafeguardBasis basis;
 };
@@ -45,6 +46,7 @@ safeguard_citation_finalize (GObject *object)
   SafeguardCitation *self = SAFEGUARD_CITATION (object);
 
   g_free (self->texts);
+  g_free (self->label);
 
   G_OBJECT_CLASS (safeguard_citation_parent_class)->finalize (object);
 }
@@ -319,14 +321,15 @@ void
 safeguard_citation_write (gpointer citation, SafeguardJson *builder)
 {
   SafeguardCitation *self = citation;
-  g_autofree char *label = safeguard_citation_to_label (self, FALSE);
 
+  if (g_once_init_enter (&self->label))
+    g_once_init_leave (&self->label, safeguard_citation_to_label (self, FALSE));
   safeguard_json_begin_object (builder);
   write_member (builder, "document", self->document);
   write_member (builder, "section", self->section);
   write_member (builder, "paragraph", self->paragraph);
   write_member (builder, "page", self->page);
-  write_member (builder, "label", label);
+  write_member (builder, "label", self->label);
   write_member (builder, "url", self->url);
   write_member (builder, "source", self->source);
   write_member (builder, "edition", self->edition);

@@ -17,8 +17,9 @@ typedef struct
   const SafeguardTable *table;
   guint64 *domains; /* what is known; narrowed during the search, and restored */
   gint64 budget;
-  SafeguardMatch *match; /* scratch */
+  SafeguardMatch *match; /* for the known facts if the highest is picked, otherwise scratch */
   const guint *alike;    /* see safeguard_table_list_alike() */
+  guint64 *example;      /* a case that fits: each fact is in its first possible cell */
 } Asker;
 
 void
@@ -90,6 +91,33 @@ narrow_to (const Asker *asker, const SafeguardTerm *term, guint fact)
   return g_steal_pointer (&domains);
 }
 
+/* Whether the example meets a row whose rank is at least @least. */
+static gboolean
+example_reaches (const Asker *asker, gint64 least, gboolean maybe)
+{
+  const SafeguardTable *table = asker->table;
+
+  for (guint row = 0; row < table->n_rows && table->rows[row].rank >= least; row++)
+    if (safeguard_terms_get_state (terms_of (table, row, maybe), asker->example)
+        == SAFEGUARD_TERM_SATISFIED)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Changes the example to meet the plain @term, or changes it back. */
+static void
+fit_example (Asker *asker, const SafeguardTerm *term, gboolean meets)
+{
+  for (guint i = 0; i < term->n_literals; i++)
+    {
+      const SafeguardLiteral *literal = &term->literals[i];
+      guint64 cells = asker->domains[literal->fact] & (meets ? literal->cells : G_MAXUINT64);
+
+      asker->example[literal->fact] = cells & -cells;
+    }
+}
+
 /* Where the highest is picked: is there a case in which @term makes its row fire while the fact is
  * in cell @with, no higher rank fires then, and with the fact in cell @without not even this rank?
  */
@@ -104,6 +132,22 @@ hinges_on (Asker *asker,
 {
   const SafeguardTable *table = asker->table;
   gboolean plain = safeguard_term_is_plain (term);
+
+  /* The simplest case that meets the term is usually enough, which saves a search. */
+  if (plain)
+    {
+      fit_example (asker, term, TRUE);
+      asker->example[fact] = with;
+
+      gboolean hinges = !example_reaches (asker, (gint64)rank + 1, maybe);
+
+      asker->example[fact] = without;
+      hinges = hinges && !example_reaches (asker, rank, maybe);
+      fit_example (asker, term, FALSE);
+      if (hinges)
+        return TRUE;
+    }
+
   g_autofree guint64 *domains
       = plain
             ? narrow_to (asker, term, fact)
@@ -169,7 +213,7 @@ term_hinges (Asker *asker, const SafeguardTerm *term, gint32 rank, guint fact, g
 
   if (!safeguard_term_is_plain (term))
     return counted_hinges (asker, term, rank, fact, maybe);
-  if (cells == full)
+  if (cells == full || safeguard_term_get_state (term, asker->domains) == SAFEGUARD_TERM_KILLED)
     return FALSE;
 
   for (guint64 inside = cells; inside != 0; inside &= inside - 1)
@@ -181,24 +225,23 @@ term_hinges (Asker *asker, const SafeguardTerm *term, gint32 rank, guint fact, g
 }
 
 static gboolean
-rank_hinges (Asker *asker, gint32 rank, guint fact)
+row_hinges (Asker *asker, guint row, guint fact)
 {
   const SafeguardTable *table = asker->table;
+  guint n_sets
+      = table->terms[row].sure == table->terms[row].maybe && !table->engine.has_gaps ? 1 : 2;
 
-  for (guint row = 0; row < table->n_rows; row++)
+  for (guint maybe = 0; maybe < n_sets; maybe++)
     {
-      guint n_sets
-          = table->terms[row].sure == table->terms[row].maybe && !table->engine.has_gaps ? 1 : 2;
+      const SafeguardTerms *terms = terms_of (table, row, maybe != 0);
 
-      if (table->rows[row].rank != rank)
-        continue;
-      for (guint maybe = 0; maybe < n_sets; maybe++)
+      for (guint i = 0; i < terms->len; i++)
         {
-          const SafeguardTerms *terms = terms_of (table, row, maybe != 0);
+          const SafeguardTerm *term = terms->pdata[i];
 
-          for (guint i = 0; i < terms->len; i++)
-            if (term_hinges (asker, g_ptr_array_index (terms, i), rank, fact, maybe != 0))
-              return TRUE;
+          if ((term->signature >> (fact % 64) & 1)
+              && term_hinges (asker, term, table->rows[row].rank, fact, maybe != 0))
+            return TRUE;
         }
     }
 
@@ -379,11 +422,15 @@ find_ranks (Asker *asker, guint fact, GArray *ranks)
   if (asker->table->pick != SAFEGUARD_PICK_HIGHEST)
     return search_fact (asker, fact, ranks);
 
-  for (guint i = 0; i < asker->table->ranks->len; i++)
+  for (guint row = 0; row < asker->table->n_rows; row++)
     {
-      gint32 rank = g_array_index (asker->table->ranks, gint32, i);
+      gint32 rank = asker->table->rows[row].rank, winner = asker->match->winner;
 
-      if (rank_hinges (asker, rank, fact))
+      /* No answer can take away a rank that is already met. */
+      if (winner != SAFEGUARD_NO_ROW && rank <= asker->table->rows[winner].rank)
+        break;
+      if ((ranks->len == 0 || g_array_index (ranks, gint32, ranks->len - 1) != rank)
+          && row_hinges (asker, row, fact))
         g_array_append_val (ranks, rank);
     }
 
@@ -520,21 +567,22 @@ add_hinges (GPtrArray *questions, Asker *asker, const SafeguardFacts *facts)
   const SafeguardTable *table = asker->table;
   g_autofree SafeguardTableQuestion **asked
       = g_new0 (SafeguardTableQuestion *, (gsize)table->partition->n_facts + 1);
+  g_autoptr (GArray) ranks = NULL;
 
   for (guint fact = 0; fact < table->partition->n_facts; fact++)
     {
       const SafeguardTableQuestion *first = asked[asker->alike[fact]];
-      g_autoptr (GArray) ranks = NULL;
 
       if (first != NULL)
         {
           repeat_question (questions, first, fact);
           continue;
         }
-      if (asker->alike[fact] != fact || safeguard_facts_is_known (facts, fact)
-          || !safeguard_table_uses (table, fact))
+      if (!table->used[fact] || asker->alike[fact] != fact
+          || safeguard_facts_is_known (facts, fact))
         continue;
-      ranks = g_array_new (FALSE, FALSE, sizeof (gint32));
+      if (ranks == NULL)
+        ranks = g_array_new (FALSE, FALSE, sizeof (gint32));
       asker->budget = SAFEGUARD_ESCAPE_BUDGET;
       if (find_ranks (asker, fact, ranks))
         asked[fact] = take_question (questions, asker, fact, g_steal_pointer (&ranks));
@@ -549,8 +597,12 @@ safeguard_table_questions (const SafeguardTable *self, const SafeguardFacts *fac
   GPtrArray *questions
       = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_table_question_free);
   g_autofree guint *alike = safeguard_table_list_alike (self, domains);
-  Asker asker = {self, domains, 0, match, alike};
+  g_autofree guint64 *example = g_new (guint64, self->partition->n_facts + 1);
+  Asker asker = {self, domains, 0, match, alike, example};
 
+  for (guint fact = 0; fact < self->partition->n_facts; fact++)
+    example[fact] = domains[fact] & -domains[fact];
+  safeguard_table_judge (self, self->terms, domains, match);
   add_hinges (questions, &asker, facts);
   safeguard_table_judge (self, self->terms, domains, match);
   if (questions->len == 0 && match->outcome == SAFEGUARD_OUTCOME_UNDETERMINED)

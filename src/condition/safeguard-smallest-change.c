@@ -420,12 +420,37 @@ typedef struct
   gint yes;          /* as find_yes() */
 } Standing;
 
+/* If the highest is picked, lower rows do not matter. Higher ones matter once the rank is met. */
+static Standing
+judge_highest (const Changer *changer)
+{
+  const SafeguardTable *table = changer->table;
+  Standing standing = {FALSE, -1};
+
+  for (guint row = 0; standing.yes < 0 && row < table->n_rows; row++)
+    if (table->rows[row].rank == changer->rank
+        && safeguard_terms_get_state (table->terms[row].sure, changer->domains)
+               == SAFEGUARD_TERM_SATISFIED)
+      standing = (Standing){TRUE, (gint)row};
+  for (guint row = 0; standing.prevails && table->rows[row].rank > changer->rank; row++)
+    {
+      SafeguardRowState state
+          = safeguard_row_terms_get_state (&table->terms[row], changer->domains);
+
+      standing.prevails = state == SAFEGUARD_ROW_STATE_NO || state == SAFEGUARD_ROW_STATE_OPEN;
+    }
+
+  return standing;
+}
+
 static Standing
 judge (Changer *changer)
 {
   const SafeguardTable *table = changer->table;
   SafeguardVerdict verdict;
 
+  if (table->pick == SAFEGUARD_PICK_HIGHEST)
+    return judge_highest (changer);
   safeguard_table_judge (table, table->terms, changer->domains, changer->match);
   verdict = safeguard_table_get_verdict (table, changer->match);
 
@@ -536,7 +561,7 @@ safeguard_table_smallest_changes (const SafeguardTable *self,
   g_autofree guint *alike = safeguard_table_list_alike (self, domains);
   g_autofree gboolean *changed = g_new0 (gboolean, self->partition->n_facts + 1);
   SafeguardMatch *match = g_alloca (safeguard_table_get_match_size (self));
-  g_autofree SafeguardStep *steps = g_new (SafeguardStep, self->partition->n_facts + 1);
+  g_autofree SafeguardStep *steps = NULL;
   g_autoptr (GPtrArray) found = g_ptr_array_new_with_free_func ((GDestroyNotify)g_array_unref);
   Changer changer
       = {self, rank, alike, domains, changed, steps, 0, found, NULL, NODE_BUDGET, TRUE, match};
@@ -544,6 +569,7 @@ safeguard_table_smallest_changes (const SafeguardTable *self,
 
   for (guint limit = 0; changer.cut && found->len == 0 && --changer.budget > 0; limit++)
     {
+      changer.steps = steps = g_renew (SafeguardStep, steps, limit);
       changer.cut = FALSE;
       go_on (&changer, at_first, limit);
     }

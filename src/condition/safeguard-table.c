@@ -5,6 +5,7 @@
 #include "safeguard-issue-trial-private.h"
 
 #include <string.h>
+#include "safeguard-table-used-private.h"
 #include "safeguard-table-names-private.h"
 
 static int
@@ -442,4 +443,13 @@ gboolean
 safeguard_table_uses (const SafeguardTable *self, guint fact)
 {
   return fact < self->partition->n_facts && self->used[fact];
+}
+
+guint
+safeguard_table_find_used (const SafeguardTable *self, guint from)
+{
+  guint n = self != NULL ? self->partition->n_facts : 0;
+  const guint8 *found = from < n ? memchr (self->used + from, TRUE, n - from) : NULL;
+
+  return found != NULL ? (guint)(found - self->used) : G_MAXUINT;
 }

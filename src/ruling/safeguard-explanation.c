@@ -21,8 +21,8 @@ safeguard_explained_add_questions (const SafeguardExplained *self, const char *f
       const SafeguardTableQuestion *question = g_ptr_array_index (questions, i);
       const SafeguardFactDeclaration *fact = safeguard_vocabulary_get_fact (
           safeguard_table_get_vocabulary (self->table), question->fact);
-      g_autoptr (GStrvBuilder) answers = g_strv_builder_new ();
-      g_autofree char *last = NULL;
+      g_auto (GStrv) to = g_new (char *, question->ranks->len + 1);
+      guint n = 0;
 
       /* Ranks come highest first; two ranks may stand for one answer. */
       for (guint j = 0; j < question->ranks->len; j++)
@@ -30,13 +30,10 @@ safeguard_explained_add_questions (const SafeguardExplained *self, const char *f
           g_autofree char *answer
               = self->answer (g_array_index (question->ranks, gint32, j), self->rules);
 
-          if (g_strcmp0 (answer, last) != 0)
-            g_strv_builder_add (answers, answer);
-          g_free (last);
-          last = g_steal_pointer (&answer);
+          if (g_strcmp0 (answer, n > 0 ? to[n - 1] : NULL) != 0)
+            to[n++] = g_steal_pointer (&answer);
         }
-
-      g_auto (GStrv) to = g_strv_builder_end (answers);
+      to[n] = NULL;
       g_ptr_array_add (out, safeguard_question_new (fact->id, fact->ask, from,
                                                     (const char *const *)to, self->numeric));
     }

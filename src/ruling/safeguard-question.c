@@ -22,7 +22,7 @@ struct _SafeguardQuestion
   char *fact;
   char *ask;
   char *from;
-  char **to;
+  char **to; /* the same block has its strings and the three above */
   gboolean numeric;
   char *narrows; /* the fact of which it asks the kind; NULL: none */
 };
@@ -34,10 +34,7 @@ safeguard_question_finalize (GObject *object)
 {
   SafeguardQuestion *self = SAFEGUARD_QUESTION (object);
 
-  g_free (self->fact);
-  g_free (self->ask);
-  g_free (self->from);
-  g_strfreev (self->to);
+  g_free (self->to);
   g_free (self->narrows);
 
   G_OBJECT_CLASS (safeguard_question_parent_class)->finalize (object);
@@ -54,16 +51,38 @@ safeguard_question_init (SafeguardQuestion *self)
 {
 }
 
+static char *
+append_text (char **end, const char *text)
+{
+  char *start = *end;
+
+  if (text == NULL)
+    return NULL;
+  *end = g_stpcpy (start, text) + 1;
+
+  return start;
+}
+
 SafeguardQuestion *
 safeguard_question_new (
     const char *fact, const char *ask, const char *from, const char *const *to, gboolean numeric)
 {
   SafeguardQuestion *self = g_object_new (SAFEGUARD_TYPE_QUESTION, NULL);
+  gsize size
+      = strlen (fact) + (ask != NULL ? strlen (ask) : 0) + (from != NULL ? strlen (from) : 0) + 3;
+  guint n = 0;
 
-  self->fact = g_strdup (fact);
-  self->ask = g_strdup (ask);
-  self->from = g_strdup (from);
-  self->to = g_strdupv ((char **)to);
+  for (; to[n] != NULL; n++)
+    size += strlen (to[n]) + 1;
+  self->to = g_malloc ((n + 1) * sizeof (char *) + size);
+
+  char *end = (char *)(self->to + n + 1);
+
+  self->fact = append_text (&end, fact);
+  self->ask = append_text (&end, ask);
+  self->from = append_text (&end, from);
+  for (guint i = 0; i <= n; i++)
+    self->to[i] = append_text (&end, to[i]);
   self->numeric = numeric;
 
   return self;

@@ -30,7 +30,7 @@ safeguard_ruling_find_pack_title (const SafeguardLayers *layers, const char *id)
 static void
 add_in_force_finding (const SafeguardLayers *layers, GPtrArray *findings)
 {
-  g_autoptr (GStrvBuilder) unverified = g_strv_builder_new ();
+  g_autoptr (GString) editions = g_string_new (NULL);
   g_autoptr (GString) titles = g_string_new (NULL);
 
   for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
@@ -39,16 +39,15 @@ add_in_force_finding (const SafeguardLayers *layers, GPtrArray *findings)
 
       if (safeguard_pack_is_in_force_verified (pack))
         continue;
-      g_strv_builder_add (unverified, safeguard_pack_get_id (pack));
-      g_string_append_printf (titles, "%s%s", titles->len > 0 ? "; " : "", get_title (pack));
+      g_string_append (editions, editions->len > 0 ? ", " : "");
+      g_string_append (editions, safeguard_pack_get_id (pack));
+      g_string_append (titles, titles->len > 0 ? "; " : "");
+      g_string_append (titles, get_title (pack));
     }
-
-  g_auto (GStrv) ids = g_strv_builder_end (unverified);
-  g_autofree char *editions = g_strjoinv (", ", ids);
-  if (*editions != '\0')
+  if (editions->len > 0)
     g_ptr_array_add (findings,
-                     safeguard_finding_new ("in-force-unverified", NULL, NULL, "edition", editions,
-                                            "titles", titles->str, (char *)NULL));
+                     safeguard_finding_new ("in-force-unverified", NULL, NULL, "edition",
+                                            editions->str, "titles", titles->str, (char *)NULL));
 }
 
 static void
@@ -267,7 +266,7 @@ add_layer_findings (const SafeguardLayers *layers, GPtrArray *findings)
 static void
 add_unverified (GListModel *citations, GHashTable *said, GPtrArray *findings)
 {
-  for (guint i = 0; i < g_list_model_get_n_items (citations); i++)
+  for (guint i = 0, n = g_list_model_get_n_items (citations); i < n; i++)
     {
       SafeguardCitation *citation = safeguard_list_peek (citations, i);
 

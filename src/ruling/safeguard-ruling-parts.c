@@ -12,7 +12,8 @@ static GPtrArray *
 combine (SafeguardRuling *self, GetList get_list, NameItem name_item)
 {
   GPtrArray *out = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr (GHashTable) earlier = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) earlier
+      = self->parts->len > 1 ? g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL) : NULL;
 
   for (guint i = 0; i < self->parts->len; i++)
     {

@@ -6,6 +6,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
+#include "safeguard-table-used-private.h"
 #include "safeguard-topics-private.h"
 
 /* Stops a result from understating the risk to a child. Decides what can be shown, and what to ask
@@ -99,9 +100,8 @@ safeguard_level_ruling_ask_of_safety (SafeguardLevelRuling *self, const char *fr
 
   if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED
       || (self->judged.leads && thresholds->danger != NULL))
-    for (guint i = 0; i < safeguard_vocabulary_get_n_facts (thresholds->vocabulary); i++)
-      if (safeguard_table_uses (thresholds->danger, i))
-        ask (self, i, from, NULL, out);
+    for (guint i = 0; (i = safeguard_table_find_used (thresholds->danger, i)) != G_MAXUINT; i++)
+      ask (self, i, from, NULL, out);
   if (self->harm.answer != SAFEGUARD_ANSWER_YES)
     ask_about_unrecognised (self, from, out);
   if (self->harm.answer == SAFEGUARD_ANSWER_YES
@@ -766,9 +766,15 @@ safeguard_level_ruling_make_safe (SafeguardLevelRuling *self, int level, GArray 
       return safe;
     }
 
-  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (thresholds->vocabulary); i++)
-    if (must_rule_out (self, i, universal))
-      rule_out (self, safe, i, steps);
+  for (guint i = 0;; i++)
+    {
+      i = universal ? safeguard_facts_find_known (self->facts, i)
+                    : safeguard_table_find_used (thresholds->danger, i);
+      if (i >= safeguard_vocabulary_get_n_facts (thresholds->vocabulary))
+        break;
+      if (must_rule_out (self, i, universal))
+        rule_out (self, safe, i, steps);
+    }
   if (universal || self->harm.sign || self->harm.answer == SAFEGUARD_ANSWER_YES)
     for (guint i = 0; i < asks->len; i++)
       rule_out (self, safe, g_array_index (asks, guint, i), steps);

@@ -7,6 +7,7 @@
 
 #include "safeguard-duty-list-private.h"
 #include "safeguard-question-private.h"
+#include "safeguard-table-used-private.h"
 
 static gboolean
 has_duty (SafeguardLevelRuling *self, const char *id)
@@ -25,18 +26,24 @@ suspects_harm (SafeguardLevelRuling *self)
 static int
 find_in_law (SafeguardLevelRuling *self, guint fact)
 {
-  return safeguard_vocabulary_find (
-      safeguard_facts_get_vocabulary (self->in_law),
-      safeguard_vocabulary_get_ids (self->thresholds->vocabulary)[fact]);
+  return safeguard_duties_peek_in_law (self->thresholds->duties)[fact];
 }
 
 /* --- trying an answer */
+
+typedef enum
+{
+  FACT_SKIPPED,
+  FACT_TO_TRY,
+  FACT_MATTERS,
+} FactState;
 
 typedef struct
 {
   SafeguardFacts *facts;    /* as in `in_law`, but unknown flags are absent */
   GPtrArray *rules;         /* the conditions of advice that is more cautious than the current */
   SafeguardTellFamily tell; /* the current advice about the family */
+  guint8 *states;           /* a FactState for each fact of `in_law` */
 } Trial;
 
 static Trial
@@ -44,6 +51,8 @@ trial_new (SafeguardLevelRuling *self, SafeguardTellFamily least)
 {
   Trial trial = {safeguard_facts_copy (self->in_law), g_ptr_array_new (), least};
 
+  trial.states = g_malloc0 (
+      safeguard_vocabulary_get_n_facts (safeguard_facts_get_vocabulary (self->in_law)));
   if (self->duty != NULL)
     trial.tell = MAX (least, safeguard_duty_peek_texts (self->duty)->tell_family);
   safeguard_facts_close (trial.facts);
@@ -58,6 +67,7 @@ trial_clear (Trial *trial)
 {
   safeguard_facts_free (trial->facts);
   g_ptr_array_unref (trial->rules);
+  g_free (trial->states);
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Trial, trial_clear)
@@ -70,39 +80,78 @@ set_flag (SafeguardFacts *facts, guint fact, gboolean present)
 }
 
 /* The first row of @table that an answer about the unknown @fact could meet, or SAFEGUARD_NO_ROW.
- */
+ * @before is the match without that answer. */
 static gint32
-try_answer (const Trial *trial, const SafeguardDecisionTable *table, guint fact)
+try_answer (const Trial *trial,
+            const SafeguardDecisionTable *table,
+            const SafeguardMatch *before,
+            guint fact)
 {
-  if (table == NULL || !safeguard_table_uses (table, fact))
-    return SAFEGUARD_NO_ROW;
-
-  g_autofree SafeguardMatch *match = g_malloc (safeguard_table_get_match_size (table));
-
-  safeguard_table_match (table, trial->facts, match);
   /* Only a number or a choice is still unknown, and can leave a row open. */
   if (!safeguard_facts_is_known (trial->facts, fact))
-    return match->possible != match->winner ? match->possible : SAFEGUARD_NO_ROW;
+    return before->possible != before->winner ? before->possible : SAFEGUARD_NO_ROW;
 
-  gint32 possible = match->possible, winner = match->winner;
+  SafeguardMatch *match = g_alloca (safeguard_table_get_match_size (table));
 
   set_flag (trial->facts, fact, TRUE);
   safeguard_table_match (table, trial->facts, match);
   set_flag (trial->facts, fact, FALSE);
-  if (match->possible != possible)
+  if (match->possible != before->possible)
     return match->possible;
 
-  return match->winner != winner ? match->winner : SAFEGUARD_NO_ROW;
+  return match->winner != before->winner ? match->winner : SAFEGUARD_NO_ROW;
 }
 
 static gboolean
-could_meet_rule (const Trial *trial, int fact)
+raises_action (SafeguardLevelRuling *self, const char *duty)
 {
-  for (guint i = 0; fact != SAFEGUARD_NO_FACT && i < trial->rules->len; i++)
-    if (try_answer (trial, trial->rules->pdata[i], (guint)fact) != SAFEGUARD_NO_ROW)
-      return TRUE;
+  const SafeguardDuties *duties = self->thresholds->duties;
+  SafeguardAction action
+      = strcmp (duty, SAFEGUARD_DUTY_PROTECTION) == 0
+            ? SAFEGUARD_ACTION_EMERGENCY
+            : safeguard_duties_get_action (duties, safeguard_duties_find (duties, duty));
 
-  return FALSE;
+  return action > MAX (self->action, SAFEGUARD_ACTION_RECORD);
+}
+
+static void
+add_fact (SafeguardLevelRuling *self, Trial *trial, guint fact)
+{
+  int in_law = find_in_law (self, fact);
+
+  if (in_law != SAFEGUARD_NO_FACT)
+    trial->states[in_law] = FACT_TO_TRY;
+}
+
+/* Marks the facts that could meet a rule, or a higher duty if @table has the duties. Returns
+ * whether it marked any. */
+static gboolean
+try_facts (SafeguardLevelRuling *self, Trial *trial, const SafeguardDecisionTable *table)
+{
+  g_autofree SafeguardMatch *before = NULL;
+  gboolean found = FALSE;
+
+  for (guint fact = 0; (fact = safeguard_table_find_used (table, fact)) != G_MAXUINT; fact++)
+    {
+      if (trial->states[fact] != FACT_TO_TRY)
+        continue;
+      if (before == NULL)
+        {
+          before = g_malloc (safeguard_table_get_match_size (table));
+          safeguard_table_match (table, trial->facts, before);
+        }
+
+      gint32 row = try_answer (trial, table, before, fact);
+
+      if (row == SAFEGUARD_NO_ROW
+          || (table == safeguard_duties_peek_table (self->thresholds->duties)
+              && !raises_action (self, safeguard_table_get_row (table, (guint)row)->id)))
+        continue;
+      trial->states[fact] = FACT_MATTERS;
+      found = TRUE;
+    }
+
+  return found;
 }
 
 /* --- whether the kind of harm is known */
@@ -143,13 +192,11 @@ safeguard_level_ruling_lacks_kind_of_harm (SafeguardLevelRuling *self)
 
   safeguard_signs_add_next (signs, self->facts, kinds);
   for (guint i = 0; i < kinds->len; i++)
-    {
-      guint fact = g_array_index (kinds, guint, i);
-
-      if (!safeguard_facts_is_known (self->facts, fact)
-          && could_meet_rule (&trial, find_in_law (self, fact)))
-        return TRUE;
-    }
+    if (!safeguard_facts_is_known (self->facts, g_array_index (kinds, guint, i)))
+      add_fact (self, &trial, g_array_index (kinds, guint, i));
+  for (guint i = 0; i < trial.rules->len; i++)
+    if (try_facts (self, &trial, trial.rules->pdata[i]))
+      return TRUE;
 
   return FALSE;
 }
@@ -178,24 +225,14 @@ add_cases (SafeguardLevelRuling *self, Trial *trial)
     }
 }
 
+/* One question covers all the signs, until there is one. */
 static gboolean
-could_raise_duty (SafeguardLevelRuling *self, const Trial *trial, int fact)
+can_ask (SafeguardLevelRuling *self, guint fact)
 {
-  const SafeguardDuties *duties = self->thresholds->duties;
-  const SafeguardDecisionTable *table = safeguard_duties_peek_table (duties);
-  gint32 row
-      = fact != SAFEGUARD_NO_FACT ? try_answer (trial, table, (guint)fact) : SAFEGUARD_NO_ROW;
-
-  if (row == SAFEGUARD_NO_ROW)
-    return FALSE;
-
-  const char *id = safeguard_table_get_row (table, (guint)row)->id;
-  SafeguardAction action
-      = strcmp (id, SAFEGUARD_DUTY_PROTECTION) == 0
-            ? SAFEGUARD_ACTION_EMERGENCY
-            : safeguard_duties_get_action (duties, safeguard_duties_find (duties, id));
-
-  return action > MAX (self->action, SAFEGUARD_ACTION_RECORD);
+  return !safeguard_facts_is_known (self->facts, fact)
+         && (self->harm.sign
+             || !safeguard_signs_has (safeguard_duties_peek_signs (self->thresholds->duties),
+                                      fact));
 }
 
 static gboolean
@@ -205,17 +242,14 @@ is_worth_asking (SafeguardLevelRuling *self, const Trial *trial, guint fact)
   const SafeguardSigns *signs = safeguard_duties_peek_signs (duties);
   gboolean is_sign = safeguard_signs_has (signs, fact);
 
-  /* One question covers all the signs, until there is one. */
-  if (safeguard_facts_is_known (self->facts, fact) || (is_sign && !self->harm.sign))
-    return FALSE;
   if (is_sign && self->action < SAFEGUARD_ACTION_REFER_TODAY
       && safeguard_signs_is_standing (signs, fact))
-    return TRUE;
+    return can_ask (self, fact);
 
   int in_law = find_in_law (self, fact);
 
   /* The questions about significant harm come before those about an enquiry. */
-  return (could_meet_rule (trial, in_law) || could_raise_duty (self, trial, in_law))
+  return in_law != SAFEGUARD_NO_FACT && trial->states[in_law] == FACT_MATTERS
          && (is_sign || self->harm.answer == SAFEGUARD_ANSWER_YES
              || has_duty (self, SAFEGUARD_DUTY_ENQUIRIES)
              || !safeguard_duties_is_told (
@@ -239,15 +273,22 @@ safeguard_level_ruling_ask_what_could_raise (SafeguardLevelRuling *self,
   g_auto (Trial) trial = trial_new (self, safeguard_level_ruling_lacks_kind_of_harm (self)
                                               ? SAFEGUARD_TELL_FAMILY_NOT_FIRST
                                               : SAFEGUARD_TELL_FAMILY_YES);
-  guint n_earlier = out->len;
+  guint n_earlier = out->len, n_facts = safeguard_vocabulary_get_n_facts (vocabulary);
 
   add_cases (self, &trial);
-  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
+  for (guint i = 0; i < n_facts; i++)
+    if (can_ask (self, i))
+      add_fact (self, &trial, i);
+  for (guint i = 0; i < trial.rules->len; i++)
+    try_facts (self, &trial, trial.rules->pdata[i]);
+  if (self->action < SAFEGUARD_ACTION_EMERGENCY)
+    try_facts (self, &trial, safeguard_duties_peek_table (self->thresholds->duties));
+  for (guint i = 0; i < n_facts; i++)
     {
       const SafeguardFactDeclaration *fact = safeguard_vocabulary_get_fact (vocabulary, i);
 
       if (!is_worth_asking (self, &trial, i)
-          || safeguard_level_ruling_is_asked (out, out->len, fact->id))
+          || safeguard_level_ruling_is_asked (out, n_earlier, fact->id))
         continue;
 
       SafeguardQuestion *question = safeguard_question_new (fact->id, fact->ask, from, to, TRUE);
