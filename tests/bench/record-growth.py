@@ -2,18 +2,21 @@
 """record-growth.py [SIZE [KIND[:SHAPE]...]]: the cost of a record of SIZE entries, and of one a tenth as long.
 
 Each figure is followed by its multiple of the shorter record's, so 10 is linear. SIZE 0 means each kind's limit.
+Finding the next change takes more evaluations the further off it is, so its multiple also depends on the dates.
 """
 from __future__ import annotations
 
+import gc
 import itertools
 import multiprocessing
 import random
 import resource
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import date
 from pathlib import Path
+from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / 'walk'))
 import safeguard  # noqa: E402
@@ -49,13 +52,16 @@ def long_record(kind: str, size: int) -> list[tuple[str, Json]]:
     if kind == 'meeting':
         names = names[:size // 10]  # A meeting has at most 1,000 people.
         vote = {'decision': 'decision', **dict.fromkeys(PARTNERS, 'yes')}
-        return [('opened', {'body': 'executive'}),
+        return [('opened', {'body': 'executive', 'at': f'{FIRST_DAY}T09:00'}),
                 *(('attended', {'person': name, 'agency': PARTNERS[n % 3]}) for n, name in enumerate(names)),
-                *(event for name in names[::3]
-                  for event in (('item', {'item': name}), ('vote', vote), ('left', {'by': name}))),
-                *[('vote', vote)] * (size - size // 10)]
+                *((act, {**fields, 'at': f'{FIRST_DAY}T10:{n // 60:02}:{n % 60:02}'}) for n, name in enumerate(names)
+                  for act, fields in (('item', {'item': name}), ('vote', vote), ('left', {'by': name}))),
+                *[('vote', {**vote, 'at': f'{FIRST_DAY}T09:30'})] * (size - size // 10)]
     if kind == 'partnership':
-        return [('appointed', {'post': 'partnership-chair', 'person': name}) for name in names]
+        return [event for n, name in enumerate(names) for event in (
+            ('appointed', {'post': 'partnership-chair', 'person': name}),
+            ('organisation-joined', {'organisation': name, 'agency': 'health', 'succeeds': names[n - 1] * (n % 2),
+                                     'at': str(FIRST_DAY - (1 - n % 2) * DAY)}))]
     if kind == 'risk':
         return [('raised', {'what': 'Vacancies'}), *(('scored', {'score': 4}) for _ in names)]
     if kind == 'process':
@@ -129,19 +135,35 @@ def enter(kind: str, shape: str, size: int) -> tuple[str, float]:
 
 
 def measure(kind: str, shape: str, size: int) -> dict[str, float]:
-    stored, adding = enter(kind, shape, size)
+    stored, adding = enter(kind, shape, size - 1)  # Leaves room for a transfer, or an event to erase.
+    area, figures = area_of(SETTINGS[0]), {'add': adding}
+
+    def timed(name: str, call: Callable[[], Any]) -> Any:
+        gc.collect()  # Otherwise one call pays for collecting the objects of the others.
+        start = time.process_time()
+        answer = call()
+        figures[name] = time.process_time() - start
+        return answer
+
     MovingArea.today += DAY
-    marks = [time.process_time()]
-    record = area_of(SETTINGS[0]).load(stored)
-    marks.append(time.process_time())
-    result = record.evaluate()
-    marks.append(time.process_time())
-    _ = str(result.summary), result.checklist, result.next_steps, result.due
-    marks.append(time.process_time())
-    result.to_json()
-    marks.append(time.process_time())
-    times = {name: marks[n + 1] - marks[n] for n, name in enumerate(('load', 'evaluate', 'screen', 'JSON'))}
-    return {'add': adding, **times, 'MB': resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024}
+    record = timed('load', lambda: area.load(stored))
+    result = timed('evaluate', record.evaluate)
+    timed('screen', lambda: (str(result.summary), result.checklist, result.next_steps, result.due))
+    timed('JSON', result.to_json)
+    figures['MB'] = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
+    brief = timed('brief', result.to_brief_json)
+    timed('next change', lambda: result.next_change)
+    later = record.evaluate(at=MovingArea.today + 200 * DAY)
+    timed('changes', lambda: later.changes_since(brief))
+    if shape == 'long':
+        events = [{'type': entry.act, 'at': str(entry.entered), **entry.fields}
+                  for entry in itertools.islice(make_entries(kind, shape, size), size)]
+        timed('import', lambda: area.import_record(kind, events))
+    if kind == 'concern':
+        timed('transfer', lambda: area_of(SETTINGS[2]).transfer(record).evaluate())
+    spare = record.add('step-done', step='none')
+    timed('erase one', lambda: record.erase(spare, 'Wrong record'))
+    return figures
 
 
 def compare(kind: str, shape: str, size: int) -> None:
