@@ -7,61 +7,39 @@
 
 /* Who is there at a moment, and what it counts for. */
 
-/* The roll is called anew for each item before which somebody came or went, and has everybody in
- * it: a thousand items of a thousand people who come and go. */
+/* The search for what an item's quorum lacks may have to try everybody. */
 #define MAX_CALLED 2000000
 
-struct _SafeguardRoll
+/* People whom the quorum cannot tell apart. Only their number matters, so a sample stands for them
+ * all. It is large enough to show when there are too many doubts. */
+#define SAMPLE_SIZE (SAFEGUARD_QUORUM_MAX_DOUBTS + 1)
+
+typedef struct
 {
-  SafeguardMeeting *meeting;
-  GHashTable *away;    /* borrowed ids of people */
-  GHashTable *members; /* borrowed seat -> how many of its members are there */
-};
+  int n_people, n_there;
+} Peers;
+
+typedef struct
+{
+  const SafeguardAttendee *last_entry;
+  Peers *peers;
+  int number; /* among the peers, from 1 */
+  gboolean is_there;
+  guint last_movement; /* the highest number that has been read */
+} Person;
+
+typedef struct
+{
+  SafeguardMoment at; /* first, for compare_moments() */
+  guint number;       /* in the order of the record, from 1 */
+  Person *person;     /* NULL if it changes nothing */
+  gboolean arrives;
+} Movement;
 
 static gboolean
 is_there (const SafeguardRoll *self, const char *person)
 {
-  return !g_hash_table_contains (self->away, person);
-}
-
-/* The person who arrived or left, as the list of attendees spells the name; or NULL. */
-static const char *
-find_person (const SafeguardMeeting *meeting, SafeguardEvent *event)
-{
-  const char *by = safeguard_event_get_by (event);
-
-  /* Matching another spelling is much slower, and there is a roll for every item and vote. */
-  if (by == NULL || g_hash_table_contains (meeting->spellings, by))
-    return by;
-
-  const SafeguardAttendee *attendee = g_hash_table_lookup (meeting->people, by);
-
-  return attendee != NULL ? attendee->person : NULL;
-}
-
-/* Those who arrive were not there before; those who leave were there until then. */
-static void
-call_people (SafeguardRoll *self, const SafeguardMoment *at)
-{
-  SafeguardRecord *record = SAFEGUARD_RECORD (self->meeting);
-  g_autofree guint *order = safeguard_record_order (record);
-  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
-
-  for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
-    {
-      SafeguardEvent *event = safeguard_record_peek_event (record, order[i]);
-      const char *person = find_person (self->meeting, event);
-      gboolean arrives = strcmp (safeguard_event_get_event_type (event), "arrived") == 0;
-      gboolean happened = safeguard_moment_compare (safeguard_event_peek_moment (event), at) <= 0;
-      gboolean first = person != NULL && g_hash_table_add (seen, (gpointer)person);
-
-      if (person == NULL || (!happened && !(first && arrives)))
-        continue;
-      if (happened && arrives)
-        g_hash_table_remove (self->away, person);
-      else
-        g_hash_table_add (self->away, (gpointer)person);
-    }
+  return ((const Person *)g_hash_table_lookup (self->people, person))->is_there;
 }
 
 static guint
@@ -70,35 +48,19 @@ count_members (const SafeguardRoll *self, const SafeguardSeat *seat)
   return GPOINTER_TO_UINT (g_hash_table_lookup (self->members, seat));
 }
 
-SafeguardRoll *
-safeguard_roll_new (SafeguardMeeting *meeting, const SafeguardMoment *at)
-{
-  SafeguardRoll *self = g_new0 (SafeguardRoll, 1);
-
-  self->meeting = meeting;
-  self->away = g_hash_table_new (g_str_hash, g_str_equal);
-  self->members = g_hash_table_new (NULL, NULL);
-  call_people (self, at);
-  for (guint i = 0; i < meeting->attendees->len; i++)
-    {
-      const SafeguardAttendee *attendee = g_ptr_array_index (meeting->attendees, i);
-
-      if (attendee->seat != NULL && attendee->as == SAFEGUARD_PRESENCE_MEMBER
-          && is_there (self, attendee->person))
-        g_hash_table_insert (self->members, (gpointer)attendee->seat,
-                             GUINT_TO_POINTER (count_members (self, attendee->seat) + 1));
-    }
-
-  return self;
-}
-
 void
 safeguard_roll_free (SafeguardRoll *self)
 {
   if (self == NULL)
     return;
 
-  g_hash_table_unref (self->away);
+  g_strfreev (self->all.agencies);
+  g_ptr_array_unref (self->unauthorised);
+  g_array_unref (self->sample);
+  g_array_unref (self->movements);
+  g_hash_table_unref (self->people);
+  g_hash_table_unref (self->peers);
+  g_hash_table_unref (self->represented);
   g_hash_table_unref (self->members);
   g_free (self);
 }
@@ -173,12 +135,9 @@ standing_of_substitute (const SafeguardRoll *self, const SafeguardAttendee *atte
              : SAFEGUARD_STANDING_COUNTS;
 }
 
-SafeguardStanding
-safeguard_roll_get_standing (const SafeguardRoll *self, const SafeguardAttendee *attendee)
+static SafeguardStanding
+standing_if_there (const SafeguardRoll *self, const SafeguardAttendee *attendee)
 {
-  if (!is_there (self, attendee->person))
-    return SAFEGUARD_STANDING_NOT_THERE;
-
   switch (attendee->as)
     {
     case SAFEGUARD_PRESENCE_OBSERVER:
@@ -194,6 +153,13 @@ safeguard_roll_get_standing (const SafeguardRoll *self, const SafeguardAttendee 
     return standing_of_seat (attendee->seat);
 
   return SAFEGUARD_STANDING_COUNTS;
+}
+
+SafeguardStanding
+safeguard_roll_get_standing (const SafeguardRoll *self, const SafeguardAttendee *attendee)
+{
+  return is_there (self, attendee->person) ? standing_if_there (self, attendee)
+                                           : SAFEGUARD_STANDING_NOT_THERE;
 }
 
 const char *
@@ -256,40 +222,87 @@ safeguard_attendee_is_in_two_seats (const SafeguardAttendee *a, const SafeguardA
 }
 
 GArray *
-safeguard_meeting_count (const SafeguardRoll *roll, const SafeguardQuorumFacts *all)
+safeguard_meeting_count (const SafeguardRoll *roll)
 {
-  SafeguardMeeting *self = roll->meeting;
   GArray *counted = g_array_new (FALSE, TRUE, sizeof (SafeguardCounted));
-  g_autoptr (SafeguardIndex) agencies = safeguard_index_new_of (all->agencies);
-  g_autoptr (SafeguardIndex) seats = safeguard_index_new_of (all->seats);
 
-  for (guint i = 0; i < self->attendees->len; i++)
+  for (guint i = 0; i < roll->sample->len; i++)
     {
-      const SafeguardAttendee *attendee = g_ptr_array_index (self->attendees, i);
-      gboolean of_body
-          = attendee->seat != NULL && safeguard_seat_is_of (attendee->seat, self->body->id);
-      SafeguardCounted entry
-          = {attendee->person,
-             safeguard_index_find (agencies, safeguard_attendee_get_agency (attendee)),
-             of_body ? safeguard_index_find (seats, attendee->seat->id) : SAFEGUARD_NOWHERE,
-             attendee->nominated,
-             (of_body && safeguard_meeting_is_seat_open (self, attendee->seat))
-                 || safeguard_meeting_is_stranger (self, attendee),
-             attendee};
+      SafeguardCounted entry = g_array_index (roll->sample, SafeguardCounted, i);
+      const Person *person = g_hash_table_lookup (roll->people, entry.person);
+      int n_more = person->peers->n_there - person->number;
 
-      if (safeguard_roll_get_standing (roll, attendee) == SAFEGUARD_STANDING_COUNTS)
-        g_array_append_val (counted, entry);
+      if (n_more < 0 || standing_if_there (roll, entry.attendee) != SAFEGUARD_STANDING_COUNTS)
+        continue;
+      entry.n_more = person->number == SAMPLE_SIZE ? (guint)n_more : 0;
+      g_array_append_val (counted, entry);
     }
 
   return counted;
 }
 
-/* --- items */
-
-SafeguardMoment
-safeguard_meeting_item_get_moment (SafeguardMeeting *self, const SafeguardMeetingItem *item)
+gboolean
+safeguard_roll_represents (const SafeguardRoll *self, const char *id, gboolean ever)
 {
-  return item->moment.day != 0 ? item->moment : self->moment;
+  return ever ? g_hash_table_contains (self->represented, id)
+              : g_hash_table_lookup (self->represented, id) != NULL;
+}
+
+/* --- arrivals and departures */
+
+static void
+add_to_count (GHashTable *counts, gconstpointer key, int change)
+{
+  if (key != NULL)
+    g_hash_table_insert (
+        counts, (gpointer)key,
+        GINT_TO_POINTER (GPOINTER_TO_INT (g_hash_table_lookup (counts, key)) + change));
+}
+
+static void
+toggle_presence (SafeguardRoll *self, Person *person)
+{
+  int change = person->is_there ? -1 : 1;
+
+  person->is_there = !person->is_there;
+  person->peers->n_there += change;
+  for (const SafeguardAttendee *entry = person->last_entry; entry != NULL; entry = entry->before)
+    {
+      if (entry->as == SAFEGUARD_PRESENCE_MEMBER)
+        add_to_count (self->members, entry->seat, change);
+      else if (entry->as != SAFEGUARD_PRESENCE_SUBSTITUTE)
+        continue;
+      add_to_count (self->represented, safeguard_attendee_get_agency (entry), change);
+      add_to_count (self->represented, entry->role, change);
+      add_to_count (self->represented, entry->seat != NULL ? entry->seat->id : NULL, change);
+    }
+}
+
+void
+safeguard_roll_move (SafeguardRoll *self, guint spell)
+{
+  for (guint i = MIN (spell, self->spell); i < MAX (spell, self->spell); i++)
+    if (g_array_index (self->movements, Movement, i).person != NULL)
+      toggle_presence (self, g_array_index (self->movements, Movement, i).person);
+  self->spell = spell;
+}
+
+guint
+safeguard_roll_find_spell (const SafeguardRoll *self, const SafeguardMoment *at)
+{
+  guint from = 0, to = self->movements->len;
+
+  while (from < to)
+    {
+      guint middle = from + (to - from) / 2;
+
+      if (safeguard_moment_compare (&g_array_index (self->movements, Movement, middle).at, at) <= 0)
+        from = middle + 1;
+      else
+        to = middle;
+    }
+
+  return from;
 }
 
 /* By day, and on a day what has no time before what has. */
@@ -306,45 +319,150 @@ compare_moments (gconstpointer a, gconstpointer b)
   return safeguard_moment_compare (one, two);
 }
 
-/* How many of the events had happened by then. */
-static guint
-count_happened (const GArray *events, const SafeguardMoment *at)
+/* Someone whose first movement is an arrival was not there before. After that, the one that counts
+ * is the last in the record's order that has happened. */
+static void
+read_movements (SafeguardRoll *self, const GPtrArray *events, gboolean by_time)
 {
-  guint from = 0, to = events->len;
+  g_autofree guint *order = by_time ? safeguard_events_order (events) : NULL;
 
-  while (from < to)
+  for (guint i = 0; i < events->len; i++)
     {
-      guint middle = from + (to - from) / 2;
+      SafeguardEvent *event = events->pdata[by_time ? order[i] : i];
+      const char *by = safeguard_event_get_by (event);
+      const SafeguardAttendee *entry
+          = by != NULL ? g_hash_table_lookup (self->meeting->people, by) : NULL;
+      Movement one = {*safeguard_event_peek_moment (event), i + 1,
+                      entry != NULL ? g_hash_table_lookup (self->people, entry->person) : NULL,
+                      g_str_equal (safeguard_event_get_event_type (event), "arrived")};
 
-      if (safeguard_moment_compare (&g_array_index (events, SafeguardMoment, middle), at) <= 0)
-        from = middle + 1;
-      else
-        to = middle;
+      g_array_append_val (self->movements, one);
+      if (one.person == NULL || one.person->last_movement != 0)
+        continue;
+      one.person->last_movement = one.number;
+      if (one.arrives)
+        toggle_presence (self, one.person);
     }
+  if (by_time)
+    g_array_sort (self->movements, compare_moments);
+  for (guint i = 0; i < events->len; i++)
+    {
+      Movement *one = &g_array_index (self->movements, Movement, i);
+      gboolean counts = one->person != NULL && one->number >= one->person->last_movement;
 
-  return from;
+      if (counts)
+        one->person->last_movement = one->number;
+      if (!counts || one->arrives == one->person->is_there)
+        one->person = NULL;
+      safeguard_roll_move (self, i + 1);
+    }
+  safeguard_roll_move (self, 0);
 }
 
-guint *
-safeguard_meeting_list_spells (SafeguardMeeting *self)
+/* --- making a roll */
+
+/* A search tries each missing authority or nomination in turn, so those people have no peers. */
+static Person *
+add_person (SafeguardRoll *self,
+            const char *name,
+            const SafeguardIndex *agencies,
+            gboolean is_for_search)
 {
-  SafeguardRecord *record = SAFEGUARD_RECORD (self);
-  g_autoptr (GArray) events = g_array_new (FALSE, FALSE, sizeof (SafeguardMoment));
-  guint *spells = g_new0 (guint, (gsize)self->items->len + 1);
+  const SafeguardDecisionTable *table = self->meeting->body->quorum->table;
+  Person *person = g_new0 (Person, 1);
+  g_autoptr (GString) key = g_string_new (NULL);
 
-  for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
-    g_array_append_vals (events,
-                         safeguard_event_peek_moment (safeguard_record_peek_event (record, i)), 1);
-  g_array_sort (events, compare_moments);
-  for (guint i = 0; i < self->items->len; i++)
+  person->last_entry = g_hash_table_lookup (self->meeting->people, name);
+  for (const SafeguardAttendee *entry = person->last_entry; entry != NULL; entry = entry->before)
     {
-      SafeguardMoment at
-          = safeguard_meeting_item_get_moment (self, g_ptr_array_index (self->items, i));
+      int agency = safeguard_index_find (agencies, safeguard_attendee_get_agency (entry));
+      gboolean is_tried
+          = is_for_search && table != NULL
+            && (standing_if_there (self, entry) == SAFEGUARD_STANDING_NO_AUTHORITY
+                || (entry->nominated != SAFEGUARD_RECORDED_YES && agency >= 0
+                    && safeguard_table_uses (table, self->all.n_agencies + (guint)agency)));
 
-      spells[i] = count_happened (events, &at);
+      g_string_append_printf (key, "%d %u %u %u %d %p %p,", agency, entry->as, entry->authority,
+                              entry->nominated, safeguard_attendee_is_deputy (entry),
+                              (gpointer)entry->seat, is_tried ? (gpointer)person : NULL);
     }
+  if ((person->peers = g_hash_table_lookup (self->peers, key->str)) == NULL)
+    g_hash_table_insert (self->peers, g_strdup (key->str), person->peers = g_new0 (Peers, 1));
+  person->number = ++person->peers->n_people;
+  g_hash_table_insert (self->people, (gpointer)name, person);
+  toggle_presence (self, person);
 
-  return spells;
+  return person;
+}
+
+static void
+read_attendees (SafeguardRoll *self, gboolean is_for_search)
+{
+  SafeguardMeeting *meeting = self->meeting;
+  g_autoptr (SafeguardIndex) agencies = safeguard_index_new_of (self->all.agencies);
+  g_autoptr (SafeguardIndex) seats = safeguard_index_new_of (self->all.seats);
+
+  for (guint i = 0; i < meeting->attendees->len; i++)
+    {
+      const SafeguardAttendee *attendee = g_ptr_array_index (meeting->attendees, i);
+      const Person *person = attendee->before != NULL
+                                 ? g_hash_table_lookup (self->people, attendee->person)
+                                 : add_person (self, attendee->person, agencies, is_for_search);
+      gboolean of_body
+          = attendee->seat != NULL && safeguard_seat_is_of (attendee->seat, meeting->body->id);
+      SafeguardCounted entry
+          = {attendee->person,
+             safeguard_index_find (agencies, safeguard_attendee_get_agency (attendee)),
+             of_body ? safeguard_index_find (seats, attendee->seat->id) : SAFEGUARD_NOWHERE,
+             attendee->nominated,
+             (of_body && safeguard_meeting_is_seat_open (meeting, attendee->seat))
+                 || safeguard_meeting_is_stranger (meeting, attendee),
+             attendee};
+
+      if (standing_if_there (self, attendee) == SAFEGUARD_STANDING_NO_AUTHORITY)
+        g_ptr_array_add (self->unauthorised, (gpointer)attendee);
+      else if (person->number <= SAMPLE_SIZE)
+        g_array_append_val (self->sample, entry);
+    }
+}
+
+SafeguardRoll *
+safeguard_roll_start (SafeguardMeeting *meeting, const GPtrArray *movements, gboolean is_for_search)
+{
+  SafeguardRoll *self = g_new0 (SafeguardRoll, 1);
+
+  self->meeting = meeting;
+  self->unauthorised = g_ptr_array_new ();
+  self->people = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
+  self->peers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->members = g_hash_table_new (NULL, NULL);
+  self->represented = g_hash_table_new (g_str_hash, g_str_equal);
+  self->sample = g_array_new (FALSE, FALSE, sizeof (SafeguardCounted));
+  self->movements = g_array_new (FALSE, FALSE, sizeof (Movement));
+  safeguard_quorum_facts_of (meeting->governance, &self->all);
+  read_attendees (self, is_for_search);
+  read_movements (self, movements != NULL ? movements : SAFEGUARD_RECORD (meeting)->events,
+                  movements == NULL);
+
+  return self;
+}
+
+SafeguardRoll *
+safeguard_roll_new (SafeguardMeeting *meeting, const SafeguardMoment *at)
+{
+  SafeguardRoll *self = safeguard_roll_start (meeting, NULL, TRUE);
+
+  safeguard_roll_move (self, safeguard_roll_find_spell (self, at));
+
+  return self;
+}
+
+/* --- items */
+
+SafeguardMoment
+safeguard_meeting_item_get_moment (SafeguardMeeting *self, const SafeguardMeetingItem *item)
+{
+  return item->moment.day != 0 ? item->moment : self->moment;
 }
 
 gboolean

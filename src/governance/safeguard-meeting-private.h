@@ -40,10 +40,9 @@ struct _SafeguardMeeting
   SafeguardBody *unlisted; /* the same as @body if the policy does not list it; otherwise NULL */
   SafeguardNaming naming;
   SafeguardMoment moment;
-  GPtrArray *attendees;  /* of SafeguardAttendee */
-  GHashTable *people;    /* each person's last entry */
-  GHashTable *spellings; /* the set of their names, exactly as written */
-  GPtrArray *items;      /* of SafeguardMeetingItem */
+  GPtrArray *attendees; /* of SafeguardAttendee */
+  GHashTable *people;   /* each person's last entry */
+  GPtrArray *items;     /* of SafeguardMeetingItem */
   SafeguardIndex *item_ids;
   gboolean is_attendance_unknown; /* it has no attendees because none has been entered yet */
 };
@@ -73,9 +72,35 @@ typedef enum
 
 SafeguardMeeting *safeguard_meeting_copy (SafeguardMeeting *self);
 /* A list of who is present at one time. The meeting must outlive it, and must not change. */
-typedef struct _SafeguardRoll SafeguardRoll;
+typedef struct
+{
+  SafeguardMeeting *meeting;
+  SafeguardQuorumFacts all;
+  GPtrArray *unauthorised; /* the substitutes who lack authority, whether or not they are there */
+
+  /*< private >*/
+  GHashTable *people;      /* from a name to its Person */
+  GHashTable *peers;       /* from a description of someone's entries to their Peers */
+  GHashTable *members;     /* from a seat to how many of its members are there */
+  GHashTable *represented; /* from an agency, seat or role to how many are there for it */
+  GArray *sample;          /* of SafeguardCounted, for the first people in each set of peers */
+  GArray *movements;
+  guint spell;
+} SafeguardRoll;
 
 SafeguardRoll *safeguard_roll_new (SafeguardMeeting *meeting, const SafeguardMoment *at);
+/* A roll in spell 0, which is before the first arrival or departure. Each of those begins the next
+ * spell. They count in the order of @movements, or by their times if that is NULL. Set
+ * @is_for_search if the roll is for safeguard_quorum_find_missing(). */
+SafeguardRoll *safeguard_roll_start (SafeguardMeeting *meeting,
+                                     const GPtrArray *movements,
+                                     gboolean is_for_search);
+/* Only for a roll that goes by times. */
+guint safeguard_roll_find_spell (const SafeguardRoll *self, const SafeguardMoment *at);
+/* Takes one step for each spell that it passes. */
+void safeguard_roll_move (SafeguardRoll *self, guint spell);
+/* Whether a member or substitute with this agency, seat or role is there, or @ever was. */
+gboolean safeguard_roll_represents (const SafeguardRoll *self, const char *id, gboolean ever);
 void safeguard_roll_free (SafeguardRoll *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardRoll, safeguard_roll_free)
 SafeguardStanding safeguard_roll_get_standing (const SafeguardRoll *self,
@@ -85,9 +110,6 @@ GPtrArray *safeguard_roll_list_absent (const SafeguardRoll *self);
 /* When the meeting came to the item. */
 SafeguardMoment safeguard_meeting_item_get_moment (SafeguardMeeting *self,
                                                    const SafeguardMeetingItem *item);
-/* Numbers each agenda item, from 0 to the number of events. Items with the same number had the same
- * people present. (transfer full) */
-guint *safeguard_meeting_list_spells (SafeguardMeeting *self);
 /* FALSE with TOO_LARGE if its items would take too long. */
 gboolean safeguard_meeting_check_size (SafeguardMeeting *self, GError **error);
 /* Whether a substitute is one of the deputies whom a document names for the seat. */
@@ -116,13 +138,15 @@ typedef struct
 void safeguard_quorum_judge (SafeguardMeeting *meeting,
                              const SafeguardMoment *at,
                              SafeguardQuorumAnswer *out);
+void safeguard_quorum_judge_roll (const SafeguardRoll *roll, SafeguardQuorumAnswer *out);
 void safeguard_quorum_answer_clear (SafeguardQuorumAnswer *self);
 /* A list of SafeguardChange with the fewest people or details that would make it quorate. It is
  * empty if none are needed, or none would do. @complete, which may be NULL, is FALSE if the search
  * gave up. (transfer full) */
-GListModel *safeguard_quorum_find_missing (SafeguardMeeting *meeting,
-                                           const SafeguardMoment *at,
-                                           gboolean *complete);
+GListModel *safeguard_quorum_find_missing (const SafeguardRoll *roll, gboolean *complete);
+
+/* With more doubts than this about who counts, the answer is undetermined. */
+#define SAFEGUARD_QUORUM_MAX_DOUBTS 10
 
 /* One entry that counts, as the table sees it. */
 typedef struct
@@ -133,15 +157,18 @@ typedef struct
   SafeguardRecorded nominated;
   gboolean open;                     /* no document says whether this one counts */
   const SafeguardAttendee *attendee; /* NULL for someone invented while searching for a quorum */
+  guint n_more; /* how many more people have the same entry, and are not listed */
 } SafeguardCounted;
 
 /* (transfer full): of SafeguardCounted. */
-GArray *safeguard_meeting_count (const SafeguardRoll *roll, const SafeguardQuorumFacts *all);
-/* Evaluates the quorum for any list of attendees who count. */
+GArray *safeguard_meeting_count (const SafeguardRoll *roll);
+/* Evaluates the quorum for any list of attendees who count. With @yes_or_not, it stops as soon as
+ * the answer cannot be yes, so the other answers cannot be told apart. */
 void safeguard_quorum_judge_counted (SafeguardGovernance *governance,
                                      const SafeguardBody *body,
                                      const SafeguardQuorumFacts *all,
                                      const GArray *counted,
+                                     gboolean yes_or_not,
                                      SafeguardQuorumAnswer *out);
 
 struct _SafeguardMeetingRuling
@@ -152,7 +179,7 @@ struct _SafeguardMeetingRuling
   SafeguardMoment at;
   SafeguardQuorumAnswer answer;
   SafeguardIndex *items; /* by id */
-  guint *spells;         /* of each item; see safeguard_meeting_list_spells() */
+  guint *spells;         /* of each item; see safeguard_roll_start() */
   guint8 *item_answers;  /* of each item: a SafeguardQuorate */
 };
 

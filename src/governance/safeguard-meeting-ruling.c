@@ -82,35 +82,41 @@ safeguard_meeting_ruling_add_undecided (SafeguardRuling *ruling, GPtrArray *out)
   add_seat_gaps (self, out);
 }
 
-/* Judges each item, once for all at which the same people were there. */
+/* Judges the meeting, and then each spell that has an item. */
 static void
-judge_items (SafeguardMeetingRuling *self)
+judge (SafeguardMeetingRuling *self)
 {
   SafeguardMeeting *meeting = self->meeting;
   guint n = meeting->items->len;
-  g_autofree guint8 *known
-      = g_new0 (guint8, (gsize)safeguard_record_get_n_events (SAFEGUARD_RECORD (meeting)) + 1);
+  guint n_spells = safeguard_record_get_n_events (SAFEGUARD_RECORD (meeting)) + 1;
+  g_autofree guint8 *answers = g_new0 (guint8, n_spells);
+  g_autoptr (SafeguardRoll) roll = safeguard_roll_start (meeting, NULL, FALSE);
+  SafeguardQuorumAnswer judged;
 
+  safeguard_roll_move (roll, safeguard_roll_find_spell (roll, &self->at));
+  safeguard_quorum_judge_roll (roll, &self->answer);
   self->items = safeguard_index_new ();
-  self->spells = safeguard_meeting_list_spells (meeting);
+  self->spells = g_new0 (guint, (gsize)n + 1);
   self->item_answers = g_new0 (guint8, (gsize)n + 1);
   for (guint i = 0; i < n; i++)
     {
       const SafeguardMeetingItem *item = g_ptr_array_index (meeting->items, i);
       SafeguardMoment moment = safeguard_meeting_item_get_moment (meeting, item);
-      guint8 *answer = &known[self->spells[i]];
-      SafeguardQuorumAnswer judged;
 
       safeguard_index_add (self->items, item->id, i);
-      /* No quorate answer is 0. */
-      if (*answer == 0)
-        {
-          safeguard_quorum_judge (meeting, &moment, &judged);
-          safeguard_quorum_answer_clear (&judged);
-          *answer = (guint8)judged.answer;
-        }
-      self->item_answers[i] = *answer;
+      self->spells[i] = safeguard_roll_find_spell (roll, &moment);
+      answers[self->spells[i]] = SAFEGUARD_QUORATE_UNDETERMINED;
     }
+  for (guint spell = 0; spell < n_spells; spell++)
+    if (answers[spell] != 0)
+      {
+        safeguard_roll_move (roll, spell);
+        safeguard_quorum_judge_roll (roll, &judged);
+        safeguard_quorum_answer_clear (&judged);
+        answers[spell] = (guint8)judged.answer;
+      }
+  for (guint i = 0; i < n; i++)
+    self->item_answers[i] = answers[self->spells[i]];
 }
 
 static char *
@@ -135,7 +141,7 @@ write_missing (GListModel *missing, gboolean complete, SafeguardJson *builder)
 
 /* What is missing is worked out once for all items at which the same people were there. */
 static void
-write_items (SafeguardMeetingRuling *self, SafeguardJson *builder)
+write_items (SafeguardMeetingRuling *self, SafeguardRoll *roll, SafeguardJson *builder)
 {
   SafeguardMeeting *meeting = self->meeting;
   guint n_spells = safeguard_record_get_n_events (SAFEGUARD_RECORD (meeting)) + 1;
@@ -143,6 +149,15 @@ write_items (SafeguardMeetingRuling *self, SafeguardJson *builder)
   g_autofree gboolean *complete = g_new0 (gboolean, n_spells);
   g_autofree guint *places = g_new0 (guint, n_spells);
 
+  for (guint i = 0; i < meeting->items->len; i++)
+    places[self->spells[i]] = 1;
+  for (guint spell = 0; spell < n_spells; spell++)
+    if (places[spell] != 0)
+      {
+        safeguard_roll_move (roll, spell);
+        g_ptr_array_add (missing, safeguard_quorum_find_missing (roll, &complete[spell]));
+        places[spell] = missing->len;
+      }
   safeguard_json_begin_list (builder, "items");
   for (guint i = 0; i < meeting->items->len; i++)
     {
@@ -151,12 +166,6 @@ write_items (SafeguardMeetingRuling *self, SafeguardJson *builder)
       g_autofree char *at = safeguard_moment_to_iso (&moment);
       guint spell = self->spells[i];
 
-      if (places[spell] == 0)
-        {
-          g_ptr_array_add (missing,
-                           safeguard_quorum_find_missing (meeting, &moment, &complete[spell]));
-          places[spell] = missing->len;
-        }
       safeguard_json_begin_object (builder);
       safeguard_json_add_text (builder, "id", item->id);
       safeguard_json_add_text (builder, "at", at);
@@ -168,9 +177,8 @@ write_items (SafeguardMeetingRuling *self, SafeguardJson *builder)
 }
 
 static void
-write_absent (SafeguardMeetingRuling *self, SafeguardJson *builder)
+write_absent (const SafeguardRoll *roll, SafeguardJson *builder)
 {
-  g_autoptr (SafeguardRoll) roll = safeguard_roll_new (self->meeting, &self->at);
   g_autoptr (GPtrArray) absent = safeguard_roll_list_absent (roll);
 
   safeguard_json_begin_list (builder, "absent");
@@ -194,8 +202,8 @@ safeguard_meeting_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *b
   SafeguardExplained explained = explain (self);
   g_autofree char *when = safeguard_moment_to_iso (&self->meeting->moment);
   gboolean complete;
-  g_autoptr (GListModel) missing
-      = safeguard_quorum_find_missing (self->meeting, &self->at, &complete);
+  g_autoptr (SafeguardRoll) roll = safeguard_roll_new (self->meeting, &self->at);
+  g_autoptr (GListModel) missing = safeguard_quorum_find_missing (roll, &complete);
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "body", self->meeting->body->id);
@@ -208,8 +216,8 @@ safeguard_meeting_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *b
           ? safeguard_table_get_row (quorum->table, (guint)self->answer.row)->id
           : NULL);
   write_missing (missing, complete, builder);
-  write_absent (self, builder);
-  write_items (self, builder);
+  write_absent (roll, builder);
+  write_items (self, roll, builder);
   safeguard_json_begin_list (builder, "trace");
   if (explained.table != NULL)
     safeguard_explained_write_trace (&explained, builder);
@@ -276,8 +284,7 @@ safeguard_meeting_ruling_new (SafeguardMeeting *meeting, SafeguardMoment at)
   self->meeting = safeguard_meeting_copy (meeting);
   SAFEGUARD_RULING (self)->places = list_places (meeting->governance, meeting->body);
   self->at = at;
-  safeguard_quorum_judge (self->meeting, &self->at, &self->answer);
-  judge_items (self);
+  judge (self);
 
   return self;
 }
@@ -361,7 +368,9 @@ safeguard_meeting_ruling_get_missing (SafeguardMeetingRuling *self)
 {
   g_return_val_if_fail (IS_FILLED (self), NULL);
 
-  return safeguard_quorum_find_missing (self->meeting, &self->at, NULL);
+  g_autoptr (SafeguardRoll) roll = safeguard_roll_new (self->meeting, &self->at);
+
+  return safeguard_quorum_find_missing (roll, NULL);
 }
 
 /**

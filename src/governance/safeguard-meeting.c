@@ -80,7 +80,6 @@ safeguard_meeting_finalize (GObject *object)
   SafeguardMeeting *self = SAFEGUARD_MEETING (object);
 
   g_clear_pointer (&self->people, g_hash_table_unref);
-  g_clear_pointer (&self->spellings, g_hash_table_unref);
   g_clear_pointer (&self->item_ids, safeguard_index_free);
   g_clear_pointer (&self->attendees, g_ptr_array_unref);
   g_clear_pointer (&self->items, g_ptr_array_unref);
@@ -96,7 +95,6 @@ add_attendee (SafeguardMeeting *self, SafeguardAttendee *attendee)
 {
   attendee->before = g_hash_table_lookup (self->people, attendee->person);
   g_hash_table_insert (self->people, attendee->person, attendee);
-  g_hash_table_add (self->spellings, attendee->person);
   g_ptr_array_add (self->attendees, attendee);
 }
 
@@ -212,7 +210,6 @@ safeguard_meeting_init (SafeguardMeeting *self)
 {
   self->attendees = g_ptr_array_new_with_free_func ((GDestroyNotify)attendee_free);
   self->people = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL);
-  self->spellings = g_hash_table_new (g_str_hash, g_str_equal);
   self->items = g_ptr_array_new_with_free_func ((GDestroyNotify)item_free);
   self->item_ids = safeguard_index_new ();
 }

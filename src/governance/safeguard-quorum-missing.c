@@ -45,6 +45,7 @@ typedef struct
   guint n_taken;
   GPtrArray *ways; /* of GArray of guint */
   gint budget;
+  guint n_unlisted; /* the entries that count but are not in @counted */
 } Search;
 
 static gboolean
@@ -139,15 +140,10 @@ list_agency_steps (Search *search)
 static void
 list_particulars (Search *search, const SafeguardRoll *roll)
 {
-  SafeguardMeeting *meeting = search->meeting;
-
-  for (guint i = 0; i < meeting->attendees->len; i++)
-    {
-      const SafeguardAttendee *attendee = g_ptr_array_index (meeting->attendees, i);
-
-      if (safeguard_roll_get_standing (roll, attendee) == SAFEGUARD_STANDING_NO_AUTHORITY)
-        add_step (search, STEP_AUTHORITY, i, attendee);
-    }
+  for (guint i = 0; i < roll->unauthorised->len; i++)
+    if (safeguard_roll_get_standing (roll, roll->unauthorised->pdata[i])
+        == SAFEGUARD_STANDING_NO_AUTHORITY)
+      add_step (search, STEP_AUTHORITY, i, roll->unauthorised->pdata[i]);
   for (guint i = 0; i < search->counted->len; i++)
     {
       const SafeguardCounted *entry = &g_array_index (search->counted, SafeguardCounted, i);
@@ -215,9 +211,9 @@ is_quorate (Search *search)
   g_autoptr (GArray) counted = take_steps (search, names);
   SafeguardQuorumAnswer answer;
 
-  search->budget -= 1 + (gint)(counted->len / USUAL_MEETING);
+  search->budget -= 1 + (gint)((counted->len + search->n_unlisted) / USUAL_MEETING);
   safeguard_quorum_judge_counted (search->meeting->governance, search->meeting->body, search->all,
-                                  counted, &answer);
+                                  counted, TRUE, &answer);
   safeguard_quorum_answer_clear (&answer);
 
   return answer.answer == SAFEGUARD_QUORATE_YES;
@@ -254,11 +250,14 @@ static guint
 count_heads (const Search *search, gboolean people)
 {
   g_autoptr (GHashTable) heads = g_hash_table_new (g_str_hash, g_str_equal);
+  const SafeguardCounted *entries = (gconstpointer)search->counted->data;
+  guint n = 0;
 
   for (guint i = 0; i < search->counted->len; i++)
-    g_hash_table_add (heads, (gpointer)g_array_index (search->counted, SafeguardCounted, i).person);
+    if (!people || g_hash_table_add (heads, (gpointer)entries[i].person))
+      n += 1 + entries[i].n_more;
 
-  return people ? g_hash_table_size (heads) : search->counted->len;
+  return n;
 }
 
 /* So many more, told once with the number that they make up; the other newcomers are among them. */
@@ -341,22 +340,19 @@ run (Search *search)
 }
 
 GListModel *
-safeguard_quorum_find_missing (SafeguardMeeting *meeting,
-                               const SafeguardMoment *at,
-                               gboolean *complete)
+safeguard_quorum_find_missing (const SafeguardRoll *roll, gboolean *complete)
 {
-  SafeguardQuorumFacts all;
+  SafeguardMeeting *meeting = roll->meeting;
   GPtrArray *changes = g_ptr_array_new ();
-  Search search = {.meeting = meeting, .all = &all, .budget = BUDGET};
+  Search search = {.meeting = meeting, .all = &roll->all, .budget = BUDGET};
 
   if (complete != NULL)
     *complete = TRUE;
   if (meeting->body->quorum->table == NULL)
     return safeguard_list_new_take (SAFEGUARD_TYPE_CHANGE, changes);
 
-  safeguard_quorum_facts_of (meeting->governance, &all);
-  g_autoptr (SafeguardRoll) roll = safeguard_roll_new (meeting, at);
-  search.counted = safeguard_meeting_count (roll, &all);
+  search.counted = safeguard_meeting_count (roll);
+  search.n_unlisted = count_heads (&search, FALSE) - search.counted->len;
   search.steps = g_array_new (FALSE, TRUE, sizeof (Step));
   search.ways = g_ptr_array_new_with_free_func ((GDestroyNotify)g_array_unref);
   list_agency_steps (&search);
@@ -369,7 +365,6 @@ safeguard_quorum_find_missing (SafeguardMeeting *meeting,
   g_ptr_array_unref (search.ways);
   g_array_unref (search.steps);
   g_array_unref (search.counted);
-  g_strfreev (all.agencies);
 
   return safeguard_list_new_take (SAFEGUARD_TYPE_CHANGE, changes);
 }

@@ -9,9 +9,6 @@
  * a head more, and perhaps an agency), so what is in doubt is tried in every way rather than left
  * unknown: the answer is one if it is the same in all of them. */
 
-/* So many doubts are tried; beyond them the answer is undetermined. */
-#define MAX_DOUBTS 10
-
 typedef enum
 {
   DOUBT_NOMINATION, /* whether one is nominated */
@@ -36,6 +33,7 @@ typedef struct
   GArray *doubts;      /* of Doubt */
   guint answers;       /* a bit for each rank that was answered */
   int row;
+  gboolean yes_or_not;
 } Judge;
 
 static const SafeguardCounted *
@@ -61,12 +59,13 @@ static guint
 count_people (const Judge *judge)
 {
   g_autoptr (GHashTable) people = g_hash_table_new (g_str_hash, g_str_equal);
+  guint n = 0;
 
   for (guint i = 0; i < judge->counted->len; i++)
-    if (is_in (judge, i))
-      g_hash_table_add (people, (gpointer)entry_of (judge, i)->person);
+    if (is_in (judge, i) && g_hash_table_add (people, (gpointer)entry_of (judge, i)->person))
+      n += 1 + entry_of (judge, i)->n_more;
 
-  return g_hash_table_size (people);
+  return n;
 }
 
 /* What the entries that count are of, a flag for each fact of an agency, a nominee or a seat. */
@@ -107,7 +106,7 @@ make_facts (const Judge *judge)
       set_flag (judge, facts, i, held[i]);
     }
   for (guint i = 0; i < judge->counted->len; i++)
-    members += is_in (judge, i) ? 1 : 0;
+    members += is_in (judge, i) ? 1 + entry_of (judge, i)->n_more : 0;
   safeguard_facts_set_number (facts, all->heads, count_people (judge), NULL);
   safeguard_facts_set_number (facts, all->members, members, NULL);
   safeguard_facts_set_number (facts, all->n_agencies_fact, agencies, NULL);
@@ -129,6 +128,8 @@ try_doubts (Judge *judge, guint at)
 {
   const Doubt *doubt;
 
+  if (judge->yes_or_not && (judge->answers & ~(1U << SAFEGUARD_QUORUM_QUORATE)) != 0)
+    return;
   if (at == judge->doubts->len)
     {
       answer_once (judge);
@@ -216,7 +217,7 @@ ranks_if (Judge *judge, gboolean once, gboolean open)
 {
   find_doubts (judge, once, open);
   judge->answers = 0;
-  if (judge->doubts->len > MAX_DOUBTS)
+  if (judge->doubts->len > SAFEGUARD_QUORUM_MAX_DOUBTS)
     judge->answers = G_MAXUINT;
   else
     try_doubts (judge, 0);
@@ -293,13 +294,15 @@ safeguard_quorum_judge_counted (SafeguardGovernance *governance,
                                 const SafeguardBody *body,
                                 const SafeguardQuorumFacts *all,
                                 const GArray *counted,
+                                gboolean yes_or_not,
                                 SafeguardQuorumAnswer *out)
 {
   g_autofree gboolean *enabled = g_new0 (gboolean, counted->len + 1);
   g_autofree gboolean *sits = g_new0 (gboolean, counted->len + 1);
   g_autofree gboolean *nominated = g_new0 (gboolean, counted->len + 1);
   g_autoptr (GArray) doubts = g_array_new (FALSE, TRUE, sizeof (Doubt));
-  Judge judge = {body->quorum, all, counted, enabled, sits, nominated, doubts, 0, SAFEGUARD_NO_ROW};
+  Judge judge = {body->quorum, all,    counted, enabled,          sits,
+                 nominated,    doubts, 0,       SAFEGUARD_NO_ROW, yes_or_not};
 
   *out = (SafeguardQuorumAnswer){SAFEGUARD_QUORATE_UNDECIDED, SAFEGUARD_NO_ROW, FALSE, FALSE, NULL};
   if (body->quorum->table == NULL)
@@ -315,13 +318,19 @@ safeguard_quorum_judge (SafeguardMeeting *meeting,
                         const SafeguardMoment *at,
                         SafeguardQuorumAnswer *out)
 {
-  SafeguardQuorumFacts all;
-
-  safeguard_quorum_facts_of (meeting->governance, &all);
   g_autoptr (SafeguardRoll) roll = safeguard_roll_new (meeting, at);
-  g_autoptr (GArray) counted = safeguard_meeting_count (roll, &all);
-  safeguard_quorum_judge_counted (meeting->governance, meeting->body, &all, counted, out);
-  g_strfreev (all.agencies);
+
+  safeguard_quorum_judge_roll (roll, out);
+}
+
+void
+safeguard_quorum_judge_roll (const SafeguardRoll *roll, SafeguardQuorumAnswer *out)
+{
+  const SafeguardMeeting *meeting = roll->meeting;
+  g_autoptr (GArray) counted = safeguard_meeting_count (roll);
+
+  safeguard_quorum_judge_counted (meeting->governance, meeting->body, &roll->all, counted, FALSE,
+                                  out);
   if (meeting->is_attendance_unknown && meeting->body->quorum->table != NULL)
     {
       out->answer = SAFEGUARD_QUORATE_UNDETERMINED;

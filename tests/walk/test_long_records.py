@@ -151,6 +151,23 @@ class LongRecordTest(unittest.TestCase):
             entry = Entry(name, 'attended', {'person': name, 'agency': 'police'}, growth.FIRST_DAY)
             self.assertEqual(find_error(entry, record), code)
 
+    def test_a_large_meeting_is_quorate_until_the_last_of_a_partner_leaves(self):
+        def at(minute):
+            return f'2026-09-01T10:{minute:02}'
+
+        record = AREA.create('meeting')
+        record.add('opened', body='executive', at=at(0))
+        for n, agency in enumerate(['police'] * 30 + ['health', 'local-authority']):
+            record.add('attended', person=f'Member {n}', agency=agency)
+        record.add('arrived', by='Member 20', at=at(32))
+        for n in range(30):
+            record.add('left', by=f'Member {n}', at=at(n + 1))
+        for minute in random.Random(1).sample(range(34), 34):
+            record.add('item', item=str(minute), at=at(minute))
+        items = json.loads(record.evaluate().meeting.to_json())['result']['items']
+        self.assertEqual({item['id'] for item in items if item['quorate'] != 'yes'}, {'30', '31'})
+        self.assertEqual({item['id'] for item in items if item['missing']}, {'30', '31'})
+
     def test_an_agency_stays_in_an_audit_until_no_event_names_it(self):
         record = AREA.create('audit')
         record.add('opened', under='section-175')

@@ -64,6 +64,7 @@ typedef struct
   guint n_stored;
   GHashTable *positions; /* from an id to the position where the event was first stored */
   GHashTable *subjects;  /* from a person or item to a set of the positions that ever named them */
+  GHashTable *movements; /* the same for arrivals and departures, which @subjects leaves out */
   GHashTable *counted;   /* the positions in @counts */
   guint counts[SAFEGUARD_MEETING_UNKNOWN + 1];
 } Index;
@@ -75,6 +76,7 @@ safeguard_meeting_index_free (gpointer index)
 
   g_hash_table_unref (self->positions);
   g_hash_table_unref (self->subjects);
+  g_hash_table_unref (self->movements);
   g_hash_table_unref (self->counted);
   g_free (self);
 }
@@ -108,10 +110,12 @@ index_event (Index *self, const SafeguardContext *context, guint number)
   if (subject == NULL)
     return;
 
-  GHashTable *named = g_hash_table_lookup (self->subjects, subject);
+  GHashTable *table
+      = safeguard_meeting_event_is_movement (event) ? self->movements : self->subjects;
+  GHashTable *named = g_hash_table_lookup (table, subject);
 
   if (named == NULL)
-    g_hash_table_insert (self->subjects, (gpointer)subject, named = g_hash_table_new (NULL, NULL));
+    g_hash_table_insert (table, (gpointer)subject, named = g_hash_table_new (NULL, NULL));
   g_hash_table_add (named, position);
 }
 
@@ -126,6 +130,8 @@ peek_index (const SafeguardContext *context)
       self->positions = g_hash_table_new (g_str_hash, g_str_equal);
       self->subjects = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL,
                                                  (GDestroyNotify)g_hash_table_unref);
+      self->movements = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL,
+                                                  (GDestroyNotify)g_hash_table_unref);
       self->counted = g_hash_table_new (NULL, NULL);
     }
   while (self->n_stored < context->stored->len)
@@ -145,6 +151,11 @@ list_positions (const Index *self, SafeguardEvent *event)
   GHashTable *named = subject != NULL ? g_hash_table_lookup (self->subjects, subject) : NULL;
   GList *positions = named != NULL ? g_hash_table_get_keys (named) : NULL;
   gpointer own;
+
+  /* One arrival or departure never depends on another. */
+  if (subject != NULL && !safeguard_meeting_event_is_movement (event)
+      && (named = g_hash_table_lookup (self->movements, subject)) != NULL)
+    positions = g_list_concat (positions, g_hash_table_get_keys (named));
 
   return g_hash_table_lookup_extended (self->positions, safeguard_event_get_id (event), NULL, &own)
              ? g_list_prepend (positions, own)

@@ -47,9 +47,12 @@ add_changes (SafeguardMeetingRuling *ruling, SafeguardSummaryParts *out)
   guint n = safeguard_record_get_n_events (movements);
   gboolean was_quorate = ruling->answer.answer == SAFEGUARD_QUORATE_YES;
 
-  if (!ruling->at.has_time || n > SAFEGUARD_MEETING_MAX_ENTRIES
+  if (!ruling->at.has_time || n == 0 || n > SAFEGUARD_MEETING_MAX_ENTRIES
       || safeguard_moment_compare (&ruling->at, &ruling->meeting->moment) != 0)
     return;
+
+  g_autoptr (SafeguardRoll) roll = safeguard_roll_start (ruling->meeting, NULL, FALSE);
+
   for (guint i = 0, n_changes = 0; i < n && n_changes <= MAX_CHANGES; i++)
     {
       const SafeguardMoment *at
@@ -58,7 +61,8 @@ add_changes (SafeguardMeetingRuling *ruling, SafeguardSummaryParts *out)
 
       if (!at->has_time || at->day != ruling->at.day || at->instant <= ruling->at.instant)
         continue;
-      safeguard_quorum_judge (ruling->meeting, at, &then);
+      safeguard_roll_move (roll, safeguard_roll_find_spell (roll, at));
+      safeguard_quorum_judge_roll (roll, &then);
       safeguard_quorum_answer_clear (&then);
       if (then.row == SAFEGUARD_NO_ROW || (then.answer == SAFEGUARD_QUORATE_YES) == was_quorate)
         continue;

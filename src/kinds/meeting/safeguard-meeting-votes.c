@@ -16,49 +16,18 @@ typedef struct
   GPtrArray *movements; /* borrowed, in order */
   GArray *answers;      /* of SafeguardQuorate; one more than @movements */
   gboolean varies;
-  SafeguardMeeting *ticked; /* borrowed, from copy_with_ticks(); NULL if there are no answers */
   SafeguardDayNumber day; /* of all the movements, if they share one and have times; otherwise 0 */
 } Timeline;
 
-static SafeguardMoment
-get_tick (const SafeguardMeeting *meeting, guint n)
-{
-  return safeguard_moment_from_instant (safeguard_day_number_to_instant (meeting->moment.day)
-                                        + (gint64)n * G_USEC_PER_SEC);
-}
-
-/* Events at the same time count in the order of the record, so the copy has a second for each. */
-static SafeguardMeeting *
-copy_with_ticks (const Timeline *self, SafeguardMeeting *meeting)
-{
-  SafeguardMeeting *copy = SAFEGUARD_MEETING (
-      G_TYPE_INSTANCE_GET_CLASS (meeting, SAFEGUARD_TYPE_RECORD, SafeguardRecordClass)
-          ->copy_as_known (SAFEGUARD_RECORD (meeting), NULL));
-
-  for (guint i = 0; i < self->movements->len; i++)
-    {
-      SafeguardEventParts parts
-          = {.type = safeguard_event_get_event_type (self->movements->pdata[i]),
-             .when = get_tick (meeting, i + 1),
-             .by = safeguard_event_get_by (self->movements->pdata[i])};
-      g_autoptr (SafeguardEvent) event = safeguard_event_make (&parts, NULL);
-
-      safeguard_record_store (SAFEGUARD_RECORD (copy), event);
-    }
-
-  return copy;
-}
-
 static void
-judge_timeline (Timeline *self, SafeguardMeeting *ticked)
+judge_timeline (Timeline *self, SafeguardRoll *roll)
 {
-  self->ticked = ticked;
   for (guint i = 0; i <= self->movements->len; i++)
     {
-      SafeguardMoment tick = get_tick (ticked, i);
       SafeguardQuorumAnswer judged;
 
-      safeguard_quorum_judge (ticked, &tick, &judged);
+      safeguard_roll_move (roll, i);
+      safeguard_quorum_judge_roll (roll, &judged);
       safeguard_quorum_answer_clear (&judged);
       g_array_append_val (self->answers, judged.answer);
       self->varies |= judged.answer != g_array_index (self->answers, SafeguardQuorate, 0);
@@ -95,18 +64,22 @@ find_quorum (const Timeline *self, SafeguardEvent *vote, guint n_before)
 }
 
 /* @by_id has the votes by the ids of their events. A sign-off that names no vote is for the
- * earliest one that is waiting for it, or otherwise for the last. */
+ * earliest one that is waiting for it, or otherwise for the last. None before @first is waiting. */
 static SafeguardVote *
-find_signed (const GPtrArray *votes, GHashTable *by_id, GQueue *waiting, SafeguardEvent *sign_off)
+find_signed (const GPtrArray *votes,
+             GHashTable *by_id,
+             GHashTable *waiting,
+             guint *first,
+             SafeguardEvent *sign_off)
 {
   const char *id = safeguard_event_peek_particular (sign_off, "vote");
 
   if (id != NULL)
     return g_hash_table_lookup (by_id, id);
-  if (waiting->head != NULL)
-    return waiting->head->data;
+  while (*first + 1 < votes->len && !g_hash_table_contains (waiting, votes->pdata[*first]))
+    ++*first;
 
-  return votes->len > 0 ? votes->pdata[votes->len - 1] : NULL;
+  return votes->len > 0 ? votes->pdata[*first] : NULL;
 }
 
 static void
@@ -115,7 +88,8 @@ add_sign_offs (const GPtrArray *events,
                GHashTable *by_id,
                SafeguardResult *result)
 {
-  g_autoptr (GQueue) waiting = g_queue_new ();
+  g_autoptr (GHashTable) waiting = g_hash_table_new (NULL, NULL);
+  guint first = 0;
 
   for (guint i = 0; i < votes->len; i++)
     if (SAFEGUARD_VOTE (votes->pdata[i])->rule->sign_off != NULL)
@@ -123,7 +97,7 @@ add_sign_offs (const GPtrArray *events,
         g_autoptr (SafeguardVoteRuling) ruling = safeguard_vote_ruling_new (votes->pdata[i]);
 
         if (ruling->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED)
-          g_queue_push_tail (waiting, votes->pdata[i]);
+          g_hash_table_add (waiting, votes->pdata[i]);
       }
   for (guint i = 0; i < events->len; i++)
     {
@@ -133,7 +107,7 @@ add_sign_offs (const GPtrArray *events,
       if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_SIGNED_OFF)
         continue;
 
-      SafeguardVote *vote = find_signed (votes, by_id, waiting, event);
+      SafeguardVote *vote = find_signed (votes, by_id, waiting, &first, event);
 
       if (vote == NULL)
         safeguard_field_error (&failure, SAFEGUARD_ERROR_UNKNOWN_ENTRY, NULL, NULL,
@@ -147,7 +121,7 @@ add_sign_offs (const GPtrArray *events,
                           vote->rule->sign_off)
                != 0)
         safeguard_unused_events_add (result, event, "someone else must sign off this decision");
-      else if (!g_queue_remove (waiting, vote))
+      else if (!g_hash_table_remove (waiting, vote))
         safeguard_unused_events_add (result, event,
                                      "the decision was not carried, or was already signed off");
     }
@@ -160,51 +134,15 @@ is_counted_movement (SafeguardMeeting *meeting, SafeguardEvent *event)
          && safeguard_record_has_id (SAFEGUARD_RECORD (meeting), safeguard_event_get_id (event));
 }
 
-/* Who was there after @n_before movements, or NULL if that is not known. (transfer full) */
-static SafeguardRoll *
-call_roll (const Timeline *self, SafeguardEvent *vote, guint n_before)
-{
-  if (self->ticked == NULL || !is_order_known (self, vote))
-    return NULL;
-
-  SafeguardMoment tick = get_tick (self->ticked, n_before);
-
-  return safeguard_roll_new (self->ticked, &tick);
-}
-
-/* The ids of the agencies, seats and roles of the members and substitutes who are there. Without a
- * @roll, any part of the meeting counts. (transfer container) */
-static GHashTable *
-list_represented (const SafeguardMeeting *meeting, const SafeguardRoll *roll)
-{
-  GHashTable *ids = g_hash_table_new (g_str_hash, g_str_equal);
-
-  for (guint i = 0; i < meeting->attendees->len; i++)
-    {
-      const SafeguardAttendee *attendee = meeting->attendees->pdata[i];
-      const char *own[] = {safeguard_attendee_get_agency (attendee), attendee->role,
-                           attendee->seat != NULL ? attendee->seat->id : NULL};
-
-      if (attendee->as == SAFEGUARD_PRESENCE_OBSERVER || attendee->as == SAFEGUARD_PRESENCE_ADVISER
-          || (roll != NULL
-              && safeguard_roll_get_standing (roll, attendee) == SAFEGUARD_STANDING_NOT_THERE))
-        continue;
-      for (guint j = 0; j < G_N_ELEMENTS (own); j++)
-        if (own[j] != NULL)
-          g_hash_table_add (ids, (gpointer)own[j]);
-    }
-
-  return ids;
-}
-
+/* If the time of the vote is not known, any part of the meeting counts. */
 static void
-mark_not_attending (SafeguardVote *vote, GHashTable *represented)
+mark_not_attending (SafeguardVote *vote, const SafeguardRoll *roll, gboolean is_time_known)
 {
   for (guint i = 0; i < vote->entries->len; i++)
     {
       SafeguardVoterEntry *entry = vote->entries->pdata[i];
 
-      entry->is_not_attending = !g_hash_table_contains (represented, entry->voter);
+      entry->is_not_attending = !safeguard_roll_represents (roll, entry->voter, !is_time_known);
     }
 }
 
@@ -248,10 +186,8 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
   g_autoptr (GArray) answers = g_array_new (FALSE, FALSE, sizeof (SafeguardQuorate));
   g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (SafeguardMeeting) ticked = NULL;
-  Timeline timeline = {movements, answers, FALSE, NULL, 0};
-  g_autoptr (GHashTable) there_now = NULL;
-  g_autoptr (GHashTable) there_ever = NULL;
+  g_autoptr (SafeguardRoll) roll = NULL;
+  Timeline timeline = {movements, answers, FALSE, 0};
   gboolean has_attendance
       = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED) != NULL;
   GHashTable *quorums = g_hash_table_new (NULL, NULL);
@@ -261,22 +197,18 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
   for (guint i = 0; i < events->len; i++)
     if (is_counted_movement (meeting, events->pdata[i]))
       add_movement (&timeline, events->pdata[i]);
-  if (meeting != NULL && has_attendance && movements->len <= SAFEGUARD_MEETING_MAX_ENTRIES
+  if (meeting != NULL && has_attendance
       && (safeguard_meeting_events_find (events, SAFEGUARD_MEETING_VOTE) != NULL
           || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_DECISION) != NULL))
-    {
-      ticked = copy_with_ticks (&timeline, meeting);
-      judge_timeline (&timeline, ticked);
-    }
+    roll = safeguard_roll_start (meeting, movements, FALSE);
+  if (roll != NULL && movements->len <= SAFEGUARD_MEETING_MAX_ENTRIES)
+    judge_timeline (&timeline, roll);
   for (guint i = 0, n_before = 0; i < events->len; i++)
     {
       SafeguardEvent *event = events->pdata[i];
 
       if (is_counted_movement (meeting, event))
-        {
-          n_before++;
-          g_clear_pointer (&there_now, g_hash_table_unref);
-        }
+        n_before++;
       if (safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_DECISION)
         g_hash_table_insert (quorums, event,
                              GUINT_TO_POINTER (find_quorum (&timeline, event, n_before)));
@@ -295,15 +227,8 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
         continue;
       if (has_attendance)
         {
-          GHashTable **there = is_order_known (&timeline, event) ? &there_now : &there_ever;
-
-          if (*there == NULL)
-            {
-              g_autoptr (SafeguardRoll) roll = call_roll (&timeline, event, n_before);
-
-              *there = list_represented (meeting, roll);
-            }
-          mark_not_attending (vote, *there);
+          safeguard_roll_move (roll, n_before);
+          mark_not_attending (vote, roll, answers->len > 0 && is_order_known (&timeline, event));
         }
       vote->body = g_strdup (meeting->body->id);
       vote->is_quorum_suggested = safeguard_meeting_is_suggested (meeting);
