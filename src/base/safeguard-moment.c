@@ -338,10 +338,11 @@ safeguard_day_number_to_instant (SafeguardDayNumber number)
 {
   const SafeguardTimeOfDay midnight = {0};
   gint64 wall = as_utc (number, &midnight);
-  SafeguardMoment start;
+  int offset = safeguard_london_offset (wall);
 
-  if (london_instant (number, &midnight, &start))
-    return start.instant;
+  /* London has never had the same midnight twice. */
+  if (offset == 0 || safeguard_london_offset (wall - offset) == offset)
+    return (wall - offset) * G_USEC_PER_SEC;
 
   /* A day whose midnight was skipped began when the clocks were put forward. */
   return (wall - safeguard_london_offset (wall - SAFEGUARD_SECONDS_A_DAY)) * G_USEC_PER_SEC;

@@ -86,7 +86,8 @@ join_words (const char *text)
 char *
 safeguard_name_make_key (const char *name, SafeguardNameOf of)
 {
-  if (!g_utf8_validate (name, -1, NULL))
+  /* One word in lower case is its own key. */
+  if (name[strspn (name, G_CSET_a_2_z)] == '\0' || !g_utf8_validate (name, -1, NULL))
     return g_strdup (name);
 
   g_autofree char *words = list_words (name, of);

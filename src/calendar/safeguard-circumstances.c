@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-clock-private.h"
+#include "safeguard-ids-private.h"
 
 #include <string.h>
 
@@ -80,7 +81,7 @@ safeguard_circumstances_had_happened (const SafeguardCircumstances *self,
 static gboolean
 contains (char **ids, const char *id)
 {
-  return g_strv_contains ((const char *const *)ids, id);
+  return safeguard_ids_contain ((const char *const *)ids, id);
 }
 
 gboolean
@@ -96,7 +97,7 @@ safeguard_circumstances_find_recorded (const SafeguardCircumstances *self,
       SafeguardEvent *event = g_ptr_array_index (self->events, i);
       const SafeguardMoment *moment = safeguard_event_peek_moment (event);
 
-      if (strcmp (safeguard_event_get_event_type (event), type) != 0
+      if (!safeguard_id_equal (safeguard_event_get_event_type (event), type)
           || (latest && !safeguard_circumstances_had_happened (self, moment)))
         continue;
       if (found == NULL || safeguard_moment_compare (moment, found) * (latest ? -1 : 1) < 0)

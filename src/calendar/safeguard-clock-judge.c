@@ -311,13 +311,10 @@ measure_days (SafeguardClock *self, SafeguardDayNumber day)
 static char *
 make_amount_text (const SafeguardClock *self, guint amount)
 {
-  g_autofree char *unit = g_strdup (self->slack_unit);
-
   /* "1 working day": every unit of slack ends in an s. */
-  if (amount == 1)
-    unit[strlen (unit) - 1] = '\0';
+  int length = (int)strlen (self->slack_unit) - (amount == 1);
 
-  return g_strdup_printf ("%u %s", amount, unit);
+  return g_strdup_printf ("%u %.*s", amount, length, self->slack_unit);
 }
 
 /* From so many days on people count in months. */
@@ -364,7 +361,7 @@ make_left_text (const SafeguardClock *self, SafeguardDayNumber day, gboolean lat
   if (amount == 0 && late)
     return g_strdup_printf ("less than %s late", text);
   if (late)
-    return g_strdup_printf ("%s late", text);
+    return g_strconcat (text, " late", NULL);
   if (amount == 0 && self->dates.due.range != 0)
     return g_strdup ("due now");
   if (amount == 0)

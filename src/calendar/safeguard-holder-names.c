@@ -33,6 +33,11 @@ safeguard_holder_names_read (SafeguardLayers *layers)
 static char *
 name_holder (GHashTable *names, const char *holder)
 {
+  const char *known = g_hash_table_lookup (names, holder);
+
+  if (known != NULL)
+    return g_strdup (known);
+
   g_auto (GStrv) ids = g_strsplit (holder, ", ", -1);
   GString *text = g_string_new (NULL);
 

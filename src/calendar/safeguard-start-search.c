@@ -45,12 +45,10 @@ static guint
 find_other (Search *search, const SafeguardTimescaleRule *rule)
 {
   guint n = safeguard_timescales_get_n (search->circumstances->set);
+  const char *const *ids = safeguard_timescales_get_ids (search->circumstances->set);
   guint i = 0;
 
-  while (i < n
-         && strcmp (safeguard_timescales_peek_nth (search->circumstances->set, i)->id,
-                    rule->start.due_of)
-                != 0)
+  while (i < n && !safeguard_id_equal (ids[i], rule->start.due_of))
     i++;
 
   return i;
@@ -151,7 +149,7 @@ stand (Search *search, guint position)
       guint n = safeguard_timescales_get_n (search->circumstances->set);
 
       search->standings = g_new0 (guint8, n);
-      search->due = g_new0 (SafeguardMoment, 2 * n);
+      search->due = g_new (SafeguardMoment, 2 * n);
       search->began = search->due + n;
     }
   if (search->standings[position] == UNSEEN && search->depth < MAX_DEPTH)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-clock-private.h"
 #include "safeguard-holder-names-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-index-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-milestones-private.h"
@@ -249,12 +250,8 @@ SafeguardTimescaleRule *
 safeguard_timescales_find (SafeguardTimescales *self, const char *id, GError **error)
 {
   for (guint i = 0; i < self->rules->len; i++)
-    {
-      SafeguardTimescaleRule *rule = g_ptr_array_index (self->rules, i);
-
-      if (*rule->id == *id && strcmp (rule->id, id) == 0)
-        return rule;
-    }
+    if (safeguard_id_equal (self->ids->pdata[i], id))
+      return self->rules->pdata[i];
 
   const SafeguardOffTimescale *off = safeguard_switched_off_find (self->off, id);
 

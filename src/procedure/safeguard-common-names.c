@@ -42,7 +42,7 @@ make_plain (const char *said)
 
   for (const char *c = said; *c != '\0'; c++)
     {
-      if (g_str_has_prefix (c, apostrophe))
+      if (*c == *apostrophe && g_str_has_prefix (c, apostrophe))
         c += strlen (apostrophe) - 1;
       else if (g_ascii_isalnum (*c) || (guchar)*c >= 0x80)
         g_string_append_c (text, g_ascii_tolower (*c));
@@ -52,12 +52,15 @@ make_plain (const char *said)
         g_string_append_c (text, ' ');
     }
 
+  if (strchr (text->str, ' ') == NULL && strcmp (text->str, "the") != 0)
+    return g_string_free (text, FALSE);
+
   /* One blank between two words. */
   g_auto (GStrv) words = g_strsplit (text->str, " ", -1);
   g_string_truncate (text, 0);
   for (guint i = 0; words[i] != NULL; i++)
     if (*words[i] != '\0' && !(text->len == 0 && strcmp (words[i], "the") == 0))
-      g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", words[i]);
+      g_string_append (g_string_append (text, text->len > 0 ? " " : ""), words[i]);
 
   return g_string_free (text, FALSE);
 }
@@ -117,6 +120,9 @@ find_spelling (const char *plain)
 static const char *
 find_first (const char *ids, SafeguardKnowsId knows, gconstpointer policy)
 {
+  if (strchr (ids, '|') == NULL)
+    return *ids != '\0' ? knows (policy, ids) : NULL;
+
   g_auto (GStrv) all = g_strsplit (ids, "|", -1);
   const char *found = NULL;
 

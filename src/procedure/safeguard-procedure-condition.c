@@ -126,13 +126,17 @@ set_one_agency (const SafeguardProcedure *self,
 
 /* An act that is not on the record has not happened; who else is a party may be unknown. */
 static SafeguardFacts *
-make_facts (const SafeguardProcedure *self, const guint *counts, const SafeguardParties *parties)
+make_facts (const SafeguardProcedure *self,
+            const SafeguardTable *when,
+            const guint *counts,
+            const SafeguardParties *parties)
 {
   SafeguardFacts *facts = safeguard_facts_new (self->vocabulary);
   guint n = self->acts->len, n_ids = 0;
 
   for (guint i = 0; i < n; i++)
-    safeguard_facts_set_flag (facts, i, counts != NULL && counts[i] > 0, NULL);
+    if (safeguard_table_uses (when, i))
+      safeguard_facts_set_flag (facts, i, counts != NULL && counts[i] > 0, NULL);
   for (; n_ids < parties->n && parties->ids[n_ids] != NULL; n_ids++)
     set_party (self, parties->ids[n_ids], facts);
   if (parties->known)
@@ -163,7 +167,7 @@ safeguard_procedure_judge (const SafeguardProcedure *self,
 
   const SafeguardParties unknown = {.ids = parties->ids};
   g_autoptr (SafeguardFacts) facts
-      = make_facts (self, counts, parties->is_guessed ? &unknown : parties);
+      = make_facts (self, when, counts, parties->is_guessed ? &unknown : parties);
   SafeguardMatch *match = g_alloca (safeguard_table_get_match_size (when));
 
   safeguard_table_match (when, facts, match);

@@ -75,7 +75,12 @@ safeguard_procedure_append_implied (const SafeguardProcedure *self,
     {
       const char *id = safeguard_procedure_get_act (self, i)->id;
 
-      if (!recorded[i] && implied[i].day != 0 && only_starts_clocks (self, id))
+      if (recorded[i] || implied[i].day == 0)
+        continue;
+      /* 0 means that this has not been worked out yet. */
+      if (g_atomic_int_get (&self->only_starts[i]) == 0)
+        g_atomic_int_set (&self->only_starts[i], only_starts_clocks (self, id) ? 1 : -1);
+      if (g_atomic_int_get (&self->only_starts[i]) > 0)
         safeguard_record_append_at (chronology, id, &implied[i], NULL);
     }
 }

@@ -32,6 +32,7 @@ struct _SafeguardProcedure
   SafeguardUnderstood *matched_acts; /* the act that each name in a record was taken for */
   SafeguardUnderstood *listed_acts;  /* the act that lists each of those names */
   SafeguardNames *stage_names;
+  int *only_starts; /* atomic, for each act: see safeguard-procedure-implied.c */
   SafeguardStatement reference;
   SafeguardStatement whistleblowing;
   SafeguardStatement emergency;

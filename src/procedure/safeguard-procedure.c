@@ -167,6 +167,7 @@ safeguard_procedure_unref (SafeguardProcedure *self)
   g_clear_pointer (&self->timescales, safeguard_timescales_unref);
   g_clear_pointer (&self->actors, safeguard_actors_unref);
   g_free (self->place);
+  g_free (self->only_starts);
   g_clear_pointer (&self->vocabulary, safeguard_vocabulary_unref);
   safeguard_index_free (self->act_by_id);
   safeguard_index_free (self->stage_by_id);
@@ -535,10 +536,10 @@ safeguard_stage_rule_list_holders (const SafeguardStageRule *self,
                                    SafeguardDayNumber day,
                                    const char **gap)
 {
-  GPtrArray *ids = g_ptr_array_new ();
+  const char **ids = g_new0 (const char *, 2 * self->holders->len + 1);
 
   *gap = NULL;
-  for (guint i = 0; i < self->holders->len; i++)
+  for (guint i = 0, n = 0; i < self->holders->len; i++)
     {
       const SafeguardHolderTerm *term = &g_array_index (self->holders, SafeguardHolderTerm, i);
 
@@ -547,13 +548,12 @@ safeguard_stage_rule_list_holders (const SafeguardStageRule *self,
       if (term->gap != NULL)
         *gap = term->gap;
       else
-        g_ptr_array_add (ids, term->id);
+        ids[n++] = term->id;
       if (term->gap == NULL && term->or_id != NULL)
-        g_ptr_array_add (ids, term->or_id);
+        ids[n++] = term->or_id;
     }
-  g_ptr_array_add (ids, NULL);
 
-  return (const char **)g_ptr_array_free (ids, FALSE);
+  return ids;
 }
 
 char *
@@ -561,31 +561,30 @@ safeguard_stage_rule_name_holders (const SafeguardStageRule *self,
                                    const SafeguardActors *actors,
                                    SafeguardDayNumber day)
 {
-  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
   GString *text = g_string_new (NULL);
   gboolean alternatives = FALSE;
+  gssize last_comma = -1;
 
-  for (guint i = 0; i < self->holders->len; i++)
+  for (guint i = 0, n = 0; i < self->holders->len; i++)
     {
       const SafeguardHolderTerm *term = &g_array_index (self->holders, SafeguardHolderTerm, i);
 
       if (!covers (term, day) || term->gap != NULL)
         continue;
       alternatives = alternatives || term->or_id != NULL;
-      g_ptr_array_add (
-          names,
-          g_strconcat (
-              safeguard_actors_name (actors, term->id), term->or_id != NULL ? " or " : NULL,
-              term->or_id != NULL ? safeguard_actors_name (actors, term->or_id) : NULL, NULL));
+      if (n++ > 0)
+        {
+          last_comma = (gssize)text->len;
+          g_string_append (text, ", ");
+        }
+      g_string_append (text, safeguard_actors_name (actors, term->id));
+      if (term->or_id != NULL)
+        g_string_append (g_string_append (text, " or "),
+                         safeguard_actors_name (actors, term->or_id));
     }
-  for (guint i = 0; i < names->len; i++)
-    {
-      const char *last = alternatives ? ", and " : " and ";
-
-      if (i > 0)
-        g_string_append (text, i + 1 < names->len ? ", " : last);
-      g_string_append (text, g_ptr_array_index (names, i));
-    }
+  if (last_comma >= 0)
+    g_string_insert (g_string_erase (text, last_comma, 1), last_comma,
+                     alternatives ? ", and" : " and");
 
   return g_string_free (text, FALSE);
 }

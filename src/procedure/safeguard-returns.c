@@ -78,6 +78,9 @@ skip_article (const char *name)
 static char *
 make_id (const char *name)
 {
+  if (name[strspn (name, G_CSET_a_2_z)] == '\0')
+    return g_strdup (name);
+
   g_autofree char *composed
       = g_str_is_ascii (name) ? NULL : g_utf8_normalize (name, -1, G_NORMALIZE_ALL_COMPOSE);
   g_autofree char *folded

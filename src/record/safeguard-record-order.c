@@ -71,12 +71,35 @@ order_days (const GPtrArray *events, GArray *places)
       }
 }
 
+static gboolean
+is_in_order (const GPtrArray *events)
+{
+  Place last = {.instant = G_MININT64};
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const SafeguardMoment *moment = safeguard_event_peek_moment (events->pdata[i]);
+
+      if (moment->day < last.day || (moment->has_time && moment->instant < last.instant))
+        return FALSE;
+      last = (Place){moment->day, i, moment->has_time ? moment->instant : last.instant};
+    }
+
+  return TRUE;
+}
+
 guint *
 safeguard_events_order (const GPtrArray *events)
 {
   guint n = events->len;
-  g_autoptr (GArray) places = g_array_sized_new (FALSE, FALSE, sizeof (Place), n);
   guint *order = g_new (guint, MAX (n, 1));
+
+  for (guint i = 0; i < n; i++)
+    order[i] = i;
+  if (is_in_order (events))
+    return order;
+
+  g_autoptr (GArray) places = g_array_sized_new (FALSE, FALSE, sizeof (Place), n);
 
   for (guint i = 0; i < n; i++)
     {

@@ -3,6 +3,7 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-finding-private.h"
+#include "safeguard-ids-private.h"
 
 void
 safeguard_started_clocks_init (SafeguardStartedClocks *self)
@@ -22,7 +23,7 @@ gboolean
 safeguard_started_clocks_has (const SafeguardStartedClocks *self, const char *id)
 {
   for (guint i = 0; i < self->clocks->len; i++)
-    if (g_strcmp0 (safeguard_clock_get_id (g_ptr_array_index (self->clocks, i)), id) == 0)
+    if (safeguard_id_equal (((SafeguardClock *)self->clocks->pdata[i])->rule->id, id))
       return TRUE;
 
   return FALSE;
@@ -72,6 +73,13 @@ start (SafeguardStartedClocks *self,
   SafeguardCircumstances *shared = find_circumstances (self, timescales, record, at);
   SafeguardTimescaleRule *rule
       = shared != NULL ? safeguard_timescales_find (timescales, id, NULL) : NULL;
+  SafeguardMoment started, began;
+
+  if (only_begun && rule != NULL && rule->national == NULL
+      && !safeguard_circumstances_find_start (shared, rule, NULL, &started, &began, NULL)
+      && !safeguard_circumstances_find_second_start (shared, rule, &started))
+    return;
+
   g_autoptr (SafeguardClock) clock
       = rule != NULL ? safeguard_clock_new (shared, rule, rule, &error)
                      : safeguard_timescales_start (timescales, id, record, at, &error);
