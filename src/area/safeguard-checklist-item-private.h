@@ -53,6 +53,10 @@ typedef struct
   const char *brief;
   const char *why;
   SafeguardAction action;
+
+  /* Only in an incident. */
+  const char *rule; /* the id of its step in the packs, if that is not @id */
+  int place;        /* its stage and its order in the stage, as one number */
 } SafeguardItemParts;
 
 /* Copies the strings. An item with a suggested date is made due instead of overdue. */

@@ -36,12 +36,19 @@ G_DEFINE_ENUM_TYPE (SafeguardItemState,
  *
  * Since: 1.3
  */
+/* The strings that one change gave an item. */
+typedef struct _Strings
+{
+  struct _Strings *earlier;
+  char text[];
+} Strings;
+
 struct _SafeguardChecklistItem
 {
   GObject parent_instance;
 
   SafeguardItemParts parts;
-  char *strings; /* those of @parts, in one block */
+  Strings *strings;
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardChecklistItem, safeguard_checklist_item, G_TYPE_OBJECT)
@@ -75,22 +82,22 @@ static const glong texts[]
        TEXT (act),        TEXT (subject),  TEXT (to_do_label),   TEXT (done_label),
        TEXT (started_by), TEXT (ended_by), TEXT (ended_because), TEXT (by),
        TEXT (contact),    TEXT (headline), TEXT (brief),         TEXT (why),
-       TEXT (detail),     TEXT (group),    TEXT (group_label)};
-
-static void
-clear_parts (SafeguardChecklistItem *self)
-{
-  g_free (self->strings);
-  g_clear_object (&self->parts.citations);
-  g_clear_object (&self->parts.clock);
-}
+       TEXT (detail),     TEXT (group),    TEXT (group_label),   TEXT (rule)};
 
 static void
 safeguard_checklist_item_finalize (GObject *object)
 {
   SafeguardChecklistItem *self = SAFEGUARD_CHECKLIST_ITEM (object);
 
-  clear_parts (self);
+  while (self->strings != NULL)
+    {
+      Strings *earlier = self->strings->earlier;
+
+      g_free (self->strings);
+      self->strings = earlier;
+    }
+  g_clear_object (&self->parts.citations);
+  g_clear_object (&self->parts.clock);
 
   G_OBJECT_CLASS (safeguard_checklist_item_parent_class)->finalize (object);
 }
@@ -246,53 +253,52 @@ safeguard_checklist_item_init (SafeguardChecklistItem *self)
   self->parts.state = SAFEGUARD_ITEM_STATE_LATER;
 }
 
-/* Points @parts at copies of its strings, and returns their block. An empty string becomes NULL. */
-static char *
-copy_strings (SafeguardItemParts *parts)
+/* Points @parts at copies of the strings that have changed. An empty string becomes NULL. */
+static void
+copy_strings (SafeguardChecklistItem *self, SafeguardItemParts *parts)
 {
-  gsize sizes[G_N_ELEMENTS (texts)], total = 1;
-
-  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
-    {
-      const char *text = G_STRUCT_MEMBER (char *, parts, texts[i]);
-
-      sizes[i] = text != NULL && *text != '\0' ? strlen (text) + 1 : 0;
-      total += sizes[i];
-    }
-
-  char *block = g_malloc (total), *at = block;
+  char **changed[G_N_ELEMENTS (texts)];
+  gsize sizes[G_N_ELEMENTS (texts)], total = 0, n = 0;
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     {
       char **text = &G_STRUCT_MEMBER (char *, parts, texts[i]);
 
-      *text = sizes[i] > 0 ? memcpy (at, *text, sizes[i]) : NULL;
-      at += sizes[i];
+      if (*text == NULL || *text == G_STRUCT_MEMBER (char *, &self->parts, texts[i]))
+        continue;
+      changed[n] = text;
+      sizes[n] = strlen (*text) + 1;
+      total += sizes[n++];
     }
+  if (n == 0)
+    return;
 
-  return block;
+  Strings *block = g_malloc (sizeof (Strings) + total);
+
+  block->earlier = self->strings;
+  self->strings = block;
+  for (gsize i = 0, at = 0; i < n; at += sizes[i++])
+    *changed[i] = sizes[i] > 1 ? memcpy (block->text + at, *changed[i], sizes[i]) : NULL;
 }
 
 void
 safeguard_checklist_item_set_parts (SafeguardChecklistItem *self, const SafeguardItemParts *parts)
 {
   SafeguardItemParts copy = *parts;
-  char *strings = copy_strings (&copy);
+  g_autoptr (GListModel) usual = NULL;
 
-  if (copy.clock != NULL)
-    g_object_ref (copy.clock);
-  if (copy.citations != NULL && safeguard_list_peek (copy.citations, 0) != NULL)
-    g_object_ref (copy.citations);
-  else
-    copy.citations = copy.clock != NULL ? safeguard_clock_get_citations (copy.clock)
-                                        : safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
+  copy_strings (self, &copy);
+  if (copy.citations == NULL || safeguard_list_peek (copy.citations, 0) == NULL)
+    copy.citations = usual = copy.clock != NULL
+                                 ? safeguard_clock_get_citations (copy.clock)
+                                 : safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
   copy.basis = safeguard_citations_get_basis (
       copy.citations, copy.basis == SAFEGUARD_BASIS_LAW ? SAFEGUARD_BASIS_MODEL : copy.basis);
   if (copy.suggested && copy.state == SAFEGUARD_ITEM_STATE_OVERDUE)
     copy.state = SAFEGUARD_ITEM_STATE_DUE;
   copy.suggested = copy.suggested && copy.due != 0;
-  clear_parts (self);
-  self->strings = strings;
+  g_set_object (&self->parts.citations, copy.citations);
+  g_set_object (&self->parts.clock, copy.clock);
   self->parts = copy;
 }
 

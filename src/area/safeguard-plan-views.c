@@ -65,12 +65,6 @@ safeguard_plan_list_due (SafeguardResult *result)
   return due;
 }
 
-static gboolean
-has_act (gconstpointer step, gconstpointer act)
-{
-  return g_str_equal (safeguard_next_step_get_act ((SafeguardNextStep *)step), act);
-}
-
 /* Takes the kind's own form for @act from @offered, or makes one. Returns NULL if the record does
  * not accept the event. */
 static SafeguardNextStep *
@@ -79,7 +73,7 @@ take_step (const SafeguardPlan *plan, GPtrArray *offered, const char *act)
   SafeguardResult *result = plan->result;
   guint place;
 
-  if (g_ptr_array_find_with_equal_func (offered, act, has_act, &place))
+  if (safeguard_next_steps_find (offered, act, &place))
     return g_ptr_array_steal_index (offered, place);
 
   g_autoptr (SafeguardFields) fields = g_str_equal (act, SAFEGUARD_EVENT_STEP_DONE)
@@ -91,14 +85,6 @@ take_step (const SafeguardPlan *plan, GPtrArray *offered, const char *act)
   safeguard_result_add_step (result, offered, fields, NULL);
 
   return g_ptr_array_steal_index (offered, offered->len - 1);
-}
-
-/* Programs written for 1.3 expect the review of a note first. The advice depends on it. */
-static int
-compare_reviews (gconstpointer a, gconstpointer b)
-{
-  return has_act (*(gpointer const *)b, SAFEGUARD_EVENT_NOTE_REVIEWED)
-         - has_act (*(gpointer const *)a, SAFEGUARD_EVENT_NOTE_REVIEWED);
 }
 
 GPtrArray *
@@ -115,7 +101,7 @@ safeguard_plan_list_steps (SafeguardResult *result)
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
 
       if (!safeguard_item_parts_is_open (item)
-          || g_ptr_array_find_with_equal_func (steps, item->act, has_act, NULL))
+          || safeguard_next_steps_find (steps, item->act, NULL))
         continue;
 
       SafeguardNextStep *step = take_step (plan, offered, item->act);
@@ -126,7 +112,10 @@ safeguard_plan_list_steps (SafeguardResult *result)
       g_ptr_array_add (steps, step);
     }
   g_ptr_array_extend_and_steal (steps, offered);
-  g_ptr_array_sort (steps, compare_reviews);
+  /* Programs written for 1.3 expect the review of a note first. The advice depends on it. */
+  for (guint i = 0, n = 0; i < steps->len; i++)
+    if (g_str_equal (safeguard_next_step_get_act (steps->pdata[i]), SAFEGUARD_EVENT_NOTE_REVIEWED))
+      g_ptr_array_insert (steps, (int)n++, g_ptr_array_steal_index (steps, i));
 
   return steps;
 }

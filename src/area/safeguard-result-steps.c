@@ -130,24 +130,18 @@ safeguard_result_add_step (SafeguardResult *self,
                            SafeguardNextStep *step)
 {
   const GPtrArray *due = safeguard_list_peek_all (safeguard_result_get_due (self));
+  const char *to = step != NULL ? safeguard_next_step_get_to (step) : NULL;
   SafeguardClock *met = NULL;
   Form *form = g_new (Form, 1);
 
   *form = (Form){safeguard_fields_ref ((SafeguardFields *)fields), self->kind,
                  g_object_ref (self->context.policy)};
   for (guint i = 0; met == NULL && i < due->len; i++)
-    if (meets (due->pdata[i], fields->type,
-               step != NULL ? safeguard_next_step_get_to (step) : NULL))
+    if (meets (due->pdata[i], fields->type, to))
       met = due->pdata[i];
-  g_ptr_array_add (out, safeguard_next_step_new_form (
+  g_ptr_array_add (out, safeguard_next_step_with_form (
                             step, fields->type, fields->title,
                             (SafeguardStepForm){form_to_schema, form, free_form}, met));
-}
-
-static gboolean
-has_act (gconstpointer step, gconstpointer act)
-{
-  return strcmp (safeguard_next_step_get_act ((SafeguardNextStep *)step), act) == 0;
 }
 
 void
@@ -158,7 +152,7 @@ safeguard_result_add_due_steps (SafeguardResult *self, GPtrArray *out)
   for (guint i = 0; i < due->len; i++)
     for (char **type = SAFEGUARD_CLOCK (due->pdata[i])->rule->met_by; *type != NULL; type++)
       {
-        if (g_ptr_array_find_with_equal_func (out, *type, has_act, NULL)
+        if (safeguard_next_steps_find (out, *type, NULL)
             || (self->actions != NULL && safeguard_actions_get_title (*type) != NULL))
           continue;
 

@@ -11,12 +11,14 @@ typedef struct
   GDestroyNotify free_data;
 } SafeguardStepForm;
 
-/* A step with a form. It takes @form, and copies the stage, people and citations from @step.
- * @step and @clock may be NULL. */
-SafeguardNextStep *safeguard_next_step_new_form (SafeguardNextStep *step,
-                                                 const char *act,
-                                                 const char *name,
-                                                 SafeguardStepForm form,
-                                                 SafeguardClock *clock);
+/* Gives @form to @step, which must not have been shared, or to a new step if @step is NULL. @form
+ * must own @act and @name. @clock may be NULL. (transfer full) */
+SafeguardNextStep *safeguard_next_step_with_form (SafeguardNextStep *step,
+                                                  const char *act,
+                                                  const char *name,
+                                                  SafeguardStepForm form,
+                                                  SafeguardClock *clock);
 /* Call it at most once, before the step is shared. @clock may be NULL. */
 void safeguard_next_step_set_item (SafeguardNextStep *self, const char *id, SafeguardClock *clock);
+/* Whether one of @steps is for @act. @place, unless NULL, gets the position of the first. */
+gboolean safeguard_next_steps_find (const GPtrArray *steps, const char *act, guint *place);

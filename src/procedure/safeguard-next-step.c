@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-stage-private.h"
 
+#include "safeguard-ids-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-timescales-private.h"
 
@@ -8,16 +9,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-next-step-private.h"
 
-/* Who takes a step, and where it leads. */
-typedef struct
-{
-  char *to;
-  char *to_label;
-  char **by;
-  char **holders;
-  char *holder_name;
-  char *by_name;
-} Route;
+static const char *const nobody[] = {NULL};
 
 /**
  * SafeguardNextStep:
@@ -32,11 +24,13 @@ struct _SafeguardNextStep
 {
   GObject parent_instance;
 
-  char *act;
-  char *name;
-  Route *route; /* shared with the step's forms; NULL if it is not part of a procedure */
+  const char *act, *name;        /* borrowed from the procedure or the form */
+  SafeguardProcedure *procedure; /* or NULL */
+  const char *const *by;
+  const SafeguardStageRule *to; /* or NULL */
+  char **holders, *holder_name; /* of that stage, or NULL */
   SafeguardStepAnswer answer;
-  GListModel *citations;
+  GListModel *citations; /* or NULL */
   SafeguardStepForm form;
   char *schema;          /* NULL until it is read */
   SafeguardClock *clock; /* or NULL */
@@ -53,36 +47,13 @@ G_DEFINE_ENUM_TYPE (SafeguardStepAnswer,
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_STEP_ANSWER_NO_HOLDER, "no-holder"))
 
 static void
-clear_route (gpointer data)
-{
-  Route *route = data;
-
-  g_free (route->to);
-  g_free (route->to_label);
-  g_strfreev (route->by);
-  g_strfreev (route->holders);
-  g_free (route->holder_name);
-  g_free (route->by_name);
-}
-
-static const Route *
-get_route (const SafeguardNextStep *self)
-{
-  static char *nobody[] = {NULL}, no_name[] = "";
-  static const Route none = {NULL, NULL, nobody, nobody, no_name, no_name};
-
-  return self->route != NULL ? self->route : &none;
-}
-
-static void
 safeguard_next_step_finalize (GObject *object)
 {
   SafeguardNextStep *self = SAFEGUARD_NEXT_STEP (object);
 
-  g_free (self->act);
-  g_free (self->name);
-  if (self->route != NULL)
-    g_atomic_rc_box_release_full (self->route, clear_route);
+  g_clear_pointer (&self->procedure, safeguard_procedure_unref);
+  g_strfreev (self->holders);
+  g_free (self->holder_name);
   g_clear_object (&self->citations);
   if (self->form.data != NULL)
     self->form.free_data (self->form.data);
@@ -176,7 +147,7 @@ safeguard_next_step_class_init (SafeguardNextStepClass *klass)
 static void
 safeguard_next_step_init (SafeguardNextStep *self)
 {
-  self->citations = safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
+  self->by = nobody;
 }
 
 SafeguardNextStep *
@@ -191,51 +162,54 @@ safeguard_next_step_new (const SafeguardProcedure *procedure,
   const SafeguardActors *actors = safeguard_procedure_peek_actors (procedure);
   GListModel *citations = to != NULL && to->citations != NULL ? to->citations : act->citations;
 
-  self->act = g_strdup (act->id);
-  self->name = g_strdup (act->name);
-  self->route = g_atomic_rc_box_new (Route);
-  *self->route = (Route){
-      .to = to != NULL ? g_strdup (to->id) : NULL,
-      .to_label = to != NULL ? g_strdup (safeguard_procedure_label_stage (procedure, to)) : NULL,
-      .by = g_strdupv (act->by),
-      .holders = holders != NULL ? g_strdupv ((char **)holders) : g_new0 (char *, 1),
-      .holder_name
-      = to != NULL ? safeguard_stage_rule_name_holders (to, actors, day) : g_strdup (""),
-      .by_name = safeguard_actors_list (actors, (const char *const *)act->by)};
+  self->act = act->id;
+  self->name = act->name;
+  self->procedure = safeguard_procedure_ref ((SafeguardProcedure *)procedure);
+  self->by = (const char *const *)act->by;
+  self->to = to;
+  self->holders = g_strdupv ((char **)holders);
+  self->holder_name = to != NULL ? safeguard_stage_rule_name_holders (to, actors, day) : NULL;
   self->answer = answer;
-  if (citations != NULL)
-    g_set_object (&self->citations, citations);
+  g_set_object (&self->citations, citations);
 
   return self;
 }
 
 SafeguardNextStep *
-safeguard_next_step_new_form (SafeguardNextStep *step,
-                              const char *act,
-                              const char *name,
-                              SafeguardStepForm form,
-                              SafeguardClock *clock)
+safeguard_next_step_with_form (SafeguardNextStep *step,
+                               const char *act,
+                               const char *name,
+                               SafeguardStepForm form,
+                               SafeguardClock *clock)
 {
-  SafeguardNextStep *self = g_object_new (SAFEGUARD_TYPE_NEXT_STEP, NULL);
+  SafeguardNextStep *self
+      = step != NULL ? g_object_ref (step) : g_object_new (SAFEGUARD_TYPE_NEXT_STEP, NULL);
 
-  self->act = g_strdup (act);
-  self->name = g_strdup (name);
+  g_assert (self->form.data == NULL);
+  self->act = act;
+  self->name = name;
   self->form = form;
   g_set_object (&self->clock, clock);
-  self->answer = step != NULL ? step->answer : SAFEGUARD_STEP_ANSWER_OPEN;
   if (step == NULL)
     {
-      if (clock != NULL)
-        {
-          g_object_unref (self->citations);
-          self->citations = safeguard_clock_get_citations (clock);
-        }
-      return self;
+      self->answer = SAFEGUARD_STEP_ANSWER_OPEN;
+      self->citations = clock != NULL ? safeguard_clock_get_citations (clock) : NULL;
     }
-  self->route = step->route != NULL ? g_atomic_rc_box_acquire (step->route) : NULL;
-  g_set_object (&self->citations, step->citations);
 
   return self;
+}
+
+gboolean
+safeguard_next_steps_find (const GPtrArray *steps, const char *act, guint *place)
+{
+  guint i = 0;
+
+  while (i < steps->len && !safeguard_id_equal (((SafeguardNextStep *)steps->pdata[i])->act, act))
+    i++;
+  if (place != NULL)
+    *place = i;
+
+  return i < steps->len;
 }
 
 /**
@@ -332,7 +306,7 @@ safeguard_next_step_get_to (SafeguardNextStep *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
 
-  return get_route (self)->to;
+  return self->to != NULL ? self->to->id : NULL;
 }
 
 /**
@@ -351,7 +325,7 @@ safeguard_next_step_get_by (SafeguardNextStep *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
 
-  return (const char *const *)get_route (self)->by;
+  return self->by;
 }
 
 /**
@@ -370,7 +344,7 @@ safeguard_next_step_get_holders (SafeguardNextStep *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
 
-  return (const char *const *)get_route (self)->holders;
+  return self->holders != NULL ? (const char *const *)self->holders : nobody;
 }
 
 /**
@@ -389,7 +363,7 @@ safeguard_next_step_get_holder_name (SafeguardNextStep *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
 
-  return get_route (self)->holder_name;
+  return self->holder_name != NULL ? self->holder_name : "";
 }
 
 /**
@@ -426,25 +400,33 @@ safeguard_next_step_get_citations (SafeguardNextStep *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
 
-  return g_object_ref (self->citations);
+  return self->citations != NULL ? g_object_ref (self->citations)
+                                 : safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
 }
 
 void
 safeguard_next_step_write (gpointer step, SafeguardJson *builder)
 {
   SafeguardNextStep *self = step;
+  g_autoptr (GListModel) citations = safeguard_next_step_get_citations (self);
+  g_autofree char *by_name
+      = self->procedure != NULL
+            ? safeguard_actors_list (safeguard_procedure_peek_actors (self->procedure), self->by)
+            : g_strdup ("");
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "act", self->act);
   safeguard_json_add_text (builder, "name", self->name);
-  safeguard_json_add_text (builder, "to", get_route (self)->to);
-  safeguard_json_add_text (builder, "to_label", get_route (self)->to_label);
-  safeguard_json_add_texts (builder, "by", (const char *const *)get_route (self)->by);
-  safeguard_json_add_text (builder, "by_name", get_route (self)->by_name);
-  safeguard_json_add_texts (builder, "holders", (const char *const *)get_route (self)->holders);
-  safeguard_json_add_text (builder, "holder_name", get_route (self)->holder_name);
+  safeguard_json_add_text (builder, "to", safeguard_next_step_get_to (self));
+  safeguard_json_add_text (
+      builder, "to_label",
+      self->to != NULL ? safeguard_procedure_label_stage (self->procedure, self->to) : NULL);
+  safeguard_json_add_texts (builder, "by", self->by);
+  safeguard_json_add_text (builder, "by_name", by_name);
+  safeguard_json_add_texts (builder, "holders", safeguard_next_step_get_holders (self));
+  safeguard_json_add_text (builder, "holder_name", safeguard_next_step_get_holder_name (self));
   safeguard_json_add_nick (builder, "answer", SAFEGUARD_TYPE_STEP_ANSWER, (int)self->answer);
-  safeguard_json_add_list (builder, "citations", self->citations, safeguard_citation_write);
+  safeguard_json_add_list (builder, "citations", citations, safeguard_citation_write);
   if (safeguard_next_step_get_schema (self) != NULL)
     {
       g_autoptr (SafeguardDocument) schema

@@ -270,7 +270,6 @@ make_chronology (SafeguardIncidentRuling *self, SafeguardRecord *incident)
 {
   SafeguardReviews *reviews = self->reviews;
   const SafeguardMoment *at = &SAFEGUARD_RULING (self)->at;
-  g_autoptr (SafeguardRecord) recorded = SAFEGUARD_RECORD (safeguard_chronology_new ());
   SafeguardRecord *chronology = SAFEGUARD_RECORD (safeguard_chronology_new ());
 
   for (guint i = 0; i < safeguard_record_get_n_events (incident); i++)
@@ -281,15 +280,14 @@ make_chronology (SafeguardIncidentRuling *self, SafeguardRecord *incident)
 
       if (id == NULL || g_str_equal (id, said))
         {
-          safeguard_record_append (recorded, event, NULL);
+          safeguard_record_append (chronology, event, NULL);
           continue;
         }
-      safeguard_record_append_at (recorded, id, safeguard_event_peek_moment (event), NULL);
+      safeguard_record_append_at (chronology, id, safeguard_event_peek_moment (event), NULL);
       safeguard_ruling_match_event (SAFEGUARD_RULING (self), said, id);
     }
-  safeguard_record_take_events (chronology, recorded);
   if (reviews->procedure != NULL)
-    safeguard_procedure_append_implied (reviews->procedure, recorded, chronology,
+    safeguard_procedure_append_implied (reviews->procedure, chronology, chronology,
                                         at->day != 0 ? safeguard_moment_end (at) : G_MAXINT64);
 
   return chronology;
@@ -309,7 +307,7 @@ begin (SafeguardReviews *reviews, SafeguardFacts *facts, SafeguardMoment at)
 }
 
 static void
-evaluate (SafeguardIncidentRuling *self, SafeguardIncident *incident)
+judge_criteria (SafeguardIncidentRuling *self)
 {
   SafeguardReviews *reviews = self->reviews;
 
@@ -317,16 +315,20 @@ evaluate (SafeguardIncidentRuling *self, SafeguardIncident *incident)
   for (guint i = 0; self->children != NULL && i < self->children->len; i++)
     safeguard_incident_facts_combine (self->facts,
                                       safeguard_incident_ruling_peek_child (self, i)->facts);
-  self->chronology = make_chronology (self, SAFEGUARD_RECORD (incident));
   self->states = g_new (SafeguardRowState, MAX (reviews->criteria->len, 1));
   for (guint i = 0; i < reviews->criteria->len; i++)
-    {
-      self->states[i] = is_excluded (self, i)
-                            ? SAFEGUARD_ROW_STATE_NO
-                            : judge (g_ptr_array_index (reviews->criteria, i),
-                                     safeguard_incident_ruling_find_closest (self, i)->facts);
-      start_clocks (self, i, self->chronology);
-    }
+    self->states[i] = is_excluded (self, i)
+                          ? SAFEGUARD_ROW_STATE_NO
+                          : judge (g_ptr_array_index (reviews->criteria, i),
+                                   safeguard_incident_ruling_find_closest (self, i)->facts);
+}
+
+static void
+add_dates (SafeguardIncidentRuling *self, SafeguardIncident *incident)
+{
+  self->chronology = make_chronology (self, SAFEGUARD_RECORD (incident));
+  for (guint i = 0; i < self->reviews->criteria->len; i++)
+    start_clocks (self, i, self->chronology);
 }
 
 /* An expected death calls for less. That must not be a guess when the death itself is confirmed, or
@@ -366,7 +368,10 @@ assess_children (SafeguardIncidentRuling *self, const GPtrArray *children, gbool
                                                   : begin (self->reviews, facts, whole->at);
 
       if (!with_notes)
-        evaluate (child, children->pdata[i]);
+        {
+          judge_criteria (child);
+          add_dates (child, children->pdata[i]);
+        }
       g_ptr_array_add (self->children, child);
       /* A fact that is confirmed for one child is still a guess for another. */
       if (SAFEGUARD_RULING (child)->assumes && !whole->assumes && whole->notes != NULL)
@@ -379,10 +384,10 @@ assess_children (SafeguardIncidentRuling *self, const GPtrArray *children, gbool
 }
 
 SafeguardIncidentRuling *
-safeguard_incident_ruling_new (SafeguardReviews *reviews,
-                               SafeguardIncident *incident,
-                               SafeguardFacts *facts,
-                               SafeguardMoment at)
+safeguard_incident_ruling_new_untimed (SafeguardReviews *reviews,
+                                       SafeguardIncident *incident,
+                                       SafeguardFacts *facts,
+                                       SafeguardMoment at)
 {
   SafeguardIncidentRuling *self = begin (reviews, facts, at);
   SafeguardRuling *ruling = SAFEGUARD_RULING (self);
@@ -395,11 +400,26 @@ safeguard_incident_ruling_new (SafeguardReviews *reviews,
           = begin (reviews, safeguard_facts_copy (ruling->confirmed), at);
 
       assess_children (baseline, incident->children, FALSE);
-      evaluate (baseline, incident);
+      judge_criteria (baseline);
+      add_dates (baseline, incident);
       ruling->baseline = SAFEGUARD_RULING (baseline);
       keep_death_unexpected (self, ruling->confirmed);
     }
-  evaluate (self, incident);
+  judge_criteria (self);
+
+  return self;
+}
+
+SafeguardIncidentRuling *
+safeguard_incident_ruling_new (SafeguardReviews *reviews,
+                               SafeguardIncident *incident,
+                               SafeguardFacts *facts,
+                               SafeguardMoment at)
+{
+  SafeguardIncidentRuling *self
+      = safeguard_incident_ruling_new_untimed (reviews, incident, facts, at);
+
+  add_dates (self, incident);
 
   return self;
 }

@@ -8,8 +8,20 @@
 
 #define SAFEGUARD_REVIEW_STEP_MAX_ORDER 1000
 
+/* The keys that every checklist needs, read once for each policy. A missing key is NULL. */
+typedef struct
+{
+  const char *name, *to_do, *done, *who, *headline, *brief, *why, *stage, *clock;
+  const char **after, **until, **waits_for, **why_after, **hidden_after;
+  gboolean in_summary;
+  gint64 order;
+  GPtrArray *values; /* the nodes of all its keys, with the highest layer's first */
+} SafeguardReviewStep;
+
 /* The steps with every layer's changes, or only the defaults if @layers is NULL. Borrowed. */
 GHashTable *safeguard_review_steps_peek (const SafeguardLayers *layers);
+/* Returns a step with no keys if @id is unknown. */
+const SafeguardReviewStep *safeguard_review_step_find (GHashTable *changes, const char *id);
 /* The value of @key for the step @id, or NULL. */
 const SafeguardNode *
 safeguard_review_step_get (GHashTable *changes, const char *id, const char *key);

@@ -8,6 +8,7 @@
 #include "safeguard-step-wording-private.h"
 
 #define DEFAULTS "/org/safeguard/defaults/review-checklist.yaml"
+#define DEFAULT_ORDER 120
 
 static const SafeguardNode *
 get_changes (const SafeguardLayers *layers, guint layer)
@@ -15,12 +16,54 @@ get_changes (const SafeguardLayers *layers, guint layer)
   return safeguard_pack_find (safeguard_layers_get_pack (layers, layer), "reviews.checklist");
 }
 
-/* One key of a step. Its first two letters rule out most searches without reading the node. */
-typedef struct
+static void
+free_step (gpointer data)
 {
-  char start[2];
-  const SafeguardNode *value;
-} Setting;
+  SafeguardReviewStep *self = data;
+
+  g_free (self->after);
+  g_free (self->until);
+  g_free (self->waits_for);
+  g_free (self->why_after);
+  g_free (self->hidden_after);
+  g_ptr_array_unref (self->values);
+  g_free (self);
+}
+
+static const SafeguardNode *
+get_value (const SafeguardReviewStep *self, const char *key)
+{
+  for (guint i = 0; self->values != NULL && i < self->values->len; i++)
+    if (safeguard_id_equal (((const SafeguardNode *)self->values->pdata[i])->key, key))
+      return self->values->pdata[i];
+
+  return NULL;
+}
+
+static void
+read_step (gpointer id, gpointer step, gpointer log)
+{
+  SafeguardReviewStep *self = step;
+
+  self->name = safeguard_node_as_text (get_value (self, "name"), log);
+  self->to_do = safeguard_node_as_text (get_value (self, "do"), log);
+  self->done = safeguard_node_as_text (get_value (self, "done"), log);
+  self->who = safeguard_node_as_text (get_value (self, "who"), log);
+  self->headline = safeguard_node_as_text (get_value (self, "headline"), log);
+  self->brief = safeguard_node_as_text (get_value (self, "short"), log);
+  self->why = safeguard_node_as_text (get_value (self, "why"), log);
+  self->stage = safeguard_node_as_text (get_value (self, "stage"), log);
+  self->clock = safeguard_node_as_text (get_value (self, "clock"), log);
+  self->after = safeguard_node_as_texts (get_value (self, "after"), log);
+  self->until = safeguard_node_as_texts (get_value (self, "until"), log);
+  self->waits_for = safeguard_node_as_texts (get_value (self, "waits-for"), log);
+  self->why_after = safeguard_node_as_texts (get_value (self, "why-after"), log);
+  self->hidden_after = safeguard_node_as_texts (get_value (self, "hidden-after"), log);
+  self->order = DEFAULT_ORDER;
+  safeguard_node_as_boolean (get_value (self, "in-summary"), log, &self->in_summary);
+  safeguard_node_as_integer (get_value (self, "order"), 0, SAFEGUARD_REVIEW_STEP_MAX_ORDER, log,
+                             &self->order);
+}
 
 static void
 index_steps (GHashTable *index, const SafeguardNode *steps)
@@ -29,30 +72,32 @@ index_steps (GHashTable *index, const SafeguardNode *steps)
     return;
   SAFEGUARD_NODE_FOREACH (step, steps)
     {
-      GArray *settings = g_hash_table_lookup (index, step->key);
+      SafeguardReviewStep *found = g_hash_table_lookup (index, step->key);
 
-      if (settings == NULL)
+      if (found == NULL)
         {
-          settings = g_array_sized_new (FALSE, FALSE, sizeof (Setting), step->n_children);
-          g_hash_table_insert (index, (gpointer)step->key, settings);
+          found = g_new0 (SafeguardReviewStep, 1);
+          found->values = g_ptr_array_sized_new (step->n_children);
+          g_hash_table_insert (index, (gpointer)step->key, found);
         }
       SAFEGUARD_NODE_FOREACH (value, step)
-        if (value->key != NULL && *value->key != '\0')
-          g_array_append_vals (settings, &(Setting){{value->key[0], value->key[1]}, value}, 1);
+        if (value->key != NULL)
+          g_ptr_array_add (found->values, (gpointer)value);
     }
 }
 
-/* From the id of a step to its settings, with the highest layer's first. */
+/* From an id to its step. safeguard_review_steps_check() reports any problems. */
 static gpointer
 make_index (gpointer layers)
 {
   static SafeguardDocument *defaults;
-  GHashTable *index
-      = g_hash_table_new_full (safeguard_id_hash, g_str_equal, NULL, (GDestroyNotify)g_array_unref);
+  GHashTable *index = g_hash_table_new_full (safeguard_id_hash, g_str_equal, NULL, free_step);
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
 
   for (guint i = layers != NULL ? safeguard_layers_get_n_packs (layers) : 0; i-- > 0;)
     index_steps (index, get_changes (layers, i));
   index_steps (index, safeguard_step_defaults_load (DEFAULTS, &defaults));
+  g_hash_table_foreach (index, read_step, log);
 
   return index;
 }
@@ -73,21 +118,19 @@ safeguard_review_steps_peek (const SafeguardLayers *layers)
   return (GHashTable *)index;
 }
 
+const SafeguardReviewStep *
+safeguard_review_step_find (GHashTable *changes, const char *id)
+{
+  static const SafeguardReviewStep unknown = {.order = DEFAULT_ORDER};
+  const SafeguardReviewStep *step = g_hash_table_lookup (changes, id);
+
+  return step != NULL ? step : &unknown;
+}
+
 const SafeguardNode *
 safeguard_review_step_get (GHashTable *changes, const char *id, const char *key)
 {
-  const GArray *settings = g_hash_table_lookup (changes, id);
-
-  for (guint i = 0; settings != NULL && i < settings->len; i++)
-    {
-      const Setting *setting = &g_array_index (settings, Setting, i);
-
-      if (setting->start[0] == key[0] && setting->start[1] == key[1]
-          && strcmp (setting->value->key, key) == 0)
-        return setting->value;
-    }
-
-  return NULL;
+  return get_value (safeguard_review_step_find (changes, id), key);
 }
 
 const char *

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-clock-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-join-private.h"
 
 /* The checklist and the table have the rest. */
@@ -23,7 +24,7 @@ safeguard_review_find_clock (SafeguardProceedingRuling *self, const char *id)
     {
       SafeguardClock *clock = self->clocks.clocks->pdata[i];
 
-      if (clock->dates.due.day != 0 && strcmp (clock->rule->id, id) == 0)
+      if (clock->dates.due.day != 0 && safeguard_id_equal (clock->rule->id, id))
         return clock;
     }
 

@@ -4,6 +4,7 @@
 
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-incident-review-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-stage-private.h"
@@ -64,7 +65,7 @@ append_step (GString *text, const char *act, SafeguardClock *clock)
 {
   g_autofree char *day = safeguard_clock_name_due (clock);
 
-  g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", act);
+  g_string_append (g_string_append (text, text->len > 0 ? " " : ""), act);
   if (clock->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED)
     g_string_append_printf (text, " (the suggested date, %s, has passed).", day);
   else if (clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
@@ -95,7 +96,7 @@ limit_to_review (SafeguardProceedingRuling *self, SafeguardClock *step)
       {
         SafeguardClock *clock = g_ptr_array_index (self->clocks.clocks, i);
 
-        if (strcmp (clock->rule->id, g_array_index (ids, const char *, j)) == 0
+        if (safeguard_id_equal (clock->rule->id, g_array_index (ids, const char *, j))
             && safeguard_summary_is_owed (clock)
             && safeguard_timescale_rule_tell (clock->rule, "stage") == NULL
             && (review == NULL || clock->dates.due.day > review->dates.due.day))
@@ -298,7 +299,7 @@ safeguard_review_tell_steps (SafeguardProceedingRuling *self,
 
   if (!needs_returns && lists_publication (self, binding))
     insert_steps (self, steps, out);
-  else
+  else if (!out->ignores_rows)
     add_rows (self, steps, chase, FALSE, out);
   tell_rule (self, binding, steps, out);
   if (needs_returns)

@@ -174,6 +174,11 @@ SafeguardIncidentRuling *safeguard_incident_ruling_new (SafeguardReviews *review
                                                         SafeguardIncident *incident,
                                                         SafeguardFacts *facts,
                                                         SafeguardMoment at);
+/* The same with no chronology or clocks. Use it only to read the facts and the criteria. */
+SafeguardIncidentRuling *safeguard_incident_ruling_new_untimed (SafeguardReviews *reviews,
+                                                                SafeguardIncident *incident,
+                                                                SafeguardFacts *facts,
+                                                                SafeguardMoment at);
 void safeguard_incident_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *out);
 void safeguard_incident_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out);
 void safeguard_incident_ruling_write_notifications (SafeguardIncidentRuling *self,

@@ -21,6 +21,7 @@ typedef struct
   gboolean conditional;       /* and the headline applies only if the note was read correctly */
   gboolean is_past;           /* the answer is as at a date before today */
   SafeguardAudience audience; /* steps that are not for them are left out */
+  gboolean ignores_rows;      /* the caller does not read them, so they can be left out */
   char *brief;                /* under 50 characters; NULL to use the headline */
   char *headline;
   GPtrArray *notices;       /* of char *; only those that affect what someone does */

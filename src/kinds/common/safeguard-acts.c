@@ -6,6 +6,7 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-next-step-private.h"
 #include "safeguard-simple-file-private.h"
 #include "safeguard-stage-private.h"
 
@@ -118,10 +119,11 @@ safeguard_events_find_first_day (const GPtrArray *events, SafeguardDayNumber lat
 const char **
 safeguard_event_list_parties (SafeguardEvent *event)
 {
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+  const SafeguardNode *payload = safeguard_event_peek_payload (event, NULL);
+  const SafeguardNode *parties = safeguard_node_get (payload, "parties");
+  g_autoptr (SafeguardIssueLog) log = parties != NULL ? safeguard_issue_log_new (FALSE) : NULL;
 
-  return safeguard_node_as_texts (
-      safeguard_node_get (safeguard_event_peek_payload (event, NULL), "parties"), log);
+  return safeguard_node_as_texts (parties, log);
 }
 
 gboolean
@@ -163,9 +165,8 @@ safeguard_acts_add_step (SafeguardResult *result,
                          const char *type,
                          SafeguardNextStep *step)
 {
-  for (guint i = 0; i < out->len; i++)
-    if (strcmp (safeguard_next_step_get_act (out->pdata[i]), type) == 0)
-      return;
+  if (safeguard_next_steps_find (out, type, NULL))
+    return;
 
   g_autoptr (SafeguardFields) fields = result->kind->describe (&result->context, type, NULL);
 

@@ -259,14 +259,21 @@ add_steps (SafeguardResult *result, gboolean has_children, const char *asked, GP
 {
   const GPtrArray *reviews = g_object_get_qdata (G_OBJECT (result), reviews_quark ());
   g_autoptr (SafeguardFields) facts = safeguard_facts_event_describe_step (result);
-  g_autoptr (SafeguardFields) note
-      = safeguard_note_event_describe (safeguard_result_get_incident (result) == NULL);
+  gboolean in_concern = safeguard_result_get_incident (result) == NULL;
+  const char *key = in_concern     ? "concern/note-step"
+                    : has_children ? "incident/child-note-step"
+                                   : "incident/note-step";
+  g_autoptr (SafeguardFields) note = safeguard_fields_find_kept (result->context.policy, key);
 
-  if (has_children)
+  if (note == NULL)
     {
-      safeguard_fields_add_child (facts)->preset = g_strdup (asked);
-      safeguard_fields_add_child (note);
+      note = safeguard_note_event_describe (in_concern);
+      if (has_children)
+        safeguard_fields_add_child (note);
+      safeguard_fields_keep (result->context.policy, key, note);
     }
+  if (has_children)
+    safeguard_fields_add_child (facts)->preset = g_strdup (asked);
   for (guint i = 0; reviews != NULL && i < reviews->len; i++)
     safeguard_result_add_step (result, out, reviews->pdata[i], NULL);
   safeguard_result_add_step (result, out, facts, NULL);

@@ -5,6 +5,7 @@
 #include "safeguard-act-keys-private.h"
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-imported-private.h"
 #include "safeguard-list-private.h"
 
@@ -80,7 +81,7 @@ static gboolean
 has_clock (const SafeguardStageRule *stage, SafeguardClock *clock)
 {
   for (guint i = 0; i < stage->clocks->len; i++)
-    if (g_str_equal (g_array_index (stage->clocks, const char *, i), clock->rule->id))
+    if (safeguard_id_equal (g_array_index (stage->clocks, const char *, i), clock->rule->id))
       return TRUE;
 
   return FALSE;
@@ -512,7 +513,8 @@ add_act (const Walk *walk, guint position, const SafeguardStageRule *stage)
   if (!is_listed (walk, act, step, clock))
     return;
 
-  g_autofree char *who = name_who (walk, act, stage);
+  gboolean has_holder = clock != NULL && safeguard_clock_get_holder_name (clock) != NULL;
+  g_autofree char *who = has_holder ? NULL : name_who (walk, act, stage);
   SafeguardItemParts parts = {.id = act->id,
                               .name = act->name,
                               .section = stage != NULL ? stage->name : NULL,
@@ -549,7 +551,7 @@ add_section (const Walk *walk, int position)
     {
       SafeguardClock *clock = walk->clocks->pdata[i];
 
-      if (is_running (clock) && is_duty (clock) && (stage == NULL || has_clock (stage, clock))
+      if (is_running (clock) && (stage == NULL || has_clock (stage, clock)) && is_duty (clock)
           && find_act (walk, clock) == NULL && g_hash_table_add (walk->listed, clock->rule->id))
         safeguard_checklist_add_clock (walk->result, clock, stage != NULL ? stage->name : NULL,
                                        walk->filter, walk->data, walk->out);

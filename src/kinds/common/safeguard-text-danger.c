@@ -241,6 +241,9 @@ safeguard_text_danger_find_unanswered (const SafeguardContext *context)
 gboolean
 safeguard_text_danger_is_unchecked (const SafeguardContext *context)
 {
+  if (!safeguard_text_danger_is_described (context))
+    return FALSE;
+
   g_autoptr (GPtrArray) events = list_events (context);
   g_autoptr (GHashTable) unanswered = safeguard_text_danger_find_unanswered (context);
 

@@ -9,23 +9,19 @@
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-step-done-private.h"
 
-/* Whether any act under @key has happened. @earliest, unless NULL, is moved back to its date. */
+/* Whether any of @acts has happened. @earliest, unless NULL, is moved back to its date. */
 static gboolean
-has_any (const SafeguardIncidentPlan *self,
-         const char *id,
-         const char *key,
-         SafeguardDayNumber *earliest)
+has_any (const SafeguardIncidentPlan *self, const char **acts, SafeguardDayNumber *earliest)
 {
-  g_autofree const char **acts
-      = safeguard_node_as_texts (safeguard_review_step_get (self->changes, id, key), NULL);
   gboolean found = FALSE;
 
   for (const char **act = acts; act != NULL && *act != NULL; act++)
     {
-      SafeguardEvent *event = safeguard_rapid_review_find (self->rapid, *act);
-
       if (safeguard_review_ruling_count (self->review, *act) == 0)
         continue;
+
+      SafeguardEvent *event = safeguard_rapid_review_find (self->rapid, *act);
+
       found = TRUE;
       if (earliest != NULL && event != NULL)
         *earliest = MIN (*earliest, safeguard_event_peek_moment (event)->day);
@@ -34,13 +30,10 @@ has_any (const SafeguardIncidentPlan *self,
   return found;
 }
 
-/* Whether the step was started by an act that a later decision replaced. */
+/* Whether a later decision replaced any of @acts. */
 static gboolean
-was_replaced (const SafeguardIncidentPlan *self, const char *id)
+was_replaced (const SafeguardIncidentPlan *self, const char **acts)
 {
-  g_autofree const char **acts
-      = safeguard_node_as_texts (safeguard_review_step_get (self->changes, id, "after"), NULL);
-
   for (const char **act = acts; act != NULL && *act != NULL; act++)
     if (safeguard_incident_find_replaced (self, *act) != NULL)
       return TRUE;
@@ -74,16 +67,20 @@ add_step (const SafeguardIncidentPlan *self,
 {
   SafeguardEvent *done = g_hash_table_lookup (steps_done, step->key);
   const char *id = step->key;
-  const char *timescale = safeguard_review_step_say (self->changes, id, "if-overdue");
-  const char *with = safeguard_review_step_say (self->changes, id, "due-with");
+  const SafeguardReviewStep *rule = safeguard_review_step_find (self->changes, id);
   SafeguardDayNumber end = self->result->context.at.day;
   SafeguardDayNumber start = end;
-  gboolean is_started = has_any (self, id, "after", &start);
-  gboolean has_ended = !is_started || has_any (self, id, "until", &end) || self->is_closed
+  gboolean is_started = has_any (self, rule->after, &start);
+  gboolean has_ended = !is_started || has_any (self, rule->until, &end) || self->is_closed
                        || (self->review->local != NULL && self->review->local->closed_early != 0);
 
-  if (!is_started ? !was_replaced (self, id)
-                  : timescale != NULL && done == NULL && !was_missed (self, timescale, end))
+  if (!is_started && !was_replaced (self, rule->after))
+    return;
+
+  const char *timescale = safeguard_review_step_say (self->changes, id, "if-overdue");
+  const char *with = safeguard_review_step_say (self->changes, id, "due-with");
+
+  if (is_started && timescale != NULL && done == NULL && !was_missed (self, timescale, end))
     return;
 
   /* Any problem was reported when the policy was compiled. */
@@ -94,7 +91,7 @@ add_step (const SafeguardIncidentPlan *self,
       = {id, id, .state = has_ended ? SAFEGUARD_ITEM_STATE_NOT_RECORDED : SAFEGUARD_ITEM_STATE_DUE,
          .act = SAFEGUARD_EVENT_STEP_DONE, .citations = citations};
 
-  if (!has_ended && !safeguard_incident_has_listed_act (self, id, "waits-for", TRUE))
+  if (!has_ended && !safeguard_incident_has_listed_act (self, rule->waits_for, TRUE))
     parts.state = SAFEGUARD_ITEM_STATE_LATER;
   if (other != NULL && !has_ended)
     parts.due = safeguard_checklist_item_peek_parts (other)->due;
@@ -108,7 +105,7 @@ add_step (const SafeguardIncidentPlan *self,
   /* What was done for a review that was called off does not count for a later review. */
   g_autofree char *again = NULL;
 
-  if (is_started && done != NULL && was_replaced (self, id)
+  if (is_started && done != NULL && was_replaced (self, rule->after)
       && safeguard_event_peek_moment (done)->day < start)
     {
       SafeguardItemParts earlier = parts;
@@ -132,13 +129,11 @@ add_outcome_steps (const SafeguardIncidentPlan *self,
                    GHashTable *done)
 {
   const char *rule = step->key;
-  g_autofree const char **after
-      = safeguard_node_as_texts (safeguard_node_get (step, "after"), NULL);
-  g_autofree const char **until
-      = safeguard_node_as_texts (safeguard_review_step_get (self->changes, rule, "until"), NULL);
+  const char **after = safeguard_review_step_find (self->changes, rule)->after;
+  const char **until = safeguard_review_step_find (self->changes, rule)->until;
   SafeguardEvent *completed = NULL, *later = NULL;
 
-  if (!has_any (self, rule, "after", NULL))
+  if (!has_any (self, after, NULL))
     return;
 
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);

@@ -31,6 +31,7 @@ get_advice (const SafeguardIncidentPlan *self, gpointer ruling)
 
   safeguard_summary_parts_init (&advice.says);
   advice.says.is_past = self->plan->answer.is_past;
+  advice.says.ignores_rows = TRUE;
   if (ruling != NULL)
     safeguard_ruling_fill_summary (ruling, &advice.says);
 
@@ -235,6 +236,7 @@ use_answer (SafeguardPlan *plan, const Advice *advice)
   g_ptr_array_extend (answer.steps, plan->answer.steps, safeguard_list_copy_object, NULL);
   safeguard_summary_parts_clear (&plan->answer);
   safeguard_summary_remove_rows (&answer);
+  answer.ignores_rows = FALSE;
   plan->answer = answer;
 }
 
@@ -398,12 +400,13 @@ rank_companions (const SafeguardIncidentPlan *self)
   for (guint i = 0; i < self->plan->items->len; i++)
     {
       SafeguardItemParts parts = *PARTS (self->plan->items->pdata[i]);
-      const char *with = safeguard_review_step_say (self->changes, parts.id, "due-with");
+      gboolean is_unranked = parts.advice_place == 0 && safeguard_item_parts_is_open (&parts);
+      const char *with
+          = is_unranked ? safeguard_review_step_say (self->changes, parts.id, "due-with") : NULL;
       SafeguardChecklistItem *other
           = with != NULL ? safeguard_incident_find_item (self, with) : NULL;
 
-      if (other == NULL || PARTS (other)->advice_place == 0 || parts.advice_place != 0
-          || !safeguard_item_parts_is_open (&parts)
+      if (other == NULL || PARTS (other)->advice_place == 0
           || !safeguard_item_parts_is_open (PARTS (other)))
         continue;
       parts.advice_place = MAX (PARTS (other)->advice_place, 2);

@@ -4,6 +4,7 @@
 
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-limit-screen-private.h"
 #include "safeguard-imported-private.h"
 #include "safeguard-list-private.h"
@@ -13,38 +14,61 @@
 #include "safeguard-stage-private.h"
 
 #define CLOSED "review-closed"
-#define RULE "safeguard-step-rule"
-#define DEFAULT_ORDER 120
 #define N_ORDERS (SAFEGUARD_REVIEW_STEP_MAX_ORDER + 1)
 
 /* --- one item */
 
-/* The packs' text for @key, or @otherwise. (transfer full) */
-static char *
-say (const SafeguardIncidentPlan *self,
-     const char *rule,
-     const char *key,
-     const char *who,
-     const char *otherwise)
+/* @text with @who filled in, or @otherwise if it is NULL. @copy gets any string to free. */
+static const char *
+fill (const char *text, const char *who, const char *otherwise, char **copy)
 {
-  char *text
-      = safeguard_review_step_fill (self->changes, rule, key, (const char *[]){"{who}", who, NULL});
+  if (text == NULL || strchr (text, '{') == NULL)
+    return text != NULL ? text : otherwise;
 
-  return text != NULL ? text : g_strdup (otherwise);
+  GString *filled = g_string_new (text);
+
+  g_string_replace (filled, "{who}", who != NULL ? who : "", 0);
+
+  return *copy = g_string_free (filled, FALSE);
 }
 
 /* The name of a timescale is not an instruction, so use that of the act that meets it. */
 static gboolean
 word_as_act (SafeguardItemParts *parts, GPtrArray *out, gpointer plan)
 {
-  g_autofree char *to_do
-      = parts->act != NULL ? say (plan, parts->act, "do", parts->who, NULL) : NULL;
+  const SafeguardIncidentPlan *self = plan;
+  const char *to_do
+      = parts->act != NULL ? safeguard_review_step_find (self->changes, parts->act)->to_do : NULL;
+  g_autofree char *copy = NULL;
   SafeguardItemParts worded = *parts;
 
-  worded.to_do_label = to_do;
+  worded.to_do_label = fill (to_do, parts->who, NULL, &copy);
   g_ptr_array_add (out, safeguard_checklist_item_new (&worded));
 
   return FALSE;
+}
+
+static SafeguardChecklistItem *
+make_item (const SafeguardReviewStep *step, const char *rule, int place, SafeguardItemParts parts)
+{
+  g_autofree char *name = NULL, *to_do = NULL, *done = NULL;
+
+  if (parts.subject == NULL || parts.name == NULL)
+    parts.name = fill (step->name, parts.who, parts.name, &name);
+  parts.to_do_label = fill (step->to_do, parts.who, parts.to_do_label, &to_do);
+  parts.done_label = fill (step->done, parts.who, parts.done_label, &done);
+  if (step->who != NULL
+      && (parts.clock == NULL || safeguard_clock_get_holder_name (parts.clock) == NULL))
+    parts.who = step->who;
+  if (parts.headline == NULL)
+    parts.headline = step->headline;
+  parts.brief = step->brief;
+  parts.why = step->why;
+  parts.is_minor = !step->in_summary && parts.urgency < SAFEGUARD_URGENCY_TODAY;
+  parts.rule = g_str_equal (rule, parts.id) ? NULL : rule;
+  parts.place = place;
+
+  return safeguard_checklist_item_new (&parts);
 }
 
 SafeguardChecklistItem *
@@ -52,37 +76,15 @@ safeguard_incident_item_new (const SafeguardIncidentPlan *self,
                              const char *rule,
                              SafeguardItemParts parts)
 {
-  g_autofree char *name = say (self, rule, "name", parts.who, parts.name);
-  g_autofree char *to_do = say (self, rule, "do", parts.who, parts.to_do_label);
-  g_autofree char *done = say (self, rule, "done", parts.who, parts.done_label);
-  const char *who = safeguard_review_step_say (self->changes, rule, "who");
-  gboolean is_shown = safeguard_review_step_is (self->changes, rule, "in-summary");
-
-  if (who != NULL && (parts.clock == NULL || safeguard_clock_get_holder_name (parts.clock) == NULL))
-    parts.who = who;
-  parts.name = parts.subject != NULL && parts.name != NULL ? parts.name : name;
-  parts.to_do_label = to_do;
-  parts.done_label = done;
-  if (parts.headline == NULL)
-    parts.headline = safeguard_review_step_say (self->changes, rule, "headline");
-  parts.brief = safeguard_review_step_say (self->changes, rule, "short");
-  parts.why = safeguard_review_step_say (self->changes, rule, "why");
-  parts.is_minor = !is_shown && parts.urgency < SAFEGUARD_URGENCY_TODAY;
-
-  SafeguardChecklistItem *item = safeguard_checklist_item_new (&parts);
-
-  if (!g_str_equal (rule, parts.id))
-    g_object_set_data_full (G_OBJECT (item), RULE, g_strdup (rule), g_free);
-
-  return item;
+  return make_item (safeguard_review_step_find (self->changes, rule), rule, 0, parts);
 }
 
 const char *
 safeguard_incident_item_get_rule (SafeguardChecklistItem *item)
 {
-  const char *rule = g_object_get_data (G_OBJECT (item), RULE);
+  const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (item);
 
-  return rule != NULL ? rule : safeguard_checklist_item_peek_parts (item)->id;
+  return parts->rule != NULL ? parts->rule : parts->id;
 }
 
 void
@@ -102,20 +104,16 @@ safeguard_incident_item_is_pending (const SafeguardItemParts *parts)
   return safeguard_item_parts_is_open (parts) || parts->state == SAFEGUARD_ITEM_STATE_LATER;
 }
 
-static gboolean
-has_id (gconstpointer item, gconstpointer id)
-{
-  return g_str_equal (safeguard_checklist_item_peek_parts ((gpointer)item)->id, id);
-}
-
 SafeguardChecklistItem *
 safeguard_incident_find_item (const SafeguardIncidentPlan *self, const char *id)
 {
-  guint place;
+  const GPtrArray *items = self->plan->items;
 
-  return g_ptr_array_find_with_equal_func (self->plan->items, id, has_id, &place)
-             ? self->plan->items->pdata[place]
-             : NULL;
+  for (guint i = 0; i < items->len; i++)
+    if (safeguard_id_equal (safeguard_checklist_item_peek_parts (items->pdata[i])->id, id))
+      return items->pdata[i];
+
+  return NULL;
 }
 
 void
@@ -168,41 +166,29 @@ is_chosen (const SafeguardIncidentPlan *self, int stage)
 }
 
 static int
-get_place (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
+get_place (SafeguardChecklistItem *item)
 {
-  return GPOINTER_TO_INT (g_hash_table_lookup (self->places, item));
+  return item != NULL ? safeguard_checklist_item_peek_parts (item)->place : 0;
 }
 
 int
 safeguard_incident_get_stage (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
 {
-  int place = get_place (self, item);
+  int place = get_place (item);
 
   return place >= N_ORDERS && place != G_MAXINT ? place / N_ORDERS - 1 : SAFEGUARD_NO_STAGE;
 }
 
-static int
-get_order (const SafeguardIncidentPlan *self, const char *rule)
-{
-  gint64 order = DEFAULT_ORDER;
-
-  safeguard_node_as_integer (safeguard_review_step_get (self->changes, rule, "order"), 0,
-                             SAFEGUARD_REVIEW_STEP_MAX_ORDER, NULL, &order);
-
-  return (int)order;
-}
-
 /* Takes @item. */
 static SafeguardChecklistItem *
-insert_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item, int place)
+insert_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
 {
   GPtrArray *items = self->plan->items;
   guint position = items->len;
 
-  while (position > 0 && get_place (self, items->pdata[position - 1]) > place)
+  while (position > 0 && get_place (items->pdata[position - 1]) > get_place (item))
     position--;
   g_ptr_array_insert (items, (int)position, item);
-  g_hash_table_insert (self->places, g_object_ref (item), GINT_TO_POINTER (place));
 
   return item;
 }
@@ -212,8 +198,9 @@ safeguard_incident_add_immediate_step (const SafeguardIncidentPlan *self,
                                        const char *rule,
                                        SafeguardItemParts parts)
 {
-  return insert_item (self, safeguard_incident_item_new (self, rule, parts),
-                      get_order (self, rule));
+  const SafeguardReviewStep *step = safeguard_review_step_find (self->changes, rule);
+
+  return insert_item (self, make_item (step, rule, (int)step->order, parts));
 }
 
 SafeguardChecklistItem *
@@ -222,7 +209,8 @@ safeguard_incident_add_step (const SafeguardIncidentPlan *self,
                              int stage,
                              SafeguardItemParts parts)
 {
-  int own = find_stage (self, safeguard_review_step_say (self->changes, rule, "stage"));
+  const SafeguardReviewStep *step = safeguard_review_step_find (self->changes, rule);
+  int own = find_stage (self, step->stage);
 
   if (is_chosen (self, own))
     stage = own;
@@ -231,20 +219,16 @@ safeguard_incident_add_step (const SafeguardIncidentPlan *self,
   if (stage != SAFEGUARD_NO_STAGE)
     parts.section = safeguard_procedure_get_stage (self->process->procedure, (guint)stage)->name;
 
-  return insert_item (self, safeguard_incident_item_new (self, rule, parts),
-                      stage != SAFEGUARD_NO_STAGE ? (stage + 1) * N_ORDERS + get_order (self, rule)
-                                                  : G_MAXINT);
+  int place = stage != SAFEGUARD_NO_STAGE ? (stage + 1) * N_ORDERS + (int)step->order : G_MAXINT;
+
+  return insert_item (self, make_item (step, rule, place, parts));
 }
 
 gboolean
 safeguard_incident_has_listed_act (const SafeguardIncidentPlan *self,
-                                   const char *rule,
-                                   const char *key,
+                                   const char *const *acts,
                                    gboolean otherwise)
 {
-  g_autofree const char **acts
-      = safeguard_node_as_texts (safeguard_review_step_get (self->changes, rule, key), NULL);
-
   if (acts == NULL || acts[0] == NULL)
     return otherwise;
   for (guint i = 0; acts[i] != NULL; i++)
@@ -281,7 +265,7 @@ add_stage_work (const SafeguardIncidentPlan *self, const SafeguardActRule *act)
 {
   const SafeguardProcedure *procedure = self->process->procedure;
   const SafeguardProgress *progress = self->process->progress;
-  int position = find_stage (self, safeguard_review_step_say (self->changes, act->id, "stage"));
+  int position = find_stage (self, safeguard_review_step_find (self->changes, act->id)->stage);
 
   if (position == SAFEGUARD_NO_STAGE || safeguard_incident_find_item (self, act->id) != NULL)
     return;
@@ -361,7 +345,7 @@ add_other_duties (const SafeguardIncidentPlan *self)
               || !safeguard_summary_is_owed (item->clock)))
         g_hash_table_add (listed, item->clock->rule->id);
     }
-  for (guint i = 0; i < g_list_model_get_n_items (clocks); i++)
+  for (guint i = 0, n = g_list_model_get_n_items (clocks); i < n; i++)
     {
       SafeguardClock *clock = safeguard_list_peek (clocks, i);
 
@@ -428,6 +412,7 @@ static void
 finish_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
 {
   SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+  const char *rule = safeguard_incident_item_get_rule (item);
   g_auto (SafeguardSummaryParts) words = {0};
   gboolean is_pending = safeguard_incident_item_is_pending (&parts);
 
@@ -456,10 +441,10 @@ finish_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
     }
   /* In some areas, the review's timescale starts before the notification. */
   if (parts.why != NULL
-      && !safeguard_incident_has_listed_act (self, safeguard_incident_item_get_rule (item),
-                                             "why-after", TRUE))
+      && !safeguard_incident_has_listed_act (
+          self, safeguard_review_step_find (self->changes, rule)->why_after, TRUE))
     parts.why = NULL;
-  if (is_pending && parts.why == NULL && g_list_model_get_n_items (parts.citations) > 0)
+  if (is_pending && parts.why == NULL && safeguard_list_peek (parts.citations, 0) != NULL)
     parts.why = words.why = safeguard_summary_cite (
         parts.clock != NULL ? parts.clock->rule->name : parts.section, parts.citations);
   safeguard_checklist_item_set_parts (item, &parts);
@@ -549,7 +534,6 @@ safeguard_incident_fill_plan (SafeguardPlan *plan)
   SafeguardResult *result = plan->result;
   g_autoptr (SafeguardRapidReview) rapid = safeguard_rapid_review_new (result);
   GHashTable *changes = safeguard_review_steps_peek (rapid->reviews->layers);
-  g_autoptr (GHashTable) places = g_hash_table_new_full (NULL, NULL, g_object_unref, NULL);
   SafeguardIncidentPlan self = {plan,
                                 result,
                                 rapid->reviews->layers,
@@ -559,7 +543,6 @@ safeguard_incident_fill_plan (SafeguardPlan *plan)
                                 rapid,
                                 safeguard_rapid_review_get_phase (rapid),
                                 .changes = changes,
-                                .places = places,
                                 .rapid_stage = SAFEGUARD_NO_STAGE};
 
   self.is_closed = self.process != NULL && self.process->progress->outcome != NULL;

@@ -44,9 +44,8 @@ gboolean safeguard_incident_history_is_reviewed (SafeguardResult *result);
 gboolean safeguard_incident_history_once_had (SafeguardResult *result, const char *id);
 /* Whether a death was reported after the notification, and the facts do not show one now. */
 gboolean safeguard_incident_history_had_later_death (SafeguardResult *result);
-/* Whether the facts called for @act after any entry. */
-gboolean safeguard_incident_history_once_needed (SafeguardResult *result,
-                                                 const SafeguardIncidentAct *act);
+/* For each immediate action, whether the facts called for it after any entry. (transfer full) */
+gboolean *safeguard_incident_history_list_once_needed (SafeguardResult *result);
 /* The events that each reported a death or serious harm as news. @is_reviewed gets whether the
  * review covers the last one. (transfer container) */
 GPtrArray *safeguard_incident_history_list_harm (SafeguardResult *result, gboolean *is_reviewed);

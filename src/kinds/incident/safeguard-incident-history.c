@@ -31,7 +31,7 @@ typedef struct
 {
   SafeguardResult *result; /* which owns this */
   SafeguardReviews *reviews;
-  SafeguardIncidentRuling *facts; /* the result without any events */
+  SafeguardIncidentRuling *facts; /* the result without any events or clocks */
   SafeguardIncidentReports *reports;
   GPtrArray *events;        /* in the order in which they happened */
   SafeguardEvent *ending;   /* the first event that ends the immediate actions, or NULL */
@@ -83,8 +83,8 @@ get_entry_time (SafeguardEntry entry)
 static gboolean
 is_one_of (const History *self, SafeguardEvent *event, const char *const *types)
 {
-  return g_strv_contains (types, safeguard_rapid_review_get_type_of (self->reviews, event))
-         || (event == self->imported_review && g_strv_contains (types, IMPORTED_REVIEW));
+  return safeguard_ids_contain (types, safeguard_rapid_review_get_type_of (self->reviews, event))
+         || (event == self->imported_review && safeguard_ids_contain (types, IMPORTED_REVIEW));
 }
 
 static gboolean
@@ -420,7 +420,7 @@ find_first_death (const History *self, guint index)
 static SafeguardDayNumber
 find_start (const History *self, const SafeguardTimescaleRule *rule)
 {
-  if (g_strv_contains ((const char *const *)rule->falls_away, NOT_MET))
+  if (safeguard_ids_contain ((const char *const *)rule->falls_away, NOT_MET))
     return self->restored;
   for (guint i = 0; i < self->reviews->criteria->len; i++)
     {
@@ -857,8 +857,8 @@ safeguard_incident_history_list_harm (SafeguardResult *result, gboolean *is_revi
   return events;
 }
 
-static gboolean
-once_held (const History *self, const GPtrArray *entries, const SafeguardIncidentAct *act)
+static void
+mark_held (const History *self, const GPtrArray *entries, gboolean *needed)
 {
   g_autoptr (SafeguardFacts) facts = safeguard_facts_new (self->reviews->vocabulary);
 
@@ -876,36 +876,36 @@ once_held (const History *self, const GPtrArray *entries, const SafeguardInciden
       g_autoptr (SafeguardFacts) shown = safeguard_facts_copy (facts);
 
       safeguard_reviews_add_shown (self->reviews, shown);
-      if (safeguard_incident_act_holds (act, shown))
-        return TRUE;
+      for (guint j = 0; j < self->reviews->acts->len; j++)
+        needed[j]
+            = needed[j] || safeguard_incident_act_holds (self->reviews->acts->pdata[j], shown);
     }
-
-  return FALSE;
 }
 
 /* Rejecting a suggestion can start an action as well as end one. */
-static gboolean
-once_needed (const History *self,
-             const SafeguardEpisodes *episodes,
-             const SafeguardIncidentAct *act)
+static void
+mark_needed (const History *self, const SafeguardEpisodes *episodes, gboolean *needed)
 {
   g_autoptr (GPtrArray) kept = safeguard_episodes_list_entries (episodes);
   g_autoptr (GPtrArray) all = safeguard_episodes_list_with_rejected (episodes);
 
-  return once_held (self, kept, act) || (all->len > kept->len && once_held (self, all, act));
+  mark_held (self, kept, needed);
+  if (all->len > kept->len)
+    mark_held (self, all, needed);
 }
 
-gboolean
-safeguard_incident_history_once_needed (SafeguardResult *result, const SafeguardIncidentAct *act)
+gboolean *
+safeguard_incident_history_list_once_needed (SafeguardResult *result)
 {
   const History *self = get_history (result);
+  gboolean *needed = g_new0 (gboolean, self->reviews->acts->len);
   const SafeguardChild *child;
 
   for (guint i = 0; (child = safeguard_children_peek (result, i)) != NULL; i++)
-    if (once_needed (self, child->episodes, act))
-      return TRUE;
+    mark_needed (self, child->episodes, needed);
+  mark_needed (self, self->reports->episodes, needed);
 
-  return once_needed (self, self->reports->episodes, act);
+  return needed;
 }
 
 /* A closure ends nothing once the review has been reopened. Returns those closures and
@@ -934,12 +934,14 @@ safeguard_incident_history_read (SafeguardResult *result,
                                  GError **error)
 {
   g_autoptr (GDateTime) at = safeguard_moment_to_clock (&result->context.at);
-  SafeguardIncidentRuling *facts
-      = safeguard_reviews_assess_at (incident->reviews, incident, at, error);
+  SafeguardFacts *known
+      = safeguard_case_bind (SAFEGUARD_CASE (incident), incident->reviews->vocabulary, error);
 
-  if (facts == NULL)
+  if (known == NULL)
     return FALSE;
 
+  SafeguardIncidentRuling *facts = safeguard_incident_ruling_new_untimed (
+      incident->reviews, incident, known, safeguard_moment_from_date_time (at));
   History *self = g_new0 (History, 1);
 
   self->result = result;

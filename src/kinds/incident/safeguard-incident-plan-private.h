@@ -18,7 +18,6 @@ typedef struct
   gboolean is_closed;
   gboolean is_past_first_steps; /* the rapid review was sent, or the review has moved on */
   GHashTable *changes;          /* that the packs make to the steps */
-  GHashTable *places;           /* from each step's item to its stage and order, as one number */
   int rapid_stage;
 } SafeguardIncidentPlan;
 
@@ -45,11 +44,9 @@ SafeguardChecklistItem *safeguard_incident_add_step (const SafeguardIncidentPlan
 SafeguardChecklistItem *safeguard_incident_add_immediate_step (const SafeguardIncidentPlan *self,
                                                                const char *rule,
                                                                SafeguardItemParts parts);
-/* Whether the record has any of the acts that the packs list under @key of the step @rule. Returns
- * @otherwise if they list none. */
+/* Whether the record has any of @acts. Returns @otherwise if @acts is NULL or empty. */
 gboolean safeguard_incident_has_listed_act (const SafeguardIncidentPlan *self,
-                                            const char *rule,
-                                            const char *key,
+                                            const char *const *acts,
                                             gboolean otherwise);
 /* The stage that @item is listed under, or SAFEGUARD_NO_STAGE. */
 int safeguard_incident_get_stage (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item);

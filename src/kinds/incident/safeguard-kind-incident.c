@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-ids-private.h"
 #include "safeguard-incident-children-private.h"
 #include "safeguard-unused-acts-private.h"
 #include "safeguard-incident-plan-private.h"
@@ -128,8 +129,6 @@ describe (const SafeguardContext *context, const char *type, GError **error)
     return NULL;
   if (safeguard_is_case_event (type))
     return safeguard_children_describe (context, type);
-  if (strcmp (type, SAFEGUARD_EVENT_COUNCIL_INVOLVED) == 0)
-    return safeguard_councils_describe ();
   if (strcmp (type, SAFEGUARD_EVENT_IMPORTED) == 0 && reviews->procedure != NULL)
     return safeguard_imported_describe (reviews->procedure);
   if (strcmp (type, SAFEGUARD_EVENT_VOTE) == 0)
@@ -140,7 +139,9 @@ describe (const SafeguardContext *context, const char *type, GError **error)
 
   if (fields != NULL)
     return fields;
-  fields = describe_act (context, reviews, type, error);
+  fields = strcmp (type, SAFEGUARD_EVENT_COUNCIL_INVOLVED) == 0
+               ? safeguard_councils_describe ()
+               : describe_act (context, reviews, type, error);
 
   return fields != NULL ? safeguard_fields_keep (context->policy, key, fields) : NULL;
 }
@@ -523,12 +524,13 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
 
 /* --- steps */
 
-/* Whether the step is only for a duty that the facts rule out, such as the report of a death. */
-static gboolean
-is_ruled_out (SafeguardIncidentRuling *incident, const char *type)
+/* From an act to whether it is only for duties that the facts rule out, such as the report of a
+ * death. (transfer full) */
+static GHashTable *
+index_ruled_out (SafeguardIncidentRuling *incident)
 {
   const GPtrArray *criteria = incident->reviews->criteria;
-  gboolean meets_any = FALSE;
+  GHashTable *index = g_hash_table_new (safeguard_id_hash, g_str_equal);
 
   for (guint i = 0; i < criteria->len; i++)
     {
@@ -538,17 +540,17 @@ is_ruled_out (SafeguardIncidentRuling *incident, const char *type)
         {
           const SafeguardTimescaleRule *rule
               = safeguard_timescales_find (incident->reviews->timescales, *id, NULL);
-
-          if (rule == NULL || !g_strv_contains ((const char *const *)rule->met_by, type))
-            continue;
           /* People can choose to notify the Panel whatever the facts are. */
-          if (criterion->rapid_review || !safeguard_incident_ruling_rules_out (incident, *id))
-            return FALSE;
-          meets_any = TRUE;
+          gboolean is_out
+              = !criterion->rapid_review && safeguard_incident_ruling_rules_out (incident, *id);
+
+          for (guint j = 0; rule != NULL && rule->met_by[j] != NULL; j++)
+            if (!is_out || !g_hash_table_contains (index, rule->met_by[j]))
+              g_hash_table_insert (index, rule->met_by[j], GINT_TO_POINTER (is_out));
         }
     }
 
-  return meets_any;
+  return index;
 }
 
 static void
@@ -561,7 +563,9 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
   gboolean has_only_actions = local != NULL && local->closed_early != 0;
   g_autoptr (GListModel) next
       = review != NULL && !has_only_actions ? safeguard_proceeding_ruling_get_next (review) : NULL;
+  g_autoptr (GHashTable) ruled_out = index_ruled_out (safeguard_result_get_incident (result));
   gboolean is_open = review == NULL || review->progress->outcome == NULL;
+  SafeguardNextStep *step;
 
   if (is_open && !has_only_actions && !has_event (context, AWARE))
     safeguard_acts_add_step (result, out, AWARE, NULL);
@@ -572,14 +576,9 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
       || safeguard_text_danger_is_unchecked (context))
     safeguard_children_add_steps (result, out);
   safeguard_local_events_add_action_steps (result, out);
-  for (guint i = 0; next != NULL && i < g_list_model_get_n_items (next); i++)
-    {
-      SafeguardNextStep *step = safeguard_list_peek (next, i);
-      const char *type = safeguard_next_step_get_act (step);
-
-      if (!is_ruled_out (safeguard_result_get_incident (result), type))
-        safeguard_acts_add_step (result, out, type, step);
-    }
+  for (guint i = 0; next != NULL && (step = safeguard_list_peek (next, i)) != NULL; i++)
+    if (!g_hash_table_lookup (ruled_out, safeguard_next_step_get_act (step)))
+      safeguard_acts_add_step (result, out, safeguard_next_step_get_act (step), step);
   safeguard_local_events_add_steps (result, out);
   safeguard_rapid_review_add_steps (result, out);
   if (is_open && !has_only_actions)

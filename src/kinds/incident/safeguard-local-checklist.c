@@ -19,7 +19,10 @@ set_step (const SafeguardIncidentPlan *self, SafeguardItemParts parts)
   SafeguardChecklistItem *old = safeguard_incident_find_item (self, parts.id);
   int stage = safeguard_incident_get_stage (self, old);
 
-  g_ptr_array_remove (self->plan->items, old);
+  /* @parts may borrow from the old item. */
+  g_autoptr (SafeguardChecklistItem) kept = old != NULL ? g_object_ref (old) : NULL;
+
+  g_ptr_array_remove (self->plan->items, kept);
 
   return safeguard_incident_add_step (self, parts.id, stage, parts);
 }
@@ -143,10 +146,11 @@ add_planned_date (const SafeguardIncidentPlan *self)
   if (published == NULL)
     return;
 
+  const SafeguardReviewStep *step
+      = safeguard_review_step_find (self->changes, SAFEGUARD_EVENT_PUBLICATION_PLANNED);
   SafeguardItemParts parts
       = {.id = SAFEGUARD_EVENT_PUBLICATION_PLANNED,
-         .state = safeguard_incident_has_listed_act (self, SAFEGUARD_EVENT_PUBLICATION_PLANNED,
-                                                     "waits-for", TRUE)
+         .state = safeguard_incident_has_listed_act (self, step->waits_for, TRUE)
                       ? SAFEGUARD_ITEM_STATE_DUE
                       : SAFEGUARD_ITEM_STATE_LATER,
          .who = PARTS (published)->who,

@@ -7,6 +7,7 @@
 #include "safeguard-acts-private.h"
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-local-review-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-review-checklist-private.h"
@@ -151,11 +152,9 @@ add_item (const SafeguardIncidentPlan *self, const char *rule, SafeguardItemPart
 }
 
 static SafeguardClock *
-find_clock (const SafeguardIncidentPlan *self, const char *rule)
+find_clock (const SafeguardIncidentPlan *self, const SafeguardReviewStep *step)
 {
-  const char *id = safeguard_review_step_say (self->changes, rule, "clock");
-
-  return id != NULL ? safeguard_review_find_clock (self->process, id) : NULL;
+  return step->clock != NULL ? safeguard_review_find_clock (self->process, step->clock) : NULL;
 }
 
 /* Adds the step in @parts, whose id is that of its rule. @done may be NULL. A step that
@@ -168,12 +167,12 @@ add_step (const SafeguardIncidentPlan *self,
 {
   const char *rule = parts.id, *who = parts.who;
   g_autofree char *id = safeguard_item_make_id (rule, parts.subject, NULL);
-  SafeguardClock *clock = find_clock (self, rule);
+  const SafeguardReviewStep *step = safeguard_review_step_find (self->changes, rule);
+  SafeguardClock *clock = find_clock (self, step);
   gboolean is_owed = clock != NULL && safeguard_summary_is_owed (clock);
   gboolean is_ready
-      = !is_blocked && safeguard_incident_has_listed_act (self, rule, "waits-for", TRUE);
-  gboolean is_passed
-      = !is_blocked && safeguard_incident_has_listed_act (self, rule, "until", FALSE);
+      = !is_blocked && safeguard_incident_has_listed_act (self, step->waits_for, TRUE);
+  gboolean is_passed = !is_blocked && safeguard_incident_has_listed_act (self, step->until, FALSE);
 
   if (clock != NULL)
     safeguard_item_parts_use_clock (&parts, clock);
@@ -239,6 +238,8 @@ add_returns (const SafeguardIncidentPlan *self)
   SafeguardEvent *asked
       = safeguard_rapid_review_find (review, SAFEGUARD_EVENT_INFORMATION_REQUESTED);
   SafeguardEvent *complete = safeguard_rapid_review_find (review, SAFEGUARD_EVENT_RETURNS_COMPLETE);
+  SafeguardClock *usual = find_clock (
+      self, safeguard_review_step_find (self->changes, SAFEGUARD_EVENT_RETURNS_COMPLETE));
   gboolean has_act
       = safeguard_acts_find (self->process->procedure, SAFEGUARD_EVENT_RETURNS_COMPLETE) != NULL;
 
@@ -249,7 +250,7 @@ add_returns (const SafeguardIncidentPlan *self)
 
       add_return (self, agency,
                   agency->due != 0 ? next_agreed_clock (self, SAFEGUARD_CLOCK_AGENCY_RETURN, &place)
-                                   : find_clock (self, SAFEGUARD_EVENT_RETURNS_COMPLETE));
+                                   : usual);
       if (complete == NULL && agency->received == returns->complete.day)
         complete = get_return (agency);
     }
@@ -338,7 +339,7 @@ is_replaced (const SafeguardItemParts *parts)
          SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF, SAFEGUARD_CLOCK_AGENCY_RETURN,
          SAFEGUARD_CLOCK_IMMEDIATE_ACTION,        NULL};
 
-  return safeguard_is_returns_event (parts->id) || g_strv_contains (ids, parts->id);
+  return safeguard_is_returns_event (parts->id) || safeguard_ids_contain (ids, parts->id);
 }
 
 /* The first stage that the step belongs to, or G_MAXINT. */
@@ -491,6 +492,7 @@ safeguard_incident_propose_immediate_actions (const SafeguardIncidentPlan *self)
 {
   g_autoptr (GPtrArray) actions = safeguard_rapid_review_list_actions (self->rapid);
   const GPtrArray *rules = self->rapid->reviews->acts;
+  g_autofree gboolean *was_needed = safeguard_incident_history_list_once_needed (self->result);
 
   for (guint i = 0, place = 0; i < actions->len; i++)
     {
@@ -503,13 +505,15 @@ safeguard_incident_propose_immediate_actions (const SafeguardIncidentPlan *self)
     }
   for (guint i = 0; i < rules->len; i++)
     {
+      if (!was_needed[i])
+        continue;
+
       const SafeguardIncidentAct *rule = rules->pdata[i];
       g_autofree char *id
           = safeguard_item_make_id (SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE, rule->id, NULL);
       g_autofree char *name = safeguard_summary_make_sentence (rule->act);
 
-      if (safeguard_incident_find_item (self, id) != NULL
-          || !safeguard_incident_history_once_needed (self->result, rule))
+      if (safeguard_incident_find_item (self, id) != NULL)
         continue;
       add_action (
           self, &(SafeguardImmediateAction){rule->id, name, rule->by, .citations = rule->citations},

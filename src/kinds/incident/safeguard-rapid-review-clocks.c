@@ -88,12 +88,22 @@ add_actions (const SafeguardRapidReview *self, SafeguardReviewRuling *review)
     }
 }
 
+static gboolean
+has_due_date (const GPtrArray *events)
+{
+  for (guint i = 0; i < events->len; i++)
+    if (safeguard_event_peek_particular (events->pdata[i], "due") != NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
 void
 safeguard_rapid_review_add_clocks (SafeguardResult *result)
 {
   SafeguardReviewRuling *review = safeguard_result_get_review (result);
 
-  if (review == NULL
+  if (review == NULL || !has_due_date (safeguard_history_get_events (result->context.history))
       || (SAFEGUARD_PROCEEDING_RULING (review)->returns->agencies->len == 0
           && !safeguard_rapid_review_is_used (&result->context)))
     return;

@@ -8,6 +8,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-meeting-private.h"
+#include "safeguard-next-step-private.h"
 #include "safeguard-review-changes-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-review-returns-private.h"
@@ -58,8 +59,7 @@ is_overtaken (const SafeguardIncidentPlan *self,
               gboolean is_urgent)
 {
   const char *rule = step->subject != NULL && step->act != NULL ? step->act : step->id;
-  g_autofree const char **acts = safeguard_node_as_texts (
-      safeguard_review_step_get (self->changes, rule, "hidden-after"), NULL);
+  const char **acts = safeguard_review_step_find (self->changes, rule)->hidden_after;
 
   if (step->advice_place != 0 || (step->due != 0 && !step->suggested))
     return FALSE;
@@ -174,14 +174,16 @@ add_quorum (const SafeguardRapidReview *self, SafeguardSummaryParts *parts)
 static void
 add_sign_offs (const SafeguardRapidReview *self, SafeguardSummaryParts *parts)
 {
+  if (self->recommendation == NULL
+      && safeguard_rapid_review_find (self, SAFEGUARD_EVENT_PARTNER_SIGNED_OFF) == NULL)
+    return;
+
   g_autofree char *names = name_unsigned (self);
   g_autoptr (GString) text = g_string_new (NULL);
 
   if (self->recommendation != NULL)
     g_string_append_printf (text, "The panel recommends %s. ",
                             safeguard_event_get_recommendation (self->recommendation)->name);
-  else if (safeguard_rapid_review_find (self, SAFEGUARD_EVENT_PARTNER_SIGNED_OFF) == NULL)
-    return;
   if (self->last_sign_off != NULL)
     g_string_append (text, "Every partner has signed off the rapid review.");
   else if (safeguard_rapid_review_find (self, "rapid-review-signed-off") != NULL)
@@ -203,7 +205,7 @@ safeguard_incident_describe_rapid_review (const SafeguardIncidentPlan *self)
     {
       const SafeguardItemParts *item = PARTS (self->plan->items->pdata[i]);
 
-      if (safeguard_incident_item_is_pending (item)
+      if (item->clock != NULL && safeguard_incident_item_is_pending (item)
           && !safeguard_incident_waits_for_hold (
               self, safeguard_incident_item_get_rule (self->plan->items->pdata[i]))
           && g_ptr_array_find (self->process->clocks.clocks, item->clock, NULL)
@@ -222,14 +224,12 @@ safeguard_incident_describe_rapid_review (const SafeguardIncidentPlan *self)
 static void
 offer (SafeguardResult *result, GPtrArray *out, const char *type, gboolean applies)
 {
+  guint place;
+
   if (applies)
-    {
-      safeguard_acts_add_step (result, out, type, NULL);
-      return;
-    }
-  for (guint i = out->len; i-- > 0;)
-    if (strcmp (safeguard_next_step_get_act (out->pdata[i]), type) == 0)
-      g_ptr_array_remove_index (out, i);
+    safeguard_acts_add_step (result, out, type, NULL);
+  while (!applies && safeguard_next_steps_find (out, type, &place))
+    g_ptr_array_remove_index (out, place);
 }
 
 static void

@@ -20,11 +20,13 @@ const char *
 safeguard_rapid_review_get_type_of (SafeguardReviews *reviews, SafeguardEvent *event)
 {
   const char *type = safeguard_event_get_event_type (event);
-  const SafeguardActRule *act
-      = reviews->procedure != NULL && !safeguard_event_is_about_action (event)
-                && !safeguard_rapid_review_has_type (type) && !safeguard_is_case_event (type)
-            ? safeguard_acts_find (reviews->procedure, type)
-            : NULL;
+
+  if (reviews->procedure == NULL || safeguard_rapid_review_has_type (type)
+      || safeguard_procedure_find_act (reviews->procedure, type, NULL) != SAFEGUARD_NO_ACT
+      || safeguard_is_case_event (type) || safeguard_event_is_about_action (event))
+    return type;
+
+  const SafeguardActRule *act = safeguard_acts_find (reviews->procedure, type);
 
   return act != NULL ? act->id : type;
 }
