@@ -78,7 +78,7 @@ advise_hold (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
           || g_strcmp0 (safeguard_review_step_say (changes, clock->rule->met_by[0], "on-hold"),
                         "waits")
                  == 0)
-        g_ptr_array_remove_index (out->steps, i);
+        g_object_unref (g_ptr_array_steal_index (out->steps, i));
     }
   if (out->steps->len == 0)
     {
