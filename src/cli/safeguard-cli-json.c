@@ -14,12 +14,17 @@
 typedef struct
 {
   JsonNode *root;
-  GPtrArray *open; /* of JsonNode, the innermost last; borrowed */
+  GPtrArray *open; /* of JsonNode, the innermost last; borrowed. NULL for a row: see pack_row() */
   GString *name;   /* of the next member */
   /* What is written -> its JsonNode, of texts and of all else. An answer of many records says the
    * same over and over, and is built while they are held: equal values are one node. */
   GHashTable *texts, *words;
+  GString *row_names;      /* the open row's members, each followed by a newline */
+  GPtrArray *row_values;   /* a JsonNode for each */
+  JsonNode *row_citations; /* borrowed, or NULL */
 } Building;
+
+static gboolean is_packed (JsonObject *object, JsonNode *list);
 
 /* Takes @node. */
 static void
@@ -27,8 +32,14 @@ attach (Building *self, JsonNode *node)
 {
   JsonNode *around = self->open->len > 0 ? self->open->pdata[self->open->len - 1] : NULL;
 
-  if (around == NULL)
+  if (self->open->len == 0)
     self->root = node;
+  else if (around == NULL)
+    {
+      g_string_append_len (self->row_names, self->name->str, (gssize)self->name->len);
+      g_string_append_c (self->row_names, '\n');
+      g_ptr_array_add (self->row_values, node);
+    }
   else if (JSON_NODE_HOLDS_ARRAY (around))
     json_array_add_element (json_node_get_array (around), node);
   /* json-glib would not take it a second time. */
@@ -42,6 +53,16 @@ static void
 begin_node (gpointer data, gboolean is_object)
 {
   Building *self = data;
+  guint depth = self->open->len;
+  JsonNode **open = (JsonNode **)self->open->pdata;
+
+  if (is_object && depth >= 2 && open[depth - 2] != NULL && JSON_NODE_HOLDS_OBJECT (open[depth - 2])
+      && is_packed (json_node_get_object (open[depth - 2]), open[depth - 1]))
+    {
+      g_ptr_array_add (self->open, NULL);
+      return;
+    }
+
   JsonNode *node = json_node_new (is_object ? JSON_NODE_OBJECT : JSON_NODE_ARRAY);
 
   if (is_object)
@@ -52,7 +73,20 @@ begin_node (gpointer data, gboolean is_object)
   g_ptr_array_add (self->open, node);
 }
 
-/* Thousands of entries in a diary cite the same few rules. */
+/* Thousands of entries in a diary cite the same few rules. Returns the first node that equals @own.
+ * Borrowed. */
+static JsonNode *
+share (Building *self, JsonNode *own)
+{
+  g_autofree char *written = safeguard_json_node_to_line (own);
+  JsonNode *known = g_hash_table_lookup (self->words, written);
+
+  if (known == NULL)
+    g_hash_table_insert (self->words, g_steal_pointer (&written), known = json_node_ref (own));
+
+  return known;
+}
+
 static void
 share_member (Building *self, JsonObject *object, const char *name)
 {
@@ -61,13 +95,10 @@ share_member (Building *self, JsonObject *object, const char *name)
   if (own == NULL || !(JSON_NODE_HOLDS_ARRAY (own) || JSON_NODE_HOLDS_OBJECT (own)))
     return;
 
-  g_autofree char *written = safeguard_json_node_to_line (own);
-  JsonNode *known = g_hash_table_lookup (self->words, written);
+  JsonNode *known = share (self, own);
 
-  if (known != NULL)
+  if (known != own)
     json_object_set_member (object, name, json_node_ref (known));
-  else
-    g_hash_table_insert (self->words, g_steal_pointer (&written), json_node_ref (own));
 }
 
 static const char *const packed_lists[] = {"alarms", "entries", "undated", "later", NULL};
@@ -85,42 +116,49 @@ is_packed (JsonObject *object, JsonNode *list)
 
 static void take_value (gpointer data, const char *text, gboolean quoted);
 
-/* A JsonObject takes 2 kB. So the last row of @list is replaced by a model, which is the first row
- * with the same members and citations. A string follows, with '=' for each value that matches the
- * model, and then the other values. */
-static void
-pack_row (Building *self, JsonArray *list)
+/* The first row with the same members and citations as the open one. Borrowed. */
+static JsonNode *
+find_model (Building *self)
 {
-  guint last = json_array_get_length (list) - 1;
-  g_autoptr (JsonNode) node = json_node_ref (json_array_get_element (list, last));
-  JsonObject *row = json_node_get_object (node);
-  g_autoptr (GList) names = json_object_get_members (row);
-  g_autoptr (GString) shape = g_string_new (NULL);
+  g_string_append_printf (self->row_names, "%p", (void *)g_steal_pointer (&self->row_citations));
 
-  g_string_printf (shape, "%p", (void *)json_object_get_member (row, "citations"));
-  for (GList *name = names; name != NULL; name = name->next)
-    g_string_append_c (g_string_append (shape, name->data), ':');
-  if (!g_hash_table_contains (self->words, shape->str))
-    g_hash_table_insert (self->words, g_strdup (shape->str), json_node_ref (node));
+  JsonNode *model = g_hash_table_lookup (self->words, self->row_names->str);
 
-  JsonNode *model = g_hash_table_lookup (self->words, shape->str);
-  g_autoptr (GPtrArray) own = g_ptr_array_new ();
+  if (model != NULL)
+    return model;
 
-  g_string_truncate (shape, 0);
-  for (GList *name = names; name != NULL; name = name->next)
-    {
-      JsonNode *value = json_object_get_member (row, name->data);
-      gboolean matches = value == json_object_get_member (json_node_get_object (model), name->data);
+  g_auto (GStrv) names = g_strsplit (self->row_names->str, "\n", -1);
+  g_autoptr (JsonObject) row = json_object_new ();
 
-      g_string_append_c (shape, matches ? '=' : '+');
-      if (!matches)
-        g_ptr_array_add (own, value);
-    }
-  json_array_remove_element (list, last);
+  for (guint i = 0; i < self->row_values->len; i++)
+    json_object_set_member (row, names[i], json_node_ref (self->row_values->pdata[i]));
+  g_assert (json_object_get_size (row) == self->row_values->len);
+  model = json_node_init_object (json_node_alloc (), row);
+  g_hash_table_insert (self->words, g_strdup (self->row_names->str), model);
+
+  return model;
+}
+
+/* A JsonObject takes 2 kB. So a row is stored as a model, a string with '=' for each value that
+ * matches the model, and then the other values. */
+static void
+pack_row (Building *self)
+{
+  JsonNode *model = find_model (self), *value;
+  g_autofree char *match = g_malloc0 (self->row_values->len + 1);
+  const char *name;
+  JsonObjectIter iter;
+
+  json_object_iter_init_ordered (&iter, json_node_get_object (model));
+  for (guint i = 0; json_object_iter_next_ordered (&iter, &name, &value); i++)
+    match[i] = value == self->row_values->pdata[i] ? '=' : '+';
   attach (self, json_node_ref (model));
-  take_value (self, shape->str, TRUE);
-  for (guint i = 0; i < own->len; i++)
-    attach (self, json_node_ref (own->pdata[i]));
+  take_value (self, match, TRUE);
+  for (guint i = 0; i < self->row_values->len; i++)
+    if (match[i] == '+')
+      attach (self, json_node_ref (self->row_values->pdata[i]));
+  g_string_truncate (self->row_names, 0);
+  g_ptr_array_set_size (self->row_values, 0);
 }
 
 JsonObject *
@@ -150,17 +188,22 @@ end_node (gpointer data)
   Building *self = data;
   JsonNode *node = g_ptr_array_remove_index (self->open, self->open->len - 1);
 
-  if (!JSON_NODE_HOLDS_OBJECT (node))
-    return;
-  share_member (self, json_node_get_object (node), "citations");
-  share_member (self, json_node_get_object (node), "at_once");
+  if (node == NULL)
+    pack_row (self);
+  else if (self->open->len > 0 && self->open->pdata[self->open->len - 1] == NULL)
+    {
+      JsonNode *known = share (self, node);
 
-  guint depth = self->open->len;
-  JsonNode **open = (JsonNode **)self->open->pdata;
-
-  if (depth >= 2 && JSON_NODE_HOLDS_OBJECT (open[depth - 2])
-      && is_packed (json_node_get_object (open[depth - 2]), open[depth - 1]))
-    pack_row (self, json_node_get_array (open[depth - 1]));
+      self->row_values->pdata[self->row_values->len - 1] = json_node_ref (known);
+      json_node_unref (node);
+      if (g_str_has_suffix (self->row_names->str, "\ncitations\n"))
+        self->row_citations = known;
+    }
+  else if (JSON_NODE_HOLDS_OBJECT (node))
+    {
+      share_member (self, json_node_get_object (node), "citations");
+      share_member (self, json_node_get_object (node), "at_once");
+    }
 }
 
 /* A file may have a name that is no UTF-8, and a message may have been cut within a character.
@@ -231,7 +274,10 @@ safeguard_json_build (SafeguardWriteItem write, gpointer item)
       = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify)json_node_unref);
   g_autoptr (GHashTable) words
       = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify)json_node_unref);
-  Building self = {NULL, open, name, texts, words};
+  g_autoptr (GString) row_names = g_string_new (NULL);
+  g_autoptr (GPtrArray) row_values
+      = g_ptr_array_new_with_free_func ((GDestroyNotify)json_node_unref);
+  Building self = {NULL, open, name, texts, words, row_names, row_values};
   g_autoptr (SafeguardJson) json = safeguard_json_new_for (&taker, &self);
 
   write (item, json);
