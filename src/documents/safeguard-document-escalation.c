@@ -207,7 +207,7 @@ add_next (SafeguardComposer *self,
                                          [SAFEGUARD_DISPUTE_TURN_RESPOND] = "respond",
                                          [SAFEGUARD_DISPUTE_TURN_ACCEPT] = "accept",
                                          [SAFEGUARD_DISPUTE_TURN_DECIDE] = "decide"};
-  g_autoptr (GArray) later = safeguard_dispute_log_list_later (log);
+  const GArray *later = log->later;
   const SafeguardLaterStage *next
       = stage->number > 0 && later->len > 0 ? &g_array_index (later, SafeguardLaterStage, 0) : NULL;
 

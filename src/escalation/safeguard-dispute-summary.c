@@ -56,9 +56,9 @@ fits_position (gpointer data, const char *rule)
   if (self->stage == NULL)
     return g_str_equal (rule, NO_STAGE);
 
-  g_autofree char *began_at = g_strconcat (BEGAN_AT, self->stage->id, NULL);
-
-  return g_str_equal (rule, self->stage->id) || (self->is_first && g_str_equal (rule, began_at));
+  return g_str_equal (rule, self->stage->id)
+         || (self->is_first && g_str_has_prefix (rule, BEGAN_AT)
+             && g_str_equal (rule + strlen (BEGAN_AT), self->stage->id));
 }
 
 static gboolean
@@ -93,7 +93,8 @@ safeguard_dispute_ruling_advise_at (SafeguardDisputeRuling *self,
                                           .at = &SAFEGUARD_RULING (self)->at,
                                           .clocks = no_clocks,
                                           .holds = fits_position,
-                                          .add_rule = skip_stage};
+                                          .add_rule = skip_stage,
+                                          .steps_only = TRUE};
 
   /* Advice for the whole process is about the first conversation. */
   if (!is_first)
@@ -319,9 +320,13 @@ static void
 add_gap_of_stage (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
 {
   const SafeguardStageRule *stage = find_stage (self);
+
+  if (stage == NULL || stage->gap == NULL)
+    return;
+
   g_autoptr (GListModel) gaps = safeguard_ruling_get_undecided (SAFEGUARD_RULING (self));
 
-  for (guint i = 0; stage != NULL && i < g_list_model_get_n_items (gaps); i++)
+  for (guint i = 0; i < g_list_model_get_n_items (gaps); i++)
     if (g_strcmp0 (safeguard_gap_get_id (safeguard_list_peek (gaps, i)), stage->gap) == 0)
       safeguard_summary_add_open (out, safeguard_gap_get_says (safeguard_list_peek (gaps, i)));
 }

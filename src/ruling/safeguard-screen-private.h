@@ -42,6 +42,7 @@ typedef struct
   gboolean (*holds) (gpointer ruling, const char *rule);
   /* Adds a rule's step, if the rule is met. */
   void (*add_rule) (gpointer ruling, const char *rule, SafeguardSummaryParts *out);
+  gboolean steps_only; /* the headline and the reason are not wanted */
 } SafeguardScreenSubject;
 
 /* The SafeguardScreens of @room, such as "reviews", from the highest layer down. (transfer full) */

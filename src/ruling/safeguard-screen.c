@@ -266,7 +266,10 @@ safeguard_screens_show (const GPtrArray *screens,
   for (guint i = 0; i < screens->len; i++)
     if (fits (g_ptr_array_index (screens, i), subject))
       {
-        show (g_ptr_array_index (screens, i), subject, out);
+        if (subject->steps_only)
+          add_steps (subject, g_ptr_array_index (screens, i), out);
+        else
+          show (g_ptr_array_index (screens, i), subject, out);
         return g_ptr_array_index (screens, i);
       }
 

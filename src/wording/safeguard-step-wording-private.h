@@ -11,6 +11,12 @@ const char *safeguard_step_wording_peek (const SafeguardLayers *layers,
                                          const char *kind,
                                          const char *step,
                                          const char *key);
+/* The same for each of @keys, which ends in NULL. */
+void safeguard_step_wording_peek_all (const SafeguardLayers *layers,
+                                      const char *kind,
+                                      const char *step,
+                                      const char *const *keys,
+                                      const char **texts);
 /* @values has pairs of a placeholder, such as "{year}", and its text, and ends at the first NULL.
  * They are replaced in order, so put users' text last. @values may be NULL. Returns NULL if the
  * step has no @key. (transfer full) */

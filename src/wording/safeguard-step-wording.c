@@ -111,20 +111,38 @@ find_default (const char *kind, const char *step)
   return steps != NULL ? g_hash_table_lookup (steps, step) : NULL;
 }
 
+void
+safeguard_step_wording_peek_all (const SafeguardLayers *layers,
+                                 const char *kind,
+                                 const char *step,
+                                 const char *const *keys,
+                                 const char **texts)
+{
+  const GPtrArray *changes = peek_changes (layers);
+  const SafeguardNode *defaults = find_default (kind, step);
+
+  for (; *keys != NULL; keys++)
+    {
+      const char *found = NULL;
+
+      for (guint i = 0; found == NULL && i < changes->len; i++)
+        found = find_text (safeguard_node_get (safeguard_node_get (changes->pdata[i], kind), step),
+                           *keys);
+      *texts++ = found != NULL ? found : find_text (defaults, *keys);
+    }
+}
+
 const char *
 safeguard_step_wording_peek (const SafeguardLayers *layers,
                              const char *kind,
                              const char *step,
                              const char *key)
 {
-  const GPtrArray *changes = peek_changes (layers);
-  const char *found = NULL;
+  const char *text = NULL;
 
-  for (guint i = 0; found == NULL && i < changes->len; i++)
-    found
-        = find_text (safeguard_node_get (safeguard_node_get (changes->pdata[i], kind), step), key);
+  safeguard_step_wording_peek_all (layers, kind, step, (const char *[]){key, NULL}, &text);
 
-  return found != NULL ? found : find_text (find_default (kind, step), key);
+  return text;
 }
 
 char *

@@ -24,14 +24,13 @@ safeguard_plan_peek_due_today (const SafeguardPlan *plan)
 }
 
 static char *
-word_owner (const SafeguardPlan *plan, const char *step, const char *const *values)
+word_without_lead (const SafeguardPlan *plan, const char *step, const char *const *values)
 {
   SafeguardLevelRuling *concern = safeguard_result_get_concern (plan->result);
-  char *who = concern != NULL && safeguard_level_ruling_has_no_lead (concern)
-                  ? safeguard_plan_word_step (plan, "without-lead", step, values)
-                  : NULL;
 
-  return who != NULL ? who : safeguard_plan_word_step (plan, step, "who", values);
+  return concern != NULL && safeguard_level_ruling_has_no_lead (concern)
+             ? safeguard_plan_word_step (plan, "without-lead", step, values)
+             : NULL;
 }
 
 SafeguardChecklistItem *
@@ -40,23 +39,28 @@ safeguard_plan_add_worded (SafeguardPlan *plan,
                            const char *const *values,
                            SafeguardItemParts parts)
 {
-  g_autofree char *name = safeguard_plan_word_step (plan, step, "name", values);
-  g_autofree char *to_do = safeguard_plan_word_step (plan, step, "do", values);
-  g_autofree char *done = safeguard_plan_word_step (plan, step, "done", values);
-  g_autofree char *brief = safeguard_plan_word_step (plan, step, "short", values);
-  g_autofree char *who = word_owner (plan, step, values);
-  g_autofree char *order = safeguard_plan_word_step (plan, step, "order", NULL);
+  static const char *const keys[] = {"name", "do", "done", "short", "who", "order", NULL};
+  g_autofree char *without_lead = word_without_lead (plan, step, values);
+  const char *who = without_lead, *order = NULL, *texts[G_N_ELEMENTS (keys)];
+  const char **fields[]
+      = {&parts.name, &parts.to_do_label, &parts.done_label, &parts.brief, &who, &order};
+  char *filled[G_N_ELEMENTS (fields)] = {NULL};
 
-  parts.name = parts.name != NULL ? parts.name : name;
-  parts.to_do_label = parts.to_do_label != NULL ? parts.to_do_label : to_do;
-  parts.done_label = parts.done_label != NULL ? parts.done_label : done;
-  parts.brief = parts.brief != NULL ? parts.brief : brief;
+  safeguard_step_wording_peek_all (safeguard_policy_peek_layers (plan->result->context.policy),
+                                   plan->result->kind->name, step, keys, texts);
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    if (*fields[i] == NULL && texts[i] != NULL && values != NULL)
+      *fields[i] = filled[i] = safeguard_plan_word_step (plan, step, keys[i], values);
+    else if (*fields[i] == NULL)
+      *fields[i] = texts[i];
   parts.who = who != NULL && *who != '\0' ? who : parts.who;
 
   SafeguardChecklistItem *item = safeguard_plan_add (plan, &parts);
 
   if (order != NULL)
     g_object_set_data (G_OBJECT (item), ORDER, GINT_TO_POINTER (g_ascii_strtoll (order, NULL, 10)));
+  for (guint i = 0; i < G_N_ELEMENTS (filled); i++)
+    g_free (filled[i]);
 
   return item;
 }

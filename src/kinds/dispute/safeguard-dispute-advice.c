@@ -30,7 +30,7 @@ is_open (SafeguardChecklistItem *item)
 static SafeguardChecklistItem *
 find_next_stage (const Advice *self)
 {
-  g_autoptr (GArray) later = safeguard_dispute_log_list_later (self->log);
+  const GArray *later = self->log->later;
   g_autofree char *id = later->len > 0 ? safeguard_item_make_id (
                             "stage", g_array_index (later, SafeguardLaterStage, 0).id, NULL)
                                        : NULL;

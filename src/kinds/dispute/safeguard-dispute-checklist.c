@@ -50,7 +50,9 @@ cite_stage (const SafeguardDisputeLog *log, guint number)
 char *
 safeguard_dispute_make_id (const char *step, const SafeguardDisputeStage *stage)
 {
-  g_autofree char *level = g_strdup_printf ("%u", stage->level);
+  char level[12];
+
+  g_snprintf (level, sizeof level, "%u", stage->level);
 
   /* A late entry can change which stage was reopened, so the id leaves out its number. */
   return safeguard_item_make_id (step, stage->is_reopened ? "reopened" : level,
@@ -377,7 +379,7 @@ static void
 add_stages (const SafeguardDisputeLog *log, SafeguardPlan *plan)
 {
   const SafeguardProceedingRuling *ruling = get_ruling (log);
-  g_autoptr (GArray) later = safeguard_dispute_log_list_later (log);
+  const GArray *later = log->later;
   guint n_stages = safeguard_procedure_get_n_stages (ruling->procedure), level = 1;
 
   for (guint i = 0; i < log->stages->len; i++)

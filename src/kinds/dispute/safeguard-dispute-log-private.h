@@ -67,8 +67,9 @@ typedef struct
   GHashTable *unnamed; /* the names that give only a type of agency, such as "the school" */
   const char *id, *area;
   SafeguardPolicy *policy;
-  GArray *stages;                  /* of SafeguardDisputeStage, in order */
-  guint n_after_closure;           /* later steps that did not reopen the dispute */
+  GArray *stages;        /* of SafeguardDisputeStage, in order */
+  GArray *later;         /* of SafeguardLaterStage: where an escalation could lead, in order */
+  guint n_after_closure; /* later steps that did not reopen the dispute */
   SafeguardEvent *reopened_by;     /* the last event that reopened it; or NULL */
   SafeguardEvent *raised_again_by; /* the last "raised" that did so; or NULL */
   GPtrArray *unused_reopenings;    /* the "reopened" events that had no effect */
@@ -102,9 +103,6 @@ typedef struct
   guint number;
   gboolean is_suggested;
 } SafeguardLaterStage;
-
-/* The stages that further escalations would lead to, as SafeguardLaterStage. (transfer full) */
-GArray *safeguard_dispute_log_list_later (const SafeguardDisputeLog *self);
 
 /* "a, b and c", or NULL if there are no @names. (transfer full) */
 char *safeguard_dispute_join_names (const GPtrArray *names);

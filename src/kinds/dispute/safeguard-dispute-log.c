@@ -608,6 +608,31 @@ find_turn (const Reader *self)
     }
 }
 
+static void
+add_later_stages (SafeguardDisputeLog *self, SafeguardProceedingRuling *ruling)
+{
+  const SafeguardDisputeStage *last = get_last (self);
+
+  if (last == NULL || last->number == 0)
+    return;
+
+  SafeguardProgress ahead = *ruling->progress;
+
+  ahead.stage = (int)last->number - 1;
+  for (int next;
+       (next = safeguard_progress_find_next_stage (&ahead, ruling->procedure, &ruling->parties))
+       > ahead.stage;
+       ahead.stage = next)
+    {
+      const SafeguardStageRule *rule
+          = safeguard_procedure_get_stage (ruling->procedure, (guint)next);
+      SafeguardLaterStage stage
+          = {rule->id, rule->name, (guint)next + 1, safeguard_stage_rule_is_suggested (rule)};
+
+      g_array_append_val (self->later, stage);
+    }
+}
+
 SafeguardDisputeLog *
 safeguard_dispute_log_new (SafeguardResult *result)
 {
@@ -619,6 +644,7 @@ safeguard_dispute_log_new (SafeguardResult *result)
   self->texts = g_string_chunk_new (256);
   self->unnamed = g_hash_table_new (NULL, NULL);
   self->stages = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeStage));
+  self->later = g_array_new (FALSE, FALSE, sizeof (SafeguardLaterStage));
   self->unused_reopenings = g_ptr_array_new ();
   self->id = result->context.id;
   self->area = safeguard_area_get_id (result->context.area);
@@ -648,6 +674,7 @@ safeguard_dispute_log_new (SafeguardResult *result)
     read_event (&reader, events->pdata[i]);
   if (self->stages->len > 0)
     self->began = g_array_index (self->stages, SafeguardDisputeStage, 0).began;
+  add_later_stages (self, ruling);
   find_turn (&reader);
 
   return self;
@@ -670,6 +697,7 @@ void
 safeguard_dispute_log_free (SafeguardDisputeLog *self)
 {
   g_array_unref (self->stages);
+  g_array_unref (self->later);
   g_ptr_array_unref (self->unused_reopenings);
   g_string_chunk_free (self->texts);
   g_hash_table_unref (self->unnamed);
@@ -681,36 +709,6 @@ const SafeguardDisputeStage *
 safeguard_dispute_log_get_last (const SafeguardDisputeLog *self)
 {
   return get_last (self);
-}
-
-GArray *
-safeguard_dispute_log_list_later (const SafeguardDisputeLog *self)
-{
-  SafeguardProceedingRuling *ruling
-      = safeguard_result_find_part (self->result, SAFEGUARD_TYPE_DISPUTE_RULING);
-  const SafeguardDisputeStage *last = get_last (self);
-  GArray *later = g_array_new (FALSE, FALSE, sizeof (SafeguardLaterStage));
-
-  if (last == NULL || last->number == 0)
-    return later;
-
-  SafeguardProgress ahead = *ruling->progress;
-
-  ahead.stage = (int)last->number - 1;
-  for (int next;
-       (next = safeguard_progress_find_next_stage (&ahead, ruling->procedure, &ruling->parties))
-       > ahead.stage;
-       ahead.stage = next)
-    {
-      const SafeguardStageRule *rule
-          = safeguard_procedure_get_stage (ruling->procedure, (guint)next);
-      SafeguardLaterStage stage
-          = {rule->id, rule->name, (guint)next + 1, safeguard_stage_rule_is_suggested (rule)};
-
-      g_array_append_val (later, stage);
-    }
-
-  return later;
 }
 
 char *
