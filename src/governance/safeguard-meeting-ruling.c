@@ -3,6 +3,7 @@
 
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-meeting-summary-private.h"
 #include "safeguard-nick-private.h"
 #include "safeguard-nearest-private.h"
 
@@ -210,6 +211,8 @@ safeguard_meeting_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *b
   safeguard_json_add_text (builder, "name", self->meeting->body->name);
   safeguard_json_add_text (builder, "when", when);
   safeguard_json_add_nick (builder, "quorate", SAFEGUARD_TYPE_QUORATE, (int)self->answer.answer);
+  if (safeguard_meeting_ruling_is_in_doubt (self))
+    safeguard_json_add_boolean (builder, "in_doubt", TRUE);
   safeguard_json_add_text (
       builder, "rule",
       self->answer.row != SAFEGUARD_NO_ROW

@@ -182,6 +182,14 @@ safeguard_meeting_ruling_note_missing_time (SafeguardMeetingRuling *self)
   g_object_set_data (G_OBJECT (self), LACKS_TIME, GINT_TO_POINTER (TRUE));
 }
 
+gboolean
+safeguard_meeting_ruling_is_in_doubt (SafeguardMeetingRuling *self)
+{
+  return (self->answer.answer == SAFEGUARD_QUORATE_NO
+          || self->answer.answer == SAFEGUARD_QUORATE_CHAIR_DECIDES)
+         && g_object_get_data (G_OBJECT (self), LACKS_TIME) != NULL;
+}
+
 static void
 set_headline (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
 {
@@ -194,8 +202,7 @@ set_headline (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
                               : safeguard_moment_to_text (&self->at);
   g_autofree char *who = say_attendance (self);
   g_autofree char *sentence = safeguard_summary_make_sentence (who);
-  gboolean is_in_doubt = self->answer.answer != SAFEGUARD_QUORATE_YES
-                         && g_object_get_data (G_OBJECT (self), LACKS_TIME) != NULL;
+  gboolean is_in_doubt = safeguard_meeting_ruling_is_in_doubt (self);
   const char *verb = is_in_doubt ? "may not have had a quorum" : verbs[self->answer.answer];
 
   out->brief = is_in_doubt ? g_strdup ("May not have had a quorum")

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Short histories for faults that were found by reading random summaries."""
+import json
 import re
 import tempfile
 import unittest
@@ -427,6 +428,33 @@ class Summaries(unittest.TestCase):
         notice, = (notice for notice in summary.notices if 'on hold' in notice)
         self.assertIn('an inquest and another reason', notice)
         self.assertEqual(sum('hold-explained' in step.checklist_id for step in summary.steps), 1)
+
+    def test_the_report_waits_for_a_hold(self):
+        held = make('incident', ('imported', {'stage': 'local-review'}), ('put-on-hold', {'waiting-for': 'inquest'}))
+        for history, step in ((held, 'review-written'), (held.add('review-written', {}), 'local-review-signed-off')):
+            self.assertNotIn(step, to_do(history) | {one.checklist_id for one in history.result.summary.steps})
+            self.assertIn(step, to_do(history.add('hold-ended', {})))
+
+    def test_a_childminder_has_no_lead(self):
+        for facts in (['child-told'], ['domestic-abuse'], ['radicalisation'], ['neglect', 'help-refused']):
+            for reporter in ('childminder', 'parent', 'teacher'):
+                result = make('concern', ('facts', {**yes(*facts)[1], 'reporter': reporter})).result
+                owners = ' '.join(str(one.who) for one in (*result.checklist, *result.summary.steps))
+                self.assertEqual('safeguarding lead' in owners, reporter == 'teacher', (facts, reporter))
+
+    def test_a_pack_can_reword_a_date_that_is_today(self):
+        for kind, *events in (('concern', ('imported', {'stage': 'assessment', 'at': '2026-09-01'})),
+                              ('incident', ('authority-aware', {'at': '2026-10-27'}))):
+            summary = summarise_with('record-steps: {common: {due-today: {by: by tonight}}}', kind, *events)
+            self.assertIn('by tonight', str(summary))
+
+    def test_a_missing_time_puts_the_quorum_in_doubt(self):
+        history = make('meeting', ('opened', {'body': 'executive', 'at': '2026-11-03'}))
+        for agency in ('local-authority', 'health', 'police'):
+            self.assertNotIn('in_doubt', history.result.to_json())
+            history = history.add('attended', {'person': agency, 'agency': agency})
+        result = history.add('left', {'by': 'police', 'at': '2026-11-03T11:00'}).result
+        self.assertTrue(json.loads(result.to_json())['result']['meeting']['result']['in_doubt'])
 
     def test_an_older_incident_asks_when_the_council_knew(self):
         backdated = make('incident').add('facts', {'in-area': True}).add('facts', {**HARMED[1], 'at': '2026-10-01'})

@@ -16,6 +16,7 @@ import {capitalised} from './records/step-fields.js';
 const QUORUM = {
   'yes': {words: 'Quorate', look: 'next'},
   'no': {words: 'Not quorate', look: 'today'},
+  'in-doubt': {words: 'May not be quorate', look: 'today'},
   'chair-decides': {words: 'The chair decides', look: 'today'},
   'undetermined': {words: 'Quorum not known yet', look: 'open'},
   'undecided': {words: 'Quorum not known', look: 'open'},
@@ -37,7 +38,7 @@ const STEPS = ['sign-off-needed', 'vote-duty-stands'];
 const qualified = ({words, look}, {summary}) => ({look, words: summary.basis === 'model' && look !== 'open' ? `${words} under a suggested rule` : words});
 
 /** @param {Part} meeting */
-export const quorumStatus = meeting => qualified(QUORUM[meeting.result.quorate], meeting);
+export const quorumStatus = meeting => qualified(QUORUM[meeting.result.in_doubt ? 'in-doubt' : meeting.result.quorate], meeting);
 
 /**
  * Returns the warnings that a summary does not give. The first finding is its headline.
