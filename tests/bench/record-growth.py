@@ -30,7 +30,8 @@ EPISODES = {
                 'judgement', 'initial-conference-held', 'child-protection-plan-began', 'case-closed'),
     'incident': ('rapid-review-sent', 'local-review-decided', 'put-on-hold', 'panel-answered', 'no-review-decided',
                  'review-closed', 'reopened'),
-    'fund': ('pledged', 'received', 'case-submitted', 'committed', 'paid', 'reserved', 'spent'),
+    'fund': ('pledged', 'received', 'case-submitted', 'committed', 'paid', 'released', 'reserved', 'waived',
+             'reserve-added', 'reserve-drawn', 'spent'),
     'dispute': ('responded', 'escalated', 'resolved', 'reopened')}
 
 
@@ -73,6 +74,15 @@ def long_record(kind: str, size: int) -> list[tuple[str, Json]]:
             *(('return-received', {'by': names[n - n % 100]}) for n in range(size))]
 
 
+def make_fund_fields(act: str, latest: dict[str, str]) -> Json:
+    """Later entries use part of each pledge, commitment and reserve. `latest` has the last id of each type."""
+    side = ({'from': 'police'} if act in ('pledged', 'received', 'waived')
+            else {'commitment': latest['committed']} if act in ('paid', 'released')
+            else {'reserve': 'review-reserve'} if act in ('reserve-added', 'reserve-drawn')
+            else {'heading': 'training'})
+    return {'pence': 900 if act in ('pledged', 'committed', 'reserve-added') else 400, **side}
+
+
 def make_entries(kind: str, shape: str, size: int) -> Iterator[Entry]:
     """'long' repeats a few types of event, 'episodes' closes and reopens a case, and 'mixed' uses every type.
 
@@ -94,11 +104,12 @@ def make_entries(kind: str, shape: str, size: int) -> Iterator[Entry]:
     schemas = {act: record.describe(act) for act in types}
     steps = [item.id.split('@')[0] for item in start.result.checklist] or ['none']
     acts = itertools.cycle(types)
+    latest: dict[str, str] = {}
     for number in itertools.count(10):
-        today = FIRST_DAY + (0 if kind in ('meeting', 'fund') else min(DAYS, number * DAYS // size)) * DAY
+        today = FIRST_DAY + (0 if kind == 'meeting' else min(DAYS, number * DAYS // size)) * DAY
         recent, chance = f'w{max(10, number - rng.randint(1, 20))}', rng.random()
         if chance < 0.08:
-            change = {'pence': number} if kind == 'fund' else {'recorded-by': 'clerk'}
+            change = {'pence': rng.randint(1, 900)} if kind == 'fund' else {'recorded-by': 'clerk'}
             yield Entry(recent, 'correct' if chance < 0.06 else 'retract', change, today)
         elif chance < 0.13:
             yield Entry(f'w{number}', 'step-done', {'step': f'{rng.choice(steps)}@{recent}'}, today)
@@ -110,8 +121,10 @@ def make_entries(kind: str, shape: str, size: int) -> Iterator[Entry]:
             if act == 'judgement' and kind == 'concern':
                 fields = {'level': rng.randint(1, 4), 'by': 'teacher', 'reason': 'Seen'}
             if (kind, shape) == ('fund', 'episodes'):
-                side = {'from': 'police'} if act in ('pledged', 'received') else {'heading': 'training'}
-                fields = {'pence': number, **side}
+                fields = make_fund_fields(act, latest)
+            if act == 'period-locked':
+                fields['period'] = '2025-26'  # Locking the current year would reject most entries.
+            latest[act] = f'w{number}'
             fields['at'] = str(max(FIRST_DAY, today - (3 if chance > 0.95 else 0) * DAY))
             yield Entry(f'w{number}', act, fields, today)
 
@@ -127,7 +140,8 @@ def enter(kind: str, shape: str, size: int) -> tuple[str, float]:
             if shape == 'long':
                 raise
             continue
-        seconds += time.process_time() - start
+        finally:
+            seconds += time.process_time() - start
         count += 1
         if count == size:
             return record.to_json(), seconds
@@ -177,10 +191,8 @@ def main() -> int:
     size, failures = int(sys.argv[1]) if sys.argv[1:] else 0, 0
     for kind, _, shape in (name.partition(':') for name in sys.argv[2:] or KINDS):
         for one in [shape] if shape else ['long', 'mixed'] + ['episodes'] * (kind in EPISODES):
-            # Many corrections in a mixed fund post all its events again.
-            limit = 2000 if (kind, one) == ('fund', 'mixed') else LIMITS.get(kind, 10_000)
             # A process of its own has its own peak of memory.
-            process = multiprocessing.Process(target=compare, args=(kind, one, size or limit))
+            process = multiprocessing.Process(target=compare, args=(kind, one, size or LIMITS.get(kind, 10_000)))
             process.start()
             process.join()
             failures += process.exitcode != 0
