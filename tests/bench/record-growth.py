@@ -168,7 +168,12 @@ def measure(kind: str, shape: str, size: int) -> dict[str, float]:
     brief = timed('brief', result.to_brief_json)
     timed('next change', lambda: result.next_change)
     later = record.evaluate(at=MovingArea.today + 200 * DAY)
-    timed('changes', lambda: later.changes_since(brief))
+    try:
+        timed('changes', lambda: later.changes_since(brief))
+    except safeguard.Error as error:
+        if error.code != 'too-large':
+            raise
+        print(f'{kind}:{shape} {size}: changes not measured, because the brief result is too large to compare')
     if shape == 'long':
         events = [{'type': entry.act, 'at': str(entry.entered), **entry.fields}
                   for entry in itertools.islice(make_entries(kind, shape, size), size)]
