@@ -11,6 +11,7 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-understood-forget-private.h"
 
 #define ERASES "erases"   /* in an erasure, the id of the event */
 #define ERASURE "erasure" /* in a marker, the id of the erasure */
@@ -362,6 +363,7 @@ take_events (SafeguardAreaRecord *record, SafeguardAreaRecord *from)
   g_clear_pointer (&record->state, record->kind->free_state);
   g_clear_pointer (&record->history, safeguard_history_free);
   record->n_applied = 0;
+  safeguard_understood_forget_all ();
   g_hash_table_remove_all (SAFEGUARD_RECORD (record)->ids);
   g_ptr_array_set_size (SAFEGUARD_RECORD (record)->events, 0);
   safeguard_record_take_events (SAFEGUARD_RECORD (record), SAFEGUARD_RECORD (from));

@@ -7,6 +7,7 @@
 #include "safeguard-name-words-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-name-key-private.h"
+#include "safeguard-understood-forget-private.h"
 
 /* Shorter initials would match too many names. */
 #define LEAST_INITIALS 3
@@ -27,15 +28,21 @@ typedef struct
 
 /* --- the cache */
 
-/* More than real input needs. The cache is emptied at this size, so that hostile input cannot fill
- * memory. */
-#define MAX_KEPT 1000
+/* Enough for a different name in each event of a full record. The cache is emptied at this size, so
+ * that hostile input cannot fill memory. */
+#define MAX_KEPT_BYTES (1024 * 1024)
+#define BYTES_PER_ENTRY 48
 
 struct _SafeguardUnderstood
 {
   GMutex lock;
   GHashTable *meanings; /* text -> id, or NULL */
+  gsize size;
+  GList link; /* in @caches */
 };
+
+static GQueue caches = G_QUEUE_INIT;
+G_LOCK_DEFINE_STATIC (caches);
 
 SafeguardUnderstood *
 safeguard_understood_new (void)
@@ -44,6 +51,10 @@ safeguard_understood_new (void)
 
   g_mutex_init (&self->lock);
   self->meanings = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->link.data = self;
+  G_LOCK (caches);
+  g_queue_push_tail_link (&caches, &self->link);
+  G_UNLOCK (caches);
 
   return self;
 }
@@ -54,6 +65,9 @@ safeguard_understood_free (SafeguardUnderstood *self)
   if (self == NULL)
     return;
 
+  G_LOCK (caches);
+  g_queue_unlink (&caches, &self->link);
+  G_UNLOCK (caches);
   g_mutex_clear (&self->lock);
   g_hash_table_unref (self->meanings);
   g_free (self);
@@ -73,12 +87,35 @@ safeguard_understood_recall (SafeguardUnderstood *self, const char *said, char *
   return known;
 }
 
+static void
+forget (SafeguardUnderstood *self)
+{
+  g_hash_table_remove_all (self->meanings);
+  self->size = 0;
+}
+
+void
+safeguard_understood_forget_all (void)
+{
+  G_LOCK (caches);
+  for (GList *one = caches.head; one != NULL; one = one->next)
+    {
+      SafeguardUnderstood *self = one->data;
+
+      g_mutex_lock (&self->lock);
+      forget (self);
+      g_mutex_unlock (&self->lock);
+    }
+  G_UNLOCK (caches);
+}
+
 void
 safeguard_understood_keep (SafeguardUnderstood *self, const char *said, const char *meaning)
 {
   g_mutex_lock (&self->lock);
-  if (g_hash_table_size (self->meanings) >= MAX_KEPT)
-    g_hash_table_remove_all (self->meanings);
+  if (self->size >= MAX_KEPT_BYTES)
+    forget (self);
+  self->size += strlen (said) + BYTES_PER_ENTRY;
   g_hash_table_insert (self->meanings, g_strdup (said), g_strdup (meaning));
   g_mutex_unlock (&self->lock);
 }

@@ -103,6 +103,22 @@ test_initials (void)
     }
 }
 
+static void
+test_erasure_empties_caches (void)
+{
+  g_autoptr (SafeguardArea) area = safeguard_area_open ("rutland", NULL);
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "incident", NULL, NULL);
+  const char *id = safeguard_area_record_add (record, "authority-aware", NULL, NULL);
+  SafeguardUnderstood *cache = safeguard_understood_new ();
+  char *meaning;
+
+  safeguard_understood_keep (cache, "Elm Academy", NULL);
+  g_assert_true (safeguard_understood_recall (cache, "Elm Academy", &meaning));
+  g_assert_true (safeguard_area_record_erase (record, id, "Wrong record", NULL, NULL));
+  g_assert_false (safeguard_understood_recall (cache, "Elm Academy", &meaning));
+  safeguard_understood_free (cache);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -111,6 +127,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/wording/understood", test_what_is_understood);
   g_test_add_func ("/wording/nearest", test_what_is_nearest);
   g_test_add_func ("/wording/initials", test_initials);
+  g_test_add_func ("/wording/erasure-empties-caches", test_erasure_empties_caches);
 
   return g_test_run ();
 }
