@@ -4,6 +4,14 @@
 
 #include <string.h>
 
+#define MIN_INDEXED_CHOICES 64
+
+typedef struct
+{
+  SafeguardField field;
+  GHashTable *choice_set; /* NULL until the list of choices is long */
+} IndexedField;
+
 static void
 free_field (gpointer data)
 {
@@ -13,6 +21,7 @@ free_field (gpointer data)
   g_free (self->title);
   g_free (self->description);
   g_free (self->preset);
+  g_clear_pointer (&((IndexedField *)data)->choice_set, g_hash_table_unref);
   g_clear_pointer (&self->choices, g_ptr_array_unref);
   g_clear_pointer (&self->choice_titles, g_ptr_array_unref);
   g_free (self);
@@ -67,7 +76,7 @@ safeguard_fields_add (SafeguardFields *self,
 
   if (field != NULL && strcmp (field->name, name) == 0)
     return field;
-  field = g_new0 (SafeguardField, 1);
+  field = (SafeguardField *)g_new0 (IndexedField, 1);
   field->name = g_strdup (name);
   field->title = g_strdup (title);
   field->type = type;
@@ -109,6 +118,24 @@ safeguard_fields_find (const SafeguardFields *self, const char *name)
   return field != NULL ? field : g_hash_table_lookup (self->names, id);
 }
 
+/* Returns FALSE if @id is already a choice. Callers may have shortened the list. */
+static gboolean
+note_choice (IndexedField *self, const char *id)
+{
+  GPtrArray *choices = self->field.choices;
+
+  if (self->choice_set != NULL && g_hash_table_size (self->choice_set) != choices->len)
+    g_clear_pointer (&self->choice_set, g_hash_table_unref);
+  if (choices->len < MIN_INDEXED_CHOICES)
+    return !g_ptr_array_find_with_equal_func (choices, id, g_str_equal, NULL);
+  if (self->choice_set == NULL)
+    self->choice_set = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  for (guint i = g_hash_table_size (self->choice_set); i < choices->len; i++)
+    g_hash_table_add (self->choice_set, g_strdup (choices->pdata[i]));
+
+  return g_hash_table_add (self->choice_set, g_strdup (id));
+}
+
 void
 safeguard_field_add_choice (SafeguardField *self, const char *id, const char *title)
 {
@@ -117,7 +144,7 @@ safeguard_field_add_choice (SafeguardField *self, const char *id, const char *ti
       self->choices = g_ptr_array_new_with_free_func (g_free);
       self->choice_titles = g_ptr_array_new_with_free_func (g_free);
     }
-  if (g_ptr_array_find_with_equal_func (self->choices, id, g_str_equal, NULL))
+  if (!note_choice ((IndexedField *)self, id))
     return;
   g_ptr_array_add (self->choices, g_strdup (id));
   g_ptr_array_add (self->choice_titles, g_strdup (title != NULL ? title : id));

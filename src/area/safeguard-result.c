@@ -424,6 +424,10 @@ safeguard_result_find_part (SafeguardResult *self, GType type)
   for (guint i = 0; i < parts->len; i++)
     if (G_OBJECT_TYPE (parts->pdata[i]) == type)
       return parts->pdata[i];
+    /* The votes are together, and there can be thousands, so skip to the last. */
+    else if (G_OBJECT_TYPE (parts->pdata[i]) == SAFEGUARD_TYPE_VOTE_RULING)
+      for (i = parts->len - 1; G_OBJECT_TYPE (parts->pdata[i]) != SAFEGUARD_TYPE_VOTE_RULING;)
+        i--;
 
   return NULL;
 }

@@ -27,9 +27,10 @@ struct _SafeguardPartnership
   SafeguardRecord parent_instance;
 
   SafeguardGovernance *governance;
-  GPtrArray *terms;    /* of SafeguardTenure */
-  GHashTable *places;  /* owned place -> owned GPtrArray of the terms in it, borrowed */
-  GPtrArray *meetings; /* of SafeguardMeeting */
+  GPtrArray *terms;          /* of SafeguardTenure */
+  GHashTable *places;        /* owned place -> owned GPtrArray of the terms in it, borrowed */
+  GHashTable *organisations; /* the same for each organisation */
+  GPtrArray *meetings;       /* of SafeguardMeeting */
 };
 
 struct _SafeguardPartnershipClass

@@ -39,6 +39,7 @@ safeguard_partnership_finalize (GObject *object)
   SafeguardPartnership *self = SAFEGUARD_PARTNERSHIP (object);
 
   g_clear_pointer (&self->places, g_hash_table_unref);
+  g_clear_pointer (&self->organisations, g_hash_table_unref);
   g_clear_pointer (&self->terms, g_ptr_array_unref);
   g_clear_pointer (&self->meetings, g_ptr_array_unref);
   g_clear_object (&self->governance);
@@ -46,16 +47,16 @@ safeguard_partnership_finalize (GObject *object)
   G_OBJECT_CLASS (safeguard_partnership_parent_class)->finalize (object);
 }
 
-/* The terms in a place, in the order of their adding; never NULL. */
+/* The terms under @key, in the order in which they were added. Never NULL. */
 static GPtrArray *
-terms_in (SafeguardPartnership *self, const char *place)
+terms_in (GHashTable *index, const char *key)
 {
-  GPtrArray *terms = g_hash_table_lookup (self->places, place);
+  GPtrArray *terms = g_hash_table_lookup (index, key);
 
   if (terms == NULL)
     {
       terms = g_ptr_array_new ();
-      g_hash_table_insert (self->places, g_strdup (place), terms);
+      g_hash_table_insert (index, g_strdup (key), terms);
     }
 
   return terms;
@@ -73,7 +74,9 @@ safeguard_partnership_add_term (SafeguardPartnership *self,
 
   *term = (SafeguardTenure){kind, g_strdup (place), g_strdup (who), from, until, NULL};
   g_ptr_array_add (self->terms, term);
-  g_ptr_array_add (terms_in (self, place), term);
+  g_ptr_array_add (terms_in (self->places, place), term);
+  if (kind == SAFEGUARD_TERM_ORGANISATION)
+    g_ptr_array_add (terms_in (self->organisations, who), term);
 
   return term;
 }
@@ -131,6 +134,8 @@ safeguard_partnership_init (SafeguardPartnership *self)
 {
   self->terms = g_ptr_array_new_with_free_func ((GDestroyNotify)term_free);
   self->places
+      = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
+  self->organisations
       = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
   self->meetings = g_ptr_array_new_with_free_func (g_object_unref);
 }
@@ -222,7 +227,7 @@ is_taken (SafeguardPartnership *self,
           SafeguardDayNumber until)
 {
   g_autoptr (GArray) turns = g_array_new (FALSE, FALSE, sizeof (Turn));
-  const GPtrArray *terms = terms_in (self, seat->id);
+  const GPtrArray *terms = terms_in (self->places, seat->id);
   int holders = 0;
 
   for (guint i = 0; i < terms->len; i++)
@@ -382,23 +387,22 @@ end_terms (SafeguardPartnership *self,
            const char *successor,
            SafeguardDayNumber day)
 {
-  guint n = self->terms->len;
+  const GPtrArray *earlier = terms_in (self->organisations, organisation);
+  const GPtrArray *later = terms_in (self->organisations, successor);
   gboolean found = FALSE, is_repeat = FALSE;
 
   /* Recording a succession twice must not double the successor's terms. */
-  for (guint i = 0; i < n; i++)
+  for (guint i = 0; i < later->len; i++)
     {
-      const SafeguardTenure *term = g_ptr_array_index (self->terms, i);
+      const SafeguardTenure *term = g_ptr_array_index (later, i);
 
-      is_repeat |= term->from == day && g_strcmp0 (term->succeeds, organisation) == 0
-                   && strcmp (term->who, successor) == 0;
+      is_repeat |= term->from == day && g_strcmp0 (term->succeeds, organisation) == 0;
     }
-  for (guint i = 0; i < n; i++)
+  for (guint i = 0, n = earlier->len; i < n; i++)
     {
-      SafeguardTenure *term = g_ptr_array_index (self->terms, i);
+      SafeguardTenure *term = g_ptr_array_index (earlier, i);
 
-      if (term->kind != SAFEGUARD_TERM_ORGANISATION || strcmp (term->who, organisation) != 0
-          || !safeguard_term_covers (term, day - 1))
+      if (!safeguard_term_covers (term, day - 1))
         continue;
       found = TRUE;
       if (is_repeat && term->until == day - 1)

@@ -23,6 +23,8 @@ typedef struct
   guint n_unknown_visits;
   SafeguardDayNumber latest_unknown_visit; /* its due date */
   GArray *lapsed;                          /* or NULL */
+  GHashTable *orders;                      /* see index_orders() */
+  guint open_from, open_until; /* the events that find_closure() has ruled out for this timescale */
 } Finder;
 
 /* One run of a timescale, from its start until it is met or stops applying. */
@@ -606,19 +608,38 @@ find_written_end (const Finder *self, const SafeguardTimescaleRule *rule, guint 
   return moment.day;
 }
 
+/* Lists the last days of each strand's orders, newest first. It leaves out an order that a newer
+ * one outlasts. */
+static void
+index_orders (Finder *self)
+{
+  g_clear_pointer (&self->orders, g_hash_table_unref);
+  self->orders = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)g_slist_free);
+  for (guint i = self->owed->len; i > 0; i--)
+    {
+      const SafeguardJourneyDuty *owed = &g_array_index (self->owed, SafeguardJourneyDuty, i - 1);
+      GSList *last
+          = g_slist_last (g_hash_table_lookup (self->orders, GUINT_TO_POINTER (owed->strand)));
+      gpointer day = GUINT_TO_POINTER (owed->clock->dates.due.day);
+
+      if (strcmp (owed->clock->rule->id, SAFEGUARD_TIMESCALE_ORDER) != 0)
+        continue;
+      if (last == NULL)
+        g_hash_table_insert (self->orders, GUINT_TO_POINTER (owed->strand),
+                             g_slist_prepend (NULL, day));
+      else if (GPOINTER_TO_UINT (day) > GPOINTER_TO_UINT (last->data))
+        last->next = g_slist_prepend (NULL, day);
+    }
+}
+
 /* An extension counts from the order's last day, or from its own date if that is unknown. */
 static SafeguardMoment
 find_end_of_order (const Finder *self, const SafeguardPathwayEvent *extension)
 {
-  for (guint i = self->owed->len; i > 0; i--)
-    {
-      const SafeguardJourneyDuty *owed = &g_array_index (self->owed, SafeguardJourneyDuty, i - 1);
-
-      if (owed->strand == extension->strand
-          && strcmp (owed->clock->rule->id, SAFEGUARD_TIMESCALE_ORDER) == 0
-          && owed->clock->dates.due.day >= extension->at.day)
-        return safeguard_moment_from_day (owed->clock->dates.due.day);
-    }
+  for (const GSList *day = g_hash_table_lookup (self->orders, GUINT_TO_POINTER (extension->strand));
+       day != NULL; day = day->next)
+    if (GPOINTER_TO_UINT (day->data) >= extension->at.day)
+      return safeguard_moment_from_day (GPOINTER_TO_UINT (day->data));
 
   return extension->at;
 }
@@ -635,7 +656,7 @@ outlasts_strand (const SafeguardPathwayEvent *start)
 /* The council's own work with a child ends with the case. A report that is due to someone else,
  * such as the police or the national panel, does not. */
 static const SafeguardPathwayEvent *
-find_closure (const Finder *self, const SafeguardTimescaleRule *rule, guint from, guint until)
+find_closure (Finder *self, const SafeguardTimescaleRule *rule, guint from, guint until)
 {
   static const char *const of_care[]
       = {"initial-health-assessment", "review-health-assessment", NULL};
@@ -650,9 +671,11 @@ find_closure (const Finder *self, const SafeguardTimescaleRule *rule, guint from
 
   if (!is_of_care && !g_strv_contains (of_case, rule->id))
     return NULL;
-  for (guint i = from + 1; i < until; i++)
+  if (from + 1 < self->open_from || from >= self->open_until)
+    self->open_from = self->open_until = from + 1;
+  for (; self->open_until < until; self->open_until++)
     {
-      const SafeguardPathwayEvent *event = event_at (self, i);
+      const SafeguardPathwayEvent *event = event_at (self, self->open_until);
 
       if ((event->closes && event->step != SAFEGUARD_STEP_NO_FURTHER_ACTION)
           || (is_of_care && event->step == SAFEGUARD_STEP_CARE_ENDED))
@@ -674,7 +697,7 @@ is_for_later_round (const Finder *self, const Round *round, guint done)
 }
 
 static Round
-make_round (const Finder *self, const SafeguardTimescaleRule *rule, guint from, guint done)
+make_round (Finder *self, const SafeguardTimescaleRule *rule, guint from, guint done)
 {
   const SafeguardPathwayEvent *start = event_at (self, from);
   const SafeguardStrand *strand = start->strand != SAFEGUARD_NO_STRAND
@@ -880,6 +903,9 @@ add_timescale (Finder *self, SafeguardRecord *everything, SafeguardTimescaleRule
     }
   if (!safeguard_event_index_take_rule (self->turns, rule))
     return;
+  if (strcmp (rule->id, SAFEGUARD_TIMESCALE_ORDER_EXTENDED) == 0)
+    index_orders (self);
+  self->open_until = 0;
   for (guint j = 0; j < self->way->events->len; j++)
     {
       guint strand = event_at (self, j)->strand;
@@ -1020,6 +1046,7 @@ safeguard_journey_list_duties (const SafeguardJourney *self,
   g_array_set_clear_func (finder.owed, owed_clear);
   add_duties (&finder);
   add_others (&finder);
+  g_clear_pointer (&finder.orders, g_hash_table_unref);
   g_array_sort (finder.owed, compare_begun);
   name_clocks (&finder);
   for (guint i = 0, place = 0; i < finder.owed->len; i++)

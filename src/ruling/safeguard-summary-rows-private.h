@@ -8,3 +8,4 @@
 #define SAFEGUARD_HIDDEN_ROW(name) "." name
 
 gboolean safeguard_summary_is_row_hidden (SafeguardSummary *self, guint position);
+const char *safeguard_summary_peek_row (SafeguardSummary *self, guint position);

@@ -111,7 +111,7 @@ safeguard_summary_to_text (SafeguardSummary *self)
   add_notices (text, safeguard_summary_get_other_notices (self), has_steps);
   for (guint i = 0; rows[i] != NULL; i++)
     if (!safeguard_summary_is_row_hidden (self, i))
-      add_row (text, rows[i], safeguard_summary_get_row (self, rows[i]));
+      add_row (text, rows[i], safeguard_summary_peek_row (self, i));
   add_row (text, "family", safeguard_summary_get_family (self));
   add_row (text, "why", safeguard_summary_peek_reason (self));
   add_row (text, "rule", safeguard_summary_get_rule (self));

@@ -268,6 +268,12 @@ safeguard_summary_is_row_hidden (SafeguardSummary *self, guint position)
   return g_str_has_prefix (self->given_row_names[position], SAFEGUARD_HIDDEN_ROW (""));
 }
 
+const char *
+safeguard_summary_peek_row (SafeguardSummary *self, guint position)
+{
+  return self->rows[position];
+}
+
 static void
 take_row_names (SafeguardSummary *self, GPtrArray *names)
 {

@@ -86,19 +86,12 @@ peek_audit (SafeguardResult *result)
 static void
 offer_agencies (SafeguardField *field, const GPtrArray *names)
 {
-  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
-
   field->type
       = field->type == SAFEGUARD_FIELD_TEXTS ? SAFEGUARD_FIELD_CHOICES : SAFEGUARD_FIELD_CHOICE;
-  /* safeguard_field_add_choice() would search the list for each of thousands of schools. */
   field->choices = g_ptr_array_new_with_free_func (g_free);
   field->choice_titles = g_ptr_array_new_with_free_func (g_free);
   for (guint i = 0; i < names->len; i++)
-    if (g_hash_table_add (seen, names->pdata[i]))
-      {
-        g_ptr_array_add (field->choices, g_strdup (names->pdata[i]));
-        g_ptr_array_add (field->choice_titles, g_strdup (names->pdata[i]));
-      }
+    safeguard_field_add_choice (field, names->pdata[i], NULL);
 }
 
 /* The agencies of the open items that @type completes. (transfer container) */

@@ -121,6 +121,21 @@ make_key (SafeguardEvent *event, const char *type)
   return g_strdup_printf ("%s %u", type, safeguard_event_peek_moment (event)->day);
 }
 
+/* Only the latest import at each stage matters. */
+static void
+add_import (GArray *imports, Import import)
+{
+  for (guint i = imports->len; i-- > 0;)
+    if (g_array_index (imports, Import, i).stage == import.stage)
+      {
+        if (safeguard_event_peek_moment (g_array_index (imports, Import, i).start)->day
+            > safeguard_event_peek_moment (import.start)->day)
+          return;
+        g_array_remove_index (imports, i);
+      }
+  g_array_append_val (imports, import);
+}
+
 void
 safeguard_imported_read (SafeguardResult *result, const SafeguardProcedure *procedure)
 {
@@ -166,7 +181,7 @@ safeguard_imported_read (SafeguardResult *result, const SafeguardProcedure *proc
           g_hash_table_insert (recorded, g_steal_pointer (&key), import.start);
           safeguard_history_replace (result->context.history, i, import.start);
         }
-      g_array_append_val (imports, import);
+      add_import (imports, import);
     }
   g_ptr_array_unref (
       safeguard_history_steal_type (result->context.history, SAFEGUARD_EVENT_IMPORTED));
@@ -239,25 +254,32 @@ is_about_missing_history (gconstpointer finding, gconstpointer start)
          && g_variant_lookup (arguments, "when", "&s", &when) && g_str_equal (when, date);
 }
 
-static gboolean
-is_not_recorded (gconstpointer data, gconstpointer plan)
+/* From the id of each timescale to whether all its items are not recorded. (transfer container) */
+static GHashTable *
+index_not_recorded (const GPtrArray *items)
 {
-  const SafeguardClock *clock = data;
-  const GPtrArray *items = ((const SafeguardPlan *)plan)->items;
-  gboolean found = FALSE;
+  GHashTable *index = g_hash_table_new (g_str_hash, g_str_equal);
 
-  for (guint i = 0; clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE && i < items->len; i++)
+  for (guint i = 0; i < items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+      gboolean is_missing = item->state == SAFEGUARD_ITEM_STATE_NOT_RECORDED;
 
-      if (item->clock == NULL || !g_str_equal (item->clock->rule->id, clock->rule->id))
-        continue;
-      if (item->state != SAFEGUARD_ITEM_STATE_NOT_RECORDED)
-        return FALSE;
-      found = TRUE;
+      if (item->clock != NULL
+          && !(is_missing && g_hash_table_contains (index, item->clock->rule->id)))
+        g_hash_table_insert (index, item->clock->rule->id, GINT_TO_POINTER (is_missing));
     }
 
-  return found;
+  return index;
+}
+
+static gboolean
+is_not_recorded (gconstpointer data, gconstpointer index)
+{
+  const SafeguardClock *clock = data;
+
+  return clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE
+         && g_hash_table_lookup ((gpointer)index, clock->rule->id) != NULL;
 }
 
 static void
@@ -281,7 +303,7 @@ safeguard_imported_remove_breaches (SafeguardResult *result)
   if (start == NULL)
     return;
 
-  const SafeguardPlan *plan = safeguard_result_peek_plan (result);
+  g_autoptr (GHashTable) index = index_not_recorded (safeguard_result_peek_plan (result)->items);
 
   for (guint i = 0; i < whole->parts->len; i++)
     {
@@ -289,7 +311,7 @@ safeguard_imported_remove_breaches (SafeguardResult *result)
 
       /* This fills in both lists. */
       g_object_unref (safeguard_ruling_get_findings (part));
-      remove_matches (&part->clocks, is_not_recorded, plan);
+      remove_matches (&part->clocks, is_not_recorded, index);
       remove_matches (&part->own_findings, is_about_missing_history, start);
       g_clear_object (&part->findings);
     }

@@ -8,12 +8,30 @@
 #include "safeguard-concern-course-private.h"
 #include "safeguard-result-private.h"
 
+/* For each event, the earliest date of that event and those entered after it. (transfer full) */
+static SafeguardDayNumber *
+list_earliest (const GPtrArray *events)
+{
+  SafeguardDayNumber *days = g_new (SafeguardDayNumber, events->len + 1);
+
+  days[events->len] = G_MAXINT;
+  for (guint i = events->len; i-- > 0;)
+    days[i] = MIN (days[i + 1], safeguard_event_peek_moment (events->pdata[i])->day);
+
+  return days;
+}
+
 static SafeguardEvent *
-find_early_step (const GPtrArray *events, SafeguardClock *clock)
+find_early_step (const GPtrArray *events, const SafeguardDayNumber *earliest, SafeguardClock *clock)
 {
   SafeguardEvent *early = NULL;
+  guint end = 0;
 
-  for (guint i = events->len; i-- > 0;)
+  /* Skip the entries at the end that are all dated after the start. */
+  for (guint step = 1U << g_bit_storage (events->len); step > 0; step /= 2)
+    if (end + step <= events->len && earliest[end + step - 1] <= clock->started.day)
+      end += step;
+  for (guint i = end; i-- > 0;)
     {
       const char *type = safeguard_event_get_event_type (events->pdata[i]);
       int order = safeguard_moment_compare (safeguard_event_peek_moment (events->pdata[i]),
@@ -32,6 +50,7 @@ find_early_step (const GPtrArray *events, SafeguardClock *clock)
 static void
 check_clock (SafeguardResult *result,
              const GPtrArray *events,
+             const SafeguardDayNumber *earliest,
              SafeguardClock *clock,
              GPtrArray *out)
 {
@@ -39,7 +58,7 @@ check_clock (SafeguardResult *result,
       || clock->rule->start.events == NULL)
     return;
 
-  SafeguardEvent *step = find_early_step (events, clock);
+  SafeguardEvent *step = find_early_step (events, earliest, clock);
 
   if (step != NULL)
     g_ptr_array_add (
@@ -55,12 +74,13 @@ safeguard_concern_add_date_findings (const SafeguardContext *context,
   const GPtrArray *due
       = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result))->clocks.clocks;
   const SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (result);
+  g_autofree SafeguardDayNumber *earliest = list_earliest (events);
   SafeguardMoment start;
 
   /* A clock that knows of the step gives the finding itself. */
   for (guint i = 0; i < due->len; i++)
     if (safeguard_clock_find_early (due->pdata[i], &start) == NULL)
-      check_clock (result, events, due->pdata[i], out);
+      check_clock (result, events, earliest, due->pdata[i], out);
 
   /* A conference with a mistyped date looks like an earlier plan, which ends its timescale. */
   for (guint i = 0; journey != NULL && i < journey->owed->len; i++)
@@ -68,6 +88,6 @@ safeguard_concern_add_date_findings (const SafeguardContext *context,
       const SafeguardJourneyDuty *owed = &g_array_index (journey->owed, SafeguardJourneyDuty, i);
 
       if (safeguard_concern_is_replaced_by_plan (result, owed))
-        check_clock (result, events, owed->clock, out);
+        check_clock (result, events, earliest, owed->clock, out);
     }
 }
