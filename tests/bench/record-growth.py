@@ -49,7 +49,7 @@ def long_record(kind: str, size: int) -> list[tuple[str, Json]]:
                 *(('action-agreed', {'action': f'A{n}', 'what': 'Brief staff', 'due': '2027-03-01'})
                   for n in range(size))]
     if kind == 'dispute':
-        return [('raised', {'kind': 'between-practitioners'}), *(('responded', {'response': name}) for name in names)]
+        return [('raised', {'kind': 'between-practitioners'}), *(('responded', {'response': 'Noted'}) for _ in names)]
     if kind == 'meeting':
         names = names[:size // 10]  # A meeting has at most 1,000 people.
         vote = {'decision': 'decision', **dict.fromkeys(PARTNERS, 'yes')}
