@@ -3,7 +3,7 @@
 /* global globalThis */
 'use strict';
 // Open an area, create or load a record, add or correct events, evaluate, and save.
-const {checkObject, checkOptions, checkText, membersOf, openForRecords, refuse, typeOf, write, SafeguardError} = require('./door.cjs');
+const {checkObject, checkOptions, checkText, currentTime, membersOf, openForRecords, refuse, typeOf, write, SafeguardError} = require('./door.cjs');
 const {classes, parse, readColumns, readWhen, Result} = require('./values.cjs');
 
 // The library keeps a longer record between requests, so that adding an event does not read all the others.
@@ -20,7 +20,7 @@ const NOT_IN_PAYLOAD = ['id', 'type', 'at', 'by', 'recorded'];
 function textKey(name, value) {
   if (typeof value !== 'string')
     refuse('wrong-type', `expected a string, but found ${value === null ? 'null' : typeof value}`, name);
-  return `,"${name}":${JSON.stringify(value)}`;
+  return `,"${name}":${write(value)}`;
 }
 
 /**
@@ -36,8 +36,6 @@ class Client {
   #answer;
   #start;
   #fixedNow;
-  #millisecond = 0;
-  #currentNow = '';
 
   /**
    * @param {string} name
@@ -71,14 +69,7 @@ class Client {
   }
 
   now() {
-    if (this.#fixedNow)
-      return this.#fixedNow;
-    const millisecond = Date.now();
-    if (millisecond !== this.#millisecond) {
-      this.#millisecond = millisecond;
-      this.#currentNow = `,"now":"${new Date(millisecond).toISOString()}"`;
-    }
-    return this.#currentNow;
+    return this.#fixedNow || `,"now":"${currentTime()}"`;
   }
 
   /**

@@ -119,14 +119,24 @@ function membersOf(object) {
 }
 
 /**
+ * Most strings are ids, which need no escapes.
+ * @param {string} text
+ */
+function quote(text) {
+  return /^[\w.:-]*$/.test(text) ? `"${text}"` : JSON.stringify(text);
+}
+
+/**
  * JSON.stringify() for what it would lose: BigInts, sets and maps.
  * @param {any} value
  * @param {number} depth
  * @returns {string}
  */
 function write(value, depth = 0) {
-  if (typeof value === 'string' || typeof value === 'boolean')
-    return JSON.stringify(value);
+  if (typeof value === 'string')
+    return quote(value);
+  if (typeof value === 'boolean')
+    return String(value);
   if (depth > TOO_DEEP)
     refuse('too-deep', 'the request is nested too deeply or has a circular reference');
   if (typeof value === 'object' && typeOf(value) === 'Date' && Number.isNaN(value.getTime()))
@@ -155,7 +165,7 @@ function write(value, depth = 0) {
   let members = '';
   for (const [key, member] of membersOf(value)) {
     if (member !== undefined)
-      members += `${members && ','}${JSON.stringify(String(key))}:${write(member, depth + 1)}`;
+      members += `${members && ','}${quote(String(key))}:${write(member, depth + 1)}`;
   }
   return `{${members}}`;
 }
@@ -332,10 +342,7 @@ class Door {
    * @param {object} options
    */
   assess(policy, contact, options = {}) {
-    return this.answer({
-      'safeguard-request': 1, verb: 'assess', lapsed: true, policy, today: today(), ...now(contact, options), input: contact,
-      ...checkOptions(options, OPTIONS),
-    });
+    return this.#evaluate('assess', policy, contact, options);
   }
 
   /**
@@ -344,9 +351,19 @@ class Door {
    * @param {object} options
    */
   incident(policy, incident, options = {}) {
+    return this.#evaluate('incident', policy, incident, options);
+  }
+
+  /**
+   * @param {string} verb
+   * @param {string} policy
+   * @param {object} input
+   * @param {object} options
+   */
+  #evaluate(verb, policy, input, options) {
     return this.answer({
-      'safeguard-request': 1, verb: 'incident', lapsed: true, policy, today: today(), ...now(incident, options), input: incident,
-      ...checkOptions(options, OPTIONS),
+      'safeguard-request': 1, verb, lapsed: true, policy, today: today(), ...now(input, options), input,
+      ...checkOptions(options, OPTIONS), compact: true,
     });
   }
 
@@ -518,12 +535,23 @@ function sizesOf(files) {
   return BigInt64Array.from(files, file => BigInt(file.data.length));
 }
 
+let lastTime = {second: NaN, text: ''};
+
+/** The same as new Date().toISOString(), which is slow enough to call only once a second. */
+function currentTime() {
+  const time = Date.now();
+  const second = Math.floor(time / 1000);
+  if (second !== lastTime.second)
+    lastTime = {second, text: new Date(time).toISOString().slice(0, -'000Z'.length)};
+  return `${lastTime.text}${String(time - second * 1000).padStart(3, '0')}Z`;
+}
+
 let lastDate = {hour: NaN, day: ''};
 
 /** The date in England, wherever the server is. Formatting is slow, and the date only changes on the hour. */
 function today() {
-  const time = new Date();
-  const hour = Math.floor(time.getTime() / 3600000);
+  const time = Date.now();
+  const hour = Math.floor(time / 3600000);
   if (hour !== lastDate.hour)
     lastDate = {hour, day: new Intl.DateTimeFormat('sv-SE', {timeZone: 'Europe/London'}).format(time)};
   return lastDate.day;
@@ -536,7 +564,7 @@ function today() {
  */
 function now(record, options) {
   const given = checkObject(options);
-  const at = new Date();
+  const at = currentTime();
   if (record?.date || record?.get?.('date') || ['on', 'at', 'known-on', 'today'].some(name => given[name]))
     return {};
   // The same time in both tells the library to count all that a stored record has.
@@ -553,4 +581,4 @@ function open(options = {}) {
   return new Door(checkOptions(options, ['packs']).packs);
 }
 
-module.exports = {answerBy, checkObject, checkOptions, checkText, membersOf, open, openForRecords, refuse, typeOf, write, Door, LONG_NUMBER, SafeguardError};
+module.exports = {answerBy, checkObject, checkOptions, checkText, currentTime, membersOf, open, openForRecords, refuse, typeOf, write, Door, LONG_NUMBER, SafeguardError};

@@ -52,6 +52,20 @@ assert.throws(() => door.assess('stockport', {date: '2019-10-01', present: ['sig
 assert.throws(() => door.assess('stockport', {date: '2019-10-01', present: ['in danger'], hair: 'red'}),
   error => error.code === 'unknown-key' && error.danger.says.includes('999'));
 
+// A compact assessment is on one line, and has every member.
+const assessment = {'safeguard-request': 1, verb: 'assess', policy: 'kent', on: '2026-12-01', input: {present: ['neglect']}};
+const line = door.answer(JSON.stringify({...assessment, compact: true}));
+assert.ok(!line.includes('\n'));
+assert.deepEqual(JSON.parse(line), door.answer(assessment));
+
+// The default time follows the clock, even if that is put back.
+const realNow = Date.now;
+for (const time of ['2026-12-01T23:59:59.999Z', '2026-12-02T00:00:00.007Z', '2026-12-01T09:30:00.000Z']) {
+  Date.now = () => Date.parse(time);
+  assert.deepEqual(door.assess('kent', assessment.input), door.assess('kent', assessment.input, {at: time, today: time.slice(0, 10)}));
+}
+Date.now = realNow;
+
 // What is installed on the machine is there, as for the command; every answer tells whose it is.
 const held = door.answer({'safeguard-request': 1, verb: 'policy-list'});
 assert.ok(held.editions.some(({id}) => id === 'plainford-2026'));

@@ -87,23 +87,22 @@ class Attribute(Generic[T]):
     def __set_name__(self, _owner: type, name: str) -> None:
         self._name = name.rstrip('_')
 
-    def read(self, owner: Value) -> Any:
+    def __get__(self, owner: Optional[Value], _type: Optional[type] = None) -> T:
+        if owner is None:
+            return cast(T, self)
         name, row = self._name, owner._row
         value = owner._data.get(name, _UNREAD) if row is None else owner._data[name][row]
         if value is _UNREAD:
             value = owner._load(name)
-        return value if value is None or self._convert is None else self._convert(value, owner, name)
-
-    def __get__(self, owner: Optional[Value], _type: Optional[type] = None) -> T:
-        value: T = cast(T, self) if owner is None else self.read(owner)
-        return value
+        converted: T = value if value is None or self._convert is None else self._convert(value, owner, name)
+        return converted
 
 
 class Method(Attribute[Callable[[], T]]):
     """The same for a method that takes no arguments."""
 
     def __get__(self, owner: Optional[Value], _type: Optional[type] = None) -> Callable[[], T]:
-        method: Any = self if owner is None else functools.partial(self.read, owner)
+        method: Any = self if owner is None else functools.partial(Attribute.__get__, self, owner)
         return cast('Callable[[], T]', method)
 
 
@@ -143,7 +142,7 @@ class Value:
         return [name for name in self._attributes if self._fetch is not None or name.rstrip('_') in self._data]
 
     def __getitem__(self, name: str) -> Any:
-        return self._attributes[name].read(self)
+        return self._attributes[name].__get__(self)
 
     def _identity(self) -> str:
         if hasattr(self, 'to_json'):
@@ -231,8 +230,11 @@ def when(value: str, _owner: Value, _name: str) -> Union[datetime.date, datetime
     return read_when(value)
 
 
+_get_id = functools.lru_cache(maxsize=None)(Id)
+
+
 def enum(value: str, _owner: Value, _name: str) -> Id:
-    return Id(value)
+    return _get_id(value)
 
 
 def verdict(value: str, _owner: Value, _name: str) -> Verdict:
