@@ -416,7 +416,7 @@ copy_piece (char *to, const char *from, gsize size)
 
 /* Copies the text in pieces, of which the last may overlap the one before. Returns whether it can
  * stand as it is; nearly all can. */
-static inline gboolean
+__attribute__ ((always_inline)) static inline gboolean
 copy_plain (char *to, const char *text, gsize length)
 {
   guint64 marks = 0;
@@ -445,9 +445,45 @@ copy_plain (char *to, const char *text, gsize length)
   return (marks & EACH (0x80)) == 0;
 }
 
+/* Writes the start of @text that needs no check for UTF-8, and returns the rest. A stored record is
+ * usually written whole, as are the lines of a summary. */
+static const char *
+append_ascii (SafeguardJson *self, const char *text, const char *end)
+{
+  for (;;)
+    {
+      char *at = reserve (self, 2 * WORD);
+
+      if ((gsize)(end - text) >= WORD
+          && (mark_special (copy_piece (at, text, WORD)) & EACH (0x80)) == 0)
+        {
+          text += WORD;
+          self->at += WORD;
+          continue;
+        }
+      for (guint i = 0; i < WORD; i++, text++)
+        {
+          char letter = *text;
+
+          if (letter == '"' || letter == '\\' || letter == '\n')
+            *at++ = '\\';
+          else if (letter < ' ' || letter > '~')
+            {
+              self->at = at;
+              return text;
+            }
+          *at++ = letter == '\n' ? 'n' : letter;
+        }
+      self->at = at;
+    }
+}
+
 static void
 append_escaped (SafeguardJson *self, const char *text)
 {
+  if (!self->neutralises && *(text = append_ascii (self, text, text + strlen (text))) == '\0')
+    return;
+
   /* A caller in C may have given what is no UTF-8. */
   g_autofree char *mended = self->neutralises                  ? safeguard_shown_lines (text)
                             : g_utf8_validate (text, -1, NULL) ? NULL
@@ -544,7 +580,7 @@ safeguard_json_put_text (SafeguardJson *self, const char *text)
   if (self->taker != NULL)
     self->taker->value (self->data, text, text != NULL);
   else if (text == NULL)
-    safeguard_json_put_plain (self, "null");
+    self->at = (char *)memcpy (begin_value (self, 4), "null", 4) + 4;
   else
     {
       gsize length = strlen (text);

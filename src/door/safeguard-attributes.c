@@ -23,7 +23,7 @@ typedef struct
   SafeguardDetail detail;
   gboolean is_nested; /* inside a RECURSIVE attribute */
   gboolean is_found;
-  GListModel *rows; /* a list that is being written one column at a time; or NULL */
+  const GPtrArray *rows; /* a list that is being written one column at a time; or NULL */
   guint row;
 } Walk;
 
@@ -67,14 +67,14 @@ next_row (Walk *walk, gpointer *object)
 {
   if (walk->rows == NULL)
     return FALSE;
-  *object = safeguard_list_peek (walk->rows, ++walk->row);
-  if (*object != NULL)
-    return TRUE;
-  safeguard_json_end_array (walk->json);
-  walk->row = 0;
-  *object = safeguard_list_peek (walk->rows, 0);
+  if (++walk->row == walk->rows->len)
+    {
+      safeguard_json_end_array (walk->json);
+      walk->row = 0;
+    }
+  *object = walk->rows->pdata[walk->row];
 
-  return FALSE;
+  return walk->row > 0;
 }
 
 static void
@@ -179,7 +179,7 @@ put_list (Walk *walk, GListModel *list, Flags flags, WriteAttributes write)
 
   if (*walk->path == '\0' && walk->detail == SAFEGUARD_DETAIL_SHALLOW)
     {
-      walk->rows = list;
+      walk->rows = safeguard_list_peek_all (list);
       safeguard_json_begin_object (walk->json);
       if (n > 0)
         write (walk, safeguard_list_peek (list, 0), FALSE);

@@ -11,6 +11,7 @@ typedef struct
   char *token;            /* names this revision of the record; NULL until it is first held */
   gboolean is_for_result; /* it is held only so that details of its result can be read */
 
+  guint n_events; /* when it was last held */
   /* The last result of this revision, and what it was evaluated for; or NULL. */
   SafeguardResult *result;
   gint64 at, known;

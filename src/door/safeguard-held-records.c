@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-held-records-private.h"
+#include "safeguard-ids-private.h"
 
 #include <string.h>
 
@@ -10,6 +11,7 @@
 #define MAX_RESULTS 8
 
 G_LOCK_DEFINE_STATIC (held);
+SAFEGUARD_DEFINE_QUARK (held_quark, "safeguard-held-records")
 
 void
 safeguard_held_record_free (SafeguardHeldRecord *self)
@@ -30,7 +32,7 @@ new_list (void)
 static GPtrArray *
 peek_list (SafeguardDoor *door)
 {
-  GQuark quark = g_quark_from_static_string ("safeguard-held-records");
+  GQuark quark = held_quark ();
   GPtrArray *list = g_object_get_qdata (G_OBJECT (door), quark);
 
   if (list == NULL)
@@ -71,17 +73,11 @@ safeguard_door_drop_held (SafeguardDoor *door, const char *id)
   G_UNLOCK (held);
 }
 
-static guint
-count_events (const SafeguardHeldRecord *held)
-{
-  return safeguard_area_record_get_revision (held->record);
-}
-
 void
 safeguard_door_hold (SafeguardDoor *door, SafeguardHeldRecord *held)
 {
   g_autoptr (GPtrArray) dropped = new_list (); /* freed outside the lock */
-  gsize n_events = count_events (held);
+  gsize n_events = held->n_events = safeguard_area_record_get_revision (held->record);
   guint n_alike = 1, max_alike = held->is_for_result ? MAX_RESULTS : MAX_RECORDS;
 
   G_LOCK (held);
@@ -92,7 +88,7 @@ safeguard_door_hold (SafeguardDoor *door, SafeguardHeldRecord *held)
       const SafeguardHeldRecord *other = list->pdata[i - 1];
 
       if (other->is_for_result == held->is_for_result
-          && ((n_events += count_events (other)) > MAX_EVENTS || ++n_alike > max_alike))
+          && ((n_events += other->n_events) > MAX_EVENTS || ++n_alike > max_alike))
         g_ptr_array_add (dropped, g_ptr_array_steal_index (list, i - 1));
     }
   g_ptr_array_add (list, held);

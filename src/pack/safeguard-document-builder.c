@@ -12,7 +12,7 @@
 #define MAX_NODES 500000
 
 /* A map with more keys than this looks for duplicates in a table, not along the list. */
-#define FEW_KEYS 8
+#define FEW_KEYS 16
 
 void
 safeguard_document_builder_clear (SafeguardDocumentBuilder *self)

@@ -78,12 +78,18 @@ write_recorded (gint64 instant, SafeguardJson *json)
   SafeguardMoment moment = safeguard_moment_from_instant (instant);
   g_autofree char *whole = safeguard_moment_to_iso (&moment);
   int fraction = (int)(instant % G_USEC_PER_SEC);
-  int n = (int)strlen ("2026-12-22T09:00:00");
-  g_autofree char *exact = fraction > 0 && strlen (whole) > (gsize)n
-                               ? g_strdup_printf ("%.*s.%06d%s", n, whole, fraction, whole + n)
-                               : NULL;
+  char exact[] = "2026-12-22T09:00:00.000000+00:00";
+  const gsize point = strlen ("2026-12-22T09:00:00"), zone = point + strlen (".000000");
+  gboolean has_fraction = fraction > 0 && strlen (whole) > point;
 
-  safeguard_json_add_text (json, "recorded", exact != NULL ? exact : whole);
+  if (has_fraction)
+    {
+      memcpy (exact, whole, point);
+      for (gsize i = zone - 1; i > point; i--, fraction /= 10)
+        exact[i] = (char)('0' + fraction % 10);
+      g_strlcpy (exact + zone, whole + point, sizeof exact - zone);
+    }
+  safeguard_json_add_text (json, "recorded", has_fraction ? exact : whole);
 }
 
 /* safeguard_event_new_full() takes any text as a payload. */
