@@ -4,6 +4,7 @@
 
 #include "safeguard-actions-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-lazy-table-private.h"
 #include "safeguard-next-step-private.h"
 
 static gint64
@@ -45,14 +46,15 @@ GPtrArray *
 safeguard_plan_list_due (SafeguardResult *result)
 {
   const SafeguardPlan *plan = safeguard_result_peek_plan (result);
-  g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) listed = NULL;
   GPtrArray *due = g_ptr_array_new ();
 
   for (guint i = 0; i < plan->ranked->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
 
-      if (!has_due_date (plan, item) || !g_hash_table_add (listed, item->clock))
+      if (!has_due_date (plan, item)
+          || !g_hash_table_add (safeguard_lazy_table_by_pointer (&listed), item->clock))
         continue;
       set_once (&item->clock->checklist_id, item->id);
       /* The owner of an item with a subject may identify a child, so calendars must not get it. */

@@ -4,6 +4,26 @@
 #include "safeguard-kind-private.h"
 #include "safeguard-ruling-private.h"
 
+/* What a kind works out while it evaluates a record, and reads often afterwards. */
+typedef enum
+{
+  SAFEGUARD_ATTACHED_CONCERN,
+  SAFEGUARD_ATTACHED_DEATH,
+  SAFEGUARD_ATTACHED_EPISODES,
+  SAFEGUARD_ATTACHED_IMPORTS,
+  SAFEGUARD_ATTACHED_JOURNEY,
+  SAFEGUARD_ATTACHED_MOVES,
+  SAFEGUARD_ATTACHED_NOTE_REVIEWS,
+  SAFEGUARD_ATTACHED_OBSERVED,
+  SAFEGUARD_N_ATTACHED,
+} SafeguardAttached;
+
+/* Replaces that data, before the result is shared. @data and @free_data may be NULL. */
+void safeguard_result_attach (SafeguardResult *self,
+                              SafeguardAttached which,
+                              gpointer data,
+                              GDestroyNotify free_data);
+
 struct _SafeguardResult
 {
   SafeguardRuling parent_instance;
@@ -16,6 +36,9 @@ struct _SafeguardResult
   guint n_safety_warnings;  /* these come first */
   GPtrArray *steps_done;    /* the "step-done" events, which are not in the context's history */
   struct _SafeguardActionPlan *actions; /* from the context's action events; or NULL */
+
+  gpointer attached[SAFEGUARD_N_ATTACHED];
+  GDestroyNotify free_attached[SAFEGUARD_N_ATTACHED];
 
   /* For a request that asks about one part. They are set before the result is shared. */
   SafeguardRuling *shown; /* the part whose details replace the result's own in JSON; or NULL */

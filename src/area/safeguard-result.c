@@ -67,6 +67,18 @@ enum
   PROP_FUND,
 };
 
+void
+safeguard_result_attach (SafeguardResult *self,
+                         SafeguardAttached which,
+                         gpointer data,
+                         GDestroyNotify free_data)
+{
+  if (self->attached[which] != NULL && self->free_attached[which] != NULL)
+    self->free_attached[which](self->attached[which]);
+  self->attached[which] = data;
+  self->free_attached[which] = free_data;
+}
+
 static void
 safeguard_result_finalize (GObject *object)
 {
@@ -88,6 +100,9 @@ safeguard_result_finalize (GObject *object)
   g_clear_object (&self->context.policy);
   g_clear_object (&self->context.area);
   g_free ((char *)self->context.id);
+
+  for (guint i = 0; i < SAFEGUARD_N_ATTACHED; i++)
+    safeguard_result_attach (self, i, NULL, NULL);
 
   G_OBJECT_CLASS (safeguard_result_parent_class)->finalize (object);
 }

@@ -249,7 +249,7 @@ safeguard_vocabulary_name_facts (const SafeguardVocabulary *self, const char *co
                                   ? safeguard_vocabulary_name_fact (self, (guint)fact)
                                   : g_strdelimit (g_strdup (ids[i]), "-_", ' ');
 
-      g_string_append_printf (names, "%s%s", i > 0 ? ", " : "", name);
+      g_string_append (g_string_append (names, i > 0 ? ", " : ""), name);
     }
 
   return g_string_free (names, FALSE);

@@ -5,7 +5,7 @@
 
 /* One step of the advice about a child, as a pack gives it. Refcounted, and immutable once shared.
  */
-typedef struct
+typedef struct _SafeguardDutyStep
 {
   char *id;
   gboolean has_default_id; /* the pack gives none */
@@ -38,17 +38,6 @@ SafeguardSummaryStep *safeguard_duty_step_show (const SafeguardDutyStep *self,
                                                 SafeguardClock *clock,
                                                 const char *contact);
 
-/* Where a summary's step about a child comes from. */
-typedef struct
-{
-  SafeguardDutyStep *step; /* NULL if it is not from a pack */
-  char **facts;            /* those that it responds to; NULL if it responds to any report */
-  const char *done;        /* the label once it is done, or NULL */
-  gboolean calls_social_care;
-} SafeguardStepSource;
-
-/* Only for a step that has not been shared. The step owns the result. */
-SafeguardStepSource *safeguard_summary_step_get_source (SafeguardSummaryStep *step);
 /* Returns NULL if there is no such step. */
 SafeguardSummaryStep *safeguard_summary_find_step (const SafeguardSummaryParts *parts,
                                                    const char *rule);

@@ -2,7 +2,6 @@
 /* Reads a step of the advice about a child, and turns it into a step of a summary. */
 #include "safeguard-duty-step-private.h"
 
-#include "safeguard-ids-private.h"
 #include "safeguard-keys-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
@@ -139,7 +138,7 @@ safeguard_duty_step_show (const SafeguardDutyStep *self,
   g_autofree char *past_when = is_past ? safeguard_advice_word_as_past (when) : NULL;
   SafeguardSummaryStep *step = safeguard_summary_step_new_timed (
       is_past ? past_act : self->act, self->who, is_past ? past_when : when, clock, contact);
-  SafeguardStepSource *source = safeguard_summary_step_get_source (step);
+  SafeguardStepSource *source = &step->source;
 
   step->anywhere = self->anywhere;
   step->rule = g_strdup (self->id);
@@ -150,33 +149,6 @@ safeguard_duty_step_show (const SafeguardDutyStep *self,
   source->calls_social_care = self->contacts && contact != NULL;
 
   return step;
-}
-
-static void
-free_source (gpointer data)
-{
-  SafeguardStepSource *source = data;
-
-  g_clear_pointer (&source->step, safeguard_duty_step_unref);
-  g_strfreev (source->facts);
-  g_free (source);
-}
-
-SAFEGUARD_DEFINE_QUARK (source_quark, "safeguard-step-source")
-
-SafeguardStepSource *
-safeguard_summary_step_get_source (SafeguardSummaryStep *step)
-{
-  GQuark quark = source_quark ();
-  SafeguardStepSource *source = g_object_get_qdata (G_OBJECT (step), quark);
-
-  if (source == NULL)
-    {
-      source = g_new0 (SafeguardStepSource, 1);
-      g_object_set_qdata_full (G_OBJECT (step), quark, source, free_source);
-    }
-
-  return source;
 }
 
 SafeguardSummaryStep *

@@ -71,6 +71,10 @@ struct _SafeguardRulingClass
   /* Fills in the summary. Anything that it leaves empty comes from the findings and clocks. May be
    * NULL. */
   void (*summarise) (SafeguardRuling *self, SafeguardSummaryParts *out);
+  /* Unless the record has notes, summarise() reports any danger itself, and add_findings() adds at
+   * least one finding but no caveats. So a summary seldom needs to make them. */
+  gboolean has_own_summary;
+
   /* If this is set, it writes the whole summary instead. @out is not initialised. */
   gboolean (*write_summary) (SafeguardRuling *self, SafeguardSummaryParts *out);
   /* Fills in the subject and the answer, and the time if that differs from the result's. NULL if

@@ -221,6 +221,14 @@ safeguard_summary_shorten (const char *headline)
 char *
 safeguard_summary_make_sentence (const char *text)
 {
+  if ((guint8)*text < 0x80)
+    {
+      char *sentence = g_strdup (text);
+
+      *sentence = g_ascii_toupper (*text);
+      return sentence;
+    }
+
   g_autofree char *first = g_utf8_substring (text, 0, 1);
   g_autofree char *capital = g_utf8_strup (first, -1);
 
@@ -257,17 +265,26 @@ safeguard_summary_new_headline (SafeguardSummaryParts *parts)
   return safeguard_summary_new_take (parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
 }
 
-/* If the module gave no answer, its first finding is used. */
+/* A finding that is only about the layers is not an answer. May return NULL. */
+static SafeguardFinding *
+find_first (SafeguardRuling *self, const GPtrArray *findings)
+{
+  const GPtrArray *own = safeguard_ruling_peek_own_findings (self);
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (self);
+
+  if (self->parts == NULL && own->len > 0)
+    return own->pdata[0];
+
+  return findings->len > 0 && (own->len > 0 || g_list_model_get_n_items (clocks) > 0)
+             ? findings->pdata[0]
+             : NULL;
+}
+
+/* If the module gave no answer, its @first finding is used. That may be NULL. */
 static void
-fill (SafeguardRuling *self, GListModel *findings, SafeguardSummaryParts *parts)
+fill (SafeguardRuling *self, SafeguardFinding *first, SafeguardSummaryParts *parts)
 {
   g_autoptr (GListModel) all_clocks = safeguard_ruling_get_clocks (self);
-  /* A finding that is only about the layers is not an answer. */
-  gboolean answers = safeguard_ruling_peek_own_findings (self)->len > 0
-                     || g_list_model_get_n_items (all_clocks) > 0;
-  SafeguardFinding *first = answers && g_list_model_get_n_items (findings) > 0
-                                ? safeguard_list_peek (findings, 0)
-                                : NULL;
 
   if (first != NULL && strcmp (safeguard_finding_get_code (first), "immediate-danger") == 0)
     parts->danger = TRUE;
@@ -398,14 +415,17 @@ safeguard_ruling_list_first_questions (SafeguardRuling *self, gboolean danger)
 void
 safeguard_ruling_fill_summary (SafeguardRuling *self, SafeguardSummaryParts *parts)
 {
-  g_autoptr (GListModel) findings = safeguard_ruling_list_summary_findings (self);
+  gboolean needs_findings
+      = !SAFEGUARD_RULING_GET_CLASS (self)->has_own_summary || self->notes != NULL;
+  g_autoptr (GPtrArray) findings = safeguard_ruling_list_summary_findings (self, needs_findings);
 
   safeguard_summary_add_layer_caveats (parts, self->layers);
   safeguard_summary_add_safety_notice (parts, self->by_newest);
   safeguard_summary_add_finding_caveats (parts, self->layers, findings);
   if (SAFEGUARD_RULING_GET_CLASS (self)->summarise != NULL)
     SAFEGUARD_RULING_GET_CLASS (self)->summarise (self, parts);
-  fill (self, findings, parts);
+  needs_findings |= parts->headline == NULL || parts->why == NULL;
+  fill (self, needs_findings ? find_first (self, findings) : NULL, parts);
   if (parts->rule == NULL)
     fill_rule (self, parts);
   if (self->notes != NULL && safeguard_notes_has_pending (self->notes))

@@ -421,19 +421,24 @@ make_findings (SafeguardRuling *self)
   return findings;
 }
 
-GListModel *
-safeguard_ruling_list_summary_findings (SafeguardRuling *self)
+GPtrArray *
+safeguard_ruling_list_summary_findings (SafeguardRuling *self, gboolean with_own)
 {
-  if (self->parts != NULL || safeguard_ruling_peek_own_findings (self)->len == 0)
-    return safeguard_ruling_get_findings (self);
+  if (with_own && (self->parts != NULL || safeguard_ruling_peek_own_findings (self)->len == 0))
+    {
+      g_autoptr (GListModel) all = safeguard_ruling_get_findings (self);
 
-  GPtrArray *findings = g_ptr_array_copy (safeguard_ruling_peek_own_findings (self),
-                                          safeguard_list_copy_object, NULL);
+      return g_ptr_array_ref (safeguard_list_peek_all (all));
+    }
+
+  GPtrArray *findings = with_own ? g_ptr_array_copy (safeguard_ruling_peek_own_findings (self),
+                                                     safeguard_list_copy_object, NULL)
+                                 : g_ptr_array_new_with_free_func (g_object_unref);
 
   safeguard_ruling_add_caveat_findings (self->layers, peek_clocks (self), findings);
   add_old_text (self, findings);
 
-  return safeguard_list_new_take (SAFEGUARD_TYPE_FINDING, findings);
+  return findings;
 }
 
 static GPtrArray *

@@ -151,7 +151,7 @@ add_step (const SafeguardDutyStep *step,
 static void
 set_facts (SafeguardSummaryStep *step, const Advice *advice, const SafeguardFacts *facts)
 {
-  if (step == NULL || safeguard_summary_step_get_source (step)->facts != NULL)
+  if (step == NULL || step->source.facts != NULL)
     return;
 
   const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (facts);
@@ -160,7 +160,7 @@ set_facts (SafeguardSummaryStep *step, const Advice *advice, const SafeguardFact
   for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
     if (safeguard_table_uses (advice->when, i))
       g_strv_builder_add (ids, safeguard_vocabulary_get_ids (vocabulary)[i]);
-  safeguard_summary_step_get_source (step)->facts = g_strv_builder_end (ids);
+  step->source.facts = g_strv_builder_end (ids);
 }
 
 /* Advice about the family never becomes less cautious, and an emergency does not cancel caution. */

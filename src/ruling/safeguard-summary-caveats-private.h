@@ -14,7 +14,7 @@ void safeguard_summary_add_layer_caveats (SafeguardSummaryParts *self,
 /* Adds the @findings that say why a rule or a due date may be wrong. */
 void safeguard_summary_add_finding_caveats (SafeguardSummaryParts *self,
                                             const SafeguardLayers *layers,
-                                            GListModel *findings);
+                                            const GPtrArray *findings);
 /* Says if the summary's due dates come from an older edition of the guidance. */
 void safeguard_summary_add_edition_caveat (SafeguardSummaryParts *self,
                                            const SafeguardLayers *layers);

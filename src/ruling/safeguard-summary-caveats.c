@@ -70,7 +70,7 @@ safeguard_summary_add_layer_caveats (SafeguardSummaryParts *self, const Safeguar
 void
 safeguard_summary_add_finding_caveats (SafeguardSummaryParts *self,
                                        const SafeguardLayers *layers,
-                                       GListModel *findings)
+                                       const GPtrArray *findings)
 {
   /* safeguard_ruling_list_summary_findings() must make each of these. */
   static const char *const about_age[] = {"read-long-ago", "old-text", NULL};
@@ -79,9 +79,9 @@ safeguard_summary_add_finding_caveats (SafeguardSummaryParts *self,
   /* One warning that the local rules are old is enough for the last line. */
   gboolean has_warned = safeguard_layers_get_lapsed (layers) != 0;
 
-  for (guint i = 0, n = g_list_model_get_n_items (findings); i < n; i++)
+  for (guint i = 0; i < findings->len; i++)
     {
-      SafeguardFinding *finding = safeguard_list_peek (findings, i);
+      SafeguardFinding *finding = findings->pdata[i];
 
       if (g_strv_contains (about_dates, safeguard_finding_get_code (finding)))
         safeguard_summary_add_notice (self, safeguard_finding_get_message (finding));

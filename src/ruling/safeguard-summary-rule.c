@@ -84,7 +84,7 @@ safeguard_summary_set_rule (SafeguardSummaryParts *self,
   self->rule = self->basis == SAFEGUARD_BASIS_MODEL && topic != NULL
                    ? g_strdup_printf ("%s: %s. libsafeguard does not include %s own %s.", name,
                                       says, whose, topic)
-                   : g_strdup_printf ("%s: %s.", name, says);
+                   : g_strconcat (name, ": ", says, ".", NULL);
 }
 
 void

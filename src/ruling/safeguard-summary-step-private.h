@@ -3,6 +3,15 @@
 
 #include "safeguard-summary-private.h"
 
+/* Where a summary's step about a child comes from. */
+typedef struct
+{
+  struct _SafeguardDutyStep *step; /* NULL if it is not from a pack */
+  char **facts;     /* those that it responds to; NULL if it responds to any report */
+  const char *done; /* the label once it is done, or NULL */
+  gboolean calls_social_care;
+} SafeguardStepSource;
+
 /* Only the code that makes a step may change it. */
 struct _SafeguardSummaryStep
 {
@@ -22,6 +31,7 @@ struct _SafeguardSummaryStep
   SafeguardClock *clock;
   GListModel *citations;
   char *checklist_id;
+  SafeguardStepSource source;
 };
 
 /* Identifies the step that was added last. @event may be NULL. If @urgency is unknown, a checklist

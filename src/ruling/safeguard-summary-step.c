@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-summary-step-private.h"
+#include "safeguard-duty-step-private.h"
 
 /**
  * SafeguardSummaryStep:
@@ -27,6 +28,8 @@ safeguard_summary_step_finalize (GObject *object)
   g_clear_object (&self->clock);
   g_clear_object (&self->citations);
   g_free (self->checklist_id);
+  g_clear_pointer (&self->source.step, safeguard_duty_step_unref);
+  g_strfreev (self->source.facts);
 
   G_OBJECT_CLASS (safeguard_summary_step_parent_class)->finalize (object);
 }

@@ -37,7 +37,7 @@ say_step (SafeguardSummaryStep *step, const char *told)
 
   for (guint i = 0; i < G_N_ELEMENTS (members); i++)
     if (members[i] != NULL && g_strcmp0 (members[i], told) != 0)
-      g_string_append_printf (text, "%s%s", n++ == 0 ? " (" : "; ", members[i]);
+      g_string_append (g_string_append (text, n++ == 0 ? " (" : "; "), members[i]);
   if (n > 0)
     g_string_append_c (text, ')');
 

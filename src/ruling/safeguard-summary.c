@@ -102,7 +102,7 @@ struct _SafeguardSummary
   char *brief;
   char *headline;
   char **notices;
-  char **safety_notices, **other_notices;
+  char **safety_notices, **other_notices; /* their strings belong to `notices` */
   char *caveat;
   GListModel *shown_steps;
   GListModel *steps;
@@ -127,8 +127,8 @@ safeguard_summary_finalize (GObject *object)
   g_free (self->brief);
   g_free (self->headline);
   g_strfreev (self->notices);
-  g_strfreev (self->safety_notices);
-  g_strfreev (self->other_notices);
+  g_free (self->safety_notices);
+  g_free (self->other_notices);
   g_free (self->caveat);
   g_clear_object (&self->shown_steps);
   g_clear_object (&self->steps);
@@ -218,26 +218,22 @@ end_texts (GPtrArray *texts)
 static void
 group_notices (SafeguardSummary *self, SafeguardSummaryParts *parts)
 {
-  GPtrArray *safety = g_ptr_array_new (), *others = g_ptr_array_new ();
-  GPtrArray *caveats = g_ptr_array_new ();
+  char **safety = self->safety_notices = g_new (char *, parts->notices->len + 1);
+  char **others = self->other_notices = g_new (char *, parts->notices->len + 1);
+  g_autofree const char **caveats = g_new0 (const char *, parts->notices->len + 1);
+  guint n_caveats = 0;
 
   for (guint i = 0; i < parts->notices->len; i++)
     {
-      const char *notice = parts->notices->pdata[i];
       const SafeguardNoticeKind *kind = safeguard_summary_peek_notice_kind (parts, i);
 
       if (kind->caveat == NULL)
-        g_ptr_array_add (kind->is_about_safety ? safety : others, g_strdup (notice));
-      else if (*kind->caveat != '\0'
-               && !g_ptr_array_find_with_equal_func (caveats, kind->caveat, g_str_equal, NULL))
-        g_ptr_array_add (caveats, g_strdup (kind->caveat));
+        *(kind->is_about_safety ? safety++ : others++) = parts->notices->pdata[i];
+      else if (*kind->caveat != '\0' && !g_strv_contains (caveats, kind->caveat))
+        caveats[n_caveats++] = kind->caveat;
     }
-
-  g_auto (GStrv) sentences = end_texts (caveats);
-
-  self->safety_notices = end_texts (safety);
-  self->other_notices = end_texts (others);
-  self->caveat = sentences[0] != NULL ? g_strjoinv (" ", sentences) : NULL;
+  *safety = *others = NULL;
+  self->caveat = n_caveats > 0 ? g_strjoinv (" ", (char **)caveats) : NULL;
   g_clear_pointer (&parts->notice_kinds, g_hash_table_unref);
 }
 
@@ -251,8 +247,16 @@ is_shown (const SafeguardSummaryStep *step, guint position)
 }
 
 static GListModel *
-list_shown_steps (const GPtrArray *steps)
+list_shown_steps (GListModel *all)
 {
+  const GPtrArray *steps = safeguard_list_peek_all (all);
+  guint n = 0;
+
+  while (n < steps->len && is_shown (steps->pdata[n], n))
+    n++;
+  if (n == steps->len)
+    return g_object_ref (all);
+
   GPtrArray *shown = g_ptr_array_new ();
 
   for (guint i = 0; i < steps->len; i++)
@@ -290,7 +294,6 @@ safeguard_summary_new_take (SafeguardSummaryParts *parts, GListModel *questions)
   SafeguardSummary *self = g_object_new (SAFEGUARD_TYPE_SUMMARY, NULL);
 
   group_notices (self, parts);
-  self->shown_steps = list_shown_steps (parts->steps);
   g_ptr_array_add (parts->notices, NULL);
   self->danger = parts->danger;
   self->urgency = parts->urgency;
@@ -303,6 +306,7 @@ safeguard_summary_new_take (SafeguardSummaryParts *parts, GListModel *questions)
   self->brief = parts->brief;
   self->notices = (char **)g_ptr_array_free (parts->notices, FALSE);
   self->steps = safeguard_list_new_take (SAFEGUARD_TYPE_SUMMARY_STEP, parts->steps);
+  self->shown_steps = list_shown_steps (self->steps);
   self->family = parts->family;
   self->reason = parts->level != NULL ? parts->why : NULL;
   self->why

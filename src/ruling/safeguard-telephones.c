@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-telephones-private.h"
 
+#include "safeguard-ids-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 
@@ -59,7 +60,7 @@ safeguard_telephones_find (const SafeguardLayers *layers, gboolean at_night, gbo
   for (gsize i = 0; council != NULL && i < G_N_ELEMENTS (telephones); i++)
     if (telephones[i].hours == (at_night ? NIGHT : DAY)
         && telephones[i].callers != (for_public ? PROFESSIONALS : PUBLIC)
-        && g_str_equal (telephones[i].council, council))
+        && safeguard_id_equal (telephones[i].council, council))
       return &telephones[i];
 
   return NULL;

@@ -23,7 +23,7 @@ safeguard_own_step_insert (SafeguardSummaryParts *out,
   SafeguardSummaryStep *step = safeguard_summary_step_new (
       safeguard_concern_step_get (layers, id, "do"), safeguard_concern_step_get (layers, id, "who"),
       by != NULL ? by : safeguard_phrase (is_now ? "summary-now" : "summary-today"), 0, contact);
-  SafeguardStepSource *source = safeguard_summary_step_get_source (step);
+  SafeguardStepSource *source = &step->source;
 
   step->rule = g_strdup (id);
   step->urgency = is_now ? SAFEGUARD_URGENCY_NOW : SAFEGUARD_URGENCY_TODAY;
@@ -45,7 +45,7 @@ static guint
 find_after_contact (const SafeguardSummaryParts *out)
 {
   for (guint i = 0; i < out->steps->len; i++)
-    if (safeguard_summary_step_get_source (out->steps->pdata[i])->calls_social_care)
+    if (SAFEGUARD_SUMMARY_STEP (out->steps->pdata[i])->source.calls_social_care)
       return i + 1;
 
   return 0;

@@ -179,8 +179,7 @@ asks_for_referral (const SafeguardSummaryParts *out)
 {
   for (guint i = 0; i < out->steps->len; i++)
     {
-      const SafeguardDutyStep *step
-          = safeguard_summary_step_get_source (out->steps->pdata[i])->step;
+      const SafeguardDutyStep *step = SAFEGUARD_SUMMARY_STEP (out->steps->pdata[i])->source.step;
 
       if (step != NULL
           && (g_strcmp0 (step->done_by, "referral-received") == 0

@@ -194,6 +194,7 @@ safeguard_level_ruling_class_init (SafeguardLevelRulingClass *klass)
   ruling_class->add_questions = safeguard_level_ruling_add_questions;
   ruling_class->add_undecided = safeguard_level_ruling_add_undecided;
   ruling_class->summarise = safeguard_level_ruling_summarise;
+  ruling_class->has_own_summary = TRUE;
   ruling_class->write_result = safeguard_level_ruling_write_result;
   ruling_class->sections = sections;
   ruling_class->kind = "level";

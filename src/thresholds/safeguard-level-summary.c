@@ -139,7 +139,7 @@ set_source (SafeguardLevelRuling *self, SafeguardDuty *duty, SafeguardSummaryPar
 
   g_set_object (&step->citations, safeguard_duty_get_citations (duty));
   if (safeguard_duty_stays (duty))
-    safeguard_summary_step_get_source (step)->facts
+    step->source.facts
         = safeguard_duties_list_reasons (self->thresholds->duties, self->in_law, duty);
 }
 
@@ -187,8 +187,8 @@ add_duty_as_step (SafeguardLevelRuling *self,
   g_ptr_array_add (out->steps, step);
   safeguard_summary_identify_step (out, safeguard_duty_get_id (duty), NULL,
                                    safeguard_duty_peek_urgency (duty));
-  safeguard_summary_step_get_source (step)->done = safeguard_duty_get_name (duty);
-  safeguard_summary_step_get_source (step)->calls_social_care = contact != NULL;
+  step->source.done = safeguard_duty_get_name (duty);
+  step->source.calls_social_care = contact != NULL;
   set_source (self, duty, out);
 }
 
@@ -208,8 +208,7 @@ is_shown (const SafeguardSummaryParts *out, const SafeguardDutyStep *step)
     {
       SafeguardSummaryStep *one = g_ptr_array_index (out->steps, i);
 
-      if (g_strcmp0 (one->rule, step->id) == 0
-          || (step->contacts && safeguard_summary_step_get_source (one)->calls_social_care))
+      if (g_strcmp0 (one->rule, step->id) == 0 || (step->contacts && one->source.calls_social_care))
         return TRUE;
     }
 

@@ -7,7 +7,6 @@
 #include "safeguard-case-notes-private.h"
 #include "safeguard-case-parts-private.h"
 #include "safeguard-concern-private.h"
-#include "safeguard-ids-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-result-private.h"
@@ -15,9 +14,6 @@
 #include "safeguard-unused-events-private.h"
 
 /* A result keeps the fields of the reviews that its notes need. */
-SAFEGUARD_DEFINE_QUARK (reviews_quark, "safeguard-note-reviews")
-
-SAFEGUARD_DEFINE_QUARK (episodes_quark, "safeguard-episodes")
 
 gboolean
 safeguard_is_case_event (const char *type)
@@ -131,7 +127,7 @@ static void
 apply_events (SafeguardFactsFill fill, const GPtrArray *events)
 {
   SafeguardResult *result = fill.result;
-  GPtrArray *reviews = g_object_get_qdata (G_OBJECT (result), reviews_quark ());
+  GPtrArray *reviews = result->attached[SAFEGUARD_ATTACHED_NOTE_REVIEWS];
 
   for (guint i = 0; i < events->len; i++)
     safeguard_facts_fill_event (&fill, events->pdata[i]);
@@ -140,7 +136,7 @@ apply_events (SafeguardFactsFill fill, const GPtrArray *events)
   else if (reviews != NULL)
     g_ptr_array_extend_and_steal (reviews, safeguard_case_notes_fill (&fill, events));
   else
-    g_object_set_qdata_full (G_OBJECT (result), reviews_quark (),
+    safeguard_result_attach (result, SAFEGUARD_ATTACHED_NOTE_REVIEWS,
                              safeguard_case_notes_fill (&fill, events),
                              (GDestroyNotify)g_ptr_array_unref);
 }
@@ -160,7 +156,7 @@ safeguard_case_events_fill_part (SafeguardResult *result,
 static void
 take_episodes (SafeguardResult *result, SafeguardEpisodes *episodes)
 {
-  g_object_set_qdata_full (G_OBJECT (result), episodes_quark (), episodes,
+  safeguard_result_attach (result, SAFEGUARD_ATTACHED_EPISODES, episodes,
                            (GDestroyNotify)safeguard_episodes_free);
 }
 
@@ -172,7 +168,7 @@ safeguard_case_events_fill (SafeguardResult *result, SafeguardCase *record)
       = events->len > 1 ? safeguard_history_sort_events (result->context.history) : NULL;
   SafeguardFactsFill fill = {result, record, new_episodes (result, record)};
 
-  g_object_set_qdata (G_OBJECT (result), reviews_quark (), NULL);
+  safeguard_result_attach (result, SAFEGUARD_ATTACHED_NOTE_REVIEWS, NULL, NULL);
   take_episodes (result, fill.episodes);
   apply_events (fill, sorted != NULL ? sorted : events);
   use_not_understood (result->context.area, record);
@@ -184,7 +180,7 @@ safeguard_case_events_fill_quietly (SafeguardResult *result, SafeguardCase *reco
   GPtrArray *warnings = g_steal_pointer (&result->warnings);
 
   safeguard_case_events_fill (result, record);
-  g_object_set_qdata (G_OBJECT (result), reviews_quark (), NULL);
+  safeguard_result_attach (result, SAFEGUARD_ATTACHED_NOTE_REVIEWS, NULL, NULL);
   g_clear_pointer (&result->warnings, g_ptr_array_unref);
   result->warnings = warnings;
 }
@@ -205,7 +201,7 @@ safeguard_case_events_join_parts (SafeguardResult *result,
 const SafeguardEpisodes *
 safeguard_case_events_peek_episodes (SafeguardResult *result)
 {
-  return g_object_get_qdata (G_OBJECT (result), episodes_quark ());
+  return result->attached[SAFEGUARD_ATTACHED_EPISODES];
 }
 
 char *
@@ -249,7 +245,7 @@ safeguard_case_events_warn_of_empty (SafeguardResult *result, SafeguardEvent *ev
 gboolean
 safeguard_case_events_need_review (SafeguardResult *result)
 {
-  const GPtrArray *reviews = g_object_get_qdata (G_OBJECT (result), reviews_quark ());
+  const GPtrArray *reviews = result->attached[SAFEGUARD_ATTACHED_NOTE_REVIEWS];
 
   return reviews != NULL && reviews->len > 0;
 }
@@ -257,7 +253,7 @@ safeguard_case_events_need_review (SafeguardResult *result)
 static void
 add_steps (SafeguardResult *result, gboolean has_children, const char *asked, GPtrArray *out)
 {
-  const GPtrArray *reviews = g_object_get_qdata (G_OBJECT (result), reviews_quark ());
+  const GPtrArray *reviews = result->attached[SAFEGUARD_ATTACHED_NOTE_REVIEWS];
   g_autoptr (SafeguardFields) facts = safeguard_facts_event_describe_step (result);
   gboolean in_concern = safeguard_result_get_incident (result) == NULL;
   const char *key = in_concern     ? "concern/note-step"

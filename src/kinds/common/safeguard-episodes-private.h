@@ -40,6 +40,7 @@ SafeguardEpisodes *safeguard_episodes_new (SafeguardThresholds *thresholds,
                                            SafeguardCase *record,
                                            SafeguardHistory *history);
 void safeguard_episodes_free (SafeguardEpisodes *self);
+const SafeguardEntryOrder *safeguard_episodes_peek_order (const SafeguardEpisodes *self);
 /* Adds what @event says in @field, which may be NULL. The order of the calls does not matter. */
 void safeguard_episodes_add (SafeguardEpisodes *self,
                              SafeguardEvent *event,

@@ -3,6 +3,7 @@
 
 #include "safeguard-case-parts-private.h"
 #include "safeguard-case-private.h"
+#include "safeguard-lazy-table-private.h"
 #include "safeguard-stored-note-private.h"
 #include "safeguard-event-time-private.h"
 
@@ -22,6 +23,9 @@ typedef struct
   gboolean has_expired;
 } State;
 
+/* A policy has hundreds of facts, and a record mentions a few. */
+#define STATES_PER_PAGE 8
+
 struct _SafeguardEpisodes
 {
   SafeguardThresholds *thresholds;
@@ -31,7 +35,8 @@ struct _SafeguardEpisodes
   SafeguardEntryOrder *order;
   GArray *items;
   GArray *rejected; /* items that count for nothing */
-  State *states;
+  State **states;   /* in pages, which are NULL until an entry mentions one of their facts */
+  guint n_pages;
   guint decided; /* the number of the last entry that was a decision or ruled out harm */
   gboolean has_several_dangers; /* the last danger was reported before an earlier one had ended */
 
@@ -46,6 +51,26 @@ struct _SafeguardEpisodes
   SafeguardIgnoredFunc ignored;
   gpointer data;
 };
+
+static const State *
+get_state (const SafeguardEpisodes *self, int fact)
+{
+  static const State unmentioned;
+  const State *page = self->states[fact / STATES_PER_PAGE];
+
+  return page != NULL ? &page[fact % STATES_PER_PAGE] : &unmentioned;
+}
+
+static State *
+edit_state (SafeguardEpisodes *self, int fact)
+{
+  State **page = &self->states[fact / STATES_PER_PAGE];
+
+  if (*page == NULL)
+    *page = g_new0 (State, STATES_PER_PAGE);
+
+  return &(*page)[fact % STATES_PER_PAGE];
+}
 
 SafeguardEpisodes *
 safeguard_episodes_new (SafeguardThresholds *thresholds,
@@ -65,12 +90,12 @@ safeguard_episodes_new (SafeguardThresholds *thresholds,
   self->order = safeguard_entry_order_new (history);
   self->items = g_array_new (FALSE, FALSE, sizeof (Item));
   self->rejected = g_array_new (FALSE, FALSE, sizeof (Item));
-  self->states = g_new0 (State, safeguard_vocabulary_get_n_facts (vocabulary));
+  self->n_pages = safeguard_vocabulary_get_n_facts (vocabulary) / STATES_PER_PAGE + 1;
+  self->states = g_new0 (State *, self->n_pages);
   self->reports = g_ptr_array_new ();
   self->needs = g_ptr_array_new ();
   self->repeats = g_ptr_array_new ();
   self->resent = g_ptr_array_new ();
-  self->resent_notes = g_hash_table_new (NULL, NULL);
 
   return self;
 }
@@ -81,12 +106,14 @@ safeguard_episodes_free (SafeguardEpisodes *self)
   safeguard_entry_order_free (self->order);
   g_array_unref (self->items);
   g_array_unref (self->rejected);
+  for (guint i = 0; i < self->n_pages; i++)
+    g_clear_pointer (&self->states[i], g_free);
   g_free (self->states);
   g_ptr_array_unref (self->reports);
   g_ptr_array_unref (self->needs);
   g_ptr_array_unref (self->repeats);
   g_ptr_array_unref (self->resent);
-  g_hash_table_unref (self->resent_notes);
+  g_clear_pointer (&self->resent_notes, g_hash_table_unref);
   g_free (self);
 }
 
@@ -265,7 +292,7 @@ is_settled (const SafeguardEpisodes *self, const Item *report)
 {
   const SafeguardFactEntry *said = &report->said;
 
-  return self->states[said->fact].settled > said->entry.number
+  return get_state (self, said->fact)->settled > said->entry.number
          || (self->decided > said->entry.number
              && !is_outcome (self, SAFEGUARD_NO_FACT, said->fact));
 }
@@ -357,8 +384,9 @@ find_resent_notes (SafeguardEpisodes *self)
 
   for (guint i = 0; i < self->reports->len; i++)
     if (reports[i]->is_resent && reports[i]->said.says == SAFEGUARD_SAYS_SUGGESTED)
-      g_hash_table_add (self->resent_notes, reports[i]->said.entry.event);
-  for (guint i = 0; i < self->reports->len; i++)
+      g_hash_table_add (safeguard_lazy_table_by_pointer (&self->resent_notes),
+                        reports[i]->said.entry.event);
+  for (guint i = 0; self->resent_notes != NULL && i < self->reports->len; i++)
     if (!reports[i]->is_resent && reports[i]->said.fact != self->any_sign)
       g_hash_table_remove (self->resent_notes, reports[i]->said.entry.event);
   for (guint i = 0; i < self->reports->len; i++)
@@ -368,7 +396,7 @@ find_resent_notes (SafeguardEpisodes *self)
 gboolean
 safeguard_episodes_is_resent_note (const SafeguardEpisodes *self, SafeguardEvent *event)
 {
-  return g_hash_table_contains (self->resent_notes, event);
+  return safeguard_lazy_table_contains (self->resent_notes, event);
 }
 
 /* --- reading the entries */
@@ -381,7 +409,7 @@ is_worth_asking (const SafeguardEpisodes *self, const Item *repeat, const Item *
 
   return repeat->said.says != SAFEGUARD_SAYS_OCCURRED && !is_danger (self, repeat->said.fact)
          && (earlier->is_repeat
-             || MAX (self->decided, self->states[repeat->said.fact].settled) >= entry->number
+             || MAX (self->decided, get_state (self, repeat->said.fact)->settled) >= entry->number
              || safeguard_entry_get_day (entry) != safeguard_entry_get_day (&repeat->said.entry));
 }
 
@@ -398,7 +426,7 @@ static void
 read_report (SafeguardEpisodes *self, Item *item, const Item *again)
 {
   int fact = item->said.fact;
-  State *state = &self->states[fact];
+  State *state = edit_state (self, fact);
   gboolean was_present = state->answer != NULL && is_yes (&state->answer->said);
 
   if (!is_episodic (self, fact))
@@ -428,7 +456,7 @@ static void
 read_answer (SafeguardEpisodes *self, const Item *item, guint n_facts)
 {
   const SafeguardFactEntry *said = &item->said;
-  State *state = &self->states[said->fact];
+  State *state = edit_state (self, said->fact);
 
   if (state->answer != NULL && !replaces (self, said, &state->answer->said))
     return;
@@ -442,8 +470,8 @@ read_answer (SafeguardEpisodes *self, const Item *item, guint n_facts)
     self->decided = said->entry.number;
   if (is_yes (said) && is_outcome (self, said->fact, SAFEGUARD_NO_FACT))
     for (guint sign = 0; sign < n_facts; sign++)
-      if (self->states[sign].report != NULL && is_outcome (self, said->fact, (int)sign))
-        self->states[sign].settled = said->entry.number;
+      if (get_state (self, (int)sign)->report != NULL && is_outcome (self, said->fact, (int)sign))
+        edit_state (self, (int)sign)->settled = said->entry.number;
 }
 
 static gboolean
@@ -500,7 +528,7 @@ check_last_entry (SafeguardEpisodes *self, const Item *items, guint n)
   for (guint i = 0; i < n; i++)
     {
       const SafeguardFactEntry *said = &items[i].said;
-      const State *state = is_answer (said) ? &self->states[said->fact] : NULL;
+      const State *state = is_answer (said) ? get_state (self, said->fact) : NULL;
 
       if (state == NULL || said->says == SAFEGUARD_SAYS_UNKNOWN
           || said->entry.recorded == G_MININT64)
@@ -540,7 +568,7 @@ safeguard_episodes_resolve (SafeguardEpisodes *self,
   for (guint i = 0; i < n; i++)
     {
       const SafeguardFactEntry *said = &items[i].said;
-      State *state = is_answer (said) ? &self->states[said->fact] : NULL;
+      State *state = is_answer (said) ? edit_state (self, said->fact) : NULL;
 
       if (state == NULL || state->answer != &items[i])
         continue;
@@ -588,7 +616,8 @@ safeguard_episodes_join (SafeguardEpisodes *self, const GPtrArray *parts, guint 
 SafeguardEvent *
 safeguard_episodes_find_answer (const SafeguardEpisodes *self, guint fact)
 {
-  return self->states[fact].answer != NULL ? self->states[fact].answer->said.entry.event : NULL;
+  return get_state (self, fact)->answer != NULL ? get_state (self, fact)->answer->said.entry.event
+                                                : NULL;
 }
 
 GPtrArray *
@@ -627,6 +656,12 @@ safeguard_episodes_list_with_rejected (const SafeguardEpisodes *self)
   return entries;
 }
 
+const SafeguardEntryOrder *
+safeguard_episodes_peek_order (const SafeguardEpisodes *self)
+{
+  return self->order;
+}
+
 GHashTable *
 safeguard_episodes_collect_serious (const SafeguardEpisodes *self)
 {
@@ -649,7 +684,7 @@ safeguard_episodes_find_entry (const SafeguardEpisodes *self, SafeguardEvent *ev
 gboolean
 safeguard_episodes_was_denied (const SafeguardEpisodes *self, guint fact)
 {
-  const Item *answer = self->states[fact].answer;
+  const Item *answer = get_state (self, fact)->answer;
 
   return answer != NULL && answer->said.says == SAFEGUARD_SAYS_NO;
 }
@@ -657,7 +692,7 @@ safeguard_episodes_was_denied (const SafeguardEpisodes *self, guint fact)
 gboolean
 safeguard_episodes_has_expired (const SafeguardEpisodes *self, guint fact)
 {
-  return self->states[fact].has_expired;
+  return get_state (self, fact)->has_expired;
 }
 
 gboolean
@@ -703,7 +738,7 @@ safeguard_episodes_is_danger_answered (const SafeguardEpisodes *self, SafeguardE
 gboolean
 safeguard_episodes_is_answered (const SafeguardEpisodes *self, SafeguardEvent *event, int fact)
 {
-  const Item *answer = fact != SAFEGUARD_NO_FACT ? self->states[fact].answer : NULL;
+  const Item *answer = fact != SAFEGUARD_NO_FACT ? get_state (self, fact)->answer : NULL;
   SafeguardEntry entry = safeguard_episodes_find_entry (self, event);
 
   return answer != NULL && covers (self, &answer->said, &entry);
@@ -729,7 +764,7 @@ safeguard_episodes_is_earlier_emergency (const SafeguardEpisodes *self,
   if (self->danger == SAFEGUARD_NO_FACT)
     return FALSE;
 
-  const State *state = &self->states[self->danger];
+  const State *state = get_state (self, self->danger);
   SafeguardEntry entry = safeguard_entry_order_find (self->order, event, SAFEGUARD_FIELD_NOTE_TEXT);
   SafeguardEntry last = safeguard_episodes_find_entry (self, last_note);
 
@@ -766,7 +801,7 @@ safeguard_episodes_has_unexplained_report (const SafeguardEpisodes *self)
     {
       const Item *report = self->reports->pdata[i];
       const SafeguardFactEntry *said = &report->said;
-      const Item *answer = self->states[said->fact].answer;
+      const Item *answer = get_state (self, said->fact)->answer;
 
       if (report->is_resent
           || (answer != NULL && answer->said.says == SAFEGUARD_SAYS_NO

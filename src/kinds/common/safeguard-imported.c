@@ -10,7 +10,6 @@
 #include "safeguard-step-wording-private.h"
 #include "safeguard-unused-events-private.h"
 
-#define IMPORTS_KEY "safeguard-imports"
 #define CLOCKS_KEY "safeguard-imported-clocks"
 #define STAGES "/org/safeguard/defaults/import-stages.yaml"
 
@@ -185,7 +184,8 @@ safeguard_imported_read (SafeguardResult *result, const SafeguardProcedure *proc
     }
   g_ptr_array_unref (
       safeguard_history_steal_type (result->context.history, SAFEGUARD_EVENT_IMPORTED));
-  g_object_set_data_full (G_OBJECT (result), IMPORTS_KEY, imports, (GDestroyNotify)g_array_unref);
+  safeguard_result_attach (result, SAFEGUARD_ATTACHED_IMPORTS, imports,
+                           (GDestroyNotify)g_array_unref);
 }
 
 static gboolean
@@ -201,7 +201,7 @@ comes_before (const char *step, guint stage)
 static Import
 find_latest (SafeguardResult *result, const char *step)
 {
-  const GArray *imports = g_object_get_data (G_OBJECT (result), IMPORTS_KEY);
+  const GArray *imports = result->attached[SAFEGUARD_ATTACHED_IMPORTS];
   Import latest = {NULL, 0};
 
   for (guint i = 0; imports != NULL && i < imports->len; i++)

@@ -32,7 +32,7 @@ typedef struct
 static const SafeguardDutyStep *
 get_rule (const SafeguardAdvicePeriod *period)
 {
-  return safeguard_summary_step_get_source (period->step)->step;
+  return period->step->source.step;
 }
 
 static const char *
@@ -221,7 +221,7 @@ static SafeguardItemParts
 begin_item (const Maker *self, const SafeguardAdvicePeriod *period, const SafeguardRound *round)
 {
   SafeguardSummaryStep *step = period->step;
-  const SafeguardStepSource *source = safeguard_summary_step_get_source (step);
+  const SafeguardStepSource *source = &step->source;
 
   return (SafeguardItemParts){
       .id = round->id,
@@ -368,8 +368,7 @@ say_sign (const Maker *self, const SafeguardAdvicePeriod *period)
   SafeguardLevelRuling *confirmed = safeguard_result_get_concern (self->result);
   const SafeguardVocabulary *vocabulary = confirmed->thresholds->vocabulary;
 
-  for (char **id = safeguard_summary_step_get_source (period->step)->facts;
-       id != NULL && *id != NULL; id++)
+  for (char **id = period->step->source.facts; id != NULL && *id != NULL; id++)
     {
       int fact = safeguard_vocabulary_find (vocabulary, *id);
 
@@ -391,9 +390,9 @@ cite_sign (const Maker *self, const SafeguardAdvicePeriod *period)
 {
   const SafeguardLayers *layers = self->advice->thresholds->layers;
   const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self->advice->facts);
-  char **facts = safeguard_summary_step_get_source (period->step)->facts;
+  char **facts = period->step->source.facts;
   /* Any fault was reported when the policy was compiled. */
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardIssueLog) log = facts != NULL ? safeguard_issue_log_new (FALSE) : NULL;
 
   for (guint i = 0; facts != NULL && facts[i] != NULL; i++)
     {

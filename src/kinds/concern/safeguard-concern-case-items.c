@@ -756,14 +756,19 @@ index_groups (const SafeguardPlan *plan)
 void
 safeguard_concern_end_duplicate_items (SafeguardPlan *plan)
 {
-  g_autoptr (GHashTable) groups = index_groups (plan);
+  g_autoptr (GHashTable) groups = NULL;
 
   for (guint i = 0; i < plan->items->len; i++)
     {
       SafeguardItemParts item = *safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
 
-      if (item.group == NULL || !safeguard_item_parts_is_open (&item))
+      if (item.group == NULL || !safeguard_item_parts_is_open (&item)
+          || safeguard_concern_step_get (SAFEGUARD_RULING (plan->result)->layers, item.group,
+                                         "covered-by")
+                 == NULL)
         continue;
+      if (groups == NULL)
+        groups = index_groups (plan);
 
       g_auto (GStrv) steps = safeguard_concern_step_list (SAFEGUARD_RULING (plan->result)->layers,
                                                           item.group, "covered-by");

@@ -13,7 +13,6 @@
 #include "safeguard-concern-moves-private.h"
 
 #define COVERAGE_KEY "safeguard-concern-coverage"
-#define JOURNEY_KEY "safeguard-concern-journey"
 #define NOTHING_DUE "Nothing is due. Record the next step, or close the case if the work has ended."
 
 /* --- the journey */
@@ -103,8 +102,8 @@ safeguard_concern_case_follow (SafeguardResult *result, SafeguardConcern *concer
       safeguard_record_store (SAFEGUARD_RECORD (journey), events->pdata[i]);
     }
   if (journey != NULL)
-    g_object_set_data_full (
-        G_OBJECT (result), JOURNEY_KEY,
+    safeguard_result_attach (
+        result, SAFEGUARD_ATTACHED_JOURNEY,
         safeguard_moves_follow (result, journey, has_plan (SAFEGUARD_CASE (concern)->facts)),
         g_object_unref);
 }
@@ -112,7 +111,7 @@ safeguard_concern_case_follow (SafeguardResult *result, SafeguardConcern *concer
 SafeguardJourneyRuling *
 safeguard_concern_case_peek_journey (SafeguardResult *result)
 {
-  return g_object_get_data (G_OBJECT (result), JOURNEY_KEY);
+  return result->attached[SAFEGUARD_ATTACHED_JOURNEY];
 }
 
 gboolean

@@ -11,7 +11,6 @@
 #include "safeguard-worded-item-private.h"
 
 #define AFTER_DEATH "review-after-death"
-#define DEATH_KEY "safeguard-concern-death"
 
 /* The entry that confirmed the death. A note that only suggests one ends nothing. */
 static SafeguardEvent *
@@ -56,13 +55,13 @@ safeguard_concern_note_death (SafeguardResult *result)
         death = events->pdata[i];
         break;
       }
-  g_object_set_data (G_OBJECT (result), DEATH_KEY, death);
+  safeguard_result_attach (result, SAFEGUARD_ATTACHED_DEATH, death, NULL);
 }
 
 SafeguardEvent *
 safeguard_concern_find_death (SafeguardResult *result)
 {
-  return g_object_get_data (G_OBJECT (result), DEATH_KEY);
+  return result->attached[SAFEGUARD_ATTACHED_DEATH];
 }
 
 gboolean

@@ -9,8 +9,6 @@
 #include "safeguard-step-wording-private.h"
 #include "safeguard-worded-item-private.h"
 
-#define MOVES_KEY "safeguard-concern-moves"
-
 typedef struct
 {
   SafeguardEvent *event;           /* "transferred" */
@@ -50,7 +48,7 @@ free_moves (gpointer moves)
 static Moves *
 peek_moves (SafeguardResult *result)
 {
-  return g_object_get_data (G_OBJECT (result), MOVES_KEY);
+  return result->attached[SAFEGUARD_ATTACHED_MOVES];
 }
 
 #define FOREACH_MOVE(move, moves)                                                                  \
@@ -98,7 +96,7 @@ list_moves (const SafeguardContext *context)
 void
 safeguard_moves_share (SafeguardResult *result, SafeguardResult *earlier)
 {
-  g_object_set_data (G_OBJECT (earlier), MOVES_KEY, peek_moves (result));
+  safeguard_result_attach (earlier, SAFEGUARD_ATTACHED_MOVES, peek_moves (result), NULL);
 }
 
 SafeguardThresholds *
@@ -173,7 +171,7 @@ safeguard_moves_read (SafeguardResult *result)
   if (self == NULL)
     return;
   self->owner = result;
-  g_object_set_data_full (G_OBJECT (result), MOVES_KEY, self, free_moves);
+  safeguard_result_attach (result, SAFEGUARD_ATTACHED_MOVES, self, free_moves);
   FOREACH_MOVE (move, self)
     {
       safeguard_transfer_warn (result, move->event);

@@ -11,7 +11,6 @@
 #define TITLE "Record what you have seen"
 #define INDICATORS "indicators"
 #define TOPICS "topics"
-#define OBSERVED_KEY "safeguard-observed"
 
 SafeguardFields *
 safeguard_observed_describe (SafeguardThresholds *thresholds)
@@ -121,7 +120,7 @@ find_rules (SafeguardResult *result, SafeguardEvent *event)
 GArray *
 safeguard_observed_peek (SafeguardResult *result)
 {
-  GArray *seen = g_object_get_data (G_OBJECT (result), OBSERVED_KEY);
+  GArray *seen = result->attached[SAFEGUARD_ATTACHED_OBSERVED];
 
   if (seen != NULL)
     return seen;
@@ -155,7 +154,8 @@ safeguard_observed_peek (SafeguardResult *result)
         }
     }
   g_clear_pointer (&order, safeguard_entry_order_free);
-  g_object_set_data_full (G_OBJECT (result), OBSERVED_KEY, seen, (GDestroyNotify)g_array_unref);
+  safeguard_result_attach (result, SAFEGUARD_ATTACHED_OBSERVED, seen,
+                           (GDestroyNotify)g_array_unref);
 
   return seen;
 }

@@ -43,8 +43,7 @@ safeguard_advice_period_is_ended_by (const SafeguardAdvicePeriod *self, const ch
 gboolean
 safeguard_advice_period_weighs_report (const SafeguardAdvicePeriod *self)
 {
-  return safeguard_summary_step_get_source (self->step)->step != NULL
-         && self->step->urgency < SAFEGUARD_URGENCY_NOW
+  return self->step->source.step != NULL && self->step->urgency < SAFEGUARD_URGENCY_NOW
          && safeguard_advice_period_is_ended_by (self, SAFEGUARD_EVENT_DISCUSSION);
 }
 
@@ -52,7 +51,7 @@ int
 safeguard_advice_period_find_start_fact (const SafeguardAdvicePeriod *self,
                                          SafeguardThresholds *thresholds)
 {
-  const SafeguardDutyStep *rule = safeguard_summary_step_get_source (self->step)->step;
+  const SafeguardDutyStep *rule = self->step->source.step;
 
   return rule != NULL && rule->clock != NULL && rule->counts_from != NULL
              ? safeguard_vocabulary_find (thresholds->vocabulary, rule->counts_from)
@@ -96,7 +95,7 @@ add_question (SafeguardSummaryParts *parts, const SafeguardLayers *layers)
 static char **
 list_endings (SafeguardLevelRuling *advice, SafeguardSummaryStep *step)
 {
-  const SafeguardDutyStep *rule = safeguard_summary_step_get_source (step)->step;
+  const SafeguardDutyStep *rule = step->source.step;
 
   if (rule != NULL
       && (rule->ended_by != NULL || !rule->has_default_id || rule->outlasts_closure
@@ -113,8 +112,7 @@ list_endings (SafeguardLevelRuling *advice, SafeguardSummaryStep *step)
 static const char *
 find_default_event (SafeguardResult *result, const SafeguardSummaryParts *parts, guint place)
 {
-  const SafeguardStepSource *source
-      = safeguard_summary_step_get_source (parts->steps->pdata[place]);
+  const SafeguardStepSource *source = &SAFEGUARD_SUMMARY_STEP (parts->steps->pdata[place])->source;
   SafeguardLevelRuling *ruling = safeguard_result_get_concern (result);
 
   if (source->step != NULL && source->step->clock != NULL)
@@ -203,8 +201,7 @@ read_advice (Reader *self,
 
       period->place = i + 1;
       period->is_emergency = parts->danger && i == 0;
-      period->leads_to_discussion = is_met_by_discussion (advice)
-                                    && safeguard_summary_step_get_source (step)->facts == NULL;
+      period->leads_to_discussion = is_met_by_discussion (advice) && step->source.facts == NULL;
       period->protects = i == 0 && !parts->danger && period->leads_to_discussion
                          && step->event == NULL && step->urgency == SAFEGUARD_URGENCY_NOW
                          && safeguard_concern_is_referred (result);

@@ -5,6 +5,7 @@
 
 #include "safeguard-concern-course-private.h"
 #include "safeguard-concern-observed-private.h"
+#include "safeguard-lazy-table-private.h"
 
 #define EARLY_HELP "early-help-began"
 
@@ -40,12 +41,13 @@ struct _SafeguardRounds
   SafeguardResult *result;
   SafeguardLevelRuling *advice;
   const SafeguardEpisodes *episodes;
-  SafeguardEntryOrder *order;
-  GArray *news;           /* in the order of entry */
-  GHashTable *kinds;      /* see index_news() */
+  const SafeguardEntryOrder *order;
+  GArray *news;      /* in the order of entry */
+  GHashTable *kinds; /* see index_news() */
+  GHashTable *ids;   /* of the rounds so far */
+  /* These tables are NULL while they are empty. */
   GHashTable *steps_done; /* from an item's id to the first event that names it */
   GHashTable *last_done;  /* from a step's rule to the last such event that was used */
-  GHashTable *ids;        /* of the rounds so far */
   GHashTable
       *closures; /* from the id of each closure to the event that last took up reports, or NULL */
   GHashTable *decisions; /* the events that decided on every sign of harm so far */
@@ -229,13 +231,14 @@ index_case (SafeguardRounds *self)
       if (first_work == NULL && is_social_work (journey->way->kept->pdata[i]))
         first_work = journey->way->kept->pdata[i];
       if (event->closes)
-        g_hash_table_insert (self->closures, id, taken_up != NULL ? taken_up : first_work);
+        g_hash_table_insert (safeguard_lazy_table_by_id (&self->closures), id,
+                             taken_up != NULL ? taken_up : first_work);
       else if (event->step == SAFEGUARD_STEP_CONFERENCE && taken_up != NULL)
-        g_hash_table_insert (self->begun, id, taken_up);
+        g_hash_table_insert (safeguard_lazy_table_by_id (&self->begun), id, taken_up);
       else if (event->step == SAFEGUARD_STEP_DECISION
                || event->step == SAFEGUARD_STEP_ASSESSMENT_COMPLETED
                || event->step == SAFEGUARD_STEP_ENQUIRY_COMPLETED)
-        g_hash_table_insert (self->begun, id,
+        g_hash_table_insert (safeguard_lazy_table_by_id (&self->begun), id,
                              first != SAFEGUARD_NO_EVENT ? journey->way->kept->pdata[first] : NULL);
     }
   self->taken_up = taken_up;
@@ -246,7 +249,7 @@ static void
 index_decisions (SafeguardRounds *self, const GPtrArray *events)
 {
   SafeguardThresholds *thresholds = self->advice->thresholds;
-  g_autoptr (GHashTable) undecided = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) undecided = NULL;
 
   for (guint i = 0, read = 0; i < events->len; i++)
     {
@@ -264,6 +267,7 @@ index_decisions (SafeguardRounds *self, const GPtrArray *events)
                                    thresholds->vocabulary,
                                    g_str_equal (about, "went-missing") ? "goes-missing" : about);
 
+      safeguard_lazy_table_by_pointer (&undecided);
       for (; read < self->news->len && news[read].entry.number < number; read++)
         if (news[read].fact != SAFEGUARD_NO_FACT
             && safeguard_duties_is_grave (thresholds->duties, (guint)news[read].fact))
@@ -273,7 +277,7 @@ index_decisions (SafeguardRounds *self, const GPtrArray *events)
       else if (!g_hash_table_remove (undecided, GINT_TO_POINTER (fact)))
         continue;
       if (g_hash_table_size (undecided) == 0)
-        g_hash_table_add (self->decisions, event);
+        g_hash_table_add (safeguard_lazy_table_by_pointer (&self->decisions), event);
     }
 }
 
@@ -281,19 +285,14 @@ SafeguardRounds *
 safeguard_rounds_new (SafeguardResult *result, const SafeguardAdviceHistory *history)
 {
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
-  SafeguardRounds *self = g_new (SafeguardRounds, 1);
+  SafeguardRounds *self = g_new0 (SafeguardRounds, 1);
 
   self->result = result;
   self->advice = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result));
   self->episodes = safeguard_case_events_peek_episodes (result);
-  self->order = safeguard_entry_order_new (result->context.history);
+  self->order = safeguard_episodes_peek_order (self->episodes);
   self->news = g_array_new (FALSE, FALSE, sizeof (News));
-  self->steps_done = g_hash_table_new (g_str_hash, g_str_equal);
-  self->last_done = g_hash_table_new (g_str_hash, g_str_equal);
   self->ids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  self->closures = g_hash_table_new (g_str_hash, g_str_equal);
-  self->begun = g_hash_table_new (g_str_hash, g_str_equal);
-  self->decisions = g_hash_table_new (NULL, NULL);
   index_case (self);
   add_facts (self);
   add_indicators (self);
@@ -311,7 +310,8 @@ safeguard_rounds_new (SafeguardResult *result, const SafeguardAdviceHistory *his
           = safeguard_event_peek_particular (result->steps_done->pdata[i], SAFEGUARD_FIELD_STEP);
 
       if (id != NULL)
-        g_hash_table_insert (self->steps_done, (gpointer)id, result->steps_done->pdata[i]);
+        g_hash_table_insert (safeguard_lazy_table_by_id (&self->steps_done), (gpointer)id,
+                             result->steps_done->pdata[i]);
     }
 
   return self;
@@ -320,15 +320,14 @@ safeguard_rounds_new (SafeguardResult *result, const SafeguardAdviceHistory *his
 void
 safeguard_rounds_free (SafeguardRounds *self)
 {
-  safeguard_entry_order_free (self->order);
   g_array_unref (self->news);
-  g_hash_table_unref (self->steps_done);
-  g_hash_table_unref (self->last_done);
+  g_clear_pointer (&self->steps_done, g_hash_table_unref);
+  g_clear_pointer (&self->last_done, g_hash_table_unref);
   g_hash_table_unref (self->kinds);
   g_hash_table_unref (self->ids);
-  g_hash_table_unref (self->closures);
-  g_hash_table_unref (self->begun);
-  g_hash_table_unref (self->decisions);
+  g_clear_pointer (&self->closures, g_hash_table_unref);
+  g_clear_pointer (&self->begun, g_hash_table_unref);
+  g_clear_pointer (&self->decisions, g_hash_table_unref);
   g_free (self);
 }
 
@@ -360,7 +359,7 @@ static gboolean
 calls_for_step (const SafeguardRounds *self, const SafeguardAdvicePeriod *period, const News *news)
 {
   SafeguardThresholds *thresholds = self->advice->thresholds;
-  char **facts = safeguard_summary_step_get_source (period->step)->facts;
+  char **facts = period->step->source.facts;
 
   if (is_done_by (period, SAFEGUARD_EVENT_REFERRAL))
     return news->kind == NEWS_SERIOUS;
@@ -368,8 +367,7 @@ calls_for_step (const SafeguardRounds *self, const SafeguardAdvicePeriod *period
     return news->kind != NEWS_MINOR;
   /* A child's own social worker must hear of each new report, and consider it. */
   if (news->kind == NEWS_SERIOUS && period->step->event == NULL
-      && (safeguard_summary_step_get_source (period->step)->calls_social_care
-          || safeguard_advice_period_weighs_report (period)))
+      && (period->step->source.calls_social_care || safeguard_advice_period_weighs_report (period)))
     return TRUE;
   /* More news does not call for early help to start again, but it does call for another record. */
   if (facts == NULL || facts[0] == NULL)
@@ -403,7 +401,7 @@ find_outcome (const SafeguardRounds *self,
   if (is_done_by (period, type))
     return safeguard_is_case_event (type) ? SAFEGUARD_ROUND_OPEN : SAFEGUARD_ROUND_DONE;
   if (safeguard_advice_period_is_ended_by (period, type)
-      || (period->is_about_signs && g_hash_table_contains (self->decisions, event)))
+      || (period->is_about_signs && safeguard_lazy_table_contains (self->decisions, event)))
     return SAFEGUARD_ROUND_OVERTAKEN;
   if ((period->leads_to_discussion || is_done_by (period, SAFEGUARD_EVENT_DISCUSSION)
        || is_done_by (period, SAFEGUARD_EVENT_REFERRAL)
@@ -431,7 +429,7 @@ find_outcome (const SafeguardRounds *self,
 static gboolean
 ends_with_case (const SafeguardRounds *self, const SafeguardAdvicePeriod *period)
 {
-  const SafeguardDutyStep *rule = safeguard_summary_step_get_source (period->step)->step;
+  const SafeguardDutyStep *rule = period->step->source.step;
 
   if (rule != NULL && rule->outlasts_closure)
     return FALSE;
@@ -461,7 +459,7 @@ list_responses (const SafeguardRounds *self, const SafeguardAdvicePeriod *period
       Response response = {.outcome = find_outcome (self, period, event)};
 
       if (response.outcome == SAFEGUARD_ROUND_OPEN && can_close
-          && g_hash_table_contains (self->closures, safeguard_event_get_id (event)))
+          && safeguard_lazy_table_contains (self->closures, safeguard_event_get_id (event)))
         response.outcome = SAFEGUARD_ROUND_CLOSED;
       if (response.outcome != SAFEGUARD_ROUND_OPEN)
         {
@@ -546,8 +544,9 @@ closes_older_work (const Search *self, const SafeguardEntry *response, const New
   const SafeguardRounds *rounds = self->rounds;
   gpointer taken_up;
 
-  if (!g_hash_table_lookup_extended (rounds->closures, safeguard_event_get_id (response->event),
-                                     NULL, &taken_up))
+  if (rounds->closures == NULL
+      || !g_hash_table_lookup_extended (rounds->closures, safeguard_event_get_id (response->event),
+                                        NULL, &taken_up))
     return FALSE;
 
   return reports_harm (rounds, news) && self->period->step->urgency >= SAFEGUARD_URGENCY_TODAY
@@ -570,7 +569,7 @@ answers (const Search *self, const SafeguardEntry *response, const News *news)
       && safeguard_entry_get_day (response) > safeguard_entry_get_day (&news->entry))
     return TRUE;
   if (self->period->step->urgency >= SAFEGUARD_URGENCY_TODAY
-      && !has_type (response->event, self->period->step->event)
+      && !has_type (response->event, self->period->step->event) && self->rounds->begun != NULL
       && g_hash_table_lookup_extended (self->rounds->begun,
                                        safeguard_event_get_id (response->event), NULL, &begun)
       && is_newer (self->rounds, news, begun))
@@ -601,9 +600,10 @@ static void
 find_step_done (const Search *self, SafeguardRound *round)
 {
   SafeguardRounds *rounds = self->rounds;
-  SafeguardEvent *own = g_hash_table_lookup (rounds->steps_done, round->id);
+  SafeguardEvent *own = safeguard_lazy_table_lookup (rounds->steps_done, round->id);
   SafeguardEvent *event
-      = own != NULL ? own : g_hash_table_lookup (rounds->last_done, self->period->step->rule);
+      = own != NULL ? own
+                    : safeguard_lazy_table_lookup (rounds->last_done, self->period->step->rule);
 
   if (event == NULL)
     return;
@@ -614,7 +614,8 @@ find_step_done (const Search *self, SafeguardRound *round)
       || (round->end.event != NULL && round->end.number < entry.number))
     return;
   end_round (round, entry, SAFEGUARD_ROUND_DONE);
-  g_hash_table_insert (rounds->last_done, self->period->step->rule, event);
+  g_hash_table_insert (safeguard_lazy_table_by_id (&rounds->last_done), self->period->step->rule,
+                       event);
 }
 
 static gboolean
@@ -816,7 +817,7 @@ static SafeguardRound *
 add_review (SafeguardRounds *self, const char *rule, SafeguardEntry entry, GArray *rounds)
 {
   SafeguardRound round = {.id = make_id (self, rule, &entry), .start = entry};
-  SafeguardEvent *done = g_hash_table_lookup (self->steps_done, round.id);
+  SafeguardEvent *done = safeguard_lazy_table_lookup (self->steps_done, round.id);
 
   if (done != NULL)
     end_round (&round, safeguard_episodes_find_entry (self->episodes, done), SAFEGUARD_ROUND_DONE);
@@ -901,7 +902,7 @@ safeguard_rounds_list_after_closures (SafeguardRounds *self, const char *rule)
       guint kind = news.is_correction ? NEWS_MINOR + 1
                                       : GPOINTER_TO_UINT (g_hash_table_lookup (kinds, entry.event));
       gboolean closes
-          = g_hash_table_contains (self->closures, safeguard_event_get_id (entry.event));
+          = safeguard_lazy_table_contains (self->closures, safeguard_event_get_id (entry.event));
       gboolean is_open = last != NULL && last->outcome == SAFEGUARD_ROUND_OPEN;
 
       /* Serious news, a referral, social work or early help brings its own steps. */
@@ -928,7 +929,7 @@ safeguard_rounds_list_after_closures (SafeguardRounds *self, const char *rule)
 static gboolean
 is_closure (const SafeguardRounds *self, SafeguardEvent *event)
 {
-  return g_hash_table_contains (self->closures, safeguard_event_get_id (event));
+  return safeguard_lazy_table_contains (self->closures, safeguard_event_get_id (event));
 }
 
 /* The closures, referrals, decisions and judgements, in the order of entry.
@@ -947,7 +948,7 @@ list_decisions (const SafeguardRounds *self)
 
       if (is_closure (self, entry.event) || has_type (entry.event, SAFEGUARD_EVENT_REFERRAL)
           || (has_type (entry.event, SAFEGUARD_EVENT_JUDGEMENT) && !is_report)
-          || g_hash_table_contains (self->decisions, entry.event))
+          || safeguard_lazy_table_contains (self->decisions, entry.event))
         g_array_append_val (entries, entry);
     }
   g_array_sort (entries, compare_entries);
@@ -959,7 +960,7 @@ static gboolean
 is_hidden_by_closure (const SafeguardRounds *self, const SafeguardEntry *closure, const News *news)
 {
   SafeguardEvent *taken_up
-      = g_hash_table_lookup (self->closures, safeguard_event_get_id (closure->event));
+      = safeguard_lazy_table_lookup (self->closures, safeguard_event_get_id (closure->event));
 
   return safeguard_entry_get_day (&news->entry) < safeguard_entry_get_day (closure)
          && (covers (closure, news) || event_covers (self, taken_up, news));

@@ -10,6 +10,7 @@
 #include "safeguard-concern-judgement-private.h"
 #include "safeguard-concern-observed-private.h"
 #include "safeguard-layers-place-private.h"
+#include "safeguard-lazy-table-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-text-danger-private.h"
@@ -127,8 +128,8 @@ covers (SafeguardJudgement *judgement, int sign, gpointer data)
 {
   const Decisions *decisions = data;
 
-  return safeguard_episodes_are_covered (decisions->episodes,
-                                         g_hash_table_lookup (decisions->events, judgement), sign);
+  return safeguard_episodes_are_covered (
+      decisions->episodes, safeguard_lazy_table_lookup (decisions->events, judgement), sign);
 }
 
 static gboolean
@@ -136,11 +137,9 @@ is_answered (SafeguardJudgement *judgement, gpointer data)
 {
   const Decisions *decisions = data;
 
-  return safeguard_episodes_is_danger_answered (decisions->episodes,
-                                                g_hash_table_lookup (decisions->events, judgement));
+  return safeguard_episodes_is_danger_answered (
+      decisions->episodes, safeguard_lazy_table_lookup (decisions->events, judgement));
 }
-
-#define CONCERN_KEY "safeguard-concern"
 
 void
 safeguard_concern_assess (SafeguardResult *result, SafeguardThresholds *thresholds)
@@ -148,14 +147,15 @@ safeguard_concern_assess (SafeguardResult *result, SafeguardThresholds *threshol
   const SafeguardContext *context = &result->context;
   const GPtrArray *events = safeguard_history_get_events (context->history);
   g_autoptr (SafeguardConcern) concern = safeguard_concern_new (thresholds);
-  g_autoptr (GHashTable) judgements = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) judgements = NULL;
 
   safeguard_case_events_fill (result, SAFEGUARD_CASE (concern));
   for (guint i = 0, n = 0; i < events->len; i++)
     {
       apply (result, concern, events->pdata[i]);
       for (; n < concern->judgements->len; n++)
-        g_hash_table_insert (judgements, concern->judgements->pdata[n], events->pdata[i]);
+        g_hash_table_insert (safeguard_lazy_table_by_pointer (&judgements),
+                             concern->judgements->pdata[n], events->pdata[i]);
     }
   safeguard_concern_case_follow (result, concern);
   safeguard_concern_find_patterns (result, concern);
@@ -177,14 +177,14 @@ safeguard_concern_assess (SafeguardResult *result, SafeguardThresholds *threshol
                                           safeguard_facts_copy (SAFEGUARD_CASE (concern)->facts),
                                           SAFEGUARD_RULING (result)->at));
   concern->history = NULL;
-  g_object_set_data_full (G_OBJECT (result), CONCERN_KEY, g_steal_pointer (&concern),
-                          g_object_unref);
+  safeguard_result_attach (result, SAFEGUARD_ATTACHED_CONCERN, g_steal_pointer (&concern),
+                           g_object_unref);
 }
 
 SafeguardConcern *
 safeguard_concern_peek_assessed (SafeguardResult *result)
 {
-  return g_object_get_data (G_OBJECT (result), CONCERN_KEY);
+  return result->attached[SAFEGUARD_ATTACHED_CONCERN];
 }
 
 static gboolean
