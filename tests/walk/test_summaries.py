@@ -442,6 +442,12 @@ class Summaries(unittest.TestCase):
                 owners = ' '.join(str(one.who) for one in (*result.checklist, *result.summary.steps))
                 self.assertEqual('safeguarding lead' in owners, reporter == 'teacher', (facts, reporter))
 
+    def test_a_pack_can_choose_who_acts_without_a_lead(self):
+        for reporter in ('childminder', 'parent', 'teacher'):
+            summary = summarise_with('record-steps: {concern: {without-lead: {refer: any adult}}}', 'concern',
+                                     ('facts', {'child-told': 'yes', 'reporter': reporter}))
+            self.assertEqual('any adult' in [step.who for step in summary.steps], reporter != 'teacher', reporter)
+
     def test_a_pack_can_reword_a_date_that_is_today(self):
         for kind, *events in (('concern', ('imported', {'stage': 'assessment', 'at': '2026-09-01'})),
                               ('incident', ('authority-aware', {'at': '2026-10-27'}))):
