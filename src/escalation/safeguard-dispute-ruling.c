@@ -148,6 +148,7 @@ safeguard_dispute_ruling_class_init (SafeguardDisputeRulingClass *klass)
 
   G_OBJECT_CLASS (klass)->finalize = safeguard_dispute_ruling_finalize;
   SAFEGUARD_RULING_CLASS (klass)->kind = "dispute";
+  SAFEGUARD_RULING_CLASS (klass)->has_own_summary = TRUE;
   SAFEGUARD_RULING_CLASS (klass)->summarise = safeguard_dispute_ruling_summarise;
   SAFEGUARD_RULING_CLASS (klass)->take_stance = safeguard_dispute_ruling_take_stance;
   proceeding_class->room = "escalation";

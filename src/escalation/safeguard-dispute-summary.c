@@ -305,10 +305,8 @@ summarise_outcome (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 }
 
 static void
-summarise_findings (SafeguardRuling *ruling, const char *code, SafeguardSummaryParts *out)
+summarise_findings (const GPtrArray *findings, const char *code, SafeguardSummaryParts *out)
 {
-  const GPtrArray *findings = safeguard_ruling_peek_own_findings (ruling);
-
   for (guint i = 0; i < findings->len; i++)
     if (strcmp (safeguard_finding_get_code (g_ptr_array_index (findings, i)), code) == 0)
       safeguard_summary_add_notice (
@@ -735,9 +733,19 @@ summarise_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
         qualify_headline ("the disagreement is over", out);
       return;
     }
+
+  g_autoptr (GPtrArray) about_process = g_ptr_array_new_with_free_func (g_object_unref);
+
+  /* The other findings are slow to make, but only the full list marks what is unconfirmed. */
+  if (ruling->assumes)
+    g_ptr_array_extend (about_process, safeguard_ruling_peek_own_findings (ruling),
+                        safeguard_list_copy_object, NULL);
+  else
+    ((SafeguardProceedingRulingClass *)G_OBJECT_GET_CLASS (self))
+        ->add_first (proceeding, about_process);
   safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-dispute"));
-  summarise_findings (ruling, "process-assumed", out);
-  summarise_findings (ruling, "ladder-may-be-for-it", out);
+  summarise_findings (about_process, "process-assumed", out);
+  summarise_findings (about_process, "ladder-may-be-for-it", out);
   if (lacks_officers_process (self))
     safeguard_summary_add_notice (out, NO_OFFICERS_PROCESS " " CAFCASS);
   if (elsewhere != NULL)
@@ -752,9 +760,9 @@ summarise_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
       return;
     }
   /* Using the wrong process is reported first. Who must act may also be undecided. */
-  summarise_findings (ruling, "ladder-not-for-it", out);
+  summarise_findings (about_process, "ladder-not-for-it", out);
   if (is_holder_in_doubt (proceeding))
-    summarise_findings (ruling, "stage-holder-undecided", out);
+    summarise_findings (safeguard_ruling_peek_own_findings (ruling), "stage-holder-undecided", out);
   add_gap_of_stage (proceeding, out);
   add_doubts (self, out);
 
