@@ -537,7 +537,7 @@ function sizesOf(files) {
 
 let lastTime = {second: NaN, text: ''};
 
-/** The same as new Date().toISOString(), which is slow enough to call only once a second. */
+/** The same as new Date().toISOString(). That is slow, so it is called at most once a second. */
 function currentTime() {
   const time = Date.now();
   const second = Math.floor(time / 1000);

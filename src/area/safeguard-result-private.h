@@ -13,12 +13,13 @@ typedef enum
   SAFEGUARD_ATTACHED_IMPORTS,
   SAFEGUARD_ATTACHED_JOURNEY,
   SAFEGUARD_ATTACHED_MOVES,
-  SAFEGUARD_ATTACHED_NOTE_REVIEWS,
+  SAFEGUARD_ATTACHED_NOTE_REVIEWS, /* the fields of the reviews that its notes need */
   SAFEGUARD_ATTACHED_OBSERVED,
   SAFEGUARD_N_ATTACHED,
 } SafeguardAttached;
 
-/* Replaces that data, before the result is shared. @data and @free_data may be NULL. */
+/* Frees and replaces the data in @which. Call it only before the result is shared. @data and
+ * @free_data may be NULL. */
 void safeguard_result_attach (SafeguardResult *self,
                               SafeguardAttached which,
                               gpointer data,

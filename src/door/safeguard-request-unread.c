@@ -99,6 +99,9 @@ safeguard_request_check_unread (SafeguardRequest *request,
       gboolean is_read = safeguard_ids_contain (safeguard_request_any_verb_keys, node->key)
                          || safeguard_ids_contain (keys, node->key);
 
+      /* The layout is chosen before the request is read, so most handlers never see this key. */
+      if (is_read && safeguard_id_equal (node->key, "compact"))
+        safeguard_node_as_boolean (node, request->log, &(gboolean){FALSE});
       if (is_read && instead == NULL)
         continue;
 

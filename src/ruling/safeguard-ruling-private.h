@@ -72,7 +72,7 @@ struct _SafeguardRulingClass
    * NULL. */
   void (*summarise) (SafeguardRuling *self, SafeguardSummaryParts *out);
   /* Unless the record has notes, summarise() reports any danger itself, and add_findings() adds at
-   * least one finding but no caveats. So a summary seldom needs to make them. */
+   * least one finding but no caveats. So a summary seldom needs to make the findings. */
   gboolean has_own_summary;
 
   /* If this is set, it writes the whole summary instead. @out is not initialised. */

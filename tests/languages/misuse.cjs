@@ -57,6 +57,7 @@ const assessment = {'safeguard-request': 1, verb: 'assess', policy: 'kent', on: 
 const line = door.answer(JSON.stringify({...assessment, compact: true}));
 assert.ok(!line.includes('\n'));
 assert.deepEqual(JSON.parse(line), door.answer(assessment));
+assert.throws(() => door.answer({...assessment, compact: 'banana'}), {path: 'compact'});
 
 // The default time follows the clock, even if that is put back.
 const realNow = Date.now;

@@ -13,8 +13,6 @@
 #include "safeguard-stored-note-private.h"
 #include "safeguard-unused-events-private.h"
 
-/* A result keeps the fields of the reviews that its notes need. */
-
 gboolean
 safeguard_is_case_event (const char *type)
 {
