@@ -84,6 +84,29 @@ describes_danger (const SafeguardVocabulary *words, const char *text)
   return FALSE;
 }
 
+/* In a brief result, these members and any number are our own output. They can mention danger
+ * without reporting it. Other members may quote a user, so they are still searched. */
+static const char *const own_keys[]
+    = {"ask", "by", "checklist_id", "fact", "id", "notices", "safety_notices", "to", NULL};
+
+static gboolean
+is_number (const char *text)
+{
+  return text[strspn (text, "0123456789£.,- ")] == '\0';
+}
+
+static gboolean
+is_own_wording (const SafeguardNode *node)
+{
+  const char *key = node->key == NULL && node->parent != NULL ? node->parent->key : node->key;
+
+  for (const SafeguardNode *at = node; key != NULL && at != NULL; at = at->parent)
+    if (g_strcmp0 (at->key, "earlier") == 0 && safeguard_node_get (at, "safeguard-brief") != NULL)
+      return g_strv_contains (own_keys, key) || is_number (node->text);
+
+  return FALSE;
+}
+
 /* 999 is a call for help in a note or a list of facts, but not as an amount, a score or an id. */
 static gboolean
 is_only_a_number (const SafeguardNode *node)
@@ -91,7 +114,7 @@ is_only_a_number (const SafeguardNode *node)
   static const char *const keys[]
       = {"event", "fact", "facts", "input", "note", "present", "reason", "text", "type"};
 
-  if (node->key == NULL || node->text[strspn (node->text, "0123456789£.,- ")] != '\0')
+  if (node->key == NULL || !is_number (node->text))
     return FALSE;
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     if (safeguard_danger_is_word (node->key, keys[i]))
@@ -107,7 +130,9 @@ read_scalar (const SafeguardVocabulary *words, const SafeguardNode *node, gboole
   if (is_danger)
     return safeguard_danger_is_affirmed (words, node->text) ? SAYS_DANGER : SAYS_NOTHING;
   if (safeguard_danger_is_name (words, node->text) || describes_danger (words, node->text))
-    return is_denied_by_sibling (node) || is_only_a_number (node) ? SAYS_NOTHING : SAYS_DANGER;
+    return is_denied_by_sibling (node) || is_only_a_number (node) || is_own_wording (node)
+               ? SAYS_NOTHING
+               : SAYS_DANGER;
 
   return names_end (words, node->text) ? SAYS_ENDED : SAYS_NOTHING;
 }
@@ -291,6 +316,25 @@ is_affirmed (const SafeguardVocabulary *words, const SafeguardScraps *scraps, co
                          : safeguard_danger_is_affirmed (words, scraps->scrap);
 }
 
+/* The comma or brace after the value of the current key, if that value is a brief result.
+ * Otherwise, the start of the text. */
+static const char *
+find_end_of_brief (const SafeguardScraps *scraps)
+{
+  const char *start = memchr (scraps->next, ':', (gsize)(scraps->end - scraps->next));
+  gboolean is_quoted = FALSE;
+
+  for (gssize i = 0, depth = 0; i < scraps->end - start; i += start[i] == '\\' ? 2 : 1)
+    {
+      if (!is_quoted && depth == 0 && (start[i] == ',' || start[i] == '}'))
+        return g_strstr_len (start, i, "safeguard-brief") != NULL ? start + i : scraps->text;
+      is_quoted ^= start[i] == '"';
+      depth += is_quoted ? 0 : (start[i] == '{') - (start[i] == '}');
+    }
+
+  return scraps->text;
+}
+
 static gboolean
 read_scraps (const SafeguardVocabulary *words,
              const char *name,
@@ -300,7 +344,8 @@ read_scraps (const SafeguardVocabulary *words,
 {
   SafeguardScraps scraps;
   const char *danger = NULL; /* the end of a key for danger that has no answer yet */
-  gboolean is_denied = FALSE, found = FALSE;
+  const char *brief_end = NULL;
+  gboolean is_denied = FALSE, is_own_key = FALSE, found = FALSE;
 
   safeguard_scraps_begin (&scraps, text, length);
   while (!found && safeguard_scraps_next (&scraps))
@@ -309,6 +354,12 @@ read_scraps (const SafeguardVocabulary *words,
 
       if (scraps.is_key && g_strv_contains (keys_of_rules, scraps.scrap))
         return FALSE;
+      if (scraps.is_key && brief_end == NULL && g_str_equal (scraps.scrap, "earlier"))
+        brief_end = find_end_of_brief (&scraps);
+      if (is_key (&scraps))
+        is_own_key = g_strv_contains (own_keys, scraps.scrap);
+      if (brief_end != NULL && scraps.place < brief_end && (is_own_key || is_number (scraps.scrap)))
+        is_named = FALSE;
       found = danger != NULL ? is_affirmed (words, &scraps, danger)
                              : !is_key (&scraps) && !is_denied && is_named;
       danger = is_key (&scraps) && is_named ? scraps.next : NULL;

@@ -115,6 +115,60 @@ test_rejected (void)
     }
 }
 
+/* Sends @brief as an object and as a string, in a request that is rejected. */
+static void
+check_danger (const char *brief, const char *after, gsize n_spaces, gboolean expected)
+{
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, NULL);
+  g_autoptr (SafeguardDoor) door = safeguard_door_new (catalogue);
+  g_autofree char *spaces = g_strnfill (n_spaces, ' ');
+  g_autofree char *escaped = g_strescape (brief, "£");
+  g_autofree char *quoted = g_strdup_printf ("\"%s\"", escaped);
+
+  for (guint i = 0; i < 2; i++)
+    {
+      g_autofree char *request = g_strdup_printf ("{\"safeguard-request\":1,\"earlier\":%s%s}%s",
+                                                  i == 0 ? brief : quoted, after, spaces);
+      g_autofree char *answer = safeguard_door_answer (door, request);
+
+      g_assert_nonnull (strstr (answer, "\"error\""));
+      g_assert_cmpint (strstr (answer, "\"danger\"") != NULL, ==, expected);
+    }
+}
+
+static void
+test_danger_when_rejected (void)
+{
+  static const struct
+  {
+    const char *kind, *events;
+    gboolean is_danger;
+  } cases[] = {
+      {"concern", FACT ("neglect"), FALSE},
+      {"dispute", EVENT ("a", "raised", "2026-12-21", ",'kind':'between-practitioners'"), FALSE},
+      {"fund", EVENT ("a", "spent", "2026-12-21", ",'heading':'training','pence':199900"), FALSE},
+      {"concern", FACT ("immediate-danger"), TRUE},
+  };
+  const char *input = ",\"input\":{\"fact\":\"immediate-danger\"}";
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (SafeguardResult) result = evaluate (cases[i].kind, cases[i].events, "2026-12-23");
+      g_autofree char *brief = safeguard_result_to_brief_json (result);
+
+      g_test_message ("case %u", i);
+      check_danger (brief, "", 8 << 20, cases[i].is_danger);
+      check_danger (brief, ",[", 0, cases[i].is_danger);
+      if (!cases[i].is_danger)
+        check_danger (brief, "", 0, FALSE);
+      check_danger (brief, input, 0, TRUE);
+      check_danger (brief, input, 8 << 20, TRUE);
+    }
+  check_danger ("{\"fact\":\"immediate-danger\"}", ",[", 0, TRUE);
+  check_danger ("{\"safeguard-brief\":1,\"checklist\":[{\"name\":\"overdose\"}]}", ",[", 0, TRUE);
+  check_danger ("{\"safeguard-brief\":1", input, 0, TRUE);
+}
+
 static void
 test_next_change (void)
 {
@@ -160,6 +214,7 @@ main (int argc, char **argv)
   area = rutland;
   g_test_add_func ("/changes/listed", test_changes);
   g_test_add_func ("/changes/rejected", test_rejected);
+  g_test_add_func ("/changes/danger-when-rejected", test_danger_when_rejected);
   g_test_add_func ("/changes/next", test_next_change);
 
   return g_test_run ();
