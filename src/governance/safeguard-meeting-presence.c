@@ -60,6 +60,7 @@ safeguard_roll_free (SafeguardRoll *self)
   g_array_unref (self->movements);
   g_hash_table_unref (self->people);
   g_hash_table_unref (self->peers);
+  g_hash_table_unref (self->groups);
   g_hash_table_unref (self->represented);
   g_hash_table_unref (self->members);
   g_free (self);
@@ -361,6 +362,15 @@ read_movements (SafeguardRoll *self, const GPtrArray *events, gboolean by_time)
 
 /* --- making a roll */
 
+static Peers *
+peek_peers (SafeguardRoll *self, const char *key)
+{
+  if (!g_hash_table_contains (self->peers, key))
+    g_hash_table_insert (self->peers, g_strdup (key), g_new0 (Peers, 1));
+
+  return g_hash_table_lookup (self->peers, key);
+}
+
 /* A search tries each missing authority or nomination in turn, so those people have no peers. */
 static Person *
 add_person (SafeguardRoll *self,
@@ -382,12 +392,15 @@ add_person (SafeguardRoll *self,
                 || (entry->nominated != SAFEGUARD_RECORDED_YES && agency >= 0
                     && safeguard_table_uses (table, self->all.n_agencies + (guint)agency)));
 
-      g_string_append_printf (key, "%d %u %u %u %d %p %p,", agency, entry->as, entry->authority,
+      g_string_append_printf (key, "%d %u %u %u %d %p,", agency, entry->as, entry->authority,
                               entry->nominated, safeguard_attendee_is_deputy (entry),
-                              (gpointer)entry->seat, is_tried ? (gpointer)person : NULL);
+                              (gpointer)entry->seat);
+      if (is_tried && person->last_entry->before == NULL)
+        g_hash_table_insert (self->groups, (gpointer)entry, peek_peers (self, key->str));
+      if (is_tried)
+        g_string_append_printf (key, "%p,", (gpointer)person);
     }
-  if ((person->peers = g_hash_table_lookup (self->peers, key->str)) == NULL)
-    g_hash_table_insert (self->peers, g_strdup (key->str), person->peers = g_new0 (Peers, 1));
+  person->peers = peek_peers (self, key->str);
   person->number = ++person->peers->n_people;
   g_hash_table_insert (self->people, (gpointer)name, person);
   toggle_presence (self, person);
@@ -435,6 +448,7 @@ safeguard_roll_start (SafeguardMeeting *meeting, const GPtrArray *movements, gbo
   self->unauthorised = g_ptr_array_new ();
   self->people = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
   self->peers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->groups = g_hash_table_new (NULL, NULL);
   self->members = g_hash_table_new (NULL, NULL);
   self->represented = g_hash_table_new (g_str_hash, g_str_equal);
   self->sample = g_array_new (FALSE, FALSE, sizeof (SafeguardCounted));

@@ -80,6 +80,7 @@ typedef struct
 
   /*< private >*/
   GHashTable *people;      /* from a name to its Person */
+  GHashTable *groups;      /* from a person's only entry to a value that equivalent entries share */
   GHashTable *peers;       /* from a description of someone's entries to their Peers */
   GHashTable *members;     /* from a seat to how many of its members are there */
   GHashTable *represented; /* from an agency, seat or role to how many are there for it */

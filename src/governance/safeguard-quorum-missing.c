@@ -33,6 +33,7 @@ typedef struct
   StepKind kind;
   guint index; /* agency, seat, or entry */
   const SafeguardAttendee *attendee;
+  gconstpointer effect; /* equal for steps that change the quorum in the same way */
 } Step;
 
 typedef struct
@@ -45,7 +46,9 @@ typedef struct
   guint n_taken;
   GPtrArray *ways; /* of GArray of guint */
   gint budget;
-  guint n_unlisted; /* the entries that count but are not in @counted */
+  guint n_unlisted;    /* the entries that count but are not in @counted */
+  GHashTable *groups;  /* the roll's */
+  GHashTable *answers; /* from the effects of the steps taken, as GBytes, to is_quorate() */
 } Search;
 
 static gboolean
@@ -57,7 +60,9 @@ uses (const Search *search, guint fact)
 static void
 add_step (Search *search, StepKind kind, guint index, const SafeguardAttendee *attendee)
 {
-  Step step = {kind, index, attendee};
+  gconstpointer group = g_hash_table_lookup (search->groups, attendee);
+  Step step
+      = {kind, index, attendee, group != NULL ? group : GUINT_TO_POINTER (search->steps->len)};
 
   g_array_append_val (search->steps, step);
 }
@@ -207,14 +212,31 @@ take_steps (const Search *search, GPtrArray *names)
 static gboolean
 is_quorate (Search *search)
 {
+  gconstpointer effects[MAX_STEPS] = {NULL};
+  guint n_entries = search->counted->len + search->n_unlisted;
+
+  for (guint i = 0; i < search->n_taken; i++)
+    {
+      effects[i] = g_array_index (search->steps, Step, search->taken[i]).effect;
+      n_entries += g_array_index (search->steps, Step, search->taken[i]).kind != STEP_NOMINATION;
+    }
+  search->budget -= 1 + (gint)(n_entries / USUAL_MEETING);
+
+  g_autoptr (GBytes) key = g_bytes_new (effects, search->n_taken * sizeof *effects);
+  gpointer known;
+
+  if (g_hash_table_lookup_extended (search->answers, key, NULL, &known))
+    return GPOINTER_TO_INT (known);
+
   g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GArray) counted = take_steps (search, names);
   SafeguardQuorumAnswer answer;
 
-  search->budget -= 1 + (gint)((counted->len + search->n_unlisted) / USUAL_MEETING);
   safeguard_quorum_judge_counted (search->meeting->governance, search->meeting->body, search->all,
                                   counted, TRUE, &answer);
   safeguard_quorum_answer_clear (&answer);
+  g_hash_table_insert (search->answers, g_steal_pointer (&key),
+                       GINT_TO_POINTER (answer.answer == SAFEGUARD_QUORATE_YES));
 
   return answer.answer == SAFEGUARD_QUORATE_YES;
 }
@@ -344,7 +366,7 @@ safeguard_quorum_find_missing (const SafeguardRoll *roll, gboolean *complete)
 {
   SafeguardMeeting *meeting = roll->meeting;
   GPtrArray *changes = g_ptr_array_new ();
-  Search search = {.meeting = meeting, .all = &roll->all, .budget = BUDGET};
+  Search search = {.meeting = meeting, .all = &roll->all, .budget = BUDGET, .groups = roll->groups};
 
   if (complete != NULL)
     *complete = TRUE;
@@ -355,6 +377,8 @@ safeguard_quorum_find_missing (const SafeguardRoll *roll, gboolean *complete)
   search.n_unlisted = count_heads (&search, FALSE) - search.counted->len;
   search.steps = g_array_new (FALSE, TRUE, sizeof (Step));
   search.ways = g_ptr_array_new_with_free_func ((GDestroyNotify)g_array_unref);
+  search.answers
+      = g_hash_table_new_full (g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL);
   list_agency_steps (&search);
   list_particulars (&search, roll);
   run (&search);
@@ -362,6 +386,7 @@ safeguard_quorum_find_missing (const SafeguardRoll *roll, gboolean *complete)
     g_ptr_array_add (changes, change_of (&search, g_ptr_array_index (search.ways, i)));
   if (complete != NULL)
     *complete = search.budget > 0 && search.ways->len <= MAX_WAYS;
+  g_hash_table_unref (search.answers);
   g_ptr_array_unref (search.ways);
   g_array_unref (search.steps);
   g_array_unref (search.counted);

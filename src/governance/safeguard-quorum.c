@@ -3,8 +3,6 @@
 
 #include "safeguard-index-private.h"
 
-#include <string.h>
-
 /* What the table of a quorum makes of those who count. Their facts hang together (somebody more is
  * a head more, and perhaps an agency), so what is in doubt is tried in every way rather than left
  * unknown: the answer is one if it is the same in all of them. */
@@ -150,14 +148,19 @@ try_doubts (Judge *judge, guint at)
     }
   for (guint i = doubt->index; i < judge->counted->len; i++)
     {
-      const char *person = entry_of (judge, doubt->index)->person;
+      const SafeguardCounted *one = entry_of (judge, i), *other;
+      gboolean is_tried = g_str_equal (one->person, entry_of (judge, doubt->index)->person);
 
-      if (strcmp (entry_of (judge, i)->person, person) != 0)
-        continue;
-      for (guint j = doubt->index; j < judge->counted->len; j++)
-        if (strcmp (entry_of (judge, j)->person, person) == 0)
-          judge->enabled[j] = i == j;
-      try_doubts (judge, at + 1);
+      /* Of a person's equivalent entries, try only the last. */
+      for (guint j = judge->counted->len; is_tried && j-- > doubt->index;)
+        if (g_str_equal ((other = entry_of (judge, j))->person, one->person))
+          {
+            judge->enabled[j] = i == j;
+            is_tried = j <= i || one->agency != other->agency || one->seat != other->seat
+                       || one->nominated != other->nominated || one->open != other->open;
+          }
+      if (is_tried)
+        try_doubts (judge, at + 1);
     }
 }
 
