@@ -267,8 +267,8 @@ safeguard_timescales_find (SafeguardTimescales *self, const char *id, GError **e
   return NULL;
 }
 
-static void
-add_events (GPtrArray *events, const SafeguardTimescaleRule *rule)
+void
+safeguard_timescale_rule_add_events (const SafeguardTimescaleRule *rule, GPtrArray *events)
 {
   for (guint i = 0; rule->start.events[i] != NULL; i++)
     add_id (events, rule->start.events[i]);
@@ -286,18 +286,12 @@ add_events (GPtrArray *events, const SafeguardTimescaleRule *rule)
       add_id (events, rule->resumed_by);
     }
   for (guint i = 0; i < rule->readings->len; i++)
-    add_events (events, g_ptr_array_index (rule->readings, i));
+    safeguard_timescale_rule_add_events (g_ptr_array_index (rule->readings, i), events);
   /* Whoever keeps what the national rule counts from goes on recording it. */
   if (rule->overridden != NULL)
-    add_events (events, rule->overridden);
+    safeguard_timescale_rule_add_events (rule->overridden, events);
   if (rule->national != NULL)
-    add_events (events, rule->national);
-}
-
-void
-safeguard_timescale_rule_add_events (const SafeguardTimescaleRule *rule, GPtrArray *events)
-{
-  add_events (events, rule);
+    safeguard_timescale_rule_add_events (rule->national, events);
 }
 
 const char **
@@ -306,7 +300,7 @@ safeguard_timescales_list_events (SafeguardTimescales *self)
   GPtrArray *events = g_ptr_array_new ();
 
   for (guint i = 0; i < self->rules->len; i++)
-    add_events (events, g_ptr_array_index (self->rules, i));
+    safeguard_timescale_rule_add_events (g_ptr_array_index (self->rules, i), events);
   /* A pause that no source allows is recorded all the same; the ruling says that it is in vain. */
   add_id (events, SAFEGUARD_EVENT_PAUSED);
   add_id (events, SAFEGUARD_EVENT_RESUMED);

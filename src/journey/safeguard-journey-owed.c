@@ -25,6 +25,7 @@ typedef struct
   GArray *lapsed;                          /* or NULL */
   GHashTable *orders;                      /* see index_orders() */
   guint open_from, open_until; /* the events that find_closure() has ruled out for this timescale */
+  GHashTable *first_steps;     /* from STEP_KEY() to the index of its first event */
 } Finder;
 
 /* One run of a timescale, from its start until it is met or stops applying. */
@@ -229,23 +230,25 @@ static const struct
     [SAFEGUARD_CASE_LIMIT_LATER_VISIT] = {SAFEGUARD_STEP_VISIT, SAFEGUARD_STEP_VISIT},
 };
 
+#define STEP_KEY(strand, step) GUINT_TO_POINTER ((strand) << 6 | (step))
+
 /* The first @step on @day, preferably in @strand. */
 static guint
 find_on_day (const Finder *self, SafeguardDayNumber day, SafeguardStep step, guint strand)
 {
-  guint found = SAFEGUARD_NO_EVENT;
+  guint from = safeguard_pathway_find_day (self->way, day);
+  guint first = safeguard_pathway_find_step (self->way, from, G_GUINT64_CONSTANT (1) << step);
+  gpointer own;
 
-  for (guint i = safeguard_pathway_find_day (self->way, day);
-       i < self->way->events->len && event_at (self, i)->at.day == day; i++)
-    {
-      if (event_at (self, i)->step != step)
-        continue;
-      if (event_at (self, i)->strand == strand)
+  if (first == SAFEGUARD_NO_EVENT || event_at (self, first)->at.day != day)
+    return SAFEGUARD_NO_EVENT;
+  if (g_hash_table_lookup_extended (self->first_steps, STEP_KEY (strand, step), NULL, &own))
+    for (guint i = MAX (first, GPOINTER_TO_UINT (own));
+         i < self->way->events->len && event_at (self, i)->at.day == day; i++)
+      if (event_at (self, i)->step == step && event_at (self, i)->strand == strand)
         return i;
-      found = MIN (found, i);
-    }
 
-  return found;
+  return first;
 }
 
 static Round
@@ -808,9 +811,13 @@ static gboolean
 has_enquiry (const Finder *self, guint protection)
 {
   const SafeguardPathwayEvent *start = event_at (self, protection);
+  const guint64 enquiries = SAFEGUARD_STEP_BIT (ENQUIRY);
 
   for (guint i = 0; i < self->way->events->len; i++)
     {
+      if (i < protection)
+        i = MIN (protection, safeguard_pathway_find_step (self->way, i, enquiries));
+
       const SafeguardPathwayEvent *event = event_at (self, i);
       const SafeguardStrand *enquiry
           = event->step == SAFEGUARD_STEP_ENQUIRY && event->strand != SAFEGUARD_NO_STRAND
@@ -1037,10 +1044,14 @@ safeguard_journey_list_duties (const SafeguardJourney *self,
 {
   g_autoptr (GArray) duties = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
   g_autoptr (SafeguardEventIndex) turns = safeguard_event_index_new (way, self->is_for_checklist);
-  Finder finder
-      = {self, way, turns, *at, duties, g_array_new (FALSE, FALSE, sizeof (SafeguardJourneyDuty)),
-         0,    0,   lapsed};
+  g_autoptr (GHashTable) first_steps = g_hash_table_new (NULL, NULL);
+  GArray *list = g_array_new (FALSE, FALSE, sizeof (SafeguardJourneyDuty));
+  Finder finder = {self, way, turns, *at, duties, list, 0, 0, lapsed, .first_steps = first_steps};
 
+  for (guint i = way->events->len; i-- > 0;)
+    g_hash_table_insert (first_steps,
+                         STEP_KEY (event_at (&finder, i)->strand, event_at (&finder, i)->step),
+                         GUINT_TO_POINTER (i));
   if (lapsed != NULL)
     g_array_set_clear_func (lapsed, owed_clear);
   g_array_set_clear_func (finder.owed, owed_clear);

@@ -49,6 +49,7 @@ typedef struct
 
 #define SAFEGUARD_NO_STRAND G_MAXUINT
 #define SAFEGUARD_NO_EVENT G_MAXUINT
+#define SAFEGUARD_EVENTS_PER_BLOCK 64
 /* One member of a set of steps. */
 #define SAFEGUARD_STEP_BIT(name) (G_GUINT64_CONSTANT (1) << SAFEGUARD_STEP_##name)
 
@@ -87,6 +88,7 @@ typedef struct
   GArray *signs;                  /* of SafeguardHarmSign: all that nobody has answered yet */
   GArray *dangers;                /* the same for dangers */
   SafeguardDayNumber last;        /* the last event's date */
+  guint64 *block_steps;           /* the set of steps in each block of events */
 } SafeguardPathway;
 
 /* Uses the events up to @at, in microseconds since 1970. G_MAXINT64 means all events. */

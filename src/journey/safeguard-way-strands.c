@@ -89,7 +89,9 @@ guint
 safeguard_pathway_find_step (const SafeguardPathway *self, guint from, guint64 steps)
 {
   for (guint i = from; i < self->events->len; i++)
-    if ((steps >> g_array_index (self->events, SafeguardPathwayEvent, i).step & 1) != 0)
+    if ((self->block_steps[i / SAFEGUARD_EVENTS_PER_BLOCK] & steps) == 0)
+      i += SAFEGUARD_EVENTS_PER_BLOCK - 1 - i % SAFEGUARD_EVENTS_PER_BLOCK;
+    else if ((steps >> g_array_index (self->events, SafeguardPathwayEvent, i).step & 1) != 0)
       return i;
 
   return SAFEGUARD_NO_EVENT;

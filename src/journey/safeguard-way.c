@@ -779,10 +779,8 @@ static gboolean
 has_anything_open (const SafeguardPathway *way)
 {
   for (guint kind = 0; kind < SAFEGUARD_STRAND_N; kind++)
-    SAFEGUARD_FOREACH_OPEN (i, way, kind)
-  if (safeguard_pathway_get_strand (way, i)->to == 0
-      && !safeguard_pathway_get_strand (way, i)->dropped)
-    return TRUE;
+    if (safeguard_pathway_find_lasting (way, kind) != NULL)
+      return TRUE;
 
   return FALSE;
 }
@@ -830,9 +828,7 @@ find_step (SafeguardPathway *way, const char *type, const SafeguardMoment *at)
     return guess_move (way, at);
   if (entry == NULL || entry->step != SAFEGUARD_STEP_SOME_CONFERENCE)
     return entry;
-  SAFEGUARD_FOREACH_OPEN (plan, way, SAFEGUARD_STRAND_PLAN)
-  if (safeguard_pathway_strand_at (way, plan)->to == 0
-      && !safeguard_pathway_strand_at (way, plan)->dropped)
+  if (safeguard_pathway_find_lasting (way, SAFEGUARD_STRAND_PLAN) != NULL)
     return safeguard_step_find_id ("review-conference-held");
 
   return safeguard_step_find_id ("initial-conference-held");
@@ -857,6 +853,7 @@ add_event (SafeguardPathway *way, SafeguardEvent *event, SafeguardHarmWatch *har
     try_again (way, waiting, harm);
   way->last = at->day;
   g_array_append_val (way->events, here);
+  way->block_steps[one.place / SAFEGUARD_EVENTS_PER_BLOCK] |= G_GUINT64_CONSTANT (1) << here.step;
   g_ptr_array_add (way->kept, g_object_ref (event));
   if (!apply_event (way, &one, harm))
     g_array_append_val (waiting, one);
@@ -887,6 +884,7 @@ safeguard_pathway_new (SafeguardRecord *record, gint64 at)
   self->assessing = g_array_new (FALSE, FALSE, sizeof (guint));
   self->rows = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseRow));
   self->events = g_array_new (FALSE, FALSE, sizeof (SafeguardPathwayEvent));
+  self->block_steps = g_new0 (guint64, record->events->len / SAFEGUARD_EVENTS_PER_BLOCK + 1);
   self->lasting = g_array_new (FALSE, FALSE, sizeof (SafeguardDayNumber));
   self->gone = g_array_new (FALSE, FALSE, sizeof (guint));
   self->signs = g_array_new (FALSE, FALSE, sizeof (SafeguardHarmSign));
@@ -922,6 +920,7 @@ safeguard_pathway_free (SafeguardPathway *self)
   g_ptr_array_unref (self->strands);
   g_array_unref (self->rows);
   g_array_unref (self->events);
+  g_free (self->block_steps);
   g_array_unref (self->lasting);
   g_array_unref (self->gone);
   g_array_unref (self->signs);

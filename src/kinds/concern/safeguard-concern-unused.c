@@ -44,7 +44,7 @@ add_used_by_facts (SafeguardLevelRuling *advice, GPtrArray *types)
 
 /* The types of event that matter to a timescale that has started, or to the course of the case.
  * (transfer container) */
-static GPtrArray *
+static GHashTable *
 list_used (SafeguardResult *result, SafeguardJourneyRuling *journey)
 {
   const GPtrArray *own
@@ -54,7 +54,8 @@ list_used (SafeguardResult *result, SafeguardJourneyRuling *journey)
                               | SAFEGUARD_STEP_BIT (TAKEN_OVER_ELSEWHERE)
                               | SAFEGUARD_STEP_BIT (NO_PLAN)
                               | SAFEGUARD_STEP_BIT (ASSESSMENT_STARTED);
-  GPtrArray *types = g_ptr_array_new ();
+  g_autoptr (GPtrArray) types = g_ptr_array_new ();
+  GHashTable *used = g_hash_table_new (g_str_hash, g_str_equal);
 
   add_used_by_facts (safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result)),
                      types);
@@ -69,12 +70,13 @@ list_used (SafeguardResult *result, SafeguardJourneyRuling *journey)
       const SafeguardPathwayEvent *event
           = &g_array_index (journey->way->events, SafeguardPathwayEvent, i);
 
-      if ((event->strand != SAFEGUARD_NO_STRAND || (always_used >> event->step & 1) != 0)
-          && !g_ptr_array_find_with_equal_func (types, event->said, g_str_equal, NULL))
-        g_ptr_array_add (types, (gpointer)event->said);
+      if (event->strand != SAFEGUARD_NO_STRAND || (always_used >> event->step & 1) != 0)
+        g_hash_table_add (used, (gpointer)event->said);
     }
+  for (guint i = 0; i < types->len; i++)
+    g_hash_table_add (used, types->pdata[i]);
 
-  return types;
+  return used;
 }
 
 void
@@ -83,7 +85,7 @@ safeguard_concern_warn_of_unused (SafeguardResult *result,
                                   SafeguardJourneyRuling *journey)
 {
   const GPtrArray *events = journey->way->kept;
-  g_autoptr (GPtrArray) used = list_used (result, journey);
+  g_autoptr (GHashTable) used = list_used (result, journey);
   g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (guint i = 0; i < events->len; i++)
@@ -108,7 +110,7 @@ safeguard_concern_warn_of_unused (SafeguardResult *result,
                == SAFEGUARD_STEP_SIGNS_DECIDED)
         reason
             = "only children's social care can decide this. Give their role, or record a judgement";
-      else if (!g_ptr_array_find_with_equal_func (used, type, g_str_equal, NULL))
+      else if (!g_hash_table_contains (used, type))
         reason = "no timescale in this record uses it. Check whether an earlier step is missing";
       if (reason == NULL)
         continue;
