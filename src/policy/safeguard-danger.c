@@ -88,6 +88,8 @@ describes_danger (const SafeguardVocabulary *words, const char *text)
  * without reporting it. Other members may quote a user, so they are still searched. */
 static const char *const own_keys[]
     = {"ask", "by", "checklist_id", "fact", "id", "notices", "safety_notices", "to", NULL};
+/* A misplaced brace can put these members of a request inside its brief. */
+static const char *const input_keys[] = {"events", "fields", "input", "input-text", "inputs", NULL};
 
 static gboolean
 is_number (const char *text)
@@ -101,7 +103,10 @@ is_own_wording (const SafeguardNode *node)
   const char *key = node->key == NULL && node->parent != NULL ? node->parent->key : node->key;
 
   for (const SafeguardNode *at = node; key != NULL && at != NULL; at = at->parent)
-    if (g_strcmp0 (at->key, "earlier") == 0 && safeguard_node_get (at, "safeguard-brief") != NULL)
+    if (at->key != NULL && g_strv_contains (input_keys, at->key))
+      return FALSE;
+    else if (g_strcmp0 (at->key, "earlier") == 0
+             && safeguard_node_get (at, "safeguard-brief") != NULL)
       return g_strv_contains (own_keys, key) || is_number (node->text);
 
   return FALSE;
@@ -316,20 +321,20 @@ is_affirmed (const SafeguardVocabulary *words, const SafeguardScraps *scraps, co
                          : safeguard_danger_is_affirmed (words, scraps->scrap);
 }
 
-/* The comma or brace after the value of the current key, if that value is a brief result.
- * Otherwise, the start of the text. */
+/* The brace or quotation mark that closes the current key's value, if that is a brief result.
+ * Otherwise, the start of the text. A key is always followed by a colon. */
 static const char *
 find_end_of_brief (const SafeguardScraps *scraps)
 {
   const char *start = memchr (scraps->next, ':', (gsize)(scraps->end - scraps->next));
   gboolean is_quoted = FALSE;
 
-  for (gssize i = 0, depth = 0; i < scraps->end - start; i += start[i] == '\\' ? 2 : 1)
+  for (gssize i = 1, depth = 0; i < scraps->end - start; i += start[i] == '\\' ? 2 : 1)
     {
-      if (!is_quoted && depth == 0 && (start[i] == ',' || start[i] == '}'))
-        return g_strstr_len (start, i, "safeguard-brief") != NULL ? start + i : scraps->text;
       is_quoted ^= start[i] == '"';
       depth += is_quoted ? 0 : (start[i] == '{') - (start[i] == '}');
+      if (!is_quoted && depth <= 0 && !g_ascii_isspace (start[i]))
+        return g_strstr_len (start, i, "safeguard-brief") != NULL ? start + i : scraps->text;
     }
 
   return scraps->text;
@@ -356,6 +361,8 @@ read_scraps (const SafeguardVocabulary *words,
         return FALSE;
       if (scraps.is_key && brief_end == NULL && g_str_equal (scraps.scrap, "earlier"))
         brief_end = find_end_of_brief (&scraps);
+      if (is_key (&scraps) && brief_end != NULL && g_strv_contains (input_keys, scraps.scrap))
+        brief_end = text;
       if (is_key (&scraps))
         is_own_key = g_strv_contains (own_keys, scraps.scrap);
       if (brief_end != NULL && scraps.place < brief_end && (is_own_key || is_number (scraps.scrap)))

@@ -162,11 +162,14 @@ test_danger_when_rejected (void)
       if (!cases[i].is_danger)
         check_danger (brief, "", 0, FALSE);
       check_danger (brief, input, 0, TRUE);
+      check_danger (brief, " \"fact\":\"immediate-danger\"", 0, TRUE);
       check_danger (brief, input, 8 << 20, TRUE);
     }
   check_danger ("{\"fact\":\"immediate-danger\"}", ",[", 0, TRUE);
   check_danger ("{\"safeguard-brief\":1,\"checklist\":[{\"name\":\"overdose\"}]}", ",[", 0, TRUE);
   check_danger ("{\"safeguard-brief\":1", input, 0, TRUE);
+  check_danger ("{\"safeguard-brief\":1", ",\"input\":{\"note\":\"999\"}}", 0, TRUE);
+  check_danger ("{\"safeguard-brief\":1", ",\"input\":{\"note\":\"999\"}},[", 0, TRUE);
 }
 
 static void
