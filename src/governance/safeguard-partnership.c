@@ -389,6 +389,7 @@ end_terms (SafeguardPartnership *self,
 {
   const GPtrArray *earlier = terms_in (self->organisations, organisation);
   const GPtrArray *later = terms_in (self->organisations, successor);
+  g_autoptr (GHashTable) inherited = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   gboolean found = FALSE, is_repeat = FALSE;
 
   /* Recording a succession twice must not double the successor's terms. */
@@ -407,10 +408,15 @@ end_terms (SafeguardPartnership *self,
       found = TRUE;
       if (is_repeat && term->until == day - 1)
         continue;
-      safeguard_partnership_add_term (self, SAFEGUARD_TERM_ORGANISATION, term->place, successor,
-                                      day, term->until >= day ? term->until : 0)
-          ->succeeds
-          = g_strdup (organisation);
+
+      SafeguardDayNumber until = term->until >= day ? term->until : 0;
+
+      /* An organisation that joined twice passes on one term. */
+      if (g_hash_table_add (inherited, g_strdup_printf ("%u %s", (guint)until, term->place)))
+        safeguard_partnership_add_term (self, SAFEGUARD_TERM_ORGANISATION, term->place, successor,
+                                        day, until)
+            ->succeeds
+            = g_strdup (organisation);
       term->until = day - 1;
     }
 

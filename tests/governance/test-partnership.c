@@ -56,6 +56,22 @@ test_succession (void)
   g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_WRONG_VALUE);
 }
 
+static void
+test_succession_after_repeated_join (void)
+{
+  static const char *const agencies[] = {"police", "health", "health"};
+  g_autoptr (SafeguardGovernance) governance = make_up ("");
+  g_autoptr (SafeguardPartnership) partnership = safeguard_partnership_new (governance);
+
+  g_assert_true (safeguard_partnership_add_organisation (partnership, "old", "health", NULL,
+                                                         "2022-12-31", NULL));
+  for (guint i = 0; i < G_N_ELEMENTS (agencies); i++)
+    g_assert_true (
+        safeguard_partnership_add_organisation (partnership, "old", agencies[i], NULL, NULL, NULL));
+  g_assert_true (safeguard_partnership_succeed (partnership, "old", "new", "2022-07-01", NULL));
+  assert_organisations (partnership, "2023-01-01", "new");
+}
+
 /* Records often give the day before as the end of the one that is succeeded. */
 static void
 test_succession_of_what_ended (void)
@@ -398,6 +414,8 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
 
   g_test_add_func ("/governance/partnership/succession", test_succession);
+  g_test_add_func ("/governance/partnership/succession-after-repeated-join",
+                   test_succession_after_repeated_join);
   g_test_add_func ("/governance/partnership/succession-of-what-ended",
                    test_succession_of_what_ended);
   g_test_add_func ("/governance/partnership/no-meeting-is-lost", test_no_meeting_is_lost);
