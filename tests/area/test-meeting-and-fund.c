@@ -393,6 +393,11 @@ test_meeting_errors (void)
                    "conflicts");
   assert_rejected (record, "signed-off by=zzz", SAFEGUARD_ERROR_UNKNOWN_ACTOR, "by");
   assert_rejected (record, "signed-off by=police vote=e1", SAFEGUARD_ERROR_UNKNOWN_ENTRY, "vote");
+  apply (record,
+         "attended person=p1 role=clerk; correct:e7 role=host; attended person=p1 role=clerk");
+  assert_rejected (record, "attended person=P1 role=host", SAFEGUARD_ERROR_DUPLICATE_ID, "person");
+  assert_rejected (record, "left by=budget", SAFEGUARD_ERROR_UNKNOWN_PERSON, "by");
+  apply (record, "attended person=budget role=host; left by=budget");
 }
 
 /* --- funds */

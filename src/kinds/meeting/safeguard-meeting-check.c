@@ -65,6 +65,7 @@ typedef struct
   GHashTable *positions; /* from an id to the position where the event was first stored */
   GHashTable *subjects;  /* from a person or item to a set of the positions that ever named them */
   GHashTable *movements; /* the same for arrivals and departures, which @subjects leaves out */
+  GHashTable *roles;     /* the same for each role */
   GHashTable *counted;   /* the positions in @counts */
   guint counts[SAFEGUARD_MEETING_UNKNOWN + 1];
 } Index;
@@ -77,6 +78,7 @@ safeguard_meeting_index_free (gpointer index)
   g_hash_table_unref (self->positions);
   g_hash_table_unref (self->subjects);
   g_hash_table_unref (self->movements);
+  g_hash_table_unref (self->roles);
   g_hash_table_unref (self->counted);
   g_free (self);
 }
@@ -91,11 +93,20 @@ peek_count (Index *self, SafeguardEvent *event)
 }
 
 static void
+add_position (GHashTable *table, const char *key, gpointer position)
+{
+  if (key == NULL)
+    return;
+  if (!g_hash_table_contains (table, key))
+    g_hash_table_insert (table, (gpointer)key, g_hash_table_new (NULL, NULL));
+  g_hash_table_add (g_hash_table_lookup (table, key), position);
+}
+
+static void
 index_event (Index *self, const SafeguardContext *context, guint number)
 {
   SafeguardEvent *event = context->stored->pdata[number];
   const char *corrects = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_CORRECTS);
-  const char *subject = get_subject (event);
   gpointer position = GUINT_TO_POINTER (number);
 
   if (corrects != NULL
@@ -107,16 +118,9 @@ index_event (Index *self, const SafeguardContext *context, guint number)
   else if (safeguard_history_find (context->history, corrects) == NULL
            && g_hash_table_remove (self->counted, position))
     --*peek_count (self, context->stored->pdata[GPOINTER_TO_UINT (position)]);
-  if (subject == NULL)
-    return;
-
-  GHashTable *table
-      = safeguard_meeting_event_is_movement (event) ? self->movements : self->subjects;
-  GHashTable *named = g_hash_table_lookup (table, subject);
-
-  if (named == NULL)
-    g_hash_table_insert (table, (gpointer)subject, named = g_hash_table_new (NULL, NULL));
-  g_hash_table_add (named, position);
+  add_position (safeguard_meeting_event_is_movement (event) ? self->movements : self->subjects,
+                get_subject (event), position);
+  add_position (self->roles, safeguard_event_peek_particular (event, "role"), position);
 }
 
 static Index *
@@ -132,6 +136,8 @@ peek_index (const SafeguardContext *context)
                                                  (GDestroyNotify)g_hash_table_unref);
       self->movements = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL,
                                                   (GDestroyNotify)g_hash_table_unref);
+      self->roles = g_hash_table_new_full (g_str_hash, g_str_equal, NULL,
+                                           (GDestroyNotify)g_hash_table_unref);
       self->counted = g_hash_table_new (NULL, NULL);
     }
   while (self->n_stored < context->stored->len)
@@ -162,6 +168,41 @@ list_positions (const Index *self, SafeguardEvent *event)
              : positions;
 }
 
+static SafeguardEvent *
+find_current (const SafeguardContext *context, gpointer position)
+{
+  return safeguard_history_find (
+      context->history,
+      safeguard_event_get_id (context->stored->pdata[GPOINTER_TO_UINT (position)]));
+}
+
+/* Enough positions to accept a new @event, but not to reject it. An attendance can only repeat one
+ * with the same role, and an arrival or departure needs only one attendance. */
+static GList *
+list_sample (const Index *self, const SafeguardContext *context, SafeguardEvent *event)
+{
+  const char *subject = get_subject (event);
+  const char *role = safeguard_event_peek_particular (event, "role");
+  GHashTable *named = subject != NULL ? g_hash_table_lookup (self->subjects, subject) : NULL;
+  GHashTableIter iter;
+  gpointer position;
+
+  if (named != NULL && safeguard_meeting_event_is_movement (event))
+    for (g_hash_table_iter_init (&iter, named); g_hash_table_iter_next (&iter, &position, NULL);)
+      if (find_current (context, position) != NULL)
+        return g_list_prepend (NULL, position);
+  if (named != NULL && role != NULL
+      && safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_ATTENDED)
+    {
+      GHashTable *in_role = g_hash_table_lookup (self->roles, role);
+
+      if (in_role == NULL || g_hash_table_size (in_role) < g_hash_table_size (named))
+        named = in_role;
+    }
+
+  return named != NULL ? g_hash_table_get_keys (named) : NULL;
+}
+
 static int
 compare_positions (gconstpointer a, gconstpointer b)
 {
@@ -171,7 +212,10 @@ compare_positions (gconstpointer a, gconstpointer b)
 /* The events that the change can affect or depend on. All of them depend on the event that sets the
  * date of the rules. (transfer container) */
 static GPtrArray *
-list_related (const SafeguardContext *context, SafeguardEvent *event, SafeguardEvent *replaced)
+list_related (const SafeguardContext *context,
+              SafeguardEvent *event,
+              SafeguardEvent *replaced,
+              gboolean is_sample)
 {
   const GPtrArray *firsts = safeguard_history_get_firsts (context->history);
   SafeguardEvent *first = safeguard_meeting_events_find (firsts, SAFEGUARD_MEETING_OPENED);
@@ -190,15 +234,14 @@ list_related (const SafeguardContext *context, SafeguardEvent *event, SafeguardE
 
   const Index *index = peek_index (context);
   g_autoptr (GList) positions
-      = g_list_concat (list_positions (index, event), list_positions (index, replaced));
+      = is_sample ? list_sample (index, context, event)
+                  : g_list_concat (list_positions (index, event), list_positions (index, replaced));
 
   positions
       = g_list_sort (g_list_concat (list_positions (index, first), positions), compare_positions);
   for (const GList *one = positions; one != NULL; one = one->next)
     {
-      SafeguardEvent *stored = context->stored->pdata[GPOINTER_TO_UINT (one->data)];
-      SafeguardEvent *current
-          = safeguard_history_find (context->history, safeguard_event_get_id (stored));
+      SafeguardEvent *current = find_current (context, one->data);
 
       if (current != NULL && (one->prev == NULL || one->prev->data != one->data))
         g_ptr_array_add (related, current);
@@ -235,17 +278,14 @@ check_signed_vote (SafeguardHistory *history, SafeguardEvent *event, GError **er
                                    "the record has no vote with this id");
 }
 
-gboolean
-safeguard_meeting_check (const SafeguardContext *context,
-                         SafeguardEvent *event,
-                         SafeguardEvent *replaced,
-                         GError **error)
+static gboolean
+check_related (const SafeguardContext *context,
+               SafeguardEvent *event,
+               SafeguardEvent *replaced,
+               gboolean is_sample,
+               GError **error)
 {
-  if ((replaced == NULL && !check_room (context, event, error))
-      || (event != NULL && !check_signed_vote (context->history, event, error)))
-    return FALSE;
-
-  g_autoptr (GPtrArray) related = list_related (context, event, replaced);
+  g_autoptr (GPtrArray) related = list_related (context, event, replaced, is_sample);
   g_autoptr (GHashTable) excused = g_hash_table_new (NULL, NULL);
   Check check = {excused, NULL, NULL};
   guint position;
@@ -263,4 +303,18 @@ safeguard_meeting_check (const SafeguardContext *context,
   g_propagate_error (error, check.error);
 
   return check.cause != event && safeguard_error_blame_other_event (error, check.cause);
+}
+
+gboolean
+safeguard_meeting_check (const SafeguardContext *context,
+                         SafeguardEvent *event,
+                         SafeguardEvent *replaced,
+                         GError **error)
+{
+  if ((replaced == NULL && !check_room (context, event, error))
+      || (event != NULL && !check_signed_vote (context->history, event, error)))
+    return FALSE;
+
+  return (replaced == NULL && check_related (context, event, NULL, TRUE, NULL))
+         || check_related (context, event, replaced, FALSE, error);
 }
