@@ -421,10 +421,11 @@ namespace Safeguard
             foreach (DictionaryEntry field in map)
             {
                 bool isNull = field.Value == null || field.Value is DBNull;
-                string empty = !isAmendment && field.Key.ToString().StartsWith("x-", StringComparison.Ordinal) ? null : "";
 
+                if (isNull && !isAmendment && field.Key.ToString().StartsWith("x-", StringComparison.Ordinal))
+                    continue;
                 // A request ignores a null, but an empty string removes the field.
-                string member = WriteMember(field.Key, isNull ? empty : field.Value, 0);
+                string member = WriteMember(field.Key, isNull ? "" : field.Value, 0);
 
                 if (member == null)
                     invalid.Add(field.Key.ToString());

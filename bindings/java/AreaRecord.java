@@ -119,9 +119,10 @@ public final class AreaRecord {
         event.add("fields", written);
         for (Map.Entry<String, ?> field : fields.entrySet())
             try {
-                boolean isOwn = String.valueOf(field.getKey()).startsWith("x-");
+                if (field.getValue() == null && !event.has("corrects") && String.valueOf(field.getKey()).startsWith("x-"))
+                    continue;
                 // A request ignores a null, but an empty string removes the field.
-                Object value = field.getValue() == null && !isOwn ? "" : field.getValue();
+                Object value = field.getValue() == null ? "" : field.getValue();
 
                 written.add(required("a field's name", field.getKey()), Area.write(value, 0));
             } catch (SafeguardException error) {

@@ -84,8 +84,9 @@ write_given (Draft *self, const SafeguardNode *value, GHashTable *seen, Safeguar
     return safeguard_field_error (&self->error, SAFEGUARD_ERROR_DUPLICATE_KEY, name, NULL,
                                   "the field is given twice, under two names");
   if (field != NULL ? safeguard_value_is_empty (value) || field->is_derived
-                    : self->replaced != NULL && value->kind == SAFEGUARD_NODE_SCALAR
-                          && (*value->text == '\0' || safeguard_node_is_nothing (value)))
+                    : safeguard_node_is_nothing (value)
+                          || (self->replaced != NULL && value->kind == SAFEGUARD_NODE_SCALAR
+                              && *value->text == '\0'))
     return TRUE;
   safeguard_json_set_name (json, name);
   if (field == NULL)

@@ -99,7 +99,7 @@ static class Misuse
 
         Refused("missing-layer", () => Safeguard.Area.Open("Kent").Transfer(moving));
         moving.Add("contact-received", new { x_none = (string)null });
-        Expect("a null of your own", moving.ToJson().Replace(" ", "").Contains("\"x-none\":null"), true);
+        Expect("a null of your own", moving.ToJson().Contains("x-none"), false);
         Refused("wrong-type", () => door.Answer(Shares("10.5")));
         Refused("missing-key", () => door.Answer(Shares("null")));
         Expect("2^53 + 1", door.Answer(Shares("9007199254740993")).Contains("9007199254740993"), true);

@@ -85,7 +85,7 @@ final class Misuse {
         IntStream.range(0, 40).parallel().forEach(i -> record.add("contact-received"));
         expect("events from threads", area.load(record.toJson()).revision(), 42);
         record.add("contact-received", Collections.singletonMap("x-none", null));
-        expect("a null of your own", record.toJson().replace(" ", "").contains("\"x-none\":null"), true);
+        expect("a null of your own", record.toJson().contains("x-none"), false);
     }
 
     public static void main(String[] arguments) throws IOException {

@@ -100,8 +100,8 @@ test('null removes a field, and steps have schemas', async () => {
 
 test('an import keeps your own values, and bytes are not a record', async () => {
   const record = await incident();
-  record.add('partners-aware', {'x-none': null, 'x-long': 2n ** 70n});
-  assert.equal(record.area.importRecord('incident', record.events).events[2].payload, `{"x-none":null,"x-long":${2n ** 70n}}`);
+  record.add('partners-aware', {'x-none': [null], 'x-long': 2n ** 70n});
+  assert.equal(record.area.importRecord('incident', record.events).events[2].payload, `{"x-none":[null],"x-long":${2n ** 70n}}`);
   assert.throws(() => record.area.load(Buffer.from(record.toJson())), {code: 'wrong-type'});
 });
 

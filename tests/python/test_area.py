@@ -83,7 +83,7 @@ class Records(unittest.TestCase):
                            child_died=Safeguard.Answer.NO, recorded_by='u-1', x_team=None)
         self.assertEqual(dict(record.events[0]), {
             'id': first, 'type': 'facts', 'at': '2026-12-21', 'x-our_ref': [1, {'a': 2.5}], 'in-area': 'yes',
-            'child-died': 'no', 'recorded-by': 'u-1', 'x-team': None, 'recorded': '2026-12-22T09:00:00+00:00'})
+            'child-died': 'no', 'recorded-by': 'u-1', 'recorded': '2026-12-22T09:00:00+00:00'})
         self.assertEqual(json.loads(record.to_json())['events'], [dict(event) for event in record.events])
         self.assertEqual((record.area.id, record.kind, record.id, record.revision), ('leeds', 'incident', 'r-1', 1))
 
@@ -117,7 +117,7 @@ class Records(unittest.TestCase):
                          (own, own, None))
 
     def test_own_values_come_back_exactly(self):
-        for value in (3.0, -0.0, 1e300, 2**63, -10**30, None, '', {'z': [None, 3.0], 'pence': 1.5}):
+        for value in (3.0, -0.0, 1e300, 2**63, -10**30, [None], '', {'z': [None, 3.0], 'pence': 1.5}):
             record = LEEDS.create('concern')
             record.correct(record.add('contact-received', x_own=value), 'Wrong date', at='2026-12-01')
             imported = LEEDS.import_record('concern', record.events[:1])

@@ -110,8 +110,7 @@ class Erasure(Case):
         record = AREA.create('concern')
         record.correct(record.add('note', text=NOTE, x_empty='', x_none=None), 'Typo', text='Seen')
         event = dict(AREA.load(record.to_json()).current_events[0])
-        self.assertEqual({name: event[name] for name in event if name.startswith('x-')},
-                         {'x-empty': '', 'x-none': None})
+        self.assertEqual({name: event[name] for name in event if name.startswith('x-')}, {'x-empty': ''})
 
     def test_a_calendar_cancels_erased_dates(self):
         def export(**keys):

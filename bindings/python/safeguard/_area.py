@@ -426,8 +426,9 @@ class AreaRecord:
         if _PLAIN_TYPES.issuperset(map(type, given.values())) and _PLAIN_TYPES.issuperset(map(type, given)):
             return _write_plain(given)
         # A request ignores a null, but in a correction it must remove the field, as an empty string does.
-        written = Written({name: '' if value is None and not str(name).startswith('x-') else value
-                           for name, value in given.items()})
+        is_correction = keys.startswith(',"corrects":')
+        written = Written({name: '' if value is None else value for name, value in given.items()
+                           if value is not None or is_correction or not str(name).startswith('x-')})
         if written.faults:
             raise Error(written.faults[0].details, self._find_danger(keys, written.text))
         return written.text
