@@ -3,14 +3,20 @@
 /* global globalThis */
 'use strict';
 // Open an area, create or load a record, add or correct events, evaluate, and save.
-const {checkObject, checkOptions, checkText, currentTime, membersOf, openForRecords, refuse, typeOf, write, SafeguardError} = require('./door.cjs');
+const {checkObject, checkOptions, checkText, currentTime, isPlain, membersOf, openForRecords, refuse, typeOf, write, SafeguardError} = require('./door.cjs');
 const {classes, parse, readColumns, readWhen, Result} = require('./values.cjs');
+/** @type {Record<string, {attributes: string[][]}>} */
+const TYPES = require('./results.cjs');
 
 // The library keeps a longer record between requests, so that adding an event does not read all the others.
 const MAX_SENT_LENGTH = 2000;
 // Most of the text of these lists is citations and forms, which are fetched when one is first read.
 const SHALLOW_LISTS = ['due', 'next_steps', 'checklist'];
 const SHALLOW = ',"shallow":true';
+// A shorter record is kept for the next request only.
+const KEEP_BRIEFLY = ',"keep-briefly":true';
+// A shallow summary lacks some of these. They all come together when one is first read.
+const SUMMARY_PARTS = new Set(TYPES.Summary.attributes.filter(([, , when]) => when === 'NOW').map(([name]) => name));
 const NOT_IN_PAYLOAD = ['id', 'type', 'at', 'by', 'recorded'];
 
 /**
@@ -36,6 +42,11 @@ class Client {
   #answer;
   #start;
   #fixedNow;
+  /**
+   * The token of the short record that was loaded or changed last, until a request uses it.
+   * @type {string | undefined}
+   */
+  latestToken;
 
   /**
    * @param {string} name
@@ -100,6 +111,12 @@ class Revision {
     this.start = start;
     this.number = answer.revision;
     this.token = answer.kept;
+    if (this.isShort())
+      client.latestToken = answer.kept ?? client.latestToken;
+  }
+
+  isShort() {
+    return this.start.length <= MAX_SENT_LENGTH;
   }
 
   text() {
@@ -112,13 +129,33 @@ class Revision {
    * @param {(text: string) => any} read
    */
   ask(verb, keys, read = parse) {
-    if (this.start.length <= MAX_SENT_LENGTH)
-      return this.client.ask(verb, `${keys},"input":${this.text()}`, undefined, read);
+    if (this.isShort())
+      return this.askLatest(verb, keys, read) ?? this.client.ask(verb, `${keys},"input":${this.text()}`, undefined, read);
     const answer = this.askKept(verb, keys, this.token, read);
     if (answer)
       return answer;
     this.token = this.client.ask('open', `${this.client.now()},"keep":true`, this.text()).kept;
     return this.client.ask(verb, `${keys},"kept":"${this.token}"`, undefined, read);
+  }
+
+  /**
+   * Saves the library from reading a short record again. Returns null if the request must be sent with the record.
+   * That includes any error, which then reports danger in the record too.
+   * @param {string} verb
+   * @param {string} keys
+   * @param {(text: string) => any} read
+   */
+  askLatest(verb, keys, read) {
+    if (this.token === undefined || this.token !== this.client.latestToken || verb !== 'add' && verb !== 'evaluate')
+      return null;
+    this.client.latestToken = undefined;
+    try {
+      return this.client.ask(verb, `${keys},"kept":"${this.token}"`, undefined, read);
+    } catch (error) {
+      if (!(error instanceof SafeguardError))
+        throw error;
+      return null;
+    }
   }
 
   /**
@@ -148,8 +185,8 @@ class Revision {
 function fetchResult(revision, times, erased) {
   /** @type {string | undefined} */
   let token;
-  /** @type {Record<string, Record<string, unknown>[]>} */
-  const lists = {};
+  /** @type {Record<string, any>} */
+  const details = {};
   const ask = (/** @type {string} */ path, detail = '', read = parse) => {
     const keys = `${times},"attribute":"${path}"${detail}`;
     // The library must not keep erased text again.
@@ -167,8 +204,10 @@ function fetchResult(revision, times, erased) {
     if (SHALLOW_LISTS.includes(path))
       return ask(path, SHALLOW, readColumns).value;
     const [name, ...rest] = path.split('.');
+    if (name === 'summary' && rest.length === 1 && SUMMARY_PARTS.has(rest[0]))
+      return (details[name] ??= ask(name).value)[rest[0]];
     if (SHALLOW_LISTS.includes(name) && rest.length === 2) {
-      const item = (lists[name] ??= ask(name).value)[Number(rest[0])];
+      const item = (details[name] ??= ask(name).value)[Number(rest[0])];
       if (rest[1] in item)
         return item[rest[1]];
     }
@@ -227,13 +266,13 @@ function writeExactly(value) {
  * Returns the error for fields that JSON cannot hold, with any danger that the rest of the event names.
  * @param {Client} client
  * @param {string} keys
- * @param {Map<unknown, unknown>} fields
+ * @param {object} fields
  * @param {unknown} error
  */
 function explainUnwritten(client, keys, fields, error) {
   if (!(error instanceof SafeguardError))
     return error;
-  const others = new Map(fields);
+  const others = new Map(membersOf(fields));
   for (const [name, value] of others) {
     try {
       write(value);
@@ -400,7 +439,7 @@ class AreaRecord {
    */
   #change(keys, fields) {
     const old = this.#revision;
-    let given = new Map();
+    let given = {};
     let written;
     try {
       given = readFields(fields ?? {}, keys.startsWith(',"corrects":'));
@@ -408,7 +447,7 @@ class AreaRecord {
     } catch (error) {
       throw explainUnwritten(old.client, keys, given, error);
     }
-    const answer = old.ask('add', old.client.now() + keys + written);
+    const answer = old.ask('add', old.client.now() + keys + written + (old.isShort() ? KEEP_BRIEFLY : ''));
     // JavaScript joins long strings without copying them.
     const start = answer.record_text?.slice(0, -']}'.length) ?? `${old.start}${old.number > 0 ? ',' : ''}${answer.event_text}`;
     this.#revision = new Revision(old.client, start, answer);
@@ -422,6 +461,8 @@ class AreaRecord {
  * @param {boolean} isCorrection
  */
 function readFields(fields, isCorrection) {
+  if (isPlain(fields) && !Object.values(fields).includes(null))
+    return fields;
   const entries = membersOf(typeof fields.toJSON === 'function' ? fields.toJSON() : fields);
   return new Map(entries.map(([name, value]) =>
     [name, value === null && (isCorrection || !String(name).startsWith('x-')) ? '' : value]));
@@ -541,7 +582,7 @@ class Area {
     const json = typeof stored === 'object' && stored !== null ? write(stored) : stored;
     if (typeof json !== 'string')
       refuse('wrong-type', `expected a stored record, but found ${json === null ? 'null' : typeof json}`, 'json');
-    const keys = optionalKey('kind', kind) + (json.length > MAX_SENT_LENGTH ? ',"keep":true' : '');
+    const keys = optionalKey('kind', kind) + (json.length > MAX_SENT_LENGTH ? ',"keep":true' : KEEP_BRIEFLY);
     return new AreaRecord(this, this.#client, this.#client.ask('open', this.#client.now() + keys, checkText(json)));
   }
 
@@ -552,7 +593,8 @@ class Area {
    */
   importRecord(kind, events, id) {
     // An event's toJSON() turns a large integer into a string.
-    const exact = Array.isArray(events) ? events.map(event => event instanceof AreaEvent ? parse(event.toJson()) : event) : events;
+    const exact = ['Array', 'Set'].includes(typeOf(events))
+      ? Array.from(events, event => event instanceof AreaEvent ? parse(event.toJson()) : event) : events;
     const keys = textKey('kind', kind) + optionalKey('id', id) + optionalKey('input', {events: exact});
     return new AreaRecord(this, this.#client, this.#client.ask('import', this.#client.now() + keys));
   }

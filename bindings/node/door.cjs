@@ -91,6 +91,15 @@ function prototypesOf(object) {
 }
 
 /**
+ * Whether it is an ordinary object literal, which needs none of the slower checks.
+ * @param {any} value
+ */
+function isPlain(value) {
+  return typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype &&
+    value.toJSON === undefined && value.then === undefined && !(Symbol.iterator in value);
+}
+
+/**
  * Reads all the members of an object, or rejects it. A name that a form repeats gets a list.
  * @param {any} object
  * @returns {[any, any][]}
@@ -139,6 +148,8 @@ function write(value, depth = 0) {
     return String(value);
   if (depth > TOO_DEEP)
     refuse('too-deep', 'the request is nested too deeply or has a circular reference');
+  if (isPlain(value))
+    return writeMembers(Object.entries(value), depth);
   if (typeof value === 'object' && typeOf(value) === 'Date' && Number.isNaN(value.getTime()))
     refuse('wrong-type', 'the Date is not valid');
   if (typeof value?.toJSON === 'function')
@@ -162,8 +173,16 @@ function write(value, depth = 0) {
     return 'null';
   if (Array.isArray(value) || typeOf(value) === 'Set')
     return `[${Array.from(value, item => write(item, depth + 1)).join()}]`;
+  return writeMembers(membersOf(value), depth);
+}
+
+/**
+ * @param {[unknown, unknown][]} entries
+ * @param {number} depth
+ */
+function writeMembers(entries, depth) {
   let members = '';
-  for (const [key, member] of membersOf(value)) {
+  for (const [key, member] of entries) {
     if (member !== undefined)
       members += `${members && ','}${quote(String(key))}:${write(member, depth + 1)}`;
   }
@@ -581,4 +600,4 @@ function open(options = {}) {
   return new Door(checkOptions(options, ['packs']).packs);
 }
 
-module.exports = {answerBy, checkObject, checkOptions, checkText, currentTime, membersOf, open, openForRecords, refuse, typeOf, write, Door, LONG_NUMBER, SafeguardError};
+module.exports = {answerBy, checkObject, checkOptions, checkText, currentTime, isPlain, membersOf, open, openForRecords, refuse, typeOf, write, Door, LONG_NUMBER, SafeguardError};

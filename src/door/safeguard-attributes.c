@@ -13,7 +13,7 @@ typedef enum
   RECURSIVE = 1 << 2,
   NULLABLE = 1 << 3,
   OWNED = 1 << 4,
-  NESTED = 1 << 5,
+  LONG = 1 << 5,
 } Flags;
 
 typedef struct
@@ -52,7 +52,7 @@ enter (Walk *walk, gboolean is_seeking, const char *name, Flags flags)
   if ((flags & (LATER | METHOD | RECURSIVE)) != 0
       && (walk->detail != SAFEGUARD_DETAIL_WHOLE || ((flags & RECURSIVE) != 0 && walk->is_nested)))
     return FALSE;
-  if ((flags & NESTED) != 0 && walk->detail == SAFEGUARD_DETAIL_SHALLOW)
+  if ((flags & LONG) != 0 && walk->detail == SAFEGUARD_DETAIL_SHALLOW)
     return FALSE;
   safeguard_json_set_name (walk->json, name);
   if (walk->rows != NULL)
@@ -227,7 +227,7 @@ write_Object (Walk *walk, gpointer self, gboolean is_seeking)
 #define DATE(name, get, flags) VALUE (name, flags, put_date (walk->json, get (self), flags))
 #define TIME(name, get, flags) VALUE (name, flags, put_time (walk->json, get (self), flags))
 #define VARIANT(name, get, flags) VALUE (name, flags, put_variant (walk->json, get (self), flags))
-#define JSON(name, get, flags) TEXT (name, get, (flags) | NESTED)
+#define JSON(name, get, flags) TEXT (name, get, (flags) | LONG)
 #define BOOLEAN(name, get, flags)                                                                  \
   VALUE (name, flags, safeguard_json_put_boolean (walk->json, get (self)))
 #define INTEGER(name, get, flags)                                                                  \
@@ -237,9 +237,9 @@ write_Object (Walk *walk, gpointer self, gboolean is_seeking)
          safeguard_json_put_text (                                                                 \
              walk->json, safeguard_enum_get_id (safeguard_##type##_get_type (), (int)get (self))))
 #define OBJECT(name, get, flags, Type)                                                             \
-  ATTRIBUTE (name, (flags) | NESTED, put_object (walk, get (self), flags, write_##Type))
+  ATTRIBUTE (name, (flags) | LONG, put_object (walk, get (self), flags, write_##Type))
 #define LIST(name, get, flags, Type)                                                               \
-  ATTRIBUTE (name, (flags) | NESTED, put_list (walk, get (self), flags, write_##Type))
+  ATTRIBUTE (name, (flags) | LONG, put_list (walk, get (self), flags, write_##Type))
 #define VALUE(name, flags, put) ATTRIBUTE (name, flags, if (*walk->path == '\0') put)
 
 #define TYPE(Type, Parent) static void write_##Type (Walk *, gpointer, gboolean);

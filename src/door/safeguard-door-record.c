@@ -32,7 +32,7 @@ typedef struct
   SafeguardRequest *request;
   SafeguardArea *area;
   SafeguardHeldRecord *held; /* NULL if the request has no record */
-  gboolean keeps;
+  gboolean keeps, keeps_briefly;
   gboolean is_compact;
 } Opened;
 
@@ -62,6 +62,18 @@ get_flag (SafeguardRequest *request, const char *key)
   safeguard_node_as_boolean (safeguard_node_get (request->root, key), request->log, &flag);
 
   return flag;
+}
+
+/* For the requests that can return a changed record. */
+static Opened
+begin_change (SafeguardRequest *request)
+{
+  gboolean keeps = get_flag (request, "keep"), briefly = get_flag (request, "keep-briefly");
+
+  return (Opened){.request = request,
+                  .keeps = keeps || briefly,
+                  .keeps_briefly = briefly && !keeps,
+                  .is_compact = get_flag (request, "compact")};
 }
 
 /* Keeps any fraction of a second, which orders entries. */
@@ -254,7 +266,7 @@ write_record (Opened *self, SafeguardJson *json)
 
   safeguard_json_add_integer (json, "revision", safeguard_area_record_get_revision (held->record));
   if (self->keeps)
-    held->is_for_result = FALSE;
+    held->is_brief = self->keeps_briefly;
   if (self->keeps && held->token == NULL)
     held->token = safeguard_make_random_id ();
   if (self->keeps)
@@ -304,9 +316,7 @@ set_extras (Opened *self, GError **error)
 gboolean
 safeguard_door_record_open (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
-  g_auto (Opened) self = {.request = request,
-                          .keeps = get_flag (request, "keep"),
-                          .is_compact = get_flag (request, "compact")};
+  g_auto (Opened) self = begin_change (request);
   const char *kind = get_text (request, "kind");
   const char *id = get_text (request, "id");
   gboolean with_current = get_flag (request, "current");
@@ -395,9 +405,7 @@ changes_stored_text (SafeguardAreaRecord *record, SafeguardEvent *event)
 gboolean
 safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
-  g_auto (Opened) self = {.request = request,
-                          .keeps = get_flag (request, "keep"),
-                          .is_compact = get_flag (request, "compact")};
+  g_auto (Opened) self = begin_change (request);
   SafeguardEventChange change;
   SafeguardEvent *event;
 
@@ -770,7 +778,7 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
   if (keeps && self.held->token == NULL)
     {
       self.held->token = safeguard_make_random_id ();
-      self.held->is_for_result = TRUE;
+      self.held->is_brief = TRUE;
     }
   if (keeps)
     safeguard_json_add_text (builder, "kept", self.held->token);

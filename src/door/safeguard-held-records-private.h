@@ -8,8 +8,8 @@
 typedef struct
 {
   SafeguardAreaRecord *record;
-  char *token;            /* names this revision of the record; NULL until it is first held */
-  gboolean is_for_result; /* it is held only so that details of its result can be read */
+  char *token;       /* names this revision of the record; NULL until it is first held */
+  gboolean is_brief; /* it is held only for the next request, or for the details of its result */
 
   guint n_events; /* when it was last held */
   /* The last result of this revision, and what it was evaluated for; or NULL. */

@@ -7,8 +7,8 @@
 /* The record that was used last is held whatever its size. */
 #define MAX_RECORDS 64
 #define MAX_EVENTS 500000
-/* These are counted separately, so that evaluating short records does not push out long ones. */
-#define MAX_RESULTS 8
+/* These are counted separately, so that short records and results do not push out long ones. */
+#define MAX_BRIEF 8
 
 G_LOCK_DEFINE_STATIC (held);
 SAFEGUARD_DEFINE_QUARK (held_quark, "safeguard-held-records")
@@ -78,7 +78,7 @@ safeguard_door_hold (SafeguardDoor *door, SafeguardHeldRecord *held)
 {
   g_autoptr (GPtrArray) dropped = new_list (); /* freed outside the lock */
   gsize n_events = held->n_events = safeguard_area_record_get_revision (held->record);
-  guint n_alike = 1, max_alike = held->is_for_result ? MAX_RESULTS : MAX_RECORDS;
+  guint n_alike = 1, max_alike = held->is_brief ? MAX_BRIEF : MAX_RECORDS;
 
   G_LOCK (held);
   GPtrArray *list = peek_list (door);
@@ -87,7 +87,7 @@ safeguard_door_hold (SafeguardDoor *door, SafeguardHeldRecord *held)
     {
       const SafeguardHeldRecord *other = list->pdata[i - 1];
 
-      if (other->is_for_result == held->is_for_result
+      if (other->is_brief == held->is_brief
           && ((n_events += other->n_events) > MAX_EVENTS || ++n_alike > max_alike))
         g_ptr_array_add (dropped, g_ptr_array_steal_index (list, i - 1));
     }

@@ -32,6 +32,37 @@ test('a result does not change with its record', async () => {
   assert.ok(String(result.summary).includes(result.summary.headline.slice(0, 20)));
 });
 
+test('short records can be changed and read in any order', async () => {
+  const area = await opened;
+  const funds = Array.from({length: 12}, (_, n) => {
+    const fund = area.create('fund');
+    fund.add('received', {...PENNY, pence: n + 1});
+    return fund;
+  });
+  const before = funds.map(fund => fund.evaluate());
+  for (const fund of funds) {
+    fund.add('received', PENNY);
+    assert.throws(() => fund.add('received', {...PENNY, pence: 'many'}), {code: 'wrong-type', path: 'pence'});
+  }
+  assert.deepEqual(funds.map((fund, n) => [before[n].fund.incomeTotal, fund.evaluate().fund.incomeTotal]),
+    funds.map((_, n) => [n + 1, n + 2]));
+});
+
+test('a rejected event reports danger that the record has, and an earlier summary stays whole', async () => {
+  const record = (await opened).create('concern');
+  const event = record.add('facts', {'immediate-danger': true});
+  assert.throws(() => record.add('facts', {at: '2026-02-30'}), error => error.danger.fact === 'immediate-danger');
+  const {summary} = record.evaluate(), whole = JSON.parse(record.evaluate().toJson()).summary;
+  record.erase(event, 'Wrong record');
+  assert.deepEqual([summary.why, summary.rule, summary.notices], [whole.why, whole.rule, whole.notices]);
+});
+
+test('a set of events is imported exactly', async () => {
+  const area = await opened, record = area.create('concern');
+  record.add('facts', {'neglect': true, 'x-key': 2n ** 60n});
+  assert.match(area.importRecord('concern', new Set(record.events)).toJson(), /"x-key":1152921504606846976\b/);
+});
+
 test('text that looks like a column stays text, whether or not the result is kept', async () => {
   const record = await incident();
   const what = '"],"state":["done"]},"kept" é \\';

@@ -152,6 +152,43 @@ class AreaTest(unittest.TestCase):
         columns = ask('record-evaluate', kept=record, attribute='next_steps', shallow=True)['value']
         self.assertEqual({name: column[0] for name, column in columns.items()}, shallow)
 
+    def test_short_records_do_not_push_out_a_kept_record(self):
+        door = safeguard.Door()
+
+        def ask(verb, **keys):
+            return door.answer({'safeguard-request': 1, 'verb': verb, 'policy': 'leeds', 'now': NOW, **keys})
+
+        briefly, stored = {'keep-briefly': True}, json.loads(fund(1).to_json())
+        record = ask('record-open', input=stored, keep=True, **briefly)['kept']
+        tokens = [ask('record-open', input=stored, **briefly)['kept'] for _ in range(70)]
+        added = ask('record-add', kept=tokens[-1], type='received', fields={'from': 'police', 'pence': 5}, **briefly)
+        self.assertEqual([ask('record-evaluate', kept=token, attribute='fund.income_total')['value']
+                          for token in (record, added['kept'])], [1, 6])
+        self.rejected('unknown-entry', 'kept', ask, 'record-evaluate', kept=tokens[0])
+
+    def test_short_records_can_be_changed_and_read_in_any_order(self):
+        records = [fund(n) for n in range(12)]
+        before = [record.evaluate() for record in records]
+        for record in records:
+            record.add('received', at='2026-10-02', from_='police', pence=5)
+            self.rejected('wrong-type', 'pence', record.add, 'received', from_='health', pence='many')
+        self.assertEqual([(result.fund.income_total, record.evaluate().fund.income_total)
+                          for result, record in zip(before, records)], [(n, n + 5) for n in range(12)])
+
+    def test_a_rejected_event_reports_danger_that_the_record_has(self):
+        record = AREA.create('concern')
+        record.add('facts', immediate_danger=True)
+        error = self.rejected('impossible-date', 'at', record.add, 'facts', at='2026-02-30', neglect=True)
+        self.assertEqual(error.danger['fact'], 'immediate-danger')
+
+    def test_a_summary_is_whole_after_its_record_has_changed(self):
+        record = AREA.create('concern')
+        event = record.add('facts', neglect=True)
+        summary, whole = record.evaluate().summary, json.loads(record.evaluate().to_json())['summary']
+        record.erase(event, 'Wrong record')
+        self.assertEqual((summary.why, summary.rule, summary.family, list(summary.notices)),
+                         (whole['why'], whole['rule'], whole['family'], whole['notices']))
+
     def test_long_records(self):
         """There are more than the library keeps, so some are sent again."""
         text = fund(30).to_json()

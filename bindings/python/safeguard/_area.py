@@ -32,6 +32,10 @@ _MAX_SENT_LENGTH = 2000
 # Most of the text of these lists is citations and forms, which are fetched when one is first read.
 _SHALLOW_LISTS = frozenset(('due', 'next_steps', 'checklist'))
 _SHALLOW = ',"shallow":true'
+# A shorter record is kept for the next request only.
+_KEEP_BRIEFLY = ',"keep-briefly":true'
+# A shallow summary lacks some of these. They all come together when one is first read.
+_SUMMARY_PARTS = frozenset(name for name, attribute in results.Summary._attributes.items() if not attribute.is_later)
 _PLAIN_TYPES = frozenset((str, bool, int))
 _write_plain = json.JSONEncoder(separators=(',', ':'), check_circular=False).encode
 
@@ -94,6 +98,8 @@ class Area:
         self._door = _library.open_door(encode('\n'.join(paths)),
                                         None if packs_version is None else encode(packs_version))
         weakref.finalize(self, _library.close_door, self._door)
+        # The token of the short record that was loaded or changed last, until a request uses it.
+        self._latest_token: Optional[str] = None
         answer = self._ask('open', self._now())
         self._id: str = answer['area']
         self._name: str = answer['name']
@@ -135,7 +141,8 @@ class Area:
             json = _write_exactly(json)
         if not isinstance(json, (str, bytes)):
             raise refusal('wrong-type', f'expected a stored record, but found {type(json).__name__}', 'json')
-        keys = ('' if kind is None else _text('kind', kind)) + (',"keep":true' if len(json) > _MAX_SENT_LENGTH else '')
+        keys = ('' if kind is None else _text('kind', kind)) + (
+            ',"keep":true' if len(json) > _MAX_SENT_LENGTH else _KEEP_BRIEFLY)
         return AreaRecord(self, self._ask('open', self._now() + keys, encode(json) if isinstance(json, str) else json))
 
     def import_record(self, kind: str, events: Iterable[Fields], id: Optional[str] = None) -> AreaRecord:
@@ -240,13 +247,16 @@ class _Revision:
         self.length = length
         self.number: int = answer['revision']
         self.token: Optional[str] = answer.get('kept')
+        if length <= _MAX_SENT_LENGTH and self.token is not None:
+            area._latest_token = self.token
 
     def text(self) -> str:
         return ''.join(self.parts[:self.n_parts]) + ']}'
 
     def ask(self, verb: str, keys: str, read: Optional[Read] = None) -> Dict[str, Any]:
         if self.length <= _MAX_SENT_LENGTH:
-            return self.area._ask(verb, f'{keys},"input":{self.text()}', None, read)
+            return (self.ask_latest(verb, keys, read)
+                    or self.area._ask(verb, f'{keys},"input":{self.text()}', None, read))
         while True:
             if self.token is None:
                 self.token = self.area._ask('open', self.area._now() + ',"keep":true', self.text().encode())['kept']
@@ -254,6 +264,20 @@ class _Revision:
             if answer is not None:
                 return answer
             self.token = None
+
+    def ask_latest(self, verb: str, keys: str, read: Optional[Read]) -> Optional[Dict[str, Any]]:
+        """Saves the library from reading a short record again.
+
+        Returns None if the request must be sent with the record. That includes any error, which then reports danger in
+        the record too.
+        """
+        if self.token is None or self.token != self.area._latest_token or verb not in ('add', 'evaluate'):
+            return None
+        self.area._latest_token = None
+        try:
+            return self.area._ask(verb, f'{keys},"kept":"{self.token}"', None, read)
+        except Error:
+            return None
 
     def ask_kept(self, verb: str, keys: str, token: Optional[str], read: Optional[Read]) -> Optional[Dict[str, Any]]:
         """Returns None if the library does not have the record."""
@@ -268,14 +292,14 @@ class _Revision:
 class _Evaluation:
     """Gets the details of one result. The library keeps its latest results, and evaluates an older one again."""
 
-    __slots__ = ('_revision', '_keys', '_token', '_lists', '_erased')
+    __slots__ = ('_revision', '_keys', '_token', '_details', '_erased')
 
     def __init__(self, revision: _Revision, keys: str, erased: List[int]) -> None:
         self._erased = erased
         self._revision = revision
         self._keys = keys
         self._token: Optional[str] = None
-        self._lists: Dict[str, List[Dict[str, Any]]] = {}
+        self._details: Dict[str, Any] = {}
 
     def fetch(self, path: str, is_whole: bool, earlier: Optional[str] = None) -> Any:
         if earlier is not None:
@@ -287,13 +311,18 @@ class _Evaluation:
         if path in _SHALLOW_LISTS:
             return self._ask(path, _SHALLOW, read=read_columns)
         name, *rest = path.split('.')
+        if name == 'summary' and len(rest) == 1 and rest[0] in _SUMMARY_PARTS:
+            return self._get_details(name)[rest[0]]
         if name in _SHALLOW_LISTS and len(rest) == 2:
-            if name not in self._lists:
-                self._lists[name] = self._ask(name, '')
-            item = self._lists[name][int(rest[0])]
+            item = self._get_details(name)[int(rest[0])]
             if rest[1] in item:
                 return item[rest[1]]
         return self._ask(path, '')
+
+    def _get_details(self, name: str) -> Any:
+        if name not in self._details:
+            self._details[name] = self._ask(name, '')
+        return self._details[name]
 
     def _ask(self, path: str, detail: str, member: str = 'value', read: Optional[Read] = None) -> Any:
         keys = f'{self._keys},"attribute":"{path}"{detail}'
@@ -449,7 +478,8 @@ class AreaRecord:
         written = self._write_fields(keys, fields, named)
         with self._lock:
             old = self._revision
-            answer = old.ask('add', f'{old.area._now()}{keys},"fields":{written}')
+            keep = _KEEP_BRIEFLY if old.length <= _MAX_SENT_LENGTH else ''
+            answer = old.ask('add', f'{old.area._now()}{keys},"fields":{written}{keep}')
             if 'record_text' in answer:
                 self._replace_text(answer)
                 return str(answer['event_id'])
