@@ -138,6 +138,41 @@ lay_out (SafeguardTable *table, guint row, const SafeguardTerms *terms, guint ne
   return next + n_terms;
 }
 
+/* The bit of one flag that must be present for @term to hold, or 0. */
+static guint64
+fold_term (const SafeguardTable *table, const SafeguardTerm *term)
+{
+  for (guint i = 0; safeguard_term_is_plain (term) && i < term->n_literals; i++)
+    {
+      guint fact = term->literals[i].fact;
+
+      if (safeguard_vocabulary_get_fact (table->vocabulary, fact)->type == SAFEGUARD_FACT_FLAG
+          && term->literals[i].cells == SAFEGUARD_CELL_PRESENT)
+        return G_GUINT64_CONSTANT (1)
+               << safeguard_vocabulary_get_slot (table->vocabulary, fact) % 64;
+    }
+
+  return 0;
+}
+
+guint64
+safeguard_table_fold_needed (const SafeguardTable *self)
+{
+  guint64 all = 0;
+
+  for (guint row = 0; row < self->n_rows; row++)
+    for (guint i = 0; i < self->terms[row].maybe->len; i++)
+      {
+        guint64 flag = fold_term (self, g_ptr_array_index (self->terms[row].maybe, i));
+
+        if (flag == 0)
+          return 0;
+        all |= flag;
+      }
+
+  return all;
+}
+
 static gboolean
 has_counted (const SafeguardTerms *terms)
 {

@@ -687,6 +687,17 @@ find_slot (const guint64 *one, const guint64 *other, guint slot, guint n_slots)
 }
 
 /* Flags have their slots in the order of the facts, and so have the others. */
+guint64
+safeguard_facts_fold_present (const SafeguardFacts *self)
+{
+  guint64 all = 0;
+
+  for (guint i = 0; i < safeguard_vocabulary_get_n_flag_words (self->vocabulary); i++)
+    all |= present_words (self)[i];
+
+  return all;
+}
+
 guint
 safeguard_facts_find_known (const SafeguardFacts *self, guint fact)
 {

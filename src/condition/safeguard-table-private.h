@@ -73,6 +73,9 @@ SafeguardDecisionTable *safeguard_table_compile_when (SafeguardVocabulary *vocab
                                                       SafeguardIssueLog *log);
 /* Whether the facts meet any row for certain. */
 gboolean safeguard_table_is_met (const SafeguardDecisionTable *self, const SafeguardFacts *facts);
+/* A quick test for a caller with many tables. If this is not 0, the table can be met only if it
+ * shares a bit with safeguard_facts_fold_present(). */
+guint64 safeguard_table_fold_needed (const SafeguardDecisionTable *self);
 void safeguard_table_free (SafeguardDecisionTable *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDecisionTable, safeguard_table_free)
 

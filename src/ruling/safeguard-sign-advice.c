@@ -4,6 +4,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-duty-step-private.h"
 #include "safeguard-keys-private.h"
+#include "safeguard-table-used-private.h"
 
 #define SECTION "thresholds.beside-any-duty"
 
@@ -14,6 +15,8 @@ typedef struct
   SafeguardTellFamily tell_family;
   gboolean always;  /* it also applies while the child is in danger */
   GPtrArray *steps; /* of SafeguardDutyStep */
+  guint64 needed;   /* see safeguard_table_fold_needed() */
+  char **facts;     /* those that @when mentions */
 } Advice;
 
 struct _SafeguardSignAdvice
@@ -26,7 +29,21 @@ clear_advice (gpointer data)
 {
   safeguard_table_free (((Advice *)data)->when);
   g_free (((Advice *)data)->family);
+  g_strfreev (((Advice *)data)->facts);
   g_ptr_array_unref (((Advice *)data)->steps);
+}
+
+/* (transfer full) */
+static char **
+list_facts (const SafeguardDecisionTable *when, const SafeguardVocabulary *vocabulary)
+{
+  g_autoptr (GStrvBuilder) ids = g_strv_builder_new ();
+
+  for (guint i = safeguard_table_find_used (when, 0); i != G_MAXUINT;
+       i = safeguard_table_find_used (when, i + 1))
+    g_strv_builder_add (ids, safeguard_vocabulary_get_fact (vocabulary, i)->id);
+
+  return g_strv_builder_end (ids);
 }
 
 static void
@@ -46,9 +63,13 @@ read_advice (SafeguardSignAdvice *self,
   if (when == NULL)
     return;
 
-  Advice advice = {when, g_strdup (shared != NULL ? shared : said),
+  Advice advice = {when,
+                   g_strdup (shared != NULL ? shared : said),
                    safeguard_tell_family_read (safeguard_node_get (node, "tell-family"), log),
-                   FALSE, g_ptr_array_new_with_free_func (safeguard_duty_step_unref)};
+                   FALSE,
+                   g_ptr_array_new_with_free_func (safeguard_duty_step_unref),
+                   safeguard_table_fold_needed (when),
+                   list_facts (when, vocabulary)};
 
   safeguard_node_as_boolean (safeguard_node_get (node, "in-danger"), log, &advice.always);
 
@@ -149,18 +170,18 @@ add_step (const SafeguardDutyStep *step,
 
 /* Records which facts @step responds to. @step may be NULL. */
 static void
-set_facts (SafeguardSummaryStep *step, const Advice *advice, const SafeguardFacts *facts)
+set_facts (SafeguardSummaryStep *step, const Advice *advice)
 {
-  if (step == NULL || step->source.facts != NULL)
-    return;
+  if (step != NULL && step->source.facts == NULL)
+    step->source.facts = g_strdupv (advice->facts);
+}
 
-  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (facts);
-  g_autoptr (GStrvBuilder) ids = g_strv_builder_new ();
-
-  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
-    if (safeguard_table_uses (advice->when, i))
-      g_strv_builder_add (ids, safeguard_vocabulary_get_ids (vocabulary)[i]);
-  step->source.facts = g_strv_builder_end (ids);
+/* @present is from safeguard_facts_fold_present(). It rules out most advice at once. */
+static gboolean
+applies (const Advice *advice, const SafeguardFacts *facts, guint64 present)
+{
+  return (advice->needed == 0 || (advice->needed & present) != 0)
+         && safeguard_table_is_met (advice->when, facts);
 }
 
 /* Advice about the family never becomes less cautious, and an emergency does not cancel caution. */
@@ -187,6 +208,7 @@ safeguard_sign_advice_give (const SafeguardSignAdvice *self,
                             SafeguardSummaryParts *out)
 {
   Place place = {MIN (out->steps->len, 1), 0};
+  guint64 present = safeguard_facts_fold_present (facts);
   gboolean said = FALSE;
 
   /* Only a step for now goes in front of a strategy discussion. */
@@ -198,7 +220,7 @@ safeguard_sign_advice_give (const SafeguardSignAdvice *self,
     {
       const Advice *advice = &g_array_index (self->list, Advice, i);
 
-      if (!safeguard_table_is_met (advice->when, facts))
+      if (!applies (advice, facts, present))
         continue;
       if ((!said || advice->tell_family > out->tell_family) && replaces_family (advice, out))
         {
@@ -211,7 +233,7 @@ safeguard_sign_advice_give (const SafeguardSignAdvice *self,
 
           if (g_strcmp0 (step->id, told) != 0 && (!out->danger || step->anywhere))
             add_step (step, find, of, contact, &place, out);
-          set_facts (safeguard_summary_find_step (out, step->id), advice, facts);
+          set_facts (safeguard_summary_find_step (out, step->id), advice);
         }
     }
 }
@@ -221,11 +243,13 @@ safeguard_sign_advice_add_clocks (const SafeguardSignAdvice *self,
                                   const SafeguardFacts *facts,
                                   GPtrArray *out)
 {
+  guint64 present = safeguard_facts_fold_present (facts);
+
   for (guint i = 0; i < self->list->len; i++)
     {
       const Advice *advice = &g_array_index (self->list, Advice, i);
 
-      if (!safeguard_table_is_met (advice->when, facts))
+      if (!applies (advice, facts, present))
         continue;
       for (guint j = 0; j < advice->steps->len; j++)
         {
@@ -243,12 +267,13 @@ safeguard_sign_advice_list_more_cautious (const SafeguardSignAdvice *self,
                                           SafeguardTellFamily *tell,
                                           GPtrArray *out)
 {
+  guint64 present = safeguard_facts_fold_present (facts);
+
   for (guint i = 0; i < self->list->len; i++)
     {
       const Advice *advice = &g_array_index (self->list, Advice, i);
 
-      if (advice->family != NULL && advice->tell_family > *tell
-          && safeguard_table_is_met (advice->when, facts))
+      if (advice->family != NULL && advice->tell_family > *tell && applies (advice, facts, present))
         *tell = advice->tell_family;
     }
   for (guint i = 0; i < self->list->len; i++)

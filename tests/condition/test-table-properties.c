@@ -25,6 +25,9 @@ check_match (const Sample *sample, const GArray *cases, const SafeguardFacts *fa
   g_assert_cmpint (match->outcome, ==, verdict.outcome);
   g_assert_cmpint (match->winner >= 0, ==, verdict.winner >= 0);
   g_assert_cmpint (safeguard_table_is_met (sample->table, facts), ==, verdict.winner >= 0);
+  if (verdict.winner >= 0 && safeguard_table_fold_needed (sample->table) != 0)
+    g_assert_cmphex (
+        safeguard_table_fold_needed (sample->table) & safeguard_facts_fold_present (facts), !=, 0);
   if (match->winner >= 0)
     g_assert_cmpuint (safeguard_table_get_row (sample->table, (guint)match->winner)->index, ==,
                       (guint)verdict.winner);
