@@ -5,6 +5,7 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-area-transfer-private.h"
+#include "safeguard-whole-number-private.h"
 
 #define MAX_ID_BYTES 200
 
@@ -221,11 +222,11 @@ safeguard_area_record_make_event_id (SafeguardAreaRecord *self)
 {
   for (guint number = SAFEGUARD_RECORD (self)->events->len + 1;; number++)
     {
-      char *id = g_strdup_printf ("e%u", number);
+      char id[1 + SAFEGUARD_WHOLE_NUMBER_SIZE] = "e";
 
+      safeguard_whole_number_write (id + 1, number);
       if (!safeguard_record_has_id (SAFEGUARD_RECORD (self), id))
-        return id;
-      g_free (id);
+        return g_strdup (id);
     }
 }
 

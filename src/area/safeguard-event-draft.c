@@ -206,7 +206,7 @@ check_required (const SafeguardFields *fields,
                 gboolean *needs_more,
                 GError **error)
 {
-  for (guint i = 1; i < fields->fields->len; i++)
+  for (guint i = 1; i < fields->fields->len - fields->n_optional; i++)
     {
       const SafeguardField *field = fields->fields->pdata[i];
 

@@ -48,6 +48,7 @@ typedef struct
   SafeguardError unknown_field; /* the code of the error for any other name */
   GPtrArray *starts; /* of char *: the timescales that a concern's event starts; or NULL */
   guint usual;       /* its place among the usual first events, from 1; otherwise 0 */
+  guint n_optional;  /* how many fields at the end are known to be neither required nor derived */
 } SafeguardFields;
 
 /* A table with the field "at", which a form requires and which defaults to now. Do not change a

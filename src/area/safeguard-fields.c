@@ -170,9 +170,20 @@ safeguard_fields_find_kept (SafeguardPolicy *policy, const char *key)
   return fields;
 }
 
+static gboolean
+is_optional (const SafeguardField *field)
+{
+  return !field->is_required && !field->is_derived;
+}
+
 SafeguardFields *
 safeguard_fields_keep (SafeguardPolicy *policy, const char *key, SafeguardFields *fields)
 {
+  /* Each new event is checked against the table, which can have hundreds of optional facts. */
+  while (fields->n_optional + 1 < fields->fields->len
+         && is_optional (fields->fields->pdata[fields->fields->len - 1 - fields->n_optional]))
+    fields->n_optional++;
+
   G_LOCK (kept);
   GHashTable *kept = g_object_get_qdata (G_OBJECT (policy), kept_fields_quark ());
 

@@ -4,6 +4,7 @@
 #include "safeguard-event-time-private.h"
 #include "safeguard-london-private.h"
 #include "safeguard-written-day-private.h"
+#include "safeguard-whole-number-private.h"
 
 #include <string.h>
 
@@ -252,17 +253,6 @@ safeguard_day_number_to_iso (SafeguardDayNumber number)
   return fill_digits ("0000-00-00", parts, G_N_ELEMENTS (parts));
 }
 
-/* Returns the end of the digits. */
-static char *
-put_digits (char *at, guint number)
-{
-  if (number >= 10)
-    at = put_digits (at, number / 10);
-  *at = (char)('0' + number % 10);
-
-  return at + 1;
-}
-
 /* English always: a date in a ruling must not change with the server's locale. */
 char *
 safeguard_day_number_to_text (SafeguardDayNumber number)
@@ -276,12 +266,12 @@ safeguard_day_number_to_text (SafeguardDayNumber number)
   char text[32], *at = g_stpcpy (text, weekdays[safeguard_day_number_weekday (number) - 1]);
 
   *at++ = ' ';
-  at = put_digits (at, day);
+  at = safeguard_whole_number_write (at, day);
   *at++ = ' ';
   memcpy (at, safeguard_months[month - 1], 3);
   at += 3;
   *at++ = ' ';
-  *put_digits (at, year) = '\0';
+  safeguard_whole_number_write (at, year);
 
   return g_strdup (text);
 }

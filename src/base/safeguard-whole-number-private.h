@@ -11,3 +11,8 @@
 gint64 safeguard_whole_number_read (const char *text, char **end);
 /* Returns FALSE unless all of @text is a whole number from @least to @most. */
 gboolean safeguard_whole_number_parse (const char *text, gint64 least, gint64 most, gint64 *out);
+
+/* Writes @number in base 10 without printf(), which is slow. @text has room for the digits and a
+ * NUL. Returns the place of the NUL. */
+char *safeguard_whole_number_write (char *text, guint number);
+#define SAFEGUARD_WHOLE_NUMBER_SIZE sizeof "4294967295"

@@ -89,3 +89,14 @@ safeguard_whole_number_parse (const char *text, gint64 least, gint64 most, gint6
 
   return TRUE;
 }
+
+char *
+safeguard_whole_number_write (char *text, guint number)
+{
+  if (number >= 10)
+    text = safeguard_whole_number_write (text, number / 10);
+  *text++ = (char)('0' + number % 10);
+  *text = '\0';
+
+  return text;
+}

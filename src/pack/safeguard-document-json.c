@@ -86,18 +86,10 @@ is_line_of_ascii (const char *text, const char *end)
   return (all & G_GUINT64_CONSTANT (0x8080808080808080)) == 0;
 }
 
-/* Moves the mark on to @to. */
 static void
-count_places (Reading *reading, const char *to)
+count_lines (Reading *reading, const char *to)
 {
   guint column = reading->column;
-
-  if (reading->is_line && to > reading->mark)
-    {
-      reading->column += (guint)(to - reading->mark);
-      reading->mark = to;
-      return;
-    }
 
   for (const char *c = reading->mark; c < to; c++)
     if (*c == '\n' || (*c == '\r' && (c + 1 == reading->end || c[1] != '\n')))
@@ -108,7 +100,19 @@ count_places (Reading *reading, const char *to)
     else if (((guint8)*c & 0xc0) != 0x80) /* the first byte of a character */
       column++;
   reading->column = column;
-  reading->mark = MAX (reading->mark, to);
+}
+
+/* Moves the mark on to @to. */
+static inline void
+count_places (Reading *reading, const char *to)
+{
+  if (to <= reading->mark)
+    return;
+  if (reading->is_line)
+    reading->column += (guint)(to - reading->mark);
+  else
+    count_lines (reading, to);
+  reading->mark = to;
 }
 
 /* Returns FALSE. The text is not JSON, and cannot be YAML unless a comment starts here. */

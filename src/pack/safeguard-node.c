@@ -19,8 +19,10 @@ safeguard_document_new (const char *name)
 {
   gsize size = sizeof (SafeguardDocument) + FIRST_NODES * sizeof (SafeguardNode);
   gsize length = strlen (name) + 1;
-  SafeguardDocument *self = g_malloc0 (size + length);
+  SafeguardDocument *self = g_malloc (size + length);
 
+  /* Each node is cleared when it is added. */
+  memset (self, 0, sizeof *self);
   g_atomic_ref_count_init (&self->ref_count);
   self->name = memcpy ((char *)self + size, name, length);
 

@@ -31,6 +31,7 @@ struct _SafeguardEvent
   char *payload;
   SafeguardDocument *read; /* the payload, once it was read; or NULL */
   GDateTime *recorded;
+  gint64 recorded_instant;
   SafeguardMoment moment;
 };
 
@@ -134,6 +135,7 @@ safeguard_event_class_init (SafeguardEventClass *klass)
 static void
 safeguard_event_init (SafeguardEvent *self)
 {
+  self->recorded_instant = G_MININT64;
 }
 
 /* As the packs write them: lower-case words divided by hyphens. */
@@ -176,6 +178,9 @@ make (const SafeguardEventParts *parts)
   self->moment = parts->when;
   self->id = g_strdup (parts->id);
   self->recorded = parts->recorded != NULL ? g_date_time_ref (parts->recorded) : NULL;
+  if (self->recorded != NULL)
+    self->recorded_instant = g_date_time_to_unix (self->recorded) * G_USEC_PER_SEC
+                             + g_date_time_get_microsecond (self->recorded);
   self->by = g_strdup (parts->by);
   self->payload = g_strdup (parts->payload);
   self->read = parts->read != NULL ? safeguard_document_ref (parts->read) : NULL;
@@ -482,6 +487,5 @@ safeguard_event_peek_moment (SafeguardEvent *self)
 gint64
 safeguard_event_peek_recorded (SafeguardEvent *self)
 {
-  return self->recorded != NULL ? safeguard_moment_from_date_time (self->recorded).instant
-                                : G_MININT64;
+  return self->recorded_instant;
 }

@@ -16,10 +16,12 @@ is_old (const char *published, SafeguardDayNumber on)
   char limit[32];
 
   safeguard_day_number_to_ymd (on, &year, &month, &day);
+  if (strspn (published, "0123456789") != YEAR_LENGTH
+      || g_ascii_strtoull (published, NULL, 10) + MAX_YEARS > year)
+    return FALSE;
   g_snprintf (limit, sizeof limit, "%04u-%02u-%02u", year - MAX_YEARS, month, day);
 
-  return strspn (published, "0123456789") == YEAR_LENGTH
-         && strncmp (published, limit, strlen (published)) < 0;
+  return strncmp (published, limit, strlen (published)) < 0;
 }
 
 /* Where to refer is left out: an old name of a front door is already shown with its year. */

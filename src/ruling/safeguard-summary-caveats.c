@@ -7,6 +7,7 @@
 #include "safeguard-layers-place-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-whole-number-private.h"
 
 static char *
 year_of (const SafeguardPack *pack)
@@ -14,10 +15,12 @@ year_of (const SafeguardPack *pack)
   guint year;
   guint month;
   guint day;
+  char text[SAFEGUARD_WHOLE_NUMBER_SIZE];
 
   safeguard_day_number_to_ymd (safeguard_pack_get_from (pack), &year, &month, &day);
+  safeguard_whole_number_write (text, year);
 
-  return g_strdup_printf ("%u", year);
+  return g_strdup (text);
 }
 
 static const SafeguardPack *

@@ -4,6 +4,7 @@
 #include "safeguard-ids-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-index-private.h"
 
 /* The numbers are recent, so an answer for an earlier year does not use them. */
 #define FIRST_YEAR 2025
@@ -55,9 +56,13 @@ find_council (const SafeguardLayers *layers)
 const SafeguardTelephone *
 safeguard_telephones_find (const SafeguardLayers *layers, gboolean at_night, gboolean for_public)
 {
+  static gsize index;
   const char *council = find_council (layers);
+  /* The index has the council's last number, so a council with no numbers needs no search. */
+  int last = safeguard_index_find_in (&index, telephones, sizeof telephones[0],
+                                      G_N_ELEMENTS (telephones), council);
 
-  for (gsize i = 0; council != NULL && i < G_N_ELEMENTS (telephones); i++)
+  for (int i = 0; last != SAFEGUARD_NOWHERE && i <= last; i++)
     if (telephones[i].hours == (at_night ? NIGHT : DAY)
         && telephones[i].callers != (for_public ? PROFESSIONALS : PUBLIC)
         && safeguard_id_equal (telephones[i].council, council))

@@ -7,9 +7,11 @@
 #include "safeguard-levels-note-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-whole-number-private.h"
 
 /* A summary with this many steps needs the room for them. */
 #define MANY_STEPS 5
+#define USUAL_ROW_LENGTH 400
 
 /* --- which level to name */
 
@@ -187,11 +189,14 @@ static void
 append_name (GString *row, SafeguardThresholds *thresholds, const char *phrase, SafeguardLevel *one)
 {
   const char *name = safeguard_level_get_name (one);
+  char number[SAFEGUARD_WHOLE_NUMBER_SIZE];
+
+  safeguard_whole_number_write (number, (guint)number_of (one));
+
   /* Where the name is not known, a pack has a remark in brackets. */
   g_autofree char *full = thresholds->suggested ? g_ascii_strdown (name, -1)
-                          : name[0] == '('
-                              ? g_strdup_printf ("level %d", number_of (one))
-                              : g_strdup_printf ("level %d: %s", number_of (one), name);
+                          : name[0] == '('      ? g_strconcat ("level ", number, NULL)
+                                                : g_strconcat ("level ", number, ": ", name, NULL);
   g_autofree char *text = safeguard_phrase_fill (phrase, "level", full, (char *)NULL);
   g_autofree char *sentence = safeguard_summary_make_sentence (text);
 
@@ -499,7 +504,7 @@ add_row (SafeguardLevelRuling *self,
          const char *whose,
          SafeguardSummaryParts *out)
 {
-  g_autoptr (GString) row = g_string_new (NULL);
+  g_autoptr (GString) row = g_string_sized_new (USUAL_ROW_LENGTH);
   gsize heading_end = 0;
   gboolean is_named = write_row (self, placing, whose, row, &heading_end);
 

@@ -384,6 +384,49 @@ say_sign (const Maker *self, const SafeguardAdvicePeriod *period)
   return NULL;
 }
 
+/* Returns NULL if no pack has the fact @id. (transfer full) */
+static GListModel *
+read_fact_citations (const SafeguardLayers *layers, const char *id)
+{
+  /* Any fault was reported when the policy was compiled. */
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+
+  for (guint layer = 0; layer < safeguard_layers_get_n_packs (layers); layer++)
+    {
+      SafeguardPack *pack = safeguard_layers_get_pack (layers, layer);
+      const SafeguardNode *fact = safeguard_node_get (safeguard_pack_find (pack, "facts"), id);
+
+      if (fact != NULL)
+        return safeguard_pack_read_citations (pack, fact, log);
+    }
+
+  return NULL;
+}
+
+/* The same, but each fact is read only once. Borrowed. */
+static GListModel *
+peek_fact_citations (const SafeguardLayers *layers, const char *id)
+{
+  G_LOCK_DEFINE_STATIC (cited);
+  GHashTable *cited
+      = (GHashTable *)safeguard_layers_keep (layers, SAFEGUARD_KEPT_FACT_CITATIONS, NULL, NULL);
+
+  if (cited == NULL)
+    cited = (GHashTable *)safeguard_layers_keep (
+        layers, SAFEGUARD_KEPT_FACT_CITATIONS,
+        g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref),
+        (GDestroyNotify)g_hash_table_unref);
+
+  G_LOCK (cited);
+  GListModel *citations = g_hash_table_lookup (cited, id);
+
+  if (citations == NULL && (citations = read_fact_citations (layers, id)) != NULL)
+    g_hash_table_insert (cited, g_strdup (id), citations);
+  G_UNLOCK (cited);
+
+  return citations;
+}
+
 /* A step for a particular sign cites the source of that sign. (transfer full) (nullable) */
 static GListModel *
 cite_sign (const Maker *self, const SafeguardAdvicePeriod *period)
@@ -391,8 +434,6 @@ cite_sign (const Maker *self, const SafeguardAdvicePeriod *period)
   const SafeguardLayers *layers = self->advice->thresholds->layers;
   const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self->advice->facts);
   char **facts = period->step->source.facts;
-  /* Any fault was reported when the policy was compiled. */
-  g_autoptr (SafeguardIssueLog) log = facts != NULL ? safeguard_issue_log_new (FALSE) : NULL;
 
   for (guint i = 0; facts != NULL && facts[i] != NULL; i++)
     {
@@ -400,15 +441,11 @@ cite_sign (const Maker *self, const SafeguardAdvicePeriod *period)
           && !safeguard_advice_has_fact (self->advice,
                                          safeguard_vocabulary_find (vocabulary, facts[i])))
         continue;
-      for (guint layer = 0; layer < safeguard_layers_get_n_packs (layers); layer++)
-        {
-          SafeguardPack *pack = safeguard_layers_get_pack (layers, layer);
-          const SafeguardNode *fact
-              = safeguard_node_get (safeguard_pack_find (pack, "facts"), facts[i]);
 
-          if (fact != NULL)
-            return safeguard_pack_read_citations (pack, fact, log);
-        }
+      GListModel *citations = peek_fact_citations (layers, facts[i]);
+
+      if (citations != NULL)
+        return g_object_ref (citations);
     }
 
   return NULL;
