@@ -118,7 +118,7 @@ static SafeguardEpisodes *
 new_episodes (SafeguardResult *result, SafeguardCase *record)
 {
   return safeguard_episodes_new (safeguard_policy_get_thresholds (result->context.policy, NULL),
-                                 record, result->context.history);
+                                 record, safeguard_entry_order_peek (result));
 }
 
 static void

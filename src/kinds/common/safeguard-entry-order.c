@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-entry-order-private.h"
 
+#include "safeguard-result-private.h"
+
 /* How long a person may take to fill in one form. */
 #define MAX_FORM_TIME (15 * G_TIME_SPAN_MINUTE)
 
@@ -9,6 +11,7 @@ struct _SafeguardEntryOrder
   const GPtrArray *versions;
   GHashTable *latest; /* from an event's id to the number of its last version */
   guint *previous;    /* for each number, that of the version before it, or 0 */
+  guint *first;       /* for each number, that of the event's first version */
 };
 
 SafeguardEntryOrder *
@@ -19,11 +22,14 @@ safeguard_entry_order_new (SafeguardHistory *history)
   self->versions = safeguard_history_get_versions (history);
   self->latest = g_hash_table_new (g_str_hash, g_str_equal);
   self->previous = g_new (guint, self->versions->len + 1);
+  self->first = g_new (guint, self->versions->len + 1);
   for (guint number = 1; number <= self->versions->len; number++)
     {
       const char *id = safeguard_event_get_id (self->versions->pdata[number - 1]);
 
       self->previous[number] = GPOINTER_TO_UINT (g_hash_table_lookup (self->latest, id));
+      self->first[number]
+          = self->previous[number] != 0 ? self->first[self->previous[number]] : number;
       g_hash_table_insert (self->latest, (gpointer)id, GUINT_TO_POINTER (number));
     }
 
@@ -35,15 +41,31 @@ safeguard_entry_order_free (SafeguardEntryOrder *self)
 {
   g_hash_table_unref (self->latest);
   g_free (self->previous);
+  g_free (self->first);
   g_free (self);
+}
+
+const SafeguardEntryOrder *
+safeguard_entry_order_peek (SafeguardResult *result)
+{
+  if (result->attached[SAFEGUARD_ATTACHED_ENTRY_ORDER] == NULL)
+    safeguard_result_attach (result, SAFEGUARD_ATTACHED_ENTRY_ORDER,
+                             safeguard_entry_order_new (result->context.history),
+                             (GDestroyNotify)safeguard_entry_order_free);
+
+  return result->attached[SAFEGUARD_ATTACHED_ENTRY_ORDER];
+}
+
+void
+safeguard_entry_order_share (SafeguardResult *result, SafeguardResult *earlier)
+{
+  safeguard_result_attach (earlier, SAFEGUARD_ATTACHED_ENTRY_ORDER,
+                           (gpointer)safeguard_entry_order_peek (result), NULL);
 }
 
 static gboolean
 has_same_value (SafeguardEvent *one, SafeguardEvent *other, const char *field)
 {
-  if (field == NULL)
-    return TRUE;
-
   const SafeguardNode *value = safeguard_node_get (safeguard_event_peek_payload (one, NULL), field);
 
   if (value != NULL && value->kind == SAFEGUARD_NODE_LIST)
@@ -64,6 +86,8 @@ safeguard_entry_order_find (const SafeguardEntryOrder *self,
       = GPOINTER_TO_UINT (g_hash_table_lookup (self->latest, safeguard_event_get_id (event)));
 
   g_assert (number > 0);
+  if (field == NULL)
+    number = self->first[number];
   while (self->previous[number] != 0
          && has_same_value (event, self->versions->pdata[self->previous[number] - 1], field))
     number = self->previous[number];

@@ -38,7 +38,7 @@ typedef struct
 /* @thresholds is NULL if the policy has none. The arguments are borrowed. */
 SafeguardEpisodes *safeguard_episodes_new (SafeguardThresholds *thresholds,
                                            SafeguardCase *record,
-                                           SafeguardHistory *history);
+                                           const SafeguardEntryOrder *order);
 void safeguard_episodes_free (SafeguardEpisodes *self);
 const SafeguardEntryOrder *safeguard_episodes_peek_order (const SafeguardEpisodes *self);
 /* Adds what @event says in @field, which may be NULL. The order of the calls does not matter. */

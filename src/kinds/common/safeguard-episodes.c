@@ -32,7 +32,7 @@ struct _SafeguardEpisodes
   const SafeguardSigns *signs; /* NULL if @thresholds is */
   gboolean is_concern;
   int danger, death, any_sign, no_carer;
-  SafeguardEntryOrder *order;
+  const SafeguardEntryOrder *order;
   GArray *items;
   GArray *rejected; /* items that count for nothing */
   State **states;   /* in pages, which are NULL until an entry mentions one of their facts */
@@ -75,7 +75,7 @@ edit_state (SafeguardEpisodes *self, int fact)
 SafeguardEpisodes *
 safeguard_episodes_new (SafeguardThresholds *thresholds,
                         SafeguardCase *record,
-                        SafeguardHistory *history)
+                        const SafeguardEntryOrder *order)
 {
   SafeguardEpisodes *self = g_new0 (SafeguardEpisodes, 1);
   const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (record->facts);
@@ -87,7 +87,7 @@ safeguard_episodes_new (SafeguardThresholds *thresholds,
   self->death = safeguard_vocabulary_find (vocabulary, "child-died");
   self->any_sign = safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_ANY_SIGN);
   self->no_carer = safeguard_vocabulary_find (vocabulary, "nobody-to-care");
-  self->order = safeguard_entry_order_new (history);
+  self->order = order;
   self->items = g_array_new (FALSE, FALSE, sizeof (Item));
   self->rejected = g_array_new (FALSE, FALSE, sizeof (Item));
   self->n_pages = safeguard_vocabulary_get_n_facts (vocabulary) / STATES_PER_PAGE + 1;
@@ -103,7 +103,6 @@ safeguard_episodes_new (SafeguardThresholds *thresholds,
 void
 safeguard_episodes_free (SafeguardEpisodes *self)
 {
-  safeguard_entry_order_free (self->order);
   g_array_unref (self->items);
   g_array_unref (self->rejected);
   for (guint i = 0; i < self->n_pages; i++)

@@ -127,7 +127,6 @@ safeguard_observed_peek (SafeguardResult *result)
 
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
   g_autoptr (GPtrArray) ages = g_ptr_array_new ();
-  SafeguardEntryOrder *order = NULL;
 
   for (guint i = 0; i < events->len; i++)
     if (safeguard_event_peek_particular (events->pdata[i], "age") != NULL)
@@ -137,12 +136,11 @@ safeguard_observed_peek (SafeguardResult *result)
     {
       if (!is_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED))
         continue;
-      if (order == NULL)
-        order = safeguard_entry_order_new (result->context.history);
 
       g_autoptr (GPtrArray) ids = list_ids (events->pdata[i], INDICATORS);
       SafeguardThresholds *thresholds = find_rules (result, events->pdata[i]);
-      SafeguardEntry entry = safeguard_entry_order_find (order, events->pdata[i], INDICATORS);
+      SafeguardEntry entry = safeguard_entry_order_find (safeguard_entry_order_peek (result),
+                                                         events->pdata[i], INDICATORS);
 
       for (guint j = 0; j < ids->len; j++)
         {
@@ -153,7 +151,6 @@ safeguard_observed_peek (SafeguardResult *result)
             row = safeguard_topics_find_row (thresholds, row->if_younger);
         }
     }
-  g_clear_pointer (&order, safeguard_entry_order_free);
   safeguard_result_attach (result, SAFEGUARD_ATTACHED_OBSERVED, seen,
                            (GDestroyNotify)g_array_unref);
 

@@ -255,6 +255,7 @@ read_earlier (Reader *self, SafeguardResult *result, guint n, SafeguardEntry ent
   safeguard_summary_parts_init (&parts);
   parts.is_past = SAFEGUARD_RULING (result)->is_past;
   safeguard_moves_share (result, earlier);
+  safeguard_entry_order_share (result, earlier);
   safeguard_concern_assess (earlier, safeguard_result_get_concern (result)->thresholds);
   safeguard_level_ruling_summarise (SAFEGUARD_RULING (safeguard_result_get_concern (earlier)),
                                     &parts);
