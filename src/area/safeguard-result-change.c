@@ -132,31 +132,34 @@ compare_item (const SafeguardBriefItem *old, const SafeguardBriefItem *item, GPt
     compare_due (old, item, out);
 }
 
+/* Items that share an id are matched in order, so that a result never differs from itself. */
 static void
 compare_items (GArray *earlier, GArray *later, GPtrArray *out)
 {
-  g_autoptr (GHashTable) unmatched = g_hash_table_new (g_str_hash, g_str_equal);
+  const SafeguardBriefItem *olds = (gconstpointer)earlier->data;
+  g_autoptr (GHashTable) unmatched = g_hash_table_new (g_str_hash, g_str_equal); /* the first */
+  g_autofree gpointer *next = g_new (gpointer, earlier->len); /* with the same id */
+  g_autofree gboolean *is_matched = g_new0 (gboolean, earlier->len);
 
-  for (guint i = 0; i < earlier->len; i++)
+  for (guint i = earlier->len; i-- > 0;)
     {
-      SafeguardBriefItem *old = &g_array_index (earlier, SafeguardBriefItem, i);
-
-      g_hash_table_insert (unmatched, (gpointer)old->id, old);
+      next[i] = g_hash_table_lookup (unmatched, olds[i].id);
+      g_hash_table_insert (unmatched, (gpointer)olds[i].id, (gpointer)&olds[i]);
     }
   for (guint i = 0; i < later->len; i++)
     {
       const SafeguardBriefItem *item = &g_array_index (later, SafeguardBriefItem, i);
+      const SafeguardBriefItem *old = g_hash_table_lookup (unmatched, item->id);
 
-      compare_item (g_hash_table_lookup (unmatched, item->id), item, out);
-      g_hash_table_remove (unmatched, item->id);
+      compare_item (old, item, out);
+      if (old == NULL)
+        continue;
+      is_matched[old - olds] = TRUE;
+      g_hash_table_insert (unmatched, (gpointer)old->id, next[old - olds]);
     }
   for (guint i = 0; i < earlier->len; i++)
-    {
-      const SafeguardBriefItem *old = &g_array_index (earlier, SafeguardBriefItem, i);
-
-      if (g_hash_table_remove (unmatched, old->id) && !g_str_equal (old->state, "not-needed"))
-        add (out, "gone", old, old->state, NULL, "No longer listed", NULL);
-    }
+    if (!is_matched[i] && !g_str_equal (olds[i].state, "not-needed"))
+      add (out, "gone", &olds[i], olds[i].state, NULL, "No longer listed", NULL);
 }
 
 GListModel *

@@ -127,23 +127,27 @@ bisect (const Search *self, gint64 same, gint64 changed)
   return changed;
 }
 
+/* Returns @limit if nothing changes before it. */
 static gint64
-search (const Search *self, const GArray *times, gint64 same)
+search (const Search *self, const GArray *times, gint64 same, gint64 limit)
 {
-  for (guint i = 0, n_tried = 0; i < times->len; i++)
+  for (guint i = 0, n_tried = 0; i < times->len && same < limit - 1; i++)
     {
       gint64 time = g_array_index (times, gint64, i);
 
       if (time <= same)
         continue;
       if (has_changed (self, time))
-        return bisect (self, same, time);
+        {
+          time = bisect (self, same, time);
+          return MIN (time, limit);
+        }
       if (++n_tried == MAX_TIMES)
-        return time;
+        return MIN (time, limit);
       same = time;
     }
 
-  return NEVER;
+  return limit;
 }
 
 /* A date that assumes a start today moves every day, which is no reason to check the record. */
@@ -203,11 +207,9 @@ safeguard_result_dup_next_change (SafeguardResult *self)
 
   list_times (self, times);
   if (!may_be_now || !has_changed (&as_at, now))
-    next = search (&as_at, times, now);
-
-  gint64 other = may_be_now ? search (&as_now, times, now) : NEVER;
-
-  next = MIN (next, other);
+    next = search (&as_at, times, now, NEVER);
+  if (may_be_now)
+    next = search (&as_now, times, now, next);
   if (next == NEVER)
     return NULL;
 
