@@ -73,8 +73,6 @@ leave (SafeguardEventContext *context, guint place)
       = continues_after_move (strand->kind)
         || (strand->kind == SAFEGUARD_STRAND_REFERRAL && has_continuing_work (way, place));
 
-  if (strand->to != 0 || strand->dropped)
-    return;
   g_array_append_val (way->gone, place);
   if (!stays)
     {
@@ -219,8 +217,7 @@ safeguard_event_context_move_in (SafeguardEventContext *context)
   if (way->away == 0)
     {
       SAFEGUARD_FOREACH_OPEN (plan, way, SAFEGUARD_STRAND_PLAN)
-      if (safeguard_pathway_get_strand (way, plan)->to == 0)
-        safeguard_event_context_mark_elsewhere (context, plan);
+      safeguard_event_context_mark_elsewhere (context, plan);
       SAFEGUARD_FOREACH_OPEN (enquiry, way, SAFEGUARD_STRAND_ENQUIRY)
       safeguard_pathway_strand_at (way, enquiry)->elsewhere = TRUE;
     }
@@ -237,7 +234,7 @@ find_plan_from_elsewhere (const SafeguardPathway *way)
   {
     const SafeguardStrand *strand = safeguard_pathway_get_strand (way, plan);
 
-    if (strand->to == 0 && !strand->dropped && strand->elsewhere)
+    if (strand->to == 0 && strand->elsewhere)
       return plan;
   }
 

@@ -45,6 +45,7 @@ typedef struct
   gboolean decided;         /* referral: its decision is recorded */
   guint first_event;        /* index of the event that began it */
   guint last_event;         /* index of the event that ended or dropped it, or SAFEGUARD_NO_EVENT */
+  GList link;               /* in the pathway's `open`, with its own index as the data */
 } SafeguardStrand;
 
 #define SAFEGUARD_NO_STRAND G_MAXUINT
@@ -67,7 +68,8 @@ typedef struct
 typedef struct
 {
   GPtrArray *strands;                /* of SafeguardStrand, in order of their start */
-  GArray *open[SAFEGUARD_STRAND_N];  /* strand indexes by kind. Some may have ended */
+  GQueue open[SAFEGUARD_STRAND_N];   /* by kind, the strands that no event has ended or dropped */
+  GArray *ended[SAFEGUARD_STRAND_N]; /* by kind, those that ended on the latest date, or NULL */
   guint numbers[SAFEGUARD_STRAND_N]; /* how many of each kind began */
   GHashTable *referrals;             /* from a label to its first referral's index plus 1 */
   guint latest_referral;             /* SAFEGUARD_NO_STRAND: none */

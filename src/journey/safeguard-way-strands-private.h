@@ -20,11 +20,19 @@ typedef struct
   guint event;              /* the event's index */
 } SafeguardEventContext;
 
-/* Loops backwards over the strand indexes of one kind. */
+/* Loops backwards over the indexes of the open strands of one kind. The body may end its strand. */
 #define SAFEGUARD_FOREACH_OPEN(place, way, kind)                                                   \
-  for (guint n_##place = (way)->open[kind]->len, place;                                            \
-       n_##place > 0 && (place = g_array_index ((way)->open[kind], guint, n_##place - 1), TRUE);   \
-       n_##place--)
+  for (guint place, before_##place = safeguard_strand_link_get_place ((way)->open[kind].tail);     \
+       (place = before_##place) != SAFEGUARD_NO_STRAND                                             \
+       && (before_##place = safeguard_strand_link_get_place (                                      \
+               safeguard_pathway_strand_at (way, place)->link.prev),                               \
+          TRUE);)
+
+static inline guint
+safeguard_strand_link_get_place (const GList *link)
+{
+  return link != NULL ? GPOINTER_TO_UINT (link->data) : SAFEGUARD_NO_STRAND;
+}
 
 void safeguard_strand_free (gpointer strand);
 SafeguardStrand *safeguard_pathway_strand_at (const SafeguardPathway *self, guint place);
@@ -37,13 +45,12 @@ SafeguardCaseRow *safeguard_pathway_take_assessment (const SafeguardPathway *sel
 guint
 safeguard_event_context_begin (SafeguardEventContext *self, SafeguardStrandKind kind, guint parent);
 void safeguard_event_context_end (SafeguardEventContext *self, guint strand);
+/* Records that an open strand never existed. */
+void safeguard_pathway_drop (SafeguardPathway *self, guint strand);
 SafeguardCaseRow *
 safeguard_event_context_add_row (SafeguardEventContext *self, SafeguardCaseKind kind, guint strand);
-/* A strand still accepts events on the day that it ends. */
-gboolean safeguard_event_context_is_open (const SafeguardEventContext *self,
-                                          const SafeguardStrand *strand);
 /* Finds the open strand that the event names, or SAFEGUARD_NO_STRAND. If there are several, it
- * picks the latest and reports the guess. */
+ * picks the latest and reports the guess. A strand still accepts events on the day that it ends. */
 guint safeguard_event_context_find_open (SafeguardEventContext *self, SafeguardStrandKind kind);
 /* The same, but excludes a strand that ended on the event's date. */
 guint safeguard_event_context_find_lasting (SafeguardEventContext *self, SafeguardStrandKind kind);

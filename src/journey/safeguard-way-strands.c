@@ -104,7 +104,7 @@ safeguard_pathway_find_lasting (const SafeguardPathway *self, SafeguardStrandKin
   {
     const SafeguardStrand *strand = safeguard_pathway_strand_at (self, i);
 
-    if (strand->to == 0 && !strand->dropped)
+    if (strand->to == 0)
       return strand;
   }
 
@@ -131,7 +131,8 @@ safeguard_event_context_begin (SafeguardEventContext *context,
   g_ptr_array_add (way->strands, strand);
   context->strand = way->strands->len - 1;
   way->numbers[kind]++;
-  g_array_append_val (way->open[kind], context->strand);
+  strand->link.data = GUINT_TO_POINTER (context->strand);
+  g_queue_push_tail_link (&way->open[kind], &strand->link);
   if (kind == SAFEGUARD_STRAND_REFERRAL)
     {
       way->latest_referral = context->strand;
@@ -140,6 +141,24 @@ safeguard_event_context_begin (SafeguardEventContext *context,
     }
 
   return context->strand;
+}
+
+/* Events come in date order, so a strand that ended on an earlier date is no longer needed. The
+ * strand that began last stays at the end of the list. */
+static void
+add_ended (SafeguardPathway *way, guint place)
+{
+  const SafeguardStrand *strand = safeguard_pathway_strand_at (way, place);
+
+  if (way->ended[strand->kind] == NULL)
+    way->ended[strand->kind] = g_array_new (FALSE, FALSE, sizeof (guint));
+
+  GArray *ended = way->ended[strand->kind];
+  guint last = ended->len > 0 ? g_array_index (ended, guint, ended->len - 1) : place;
+
+  if (safeguard_pathway_strand_at (way, last)->to != strand->to)
+    g_array_set_size (ended, 0);
+  g_array_insert_val (ended, ended->len - (ended->len > 0 && last > place), place);
 }
 
 void
@@ -152,6 +171,20 @@ safeguard_event_context_end (SafeguardEventContext *context, guint place)
   strand->to = context->at.day;
   strand->ended_by = context->entry->id;
   strand->last_event = context->event;
+  /* A handover can end a plan that was dropped after the move, and so is no longer open. */
+  if (strand->dropped)
+    return;
+  g_queue_unlink (&context->way->open[strand->kind], &strand->link);
+  add_ended (context->way, place);
+}
+
+void
+safeguard_pathway_drop (SafeguardPathway *self, guint place)
+{
+  SafeguardStrand *strand = safeguard_pathway_strand_at (self, place);
+
+  strand->dropped = TRUE;
+  g_queue_unlink (&self->open[strand->kind], &strand->link);
 }
 
 SafeguardCaseRow *
@@ -211,9 +244,12 @@ safeguard_pathway_own_row (const SafeguardPathway *way, guint strand)
 
 /* --- which strand an event belongs to */
 
+/* A @label of NULL matches every strand. */
 static gboolean
 has_label (const SafeguardPathway *way, guint place, const char *label)
 {
+  if (label == NULL)
+    return TRUE;
   for (; place != SAFEGUARD_NO_STRAND; place = safeguard_pathway_strand_at (way, place)->parent)
     if (strcmp (safeguard_pathway_strand_at (way, place)->label, label) == 0)
       return TRUE;
@@ -221,11 +257,27 @@ has_label (const SafeguardPathway *way, guint place, const char *label)
   return FALSE;
 }
 
-gboolean
-safeguard_event_context_is_open (const SafeguardEventContext *context,
-                                 const SafeguardStrand *strand)
+/* The latest strand that the event could name, of those that ended on its date. */
+static guint
+find_ended (const SafeguardEventContext *context, SafeguardStrandKind kind)
 {
-  return !strand->dropped && (strand->to == 0 || strand->to >= context->at.day);
+  const GArray *ended = context->way->ended[kind];
+  guint found = SAFEGUARD_NO_STRAND;
+
+  for (guint n = ended != NULL ? ended->len : 0, i = n; i-- > 0;)
+    {
+      guint place = g_array_index (ended, guint, i);
+
+      if (safeguard_pathway_strand_at (context->way, place)->to < context->at.day)
+        break;
+      if (!has_label (context->way, place, context->label))
+        continue;
+      if (i == n - 1)
+        return place;
+      found = found == SAFEGUARD_NO_STRAND ? place : MAX (found, place);
+    }
+
+  return found;
 }
 
 static void
@@ -244,26 +296,21 @@ guint
 safeguard_event_context_find_open (SafeguardEventContext *context, SafeguardStrandKind kind)
 {
   const SafeguardPathway *way = context->way;
-  guint found = SAFEGUARD_NO_STRAND, n_lasting = 0;
+  guint found = SAFEGUARD_NO_STRAND;
 
   SAFEGUARD_FOREACH_OPEN (i, way, kind)
   {
-    const SafeguardStrand *strand = safeguard_pathway_strand_at (way, i);
-
-    /* Events come in date order, so an ended strand cannot be open for a later one. */
-    if (!safeguard_event_context_is_open (context, strand))
-      g_array_remove_index (way->open[kind], n_i - 1);
-    else if (context->label == NULL || has_label (way, i, context->label))
+    if (!has_label (way, i, context->label))
+      continue;
+    if (found != SAFEGUARD_NO_STRAND)
       {
-        if (found == SAFEGUARD_NO_STRAND || (strand->to == 0 && n_lasting == 0))
-          found = i;
-        n_lasting += strand->to == 0 ? 1 : 0;
-        if (n_lasting > 1)
-          break;
+        report_guess (context, found);
+        break;
       }
+    found = i;
   }
-  if (n_lasting > 1)
-    report_guess (context, found);
+  if (found == SAFEGUARD_NO_STRAND)
+    found = find_ended (context, kind);
   if (found != SAFEGUARD_NO_STRAND)
     context->strand = found;
 

@@ -137,8 +137,7 @@ close_case (SafeguardEventContext *context)
              || follows_contact (context);
     }
   SAFEGUARD_FOREACH_OPEN (referral, way, SAFEGUARD_STRAND_REFERRAL)
-  if (safeguard_pathway_strand_at (way, referral)->to == 0)
-    end_referral (context, referral, 0);
+  end_referral (context, referral, 0);
 
   return TRUE;
 }
@@ -155,7 +154,7 @@ find_waiting (const SafeguardEventContext *context, guint found)
   {
     const SafeguardStrand *referral = safeguard_pathway_strand_at (context->way, i);
 
-    if (referral->to == 0 && referral->assessed == 0 && !(is_decision && referral->decided))
+    if (referral->assessed == 0 && !(is_decision && referral->decided))
       return i;
   }
 
@@ -204,8 +203,7 @@ complete_assessment (SafeguardEventContext *context)
   {
     if (row != NULL || names_strand (context))
       break;
-    if (safeguard_pathway_strand_at (context->way, i)->to == 0)
-      row = safeguard_pathway_take_assessment (context->way, i);
+    row = safeguard_pathway_take_assessment (context->way, i);
     if (row != NULL)
       referral = i;
   }
@@ -271,7 +269,7 @@ end_completed_enquiries (SafeguardEventContext *context, const SafeguardStrand *
   {
     const SafeguardStrand *enquiry = safeguard_pathway_strand_at (context->way, i);
 
-    if (enquiry == except || enquiry->to != 0 || !enquiry->enquired || enquiry->moved != 0)
+    if (enquiry == except || !enquiry->enquired || enquiry->moved != 0)
       continue;
     safeguard_pathway_own_row (context->way, i)->says |= SAFEGUARD_CASE_NOT_REQUIRED;
     safeguard_event_context_end (context, i);
@@ -282,12 +280,8 @@ static guint
 find_plan_under (const SafeguardPathway *way, guint referral)
 {
   SAFEGUARD_FOREACH_OPEN (plan, way, SAFEGUARD_STRAND_PLAN)
-  {
-    const SafeguardStrand *strand = safeguard_pathway_strand_at (way, plan);
-
-    if (strand->to == 0 && !strand->dropped && strand->parent == referral)
-      return plan;
-  }
+  if (safeguard_pathway_strand_at (way, plan)->parent == referral)
+    return plan;
 
   return SAFEGUARD_NO_STRAND;
 }
@@ -306,8 +300,9 @@ imply_plan (SafeguardEventContext *context, guint referral)
   plan = safeguard_event_context_begin (context, SAFEGUARD_STRAND_PLAN, referral);
   safeguard_pathway_strand_at (context->way, plan)->implied = TRUE;
   /* Dropping the plan also drops its duties. */
-  safeguard_pathway_strand_at (context->way, plan)->dropped = context->no_plan;
-  if (!context->no_plan)
+  if (context->no_plan)
+    safeguard_pathway_drop (context->way, plan);
+  else
     safeguard_event_context_add_row (context, SAFEGUARD_CASE_PLAN, plan);
 }
 
@@ -379,7 +374,7 @@ make_no_plan (SafeguardEventContext *context)
 
   if (strand == NULL || !strand->implied)
     return FALSE;
-  strand->dropped = TRUE;
+  safeguard_pathway_drop (context->way, plan);
   strand->last_event = context->event;
   /* A row with no start date is ignored. */
   safeguard_pathway_own_row (context->way, plan)->from = 0;
@@ -432,14 +427,8 @@ static void
 end_placements (SafeguardEventContext *context, guint care)
 {
   SAFEGUARD_FOREACH_OPEN (placement, context->way, SAFEGUARD_STRAND_PLACEMENT)
-  {
-    const SafeguardStrand *strand = safeguard_pathway_strand_at (context->way, placement);
-
-    if (strand->parent == care)
-      safeguard_event_context_end (context, placement);
-    if (strand->to != 0)
-      g_array_remove_index (context->way->open[SAFEGUARD_STRAND_PLACEMENT], n_placement - 1);
-  }
+  if (safeguard_pathway_strand_at (context->way, placement)->parent == care)
+    safeguard_event_context_end (context, placement);
 }
 
 static gboolean
@@ -877,8 +866,6 @@ safeguard_pathway_new (SafeguardRecord *record, gint64 at)
   Later later = {later_harm, named, 0};
 
   self->strands = g_ptr_array_new_with_free_func (safeguard_strand_free);
-  for (guint i = 0; i < SAFEGUARD_STRAND_N; i++)
-    self->open[i] = g_array_new (FALSE, FALSE, sizeof (guint));
   self->referrals = g_hash_table_new (g_str_hash, g_str_equal);
   self->latest_referral = SAFEGUARD_NO_STRAND;
   self->assessing = g_array_new (FALSE, FALSE, sizeof (guint));
@@ -914,7 +901,7 @@ safeguard_pathway_free (SafeguardPathway *self)
     return;
 
   for (guint i = 0; i < SAFEGUARD_STRAND_N; i++)
-    g_array_unref (self->open[i]);
+    g_clear_pointer (&self->ended[i], g_array_unref);
   g_hash_table_unref (self->referrals);
   g_array_unref (self->assessing);
   g_ptr_array_unref (self->strands);
