@@ -11,7 +11,8 @@
 #define MAX_CALLED 2000000
 
 /* People whom the quorum cannot tell apart. Only their number matters, so a sample stands for them
- * all. It is large enough to show when there are too many doubts. */
+ * all. It is large enough to show when there are too many doubts. The same goes for one
+ * person's entries. */
 #define SAMPLE_SIZE (SAFEGUARD_QUORUM_MAX_DOUBTS + 1)
 
 typedef struct
@@ -19,9 +20,17 @@ typedef struct
   int n_people, n_there;
 } Peers;
 
+/* Entries that the quorum cannot tell apart. */
 typedef struct
 {
-  const SafeguardAttendee *last_entry;
+  gconstpointer person; /* the last one who had such an entry */
+  guint n_entries;      /* how many of theirs have been read */
+  SafeguardCounted *last_sampled;
+} Kind;
+
+typedef struct
+{
+  GPtrArray *counts; /* of int: those in `members` and `represented` that include this person */
   Peers *peers;
   int number; /* among the peers, from 1 */
   gboolean is_there;
@@ -45,7 +54,9 @@ is_there (const SafeguardRoll *self, const char *person)
 static guint
 count_members (const SafeguardRoll *self, const SafeguardSeat *seat)
 {
-  return GPOINTER_TO_UINT (g_hash_table_lookup (self->members, seat));
+  const int *count = g_hash_table_lookup (self->members, seat);
+
+  return count != NULL ? (guint)*count : 0;
 }
 
 void
@@ -55,12 +66,13 @@ safeguard_roll_free (SafeguardRoll *self)
     return;
 
   g_strfreev (self->all.agencies);
-  g_ptr_array_unref (self->unauthorised);
+  g_array_unref (self->unauthorised);
+  g_array_unref (self->unnominated);
   g_array_unref (self->sample);
   g_array_unref (self->movements);
   g_hash_table_unref (self->people);
   g_hash_table_unref (self->peers);
-  g_hash_table_unref (self->groups);
+  g_hash_table_unref (self->kinds);
   g_hash_table_unref (self->represented);
   g_hash_table_unref (self->members);
   g_free (self);
@@ -245,38 +257,22 @@ safeguard_meeting_count (const SafeguardRoll *roll)
 gboolean
 safeguard_roll_represents (const SafeguardRoll *self, const char *id, gboolean ever)
 {
-  return ever ? g_hash_table_contains (self->represented, id)
-              : g_hash_table_lookup (self->represented, id) != NULL;
+  const int *count = g_hash_table_lookup (self->represented, id);
+
+  return count != NULL && (ever || *count > 0);
 }
 
 /* --- arrivals and departures */
 
 static void
-add_to_count (GHashTable *counts, gconstpointer key, int change)
-{
-  if (key != NULL)
-    g_hash_table_insert (
-        counts, (gpointer)key,
-        GINT_TO_POINTER (GPOINTER_TO_INT (g_hash_table_lookup (counts, key)) + change));
-}
-
-static void
-toggle_presence (SafeguardRoll *self, Person *person)
+toggle_presence (Person *person)
 {
   int change = person->is_there ? -1 : 1;
 
   person->is_there = !person->is_there;
   person->peers->n_there += change;
-  for (const SafeguardAttendee *entry = person->last_entry; entry != NULL; entry = entry->before)
-    {
-      if (entry->as == SAFEGUARD_PRESENCE_MEMBER)
-        add_to_count (self->members, entry->seat, change);
-      else if (entry->as != SAFEGUARD_PRESENCE_SUBSTITUTE)
-        continue;
-      add_to_count (self->represented, safeguard_attendee_get_agency (entry), change);
-      add_to_count (self->represented, entry->role, change);
-      add_to_count (self->represented, entry->seat != NULL ? entry->seat->id : NULL, change);
-    }
+  for (guint i = 0; i < person->counts->len; i++)
+    *(int *)person->counts->pdata[i] += change;
 }
 
 void
@@ -284,7 +280,7 @@ safeguard_roll_move (SafeguardRoll *self, guint spell)
 {
   for (guint i = MIN (spell, self->spell); i < MAX (spell, self->spell); i++)
     if (g_array_index (self->movements, Movement, i).person != NULL)
-      toggle_presence (self, g_array_index (self->movements, Movement, i).person);
+      toggle_presence (g_array_index (self->movements, Movement, i).person);
   self->spell = spell;
 }
 
@@ -342,7 +338,7 @@ read_movements (SafeguardRoll *self, const GPtrArray *events, gboolean by_time)
         continue;
       one.person->last_movement = one.number;
       if (one.arrives)
-        toggle_presence (self, one.person);
+        toggle_presence (one.person);
     }
   if (by_time)
     g_array_sort (self->movements, compare_moments);
@@ -362,99 +358,165 @@ read_movements (SafeguardRoll *self, const GPtrArray *events, gboolean by_time)
 
 /* --- making a roll */
 
-static Peers *
-peek_peers (SafeguardRoll *self, const char *key)
+/* Adds a zeroed value of @size bytes if @table lacks @key. */
+static gpointer
+peek_value (GHashTable *table, const char *key, gsize size)
 {
-  if (!g_hash_table_contains (self->peers, key))
-    g_hash_table_insert (self->peers, g_strdup (key), g_new0 (Peers, 1));
+  if (!g_hash_table_contains (table, key))
+    g_hash_table_insert (table, g_strdup (key), g_malloc0 (size));
 
-  return g_hash_table_lookup (self->peers, key);
-}
-
-/* A search tries each missing authority or nomination in turn, so those people have no peers. */
-static Person *
-add_person (SafeguardRoll *self,
-            const char *name,
-            const SafeguardIndex *agencies,
-            gboolean is_for_search)
-{
-  const SafeguardDecisionTable *table = self->meeting->body->quorum->table;
-  Person *person = g_new0 (Person, 1);
-  g_autoptr (GString) key = g_string_new (NULL);
-
-  person->last_entry = g_hash_table_lookup (self->meeting->people, name);
-  for (const SafeguardAttendee *entry = person->last_entry; entry != NULL; entry = entry->before)
-    {
-      int agency = safeguard_index_find (agencies, safeguard_attendee_get_agency (entry));
-      gboolean is_tried
-          = is_for_search && table != NULL
-            && (standing_if_there (self, entry) == SAFEGUARD_STANDING_NO_AUTHORITY
-                || (entry->nominated != SAFEGUARD_RECORDED_YES && agency >= 0
-                    && safeguard_table_uses (table, self->all.n_agencies + (guint)agency)));
-
-      g_string_append_printf (key, "%d %u %u %u %d %p,", agency, entry->as, entry->authority,
-                              entry->nominated, safeguard_attendee_is_deputy (entry),
-                              (gpointer)entry->seat);
-      if (is_tried && person->last_entry->before == NULL)
-        g_hash_table_insert (self->groups, (gpointer)entry, peek_peers (self, key->str));
-      if (is_tried)
-        g_string_append_printf (key, "%p,", (gpointer)person);
-    }
-  person->peers = peek_peers (self, key->str);
-  person->number = ++person->peers->n_people;
-  g_hash_table_insert (self->people, (gpointer)name, person);
-  toggle_presence (self, person);
-
-  return person;
+  return g_hash_table_lookup (table, key);
 }
 
 static void
-read_attendees (SafeguardRoll *self, gboolean is_for_search)
+count_in (Person *person, GHashTable *counts, gconstpointer key)
+{
+  if (key == NULL)
+    return;
+  if (!g_hash_table_contains (counts, key))
+    g_hash_table_insert (counts, (gpointer)key, g_new0 (int, 1));
+  g_ptr_array_add (person->counts, g_hash_table_lookup (counts, key));
+}
+
+static void
+count_entry (SafeguardRoll *self, Person *person, const SafeguardAttendee *entry)
+{
+  if (entry->as == SAFEGUARD_PRESENCE_MEMBER)
+    count_in (person, self->members, entry->seat);
+  else if (entry->as != SAFEGUARD_PRESENCE_SUBSTITUTE)
+    return;
+  count_in (person, self->represented, safeguard_attendee_get_agency (entry));
+  count_in (person, self->represented, entry->role);
+  count_in (person, self->represented, entry->seat != NULL ? entry->seat->id : NULL);
+}
+
+static void
+free_person (gpointer person)
+{
+  g_ptr_array_unref (((Person *)person)->counts);
+  g_free (person);
+}
+
+static SafeguardCounted
+describe_entry (SafeguardRoll *self,
+                const SafeguardAttendee *attendee,
+                const SafeguardIndex *agencies,
+                const SafeguardIndex *seats)
 {
   SafeguardMeeting *meeting = self->meeting;
+  gboolean of_body
+      = attendee->seat != NULL && safeguard_seat_is_of (attendee->seat, meeting->body->id);
+  int agency = safeguard_index_find (agencies, safeguard_attendee_get_agency (attendee));
+  g_autofree char *key = g_strdup_printf (
+      "%d %u %u %u %d %p", agency, attendee->as, attendee->authority, attendee->nominated,
+      safeguard_attendee_is_deputy (attendee), (gpointer)attendee->seat);
+
+  return (SafeguardCounted){
+      .person = attendee->person,
+      .agency = agency,
+      .seat = of_body ? safeguard_index_find (seats, attendee->seat->id) : SAFEGUARD_NOWHERE,
+      .nominated = attendee->nominated,
+      .open = (of_body && safeguard_meeting_is_seat_open (meeting, attendee->seat))
+              || safeguard_meeting_is_stranger (meeting, attendee),
+      .attendee = attendee,
+      .kind = peek_value (self->kinds, key, sizeof (Kind))};
+}
+
+/* @entries has the SafeguardCounted of each attendee. The sample keeps a person's last entries of
+ * each kind, and the others are removed from @entries. */
+static void
+add_person (SafeguardRoll *self, const char *name, GHashTable *entries)
+{
+  const SafeguardAttendee *last = g_hash_table_lookup (self->meeting->people, name);
+  Person *person = g_new0 (Person, 1);
+  g_autoptr (GString) key = g_string_new (NULL);
+
+  person->counts = g_ptr_array_new ();
+  for (const SafeguardAttendee *attendee = last; attendee != NULL; attendee = attendee->before)
+    {
+      SafeguardCounted *entry = g_hash_table_lookup (entries, attendee);
+      Kind *kind = (Kind *)entry->kind;
+
+      count_entry (self, person, attendee);
+      g_string_append_printf (key, "%p,", entry->kind);
+      if (kind->person != person)
+        *kind = (Kind){.person = person};
+      if (++kind->n_entries <= SAMPLE_SIZE)
+        kind->last_sampled = entry;
+      else
+        {
+          kind->last_sampled->n_repeats++;
+          g_hash_table_remove (entries, attendee);
+        }
+    }
+  person->peers = peek_value (self->peers, key->str, sizeof (Peers));
+  person->number = ++person->peers->n_people;
+  g_hash_table_insert (self->people, (gpointer)name, person);
+  toggle_presence (person);
+}
+
+static gboolean
+lacks_nomination (const SafeguardRoll *self, const SafeguardCounted *entry)
+{
+  const SafeguardDecisionTable *table = self->meeting->body->quorum->table;
+
+  return entry->nominated != SAFEGUARD_RECORDED_YES && entry->agency >= 0 && table != NULL
+         && safeguard_table_uses (table, self->all.n_agencies + (guint)entry->agency);
+}
+
+static void
+read_attendees (SafeguardRoll *self)
+{
+  const GPtrArray *attendees = self->meeting->attendees;
   g_autoptr (SafeguardIndex) agencies = safeguard_index_new_of (self->all.agencies);
   g_autoptr (SafeguardIndex) seats = safeguard_index_new_of (self->all.seats);
+  g_autofree SafeguardCounted *entries = g_new (SafeguardCounted, attendees->len);
+  g_autoptr (GHashTable) sampled = g_hash_table_new (NULL, NULL);
 
-  for (guint i = 0; i < meeting->attendees->len; i++)
+  for (guint i = 0; i < attendees->len; i++)
     {
-      const SafeguardAttendee *attendee = g_ptr_array_index (meeting->attendees, i);
-      const Person *person = attendee->before != NULL
-                                 ? g_hash_table_lookup (self->people, attendee->person)
-                                 : add_person (self, attendee->person, agencies, is_for_search);
-      gboolean of_body
-          = attendee->seat != NULL && safeguard_seat_is_of (attendee->seat, meeting->body->id);
-      SafeguardCounted entry
-          = {attendee->person,
-             safeguard_index_find (agencies, safeguard_attendee_get_agency (attendee)),
-             of_body ? safeguard_index_find (seats, attendee->seat->id) : SAFEGUARD_NOWHERE,
-             attendee->nominated,
-             (of_body && safeguard_meeting_is_seat_open (meeting, attendee->seat))
-                 || safeguard_meeting_is_stranger (meeting, attendee),
-             attendee};
+      entries[i] = describe_entry (self, attendees->pdata[i], agencies, seats);
+      g_hash_table_insert (sampled, attendees->pdata[i], &entries[i]);
+    }
+  for (guint i = 0; i < attendees->len; i++)
+    {
+      SafeguardCounted *entry = &entries[i];
 
-      if (standing_if_there (self, attendee) == SAFEGUARD_STANDING_NO_AUTHORITY)
-        g_ptr_array_add (self->unauthorised, (gpointer)attendee);
-      else if (person->number <= SAMPLE_SIZE)
-        g_array_append_val (self->sample, entry);
+      if (entry->attendee->before == NULL)
+        add_person (self, entry->person, sampled);
+
+      const Person *person = g_hash_table_lookup (self->people, entry->person);
+
+      entry->peers = person->peers;
+      if (standing_if_there (self, entry->attendee) == SAFEGUARD_STANDING_NO_AUTHORITY)
+        {
+          g_array_append_val (self->unauthorised, *entry);
+          continue;
+        }
+      if (lacks_nomination (self, entry))
+        g_array_append_val (self->unnominated, *entry);
+      if (person->number <= SAMPLE_SIZE && g_hash_table_contains (sampled, entry->attendee))
+        g_array_append_val (self->sample, *entry);
     }
 }
 
 SafeguardRoll *
-safeguard_roll_start (SafeguardMeeting *meeting, const GPtrArray *movements, gboolean is_for_search)
+safeguard_roll_start (SafeguardMeeting *meeting, const GPtrArray *movements)
 {
   SafeguardRoll *self = g_new0 (SafeguardRoll, 1);
 
   self->meeting = meeting;
-  self->unauthorised = g_ptr_array_new ();
-  self->people = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
+  self->unauthorised = g_array_new (FALSE, FALSE, sizeof (SafeguardCounted));
+  self->unnominated = g_array_new (FALSE, FALSE, sizeof (SafeguardCounted));
+  self->people = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, free_person);
+  self->kinds = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   self->peers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
-  self->groups = g_hash_table_new (NULL, NULL);
-  self->members = g_hash_table_new (NULL, NULL);
-  self->represented = g_hash_table_new (g_str_hash, g_str_equal);
+  self->members = g_hash_table_new_full (NULL, NULL, NULL, g_free);
+  self->represented = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
   self->sample = g_array_new (FALSE, FALSE, sizeof (SafeguardCounted));
   self->movements = g_array_new (FALSE, FALSE, sizeof (Movement));
   safeguard_quorum_facts_of (meeting->governance, &self->all);
-  read_attendees (self, is_for_search);
+  read_attendees (self);
   read_movements (self, movements != NULL ? movements : SAFEGUARD_RECORD (meeting)->events,
                   movements == NULL);
 
@@ -464,7 +526,7 @@ safeguard_roll_start (SafeguardMeeting *meeting, const GPtrArray *movements, gbo
 SafeguardRoll *
 safeguard_roll_new (SafeguardMeeting *meeting, const SafeguardMoment *at)
 {
-  SafeguardRoll *self = safeguard_roll_start (meeting, NULL, TRUE);
+  SafeguardRoll *self = safeguard_roll_start (meeting, NULL);
 
   safeguard_roll_move (self, safeguard_roll_find_spell (self, at));
 

@@ -76,14 +76,16 @@ typedef struct
 {
   SafeguardMeeting *meeting;
   SafeguardQuorumFacts all;
-  GPtrArray *unauthorised; /* the substitutes who lack authority, whether or not they are there */
+  /* Of SafeguardCounted, whether or not the person is there. */
+  GArray *unauthorised; /* the substitutes who lack authority */
+  GArray *unnominated;  /* the other entries that lack a nomination which the quorum asks for */
 
   /*< private >*/
   GHashTable *people;      /* from a name to its Person */
-  GHashTable *groups;      /* from a person's only entry to a value that equivalent entries share */
+  GHashTable *kinds;       /* from a description of an entry to its Kind */
   GHashTable *peers;       /* from a description of someone's entries to their Peers */
-  GHashTable *members;     /* from a seat to how many of its members are there */
-  GHashTable *represented; /* from an agency, seat or role to how many are there for it */
+  GHashTable *members;     /* from a seat to an int: how many of its members are there */
+  GHashTable *represented; /* the same for an agency, seat or role */
   GArray *sample;          /* of SafeguardCounted, for the first people in each set of peers */
   GArray *movements;
   guint spell;
@@ -91,11 +93,8 @@ typedef struct
 
 SafeguardRoll *safeguard_roll_new (SafeguardMeeting *meeting, const SafeguardMoment *at);
 /* A roll in spell 0, which is before the first arrival or departure. Each of those begins the next
- * spell. They count in the order of @movements, or by their times if that is NULL. Set
- * @is_for_search if the roll is for safeguard_quorum_find_missing(). */
-SafeguardRoll *safeguard_roll_start (SafeguardMeeting *meeting,
-                                     const GPtrArray *movements,
-                                     gboolean is_for_search);
+ * spell. They count in the order of @movements, or by their times if that is NULL. */
+SafeguardRoll *safeguard_roll_start (SafeguardMeeting *meeting, const GPtrArray *movements);
 /* Only for a roll that goes by times. */
 guint safeguard_roll_find_spell (const SafeguardRoll *self, const SafeguardMoment *at);
 /* Takes one step for each spell that it passes. */
@@ -158,7 +157,11 @@ typedef struct
   SafeguardRecorded nominated;
   gboolean open;                     /* no document says whether this one counts */
   const SafeguardAttendee *attendee; /* NULL for someone invented while searching for a quorum */
-  guint n_more; /* how many more people have the same entry, and are not listed */
+  guint n_more;    /* how many more people have the same entry, and are not listed */
+  guint n_repeats; /* how many more entries of this kind each of them has */
+  /* The quorum cannot tell apart people with the same @peers, or one person's entries of a @kind.
+   */
+  gconstpointer peers, kind;
 } SafeguardCounted;
 
 /* (transfer full): of SafeguardCounted. */

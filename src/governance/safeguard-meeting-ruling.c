@@ -91,7 +91,7 @@ judge (SafeguardMeetingRuling *self)
   guint n = meeting->items->len;
   guint n_spells = safeguard_record_get_n_events (SAFEGUARD_RECORD (meeting)) + 1;
   g_autofree guint8 *answers = g_new0 (guint8, n_spells);
-  g_autoptr (SafeguardRoll) roll = safeguard_roll_start (meeting, NULL, FALSE);
+  g_autoptr (SafeguardRoll) roll = safeguard_roll_start (meeting, NULL);
   SafeguardQuorumAnswer judged;
 
   safeguard_roll_move (roll, safeguard_roll_find_spell (roll, &self->at));

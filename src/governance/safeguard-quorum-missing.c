@@ -31,9 +31,8 @@ typedef enum
 typedef struct
 {
   StepKind kind;
-  guint index; /* agency, seat, or entry */
-  const SafeguardAttendee *attendee;
-  gconstpointer effect; /* equal for steps that change the quorum in the same way */
+  guint index;                   /* agency or seat */
+  const SafeguardCounted *entry; /* whose authority or nomination it records, or NULL */
 } Step;
 
 typedef struct
@@ -46,8 +45,7 @@ typedef struct
   guint n_taken;
   GPtrArray *ways; /* of GArray of guint */
   gint budget;
-  guint n_unlisted;    /* the entries that count but are not in @counted */
-  GHashTable *groups;  /* the roll's */
+  guint n_entries;     /* all that count, including those that @counted does not list */
   GHashTable *answers; /* from the effects of the steps taken, as GBytes, to is_quorate() */
 } Search;
 
@@ -58,11 +56,9 @@ uses (const Search *search, guint fact)
 }
 
 static void
-add_step (Search *search, StepKind kind, guint index, const SafeguardAttendee *attendee)
+add_step (Search *search, StepKind kind, guint index, const SafeguardCounted *entry)
 {
-  gconstpointer group = g_hash_table_lookup (search->groups, attendee);
-  Step step
-      = {kind, index, attendee, group != NULL ? group : GUINT_TO_POINTER (search->steps->len)};
+  Step step = {kind, index, entry};
 
   g_array_append_val (search->steps, step);
 }
@@ -143,19 +139,17 @@ list_agency_steps (Search *search)
 }
 
 static void
-list_particulars (Search *search, const SafeguardRoll *roll)
+list_particulars (Search *search, const SafeguardRoll *roll, StepKind kind)
 {
-  for (guint i = 0; i < roll->unauthorised->len; i++)
-    if (safeguard_roll_get_standing (roll, roll->unauthorised->pdata[i])
-        == SAFEGUARD_STANDING_NO_AUTHORITY)
-      add_step (search, STEP_AUTHORITY, i, roll->unauthorised->pdata[i]);
-  for (guint i = 0; i < search->counted->len; i++)
-    {
-      const SafeguardCounted *entry = &g_array_index (search->counted, SafeguardCounted, i);
+  const GArray *entries = kind == STEP_AUTHORITY ? roll->unauthorised : roll->unnominated;
 
-      if (entry->nominated != SAFEGUARD_RECORDED_YES && entry->agency >= 0
-          && uses (search, search->all->n_agencies + (guint)entry->agency))
-        add_step (search, STEP_NOMINATION, i, entry->attendee);
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const SafeguardCounted *entry = &g_array_index (entries, SafeguardCounted, i);
+
+      if (safeguard_roll_get_standing (roll, entry->attendee)
+          == (kind == STEP_AUTHORITY ? SAFEGUARD_STANDING_NO_AUTHORITY : SAFEGUARD_STANDING_COUNTS))
+        add_step (search, kind, 0, entry);
     }
 }
 
@@ -169,7 +163,91 @@ index_of (char **ids, const char *id)
   return -1;
 }
 
-/* Those who count once all steps are taken. A newcomer's id is one that nobody else has. */
+static const Step *
+get_taken (const Search *search, guint i)
+{
+  return &g_array_index (search->steps, Step, search->taken[i]);
+}
+
+/* The first step taken that is about the same person as step @i. */
+static guint
+find_same_person (const Search *search, guint i)
+{
+  const SafeguardCounted *entry = get_taken (search, i)->entry;
+
+  for (guint j = 0; entry != NULL && j < i; j++)
+    if (get_taken (search, j)->entry != NULL
+        && g_str_equal (get_taken (search, j)->entry->person, entry->person))
+      return j;
+
+  return i;
+}
+
+/* Gives one of @peers entries of their own, under @name, so that a step can change them. */
+static void
+single_out (GArray *counted, gconstpointer peers, const char *name)
+{
+  const SafeguardCounted *chosen = NULL;
+
+  for (guint i = 0; i < counted->len; i++)
+    {
+      const SafeguardCounted *entry = &g_array_index (counted, SafeguardCounted, i);
+
+      if (entry->peers == peers && (chosen == NULL || entry->n_more > 0))
+        chosen = entry;
+    }
+
+  const char *person = chosen != NULL ? chosen->person : NULL;
+
+  for (guint i = 0, n = counted->len; i < n; i++)
+    {
+      SafeguardCounted *entry = &g_array_index (counted, SafeguardCounted, i), own = *entry;
+
+      if (entry->peers != peers || !g_str_equal (entry->person, person))
+        continue;
+      own.person = name;
+      own.peers = NULL;
+      own.n_more = 0;
+      if (entry->n_more == 0)
+        *entry = own;
+      else
+        {
+          entry->n_more--;
+          g_array_append_val (counted, own);
+        }
+    }
+}
+
+/* Nominates one entry of @kind for the person who was singled out as @name. */
+static void
+nominate (GArray *counted, const char *name, gconstpointer kind)
+{
+  SafeguardCounted *chosen = NULL;
+
+  for (guint i = 0; i < counted->len; i++)
+    {
+      SafeguardCounted *entry = &g_array_index (counted, SafeguardCounted, i);
+
+      if (entry->person == name && entry->kind == kind && (chosen == NULL || entry->n_repeats > 0))
+        chosen = entry;
+    }
+  g_assert (chosen != NULL);
+
+  SafeguardCounted own = *chosen;
+
+  own.nominated = SAFEGUARD_RECORDED_YES;
+  own.kind = NULL;
+  own.n_repeats = 0;
+  if (chosen->n_repeats == 0)
+    *chosen = own;
+  else
+    {
+      chosen->n_repeats--;
+      g_array_append_val (counted, own);
+    }
+}
+
+/* Those who count once all steps are taken. Each step's person gets an id that nobody else has. */
 static GArray *
 take_steps (const Search *search, GPtrArray *names)
 {
@@ -178,27 +256,30 @@ take_steps (const Search *search, GPtrArray *names)
 
   for (guint i = 0; i < search->n_taken; i++)
     {
-      const Step *step = &g_array_index (search->steps, Step, search->taken[i]);
-      SafeguardCounted entry = {NULL, -1, -1, SAFEGUARD_RECORDED_NO, FALSE, step->attendee};
+      const Step *step = get_taken (search, i);
+      const SafeguardAttendee *attendee = step->entry != NULL ? step->entry->attendee : NULL;
+      SafeguardCounted entry = {NULL, -1, -1, SAFEGUARD_RECORDED_NO, FALSE, attendee};
       const SafeguardSeat *seat
-          = step->attendee != NULL ? step->attendee->seat
+          = attendee != NULL ? attendee->seat
             : step->kind == STEP_SEAT
                 ? g_ptr_array_index (search->meeting->governance->seats, step->index)
                 : NULL;
+      guint first = find_same_person (search, i);
 
+      g_ptr_array_add (names, g_strdup_printf ("\n%u", i));
+      entry.person = names->pdata[first];
+      if (step->entry != NULL && first == i)
+        single_out (counted, step->entry->peers, entry.person);
       if (step->kind == STEP_NOMINATION)
         {
-          g_array_index (counted, SafeguardCounted, step->index).nominated = SAFEGUARD_RECORDED_YES;
+          nominate (counted, entry.person, step->entry->kind);
           continue;
         }
-      g_ptr_array_add (names, g_strdup_printf ("\n%u", i));
-      entry.person = step->kind == STEP_AUTHORITY ? step->attendee->person
-                                                  : g_ptr_array_index (names, names->len - 1);
       entry.agency = seat != NULL ? index_of (all->agencies, seat->agency) : -1;
       entry.seat = seat != NULL ? index_of (all->seats, seat->id) : -1;
-      entry.open = step->attendee != NULL
+      entry.open = attendee != NULL
                    && (safeguard_meeting_is_seat_open (search->meeting, seat)
-                       || safeguard_meeting_is_stranger (search->meeting, step->attendee));
+                       || safeguard_meeting_is_stranger (search->meeting, attendee));
       if (step->kind == STEP_AGENCY || step->kind == STEP_NOMINEE)
         entry.agency = (int)step->index;
       if (step->kind == STEP_NOMINEE)
@@ -212,13 +293,18 @@ take_steps (const Search *search, GPtrArray *names)
 static gboolean
 is_quorate (Search *search)
 {
-  gconstpointer effects[MAX_STEPS] = {NULL};
-  guint n_entries = search->counted->len + search->n_unlisted;
+  /* Steps with the same effects change the quorum in the same way. */
+  gconstpointer effects[MAX_STEPS][3];
+  guint n_entries = search->n_entries;
 
   for (guint i = 0; i < search->n_taken; i++)
     {
-      effects[i] = g_array_index (search->steps, Step, search->taken[i]).effect;
-      n_entries += g_array_index (search->steps, Step, search->taken[i]).kind != STEP_NOMINATION;
+      const Step *step = get_taken (search, i);
+
+      effects[i][0] = step->entry != NULL ? step->entry->peers : step;
+      effects[i][1] = step->entry != NULL ? step->entry->kind : NULL;
+      effects[i][2] = GUINT_TO_POINTER (find_same_person (search, i));
+      n_entries += step->kind != STEP_NOMINATION;
     }
   search->budget -= 1 + (gint)(n_entries / USUAL_MEETING);
 
@@ -277,7 +363,7 @@ count_heads (const Search *search, gboolean people)
 
   for (guint i = 0; i < search->counted->len; i++)
     if (!people || g_hash_table_add (heads, (gpointer)entries[i].person))
-      n += 1 + entries[i].n_more;
+      n += (1 + entries[i].n_more) * (people ? 1 : 1 + entries[i].n_repeats);
 
   return n;
 }
@@ -309,12 +395,14 @@ need_of (const Search *search, const Step *step)
       fact = g_strconcat ("seat-", all->seats[step->index], NULL);
       return safeguard_need_new (fact, "absent", "present");
     case STEP_AUTHORITY:
-      fact = g_strconcat ("authority-for-", step->attendee->seat->id, NULL);
+      fact = g_strconcat ("authority-for-", step->entry->attendee->seat->id, NULL);
       return safeguard_need_new (fact, "not on record", "on record");
     case STEP_NOMINATION:
-      fact = g_strconcat ("nominee-of-", safeguard_attendee_get_agency (step->attendee), NULL);
+      fact = g_strconcat ("nominee-of-", safeguard_attendee_get_agency (step->entry->attendee),
+                          NULL);
       return safeguard_need_new (
-          fact, step->attendee->nominated == SAFEGUARD_RECORDED_NO ? "not nominated" : "unknown",
+          fact,
+          step->entry->attendee->nominated == SAFEGUARD_RECORDED_NO ? "not nominated" : "unknown",
           "nominated");
     case STEP_AGENCY:
     case STEP_ANYBODY:
@@ -366,7 +454,7 @@ safeguard_quorum_find_missing (const SafeguardRoll *roll, gboolean *complete)
 {
   SafeguardMeeting *meeting = roll->meeting;
   GPtrArray *changes = g_ptr_array_new ();
-  Search search = {.meeting = meeting, .all = &roll->all, .budget = BUDGET, .groups = roll->groups};
+  Search search = {.meeting = meeting, .all = &roll->all, .budget = BUDGET};
 
   if (complete != NULL)
     *complete = TRUE;
@@ -374,13 +462,14 @@ safeguard_quorum_find_missing (const SafeguardRoll *roll, gboolean *complete)
     return safeguard_list_new_take (SAFEGUARD_TYPE_CHANGE, changes);
 
   search.counted = safeguard_meeting_count (roll);
-  search.n_unlisted = count_heads (&search, FALSE) - search.counted->len;
+  search.n_entries = count_heads (&search, FALSE);
   search.steps = g_array_new (FALSE, TRUE, sizeof (Step));
   search.ways = g_ptr_array_new_with_free_func ((GDestroyNotify)g_array_unref);
   search.answers
       = g_hash_table_new_full (g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL);
   list_agency_steps (&search);
-  list_particulars (&search, roll);
+  list_particulars (&search, roll, STEP_AUTHORITY);
+  list_particulars (&search, roll, STEP_NOMINATION);
   run (&search);
   for (guint i = 0; i < MIN (search.ways->len, MAX_WAYS); i++)
     g_ptr_array_add (changes, change_of (&search, g_ptr_array_index (search.ways, i)));

@@ -32,6 +32,7 @@ typedef struct
   guint answers;       /* a bit for each rank that was answered */
   int row;
   gboolean yes_or_not;
+  gboolean once; /* someone in several seats counts for only one */
 } Judge;
 
 static const SafeguardCounted *
@@ -104,7 +105,9 @@ make_facts (const Judge *judge)
       set_flag (judge, facts, i, held[i]);
     }
   for (guint i = 0; i < judge->counted->len; i++)
-    members += is_in (judge, i) ? 1 + entry_of (judge, i)->n_more : 0;
+    if (is_in (judge, i))
+      members += (1 + entry_of (judge, i)->n_more)
+                 * (judge->once ? 1 : 1 + entry_of (judge, i)->n_repeats);
   safeguard_facts_set_number (facts, all->heads, count_people (judge), NULL);
   safeguard_facts_set_number (facts, all->members, members, NULL);
   safeguard_facts_set_number (facts, all->n_agencies_fact, agencies, NULL);
@@ -195,6 +198,7 @@ find_doubts (Judge *judge, gboolean once, gboolean open)
 {
   g_autofree gboolean *first_of_two = once ? list_first_of_two (judge) : NULL;
 
+  judge->once = once;
   g_array_set_size (judge->doubts, 0);
   for (guint i = 0; i < judge->counted->len; i++)
     {
@@ -304,8 +308,8 @@ safeguard_quorum_judge_counted (SafeguardGovernance *governance,
   g_autofree gboolean *sits = g_new0 (gboolean, counted->len + 1);
   g_autofree gboolean *nominated = g_new0 (gboolean, counted->len + 1);
   g_autoptr (GArray) doubts = g_array_new (FALSE, TRUE, sizeof (Doubt));
-  Judge judge = {body->quorum, all,    counted, enabled,          sits,
-                 nominated,    doubts, 0,       SAFEGUARD_NO_ROW, yes_or_not};
+  Judge judge = {body->quorum, all, counted,          enabled,    sits, nominated,
+                 doubts,       0,   SAFEGUARD_NO_ROW, yes_or_not, FALSE};
 
   *out = (SafeguardQuorumAnswer){SAFEGUARD_QUORATE_UNDECIDED, SAFEGUARD_NO_ROW, FALSE, FALSE, NULL};
   if (body->quorum->table == NULL)

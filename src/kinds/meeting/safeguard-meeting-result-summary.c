@@ -51,7 +51,7 @@ add_changes (SafeguardMeetingRuling *ruling, SafeguardSummaryParts *out)
       || safeguard_moment_compare (&ruling->at, &ruling->meeting->moment) != 0)
     return;
 
-  g_autoptr (SafeguardRoll) roll = safeguard_roll_start (ruling->meeting, NULL, FALSE);
+  g_autoptr (SafeguardRoll) roll = safeguard_roll_start (ruling->meeting, NULL);
 
   for (guint i = 0, n_changes = 0; i < n && n_changes <= MAX_CHANGES; i++)
     {

@@ -200,7 +200,7 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
   if (meeting != NULL && has_attendance
       && (safeguard_meeting_events_find (events, SAFEGUARD_MEETING_VOTE) != NULL
           || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_DECISION) != NULL))
-    roll = safeguard_roll_start (meeting, movements, FALSE);
+    roll = safeguard_roll_start (meeting, movements);
   if (roll != NULL && movements->len <= SAFEGUARD_MEETING_MAX_ENTRIES)
     judge_timeline (&timeline, roll);
   for (guint i = 0, n_before = 0; i < events->len; i++)
