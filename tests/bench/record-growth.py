@@ -159,6 +159,14 @@ def measure(kind: str, shape: str, size: int) -> dict[str, float]:
         figures[name] = time.process_time() - start
         return answer
 
+    def timed_if_allowed(name: str, call: Callable[[], Any]) -> None:
+        try:
+            timed(name, call)
+        except safeguard.Error as error:
+            if error.code not in ('too-large', 'too-many-nodes'):
+                raise
+            print(f'{kind}:{shape} {size}: {name} not measured, because its input is over a limit ({error.code})')
+
     MovingArea.today += DAY
     record = timed('load', lambda: area.load(stored))
     result = timed('evaluate', record.evaluate)
@@ -168,16 +176,11 @@ def measure(kind: str, shape: str, size: int) -> dict[str, float]:
     brief = timed('brief', result.to_brief_json)
     timed('next change', lambda: result.next_change)
     later = record.evaluate(at=MovingArea.today + 200 * DAY)
-    try:
-        timed('changes', lambda: later.changes_since(brief))
-    except safeguard.Error as error:
-        if error.code != 'too-large':
-            raise
-        print(f'{kind}:{shape} {size}: changes not measured, because the brief result is too large to compare')
+    timed_if_allowed('changes', lambda: later.changes_since(brief))
     if shape == 'long':
         events = [{'type': entry.act, 'at': str(entry.entered), **entry.fields}
                   for entry in itertools.islice(make_entries(kind, shape, size), size)]
-        timed('import', lambda: area.import_record(kind, events))
+        timed_if_allowed('import', lambda: area.import_record(kind, events))
     if kind == 'concern':
         timed('transfer', lambda: area_of(SETTINGS[2]).transfer(record).evaluate())
     spare = record.add('step-done', step='none')
