@@ -168,6 +168,46 @@ class LongRecordTest(unittest.TestCase):
         self.assertEqual({item['id'] for item in items if item['quorate'] != 'yes'}, {'30', '31'})
         self.assertEqual({item['id'] for item in items if item['missing']}, {'30', '31'})
 
+    def test_one_nomination_among_many_makes_a_quorum(self):
+        # This quorum needs a nominee of the council, and one of health or the police.
+        pack = HERE.parent / 'partnerships/aldwater-2021.yaml'
+        record = safeguard.Area.open('aldwater', now='2023-09-01', packs=str(pack)).create('meeting')
+        record.add('opened', body='executive')
+        record.add('attended', person='Chair', agency='local-authority', nominated=True)
+        for n in range(300):
+            record.add('attended', person=f'Member {n}', agency='police', nominated=False)
+        result = json.loads(record.evaluate().meeting.to_json())['result']
+        self.assertEqual(result['quorate'], 'no')
+        # A nominee of either partner can come. The other 14 of the 16 ways that are listed are nominations.
+        self.assertEqual([json.dumps(way).count('"not nominated"') for way in result['missing']], [0] * 2 + [1] * 14)
+
+    def test_a_conference_that_made_no_plan_can_share_its_date_with_a_move(self):
+        record = AREA.create('concern')
+        for _ in range(300):
+            record.add('initial-conference-held', plan=False)
+        record.add('transferred-in')
+        self.assertNotIn('core-group-held', [item.act for item in record.evaluate().checklist if item.state == 'due'])
+
+    def test_a_plan_that_was_never_made_cannot_be_reviewed_after_a_handover(self):
+        def count_unused(*between):
+            record = AREA.create('concern')
+            for act in ('initial-conference-held', 'transferred-out', 'no-child-protection-plan',
+                        'conference-held-elsewhere', *between, 'child-protection-plan-began', 'review-conference-held'):
+                record.add(act)
+            findings = json.loads(record.evaluate().to_json())['findings']
+            return [finding['code'] for finding in findings].count('event-not-counted')
+
+        # Both reviews belong to the later plan, so one of them is a repeat.
+        self.assertEqual(count_unused('review-conference-held'), count_unused() + 1)
+
+    def test_items_that_share_an_id_are_compared_in_order(self):
+        record = AREA.create('concern')
+        record.add('referral-received')
+        result = record.evaluate()
+        brief = json.loads(result.to_brief_json())
+        brief['checklist'].append({**brief['checklist'][0], 'state': 'not-needed'})
+        self.assertEqual(result.changes_since(json.dumps(brief)), ())
+
     def test_an_agency_stays_in_an_audit_until_no_event_names_it(self):
         record = AREA.create('audit')
         record.add('opened', under='section-175')
