@@ -84,32 +84,46 @@ describes_danger (const SafeguardVocabulary *words, const char *text)
   return FALSE;
 }
 
-/* In a brief result, these members and any number are our own output. They can mention danger
- * without reporting it. Other members may quote a user, so they are still searched. */
-static const char *const own_keys[]
-    = {"ask", "by", "checklist_id", "fact", "id", "notices", "safety_notices", "to", NULL};
-/* A misplaced brace can put these members of a request inside its brief. */
-static const char *const input_keys[] = {"events", "fields", "input", "input-text", "inputs", NULL};
-
 static gboolean
-is_number (const char *text)
+has_any_key (const SafeguardNode *map, const char *const *keys)
 {
-  return text[strspn (text, "0123456789£.,- ")] == '\0';
-}
-
-static gboolean
-is_own_wording (const SafeguardNode *node)
-{
-  const char *key = node->key == NULL && node->parent != NULL ? node->parent->key : node->key;
-
-  for (const SafeguardNode *at = node; key != NULL && at != NULL; at = at->parent)
-    if (at->key != NULL && g_strv_contains (input_keys, at->key))
-      return FALSE;
-    else if (g_strcmp0 (at->key, "earlier") == 0
-             && safeguard_node_get (at, "safeguard-brief") != NULL)
-      return g_strv_contains (own_keys, key) || is_number (node->text);
+  for (; *keys != NULL; keys++)
+    if (safeguard_node_get (map, *keys) != NULL)
+      return TRUE;
 
   return FALSE;
+}
+
+/* Whether @node is a result that the caller stored and has sent back. Its advice and questions
+ * mention danger without reporting it. */
+static gboolean
+is_stored_result (const SafeguardNode *node)
+{
+  static const char *const keys[] = {"safeguard-brief", "safeguard-ruling", NULL};
+
+  if (node->key == NULL
+      || !(g_str_equal (node->key, "earlier") || g_str_has_prefix (node->key, "x-")))
+    return FALSE;
+
+  g_autoptr (SafeguardDocument) quoted
+      = node->kind == SAFEGUARD_NODE_SCALAR && *node->text == '{'
+            ? safeguard_document_read_record ("result", node->text, strlen (node->text), NULL)
+            : NULL;
+
+  return has_any_key (quoted != NULL ? safeguard_document_get_root (quoted) : node, keys);
+}
+
+/* A misplaced brace can put these members of a request inside a stored result. */
+static const char *const input_keys[] = {"events", "fields", "input", "input-text", "inputs", NULL};
+
+/* The part of a stored result's @member that can report danger, or NULL. */
+static const SafeguardNode *
+find_report (const SafeguardNode *member)
+{
+  if (g_strv_contains (input_keys, member->key))
+    return member;
+
+  return g_str_equal (member->key, "summary") ? safeguard_node_get (member, "danger") : NULL;
 }
 
 /* 999 is a call for help in a note or a list of facts, but not as an amount, a score or an id. */
@@ -119,7 +133,7 @@ is_only_a_number (const SafeguardNode *node)
   static const char *const keys[]
       = {"event", "fact", "facts", "input", "note", "present", "reason", "text", "type"};
 
-  if (node->key == NULL || !is_number (node->text))
+  if (node->key == NULL || node->text[strspn (node->text, "0123456789£.,- ")] != '\0')
     return FALSE;
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     if (safeguard_danger_is_word (node->key, keys[i]))
@@ -135,7 +149,7 @@ read_scalar (const SafeguardVocabulary *words, const SafeguardNode *node, gboole
   if (is_danger)
     return safeguard_danger_is_affirmed (words, node->text) ? SAYS_DANGER : SAYS_NOTHING;
   if (safeguard_danger_is_name (words, node->text) || describes_danger (words, node->text))
-    return is_denied_by_sibling (node) || is_only_a_number (node) || is_own_wording (node)
+    return is_denied_by_sibling (node) || is_only_a_number (node) || is_stored_result (node)
                ? SAYS_NOTHING
                : SAYS_DANGER;
 
@@ -163,10 +177,12 @@ read_node (const SafeguardVocabulary *words,
       return read_scalar (words, node, is_danger);
     }
 
+  gboolean is_result = is_stored_result (node);
+
   SAFEGUARD_NODE_FOREACH (child, node)
     {
-      const SafeguardNode *place = NULL;
-      Says said = read_node (words, child, is_danger, &place);
+      const SafeguardNode *part = is_result ? find_report (child) : child, *place = NULL;
+      Says said = part != NULL ? read_node (words, part, is_danger, &place) : SAYS_NOTHING;
 
       if (said == SAYS_DANGER && found == NULL)
         found = place;
@@ -271,21 +287,11 @@ safeguard_danger_keep (SafeguardDanger *self,
 static const char *const keys_of_rules[] = {"safeguard-pack", "safeguard-scenarios", NULL};
 
 static gboolean
-is_rules_file (const SafeguardNode *root)
-{
-  for (guint i = 0; keys_of_rules[i] != NULL; i++)
-    if (safeguard_node_get (root, keys_of_rules[i]) != NULL)
-      return TRUE;
-
-  return FALSE;
-}
-
-static gboolean
 read_root (const SafeguardVocabulary *words, const SafeguardNode *root, SafeguardDanger *out)
 {
   gboolean is_request = safeguard_node_get (root, "safeguard-request") != NULL;
 
-  if (is_rules_file (root))
+  if (has_any_key (root, keys_of_rules))
     return FALSE;
 
   /* A request's scalar values are options, unless their key reports danger. */
@@ -350,7 +356,7 @@ read_scraps (const SafeguardVocabulary *words,
   SafeguardScraps scraps;
   const char *danger = NULL; /* the end of a key for danger that has no answer yet */
   const char *brief_end = NULL;
-  gboolean is_denied = FALSE, is_own_key = FALSE, found = FALSE;
+  gboolean is_denied = FALSE, found = FALSE;
 
   safeguard_scraps_begin (&scraps, text, length);
   while (!found && safeguard_scraps_next (&scraps))
@@ -363,10 +369,8 @@ read_scraps (const SafeguardVocabulary *words,
         brief_end = find_end_of_brief (&scraps);
       if (is_key (&scraps) && brief_end != NULL && g_strv_contains (input_keys, scraps.scrap))
         brief_end = text;
-      if (is_key (&scraps))
-        is_own_key = g_strv_contains (own_keys, scraps.scrap);
-      if (brief_end != NULL && scraps.place < brief_end && (is_own_key || is_number (scraps.scrap)))
-        is_named = FALSE;
+      if (brief_end != NULL && scraps.place < brief_end)
+        is_named = is_named && scraps.is_key && g_str_equal (scraps.scrap, "danger");
       found = danger != NULL ? is_affirmed (words, &scraps, danger)
                              : !is_key (&scraps) && !is_denied && is_named;
       danger = is_key (&scraps) && is_named ? scraps.next : NULL;

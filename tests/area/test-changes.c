@@ -10,6 +10,7 @@
 #define REFERRED EVENT ("a", "referral-received", "2026-12-21", "")
 #define ENDED "," EVENT ("b", "no-further-action", "2026-12-22", "")
 #define FACT(name) EVENT ("f", "facts", "2026-12-22", ",'" name "':'yes'")
+#define SAFE EVENT ("g", "facts", "2026-12-23", ",'immediate-danger':'no'")
 
 static SafeguardArea *area;
 
@@ -147,6 +148,8 @@ test_danger_when_rejected (void)
       {"concern", FACT ("neglect"), FALSE},
       {"dispute", EVENT ("a", "raised", "2026-12-21", ",'kind':'between-practitioners'"), FALSE},
       {"fund", EVENT ("a", "spent", "2026-12-21", ",'heading':'training','pence':199900"), FALSE},
+      /* The checklist still has "Call 999", as a step that has ended. */
+      {"concern", FACT ("immediate-danger") "," SAFE, FALSE},
       {"concern", FACT ("immediate-danger"), TRUE},
   };
   const char *input = ",\"input\":{\"fact\":\"immediate-danger\"}";
@@ -166,10 +169,44 @@ test_danger_when_rejected (void)
       check_danger (brief, input, 8 << 20, TRUE);
     }
   check_danger ("{\"fact\":\"immediate-danger\"}", ",[", 0, TRUE);
-  check_danger ("{\"safeguard-brief\":1,\"checklist\":[{\"name\":\"overdose\"}]}", ",[", 0, TRUE);
   check_danger ("{\"safeguard-brief\":1", input, 0, TRUE);
   check_danger ("{\"safeguard-brief\":1", ",\"input\":{\"note\":\"999\"}}", 0, TRUE);
   check_danger ("{\"safeguard-brief\":1", ",\"input\":{\"note\":\"999\"}},[", 0, TRUE);
+}
+
+/* Full JSON is not accepted as `earlier`, and a caller may keep either form in a record. */
+static void
+test_advice_is_not_danger (void)
+{
+  static const char *const requests[]
+      = {"{'safeguard-request':1,'earlier':RESULT,'input':{'note':'NOTE'}}",
+         "{'earlier':RESULT,'input':{'note':'NOTE'}}",
+         "{'safeguard-request':1,'input':{'x-last':RESULT,'x-note':'NOTE'}}"};
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, NULL);
+  g_autoptr (SafeguardDoor) door = safeguard_door_new (catalogue);
+  g_autoptr (SafeguardResult) result = evaluate ("incident", AWARE ("2026-12-21"), "2026-12-23");
+  g_autofree char *full = safeguard_ruling_to_json (SAFEGUARD_RULING (result));
+  g_autofree char *brief = safeguard_result_to_brief_json (result);
+  g_autofree char *escaped = g_strescape (brief, "£");
+  g_autofree char *quoted = g_strdup_printf ("\"%s\"", escaped);
+  const char *forms[] = {brief, quoted, full};
+
+  for (guint i = 0; i < G_N_ELEMENTS (requests); i++)
+    for (guint j = 0; j < G_N_ELEMENTS (forms); j++)
+      for (int is_danger = FALSE; is_danger <= TRUE; is_danger++)
+        {
+          g_autoptr (GString) request = g_string_new (requests[i]);
+
+          g_strdelimit (request->str, "'", '"');
+          g_string_replace (request, "NOTE", is_danger ? "baby not breathing" : "all is well", 1);
+          g_string_replace (request, "RESULT", forms[j], 1);
+
+          g_autofree char *answer = safeguard_door_answer (door, request->str);
+
+          g_test_message ("request %u, form %u", i, j);
+          g_assert_nonnull (strstr (answer, "\"error\""));
+          g_assert_cmpint (strstr (answer, "\"danger\"") != NULL, ==, is_danger);
+        }
 }
 
 static void
@@ -218,6 +255,7 @@ main (int argc, char **argv)
   g_test_add_func ("/changes/listed", test_changes);
   g_test_add_func ("/changes/rejected", test_rejected);
   g_test_add_func ("/changes/danger-when-rejected", test_danger_when_rejected);
+  g_test_add_func ("/changes/advice-is-not-danger", test_advice_is_not_danger);
   g_test_add_func ("/changes/next", test_next_change);
 
   return g_test_run ();
