@@ -74,7 +74,9 @@ read_items (SafeguardBrief *self, const SafeguardNode *list)
 
       if (due == NULL)
         due = safeguard_node_say (node, "due");
-      if (item.id == NULL || item.name == NULL || item.state == NULL || item.urgency == NULL
+      if (item.urgency == NULL)
+        item.urgency = safeguard_enum_get_id (SAFEGUARD_TYPE_URGENCY, SAFEGUARD_URGENCY_UNKNOWN);
+      if (item.id == NULL || item.name == NULL || item.state == NULL
           || (due != NULL && !safeguard_moment_parse (due, NULL, &item.due, NULL)))
         return FALSE;
       g_array_append_val (self->items, item);
@@ -107,6 +109,14 @@ safeguard_brief_read (SafeguardBrief *self, const SafeguardNode *root, GError **
 }
 
 static void
+add_text (SafeguardJson *json, const char *name, const char *text)
+{
+  if (text != NULL)
+    safeguard_json_add_text (json, name, text);
+}
+
+/* Most steps have no dates or urgency, so empty members are left out. */
+static void
 write_item (gpointer item, SafeguardJson *json)
 {
   const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (item);
@@ -115,17 +125,21 @@ write_item (gpointer item, SafeguardJson *json)
   safeguard_json_begin_object (json);
   safeguard_json_add_text (json, "id", parts->id);
   safeguard_json_add_text (json, "name", parts->name);
-  safeguard_json_add_text (json, "section", parts->section);
+  add_text (json, "section", parts->section);
   safeguard_json_add_nick (json, "state", SAFEGUARD_TYPE_ITEM_STATE, (int)parts->state);
-  safeguard_json_add_nick (json, "urgency", SAFEGUARD_TYPE_URGENCY, (int)parts->urgency);
-  safeguard_json_add_text (json, "who", parts->who);
-  safeguard_json_add_day (json, "due", parts->due);
+  if (parts->urgency != SAFEGUARD_URGENCY_UNKNOWN)
+    safeguard_json_add_nick (json, "urgency", SAFEGUARD_TYPE_URGENCY, (int)parts->urgency);
+  add_text (json, "who", parts->who);
+  if (parts->due != 0)
+    safeguard_json_add_day (json, "due", parts->due);
   if (due.has_time)
     safeguard_json_add_moment (json, "due_at", &due);
-  safeguard_json_add_boolean (json, "suggested", parts->suggested);
-  safeguard_json_add_day (json, "done", parts->done);
-  safeguard_json_add_text (json, "act", parts->act);
-  safeguard_json_add_text (json, "subject", parts->subject);
+  if (parts->suggested)
+    safeguard_json_add_boolean (json, "suggested", TRUE);
+  if (parts->done != 0)
+    safeguard_json_add_day (json, "done", parts->done);
+  add_text (json, "act", parts->act);
+  add_text (json, "subject", parts->subject);
   safeguard_json_end_object (json);
 }
 

@@ -98,6 +98,22 @@ test_changes (void)
     }
 }
 
+#define REVIEWED "," EVENT ("d", "rapid-review-sent", "2027-01-15", "")
+
+static void
+test_brief_has_no_empty_members (void)
+{
+  g_autoptr (SafeguardResult) result
+      = evaluate ("incident", AWARE ("2026-12-21") SENT REVIEWED, "2027-01-18");
+  g_autofree char *brief = safeguard_result_to_brief_json (result);
+  g_autofree char *changes = describe (safeguard_result_changes_since_json (result, brief, NULL));
+  const char *checklist = strstr (brief, "\"checklist\":");
+
+  g_assert_cmpstr (changes, ==, "");
+  g_assert_nonnull (strstr (checklist, "\"done\":\"2027-01-15\""));
+  g_assert_false (g_regex_match_simple (":(null|false|\"unknown\")", checklist, 0, 0));
+}
+
 static void
 test_rejected (void)
 {
@@ -253,6 +269,7 @@ main (int argc, char **argv)
 
   area = rutland;
   g_test_add_func ("/changes/listed", test_changes);
+  g_test_add_func ("/changes/brief-has-no-empty-members", test_brief_has_no_empty_members);
   g_test_add_func ("/changes/rejected", test_rejected);
   g_test_add_func ("/changes/danger-when-rejected", test_danger_when_rejected);
   g_test_add_func ("/changes/advice-is-not-danger", test_advice_is_not_danger);
