@@ -94,36 +94,35 @@ has_any_key (const SafeguardNode *map, const char *const *keys)
   return FALSE;
 }
 
-/* Whether @node is a result that the caller stored and has sent back. Its advice and questions
- * mention danger without reporting it. */
-static gboolean
-is_stored_result (const SafeguardNode *node)
-{
-  static const char *const keys[] = {"safeguard-brief", "safeguard-ruling", NULL};
+/* A caller may store a result and send it back. Its advice and questions mention danger without
+ * reporting it. */
+static const char *const keys_of_results[] = {"safeguard-brief", "safeguard-ruling", NULL};
 
-  if (node->key == NULL
+static gboolean
+is_quoted_result (const SafeguardNode *node)
+{
+  if (node->key == NULL || *node->text != '{'
       || !(g_str_equal (node->key, "earlier") || g_str_has_prefix (node->key, "x-")))
     return FALSE;
 
   g_autoptr (SafeguardDocument) quoted
-      = node->kind == SAFEGUARD_NODE_SCALAR && *node->text == '{'
-            ? safeguard_document_read_record ("result", node->text, strlen (node->text), NULL)
-            : NULL;
+      = safeguard_document_read_record ("result", node->text, strlen (node->text), NULL);
 
-  return has_any_key (quoted != NULL ? safeguard_document_get_root (quoted) : node, keys);
+  return quoted != NULL && has_any_key (safeguard_document_get_root (quoted), keys_of_results);
 }
 
-/* A misplaced brace can put these members of a request inside a stored result. */
-static const char *const input_keys[] = {"events", "fields", "input", "input-text", "inputs", NULL};
-
-/* The part of a stored result's @member that can report danger, or NULL. */
+/* The part of a result's @member that can report danger, or NULL. A member that is not ours is
+ * searched, because a misplaced brace can put the caller's input there. */
 static const SafeguardNode *
 find_report (const SafeguardNode *member)
 {
-  if (g_strv_contains (input_keys, member->key))
-    return member;
+  static const char *const advice[] = {"changes",   "checklist", "clocks",    "decided", "findings",
+                                       "questions", "result",    "undecided", NULL};
 
-  return g_str_equal (member->key, "summary") ? safeguard_node_get (member, "danger") : NULL;
+  if (g_str_equal (member->key, "summary"))
+    return safeguard_node_get (member, "danger");
+
+  return g_strv_contains (advice, member->key) ? NULL : member;
 }
 
 /* 999 is a call for help in a note or a list of facts, but not as an amount, a score or an id. */
@@ -149,7 +148,7 @@ read_scalar (const SafeguardVocabulary *words, const SafeguardNode *node, gboole
   if (is_danger)
     return safeguard_danger_is_affirmed (words, node->text) ? SAYS_DANGER : SAYS_NOTHING;
   if (safeguard_danger_is_name (words, node->text) || describes_danger (words, node->text))
-    return is_denied_by_sibling (node) || is_only_a_number (node) || is_stored_result (node)
+    return is_denied_by_sibling (node) || is_only_a_number (node) || is_quoted_result (node)
                ? SAYS_NOTHING
                : SAYS_DANGER;
 
@@ -177,7 +176,7 @@ read_node (const SafeguardVocabulary *words,
       return read_scalar (words, node, is_danger);
     }
 
-  gboolean is_result = is_stored_result (node);
+  gboolean is_result = has_any_key (node, keys_of_results);
 
   SAFEGUARD_NODE_FOREACH (child, node)
     {
@@ -326,6 +325,9 @@ is_affirmed (const SafeguardVocabulary *words, const SafeguardScraps *scraps, co
   return is_key (scraps) ? memchr (behind, '\n', (gsize)(scraps->place - behind)) == NULL
                          : safeguard_danger_is_affirmed (words, scraps->scrap);
 }
+
+/* A lost brace can put these members of a request inside its brief. */
+static const char *const input_keys[] = {"events", "fields", "input", "input-text", "inputs", NULL};
 
 /* The brace or quotation mark that closes the current key's value, if that is a brief result.
  * Otherwise, the start of the text. A key is always followed by a colon. */

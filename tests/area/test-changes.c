@@ -196,6 +196,7 @@ test_advice_is_not_danger (void)
 {
   static const char *const requests[]
       = {"{'safeguard-request':1,'earlier':RESULT,'input':{'note':'NOTE'}}",
+         "{'safeguard-request':1,'input':RESULT,'fields':{'safeguard-brief':1,'note':'NOTE'}}",
          "{'earlier':RESULT,'input':{'note':'NOTE'}}",
          "{'safeguard-request':1,'input':{'x-last':RESULT,'x-note':'NOTE'}}"};
   g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, NULL);
