@@ -943,7 +943,8 @@ export class Area<Rules = any> {
   /** Loads a stored record. With `kind`, it also converts one of the command's older files. */
   load(stored: string | object, kind?: RecordKind | null): AreaRecord<Rules>;
   /** Creates a record from another system's events, oldest first. */
-  importRecord(kind: RecordKind, events: readonly {type: string, at: Moment, recorded?: Moment | null, [field: string]: unknown}[],
+  importRecord(kind: RecordKind,
+    events: readonly (AreaEvent | {type: string, at: Moment, recorded?: Moment | null, [field: string]: unknown})[],
     id?: string | null): AreaRecord<Rules>;
   /** Returns another council's concern under this one. `at` is when this council was notified of the move. */
   transfer(record: AreaRecord,

@@ -50,6 +50,7 @@ export async function listDue(): Promise<string[]> {
   const aware = incident.add('authority-aware', {at: '2026-12-12', by: 'local-authority'});
   incident.correct(aware, 'Wrong date entered', {at: '2026-12-21'});
   const result = area.load(JSON.stringify(incident)).evaluate();
+  area.importRecord('incident', incident.events);
   // @ts-expect-error: there is no such kind
   area.create('worry');
   // @ts-expect-error: there is no such state
