@@ -349,8 +349,8 @@ check_whole (const Erasing *self, GError **error)
       error != NULL && g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_PERIOD_LOCKED)
           ? "To erase its text and keep the event, list the fields in 'only'."
       : safeguard_event_is_of_type (current, SAFEGUARD_EVENT_TRANSFERRED)
-          ? "To undo the move, transfer the record back. To erase its text, list the fields in "
-            "'only'."
+          ? "To undo the move, transfer the record back with the same date. To erase its text, "
+            "list the fields in 'only'."
           : "Erase the events that depend on it first, or list its text fields in 'only'.");
 
   return FALSE;

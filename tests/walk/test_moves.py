@@ -143,6 +143,25 @@ class Transfer(Case):
         moved.erase('e2', 'Mistake', only=['reason'])
         self.assertNotIn('Private', LEEDS.transfer(moved).to_json())
 
+    def test_another_transfer_on_the_same_date_replaces_a_mistake(self):
+        def view(record):
+            result = record.evaluate()
+            return states(record), [(clock.id, clock.due) for clock in result.due], result.summary.notices
+
+        for script in (ON_PLAN, ON_PLAN + ', transferred-out 12-01', 'abuse 12-01, referral-received 12-02'):
+            with self.subTest(script):
+                record = make(script)
+                wrong = KENT.transfer(record, at='2026-12-15')
+                self.assertEqual(view(LEEDS.transfer(wrong, at='2026-12-15')), view(record))
+                self.assertEqual(view(RUTLAND.transfer(wrong, at='2026-12-15')),
+                                 view(RUTLAND.transfer(record, at='2026-12-15')))
+
+    def test_a_child_who_comes_back_needs_a_conference(self):
+        back = LEEDS.transfer(KENT.transfer(make(ON_PLAN), at='2026-12-15'), at='2026-12-16')
+        self.assertIn('transfer-in-conference', due(back))
+        back.add('initial-conference-held')
+        self.assertNotIn('transfer-in-conference', due(back))
+
     def test_an_error_does_not_repeat_json_that_was_encoded_twice(self):
         stored = {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'leeds', 'events': []}
         request = {'safeguard-request': 1, 'verb': 'record-transfer', 'policy': 'kent', 'now': NOW, 'input': stored}

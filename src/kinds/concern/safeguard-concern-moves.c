@@ -162,6 +162,21 @@ assess (SafeguardResult *result, Move *move, SafeguardPolicy *policy)
   return advice->action;
 }
 
+static gboolean
+is_same_day (const Move *one, const Move *other)
+{
+  return safeguard_event_peek_moment (one->event)->day
+         == safeguard_event_peek_moment (other->event)->day;
+}
+
+/* Whether the council passed the record on that day, without adding to it. */
+static gboolean
+only_passed_through (const Moves *self, const Move *move)
+{
+  return move > self->all && is_same_day (move - 1, move)
+         && move->n_before == move[-1].n_before + 1;
+}
+
 void
 safeguard_moves_read (SafeguardResult *result)
 {
@@ -175,7 +190,7 @@ safeguard_moves_read (SafeguardResult *result)
   FOREACH_MOVE (move, self)
     {
       safeguard_transfer_warn (result, move->event);
-      if (move->thresholds == NULL
+      if (move->thresholds == NULL || only_passed_through (self, move)
           || (move->action = assess (result, move, move->policy)) < SAFEGUARD_ACTION_EARLY_HELP
           || move->action <= assess (result, move, result->context.policy))
         continue;
@@ -310,6 +325,22 @@ remove_departure (GPtrArray *steps, guint *place)
   return first;
 }
 
+/* A transfer cannot be retracted, so another on the same date replaces it. If that goes back to the
+ * first council, the child has not moved. */
+static gboolean
+is_undone (const Moves *self, const Move *move)
+{
+  const Move *first = move;
+
+  while (first > self->all && is_same_day (first - 1, move))
+    first--;
+
+  return (move + 1 < self->all + self->n && is_same_day (move + 1, move))
+         || g_strcmp0 (safeguard_event_peek_particular (first->event, "from"),
+                       safeguard_event_peek_particular (move->event, "to"))
+                == 0;
+}
+
 /* Replaces the timescales in @own that began before @move with those in @old. */
 static void
 take_timescales (
@@ -353,7 +384,9 @@ safeguard_moves_follow (SafeguardResult *result, SafeguardJourney *journey, gboo
   for (guint i = 0; i < SAFEGUARD_RECORD (journey)->events->len; i++)
     g_ptr_array_add (steps, g_object_ref (SAFEGUARD_RECORD (journey)->events->pdata[i]));
   FOREACH_MOVE (move, self)
-    if (g_ptr_array_find (steps, move->event, &place))
+    if (is_undone (self, move))
+      g_ptr_array_remove (steps, move->event);
+    else if (g_ptr_array_find (steps, move->event, &place))
       {
         g_autoptr (SafeguardEvent) moved = remove_departure (steps, &place);
         g_autoptr (SafeguardJourneyRuling) then
