@@ -201,6 +201,23 @@ class Import(Case):
         record.retract('e3', 'Wrong child')
         self.assertEqual(states(record)['assessment'], 'overdue')
 
+    def test_a_plan_answers_the_reports_that_led_to_it(self):
+        steps = {'weigh-harm', 'decide-on-harm', 'begin-enquiries'}
+
+        def open_steps(script):
+            return {step for step, state in states(make(script, KENT)).items() if state in OPEN} & steps
+
+        plan = 'imported 11-02 stage=child-protection-plan'
+        for start, step in (('facts 09-01 significant-harm=yes, referral-received 09-02', 'begin-enquiries'),
+                            ('facts 09-01 neglect=yes, referral-received 09-02', 'decide-on-harm'),
+                            ('facts 09-01 domestic-abuse=yes', 'weigh-harm')):
+            with self.subTest(start):
+                self.assertIn(step, open_steps(start))
+                self.assertEqual(open_steps(f'{start}, {plan}'), set())
+                for later in (start, start.replace('09-0', '12-2')):
+                    self.assertEqual(open_steps(f'{plan}, {later}'),
+                                     open_steps(f'child-protection-plan-began 11-02, {later}'))
+
     def test_a_later_report_is_not_hidden(self):
         for day in ('10-01', '11-02', '12-22'):
             self.assertIn(make(f'{ON_PLAN}, sexual-abuse {day}').evaluate().summary.urgency, ('now', 'today'))
@@ -233,6 +250,12 @@ class Import(Case):
             self.assertIn('2027-05-02', due(record).values())
         record = make('authority-aware 08-03, imported 11-02 stage=local-review', kind='incident')
         self.assertEqual(states(record)['notification-sent'], 'not-recorded')
+
+    def test_a_step_that_is_due_before_publication_is_not_overdue(self):
+        for start in ('', 'local-review-decided 03-02, '):
+            record = make(start + 'imported 12-21 stage=learning-and-actions', kind='incident')
+            self.assertEqual(states(record)['report-sent-before-publication'], 'not-recorded')
+            self.assertEqual([clock.id for clock in record.evaluate().clocks if clock.overdue], [])
 
     def test_only_new_harm_needs_immediate_action_after_the_rapid_review(self):
         harm = 'child-seriously-harmed=yes abuse-or-neglect-known-or-suspected=yes in-area=yes'

@@ -350,6 +350,14 @@ outlasts_import (const SafeguardItemParts *item,
                                                           : has_news;
 }
 
+/* Such a step comes before the stage, even if it is listed under it. */
+static gboolean
+counts_back_from (const SafeguardItemParts *item, SafeguardEvent *start)
+{
+  return item->clock != NULL && item->clock->rule->before
+         && g_strcmp0 (item->started_by, safeguard_event_get_id (start)) == 0;
+}
+
 void
 safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part)
 {
@@ -386,6 +394,8 @@ safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part)
       const SafeguardActRule *act
           = item->act != NULL ? safeguard_acts_find (ruling->procedure, item->act) : NULL;
 
+      if (counts_back_from (item, import.start))
+        safeguard_imported_end_item (plan->items->pdata[i], import.start);
       if (outlasts_import (item, act, import, has_news))
         continue;
       if ((g_strcmp0 (item->ended_by, safeguard_event_get_id (import.start)) == 0

@@ -8,5 +8,6 @@ section-47-enquiry: {name: Section 47 enquiry, begins: strategy-discussion, earl
 child-protection-plan:
   name: Child protection plan
   begins: child-protection-plan-began
-  earlier: [refer, referral-decision, assessment, make-safe, strategy-discussion, section-47-enquiry, initial-conference]
+  earlier: [weigh-harm, refer, referral-decision, decide-on-harm, assessment, make-safe, strategy-discussion, begin-enquiries,
+            section-47-enquiry, initial-conference]
 looked-after: {name: Looked after, begins: became-looked-after, earlier: [refer, referral-decision, assessment]}
