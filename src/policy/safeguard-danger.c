@@ -97,18 +97,26 @@ has_any_key (const SafeguardNode *map, const char *const *keys)
 /* A caller may store a result and send it back. Its advice and questions mention danger without
  * reporting it. */
 static const char *const keys_of_results[] = {"safeguard-brief", "safeguard-ruling", NULL};
+/* A lost brace can put these members of a request or a record inside a result. */
+static const char *const input_keys[]
+    = {"events", "facts", "fields", "input", "input-text", "inputs", "note", "present", NULL};
 
+/* Whether the string is a result that reports no danger. Only one level of quotation is opened. */
 static gboolean
-is_quoted_result (const SafeguardNode *node)
+is_quoted_advice (const SafeguardVocabulary *words, const SafeguardNode *node)
 {
+  static const char name[] = "quoted result";
+
   if (node->key == NULL || *node->text != '{'
+      || g_str_equal (safeguard_document_get_name (node->document), name)
       || !(g_str_equal (node->key, "earlier") || g_str_has_prefix (node->key, "x-")))
     return FALSE;
 
   g_autoptr (SafeguardDocument) quoted
-      = safeguard_document_read_record ("result", node->text, strlen (node->text), NULL);
+      = safeguard_document_read_record (name, node->text, strlen (node->text), NULL);
 
-  return quoted != NULL && has_any_key (safeguard_document_get_root (quoted), keys_of_results);
+  return quoted != NULL && has_any_key (safeguard_document_get_root (quoted), keys_of_results)
+         && safeguard_danger_find (words, safeguard_document_get_root (quoted)) == NULL;
 }
 
 /* The part of a result's @member that can report danger, or NULL. A member that is not ours is
@@ -119,7 +127,9 @@ find_report (const SafeguardNode *member)
   static const char *const advice[] = {"changes",   "checklist", "clocks",    "decided", "findings",
                                        "questions", "result",    "undecided", NULL};
 
-  if (g_str_equal (member->key, "summary"))
+  if (member->kind == SAFEGUARD_NODE_SCALAR)
+    return member;
+  if (g_str_equal (member->key, "summary") && !has_any_key (member, input_keys))
     return safeguard_node_get (member, "danger");
 
   return g_strv_contains (advice, member->key) ? NULL : member;
@@ -148,7 +158,7 @@ read_scalar (const SafeguardVocabulary *words, const SafeguardNode *node, gboole
   if (is_danger)
     return safeguard_danger_is_affirmed (words, node->text) ? SAYS_DANGER : SAYS_NOTHING;
   if (safeguard_danger_is_name (words, node->text) || describes_danger (words, node->text))
-    return is_denied_by_sibling (node) || is_only_a_number (node) || is_quoted_result (node)
+    return is_denied_by_sibling (node) || is_only_a_number (node) || is_quoted_advice (words, node)
                ? SAYS_NOTHING
                : SAYS_DANGER;
 
@@ -326,9 +336,6 @@ is_affirmed (const SafeguardVocabulary *words, const SafeguardScraps *scraps, co
                          : safeguard_danger_is_affirmed (words, scraps->scrap);
 }
 
-/* A lost brace can put these members of a request inside its brief. */
-static const char *const input_keys[] = {"events", "fields", "input", "input-text", "inputs", NULL};
-
 /* The brace or quotation mark that closes the current key's value, if that is a brief result.
  * Otherwise, the start of the text. A key is always followed by a colon. */
 static const char *
@@ -369,7 +376,7 @@ read_scraps (const SafeguardVocabulary *words,
         return FALSE;
       if (scraps.is_key && brief_end == NULL && g_str_equal (scraps.scrap, "earlier"))
         brief_end = find_end_of_brief (&scraps);
-      if (is_key (&scraps) && brief_end != NULL && g_strv_contains (input_keys, scraps.scrap))
+      if (scraps.is_key && brief_end != NULL && g_strv_contains (input_keys, scraps.scrap))
         brief_end = text;
       if (brief_end != NULL && scraps.place < brief_end)
         is_named = is_named && scraps.is_key && g_str_equal (scraps.scrap, "danger");

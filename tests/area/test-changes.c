@@ -186,6 +186,7 @@ test_danger_when_rejected (void)
     }
   check_danger ("{\"fact\":\"immediate-danger\"}", ",[", 0, TRUE);
   check_danger ("{\"safeguard-brief\":1", input, 0, TRUE);
+  check_danger ("{\"safeguard-brief\":1", ",\"present\":[\"immediate-danger\"]", 0, TRUE);
   check_danger ("{\"safeguard-brief\":1", ",\"input\":{\"note\":\"999\"}}", 0, TRUE);
   check_danger ("{\"safeguard-brief\":1", ",\"input\":{\"note\":\"999\"}},[", 0, TRUE);
 }
@@ -197,6 +198,9 @@ test_advice_is_not_danger (void)
   static const char *const requests[]
       = {"{'safeguard-request':1,'earlier':RESULT,'input':{'note':'NOTE'}}",
          "{'safeguard-request':1,'input':RESULT,'fields':{'safeguard-brief':1,'note':'NOTE'}}",
+         "{'earlier':RESULT,'fields':{'safeguard-brief':1,'summary':'NOTE'}}",
+         "{'earlier':RESULT,'x-a':{'safeguard-brief':1,'summary':{'input':{'note':'NOTE'}}}}",
+         "{'earlier':RESULT,'x-a':'{\\'safeguard-brief\\':1,\\'note\\':\\'NOTE\\'}'}",
          "{'earlier':RESULT,'input':{'note':'NOTE'}}",
          "{'safeguard-request':1,'input':{'x-last':RESULT,'x-note':'NOTE'}}"};
   g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, NULL);
