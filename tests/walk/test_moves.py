@@ -156,6 +156,12 @@ class Transfer(Case):
                 self.assertEqual(view(RUTLAND.transfer(wrong, at='2026-12-15')),
                                  view(RUTLAND.transfer(record, at='2026-12-15')))
 
+    def test_a_transfer_that_is_undone_does_not_end_a_handover(self):
+        moved = KENT.transfer(make('early-help-began 12-01'), at='2026-12-14')
+        back = KENT.transfer(RUTLAND.transfer(moved, at='2026-12-15'), at='2026-12-15')
+        self.assertEqual([(item.id, item.state) for item in back.evaluate().checklist if 'take-over' in item.id],
+                         [('take-over@e2', 'due')])
+
     def test_a_child_who_comes_back_needs_a_conference(self):
         back = LEEDS.transfer(KENT.transfer(make(ON_PLAN), at='2026-12-15'), at='2026-12-16')
         self.assertIn('transfer-in-conference', due(back))

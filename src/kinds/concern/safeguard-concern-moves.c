@@ -447,8 +447,13 @@ safeguard_moves_add_items (SafeguardPlan *plan)
   FOREACH_MOVE (move, self)
     if (move->needs_handover)
       {
-        SafeguardEvent *end = move + 1 < self->all + self->n
-                                  ? move[1].event
+        const Move *next = move + 1;
+
+        while (next < self->all + self->n && is_undone (self, next))
+          next++;
+
+        SafeguardEvent *end = next < self->all + self->n
+                                  ? next->event
                                   : safeguard_concern_case_find_closure (plan->result);
         gboolean has_ended = end != NULL
                              && safeguard_event_peek_moment (end)->day
