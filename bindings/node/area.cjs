@@ -13,7 +13,7 @@ const MAX_SENT_LENGTH = 2000;
 // Most of the text of these lists is citations and forms, which are fetched when one is first read.
 const SHALLOW_LISTS = ['due', 'next_steps', 'checklist'];
 const SHALLOW = ',"shallow":true';
-// A shorter record is kept for the next request only.
+// The token of a shorter record is used for the next request only.
 const KEEP_BRIEFLY = ',"keep-briefly":true';
 // A shallow summary lacks some of these. They all come together when one is first read.
 const SUMMARY_PARTS = new Set(TYPES.Summary.attributes.filter(([, , when]) => when === 'NOW').map(([name]) => name));

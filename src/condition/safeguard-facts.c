@@ -686,7 +686,6 @@ find_slot (const guint64 *one, const guint64 *other, guint slot, guint n_slots)
   return n_slots;
 }
 
-/* Flags have their slots in the order of the facts, and so have the others. */
 guint64
 safeguard_facts_fold_present (const SafeguardFacts *self)
 {
@@ -698,6 +697,7 @@ safeguard_facts_fold_present (const SafeguardFacts *self)
   return all;
 }
 
+/* Flags have their slots in the order of the facts, and so have the others. */
 guint
 safeguard_facts_find_known (const SafeguardFacts *self, guint fact)
 {

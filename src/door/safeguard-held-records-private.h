@@ -9,7 +9,7 @@ typedef struct
 {
   SafeguardAreaRecord *record;
   char *token;       /* names this revision of the record; NULL until it is first held */
-  gboolean is_brief; /* it is held only for the next request, or for the details of its result */
+  gboolean is_brief; /* only the latest few short records and results are held */
 
   guint n_events; /* when it was last held */
   /* The last result of this revision, and what it was evaluated for; or NULL. */

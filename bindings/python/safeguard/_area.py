@@ -32,7 +32,7 @@ _MAX_SENT_LENGTH = 2000
 # Most of the text of these lists is citations and forms, which are fetched when one is first read.
 _SHALLOW_LISTS = frozenset(('due', 'next_steps', 'checklist'))
 _SHALLOW = ',"shallow":true'
-# A shorter record is kept for the next request only.
+# The token of a shorter record is used for the next request only.
 _KEEP_BRIEFLY = ',"keep-briefly":true'
 # A shallow summary lacks some of these. They all come together when one is first read.
 _SUMMARY_PARTS = frozenset(name for name, attribute in results.Summary._attributes.items() if not attribute.is_later)
