@@ -2,6 +2,7 @@
 """Which steps a concern's summary has, and their order."""
 import unittest
 
+from history import SETTINGS, area_of
 from test_summaries import DISCUSSION, REFERRAL, make, to_do, yes
 
 
@@ -30,6 +31,18 @@ class Steps(unittest.TestCase):
         note = 'note', {'text': 'He is often hungry and his clothes are dirty.'}
         for events, must_refer in (((note, REFERRAL), False), ((REFERRAL, note), True)):
             self.assertEqual('tell social care' in make('concern', *events).result.summary.headline, must_refer)
+
+    def test_a_step_and_its_timescale_are_one_item_when_harm_is_suspected_again(self):
+        harm = 'significant-harm-suspected'
+        for events, state in ((('went-missing', harm, 'initial-conference-held', harm), 'due'),
+                              (('neglect', harm, DISCUSSION, harm, DISCUSSION, harm), 'done')):
+            record = area_of(SETTINGS[0]).create('concern')
+            for n, event in enumerate(events):
+                record.add(event, id=f'e{n}')
+            items = list(record.evaluate().checklist)
+            self.assertEqual([item.state for item in items if item.id == 'strategy-discussion@e3'], [state])
+            self.assertEqual(len({item.id for item in items}), len(items))
+            self.assertIn('due', [item.state for item in items if item.act == DISCUSSION])
 
 
 if __name__ == '__main__':

@@ -14,7 +14,8 @@ typedef struct
   SafeguardResult *result;
   SafeguardLevelRuling *advice;
   SafeguardRounds *rounds;
-  guint n_case_items; /* the plan's first items, which are those of the case */
+  guint n_case_items;     /* the plan's first items, which are those of the case */
+  GHashTable *case_items; /* those items, by id */
   gboolean is_referred;
   SafeguardEvent *death; /* or NULL */
 
@@ -98,6 +99,51 @@ static gboolean
 is_open (SafeguardChecklistItem *item)
 {
   return item != NULL && safeguard_item_parts_is_open (safeguard_checklist_item_peek_parts (item));
+}
+
+/* --- ids */
+
+/* (transfer container) */
+static GHashTable *
+index_items (const SafeguardPlan *plan)
+{
+  GHashTable *items = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint i = 0; i < plan->items->len; i++)
+    g_hash_table_insert (items, g_strdup (safeguard_checklist_item_get_id (plan->items->pdata[i])),
+                         plan->items->pdata[i]);
+
+  return items;
+}
+
+/* One event can start both a step and the case's timescale for it, which gives them the same id.
+ * Returns the case's item for that timescale, or NULL. */
+static SafeguardChecklistItem *
+find_twin (const Maker *self, const SafeguardAdvicePeriod *period, const SafeguardRound *round)
+{
+  SafeguardChecklistItem *item = g_hash_table_lookup (self->case_items, round->id);
+
+  return item != NULL && is_same_work (safeguard_checklist_item_peek_parts (item), period) ? item
+                                                                                           : NULL;
+}
+
+/* If an item of the case has the same id, it gets another. The summary and `step-done` events
+ * refer to the step by its id, so the step keeps it. */
+static void
+add_item (const Maker *self, const SafeguardAdvicePeriod *period, const SafeguardItemParts *item)
+{
+  SafeguardChecklistItem *other = g_hash_table_lookup (self->case_items, item->id);
+
+  if (other != NULL)
+    {
+      SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (other);
+      g_autofree char *id
+          = safeguard_item_make_id (period->step->rule, "timescale", parts.started_by);
+
+      parts.id = id;
+      safeguard_checklist_item_set_parts (other, &parts);
+    }
+  safeguard_plan_add (self->plan, item);
 }
 
 /* --- open items */
@@ -265,7 +311,7 @@ add_forecast (const Maker *self,
   item.rank_day = period->step->due;
   item.by = is_fresh ? period->step->by : limit;
   place_in_summary (self, period, &item);
-  safeguard_plan_add (self->plan, &item);
+  add_item (self, period, &item);
 }
 
 /* --- rounds */
@@ -472,8 +518,15 @@ lead_with_protection (const Maker *self, const SafeguardAdvicePeriod *period)
   answer->headline = g_strdup (headline);
 }
 
-/* @other is the case's item for the same work, or NULL. A later event never moves a deadline back.
- */
+/* A later event never moves a deadline back. @other may be NULL. */
+static gboolean
+covers_step (SafeguardChecklistItem *other, const SafeguardItemParts *step)
+{
+  return is_open (other)
+         && (step->due == 0 || safeguard_checklist_item_peek_parts (other)->due <= step->due);
+}
+
+/* @other is the case's item for the same work, or NULL. */
 static void
 add_round (const Maker *self,
            const SafeguardAdvicePeriod *period,
@@ -482,6 +535,7 @@ add_round (const Maker *self,
 {
   const SafeguardItemParts *own
       = other != NULL ? safeguard_checklist_item_peek_parts (other) : NULL;
+  SafeguardChecklistItem *twin = find_twin (self, period, round);
   SafeguardItemParts item = begin_item (self, period, round);
   g_autoptr (SafeguardClock) clock = start_clock (self, period, round);
   g_autofree char *by
@@ -493,6 +547,7 @@ add_round (const Maker *self,
   g_autofree char *update = NULL;
   gboolean has_same_start
       = own != NULL && own->started_by != NULL && g_strcmp0 (own->started_by, item.started_by) == 0;
+  gboolean is_listed = has_same_start || twin != NULL;
 
   g_autofree char *why = self->is_lead_open ? NULL : say_sign (self, period);
 
@@ -508,13 +563,16 @@ add_round (const Maker *self,
 
       because = end_item (self, &ended, &item);
     }
-  else if (is_open (other) && (item.due == 0 || own->due <= item.due))
+  else if (covers_step (other, &item) || covers_step (twin, &item))
     {
-      reword_case_item (self, period, other);
+      SafeguardChecklistItem *cover = covers_step (other, &item) ? other : twin;
+
+      reword_case_item (self, period, cover);
       item.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
       item.clock = NULL;
       item.due = 0;
-      because = g_strdup_printf ("The item '%s' covers this step.", own->name);
+      because = g_strdup_printf ("The item '%s' covers this step.",
+                                 safeguard_checklist_item_peek_parts (cover)->name);
     }
   else if (self->needs_discussion && period->place != self->lead
            && safeguard_advice_period_weighs_report (period))
@@ -542,11 +600,11 @@ add_round (const Maker *self,
       place_in_summary (self, period, &item);
       lead_with_protection (self, period);
       item.to_do_label = update = word_as_update (self, round, &item);
-      has_same_start = has_same_start && get_timescale (period) != NULL;
+      is_listed = has_same_start && get_timescale (period) != NULL;
     }
   item.ended_because = because;
-  if (!has_same_start)
-    safeguard_plan_add (self->plan, &item);
+  if (!is_listed)
+    add_item (self, period, &item);
 }
 
 static const SafeguardRound *
@@ -811,6 +869,7 @@ safeguard_concern_advice_add_items (SafeguardPlan *plan)
   g_autoptr (SafeguardRounds) rounds = safeguard_rounds_new (result, &history);
   g_autoptr (GPtrArray) lists = g_ptr_array_new_with_free_func ((GDestroyNotify)g_array_unref);
   SafeguardEvent *closure = safeguard_concern_case_find_closure (result);
+  g_autoptr (GHashTable) case_items = index_items (plan);
   Maker self
       = {.plan = plan,
          .result = result,
@@ -818,6 +877,7 @@ safeguard_concern_advice_add_items (SafeguardPlan *plan)
          .rounds = rounds,
          .death = safeguard_concern_find_death (result),
          .n_case_items = plan->items->len,
+         .case_items = case_items,
          .is_referred = safeguard_concern_is_referred (result)};
 
   for (guint i = 0; i < history.periods->len; i++)
