@@ -96,10 +96,19 @@ add_standing (SafeguardMeetingRuling *self,
                                   citations, NULL, "who", name_of (meeting, attendee), NULL));
 }
 
+/* A hash table key for two strings. (transfer full) */
+static char *
+make_key (const char *first, const char *second)
+{
+  return g_strdup_printf ("%" G_GSIZE_FORMAT ":%s%s", strlen (first), first, second);
+}
+
+/* @reported has the pairs of names so far. Their order makes no difference. */
 static void
 add_pair (SafeguardMeetingRuling *self,
           const SafeguardAttendee *attendee,
           const SafeguardAttendee *other,
+          GHashTable *reported,
           GPtrArray *out)
 {
   static const char *const codes[] = {
@@ -108,30 +117,55 @@ add_pair (SafeguardMeetingRuling *self,
       [SAFEGUARD_TWO_SEATS_TWICE] = "two-seats-twice",
   };
   SafeguardMeeting *meeting = self->meeting;
+  const char *name = name_of (meeting, attendee);
+  const char *other_name = name_of (meeting, other);
 
-  if (safeguard_attendee_is_in_two_seats (attendee, other))
+  if (safeguard_attendee_is_in_two_seats (attendee, other)
+      && g_hash_table_add (reported, strcmp (name, other_name) < 0 ? make_key (name, other_name)
+                                                                   : make_key (other_name, name)))
     g_ptr_array_add (out, safeguard_finding_new (codes[meeting->governance->two_seats],
                                                  meeting->governance->two_seats_citations, NULL,
-                                                 "who", name_of (meeting, attendee), "other",
-                                                 name_of (meeting, other), NULL));
+                                                 "who", name, "other", other_name, NULL));
 }
 
-/* For each entry that counts the next one of the same person, or 0. */
+/* Whether @attendee can give a finding that the person's earlier entries cannot. Two different
+ * seats or agencies can share a name, so up to two entries are needed for each name. @seen maps a
+ * person and a name to the first entry, or to NULL once there is a second. */
+static gboolean
+is_new_role (SafeguardMeeting *meeting, SafeguardAttendee *attendee, GHashTable *seen)
+{
+  g_autofree char *key = make_key (attendee->person, name_of (meeting, attendee));
+  gpointer first = NULL;
+
+  if (g_hash_table_lookup_extended (seen, key, NULL, &first)
+      && (first == NULL || !safeguard_attendee_is_in_two_seats (first, attendee)))
+    return FALSE;
+  g_hash_table_insert (seen, g_steal_pointer (&key), first == NULL ? attendee : NULL);
+
+  return TRUE;
+}
+
+/* For each entry that counts and has a new role, the same person's next such entry, or 0. */
 static guint *
 list_next (SafeguardMeetingRuling *self, const SafeguardStanding *standings)
 {
   const GPtrArray *attendees = self->meeting->attendees;
   guint *next = g_new0 (guint, (gsize)attendees->len + 1);
   g_autoptr (SafeguardIndex) people = safeguard_index_new ();
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
-  for (guint i = attendees->len; i > 0; i--)
+  for (guint i = 0; i < attendees->len; i++)
     {
-      const char *person = ((SafeguardAttendee *)g_ptr_array_index (attendees, i - 1))->person;
+      SafeguardAttendee *attendee = g_ptr_array_index (attendees, i);
 
-      if (standings[i - 1] != SAFEGUARD_STANDING_COUNTS)
+      if (standings[i] != SAFEGUARD_STANDING_COUNTS || !is_new_role (self->meeting, attendee, seen))
         continue;
-      next[i - 1] = (guint)MAX (safeguard_index_find (people, person), 0);
-      safeguard_index_put (people, person, i - 1);
+
+      int previous = safeguard_index_find (people, attendee->person);
+
+      if (previous >= 0)
+        next[previous] = i;
+      safeguard_index_put (people, attendee->person, i);
     }
 
   return next;
@@ -160,6 +194,7 @@ add_attendees (SafeguardMeetingRuling *self, GPtrArray *out)
   g_autoptr (SafeguardRoll) roll = safeguard_roll_new (self->meeting, &self->at);
   g_autofree SafeguardStanding *standings = g_new0 (SafeguardStanding, (gsize)attendees->len + 1);
   g_autofree guint *next = NULL;
+  g_autoptr (GHashTable) reported = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (guint i = 0; i < attendees->len; i++)
     standings[i] = safeguard_roll_get_standing (roll, g_ptr_array_index (attendees, i));
@@ -170,7 +205,7 @@ add_attendees (SafeguardMeetingRuling *self, GPtrArray *out)
 
       add_standing (self, attendee, standings[i], out);
       for (guint other = next[i]; other != 0; other = next[other])
-        add_pair (self, attendee, g_ptr_array_index (attendees, other), out);
+        add_pair (self, attendee, g_ptr_array_index (attendees, other), reported, out);
     }
   add_absent (self, roll, out);
 }

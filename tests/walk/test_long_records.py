@@ -181,6 +181,23 @@ class LongRecordTest(unittest.TestCase):
         # A nominee of either partner can come. The other 14 of the 16 ways that are listed are nominations.
         self.assertEqual([json.dumps(way).count('"not nominated"') for way in result['missing']], [0] * 2 + [1] * 14)
 
+    def test_each_pair_of_agencies_that_one_person_represents_is_reported_once(self):
+        def list_pairs(*attendees):
+            record = AREA.create('meeting')
+            record.add('opened', body='executive')
+            for n, (person, agency) in enumerate(attendees):
+                record.add('attended', person=person, agency=agency, role=f'Role {n}')
+            findings = json.loads(record.evaluate().meeting.to_json())['findings']
+            return [finding for finding in findings if finding['code'] == 'two-seats-once']
+
+        roles = [('Chair', agency) for agency in ('local-authority', 'health', 'police')]
+        pairs = [found for pair in itertools.combinations(roles, 2) for found in list_pairs(*pair)]
+        self.assertEqual(len(pairs), 3)
+        self.assertEqual(list_pairs(*roles * 100), pairs)
+        self.assertEqual(list_pairs(*roles[:1] * 100), [])
+        self.assertEqual(list_pairs(*roles[:2], ('Member', 'health'), ('Member', 'local-authority')), pairs[:1])
+        self.assertEqual(list_pairs(*roles[:2], ('Member', 'health'), ('Member', 'police')), pairs[::2])
+
     def test_a_conference_that_made_no_plan_can_share_its_date_with_a_move(self):
         record = AREA.create('concern')
         for _ in range(300):
