@@ -2,6 +2,7 @@
 """Which steps a concern's summary has, and their order."""
 import unittest
 
+import safeguard
 from history import SETTINGS, area_of
 from test_summaries import DISCUSSION, REFERRAL, make, to_do, yes
 
@@ -43,6 +44,17 @@ class Steps(unittest.TestCase):
             self.assertEqual([item.state for item in items if item.id == 'strategy-discussion@e3'], [state])
             self.assertEqual(len({item.id for item in items}), len(items))
             self.assertIn('due', [item.state for item in items if item.act == DISCUSSION])
+
+    def test_a_late_report_of_harm_keeps_its_open_step_and_id_when_its_timescale_is_met(self):
+        record = safeguard.Area('rutland', now='2026-12-20').create('concern')
+        for n, (event, day) in enumerate((('significant-harm-suspected', 10), ('non-mobile-baby-with-bruise', 14),
+                                          ('section-47-enquiry-started', 20), ('significant-harm-suspected', 16))):
+            record.add(event, id=f'e{n}', at=f'2026-12-{day}')
+        items = list(record.evaluate().checklist)
+        states = {item.id: item.state for item in items}
+        self.assertEqual(len(states), len(items))
+        self.assertEqual(states['strategy-discussion@e3'], 'due')
+        self.assertEqual(states['strategy-discussion/timescale@e3'], 'done')
 
 
 if __name__ == '__main__':
