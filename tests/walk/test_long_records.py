@@ -182,8 +182,10 @@ class LongRecordTest(unittest.TestCase):
         self.assertEqual([json.dumps(way).count('"not nominated"') for way in result['missing']], [0] * 2 + [1] * 14)
 
     def test_each_pair_of_agencies_that_one_person_represents_is_reported_once(self):
+        area = safeguard.Area('rutland', now='2026-10-01')
+
         def list_pairs(*attendees):
-            record = AREA.create('meeting')
+            record = area.create('meeting')
             record.add('opened', body='executive')
             for n, (person, agency) in enumerate(attendees):
                 record.add('attended', person=person, agency=agency, role=f'Role {n}')
