@@ -6,6 +6,7 @@ import sqlite3
 import sys
 from contextlib import closing
 from pathlib import Path
+from typing import Any, Dict, List, Tuple
 
 from safeguard import Area, AreaRecord, Error, version
 from store import KINDS, connect, insert
@@ -41,11 +42,33 @@ def nightly(area: Area, db: sqlite3.Connection) -> bool:
     return not failures
 
 
+def read_object(members: List[Tuple[str, Any]]) -> Dict[str, Any]:
+    if len(dict(members)) < len(members):  # Python would keep only the last value.
+        raise ValueError('An object in the file has the same key twice. Remove one of them.')
+    return dict(members)
+
+
+def show_danger(area: Area, data: bytes) -> None:
+    """The library searches any text that it cannot load, even broken JSON."""
+    try:
+        summary = area.load(data).evaluate().summary
+        if summary.danger:
+            print(summary.headline, file=sys.stderr)
+    except Error as error:  # The caller reports why the job failed.
+        if error.danger:
+            print(error.danger['says'], file=sys.stderr)
+
+
 def read_record(area: Area, options: argparse.Namespace) -> AreaRecord:
-    data = json.loads(options.file.read_bytes())
-    if options.job == 'import':
-        return area.import_record(options.kind, data, options.id)
-    return area.transfer(Area.open(options.council, now=options.now).load(data))
+    data = options.file.read_bytes()
+    try:
+        if options.job == 'import':
+            return area.import_record(options.kind, json.loads(data, object_pairs_hook=read_object), options.id)
+        return area.transfer(Area.open(options.council, now=options.now).load(data))
+    except (Error, ValueError, RecursionError) as failure:
+        if not (isinstance(failure, Error) and failure.danger):
+            show_danger(area, data)
+        raise
 
 
 def main() -> int:
@@ -66,11 +89,12 @@ def main() -> int:
     if options.job == 'nightly' and not Path(options.database).exists():
         parser.error(f'{options.database} does not exist')
     area = Area.open(options.area, now=options.now)
-    with closing(connect(options.database)) as db:
-        if options.job == 'nightly':
+    if options.job == 'nightly':
+        with closing(connect(options.database)) as db:
             return int(not nightly(area, db))
-        record = read_record(area, options)
-        print(record.evaluate().summary)
+    record = read_record(area, options)
+    print(record.evaluate().summary)  # Danger must be shown even if the database cannot be opened.
+    with closing(connect(options.database)) as db:
         if not insert(db, record):
             sys.exit('The record was not saved, because its reference is already in use.')
     return 0
@@ -79,5 +103,5 @@ def main() -> int:
 if __name__ == '__main__':
     try:
         sys.exit(main())
-    except (Error, OSError, ValueError, sqlite3.Error) as failure:
+    except (Error, OSError, ValueError, RecursionError, sqlite3.Error) as failure:
         sys.exit(str(failure))

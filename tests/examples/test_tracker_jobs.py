@@ -28,11 +28,14 @@ class JobsTest(unittest.TestCase):
         self.db = tracker.connect(self.path)
         self.addCleanup(self.db.close)
 
-    def job(self, *arguments, now=NOW, status=0):
+    def run_job(self, *arguments, now=NOW, status=0):
         done = subprocess.run([sys.executable, '-B', FOLDER / 'jobs.py', 'leeds', self.path, '--now', now, *arguments],
                               capture_output=True, encoding='utf-8', check=False)
         self.assertEqual(done.returncode, status, done.stderr)
-        return done.stdout
+        return done
+
+    def job(self, *arguments, **options):
+        return self.run_job(*arguments, **options).stdout
 
     def bring_in(self, kind, events):
         self.file.write_text(json.dumps(events))
@@ -57,6 +60,31 @@ class JobsTest(unittest.TestCase):
             self.db.execute("INSERT INTO records VALUES ('a', '{', 0)")
         for now in (NOW, '2026-12-22T03:00'):
             self.assertIn('999', self.job('nightly', now=now, status=1))
+
+    def test_danger_in_a_rejected_file_comes_first(self):
+        event = b'{"type": "facts", "at": "2026-12-21", "immediate-danger": "ANSWER"'
+        importing = ('import', 'concern', 'r-1')
+        cases = [(importing, b'[' + event + b'},'),
+                 (importing, b'[' + event + b'},]'),
+                 (importing, b'[' + event + b', "note": "\xa35"}]'),
+                 (importing, b'[' + event + b', "immediate-danger": "no"}]'),
+                 (importing, b'[' + event + b', "unknown-field": 1}]'),
+                 (importing, b'[' * 5000 + event),
+                 (importing, event + b'}'),
+                 (('transfer', 'kent'), b'{"events": [' + event),
+                 (('transfer', 'no-such-council'), b'{"events": [' + event + b'}]}')]
+        for number, (arguments, data) in enumerate(cases):
+            for answer in (b'yes', b'no'):
+                with self.subTest(number=number, answer=answer):
+                    self.file.write_bytes(data.replace(b'ANSWER', answer))
+                    *before, problem = self.run_job(*arguments, self.file, status=1).stderr.splitlines()
+                    self.assertEqual(['999' in line for line in before], [True] if answer == b'yes' else [], problem)
+        self.assertEqual(self.db.execute('SELECT * FROM records').fetchall(), [])
+
+    def test_danger_is_shown_if_the_database_cannot_be_opened(self):
+        self.file.write_text(json.dumps([{'type': 'facts', 'at': '2026-12-21', 'immediate-danger': 'yes'}]))
+        self.path = self.path.parent / 'missing' / 'tracker.db'
+        self.assertIn('999', self.job('import', 'concern', 'r-1', self.file, status=1).splitlines()[0])
 
     def test_erased_text_leaves_the_database_file(self):
         action = {'type': 'action-agreed', 'at': '2026-12-21', 'action': 'A1', 'what': 'Marker'}
