@@ -10,7 +10,8 @@ typedef struct
   const char *id, *name, *state, *urgency;
   SafeguardMoment due;
   gboolean suggested;
-  gboolean ignores_due; /* when it is compared with a later item */
+  gboolean ignores_due;          /* when it is compared with a later item */
+  const char *section, *subject; /* or NULL */
 } SafeguardBriefItem;
 
 /* The strings are borrowed from the result or the node that was read. */

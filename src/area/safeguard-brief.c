@@ -47,7 +47,9 @@ safeguard_brief_init (SafeguardBrief *self, SafeguardResult *result)
              safeguard_enum_get_id (SAFEGUARD_TYPE_URGENCY, (int)parts->urgency),
              get_due (parts),
              parts->suggested,
-             FALSE};
+             FALSE,
+             parts->section,
+             parts->subject};
 
       g_array_append_val (self->items, item);
     }
@@ -70,7 +72,9 @@ read_items (SafeguardBrief *self, const SafeguardNode *list)
       SafeguardBriefItem item = {.id = safeguard_node_say (node, "id"),
                                  .name = safeguard_node_say (node, "name"),
                                  .state = safeguard_node_say (node, "state"),
-                                 .urgency = safeguard_node_say (node, "urgency")};
+                                 .urgency = safeguard_node_say (node, "urgency"),
+                                 .section = safeguard_node_say (node, "section"),
+                                 .subject = safeguard_node_say (node, "subject")};
 
       if (due == NULL)
         due = safeguard_node_say (node, "due");

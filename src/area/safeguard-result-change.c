@@ -19,6 +19,7 @@ struct _SafeguardResultChange
 
   const char *kind;
   char *checklist_id, *before, *after, *text;
+  const SafeguardBriefItem *item; /* only until clarify_names() */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardResultChange, safeguard_result_change, G_TYPE_OBJECT)
@@ -63,11 +64,94 @@ add (GPtrArray *out,
   SafeguardResultChange *self = g_object_new (SAFEGUARD_TYPE_RESULT_CHANGE, NULL);
 
   self->kind = kind;
+  self->item = item;
   self->checklist_id = item != NULL ? g_strdup (item->id) : NULL;
   self->before = g_strdup (before);
   self->after = g_strdup (after);
   self->text = g_strconcat (label, ": ", item != NULL ? item->name : detail, NULL);
   g_ptr_array_add (out, self);
+}
+
+/* The items that have one name, or one name and section. */
+typedef struct
+{
+  const SafeguardBriefItem *first;
+  gboolean has_other_id, has_other_section, has_other_subject;
+} Namesakes;
+
+static Namesakes *
+peek_namesakes (GHashTable *table, const SafeguardBriefItem *item, gboolean by_section)
+{
+  char *key
+      = by_section ? g_strconcat (item->name, "\n", item->section, NULL) : g_strdup (item->name);
+  Namesakes *found = g_hash_table_lookup (table, key);
+
+  if (found != NULL)
+    {
+      g_free (key);
+      return found;
+    }
+  found = g_new0 (Namesakes, 1);
+  found->first = item;
+  g_hash_table_insert (table, key, found);
+
+  return found;
+}
+
+static void
+add_namesakes (GHashTable *table, const GArray *items)
+{
+  for (guint i = 0; i < items->len; i++)
+    for (int by_section = FALSE; by_section <= TRUE; by_section++)
+      {
+        const SafeguardBriefItem *item = &g_array_index (items, SafeguardBriefItem, i);
+        Namesakes *set = peek_namesakes (table, item, by_section);
+
+        set->has_other_id |= !g_str_equal (item->id, set->first->id);
+        set->has_other_section |= g_strcmp0 (item->section, set->first->section) != 0;
+        set->has_other_subject |= g_strcmp0 (item->subject, set->first->subject) != 0;
+      }
+}
+
+static void
+add_detail (SafeguardResultChange *self, const char *detail)
+{
+  if (detail == NULL)
+    return;
+
+  g_autofree char *text = self->text;
+
+  self->text = g_strdup_printf ("%s (%s)", text, detail);
+}
+
+/* If an item in either checklist has the same name, the text also gives the section. If that is the
+ * same too, it gives the subject. */
+static void
+clarify_names (GPtrArray *changes, const GArray *earlier, const GArray *later)
+{
+  if (changes->len == 0)
+    return;
+
+  g_autoptr (GHashTable) table = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+
+  add_namesakes (table, earlier);
+  add_namesakes (table, later);
+  for (guint i = 0; i < changes->len; i++)
+    {
+      SafeguardResultChange *change = changes->pdata[i];
+      const SafeguardBriefItem *item = g_steal_pointer (&change->item);
+
+      if (item == NULL)
+        continue;
+
+      const Namesakes *anywhere = peek_namesakes (table, item, FALSE);
+      const Namesakes *in_section = peek_namesakes (table, item, TRUE);
+
+      if (anywhere->has_other_id && anywhere->has_other_section)
+        add_detail (change, item->section);
+      if (in_section->has_other_id && in_section->has_other_subject)
+        add_detail (change, item->subject);
+    }
 }
 
 static const char *
@@ -186,6 +270,7 @@ safeguard_result_compare (SafeguardResult *self, const SafeguardBrief *earlier, 
        now.duty != NULL ? now.duty_name : "Not known");
   add (out, "status", NULL, earlier->status, now.status, "Status", get_label (now.status));
   compare_items (earlier->items, now.items, out);
+  clarify_names (out, earlier->items, now.items);
 
   return safeguard_list_new_take (SAFEGUARD_TYPE_RESULT_CHANGE, out);
 }
@@ -325,7 +410,8 @@ safeguard_result_change_get_after (SafeguardResultChange *self)
  * safeguard_result_change_get_text:
  * @self: a change
  *
- * Describes the change for people, such as "Overdue: Notify the national panel".
+ * Describes the change for people, such as "Overdue: Notify the national panel". If several
+ * items have the same name, it adds the item's section or subject in brackets.
  *
  * Returns: (transfer none): the description
  *

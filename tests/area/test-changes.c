@@ -98,6 +98,103 @@ test_changes (void)
     }
 }
 
+#define RAISED EVENT ("a", "raised", "2026-12-21", ",'kind':'between-practitioners'")
+
+/* Checks that each change to an item whose id matches @pattern ends with the value of @get. */
+static void
+check_texts (GListModel *changes,
+             GListModel *items,
+             const char *pattern,
+             const char *(*get) (SafeguardChecklistItem *))
+{
+  guint n_checked = 0;
+
+  for (guint i = 0; i < g_list_model_get_n_items (changes); i++)
+    for (guint j = 0; j < g_list_model_get_n_items (items); j++)
+      {
+        g_autoptr (SafeguardResultChange) change = g_list_model_get_item (changes, i);
+        g_autoptr (SafeguardChecklistItem) item = g_list_model_get_item (items, j);
+        const char *id = safeguard_checklist_item_get_id (item);
+
+        if (g_strcmp0 (safeguard_result_change_get_checklist_id (change), id) != 0
+            || !g_pattern_match_simple (pattern, id))
+          continue;
+
+        const char *name = safeguard_checklist_item_get_name (item);
+        g_autofree char *expected
+            = get != NULL ? g_strdup_printf ("%s (%s)", name, get (item)) : g_strdup (name);
+
+        g_assert_cmpstr (strstr (safeguard_result_change_get_text (change), name), ==, expected);
+        n_checked++;
+      }
+  g_assert_cmpuint (n_checked, >, 0);
+}
+
+static void
+test_items_with_the_same_name (void)
+{
+  static const struct
+  {
+    const char *kind, *fewer, *more, *pattern;
+    const char *(*get) (SafeguardChecklistItem *);
+  } cases[] = {
+      {"dispute", "", RAISED, "stage/*", safeguard_checklist_item_get_section},
+      {"incident", AWARE ("2026-12-21"), AWARE ("2026-12-21") SENT, "notification-sent", NULL},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (SafeguardResult) fewer = evaluate (cases[i].kind, cases[i].fewer, "2026-12-23");
+      g_autoptr (SafeguardResult) more = evaluate (cases[i].kind, cases[i].more, "2026-12-23");
+      g_autofree char *brief = safeguard_result_to_brief_json (more);
+      g_autoptr (GListModel) added = safeguard_result_changes_since (more, fewer, NULL);
+      g_autoptr (GListModel) removed = safeguard_result_changes_since_json (fewer, brief, NULL);
+
+      g_test_message ("case %u", i);
+      check_texts (added, safeguard_result_get_checklist (more), cases[i].pattern, cases[i].get);
+      check_texts (removed, safeguard_result_get_checklist (more), cases[i].pattern, cases[i].get);
+    }
+}
+
+#define ITEM(id, more) "{'id':'" id "','name':'Call','state':'due'" more "}"
+
+static void
+test_section_then_subject (void)
+{
+  static const char *const cases[][2] = {
+      {ITEM ("1", ",'section':'A','subject':'x'"), "Call"},
+      {ITEM ("1", ",'section':'A','subject':'x'") "," ITEM ("2", ",'section':'B','subject':'y'"),
+       "Call (A)"},
+      {ITEM ("1", ",'section':'A','subject':'x'") "," ITEM ("2", ",'section':'A','subject':'y'"),
+       "Call (x)"},
+      {ITEM ("1", ",'section':'A','subject':'x'") "," ITEM ("2", ",'section':'A'") "," ITEM ("3",
+                                                                                             ""),
+       "Call (A) (x)"},
+      {ITEM ("1", "") "," ITEM ("2", ",'section':'B'"), "Call"},
+  };
+  g_autoptr (SafeguardResult) result = evaluate ("incident", "", "2026-12-23");
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *brief
+          = g_strdup_printf ("{'safeguard-brief':1,'kind':'incident','id':'1','status':'open',"
+                             "'summary':{'urgency':'by'},'checklist':[%s]}",
+                             cases[i][0]);
+      g_autoptr (GListModel) changes
+          = safeguard_result_changes_since_json (result, g_strdelimit (brief, "'", '"'), NULL);
+      g_autofree char *text = NULL;
+
+      for (guint j = 0; j < g_list_model_get_n_items (changes); j++)
+        {
+          g_autoptr (SafeguardResultChange) change = g_list_model_get_item (changes, j);
+
+          if (g_strcmp0 (safeguard_result_change_get_checklist_id (change), "1") == 0)
+            text = g_strdup (strstr (safeguard_result_change_get_text (change), "Call"));
+        }
+      g_assert_cmpstr (text, ==, cases[i][1]);
+    }
+}
+
 #define REVIEWED "," EVENT ("d", "rapid-review-sent", "2027-01-15", "")
 
 static void
@@ -162,7 +259,7 @@ test_danger_when_rejected (void)
     gboolean is_danger;
   } cases[] = {
       {"concern", FACT ("neglect"), FALSE},
-      {"dispute", EVENT ("a", "raised", "2026-12-21", ",'kind':'between-practitioners'"), FALSE},
+      {"dispute", RAISED, FALSE},
       {"fund", EVENT ("a", "spent", "2026-12-21", ",'heading':'training','pence':199900"), FALSE},
       /* The checklist still has "Call 999", as a step that has ended. */
       {"concern", FACT ("immediate-danger") "," SAFE, FALSE},
@@ -270,6 +367,8 @@ main (int argc, char **argv)
 
   area = rutland;
   g_test_add_func ("/changes/listed", test_changes);
+  g_test_add_func ("/changes/items-with-the-same-name", test_items_with_the_same_name);
+  g_test_add_func ("/changes/section-then-subject", test_section_then_subject);
   g_test_add_func ("/changes/brief-has-no-empty-members", test_brief_has_no_empty_members);
   g_test_add_func ("/changes/rejected", test_rejected);
   g_test_add_func ("/changes/danger-when-rejected", test_danger_when_rejected);
