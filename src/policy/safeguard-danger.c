@@ -348,16 +348,43 @@ find_end_of_brief (const SafeguardScraps *scraps)
   return scraps->text;
 }
 
+/* Whether the string that begins at the current scrap describes danger. A scrap is too short for a
+ * sentence, so this reads to the closing quotation mark or the end of the line, and sets @end. */
+static gboolean
+string_describes_danger (const SafeguardVocabulary *words,
+                         const SafeguardScraps *scraps,
+                         const char **end)
+{
+  const char *at = scraps->place;
+
+  while (at < scraps->end && *at != '"' && *at != '\n')
+    at += *at == '\\' && at + 1 < scraps->end ? 2 : 1;
+  *end = at;
+  if (memchr (scraps->place, ' ', (gsize)(at - scraps->place)) == NULL)
+    return FALSE;
+
+  g_autofree char *raw = g_utf8_make_valid (scraps->place, at - scraps->place);
+  g_autofree char *quoted = g_strconcat ("[\"", raw, "\"]", NULL);
+  g_autoptr (SafeguardDocument) unescaped
+      = strchr (raw, '\\') != NULL
+            ? safeguard_document_read_record ("string", quoted, strlen (quoted), NULL)
+            : NULL;
+
+  return describes_danger (words, unescaped != NULL ? unescaped->root->first->text : raw);
+}
+
+/* @reads_strings: people's own words have not been searched yet. */
 static gboolean
 read_scraps (const SafeguardVocabulary *words,
              const char *name,
              const char *text,
              gsize length,
+             gboolean reads_strings,
              SafeguardDanger *out)
 {
   SafeguardScraps scraps;
   const char *danger = NULL; /* the end of a key for danger that has no answer yet */
-  const char *brief_end = NULL;
+  const char *brief_end = NULL, *string_end = text;
   gboolean is_denied = FALSE, found = FALSE;
 
   safeguard_scraps_begin (&scraps, text, length);
@@ -373,6 +400,12 @@ read_scraps (const SafeguardVocabulary *words,
         brief_end = text;
       if (brief_end != NULL && scraps.place < brief_end)
         is_named = is_named && scraps.is_key && g_str_equal (scraps.scrap, "danger");
+      else if (reads_strings && !is_denied && danger == NULL && scraps.place >= string_end
+               && string_describes_danger (words, &scraps, &string_end))
+        {
+          found = TRUE;
+          break;
+        }
       found = danger != NULL ? is_affirmed (words, &scraps, danger)
                              : !is_key (&scraps) && !is_denied && is_named;
       danger = is_key (&scraps) && is_named ? scraps.next : NULL;
@@ -421,7 +454,8 @@ read_text (const SafeguardVocabulary *words,
     return TRUE;
 
   return is_broken (document, whole, whole_length)
-         && read_scraps (words, name, whole, whole_length, out);
+         && read_scraps (words, name, whole, whole_length,
+                         document == NULL && safeguard_json_is_likely (whole, whole_length), out);
 }
 
 /* Searches a record that a request gives as a string. */

@@ -81,6 +81,18 @@ class JobsTest(unittest.TestCase):
                     self.assertEqual(['999' in line for line in before], [True] if answer == b'yes' else [], problem)
         self.assertEqual(self.db.execute('SELECT * FROM records').fetchall(), [])
 
+    def test_a_note_in_broken_json_is_searched(self):
+        notes = [('baby not breathing', True),
+                 ('Visit at 10:30, with a colleague. ' + 'We sat in the kitchen. ' * 9 + 'Baby not breathing.', True),
+                 ('The baby isn\u2019t breathing', True),
+                 ('The visit went well, and the baby is breathing normally.', False)]
+        for note, is_danger in notes:
+            for cut in (1, 3):
+                with self.subTest(note=note, cut=cut):
+                    self.file.write_text(json.dumps([{'type': 'note', 'text': note}])[:-cut])
+                    done = self.run_job('import', 'concern', 'r-1', self.file, status=1)
+                    self.assertEqual('999' in done.stderr, is_danger)
+
     def test_danger_is_shown_if_the_database_cannot_be_opened(self):
         self.file.write_text(json.dumps([{'type': 'facts', 'at': '2026-12-21', 'immediate-danger': 'yes'}]))
         self.path = self.path.parent / 'missing' / 'tracker.db'
