@@ -373,6 +373,18 @@ string_describes_danger (const SafeguardVocabulary *words,
   return describes_danger (words, unescaped != NULL ? unescaped->root->first->text : raw);
 }
 
+/* Whether the current key is the caller's own, and its value begins as a brief result does. */
+static gboolean
+is_key_of_stored_brief (const SafeguardScraps *scraps)
+{
+  if (!scraps->is_key || !g_str_has_prefix (scraps->scrap, "x-"))
+    return FALSE;
+
+  SafeguardScraps next = *scraps;
+
+  return safeguard_scraps_next (&next) && g_str_equal (next.scrap, "safeguard-brief");
+}
+
 /* @reads_strings: people's own words have not been searched yet. */
 static gboolean
 read_scraps (const SafeguardVocabulary *words,
@@ -385,6 +397,7 @@ read_scraps (const SafeguardVocabulary *words,
   SafeguardScraps scraps;
   const char *danger = NULL; /* the end of a key for danger that has no answer yet */
   const char *brief_end = NULL, *string_end = text;
+  const char *advice_end = NULL; /* the end of a brief that the caller keeps in a record */
   gboolean is_denied = FALSE, found = FALSE;
 
   safeguard_scraps_begin (&scraps, text, length);
@@ -398,7 +411,12 @@ read_scraps (const SafeguardVocabulary *words,
         brief_end = find_end_of_brief (&scraps);
       if (is_key (&scraps) && brief_end != NULL && g_strv_contains (input_keys, scraps.scrap))
         brief_end = text;
-      if (brief_end != NULL && scraps.place < brief_end)
+      if (advice_end == NULL && is_key_of_stored_brief (&scraps))
+        advice_end = find_end_of_brief (&scraps);
+      if (is_key (&scraps) && advice_end != NULL && g_strv_contains (input_keys, scraps.scrap))
+        advice_end = text;
+      if ((brief_end != NULL && scraps.place < brief_end)
+          || (advice_end != NULL && scraps.place < advice_end))
         is_named = is_named && scraps.is_key && g_str_equal (scraps.scrap, "danger");
       else if (reads_strings && !is_denied && danger == NULL && scraps.place >= string_end
                && string_describes_danger (words, &scraps, &string_end))

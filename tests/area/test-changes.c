@@ -324,6 +324,32 @@ test_advice_is_not_danger (void)
 }
 
 static void
+test_advice_in_a_broken_record (void)
+{
+  g_autoptr (SafeguardResult) result = evaluate ("incident", AWARE ("2026-12-21"), "2026-12-23");
+  g_autofree char *brief = safeguard_result_to_brief_json (result);
+
+  for (int is_danger = FALSE; is_danger <= TRUE; is_danger++)
+    {
+      g_autoptr (GError) error = NULL;
+      g_autofree char *text = g_strdup_printf ("{\"x-last\":%s,\"x-note\":\"%s\"", brief,
+                                               is_danger ? "baby not breathing" : "all is well");
+
+      g_assert_null (safeguard_area_load (area, text, NULL, &error));
+      g_assert_cmpint (strstr (error->message, "999") != NULL, ==, is_danger);
+    }
+
+  g_autoptr (SafeguardResult) urgent
+      = evaluate ("concern", FACT ("immediate-danger"), "2026-12-23");
+  g_autofree char *stored = safeguard_result_to_brief_json (urgent);
+  g_autofree char *text = g_strconcat ("{\"x-last\":", stored, NULL);
+  g_autoptr (GError) error = NULL;
+
+  g_assert_null (safeguard_area_load (area, text, NULL, &error));
+  g_assert_nonnull (strstr (error->message, "999"));
+}
+
+static void
 test_next_change (void)
 {
   static const struct
@@ -373,6 +399,7 @@ main (int argc, char **argv)
   g_test_add_func ("/changes/rejected", test_rejected);
   g_test_add_func ("/changes/danger-when-rejected", test_danger_when_rejected);
   g_test_add_func ("/changes/advice-is-not-danger", test_advice_is_not_danger);
+  g_test_add_func ("/changes/advice-in-a-broken-record", test_advice_in_a_broken_record);
   g_test_add_func ("/changes/next", test_next_change);
 
   return g_test_run ();
