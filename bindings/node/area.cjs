@@ -5,7 +5,7 @@
 // Open an area, create or load a record, add or correct events, evaluate, and save.
 const {checkObject, checkOptions, checkText, currentTime, isPlain, membersOf, openForRecords, refuse, typeOf, write, SafeguardError} = require('./door.cjs');
 const {classes, parse, readColumns, readWhen, Result} = require('./values.cjs');
-/** @type {Record<string, {attributes: string[][]}>} */
+/** @type {Record<string, {parent: string | null, attributes: string[][]}>} */
 const TYPES = require('./results.cjs');
 
 // The library keeps a longer record between requests, so that adding an event does not read all the others.
