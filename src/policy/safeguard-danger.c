@@ -321,7 +321,7 @@ read_root (const SafeguardVocabulary *words, const SafeguardNode *root, Safeguar
 static gboolean
 is_key (const SafeguardScraps *scraps)
 {
-  static const char *const keys[] = {"present", "facts", "events", NULL};
+  static const char *const keys[] = {"present", "facts", "events", "note", NULL};
 
   return scraps->is_key || g_strv_contains (keys, scraps->scrap);
 }
@@ -355,6 +355,31 @@ find_end_of_brief (const SafeguardScraps *scraps)
   return scraps->text;
 }
 
+/* Replaces the JSON escapes in @text. One that is damaged or cut off becomes a space. */
+static void
+unescape (char *text)
+{
+  for (const char *at = text; (*text = *at) != '\0';)
+    {
+      if (*at++ != '\\')
+        {
+          text++;
+          continue;
+        }
+
+      char kind = *at != '\0' ? *at++ : ' ';
+      gunichar letter = kind == 'n' ? '\n' : strchr ("\"\\/", kind) != NULL ? (gunichar)kind : 0;
+      guint n = 0;
+
+      at -= (guchar)kind >= 0x80; /* the first byte of a character, which stays whole */
+      for (; kind == 'u' && n < 4 && g_ascii_isxdigit (*at); n++)
+        letter = letter * 16 + (gunichar)g_ascii_xdigit_value (*at++);
+      text += g_unichar_to_utf8 (
+          letter != 0 && g_unichar_validate (letter) && (kind != 'u' || n == 4) ? letter : ' ',
+          text);
+    }
+}
+
 /* Whether the string that begins at the current scrap describes danger. A scrap is too short for a
  * sentence, so this reads to the closing quotation mark or the end of the line, and sets @end. */
 static gboolean
@@ -370,14 +395,23 @@ string_describes_danger (const SafeguardVocabulary *words,
   if (memchr (scraps->place, ' ', (gsize)(at - scraps->place)) == NULL)
     return FALSE;
 
-  g_autofree char *raw = g_utf8_make_valid (scraps->place, at - scraps->place);
-  g_autofree char *quoted = g_strconcat ("[\"", raw, "\"]", NULL);
-  g_autoptr (SafeguardDocument) unescaped
-      = strchr (raw, '\\') != NULL
-            ? safeguard_document_read_record ("string", quoted, strlen (quoted), NULL)
-            : NULL;
+  g_autofree char *string = g_utf8_make_valid (scraps->place, at - scraps->place);
 
-  return describes_danger (words, unescaped != NULL ? unescaped->root->first->text : raw);
+  unescape (string);
+
+  return describes_danger (words, string);
+}
+
+/* Whether the current scrap is a caller's key, which shows that a brief has lost its last brace.
+ * A brief can have "facts" or "note" as a value. */
+static gboolean
+is_outside_brief (const SafeguardScraps *scraps)
+{
+  if (!scraps->is_key)
+    return g_str_equal (scraps->scrap, "events") || g_str_equal (scraps->scrap, "present");
+
+  return g_strv_contains (input_keys, scraps->scrap) || g_str_equal (scraps->scrap, "type")
+         || g_str_has_prefix (scraps->scrap, "x-");
 }
 
 /* Whether the current key is the caller's own, and its value begins as a brief result does. */
@@ -392,7 +426,7 @@ is_key_of_stored_brief (const SafeguardScraps *scraps)
   return safeguard_scraps_next (&next) && g_str_equal (next.scrap, "safeguard-brief");
 }
 
-/* @reads_strings: people's own words have not been searched yet. */
+/* @reads_strings: the text is JSON whose strings have not been searched. */
 static gboolean
 read_scraps (const SafeguardVocabulary *words,
              const char *name,
@@ -416,15 +450,15 @@ read_scraps (const SafeguardVocabulary *words,
         return FALSE;
       if (scraps.is_key && brief_end == NULL && g_str_equal (scraps.scrap, "earlier"))
         brief_end = find_end_of_brief (&scraps);
-      if (scraps.is_key && brief_end != NULL && g_strv_contains (input_keys, scraps.scrap))
+      if (brief_end != NULL && is_outside_brief (&scraps))
         brief_end = text;
       if (advice_end == NULL && is_key_of_stored_brief (&scraps))
         advice_end = find_end_of_brief (&scraps);
-      if (is_key (&scraps) && advice_end != NULL && g_strv_contains (input_keys, scraps.scrap))
+      else if (advice_end != NULL && is_outside_brief (&scraps))
         advice_end = text;
       if ((brief_end != NULL && scraps.place < brief_end)
           || (advice_end != NULL && scraps.place < advice_end))
-        is_named = is_named && scraps.is_key && g_str_equal (scraps.scrap, "danger");
+        is_named = is_named && scraps.is_key;
       else if (reads_strings && !is_denied && danger == NULL && scraps.place >= string_end
                && string_describes_danger (words, &scraps, &string_end))
         {

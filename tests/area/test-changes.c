@@ -354,6 +354,32 @@ test_advice_in_a_broken_record (void)
 }
 
 static void
+test_danger_in_damaged_text (void)
+{
+  static const char *const texts[] = {
+      "{'x-a':{'safeguard-brief':1,'immediate-danger':true}",
+      "{'x-a':{'safeguard-brief':1,'type':'immediate-danger'}",
+      "{'x-a':{'safeguard-brief':1,'x-note':'baby not breathing'}",
+      "{'earlier':{'safeguard-brief':1,'events' ['immediate-danger']}",
+      "{'note':'The baby isn\\u2019t breathing \\u20",
+      "{'note':'The baby isn\\u2019t breathing \\",
+      "{'note':'ok.\\nUnconscious child in C:\\x \\é \\ud800\\u0000'",
+      "{'absent':['neglect'],'note' 'baby not breathing'",
+  };
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, NULL);
+  g_autoptr (SafeguardDoor) door = safeguard_door_new (catalogue);
+
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    {
+      g_autofree char *request = g_strdelimit (g_strdup (texts[i]), "'", '"');
+      g_autofree char *answer = safeguard_door_answer (door, request);
+
+      g_test_message ("text %u", i);
+      g_assert_nonnull (strstr (answer, "\"danger\""));
+    }
+}
+
+static void
 test_next_change (void)
 {
   static const struct
@@ -404,6 +430,7 @@ main (int argc, char **argv)
   g_test_add_func ("/changes/danger-when-rejected", test_danger_when_rejected);
   g_test_add_func ("/changes/advice-is-not-danger", test_advice_is_not_danger);
   g_test_add_func ("/changes/advice-in-a-broken-record", test_advice_in_a_broken_record);
+  g_test_add_func ("/changes/danger-in-damaged-text", test_danger_in_damaged_text);
   g_test_add_func ("/changes/next", test_next_change);
 
   return g_test_run ();
