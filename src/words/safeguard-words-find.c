@@ -8,6 +8,8 @@
 #define LEX (&safeguard_lexicon)
 /* The most words in a gap between two elements of a frame. */
 #define GAP 6
+/* Including small words. Without a limit, a long run of them is searched again from each word. */
+#define MAX_WORDS_BETWEEN 100
 /* How far apart, in words, the parts of a frame may be: in one sentence, and in the whole text. */
 #define NEAR 8
 #define REACH 100
@@ -256,7 +258,7 @@ follow (Search *self, guint element, guint at, gboolean first)
   guint8 flags = LEX->element_flags[element];
   guint reach = !first && (flags & SAFEGUARD_ELEMENT_AFTER_A_GAP) != 0 ? GAP : 1;
 
-  for (guint i = at; i < n && passed < reach; i++)
+  for (guint i = at; i < n && passed < reach && i - at <= MAX_WORDS_BETWEEN; i++)
     {
       const SafeguardWord *word = safeguard_words_get (self->words, i);
 
