@@ -62,3 +62,12 @@
  * Since: 1.4
  */
 #define SAFEGUARD_AVAILABLE_IN_1_4 SAFEGUARD_EXTERN
+
+/**
+ * SAFEGUARD_AVAILABLE_IN_1_5:
+ *
+ * Marks a symbol that was added in version 1.5 of the library.
+ *
+ * Since: 1.5
+ */
+#define SAFEGUARD_AVAILABLE_IN_1_5 SAFEGUARD_EXTERN
