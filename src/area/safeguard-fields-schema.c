@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-actions-private.h"
+#include "safeguard-choice-topics-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-timescales-private.h"
 #include "safeguard-stage-event-private.h"
@@ -202,6 +203,31 @@ write_string (const SafeguardField *field, const Stored *stored, SafeguardJson *
 }
 
 static void
+write_topics (const SafeguardField *field, SafeguardJson *json)
+{
+  const GArray *topics = safeguard_field_get_topics (field);
+
+  if (topics == NULL)
+    return;
+  safeguard_json_begin_list (json, "x-topics");
+  for (guint i = 0; i < topics->len; i++)
+    {
+      const SafeguardChoiceTopic *topic = &g_array_index (topics, SafeguardChoiceTopic, i);
+
+      safeguard_json_begin_object (json);
+      safeguard_json_add_text (json, "topic", topic->id);
+      safeguard_json_add_text (json, "title", topic->title);
+      safeguard_json_add_text (json, "group", topic->group);
+      safeguard_json_begin_list (json, "choices");
+      for (guint j = topic->from; j < topic->to; j++)
+        safeguard_json_put_text (json, field->choices->pdata[j]);
+      safeguard_json_end_array (json);
+      safeguard_json_end_object (json);
+    }
+  safeguard_json_end_array (json);
+}
+
+static void
 write_field (const SafeguardField *field, const Stored *stored, SafeguardJson *json)
 {
   safeguard_json_set_name (json, field->name);
@@ -227,6 +253,7 @@ write_field (const SafeguardField *field, const Stored *stored, SafeguardJson *j
     {
       safeguard_json_add_text (json, "type", "array");
       safeguard_json_add_boolean (json, "uniqueItems", !stored->has_repeats);
+      write_topics (field, json);
       safeguard_json_set_name (json, "items");
       safeguard_json_begin_object (json);
       write_string (field, stored, json);

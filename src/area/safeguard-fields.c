@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-fields-private.h"
+#include "safeguard-choice-topics-private.h"
 #include "safeguard-ids-private.h"
 
 #include <string.h>
@@ -10,6 +11,7 @@ typedef struct
 {
   SafeguardField field;
   GHashTable *choice_set; /* NULL until the list of choices is long */
+  GArray *topics;         /* of SafeguardChoiceTopic, or NULL */
 } IndexedField;
 
 static void
@@ -22,6 +24,7 @@ free_field (gpointer data)
   g_free (self->description);
   g_free (self->preset);
   g_clear_pointer (&((IndexedField *)data)->choice_set, g_hash_table_unref);
+  g_clear_pointer (&((IndexedField *)data)->topics, g_array_unref);
   g_clear_pointer (&self->choices, g_ptr_array_unref);
   g_clear_pointer (&self->choice_titles, g_ptr_array_unref);
   g_free (self);
@@ -148,6 +151,44 @@ safeguard_field_add_choice (SafeguardField *self, const char *id, const char *ti
     return;
   g_ptr_array_add (self->choices, g_strdup (id));
   g_ptr_array_add (self->choice_titles, g_strdup (title != NULL ? title : id));
+}
+
+/* --- topics */
+
+static void
+clear_topic (gpointer data)
+{
+  SafeguardChoiceTopic *topic = data;
+
+  g_free (topic->id);
+  g_free (topic->title);
+  g_free (topic->group);
+}
+
+void
+safeguard_field_end_topic (SafeguardField *self,
+                           const char *id,
+                           const char *title,
+                           const char *group)
+{
+  IndexedField *field = (IndexedField *)self;
+  SafeguardChoiceTopic topic = {g_strdup (id), g_strdup (title), g_strdup (group), 0,
+                                self->choices != NULL ? self->choices->len : 0};
+
+  if (field->topics == NULL)
+    {
+      field->topics = g_array_new (FALSE, FALSE, sizeof topic);
+      g_array_set_clear_func (field->topics, clear_topic);
+    }
+  else
+    topic.from = g_array_index (field->topics, SafeguardChoiceTopic, field->topics->len - 1).to;
+  g_array_append_val (field->topics, topic);
+}
+
+const GArray *
+safeguard_field_get_topics (const SafeguardField *self)
+{
+  return ((const IndexedField *)self)->topics;
 }
 
 /* --- tables that are kept with a policy */

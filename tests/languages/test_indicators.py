@@ -149,6 +149,29 @@ class Levels(unittest.TestCase):
                 make(['home/cold'], area=with_overlay(OWN % f'response: early-help, {keys}'))
 
 
+class Topics(unittest.TestCase):
+    def list_topics(self, area):
+        field = make(area=area).describe('observed')['properties']['indicators']
+        self.assertEqual([one for topic in field['x-topics'] for one in topic['choices']],
+                         [choice['enum'][0] for choice in field['items']['oneOf']])
+        return {topic['topic']: topic for topic in field['x-topics']}
+
+    def test_each_indicator_is_under_its_topic(self):
+        topics = self.list_topics(AREA)
+        self.assertEqual((topics['housing']['title'], topics['housing']['group']), ('Housing', 'Home life'))
+        for row in ROWS:
+            self.assertIn(row, topics[row.split('/')[0]]['choices'])
+
+    def test_an_areas_own_topics(self):
+        topics = self.list_topics(with_overlay(OWN % 'response: early-help'))
+        self.assertEqual(topics['home'], {'topic': 'home', 'title': 'Home', 'group': None, 'choices': ['home/cold']})
+
+    def test_an_addiction_of_unknown_effect_is_referred_for_a_young_child(self):
+        for age, response in (4, 'child-in-need'), (5, 'targeted-help'):
+            result = make({'age': age}, ['adult-substance-use/effect-unknown']).evaluate()
+            self.assertEqual(result.concern.suggested_level.response, response)
+
+
 class Histories(unittest.TestCase):
     def test_nothing_fits_is_not_reassurance(self):
         well = 'health-care/usual-illnesses'

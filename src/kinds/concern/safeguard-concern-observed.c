@@ -2,6 +2,7 @@
 /* The event `observed`: the indicators that someone has seen. */
 #include "safeguard-concern-observed-private.h"
 
+#include "safeguard-choice-topics-private.h"
 #include "safeguard-concern-case-private.h"
 #include "safeguard-concern-course-private.h"
 #include "safeguard-whole-number-private.h"
@@ -36,8 +37,10 @@ safeguard_observed_describe (SafeguardThresholds *thresholds)
 
           safeguard_field_add_choice (rows, row->id, row->says);
         }
+      safeguard_field_end_topic (rows, topic->id, topic->name, topic->group);
     }
   safeguard_field_add_choice (rows, SAFEGUARD_NOTHING_FITS, "Nothing fits");
+  safeguard_field_end_topic (rows, SAFEGUARD_NOTHING_FITS, "Something else", NULL);
   safeguard_field_add_choice (topics, SAFEGUARD_NOTHING_FITS, "Nothing fits");
 
   return fields;

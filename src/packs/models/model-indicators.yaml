@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # What someone may see, and the response that it suggests. The responses are model-labelled.
 # Stored records use these ids, so never change one. `x-near` gives the nearest published indicators.
+# Describe what can be seen. Only the topic `earlier-help` asks whether help has been tried or has worked.
 # This unit of the model is always a suggestion, even for a partnership that has adopted the rest.
 safeguard-pack: 1
 needs-library: "1.4"
@@ -41,8 +42,11 @@ thresholds:
         often-missed:
           {says: "The child is often not brought to appointments, but their health has not suffered",
            response: targeted-help, x-near: "Oxfordshire: Level 3, p20"}
+        diet-affects-health:
+          {says: "Poor diet, weight or tooth decay is affecting the child's health, though carers bring them for care",
+           response: targeted-help}
         condition-untreated:
-          {says: "A health problem keeps returning because carers do not get or follow medical advice",
+          {says: "The child is often ill or in pain with a treatable problem, and is not taken for care or given their medicine",
            response: child-in-need, fact: neglect, x-near: "London: Level 3, matrix p2; Oxfordshire: Level 3, p28"}
         life-limiting:
           {says: "The child has a life-limiting or complex illness, and the family needs specialist support",
@@ -73,13 +77,13 @@ thresholds:
           {says: "The child gets few chances to play, talk or mix with other children",
            response: early-help, x-near: "Oxfordshire: Level 2, p32"}
         well-behind:
-          {says: "The child is far enough behind to need specialist help, such as speech therapy",
+          {says: "The child is a long way behind others their age in talking, moving or learning",
            response: targeted-help, fact: additional-need, x-near: "London: Level 3, matrix p5; Oxfordshire: Level 3, p20"}
         growth-falling:
           {says: "The child's weight has dropped through 2 or more centile spaces with no known medical reason",
            response: child-in-need, ages: "0-4", fact: health-or-development-impaired, x-near: "London: Level 3, matrix p3; Oxfordshire: Level 4, p20"}
         behind-without-help:
-          {says: "The child is falling far behind, and carers do not act on advice",
+          {says: "The child is falling far behind, and gets little attention at home or is not brought to therapy",
            response: child-in-need, fact: health-or-development-impaired, x-near: "Oxfordshire: Level 3, p20"}
         left-without-play:
           {says: "The child spends most of each day in a cot or buggy, with nobody talking or playing with them",
@@ -106,13 +110,13 @@ thresholds:
           {says: "The child has a mild or well-managed condition and needs some extra help from local services",
            response: early-help, fact: additional-need, x-near: "London: Level 2, matrix p10; Oxfordshire: Level 2, p20"}
         several-services:
-          {says: "The child's special needs are not being met, and several services need to work together",
+          {says: "The child's special needs cause difficulties both at home and at school or nursery",
            response: targeted-help, fact: additional-need, x-near: "Oxfordshire: Level 3, p21"}
         substantial-care:
           {says: "A disabled child needs more daily care than the family can give without specialist help",
            response: child-in-need, fact: disabled, x-near: "London: Level 3, matrix p10; Oxfordshire: Level 3, p20"}
         unsafe-care:
-          {says: "Carers keep ignoring advice on looking after a disabled child safely, so the child could be injured",
+          {says: "Carers keep feeding, moving or leaving a disabled child in ways that could injure them",
            response: child-protection, fact: neglect, x-near: "London: Level 4, matrix p10; Oxfordshire: Level 4, p30"}
         restrained:
           {says: "A disabled child is tied, locked in or sedated without medical advice",
@@ -147,10 +151,10 @@ thresholds:
           {says: "The child keeps being suspended, or has been permanently excluded",
            response: targeted-help, ages: "5+", fact: excluded-from-school, x-near: "London: Level 3, matrix p5"}
         mostly-absent:
-          {says: "The child misses half of school or more, or has no school place, and carers accept help",
+          {says: "The child misses half of school or more, or has no school place",
            response: targeted-help, ages: "5+", fact: missing-from-education, x-near: "London: Level 3, matrix p5"}
         out-for-months:
-          {says: "The child has had little or no education for months, and help has failed or been refused",
+          {says: "The child has had little or no education for months, and nobody at home is getting them back to it",
            response: child-in-need, ages: "5+", fact: missing-from-education, x-near: "London: Level 3, matrix p5; Oxfordshire: Level 3, p32"}
         kept-from-learning:
           {says: "Carers stop the child from getting any education, at school or at home",
@@ -159,7 +163,7 @@ thresholds:
           {says: "Worse than any of these: the child is out of education and at risk of serious harm",
            response: child-protection, ages: "4+"}
     mental-health:
-      name: "Mental health"
+      name: "Mental health, or a change in the child"
       group: The child
       cite: *model
       indicators:
@@ -172,11 +176,19 @@ thresholds:
         grieving:
           {says: "The child is struggling after the death of someone close",
            response: early-help, fact: bereaved, x-near: "London: Level 2, matrix p4; Oxfordshire: Level 2, p35"}
+        sudden-change:
+          {says: "The child has suddenly become quiet, tearful, clingy or angry, and you do not know why",
+           step: &listen "Give the child a chance to talk to you alone. Ask open questions, and record their words.",
+           response: early-help}
         not-improving:
-          {says: "Low mood, anxiety, grief or eating problems continue despite help from school or a GP",
+          {says: "Low mood, anxiety, grief or eating problems have lasted for months, or affect school, sleep or friendships",
            response: targeted-help, fact: additional-need, x-near: "London: Level 3, matrix p4; Oxfordshire: Level 3, p22"}
+        marked-change:
+          {says: "The child has changed in several ways for weeks, such as mood, friends, appearance or wetting, with no known cause",
+           step: *listen,
+           response: targeted-help}
         daily-life-affected:
-          {says: "Anxiety or low mood regularly stops the child from learning, sleeping or going out",
+          {says: "Anxiety or low mood is so severe that the child can hardly learn, sleep or leave home",
            response: child-in-need, fact: health-or-development-impaired, x-near: "London: Level 3, matrix p4; Oxfordshire: Level 3, p22"}
         restricts-food:
           {says: "The child severely limits what they eat and is losing weight",
@@ -184,6 +196,9 @@ thresholds:
         in-hospital:
           {says: "The child is being treated in a mental health unit, and carers support this",
            response: child-in-need, fact: in-mental-health-unit, x-near: "London: Level 4, matrix p4"}
+        new-fear:
+          {says: "The child has become frightened of a particular adult, or flinches or freezes near adults",
+           response: child-in-need, fact: signs-of-harm}
         crisis:
           {says: "The child has lost touch with reality, or is so mentally unwell that carers cannot keep them safe",
            step: &crisis "Call NHS 111 for urgent mental health help, or 999 if a life is at risk.",
@@ -238,7 +253,7 @@ thresholds:
            fact: self-harm, step: &self-harm "Ask the child about thoughts of suicide, and arrange for a GP or school nurse to see them.",
            response: early-help, ages: "5+", x-near: "London: Level 2, matrix p4; Oxfordshire: Level 2, p20"}
         minor-self-harm:
-          {says: "The child has self-harmed slightly once or twice, has no thoughts of suicide, and carers are getting help",
+          {says: "The child has self-harmed slightly once or twice, has no thoughts of suicide, and carers are supportive",
            fact: self-harm, step: *self-harm,
            response: targeted-help, ages: "5+", x-near: "London: Level 3, matrix p4; Oxfordshire: Level 2, p20"}
         suicidal-thoughts:
@@ -275,10 +290,10 @@ thresholds:
           {says: "The child threatens people or breaks things at home, but has not injured anyone",
            response: targeted-help, ages: "8+", x-near: "London: Level 3, matrix p11; Oxfordshire: Level 3, p23"}
         keeps-getting-in-trouble:
-          {says: "The child's disruptive, risky or anti-social behaviour continues despite help",
+          {says: "The child keeps getting into trouble for disruptive, risky or anti-social behaviour",
            response: targeted-help, fact: additional-need, x-near: "London: Level 3, matrix p11; Oxfordshire: Level 3, p22"}
         repeat-offending:
-          {says: "The child carries a weapon or keeps committing offences",
+          {says: "The child carries a weapon, or keeps committing offences such as burglary, assault or car theft",
            response: child-in-need, ages: "10+", x-near: "London: Level 3, matrix p7; Oxfordshire: Level 3, p22"}
         family-afraid:
           {says: "The child keeps hurting people at home, and carers cannot stop it",
@@ -356,8 +371,11 @@ thresholds:
           {says: "A young person aged 16 or 17 is a parent or expecting a baby, and needs support",
            if-younger: sexual-behaviour/pregnant-or-unsure,
            response: targeted-help, ages: "16-17", x-near: "London: Level 2, matrix p3; Oxfordshire: Level 2, p29"}
+        sexual-remarks:
+          {says: "The child keeps making sexual remarks or jokes to others their age, without touching or threats",
+           response: targeted-help, ages: "10+", if-younger: sexual-behaviour/repeated-behaviour}
         repeated-behaviour:
-          {says: "The child keeps showing sexual behaviour unsuited to their age, despite guidance",
+          {says: "The child keeps touching others sexually, or showing sexual behaviour well beyond their age",
            response: child-in-need, x-near: "London: Level 3, matrix p6; Oxfordshire: Level 3, p20"}
         pregnant-or-unsure:
           {says: "A child aged 13 to 15 is pregnant or has a sexually transmitted infection",
@@ -382,8 +400,12 @@ thresholds:
            response: universal, ages: "4+", x-near: "London: Level 1, matrix p10; Oxfordshire: Level 1, p24"}
         some-caring:
           {says: "The child sometimes misses activities to look after an ill or disabled relative",
-           step: "Offer to ask the council for a young carer's assessment.",
+           step: &young-carer "Offer to ask the council for a young carer's assessment.",
            response: early-help, ages: "4+", x-near: "London: Level 2, matrix p10; Oxfordshire: Level 2, p24"}
+        daily-tasks:
+          {says: "The child helps to look after a relative most days and is sometimes tired or late, but an adult shares the care",
+           step: *young-carer,
+           response: targeted-help, ages: "4+"}
         regular-caring:
           {says: "Looking after a relative regularly costs the child sleep, schooling or friendships",
            response: child-in-need, ages: "4+", fact: young-carer, x-near: "London: Level 3, matrix p10; Oxfordshire: Level 3, p24"}
@@ -399,10 +421,10 @@ thresholds:
       cite: *model
       indicators:
         everyday-bumps:
-          {says: "A child who can crawl or walk has small bumps or grazes that fit their play",
+          {says: "The child has a recorded birthmark, or can crawl or walk and has small bumps or grazes that fit their play",
            response: universal, x-near: "London: Level 1, matrix p5"}
         avoidable-accident:
-          {says: "The child has had an avoidable accident, the account fits and carers accept safety advice",
+          {says: "The child has had one avoidable accident, the account fits and carers got any treatment needed",
            response: early-help, x-near: "London: Level 2, matrix p5; Oxfordshire: Level 2, p30"}
         frequent-accidents:
           {says: "The child has many more accidental injuries than others their age",
@@ -438,11 +460,11 @@ thresholds:
           {says: "Rules and routines at home change from day to day",
            response: early-help, x-near: "London: Level 2, matrix p3; Oxfordshire: Level 2, p32"}
         smacks:
-          {says: "A carer has occasionally smacked a child aged 2 or over, leaving no mark, and wants help to stop",
+          {says: "A carer has occasionally smacked a child aged 2 or over, leaving no mark",
            if-younger: discipline/baby-hit,
            response: targeted-help, ages: "2+", x-near: "London: Level 2, matrix p6; Oxfordshire: Level 4, p31"}
         no-boundaries:
-          {says: "Carers set almost no rules or routines, and need regular help to manage the child",
+          {says: "Carers set almost no rules or routines, or the child ignores them",
            response: targeted-help, x-near: "London: Level 3, matrix p3; Oxfordshire: Level 3, p32"}
         keeps-smacking:
           {says: "A carer often smacks or threatens the child, or will not stop, but has left no mark",
@@ -509,7 +531,7 @@ thresholds:
           {says: "The children squabble and make up, and nobody is afraid",
            response: universal, x-near: "Oxfordshire: Level 1, p24"}
         frequent-fights:
-          {says: "The children often fight as equals, and carers want help with this",
+          {says: "The children often fight as equals, and this upsets family life",
            response: early-help, x-near: "Oxfordshire: Level 2, p23"}
         picked-on:
           {says: "A brother or sister keeps picking on the child, without injury, and carers step in",
@@ -562,7 +584,7 @@ thresholds:
           {says: "Worse than any of these: the child may be hurt or taken away in the name of honour, tradition or belief",
            response: child-protection, fact: harmful-practice}
     friendships:
-      name: "Friendships and bullying"
+      name: "Friendships, dating and bullying"
       group: Outside the home
       cite: *model
       indicators:
@@ -575,14 +597,27 @@ thresholds:
         picked-on:
           {says: "The child is sometimes bullied, for example about race, disability or sexuality",
            response: early-help, ages: "3+", fact: bullying, x-near: "London: Level 2, matrix p11; Oxfordshire: Level 2, p23"}
+        bullies-others:
+          {says: "The child sometimes bullies other children, in person or online",
+           response: early-help, ages: "3+"}
         isolated:
-          {says: "The child has no friends, or is still bullied after the school has acted, but keeps attending",
+          {says: "The child has no friends, or has been bullied for months, but still goes to school",
            response: targeted-help, ages: "3+", fact: additional-need, x-near: "London: Level 3, matrix p11; Oxfordshire: Level 3, p23"}
+        keeps-bullying:
+          {says: "The child keeps bullying or intimidating other children, without injuring them",
+           response: targeted-help, ages: "3+"}
+        possessive-partner:
+          {says: "Someone of similar age whom the child is dating is jealous or checks up on them, with no sign of fear, threats or force",
+           step: *listen,
+           response: targeted-help, ages: "10+"}
         bullying-continues:
-          {says: "The child is bullied so often that they avoid school or going out",
+          {says: "The child is bullied so badly that they have mostly stopped going to school or going out",
            response: child-in-need, ages: "3+", fact: bullying, x-near: "London: Level 3, matrix p11; Oxfordshire: Level 4, p23"}
+        controls-partner:
+          {says: "The child controls or threatens someone they are dating",
+           response: child-in-need, ages: "10+"}
         abusive-partner:
-          {says: "The child is controlled, threatened or hurt by someone they are dating",
+          {says: "The child is hurt, threatened, frightened or cut off from others by someone they are dating",
            response: child-protection, fact: abuse, x-near: "Oxfordshire: Level 4, p22"}
         serious-attack:
           {says: "Other young people have seriously injured or sexually assaulted the child",
@@ -601,8 +636,11 @@ thresholds:
         unsuitable-content:
           {says: "The child uses sites or games meant for older people, with no adult checking",
            response: early-help, ages: "3+", x-near: "London: Level 2, matrix p11; Oxfordshire: Level 2, p22"}
+        late-nights:
+          {says: "The child is often tired or irritable from too much time on screens",
+           response: early-help, ages: "3+"}
         takes-over:
-          {says: "Gaming or social media regularly crowds out the child's sleep, schoolwork or friendships",
+          {says: "Gaming or social media has taken over, so the child misses school or has dropped their friends",
            response: targeted-help, ages: "5+", x-near: "London: Level 3, matrix p11; Oxfordshire: Level 3, p22"}
         talks-to-strangers:
           {says: "The child chats to strangers online, with no sign of sexual talk, secrecy or plans to meet",
@@ -638,6 +676,9 @@ thresholds:
           {says: "Once or twice the child has stayed out a few hours without permission, and was somewhere safe",
            if-younger: supervision/worse,
            response: early-help, ages: "8+", x-near: "London: Level 2, matrix p12"}
+        often-out-late:
+          {says: "The child stays out late or leaves school without permission, but comes home and says where they were",
+           response: targeted-help, ages: "10+", if-younger: missing/repeatedly}
         repeatedly:
           {says: "The child keeps going missing",
            response: child-in-need, fact: goes-missing, x-near: "London: Level 3, matrix p12"}
@@ -660,7 +701,7 @@ thresholds:
           {says: "Worse than any of these: the child is at risk of serious harm while missing",
            response: child-protection, fact: goes-missing}
     exploitation:
-      name: "Exploitation"
+      name: "Exploitation and unsafe places"
       group: Outside the home
       cite: *model
       indicators:
@@ -670,12 +711,21 @@ thresholds:
         risky-company:
           {says: "The child has started mixing with young people who offend, with no sign of gifts, debts or threats",
            response: targeted-help, ages: "8+", x-near: "London: Level 2, matrix p7; Oxfordshire: Level 2, p23"}
+        unsafe-places:
+          {says: "The child spends time in unsafe places, such as empty buildings or streets known for drug dealing",
+           response: targeted-help, ages: "8+", if-younger: supervision/left-in-danger}
         unexplained-phones:
           {says: "The child has extra phones, money or gifts that they cannot explain",
            response: child-in-need, fact: exploitation, x-near: "London: Level 3, matrix p11"}
         targeted:
           {says: "A gang or unknown adults keep contacting the child or picking them up",
            response: child-in-need, fact: exploitation, x-near: "London: Level 3, matrix p12; Oxfordshire: Level 3, p23"}
+        adults-homes:
+          {says: "The child visits hotels or the homes of unrelated adults, and carers do not know why",
+           response: child-in-need, fact: exploitation}
+        older-partner:
+          {says: "A child under 16 says that an adult is their boyfriend or girlfriend",
+           response: child-in-need, ages: "0-15", fact: exploitation}
         carries-for-others:
           {says: "Someone gets the child to carry or hide drugs, weapons or money from crime",
            response: child-protection, fact: criminal-exploitation, x-near: "London: Level 4, matrix p7"}
@@ -705,6 +755,9 @@ thresholds:
         repeats-views:
           {says: "The child has repeated intolerant remarks, with no sign of extremist contacts or support for violence",
            response: early-help, ages: "5+", x-near: "London: Level 2, matrix p9"}
+        hardening-views:
+          {says: "The child keeps voicing hatred of a group, with no sign of extremist material, contacts or support for violence",
+           response: targeted-help, ages: "5+"}
         follows-material:
           {says: "The child follows extremist material and agrees with some, but will talk about it",
            response: child-in-need, ages: "5+", fact: radicalisation, x-near: "London: Level 3, matrix p9"}
@@ -731,8 +784,11 @@ thresholds:
         missed-appointments:
           {says: "The mother misses some midwife appointments",
            response: early-help, ages: "unborn", x-near: "London: Level 2, matrix p3; Oxfordshire: Level 2, p28"}
+        unsure:
+          {says: "The parents are young adults or have nobody nearby, and feel unsure about caring for a baby",
+           response: early-help, ages: unborn}
         needs-support:
-          {says: "The parents are young, isolated or unprepared for the baby, and accept help",
+          {says: "The parents are unprepared for the baby, and have other difficulties such as housing, debt or low mood",
            response: targeted-help, ages: "unborn", x-near: "London: Level 2, matrix p3; Oxfordshire: Level 2, p29"}
         young-and-alone:
           {says: "The mother is under 18 or has been in care, and has little support",
@@ -773,17 +829,17 @@ thresholds:
           {says: "The parents are tired but enjoy the baby and respond to crying",
            response: universal, ages: "0-1", x-near: "London: Level 1, matrix p3; Oxfordshire: Level 1, p31"}
         finding-it-hard:
-          {says: "A parent is finding it hard to bond with the baby or adjust to caring for them",
+          {says: "A parent feels low, or finds it hard to bond or adjust, but the baby is doing well",
            response: early-help, ages: "0-1", x-near: "London: Level 2, matrix p3; Oxfordshire: Level 2, p22"}
         unsafe-sleep:
           {says: "The baby is put to sleep somewhere unsafe, such as on a sofa",
            step: "Explain safer sleep to the carers, and tell the health visitor.",
            response: early-help, ages: "0-1", x-near: "London: Level 2, matrix p3; Oxfordshire: Level 2, p30"}
         struggling-daily:
-          {says: "A parent is low or overwhelmed most days, but the baby is fed, clean and comforted",
+          {says: "A parent is overwhelmed most days or sometimes slow to respond, but the baby is fed, clean and comforted",
            response: targeted-help, ages: "0-1", x-near: "London: Level 2, matrix p3; Oxfordshire: Level 2, p29"}
         unsafe-sleep-continues:
-          {says: "Carers still put the baby to sleep unsafely after the dangers have been explained",
+          {says: "The baby has been found sleeping somewhere unsafe several times",
            response: child-in-need, ages: "0-1", x-near: "London: Level 3 or 4, matrix p3; Oxfordshire: Level 4, p30"}
         needs-missed:
           {says: "A parent often does not respond when the baby needs attention or comfort",
@@ -792,7 +848,7 @@ thresholds:
           {says: "The baby was born affected by the mother's drinking or drug misuse",
            response: child-protection, ages: "0-1", fact: substance-misuse-in-the-family, x-near: "London: Level 3, matrix p3; Oxfordshire: Level 4, p28"}
         sleeps-with-intoxicated-adult:
-          {says: "A carer sleeps with the baby while drunk or on drugs, despite warnings",
+          {says: "A carer sleeps with the baby while drunk or on drugs",
            response: child-protection, ages: "0-1", fact: neglect, x-near: "London: Level 4, matrix p3; Oxfordshire: Level 4, p30"}
         rough-or-hostile:
           {says: "A carer handles the baby roughly, leaves them unfed or threatens to hurt them",
@@ -812,7 +868,7 @@ thresholds:
           {says: "Now and then the child arrives unwashed, hungry or without warm clothes",
            response: early-help, x-near: "London: Level 2, matrix p5; Oxfordshire: Level 2, p25"}
         weekly-gaps:
-          {says: "The child is unwashed, hungry or poorly dressed about once a week, and carers accept help",
+          {says: "The child is unwashed, hungry or poorly dressed about once or twice a week",
            response: targeted-help, x-near: "London: Level 2, matrix p5; Oxfordshire: Level 3, p25"}
         often-unkempt:
           {says: "On most days the child is unwashed or wears dirty or unsuitable clothes",
@@ -824,7 +880,7 @@ thresholds:
           {says: "Carers routinely leave the child without enough to eat",
            response: child-protection, fact: neglect, x-near: "London: Level 4, matrix p5; Oxfordshire: Level 4, p28"}
         long-term-neglect:
-          {says: "The child has been dirty, hungry or cold most days for months, despite help",
+          {says: "The child has been dirty, hungry or cold most days for months",
            response: child-protection, fact: neglect, x-near: "London: Level 4, matrix p5; Oxfordshire: Level 4, p28"}
         worse:
           {says: "Worse than any of these: a lack of basic care puts the child at risk of serious harm",
@@ -878,6 +934,9 @@ thresholds:
         often-critical:
           {says: "A carer often shouts at or criticises the child, and seldom praises them",
            response: targeted-help, x-near: "London: Level 2, matrix p3; Oxfordshire: Level 3, p31"}
+        barely-speaking:
+          {says: "A carer and the child row most days or hardly speak, but the child is not afraid or being told to leave",
+           response: targeted-help, ages: "8+", if-younger: warmth/seldom-comforted}
         seldom-comforted:
           {says: "Carers seldom respond when the child is upset",
            response: child-in-need, fact: neglect, x-near: "London: Level 3, matrix p3; Oxfordshire: Level 4, p31"}
@@ -913,6 +972,9 @@ thresholds:
         bitter-conflict:
           {says: "Long-running conflict between parents distresses the child, though neither parent fears the other",
            response: targeted-help, x-near: "Oxfordshire: Level 3, p33"}
+        lasting-effects:
+          {says: "The abuse has ended and the abuser has no contact, but it still affects the family's daily life",
+           response: targeted-help, fact: domestic-abuse}
         sees-or-hears:
           {says: "The child sees or hears a carer being threatened, controlled or hurt by a partner or relative",
            response: child-in-need, fact: domestic-abuse, x-near: "London: Level 3, matrix p10; Oxfordshire: Level 3, p30"}
@@ -952,12 +1014,22 @@ thresholds:
         in-treatment:
           {says: "A carer is being treated for addiction, and cares for the child safely with regular support",
            response: targeted-help, x-near: "London: Level 2, matrix p9; Oxfordshire: Level 2, p28"}
+        effect-unknown:
+          {says: "An adult at home drinks heavily or has an addiction, and you do not know how this affects the child",
+           step: &find-out "Find out who looks after the child when the adult cannot, and how the child is.",
+           response: targeted-help, ages: "5+", if-younger: adult-substance-use/young-child}
         child-worries:
           {says: "The child often worries about how much a carer drinks or takes drugs",
            response: child-in-need, fact: substance-misuse-in-the-family, x-near: "London: Level 3, matrix p9; Oxfordshire: Level 3, p28"}
         care-often-missed:
           {says: "A carer's drinking or drug use often leaves gaps in the child's care",
            response: child-in-need, fact: substance-misuse-in-the-family, x-near: "London: Level 3, matrix p9; Oxfordshire: Level 3, p28"}
+        young-child:
+          {says: "An adult who lives with a child under 5 drinks heavily or has an untreated addiction",
+           response: child-in-need, ages: "0-4", fact: substance-misuse-in-the-family}
+        relapse:
+          {says: "The child's main carer has gone back to heavy drinking or drug use",
+           response: child-in-need, fact: substance-misuse-in-the-family}
         unable-to-care:
           {says: "The only adult in charge is too affected by alcohol or drugs to look after the child",
            response: child-protection, fact: substance-misuse-in-the-family, x-near: "London: Level 4, matrix p9; Oxfordshire: Level 4, p28"}
@@ -983,8 +1055,12 @@ thresholds:
           {says: "A carer's depression or anxiety sometimes upsets routines, and others step in",
            response: early-help, fact: mental-health-problems-in-the-family, x-near: "London: Level 2, matrix p4; Oxfordshire: Level 2, p28"}
         needs-regular-help:
-          {says: "A carer's mental illness affects family life most weeks, but with help the child is cared for",
+          {says: "A carer's mental illness affects family life most weeks, but the child is fed, clean and supervised",
            response: targeted-help, fact: mental-health-problems-in-the-family, x-near: "London: Level 2, matrix p4; Oxfordshire: Level 3, p28"}
+        effect-unknown:
+          {says: "An adult at home seems mentally unwell, and you do not know how this affects the child",
+           step: *find-out,
+           response: targeted-help, fact: mental-health-problems-in-the-family}
         care-often-missed:
           {says: "A carer's mental illness often leaves gaps in the child's care, and nobody steps in",
            response: child-in-need, fact: mental-health-problems-in-the-family, x-near: "London: Level 3, matrix p4; Oxfordshire: Level 3, p28"}
@@ -1012,17 +1088,20 @@ thresholds:
           {says: "A carer is ill or disabled, and the child gets all the care they need",
            response: universal, x-near: "London: Level 1, matrix p10; Oxfordshire: Level 1, p28"}
         needs-guidance:
-          {says: "A carer with a learning disability needs help with some parenting tasks",
+          {says: "A carer with a learning disability finds one or two parenting tasks hard",
            response: early-help, fact: learning-disability-in-the-family, x-near: "London: Level 2, matrix p10"}
         routines-slip:
           {says: "A carer's illness or disability sometimes upsets the child's routines",
            response: early-help, fact: illness-in-the-family, x-near: "London: Level 2, matrix p10; Oxfordshire: Level 2, p28"}
         needs-regular-help:
-          {says: "An ill or disabled carer needs regular help from several services to look after the child",
+          {says: "An ill or disabled carer struggles with many everyday tasks, but the child is fed, clean and supervised",
            response: targeted-help, fact: illness-in-the-family, x-near: "London: Level 2, matrix p10; Oxfordshire: Level 3, p28"}
         care-often-missed:
           {says: "The child often misses meals, washing or school because an ill or disabled carer lacks help",
            response: child-in-need, fact: illness-in-the-family, x-near: "London: Level 3, matrix p10; Oxfordshire: Level 3, p28"}
+        dying:
+          {says: "The child's only carer is terminally ill",
+           response: child-in-need, fact: illness-in-the-family}
         cannot-keep-safe:
           {says: "An ill or disabled carer cannot keep the child safe, and nobody else does",
            response: child-protection, fact: illness-in-the-family, x-near: "London: Level 4, matrix p10; Oxfordshire: Level 4, p28"}
@@ -1080,6 +1159,9 @@ thresholds:
         violence-or-gangs:
           {says: "Someone at home has a record of serious violence, or links to gangs or drug supply",
            response: child-in-need, x-near: "London: Level 3, matrix p7; Oxfordshire: Level 3, p30"}
+        animal-cruelty:
+          {says: "An adult at home is cruel to animals, or keeps a dog that has attacked someone",
+           response: child-in-need}
         home-used:
           {says: "The home is used for drug dealing, storing weapons or other serious crime",
            response: child-protection, fact: signs-of-harm, x-near: "London: Level 4, matrix p9; Oxfordshire: Level 4, p30"}
@@ -1093,7 +1175,7 @@ thresholds:
           {says: "Worse than any of these: crime at home puts the child at risk of serious harm",
            response: child-protection}
     who-cares:
-      name: "Who the child lives with"
+      name: "Who the child lives with, and the courts"
       group: Home life
       cite: *model
       indicators:
@@ -1103,8 +1185,11 @@ thresholds:
         with-relatives:
           {says: "The child lives safely with close relatives, who need some support",
            response: early-help, x-near: "Oxfordshire: Level 2, p33"}
+        changing-arrangements:
+          {says: "The child has a main carer, but often stays with different relatives at short notice",
+           response: targeted-help}
         private-fostering:
-          {says: "The child is staying 28 days or more with someone who is not close family, without the council knowing",
+          {says: "The child is staying 28 days or more with someone who is not close family or a council foster carer",
            response: child-in-need, ages: "0-15", fact: privately-fostered, x-near: "London: Level 3, matrix p4"}
         near-breakdown:
           {says: "The child is still at home, but carers say that they cannot go on looking after them",
@@ -1119,6 +1204,16 @@ thresholds:
         passed-around:
           {says: "The child is passed between homes, with no steady carer",
            response: child-in-need, x-near: "London: Level 3, matrix p11; Oxfordshire: Level 3, p33"}
+        care-needed-soon:
+          {says: "The child's only carer will soon be in hospital or prison, and nobody can take over",
+           response: child-in-need, fact: significant-welfare-concern}
+        court-request:
+          {says: "A court has asked the council to report on the child's welfare or circumstances",
+           step: "Send the court's order to children's social care today, with the date that the report is due.",
+           response: child-in-need}
+        in-custody:
+          {says: "The child is in custody, or is about to leave it",
+           response: child-in-need, ages: "10+"}
         abandoned:
           {says: "Carers have left or thrown out the child, and nobody is looking after them",
            response: child-protection, fact: nobody-to-care, x-near: "London: Level 4, matrix p6; Oxfordshire: Level 4, p33"}
@@ -1148,6 +1243,9 @@ thresholds:
         temporary:
           {says: "The family is in temporary or very overcrowded housing, or keeps having to move",
            response: targeted-help, x-near: "Oxfordshire: Level 3, p36"}
+        cluttered:
+          {says: "Several rooms are dirty, damp or too cluttered to use, but the child is well and has a clean bed",
+           response: targeted-help}
         homeless:
           {says: "The family has nowhere to live, or is about to be evicted",
            response: child-in-need, fact: family-without-a-home, x-near: "Oxfordshire: Level 4, p36"}
@@ -1155,7 +1253,7 @@ thresholds:
           {says: "Most of the home is dirty, damp or unheated, and the child's health is suffering",
            response: child-in-need, fact: health-or-development-impaired, x-near: "Oxfordshire: Level 3, p36"}
         dangerous:
-          {says: "The home is filthy or dangerous, such as with faeces or bare wires, and carers do not act",
+          {says: "The child lives in a filthy or dangerous home, such as with faeces or bare wires within reach",
            response: child-protection, fact: neglect, x-near: "Oxfordshire: Level 4, p36"}
         worse:
           {says: "Worse than any of these: the child has no shelter, or their home could seriously harm them",
@@ -1177,11 +1275,14 @@ thresholds:
         goes-without:
           {says: "Debt or low income means that the family often cannot afford food or heating",
            response: targeted-help, fact: additional-need, x-near: "Oxfordshire: Level 3, p37"}
+        gambling:
+          {says: "Gambling by someone at home is using up money that the family needs",
+           response: targeted-help}
         no-means:
           {says: "The family has nothing to live on and cannot claim benefits because of immigration status",
            response: child-in-need, fact: significant-welfare-concern, x-near: "London: Level 3, matrix p11; Oxfordshire: Level 4, p37"}
         destitute:
-          {says: "The child keeps going without food or heating because of poverty, despite help",
+          {says: "The child has gone without enough food or heating for weeks because of poverty",
            response: child-in-need, fact: significant-welfare-concern, x-near: "Oxfordshire: Level 4, p37"}
         worse:
           {says: "Worse than any of these: going without essentials is seriously harming the child",
@@ -1206,6 +1307,9 @@ thresholds:
         uncertain-status:
           {says: "Waiting for an asylum or immigration decision is putting the family under strain",
            response: early-help, x-near: "London: Level 2, matrix p11; Oxfordshire: Level 2, p35"}
+        victim-of-crime:
+          {says: "The child is still upset after a crime or hate incident outside the home, and carers are supportive",
+           response: early-help}
         cut-off:
           {says: "The family has no support and uses almost no services, so the child misses out",
            response: targeted-help, x-near: "London: Level 3, matrix p11; Oxfordshire: Level 3, p38"}
@@ -1225,7 +1329,7 @@ thresholds:
           {says: "Any past family difficulties do not affect the child's care now",
            response: universal, x-near: "Oxfordshire: Level 1, p35"}
         hard-childhood:
-          {says: "A parent was abused or in care as a child, and wants help with parenting",
+          {says: "A parent was abused or in care as a child, and is unsure of their own parenting",
            response: early-help, x-near: "Oxfordshire: Level 2, p35"}
         earlier-social-worker:
           {says: "The family has had a social worker before, and needs help with a new, smaller problem",
@@ -1236,6 +1340,9 @@ thresholds:
         removed-since-assessed:
           {says: "A parent once had a child removed, was later assessed as safe, and is struggling now",
            response: child-in-need, x-near: "Oxfordshire: Level 3, p35"}
+        unexplained-death:
+          {says: "A baby or child in the family died earlier, and the death has not been explained",
+           response: child-in-need}
         child-removed:
           {says: "A carer has had a child removed, and has not since been assessed as safe",
            response: child-protection, fact: person-posing-a-risk, x-near: "Oxfordshire: Level 4, p35"}
@@ -1249,7 +1356,7 @@ thresholds:
           {says: "Worse than any of these: the family's past suggests that this child is at risk of serious harm",
            response: child-protection}
     earlier-help:
-      name: "Earlier help and contact with services"
+      name: "Help that is needed, or has been tried or refused"
       group: History
       part: history
       cite: *model
@@ -1266,6 +1373,9 @@ thresholds:
         one-service-not-enough:
           {says: "Help from one service has not been enough, and the family will accept more",
            response: targeted-help, fact: additional-need, x-near: "Oxfordshire: Level 3a, p13"}
+        several-needs:
+          {says: "The family has 3 or more separate difficulties, which need help from different services",
+           response: targeted-help}
         home-from-care:
           {says: "The child has come home from care in the past year",
            response: child-in-need, fact: returned-from-care, x-near: "Oxfordshire: Level 4, p29"}
