@@ -6,6 +6,7 @@
 #include "safeguard-citation-label-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-citation-unconfirmed-private.h"
 
 /**
  * SafeguardCitation:
@@ -33,7 +34,8 @@ struct _SafeguardCitation
   const char *url;
   const char *decides;
   const char *replaces;
-  char *label; /* made when it is first written */
+  char *label;       /* made when it is first written */
+  char *unconfirmed; /* the document with its year, or NULL */
   gboolean verified;
   SafeguardBasis basis;
 };
@@ -47,6 +49,7 @@ safeguard_citation_finalize (GObject *object)
 
   g_free (self->texts);
   g_free (self->label);
+  g_free (self->unconfirmed);
 
   G_OBJECT_CLASS (safeguard_citation_parent_class)->finalize (object);
 }
@@ -376,4 +379,30 @@ void
 safeguard_basis_write (SafeguardBasis basis, SafeguardJson *builder)
 {
   safeguard_json_add_nick (builder, "basis", SAFEGUARD_TYPE_BASIS, (int)basis);
+}
+
+void
+safeguard_citation_set_unconfirmed (SafeguardCitation *self, const char *published)
+{
+  const char *title = self->document != NULL ? self->document : self->source;
+  g_autofree char *year = published != NULL ? g_strndup (published, 4) : g_strdup ("undated");
+
+  self->basis = SAFEGUARD_BASIS_MODEL;
+  self->unconfirmed
+      = strstr (title, year) != NULL ? g_strdup (title) : g_strdup_printf ("%s (%s)", title, year);
+}
+
+const char *
+safeguard_citations_peek_unconfirmed (GListModel *citations)
+{
+  const SafeguardCitation *first = citations != NULL ? safeguard_list_peek (citations, 0) : NULL;
+
+  return first != NULL ? first->unconfirmed : NULL;
+}
+
+gboolean
+safeguard_citations_are_from_model (GListModel *citations)
+{
+  return safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL) == SAFEGUARD_BASIS_MODEL
+         && safeguard_citations_peek_unconfirmed (citations) == NULL;
 }

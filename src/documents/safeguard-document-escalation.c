@@ -4,7 +4,7 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-dispute-progress-private.h"
-#include "safeguard-layers-region-private.h"
+#include "safeguard-citation-unconfirmed-private.h"
 
 #define ANSWER_LINES 5
 
@@ -227,9 +227,7 @@ add_next (SafeguardComposer *self,
   if (stage->is_suggested || (next != NULL && next->is_suggested))
     safeguard_composer_add_paragraph (self, "model");
   else if (stage->clock != NULL
-           && safeguard_layers_is_regional_default (
-               safeguard_policy_peek_layers (log->policy),
-               safeguard_pack_get_root (stage->clock->rule->pack)))
+           && safeguard_citations_peek_unconfirmed (stage->clock->rule->citations) != NULL)
     safeguard_composer_add_paragraph (self, "regional");
 }
 

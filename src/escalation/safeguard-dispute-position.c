@@ -2,11 +2,11 @@
 /* The parts of a summary that give the stage of a disagreement, its date and whose rule that is. */
 #include "safeguard-escalation-private.h"
 
-#include "safeguard-layers-region-private.h"
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-stage-private.h"
 #include "safeguard-dispute-steps-private.h"
+#include "safeguard-citation-unconfirmed-private.h"
 
 #include <string.h>
 
@@ -373,24 +373,6 @@ describe_limit (SafeguardProceedingRuling *self, SafeguardClock *clock, const ch
              : g_strdup_printf ("%s for stages %d to %d together", limit, first + 1, last + 1);
 }
 
-/* @clock is NULL if the stage has no date. */
-static void
-tell_regional_rule (const SafeguardLayers *layers,
-                    SafeguardClock *clock,
-                    const char *limit,
-                    SafeguardSummaryParts *out)
-{
-  g_autofree char *whose = safeguard_summary_say_whose (layers);
-
-  g_free (out->rule);
-  out->rule = g_strdup_printf ("Regional procedure: %s. Check that it is %s process.",
-                               clock == NULL ? "this stage has no date"
-                               : safeguard_clock_is_open_suggestion (clock)
-                                   ? "the date is only a suggestion"
-                                   : limit,
-                               whose);
-}
-
 void
 safeguard_dispute_tell_rule (SafeguardDisputeRuling *dispute, SafeguardSummaryParts *out)
 {
@@ -405,21 +387,21 @@ safeguard_dispute_tell_rule (SafeguardDisputeRuling *dispute, SafeguardSummaryPa
   const SafeguardStageRule *next = find_next (self);
   g_autofree char *limit = clock != NULL ? safeguard_limit_to_text (&clock->rule->stated) : NULL;
 
-  if (clock != NULL && !safeguard_clock_is_open_suggestion (clock))
+  if (clock != NULL && !safeguard_citations_are_from_model (clock->rule->citations))
     {
       g_autofree char *says = describe_limit (self, clock, limit);
 
       safeguard_summary_set_rule (out, layers, clock->rule->citations, says, NULL);
-      if (next != NULL && safeguard_stage_rule_is_suggested (next))
+      if (next != NULL && safeguard_stage_rule_is_suggested (next) && !clock->rule->proposed)
         safeguard_summary_add_to_rule (out, "The next stage is a suggestion.");
     }
   else if (safeguard_stage_rule_is_suggested (stage))
     tell_model_rule (dispute, limit, out);
+  else if (clock != NULL && safeguard_citations_peek_unconfirmed (stage->citations) != NULL)
+    safeguard_summary_set_rule (out, layers, stage->citations,
+                                "this stage, with a date from libsafeguard's model", NULL);
   else if (clock != NULL)
     tell_mixed_rule (dispute, out);
   else
     safeguard_summary_set_rule (out, layers, stage->citations, NULL, NULL);
-  if (safeguard_layers_is_regional_default (layers, stage->node)
-      && (clock == NULL || !safeguard_pack_is_overlay (clock->rule->pack)))
-    tell_regional_rule (layers, clock, limit, out);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Makes the model arrangements, or an expired edition, an area's own rules. */
+/* Makes the model arrangements, an expired edition or a short pack an area's own rules. */
 #include "safeguard-adoption-private.h"
 
 #include <string.h>
@@ -9,6 +9,7 @@
 #include "safeguard-model-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-short-private.h"
+#include "safeguard-unconfirmed-private.h"
 
 #define ADOPTED "-adopted"
 
@@ -59,6 +60,28 @@ adopt_edition (SafeguardLayers *layers)
                        safeguard_adopts_get (adopter, "edition")->text)
           && safeguard_last_day_of (pack) < safeguard_layers_get_on (layers))
         safeguard_layers_replace_pack (layers, i, renew (layers, i));
+    }
+}
+
+/* --- a short pack */
+
+/* An area's own edition brings the short packs that go with it, such as its region's. */
+static void
+confirm_short_packs (SafeguardLayers *layers, const char *edition)
+{
+  const char *const *ids = safeguard_layers_get_ids (layers);
+  gboolean is_own = FALSE;
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    is_own |= g_str_equal (ids[i], edition)
+              && safeguard_pack_is_for_area (safeguard_layers_get_pack (layers, i),
+                                             safeguard_layers_get_area (layers));
+  for (guint i = 0; ids[i] != NULL; i++)
+    {
+      SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+
+      if (safeguard_pack_is_unconfirmed (pack) && (is_own || g_str_equal (ids[i], edition)))
+        safeguard_layers_replace_pack (layers, i, safeguard_pack_confirm (pack));
     }
 }
 
@@ -172,6 +195,14 @@ safeguard_adoption_apply (SafeguardLayers *layers,
     return;
 
   adopt_edition (layers);
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardNode *edition
+          = safeguard_adopts_get (safeguard_layers_get_pack (layers, i), "edition");
+
+      if (edition != NULL)
+        confirm_short_packs (layers, edition->text);
+    }
 
   const SafeguardPack *adopter = find_adopter (layers, "model");
   SafeguardPack *model = adopter != NULL ? find_model (adopter, models, log) : NULL;

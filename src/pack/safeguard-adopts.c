@@ -78,8 +78,12 @@ safeguard_adopts_find_edition (const SafeguardEditions *editions,
   const GPtrArray *own = safeguard_editions_get_of (editions, safeguard_pack_get_area (overlay));
   SafeguardPlace place = {safeguard_document_get_name (named->document), named->line, named->column,
                           "adopts.edition"};
+  SafeguardPack *region = safeguard_editions_find (editions, named->text);
   const char *latest = NULL;
 
+  /* Another council's pack would give the wrong contacts, but a region's has none. */
+  if (region != NULL && safeguard_pack_find (region, "x-regional") != NULL)
+    return region;
   for (guint i = 0; i < own->len; i++)
     {
       SafeguardPack *edition = g_ptr_array_index (own, i);

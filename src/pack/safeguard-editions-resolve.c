@@ -355,6 +355,10 @@ resolve (Resolution self, const char *area, const char *over)
   if (self.overlaid && readopter != NULL
       && (readopted = safeguard_adopts_find_edition (self.editions, readopter, self.error)) == NULL)
     return NULL;
+  /* An adopted regional pack goes between the national rules and the area's own. */
+  if (readopted != NULL && !safeguard_pack_is_for_area (readopted, area)
+      && (!resolve_below (&self, NATIONAL) || !resolve_layer (&self, g_steal_pointer (&readopted))))
+    return NULL;
   if (self.overlaid && safeguard_adopts_find (self.editions, area, self.day, "by") != NULL
       && !applies_after_adoption (find_edition (self.editions, area, self.day)))
     return resolve_adopted (&self, area, readopted);

@@ -7,6 +7,7 @@
 
 #include "safeguard-layers-region-private.h"
 #include "safeguard-short-private.h"
+#include "safeguard-unconfirmed-private.h"
 
 /* The stage that ends a process that is only partly included. */
 #define LATER_STAGES "later-stages"
@@ -142,7 +143,10 @@ find_model_stage (Process *process, guint position)
 
 /* A partnership that writes `limit: none` in its own overlay has chosen not to have a date. */
 static gboolean
-needs_date (Process *process, const SafeguardRule *stage, const SafeguardNode **own_limit)
+needs_date (Process *process,
+            const SafeguardRule *stage,
+            gboolean is_adopted,
+            const SafeguardNode **own_limit)
 {
   const GArray *timescales = process->timescales;
 
@@ -153,7 +157,9 @@ needs_date (Process *process, const SafeguardRule *stage, const SafeguardNode **
       gboolean applies = g_strcmp0 (safeguard_node_say (timescale->node, "stage"), stage->id) == 0
                          || has_clock (stage, timescale->id);
 
-      if (!applies || limit == NULL)
+      /* The adopted model's deadline comes before a date that nobody has confirmed. */
+      if (!applies || limit == NULL
+          || (is_adopted && safeguard_pack_is_unconfirmed (timescale->pack)))
         continue;
       if (g_strcmp0 (limit->text, "none") == 0)
         {
@@ -210,7 +216,8 @@ suggest_date (Process *process, guint position)
   SafeguardNode *timescales = safeguard_model_find (process->fit, "timescales");
   const SafeguardNode *pattern = safeguard_node_get (timescales, clocks->first->text);
 
-  if (pattern == NULL || !needs_date (process, stage, &own_limit))
+  if (pattern == NULL
+      || !needs_date (process, stage, safeguard_node_get (pattern, "proposed") == NULL, &own_limit))
     return;
 
   g_autofree char *text = g_strconcat ("model-", process->ladder->key, "-", stage->id, NULL);

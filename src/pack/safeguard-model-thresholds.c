@@ -2,10 +2,35 @@
 /* The model's levels of need are one unit, with their table. */
 #include "safeguard-model-private.h"
 
+#include "safeguard-unconfirmed-private.h"
+
+/* Our own reading of an area's levels may leave a duty with no level. */
+static gboolean
+may_have_gaps (const SafeguardLayers *layers)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+
+      if (safeguard_pack_is_published (pack)
+          && (safeguard_pack_find (pack, "thresholds.levels") != NULL
+              || safeguard_pack_find (pack, "thresholds.unnumbered-levels") != NULL))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 void
 safeguard_model_fit_thresholds (SafeguardModelFit *self)
 {
-  if (safeguard_model_find_local (self, "thresholds.levels", NULL) != NULL
-      || safeguard_model_find_local (self, "thresholds.unnumbered-levels", NULL) != NULL)
-    safeguard_model_drop (self, "thresholds");
+  const SafeguardNode *rows = safeguard_model_find (self, "thresholds.table.rows");
+
+  if (safeguard_model_find_local (self, "thresholds.levels", NULL) == NULL
+      && safeguard_model_find_local (self, "thresholds.unnumbered-levels", NULL) == NULL)
+    return;
+  if (rows != NULL && may_have_gaps (self->layers))
+    safeguard_amendment_set (self->model, safeguard_amendment_get_root (self->model),
+                             SAFEGUARD_PACK_FALLBACK_LEVELS, rows);
+  safeguard_model_drop (self, "thresholds");
 }

@@ -8,7 +8,11 @@
 #define MAX_LEVELS 9
 
 /* From the lowest need to the highest. */
-static const char *const duties[] = {"universal", "early-help", "section-17", "section-47", NULL};
+static const char *const duties[]
+    = {"universal", "early-help", "targeted-help", "section-17", "section-47", NULL};
+/* Targeted help is not a duty of its own. It is the higher of two levels of early help. */
+#define EARLY_HELP 1
+#define TARGETED_HELP 2
 #define N_DUTIES (G_N_ELEMENTS (duties) - 1)
 
 typedef struct
@@ -17,6 +21,7 @@ typedef struct
   SafeguardNode *list;               /* the levels in their long form */
   const SafeguardNode *at[N_DUTIES]; /* the lowest level that has each duty, as it was written */
   guint number[N_DUTIES];            /* of that level */
+  const char *targeted;              /* the id of the lowest level for targeted help, or NULL */
   int highest;                       /* the highest duty so far */
 } Levels;
 
@@ -72,6 +77,11 @@ read_duties (Levels *self, const SafeguardNode *named, guint number)
         return 0;
       bits |= 1u << duty;
       self->highest = MAX (self->highest, duty);
+      if (duty == TARGETED_HELP)
+        {
+          duty = EARLY_HELP;
+          bits |= 1u << duty;
+        }
       if (self->at[duty] == NULL)
         {
           self->at[duty] = node;
@@ -114,7 +124,11 @@ add_level (Levels *self, const SafeguardNode *written, guint number)
 
   if (named != NULL && bits == 0)
     return FALSE;
-  safeguard_amendment_add_text (own, level, "id", id);
+
+  const SafeguardNode *kept = safeguard_amendment_add_text (own, level, "id", id);
+
+  if ((bits & 1u << TARGETED_HELP) != 0 && self->targeted == NULL)
+    self->targeted = kept->text;
   safeguard_short_inherit (self->overlay, level, written, is_short (written) ? without : NULL);
   if (safeguard_node_get (written, "cite") != NULL)
     safeguard_amendment_set (own, level, "cite", safeguard_node_get (written, "cite"));
@@ -122,7 +136,7 @@ add_level (Levels *self, const SafeguardNode *written, guint number)
     safeguard_amendment_add_text (own, level, "name", written->key);
   if (safeguard_node_get (level, "number") == NULL)
     add_number (self->overlay, level, "number", number);
-  describe (self->overlay, level, bits);
+  describe (self->overlay, level, bits & ~(1u << TARGETED_HELP));
   safeguard_short_claim (self->overlay, level, written);
 
   return TRUE;
@@ -176,7 +190,7 @@ add_levels (Levels *self, const SafeguardNode *written)
   /* Some areas start counting at early help. Any other duty without a level would put a child too
    * low. */
   for (guint i = 1; i < N_DUTIES; i++)
-    if (self->at[i] == NULL)
+    if (self->at[i] == NULL && i != TARGETED_HELP)
       {
         safeguard_node_complain_with_remedy (
             written, self->overlay->log, SAFEGUARD_ERROR_MISSING_KEY,
@@ -186,6 +200,19 @@ add_levels (Levels *self, const SafeguardNode *written)
       }
 
   return TRUE;
+}
+
+/* The overlay's own `level-for` takes priority. */
+static void
+map_targeted_help (Levels *self, SafeguardNode *thresholds)
+{
+  SafeguardAmendment *own = self->overlay->own;
+  SafeguardNode *map = (SafeguardNode *)safeguard_node_get (thresholds, "level-for");
+
+  if (map == NULL)
+    map = safeguard_amendment_add (own, thresholds, "level-for", SAFEGUARD_NODE_MAP, self->list);
+  if (map->kind == SAFEGUARD_NODE_MAP && safeguard_node_get (map, duties[TARGETED_HELP]) == NULL)
+    safeguard_amendment_add_text (own, map, duties[TARGETED_HELP], self->targeted);
 }
 
 void
@@ -214,6 +241,8 @@ safeguard_short_expand_levels (SafeguardShort *self)
   for (guint i = N_DUTIES; i-- > 0;)
     if (levels.at[i] != NULL)
       add_rows (&levels, i);
+  if (levels.targeted != NULL)
+    map_targeted_help (&levels, thresholds);
   safeguard_short_inherit (self, thresholds, safeguard_short_find_model (self, "thresholds"),
                            without);
   safeguard_short_claim (self, thresholds, written);

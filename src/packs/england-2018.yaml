@@ -1280,7 +1280,7 @@ governance:
       body: safeguarding-partners
       act: make
       matter: arrangements
-      note: all three partners, who have an equal and joint duty
+      note: all three partners. The guidance describes their duty as equal and joint
       cite: {document: children-act-2004, section: section 16E}
     - id: partners-publish-yearly-report
       body: safeguarding-partners

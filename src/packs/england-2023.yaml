@@ -883,8 +883,11 @@ timescales:
     starts: risk-to-unborn-child-known
     met-by: pre-birth-assessment-completed
     holder: local-authority
-    note: There is no national timescale. The areas that were checked begin around week 14 or 16 of the pregnancy.
+    note: >-
+      The guidance leaves this to local protocols, and there is no national timescale. The areas that were checked begin
+      around week 14 or 16 of the pregnancy.
     cite:
+      - {document: common-practice}
       - {document: working-together, paragraph: "142"}
       - {document: working-together, page: "93"}
   private-fostering-notice:
@@ -1154,6 +1157,7 @@ reviews:
       until: [local-review-published, publication-withheld]
       cite:
         - {document: working-together, paragraph: "360"}
+        - {document: working-together, paragraph: "361"}
         - {document: working-together, paragraph: "362"}
     publication-prepared:
       name: The effect of publishing, and a year of public access, are planned for
@@ -1591,25 +1595,19 @@ reviews:
         name: The action plan is agreed
         enters: learning-and-actions
         expects: [improvements-considered]
-        cite:
-          - {document: working-together, paragraph: "367"}
-          - {document: working-together, paragraph: "361"}
+        cite: {document: working-together, paragraph: "367"}
       action-completed:
         stage: learning-and-actions
         name: An action is completed
         repeats: true
         expects: [action-plan-agreed]
-        cite:
-          - {document: working-together, paragraph: "367"}
-          - {document: working-together, paragraph: "361"}
+        cite: {document: working-together, paragraph: "367"}
       actions-completed:
         stage: learning-and-actions
         name: Every action in the plan is completed
         also: [every-action-of-the-plan-is-completed]
         expects: [action-plan-agreed]
-        cite:
-          - {document: working-together, paragraph: "367"}
-          - {document: working-together, paragraph: "361"}
+        cite: {document: working-together, paragraph: "367"}
       review-closed:
         name: The review is closed
         after: {any: [criteria-not-met, rapid-review-sent, learning-review-completed]}
@@ -1827,7 +1825,7 @@ governance:
       body: safeguarding-partners
       act: make
       matter: arrangements
-      note: all three partners, who have an equal and joint duty
+      note: all three partners. The guidance describes their duty as equal and joint
       cite:
         - {document: children-act-2004, section: section 16E}
         - {document: working-together, paragraph: "37"}

@@ -42,6 +42,15 @@ sources:
       Sections 1 to 4 and SI 2026/1165 were read in a third party's copy of legislation.gov.uk
       (legalize-dev/legalize-uk). That instrument starts section 2 on 31 January 2027 and section 3 on 1 April 2027.
       No start date was found for section 1.
+  crime-and-policing-act:
+    title: Crime and Policing Act 2026
+    law: true
+    check-at: https://www.legislation.gov.uk/ukpga/2026/20
+    published: 2026-04-29
+    note: >-
+      Sections 85(1) to (4) and 255 were read in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk),
+      revised to 25 November 2026. Sections 85 to 90 need regulations to start them. None of the first five does so
+      (SI 2026/689, 939, 960, 1090 and 1158).
   sharing-guidance:
     title: Statutory guidance on the duty to share information (2026)
     published: 2026-09-10
@@ -72,6 +81,13 @@ definitions:
       a relevant agency in childcare or education that regulations designate. The partners must include these agencies
       in their arrangements from 31 January 2027. Until then, the partners choose which agencies to include
     cite: {document: wellbeing-and-schools-act, section: section 2}
+  duty-to-report-child-sexual-abuse:
+    name: Duty to report child sexual abuse (not yet in force)
+    says: >-
+      a coming duty, known as mandatory reporting. Adults in certain work with children will have to tell the police or
+      the council about a suspected child sex offence. No start date had been set by 25 November 2026, so libsafeguard
+      does not apply it. Refer suspected sexual abuse to children's social care at once in any case
+    cite: {document: crime-and-policing-act, section: sections 85 to 90 and 255}
 
 thresholds:
   duties:

@@ -455,7 +455,7 @@ facts:
     name: kinship care
     ask: Does the child live with relatives or friends, under an order or by agreement?
     also: [special-guardianship]
-    cite: {document: working-together, editions: {england-2023: {paragraph: "142"}}}
+    cite: {document: working-together, editions: {england-2023: {page: "158"}}}
   protective-factor:
     name: protective factor
     ask: Are there any protective factors for the child?
@@ -800,26 +800,33 @@ thresholds:
       family: quiet
       tell-family: not-first
       in-danger: true
+      # The guidance says to be open only where that is safe. Which signs make it unsafe is our own judgement.
+      cite: &unsafe-to-tell
+        - {document: common-practice}
+        - {document: working-together, editions: {england-2023: {paragraph: "33"}}}
+        - {document: sharing-advice}
     - when: harm-of-long-ago
       family: Let the child know who you must tell. Do not ask or tell the family first.
       tell-family: not-first
+      cite: *unsafe-to-tell
     - when: child-told
       family: Let the child know who you must tell. Only tell parents once social care agrees.
       tell-family: not-first
       in-danger: true
       cite:
+        - {document: common-practice}
+        - {document: working-together, editions: {england-2023: {paragraph: "33"}}}
         - {document: schools-guidance, paragraph: "15"}
-        - {document: working-together, editions: {england-2023: {page: "87"}}}
     - when: {any: [sexual-abuse, {all: [sexual-activity, {age: {under: 13}}]}]}
       family: not-first
       tell-family: not-first
       in-danger: true
-      cite: {document: working-together, editions: {england-2023: {page: "87"}}}
+      cite: *unsafe-to-tell
     - when: {any: [abuse, non-accidental-injury, abuse-linked-to-faith-or-belief]}
       family: not-first
       tell-family: not-first
       in-danger: true
-      cite: {document: working-together, editions: {england-2023: {page: "87"}}}
+      cite: *unsafe-to-tell
     - when: access-refused
       family: &access-family Agree with the manager and the police what to tell them. A warning could put the child at risk.
       tell-family: not-first
@@ -827,15 +834,19 @@ thresholds:
     - when: allegation-against-staff
       family: With the designated officer, agree who will tell the family.
       tell-family: not-first
+      cite: *unsafe-to-tell
     - when: {any: [unaccompanied-asylum-seeker, age-disputed]}
       family: Ask the child first if it is safe to call the family.
       tell-family: not-first
+      cite: *unsafe-to-tell
     - when: {any: [homeless-at-16-or-17, {all: [family-without-a-home, {age: {at-least: 16, at-most: 17}}]}]}
       family: Ask the young person first if it is safe to call home.
       tell-family: not-first
+      cite: *unsafe-to-tell
     - when: {any: [domestic-abuse, hurt-in-domestic-abuse, high-risk-domestic-abuse]}
       family: Speak only to the parent who is being abused, when they are alone.
       tell-family: victim-only
+      cite: *unsafe-to-tell
     - when: {any: [child-sexual-exploitation, criminal-exploitation, modern-slavery, exploitation]}
       family: Tell the parents, unless they may be involved.
       tell-family: "yes"
@@ -959,7 +970,6 @@ thresholds:
         - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: as soon as you have a concern, contact: true, not-for: social-worker,
            id: refer-unborn-baby, done: Unborn baby referred, done-by: referral-received}
       cite:
-        - {document: working-together, editions: {england-2023: {paragraph: "142"}}}
         - {document: working-together, editions: {england-2023: {paragraph: "150"}}}
     - when: nobody-to-care
       steps:
@@ -1886,4 +1896,4 @@ escalation:
         - next-stage
         - {do: "If you still disagree, escalate to your chief officers.", who: any of you, by: by a date agreed at the meeting, fits: no-stage}
       why: The partners have an equal and joint duty, and decide together.
-      cite: {document: children-act-2004, section: section 16E}
+      cite: {document: working-together, editions: {england-2023: {paragraph: "38"}}}

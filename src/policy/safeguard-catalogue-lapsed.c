@@ -12,6 +12,7 @@
 #include "safeguard-summary-caveats-private.h"
 #include "safeguard-place-names-private.h"
 #include "safeguard-regional-rules-private.h"
+#include "safeguard-national-rules-private.h"
 
 /* The fallback for an area with no edition in force: today's national rules, with its last edition
  * if it has one. A notice says so. */
@@ -126,10 +127,11 @@ set_lapsed_notice (SafeguardLayers *layers)
 }
 
 static gboolean
-has_overlay (const SafeguardLayers *layers)
+has_local_overlay (const SafeguardLayers *layers)
 {
   for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
-    if (safeguard_pack_is_overlay (safeguard_layers_get_pack (layers, i)))
+    if (safeguard_pack_is_overlay (safeguard_layers_get_pack (layers, i))
+        && !safeguard_pack_is_national (safeguard_layers_get_pack (layers, i)))
       return TRUE;
 
   return FALSE;
@@ -141,7 +143,7 @@ set_national_notice (SafeguardLayers *layers, const char *area, const char *why)
 {
   g_autofree char *name = safeguard_area_to_name (area);
   char *notice
-      = safeguard_layers_wants_model (layers) && why == NULL && has_overlay (layers)
+      = safeguard_layers_wants_model (layers) && why == NULL && has_local_overlay (layers)
             ? g_strdup_printf ("libsafeguard includes only some of %s's own rules.", name)
         : safeguard_layers_wants_model (layers) && why == NULL
             ? g_strdup_printf ("libsafeguard does not include %s's own arrangements.", name)

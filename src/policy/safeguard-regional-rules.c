@@ -55,7 +55,7 @@ has_own_process (const SafeguardLayers *layers)
       if (!safeguard_pack_is_overlay (pack)
           && g_str_has_prefix (safeguard_pack_get_area (pack), "england"))
         continue;
-      if (safeguard_pack_find (pack, "adopts") != NULL
+      if (safeguard_pack_find (pack, "adopts.model") != NULL
           || safeguard_node_find_rule (safeguard_pack_find (pack, "escalation.ladders"),
                                        "between-practitioners")
                  != NULL)
@@ -83,10 +83,15 @@ safeguard_regional_rules_add (SafeguardCatalogue *self, const char *area, Safegu
 
   SafeguardPack *pack = safeguard_layers_get_own (layers);
   gboolean has_pack = g_str_equal (safeguard_pack_get_area (pack), area);
+  const char *adopted = safeguard_node_say (safeguard_pack_find (pack, "adopts"), "edition");
+  const SafeguardPack *edition
+      = adopted != NULL && safeguard_pack_find (pack, "adopts.model") == NULL
+            ? safeguard_editions_find (editions, adopted)
+            : pack;
 
-  /* A complete pack, or an adoption, says for itself which regional rules it builds on. */
+  /* A complete pack, or an adopted model, says for itself which regional rules it builds on. */
   if (g_str_equal (safeguard_layers_get_area (layers), area)
-      && safeguard_pack_find (pack, "status.in-part") == NULL)
+      && (edition == NULL || safeguard_pack_get_in_part (edition) == NULL))
     return;
   /* Without the model, a council with no pack gets only the national rules. */
   if (authority->procedures_from != NULL && !has_own_process (layers)

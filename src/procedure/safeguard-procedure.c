@@ -7,6 +7,7 @@
 #include "safeguard-progress-private.h"
 #include "safeguard-same-private.h"
 #include "safeguard-stage-private.h"
+#include "safeguard-citation-unconfirmed-private.h"
 
 #include <string.h>
 
@@ -390,8 +391,7 @@ safeguard_procedure_add_names (SafeguardProcedure *self, const SafeguardProcedur
 gboolean
 safeguard_stage_rule_is_suggested (const SafeguardStageRule *self)
 {
-  return safeguard_citations_get_basis (self->citations, SAFEGUARD_BASIS_LOCAL)
-         == SAFEGUARD_BASIS_MODEL;
+  return safeguard_citations_are_from_model (self->citations);
 }
 
 gboolean

@@ -4,6 +4,7 @@
 
 #include "safeguard-citation-label-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-citation-unconfirmed-private.h"
 
 void
 safeguard_summary_add_row (SafeguardSummaryParts *self, const char *name, const char *text)
@@ -63,6 +64,17 @@ safeguard_summary_set_rule (SafeguardSummaryParts *self,
   g_autofree char *whose = safeguard_summary_say_whose (layers);
 
   self->basis = safeguard_citations_get_basis (citations, safeguard_pack_get_basis (own));
+
+  const char *unconfirmed = safeguard_citations_peek_unconfirmed (citations);
+
+  if (unconfirmed != NULL)
+    {
+      g_free (self->rule);
+      self->rule = g_strdup_printf ("Suggestion%s%s. Not confirmed as %s rule. Source: %s.",
+                                    says != NULL ? ": " : "", says != NULL ? says : "", whose,
+                                    unconfirmed);
+      return;
+    }
 
   /* The national packs include some advice that is not in the guidance. */
   gboolean is_advice

@@ -8,6 +8,7 @@ safeguard_sources += files(
   'safeguard-level-audience.c',
   'safeguard-level-choices.c',
   'safeguard-level-criteria.c',
+  'safeguard-level-fallback.c',
   'safeguard-level-judgements.c',
   'safeguard-level-notes.c',
   'safeguard-level-row.c',

@@ -8,6 +8,8 @@
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-whole-number-private.h"
+#include "safeguard-level-fallback-private.h"
+#include "safeguard-citation-unconfirmed-private.h"
 
 /* A summary with this many steps needs the room for them. */
 #define MANY_STEPS 5
@@ -193,10 +195,10 @@ append_name (GString *row, SafeguardThresholds *thresholds, const char *phrase, 
 
   safeguard_whole_number_write (number, (guint)number_of (one));
 
-  /* Where the name is not known, a pack has a remark in brackets. */
   g_autofree char *full = thresholds->suggested ? g_ascii_strdown (name, -1)
-                          : name[0] == '('      ? g_strconcat ("level ", number, NULL)
-                                                : g_strconcat ("level ", number, ": ", name, NULL);
+                          : safeguard_level_is_unnamed (one)
+                              ? g_strconcat ("level ", number, NULL)
+                              : g_strconcat ("level ", number, ": ", name, NULL);
   g_autofree char *text = safeguard_phrase_fill (phrase, "level", full, (char *)NULL);
   g_autofree char *sentence = safeguard_summary_make_sentence (text);
 
@@ -375,8 +377,12 @@ describe_national (SafeguardLevelRuling *self,
 {
   const char *duty = placing->duty;
   g_autofree char *check = safeguard_phrase_fill ("level-check-name", "whose", whose, (char *)NULL);
+  SafeguardLevel *level = safeguard_level_fallback_for_duty (self->thresholds, duty);
 
-  g_string_append (row, safeguard_phrase ("level-national"));
+  if (level != NULL)
+    g_string_append_printf (row, "The model suggests %s", safeguard_level_get_name (level));
+  else
+    g_string_append (row, safeguard_phrase ("level-national"));
   append_criteria (row, TRUE,
                    placing->status != NULL ? placing->status
                                            : safeguard_level_get_criteria (NULL, duty));
@@ -565,7 +571,8 @@ find_deciding_row (SafeguardLevelRuling *advice, const Placing *placing)
   SafeguardBasis basis = safeguard_citations_get_basis (row != NULL ? row->citations : NULL,
                                                         SAFEGUARD_BASIS_GUIDANCE);
 
-  if (advice->duty == NULL || (basis != SAFEGUARD_BASIS_LOCAL && basis != SAFEGUARD_BASIS_EXPIRED))
+  if (advice->duty == NULL || basis <= SAFEGUARD_BASIS_GUIDANCE
+      || safeguard_citations_are_from_model (row->citations))
     return NULL;
 
   gboolean is_same = g_strcmp0 (row->duty, safeguard_duty_get_id (advice->duty)) == 0;

@@ -299,7 +299,7 @@ safeguard_level_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *bui
   safeguard_json_begin_list (builder, "trace");
   safeguard_explained_write_trace (&explained, builder);
   safeguard_json_end_array (builder);
-  safeguard_suggested_level_write (self->suggested_level, builder);
+  safeguard_suggested_level_write (safeguard_level_ruling_get_suggested_level (self), builder);
   safeguard_json_add_list (builder, "judgements", self->judgements, write_judgement);
   safeguard_json_end_object (builder);
 }

@@ -4,6 +4,7 @@
 #include "safeguard-counts-as-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-table-names-private.h"
+#include "safeguard-level-fallback-private.h"
 
 /**
  * SafeguardLevelRuling:
@@ -886,7 +887,8 @@ safeguard_level_ruling_get_judgements (SafeguardLevelRuling *self)
  * @self: a result
  *
  * Gets the level that a stored record's indicators and patterns suggest.
- * The advice can call for more than this level does.
+ * If libsafeguard does not include the area's criteria for the recorded facts, it is the level that
+ * the model suggests for them. The advice can call for more than this level does.
  *
  * Returns: (transfer none) (nullable): the level, or %NULL if nothing suggests one
  *
@@ -897,5 +899,7 @@ safeguard_level_ruling_get_suggested_level (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self), NULL);
 
-  return self->suggested_level;
+  SafeguardLevel *fallback = self->match != NULL ? safeguard_level_fallback_find (self) : NULL;
+
+  return fallback != NULL ? fallback : self->suggested_level;
 }

@@ -8,6 +8,7 @@
 #include "safeguard-question-private.h"
 #include "safeguard-table-used-private.h"
 #include "safeguard-topics-private.h"
+#include "safeguard-level-fallback-private.h"
 
 /* Stops a result from understating the risk to a child. Decides what can be shown, and what to ask
  * first, when there is danger, harm or a sign of harm. */
@@ -613,25 +614,25 @@ list_also_owed (SafeguardLevelRuling *self, SafeguardDuty *duty, const GSList *s
 }
 
 /* A low level waits while something is unclear, or while a note suggests more. */
-static gboolean
-holds_level_back (SafeguardLevelRuling *self)
+gboolean
+safeguard_level_ruling_withholds (SafeguardLevelRuling *self, SafeguardCaution caution)
 {
-  SafeguardThresholds *thresholds = self->thresholds;
-  const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
-  gint32 winner = self->match->winner;
-
-  if (row == NULL)
-    return FALSE;
-  if (safeguard_thresholds_holds_back (thresholds, self->harm, winner)
-      || (safeguard_level_ruling_is_unclear (self)
-          && safeguard_thresholds_is_cautious (thresholds, winner)))
+  if (safeguard_caution_holds_back (caution, self->harm)
+      || (safeguard_level_ruling_is_unclear (self) && caution != SAFEGUARD_CAUTION_NONE))
     return TRUE;
-  if (row->caution == SAFEGUARD_CAUTION_UNIVERSAL
+  if (caution == SAFEGUARD_CAUTION_UNIVERSAL
       && (self->nothing_fits || safeguard_level_ruling_has_doubts (self)))
     return TRUE;
 
-  return self->cautious != NULL
-         && safeguard_thresholds_holds_back (thresholds, self->cautious->harm, winner);
+  return self->cautious != NULL && safeguard_caution_holds_back (caution, self->cautious->harm);
+}
+
+static gboolean
+holds_level_back (SafeguardLevelRuling *self)
+{
+  const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
+
+  return row != NULL && safeguard_level_ruling_withholds (self, row->caution);
 }
 
 void

@@ -4,6 +4,7 @@
 
 #include "safeguard-levels-note-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-level-fallback-private.h"
 
 /* The names are not in the model's catalogue, so that naming a level does not load it. */
 static const struct
@@ -145,8 +146,9 @@ safeguard_grade_make_level (SafeguardThresholds *thresholds,
 {
   Match match
       = id != NULL ? find_level (thresholds, id, NULL, FALSE) : match_grade (thresholds, grade);
-  /* A name in brackets stands for one that was not read. */
-  gboolean is_own = !thresholds->suggested && match.name != NULL && match.name[0] != '(';
+  gboolean is_own = !thresholds->suggested && match.name != NULL
+                    && !(thresholds->in_part && match.numbered != NULL
+                         && safeguard_level_is_unnamed (match.numbered));
 
   for (SafeguardGrade milder = SAFEGUARD_GRADE_UNIVERSAL; is_own && id == NULL && milder < grade;
        milder++)

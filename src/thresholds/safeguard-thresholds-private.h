@@ -171,8 +171,6 @@ gint32 safeguard_thresholds_reach (SafeguardThresholds *self, SafeguardHarm harm
  * only a minimum. */
 SafeguardOutcome
 safeguard_thresholds_soften (SafeguardThresholds *self, SafeguardOutcome outcome, int level);
-/* Whether a match leads to a level that has a caution. @winner is a position in the table. */
-gboolean safeguard_thresholds_is_cautious (SafeguardThresholds *self, gint32 winner);
 /* Whether to withhold a low level because of danger, harm or a sign that nobody has considered. The
  * universal level is also withheld if there is any sign, or until harm is ruled out. @winner is a
  * position in the table. */

@@ -5,6 +5,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-same-private.h"
 #include "safeguard-table-names-private.h"
+#include "safeguard-level-fallback-private.h"
 
 /* The rows of assess_bytes() are these structs: their layout is part of the interface. */
 G_STATIC_ASSERT (sizeof (SafeguardAssessedCase) == 8);
@@ -264,7 +265,7 @@ safeguard_thresholds_get_caution (SafeguardThresholds *self, int level)
 }
 
 gboolean
-safeguard_thresholds_is_cautious (SafeguardThresholds *self, gint32 winner)
+safeguard_thresholds_holds_back (SafeguardThresholds *self, SafeguardHarm harm, gint32 winner)
 {
   if (winner == SAFEGUARD_NO_ROW)
     return FALSE;
@@ -272,23 +273,18 @@ safeguard_thresholds_is_cautious (SafeguardThresholds *self, gint32 winner)
   const SafeguardLevelRow *row
       = g_ptr_array_index (self->rows, safeguard_table_get_row (self->table, (guint)winner)->index);
 
-  return row->caution != SAFEGUARD_CAUTION_NONE;
+  return safeguard_caution_holds_back (row->caution, harm);
 }
 
 gboolean
-safeguard_thresholds_holds_back (SafeguardThresholds *self, SafeguardHarm harm, gint32 winner)
+safeguard_caution_holds_back (SafeguardCaution caution, SafeguardHarm harm)
 {
-  if (winner == SAFEGUARD_NO_ROW || harm.answer == SAFEGUARD_ANSWER_UNDECIDED)
-    return FALSE;
-
-  const SafeguardLevelRow *row
-      = g_ptr_array_index (self->rows, safeguard_table_get_row (self->table, (guint)winner)->index);
-  if (row->caution == SAFEGUARD_CAUTION_NONE)
+  if (caution == SAFEGUARD_CAUTION_NONE || harm.answer == SAFEGUARD_ANSWER_UNDECIDED)
     return FALSE;
   if (harm.answer == SAFEGUARD_ANSWER_YES || harm.danger == SAFEGUARD_ANSWER_YES || harm.stands
       || harm.enquiries)
     return TRUE;
-  if (row->caution == SAFEGUARD_CAUTION_UNIVERSAL)
+  if (caution == SAFEGUARD_CAUTION_UNIVERSAL)
     return harm.sign || harm.weighed || harm.owed || harm.answer != SAFEGUARD_ANSWER_NO;
 
   return harm.sign

@@ -43,6 +43,7 @@ test('area-local-review',
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 test('area-escalation',
   executable('test-area-escalation', 'test-escalation.c', dependencies: safeguard_dep),
+  env: {'SAFEGUARD_TEST_OVERLAY': meson.project_source_root() / 'tests' / 'escalation' / 'london-adopted.yaml'},
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 test('area-transfer',
   executable('test-area-transfer', 'test-transfer.c', dependencies: safeguard_dep),

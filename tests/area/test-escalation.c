@@ -160,13 +160,13 @@ test_turns (void)
   assert_turn (record, "2026-12-03", "outcome/4", "the delegated safeguarding partners");
 }
 
-/* Darlington allows 1 working day at stage 1. */
+/* Islington has adopted 5 working days at stage 1. */
 static void
 test_overdue (void)
 {
-  g_autoptr (SafeguardAreaRecord) record = create ("darlington");
+  g_autoptr (SafeguardAreaRecord) record = create ("islington");
 
-  add (record, "raised", "2026-11-02", "'by': <'school'>, " TWO_PARTIES);
+  add (record, "raised", "2026-10-27", "'by': <'school'>, " TWO_PARTIES);
 
   g_autoptr (SafeguardResult) in_time = evaluate (record, "2026-11-03");
   g_autoptr (SafeguardResult) late = evaluate (record, "2026-11-04");
@@ -375,7 +375,8 @@ int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  catalogue = safeguard_catalogue_new (NULL, NULL);
+  catalogue
+      = safeguard_catalogue_new ((const char *[]){g_getenv ("SAFEGUARD_TEST_OVERLAY"), NULL}, NULL);
   g_test_add_func ("/escalation/stages", test_stages);
   g_test_add_func ("/escalation/turns", test_turns);
   g_test_add_func ("/escalation/overdue", test_overdue);

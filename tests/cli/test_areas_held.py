@@ -65,7 +65,7 @@ class AreasHeld(CommandTest):
             self.assertEqual('process-assumed' in [one['code'] for one in answer['findings']], party == b'police')
 
     def test_a_school_is_told_its_own_steps(self):
-        for area, told in (('birmingham', 'due on Mon 21 Dec 2026'), ('richmond', 'Escalate to your manager today'),
+        for area, told in (('birmingham', 'suggested date was Mon 21 Dec 2026'), ('richmond', 'first-line manager'),
                            ('blackpool', 'first line manager'), ('oldham', 'Dispute Resolution Pathway'),
                            ('somerset', 'Resolving Professional Differences'),
                            ('cheshire-east', 'front-line managers')):

@@ -106,7 +106,7 @@ class Levels(CommandTest):
     def test_the_rule_says_whose_the_level_is(self):
         for area, fact, words in (('stockport', 'additional-need', "Stockport's expired arrangements"),
                                   ('stockport', 'neglect', 'expired'),
-                                  ('kent', 'additional-need', "Kent's own"),
+                                  ('kent', 'additional-need', "Kent's arrangements"),
                                   ('kent', 'disabled', "Kent's arrangements"),
                                   ('leeds', 'additional-need', "Leeds's arrangements")):
             self.assertIn(words, self.ask([concern(area, [fact], SAFE[1:])])[0]['summary']['rule'])
@@ -150,17 +150,19 @@ class Levels(CommandTest):
                     self.assertEqual(review['checklist_id'], 'review-pattern/help-refused-or-failed@e1')
                 self.assertEqual(advice(modelled), advice(plain))
 
-    def test_an_area_with_its_own_level_names_gets_none_from_the_model(self):
+    def test_an_area_with_its_own_level_names_keeps_them_with_the_model(self):
         areas = ['leeds', 'birmingham', 'oldham', 'surrey', 'wolverhampton', 'salford', 'kent', 'stockport']
         requests = [concern(area, ['additional-need'], SAFE) for area in areas]
         for plain, modelled in zip(self.ask(requests), self.ask([{**one, 'model': True} for one in requests])):
             self.assertEqual(modelled['result']['level'], plain['result']['level'])
-            self.assertEqual(level_row(modelled), level_row(plain))
+            self.assertEqual(level_row(modelled).split(':')[1:], level_row(plain).split(':')[1:])
+            if not level_row(plain).startswith('National criteria'):
+                self.assertEqual(level_row(modelled), level_row(plain))
             self.assertEqual(modelled['summary']['rule'], plain['summary']['rule'])
 
     def test_the_rule_is_the_one_that_decided(self):
-        for policy, fact, basis in (('kent', 'neglect', 'law'), ('kent', 'additional-need', 'local'),
-                                    ('kent', 'unexplained-injury', 'local'), ('essex', 'additional-need', 'local'),
+        for policy, fact, basis in (('kent', 'neglect', 'law'), ('kent', 'additional-need', 'guidance'),
+                                    ('kent', 'unexplained-injury', 'model'), ('essex', 'additional-need', 'guidance'),
                                     ('essex', 'significant-harm', 'law'), ('stockport', 'additional-need', 'guidance')):
             with self.subTest(policy=policy, fact=fact):
                 self.assertEqual(self.ask([concern(policy, [fact])])[0]['summary']['basis'], basis)

@@ -266,7 +266,7 @@ escalation:
         longer = ('limit: 1 working day', 'limit: 2 working days')
         self.assertEqual(told(self.coventry(longer)),
                          [('limits', 'Coventry',
-                           'Resolution by front-line staff: now 2 working days, was 1 working day')])
+                           'Resolution by front-line staff: now 2 working days, was 1 working day, suggested')])
 
     def test_it_is_put_under_another_limit(self):
         change, = self.coventry(('leads-to: [heads-of-service]',

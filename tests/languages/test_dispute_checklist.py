@@ -284,7 +284,8 @@ class Timescales(unittest.TestCase):
         self.assertEqual((record.evaluate().status, str(items(record)['outcome/1'].due)), ('open', '2026-11-16'))
 
     def test_a_pause_that_no_rule_allows_does_not(self):
-        record = raised(COVENTRY)
+        adopted = Path(__file__).parents[1] / 'escalation/london-adopted.yaml'
+        record = raised(safeguard.Area.open('islington', packs=adopted, now='2026-11-20'))
         record.add('paused', at='2026-11-04')
         self.assertEqual((record.evaluate().status, items(record)['outcome/1'].state), ('open', 'overdue'))
 
@@ -386,10 +387,10 @@ class ShortLimits(unittest.TestCase):
         record = raised(self.open('Workers: 4 hours'), time='10:30')
         self.assertIn(b'4 November 2026, 14:30', record.document('escalation', 'html'))
 
-    def test_the_letter_says_that_a_date_is_regional(self):
+    def test_the_letter_says_that_a_date_is_not_confirmed(self):
         for name in ('camden', 'wakefield'):
             letter = raised(safeguard.Area.open(name, now='2026-11-20')).document('escalation', 'html')
-            self.assertEqual(b'regional procedure' in letter, name == 'camden')
+            self.assertIn(b'includes only in part', letter)
 
     def test_mistakes(self):
         for limit in ('same limit', '{limit: {urgent: 1 hour}}', '{limit: [1 hour]}', '{limit: 1 hour, optional: true}',
@@ -408,7 +409,7 @@ class ShortLimits(unittest.TestCase):
         for name in ('wakefield', 'calderdale', 'kirklees', 'bradford', 'camden', 'west-sussex'):
             with self.subTest(name):
                 record = raised(safeguard.Area.open(name, now='2026-11-20'))
-                self.assertEqual(self.overdue(record), ['2026-11-11'])
+                self.assertEqual((self.overdue(record), str(items(record)['outcome/1'].due)), ([], '2026-11-11'))
                 for stage in ('line-managers', 'senior-managers', 'delegated-partners'):
                     record.add('escalated', to=f'model-{stage}')
                 record.add('decided')

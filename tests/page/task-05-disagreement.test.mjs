@@ -101,16 +101,16 @@ task('a school disagrees with social care', () => pages, async ({open, check}) =
 
 test('each area has a stage and a date, and a school is not asked to choose a process', async () => {
   const suggested = /Suggested date: Thu 24 Dec 2026/;
-  // Islington allows 5 working days.
-  for (const [area, date] of Object.entries({'islington': /Due Thu 31 Dec 2026/, 'leeds': suggested, 'rutland': suggested, 'stockport': suggested,
-    '': suggested})) {
+  // London's procedure suggests 5 working days.
+  for (const [area, date] of Object.entries({'islington': /Suggested date: Thu 31 Dec 2026/, 'leeds': suggested, 'rutland': suggested,
+    'stockport': suggested, '': suggested})) {
     const page = await begin(area);
     await describe(page);
     const kind = page.getByRole('radio', {name: 'between practitioners'});
     assert.equal(await kind.count(), 0, area);
     await press(page, 'Show what happens next');
     assert.match(await currentStage(page), date, area);
-    assert.equal((await page.innerText('.sg-answer__when')).startsWith('By '), area === 'islington', area);
+    assert.equal((await page.innerText('.sg-answer__when')).startsWith('By '), false, area);
     assert.deepEqual(page.troubles, []);
   }
 });

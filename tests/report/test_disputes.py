@@ -35,8 +35,8 @@ class DisputesTest(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout
 
-    def year(self, table, *columns, on='2026-03-31'):
-        text = self.call('year', '--json', on=on)
+    def year(self, table, *columns, on='2026-03-31', options=()):
+        text = self.call('year', '--json', *options, on=on)
         self.assertNotIn(MARKER, text)
         return [tuple(row[column] for column in columns) for row in json.loads(text)['tables'][table]['rows']]
 
@@ -86,11 +86,12 @@ class DisputesTest(unittest.TestCase):
         self.assertEqual(json.loads(self.call('report', '--json'))['disputes']['raised'], 1)
 
     def test_an_areas_own_date_can_be_overdue(self):
-        # Darlington allows 1 working day at stage 1.
-        record = dispute('a', area='darlington')
+        adopted = ('--packs', pathlib.Path(__file__).resolve().parents[1] / 'escalation/london-adopted.yaml')
+        record = dispute('a', area='islington')
         record['events'][0]['at'] = '2026-11-02'
         self.save(record)
-        self.assertEqual(self.year('late', 'ref', 'due', on='2026-12-01'), [('a', '2026-11-03')])
+        self.assertEqual(self.year('late', 'ref', 'due', on='2026-12-01', options=adopted), [('a', '2026-11-09')])
+        self.assertEqual(self.year('late', 'ref', on='2026-12-01'), [])
 
     def test_each_dispute_is_counted_once(self):
         self.save(dispute('a'), 'a copy.json')

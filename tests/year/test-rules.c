@@ -407,8 +407,9 @@ int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  catalogue
-      = safeguard_catalogue_new ((const char *[]){g_getenv ("SAFEGUARD_TEST_PACK"), NULL}, NULL);
+  catalogue = safeguard_catalogue_new (
+      (const char *[]){g_getenv ("SAFEGUARD_TEST_PACK"), g_getenv ("SAFEGUARD_TEST_OVERLAY"), NULL},
+      NULL);
   g_assert_nonnull (catalogue);
   g_test_add_func ("/year/rules/incidents", test_incidents);
   g_test_add_func ("/year/rules/disputes", test_disputes);

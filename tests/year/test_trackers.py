@@ -175,8 +175,9 @@ class StoredRecordsTest(unittest.TestCase):
         stored = {f'{i}.json': record('dispute', f'D{i}', ('raised', raised, head),
                                       *[('resolved', resolved)] * bool(resolved), area='islington')
                   for i, (raised, resolved) in enumerate(cases)}
+        pack = pathlib.Path(__file__).resolve().parents[1] / 'escalation/london-adopted.yaml'
         tables = [[[row[key] for key in ('timing', 'due', 'stage', 'state', 'working_days')]
-                   for row in rows(run(files, '--policy', 'islington', on='2025-12-31'), 'disputes')]
+                   for row in rows(run(files, '--policy', 'islington', '--packs', pack, on='2025-12-31'), 'disputes')]
                   for files in (sheet, stored)]
         self.assertEqual([row[0] for row in tables[0]], ['late', 'in time', 'done late'])
         self.assertEqual(tables[1], tables[0])

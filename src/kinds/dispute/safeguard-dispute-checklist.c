@@ -67,7 +67,9 @@ add_item (const Section *self, SafeguardItemParts parts)
 
   parts.id = id;
   parts.started_by = get_id (self->stage->began_by);
-  parts.citations = cite_stage (self->log, self->stage->number);
+  /* A deadline has its own source, which may not be the stage's. */
+  if (parts.clock == NULL || parts.due == 0 || parts.suggested)
+    parts.citations = cite_stage (self->log, self->stage->number);
   parts.section = self->section;
   safeguard_plan_add_worded (self->plan, step, NULL, parts);
 }

@@ -50,8 +50,8 @@ thresholds:
       duty: early-help
       contact: the Family Hubs
       cite: [{document: levels, section: Level 2}, {document: strategy}]
-    - {number: 3, id: level-3, name: "(name not known)", cite: {document: levels, section: Level 3}}
-    - {number: 4, id: level-4, name: "(name not known)", cite: {document: levels, section: Level 4}}
+    - {number: 3, id: level-3, name: Level 3, cite: {document: levels, section: Level 3}}
+    - {number: 4, id: level-4, name: Level 4, cite: {document: levels, section: Level 4}}
   table:
     rows:
       - id: more-than-universal

@@ -46,8 +46,8 @@ thresholds:
       duty: early-help
       says: universal services lead with support (2a), or early help teams lead (2b)
       cite: {document: levels, section: Level 2}
-    - {number: 3, id: level-3, name: "(name not known)", cite: {document: levels, section: Level 3}}
-    - {number: 4, id: level-4, name: "(name not known)", cite: {document: levels, section: Level 4}}
+    - {number: 3, id: level-3, name: Level 3, cite: {document: levels, section: Level 3}}
+    - {number: 4, id: level-4, name: Level 4, cite: {document: levels, section: Level 4}}
   table:
     rows:
       - id: more-than-universal

@@ -5,6 +5,7 @@ safeguard-pack: 1
 needs-library: "1.4"
 id: london-thresholds-2025
 area: london-thresholds
+x-regional: true
 title: "London's Threshold Document: Continuum of Help and Support"
 in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01

@@ -3,6 +3,7 @@
 safeguard-pack: 1
 id: london-2025
 area: london
+x-regional: true
 title: "London Safeguarding Children Procedures, professional conflict resolution"
 in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01

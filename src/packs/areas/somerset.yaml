@@ -39,7 +39,7 @@ definitions:
 
 thresholds:
   levels:
-    - {number: 1, id: level-1, name: "(name not known)", cite: {document: levels, section: Level 1}}
+    - {number: 1, id: level-1, name: Level 1, cite: {document: levels, section: Level 1}}
     - {number: 2, id: early-help, name: Early Help, duty: early-help, cite: {document: levels, section: Level 2}}
     - number: 3
       id: complex-early-help-child-in-need-of-support

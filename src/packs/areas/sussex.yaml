@@ -3,6 +3,7 @@
 safeguard-pack: 1
 id: sussex-2025
 area: sussex
+x-regional: true
 title: "Sussex Child Protection and Safeguarding Procedures, resolving professional differences"
 in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01

@@ -45,18 +45,18 @@ thresholds:
   levels:
     - number: 1
       id: level-1
-      name: "(name not known)"
+      name: Level 1
       contact: the family information service or early help services
       cite: {document: levels, section: Level 1}
     - number: 2
       id: level-2
-      name: "(name not known)"
+      name: Level 2
       duty: early-help
       contact: early help services
       cite: {document: levels, section: Level 2}
     - number: 3
       id: child-in-need-support  # the former name; overlays and stored answers use it
-      name: "(name not known)"
+      name: Level 3
       duty: early-help
       contact: early help services
       cite: {document: levels, section: Level 3}

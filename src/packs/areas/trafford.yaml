@@ -39,9 +39,9 @@ thresholds:
       name: Early Help/Prevention
       duty: early-help
       cite: {document: directory, section: Level 2}
-    - {number: 3, id: level-3, name: "(name not known)", cite: {document: levels, section: Level 3}}
-    - {number: 4, id: level-4, name: "(name not known)", cite: {document: levels, section: Level 4}}
-    - {number: 5, id: level-5, name: "(name not known)", cite: {document: levels, section: Level 5}}
+    - {number: 3, id: level-3, name: Level 3, cite: {document: levels, section: Level 3}}
+    - {number: 4, id: level-4, name: Level 4, cite: {document: levels, section: Level 4}}
+    - {number: 5, id: level-5, name: Level 5, cite: {document: levels, section: Level 5}}
   table:
     rows:
       - id: more-than-universal

@@ -3,6 +3,7 @@
 safeguard-pack: 1
 id: west-yorkshire-region-2025
 area: west-yorkshire-region
+x-regional: true
 title: West Yorkshire escalation protocol
 in-force: {from: 2025-01-01, verified: false, because: "no start date was found, so this is the deadline for republishing local arrangements"}
 published: 2025-01-01
@@ -59,9 +60,9 @@ escalation:
           clocks: [first-five-steps]
           cite: {document: escalation}
         - id: step-6
-          name: The people who decide at step 6
+          name: Step 6 of the West Yorkshire protocol
           also: [model-delegated-partners, stage-4, delegated-partners, dsps, safeguarding-partners, partners,
-            partnership, stage-2, stage-3]
+            partnership, stage-2, stage-3, the-people-who-decide-at-step-6]
           do: "check the West Yorkshire protocol to see who decides (timescales from 2019)"
           holder: parties
           clocks: [sixth-step]

@@ -13,15 +13,16 @@ enum
 {
   UNIVERSAL = 0,
   EARLY_HELP = 2,
-  SECTION_17 = 4,
-  SOCIAL_CARE = 6,
-  SECTION_47 = 8,
+  SECTION_17 = 6,
+  SOCIAL_CARE = 8,
+  SECTION_47 = 10,
 };
 
 /* clang-format off */
 static const char *const duties[] = {
     "universal", "Universal services",
     "early-help", "Early help",
+    "targeted-help", "Targeted early help",
     "section-17", "Child in need (section 17)",
     "section-17-or-47", "Children's social care (section 17 or 47)",
     "section-47", "Child protection (section 47)",

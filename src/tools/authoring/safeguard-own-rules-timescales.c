@@ -6,6 +6,7 @@
 
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-limit-private.h"
+#include "safeguard-unconfirmed-private.h"
 
 #define PRINT(...) SAFEGUARD_OWN_PRINT (self, __VA_ARGS__)
 #define QUOTE(text) SAFEGUARD_OWN_QUOTE (self, text)
@@ -294,10 +295,14 @@ add_stage (SafeguardOwnForm *self, Process *process, guint number, guint n_stage
       |= name != NULL || (limit != NULL && (!can_change_alone || g_str_equal (limit, NO_LIMIT)));
   process->has_suggested_dates
       |= limit == NULL && timescale != NULL
-         && g_strcmp0 (safeguard_node_say (timescale->node, "proposed"), "true") == 0;
+         && (g_strcmp0 (safeguard_node_say (timescale->node, "proposed"), "true") == 0
+             || safeguard_pack_is_unconfirmed (timescale->pack));
   name = name != NULL ? name : current_name;
   safeguard_own_form_show (self, name);
   safeguard_own_form_show (self, safeguard_own_form_capitalise (self, in_words));
+  if (limit == NULL && timescale != NULL && safeguard_pack_is_unconfirmed (timescale->pack))
+    safeguard_own_form_show (
+        self, "This is only a suggestion, because your partnership has not confirmed it");
   /* Stored disagreements name a stage by its id, so a new name must not change that. */
   g_string_append_printf (process->rewritten, "\n      - {id: %s, name: %s, limit: %s",
                           QUOTE (stage != NULL ? stage->id : PRINT ("stage-%u", number)),
