@@ -281,6 +281,20 @@ copy_strings (SafeguardChecklistItem *self, SafeguardItemParts *parts)
     *changed[i] = sizes[i] > 1 ? memcpy (block->text + at, *changed[i], sizes[i]) : NULL;
 }
 
+/* The national packs also have our own advice, which is only a suggestion. */
+static SafeguardBasis
+find_basis (const SafeguardItemParts *parts)
+{
+  SafeguardCitation *first = safeguard_list_peek (parts->citations, 0);
+
+  if (first == NULL)
+    return parts->basis == SAFEGUARD_BASIS_LAW ? SAFEGUARD_BASIS_MODEL : parts->basis;
+
+  return g_strcmp0 (safeguard_citation_get_source (first), "common-practice") == 0
+             ? SAFEGUARD_BASIS_MODEL
+             : safeguard_citation_get_basis (first);
+}
+
 void
 safeguard_checklist_item_set_parts (SafeguardChecklistItem *self, const SafeguardItemParts *parts)
 {
@@ -292,8 +306,7 @@ safeguard_checklist_item_set_parts (SafeguardChecklistItem *self, const Safeguar
     copy.citations = usual = copy.clock != NULL
                                  ? safeguard_clock_get_citations (copy.clock)
                                  : safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
-  copy.basis = safeguard_citations_get_basis (
-      copy.citations, copy.basis == SAFEGUARD_BASIS_LAW ? SAFEGUARD_BASIS_MODEL : copy.basis);
+  copy.basis = find_basis (&copy);
   if (copy.suggested && copy.state == SAFEGUARD_ITEM_STATE_OVERDUE)
     copy.state = SAFEGUARD_ITEM_STATE_DUE;
   copy.suggested = copy.suggested && copy.due != 0;

@@ -1469,8 +1469,8 @@ reviews:
         after: [notification-sent]
         note: only the Panel decides on a national review
         cite:
-          - {document: children-act-2004, section: section 16B}
           - {document: working-together, paragraph: "344"}
+          - {document: children-act-2004, section: section 16B}
       learning-review-decided:
         replaces: [no-review-decided, local-review-decided, review-written, report-sent-before-publication]
         replaces-until: [local-review-published, publication-withheld]

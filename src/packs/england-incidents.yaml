@@ -153,18 +153,18 @@ reviews:
       do: find out which children are still at risk, starting with siblings, and make them safe
       by: police and social care
       anywhere: true
-      cite: {document: children-act-1989, section: section 47(1)(b)}
+      cite: {document: working-together, editions: {england-2023: {page: "85"}}}
     strategy-discussion:
       when: abuse-or-neglect-known-or-suspected
       unless: child-died
       do: make sure the child is safe, and hold a strategy discussion with the police and health
       by: children's social care
-      cite: {document: children-act-1989, section: section 47(1)(b)}
+      cite: {document: working-together, editions: {england-2023: {page: "86"}}}
     harmed-siblings:
       when: sibling-harmed
       do: hold a strategy discussion about the other children who have been harmed
       by: children's social care
-      cite: {document: children-act-1989, section: section 47(1)(b)}
+      cite: {document: working-together, editions: {england-2023: {page: "86"}}}
     joint-response:
       when: {any: [child-died, unattended-stillbirth]}
       unless: death-expected
@@ -369,7 +369,7 @@ reviews:
         Explain who will be informed and why, unless that could put anyone at risk. If a child told you, say they did
         the right thing.
       why: A child has been harmed, or abuse or neglect is suspected.
-      cite: {document: children-act-1989, section: section 47(1)(b)}
+      cite: {document: working-together, editions: {england-2023: {page: "86"}}}
     - id: to-be-notified
       fits: [abuse-here, abuse-outside-england]
       clock: notify-panel

@@ -8,12 +8,24 @@ import re
 from dataclasses import replace
 
 import safeguard
-from history import CASES, History, OPEN
+from history import CASES, History, KINDS, OPEN
 from invariants import Faults, SKIPPED, duties, invariant, without_numbers
 from user import RECURRING, do_item, finish
 
 REFER = ('refer-today', 'refer-now')
 TAKEN_UP = ('referral-received', 'assessment-started')
+
+
+@invariant(*(kind for kind in KINDS if kind != 'concern'))
+def a_step_without_its_own_source_is_a_suggestion(history: History) -> Faults:
+    for item in history.result.checklist:
+        source = item.citations[0].source if item.citations else None
+        # An action, a promise or a date in the record is the partnership's own decision.
+        is_recorded = source is None and item.basis == 'local' and (item.due or item.subject)
+        if source in (None, 'common-practice') and item.basis != 'model' and not is_recorded:
+            yield without_numbers(item.id), f'"{item.name}" has no source, but its basis is {item.basis}'
+        if source == 'children-act-1989' or (history.kind == 'dispute' and item.basis == 'law'):
+            yield without_numbers(item.id), f'"{item.name}" borrows its source from the duty behind it'
 
 
 @invariant()

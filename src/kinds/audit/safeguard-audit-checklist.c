@@ -46,8 +46,8 @@ add_item (const Checklist *self,
   parts.id = id;
   parts.act = safeguard_audit_event_types[act];
   parts.subject_field = safeguard_audit_get_agency_field (act);
-  /* The partnership chooses the agencies and the dates, even if the standards are the model's. */
-  parts.basis = SAFEGUARD_BASIS_LOCAL;
+  /* The partnership chooses the dates, even if the standards are the model's. */
+  parts.basis = parts.due != 0 ? SAFEGUARD_BASIS_LOCAL : SAFEGUARD_BASIS_MODEL;
   parts.why = self->plan->answer.why;
   if (end != NULL)
     {

@@ -21,3 +21,5 @@ SafeguardChecklistItem *safeguard_plan_add_worded (SafeguardPlan *plan,
 /* Puts the items from position @first in the `order` of their steps. Equal ones stay as they are.
  */
 void safeguard_plan_sort_worded (SafeguardPlan *plan, guint first);
+/* The source of the advice to call 999. (transfer full) (nullable) */
+GListModel *safeguard_plan_cite_emergency (const SafeguardPlan *plan);

@@ -85,3 +85,15 @@ safeguard_plan_sort_worded (SafeguardPlan *plan, guint first)
   for (guint i = 0; i < sorted->len; i++)
     plan->items->pdata[first + i] = sorted->pdata[i];
 }
+
+GListModel *
+safeguard_plan_cite_emergency (const SafeguardPlan *plan)
+{
+  SafeguardPack *pack = NULL;
+  const SafeguardNode *route = safeguard_layers_get (SAFEGUARD_RULING (plan->result)->layers,
+                                                     "thresholds.routes.emergency", &pack);
+  /* Any error was reported when the policy was compiled. */
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+
+  return route != NULL ? safeguard_pack_read_citations (pack, route, log) : NULL;
+}

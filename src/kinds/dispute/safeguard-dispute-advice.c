@@ -481,7 +481,8 @@ safeguard_dispute_use_advice (const SafeguardDisputeLog *log, SafeguardPlan *pla
       parts.advice_place = i + 1;
       /* The national advice on a first conversation adds little to an area's own stage. */
       parts.is_minor = asked == self.outcome && is_open (order->pdata[i]) && parts.act == NULL
-                       && parts.basis == SAFEGUARD_BASIS_GUIDANCE;
+                       && safeguard_citations_get_basis (parts.citations, SAFEGUARD_BASIS_GUIDANCE)
+                              == SAFEGUARD_BASIS_GUIDANCE;
       if (order->pdata[i] == asked)
         parts.urgency = MAX (parts.urgency, plan->answer.urgency);
       /* Advice for today still comes before later dates when something else takes the lead. */

@@ -44,7 +44,7 @@ cite_stage (const SafeguardDisputeLog *log, guint number)
   const SafeguardProceedingRuling *ruling = get_ruling (log);
 
   return number > 0 ? safeguard_procedure_get_stage (ruling->procedure, number - 1)->citations
-                    : safeguard_procedure_get_citations (ruling->procedure);
+                    : NULL;
 }
 
 char *
@@ -247,12 +247,15 @@ add_advice (const SafeguardDisputeLog *log,
       || ((stage == NULL || !stage->is_first) && safeguard_dispute_find_item (plan, id) != NULL))
     return;
 
+  /* The guidance supports the headline, but the steps under it are our own. */
+  gboolean is_ours = safeguard_citations_get_basis (screen->citations, SAFEGUARD_BASIS_LOCAL)
+                     <= SAFEGUARD_BASIS_GUIDANCE;
   SafeguardItemParts parts = {.id = id,
                               .name = step->act,
                               .section = "Advice",
                               .state = SAFEGUARD_ITEM_STATE_DUE,
                               .who = step->who,
-                              .citations = screen->citations,
+                              .citations = is_ours ? NULL : screen->citations,
                               .started_by = stage != NULL ? get_id (stage->began_by) : NULL,
                               .is_minor = TRUE};
 

@@ -6,6 +6,7 @@
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-worded-item-private.h"
 
 #define SECTION "The child"
 
@@ -88,6 +89,7 @@ static void
 add_danger (const Risks *self)
 {
   const SafeguardDisputeLog *log = self->log;
+  g_autoptr (GListModel) citations = safeguard_plan_cite_emergency (self->plan);
 
   add_item (self, &self->danger,
             (SafeguardItemParts){
@@ -98,7 +100,7 @@ add_danger (const Risks *self)
                                                                         : "name-ended"),
                 .state = log->is_danger ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_DONE,
                 .urgency = SAFEGUARD_URGENCY_NOW,
-                .basis = SAFEGUARD_BASIS_GUIDANCE,
+                .citations = citations,
                 .act = "immediate-risk-ended"});
 }
 

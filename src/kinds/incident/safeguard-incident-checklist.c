@@ -288,7 +288,7 @@ add_stage_work (const SafeguardIncidentPlan *self, const SafeguardActRule *act)
          .state = is_due ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_NOT_RECORDED,
          .who = who,
          .act = act->id,
-         .citations = stage->citations};
+         .citations = act->citations};
 
   safeguard_incident_propose_act (self, position, parts);
 }

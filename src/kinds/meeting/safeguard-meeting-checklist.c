@@ -137,7 +137,6 @@ add_meeting (SafeguardPlan *plan, const GPtrArray *events)
          .act = "opened",
          .section = "Meeting",
          .state = is_vote_only ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_DUE,
-         .basis = plan->answer.basis,
          .why = plan->answer.why,
          .ended_because = "The vote was held outside a meeting."};
 

@@ -549,11 +549,12 @@ propose_danger (const SafeguardContext *context, SafeguardPlan *plan)
   if (report == NULL)
     return;
 
+  g_autoptr (GListModel) citations = safeguard_plan_cite_emergency (plan);
   SafeguardItemParts parts = {.id = SAFEGUARD_EVENT_IMMEDIATE_RISK,
                               .act = RISK_ENDED,
                               .state = SAFEGUARD_ITEM_STATE_DONE,
                               .urgency = SAFEGUARD_URGENCY_NOW,
-                              .basis = SAFEGUARD_BASIS_GUIDANCE,
+                              .citations = citations,
                               .action = SAFEGUARD_ACTION_EMERGENCY,
                               .anywhere = TRUE,
                               .started_by = safeguard_event_get_id (report)};
