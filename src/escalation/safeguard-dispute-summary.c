@@ -209,6 +209,21 @@ say_no_day (SafeguardProceedingRuling *self)
                        : g_strdup (safeguard_phrase ("summary-agree-day"));
 }
 
+/* The national advice is to talk today. Only a confirmed process or a pause replaces that. */
+static SafeguardUrgency
+get_undated_urgency (SafeguardProceedingRuling *self)
+{
+  GListModel *citations = safeguard_procedure_get_stage (self->procedure, 0)->citations;
+
+  for (guint i = 0; i < self->clocks.clocks->len; i++)
+    if (safeguard_clock_get_state (self->clocks.clocks->pdata[i]) == SAFEGUARD_CLOCK_STATE_PAUSED)
+      return SAFEGUARD_URGENCY_NEXT;
+
+  return safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL) == SAFEGUARD_BASIS_MODEL
+             ? SAFEGUARD_URGENCY_TODAY
+             : SAFEGUARD_URGENCY_NEXT;
+}
+
 /* With no due date, nobody is late and nothing escalates automatically. */
 static void
 summarise_next_step (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
@@ -219,7 +234,7 @@ summarise_next_step (SafeguardProceedingRuling *self, SafeguardSummaryParts *out
 
   g_free (out->headline);
   g_free (out->brief);
-  out->urgency = SAFEGUARD_URGENCY_NEXT;
+  out->urgency = get_undated_urgency (self);
   out->headline = say_move (self, find_stage (self), yours);
   out->brief = g_strdup (
       safeguard_phrase (yours ? "summary-your-move-short" : "summary-their-move-short"));
@@ -494,10 +509,8 @@ summarise_position (SafeguardDisputeRuling *self,
   if (is_general && (is_late || proceeding->progress->stage > 0))
     safeguard_summary_keep_steps (out, 0);
   if (!is_worded)
-    out->urgency = state == SAFEGUARD_CLOCK_STATE_OVERDUE
-                           || safeguard_procedure_is_suggested (proceeding->procedure)
-                       ? SAFEGUARD_URGENCY_TODAY
-                       : SAFEGUARD_URGENCY_NEXT;
+    out->urgency = state == SAFEGUARD_CLOCK_STATE_OVERDUE ? SAFEGUARD_URGENCY_TODAY
+                                                          : get_undated_urgency (proceeding);
 
   gboolean starts_today
       = out->steps->len > 0 && out->urgency == SAFEGUARD_URGENCY_TODAY && !is_late;

@@ -14,10 +14,8 @@ sources:
   working-together:
     title: Working Together to Safeguard Children
     by: HM Government
-  children-act-1989:
-    title: Children Act 1989
-    law: true
-    url: https://www.legislation.gov.uk/ukpga/1989/41
+  common-practice:
+    title: libsafeguard's own advice
   children-act-2004:
     title: Children Act 2004
     law: true
@@ -121,7 +119,9 @@ thresholds:
           - none: [harmful-practice, fgm-found, forced-marriage, honour-based-abuse, harm-of-long-ago, child-told]
       family: Do not ask or tell the parents first. Children's social care decides who tells them, and when.
       tell-family: not-first
-      cite: {document: working-together, editions: {england-2023: {page: "87"}}}
+      cite:
+        - {document: common-practice}
+        - {document: working-together, editions: {england-2023: {paragraph: "33"}}}
 
 reviews:
   adults:

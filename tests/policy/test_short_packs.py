@@ -91,6 +91,7 @@ class EveryCouncilTest(unittest.TestCase):
             dated = {(item.state, item.suggested, item.basis) for item in result.checklist
                      if item.due and item.state in ('due', 'overdue')}
             self.assertEqual(dated, {('due', True, 'model')})
+            self.assertEqual(result.summary.urgency, 'today')
             if 'decided' in {step.act for step in result.next_steps}:
                 return
             record.add('escalated', at='2026-10-01', by='school')
@@ -118,7 +119,8 @@ class LevelTest(unittest.TestCase):
     home: {name: Home, indicators: {damp: {says: Damp, response: early-help},
                                     unfit: {says: Unfit, response: targeted-help}}}''')
         for indicator, number in (('home/damp', 2), ('home/unfit', 3)):
-            level = make(area, 'concern', [('observed', {'indicators': [indicator]})]).evaluate().concern.suggested_level
+            record = make(area, 'concern', [('observed', {'indicators': [indicator]})])
+            level = record.evaluate().concern.suggested_level
             self.assertEqual((level.number, level.duty), (number, 'early-help'))
 
 
