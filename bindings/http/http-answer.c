@@ -10,6 +10,15 @@ http_reply_clear (HttpReply *reply)
   g_clear_pointer (&reply->body, g_bytes_unref);
 }
 
+/* The server's clock, as a JSON string. (transfer full) */
+static char *
+read_clock (void)
+{
+  g_autoptr (GDateTime) now = g_date_time_new_now_utc ();
+
+  return g_date_time_format (now, "\"%Y-%m-%dT%H:%M:%S.%fZ\"");
+}
+
 /* --- errors */
 
 static GString *
@@ -18,7 +27,7 @@ begin_problem (HttpReply *reply, guint status, HttpJson danger)
   GString *json = g_string_new ("{");
 
   reply->status = status;
-  reply->type = "application/problem+json";
+  reply->type = "application/problem+json" HTTP_CHARSET;
   /* Many tools show only the title. */
   if (danger.start != NULL)
     {
@@ -57,9 +66,11 @@ http_reject_body (HttpReply *reply,
                   const char *detail)
 {
   const int64_t size = (int64_t)body.length;
-  /* This request has no area, so the library rejects it and searches its attachment for danger. */
-  char *answer = safeguard_plain_answer_files (
-      door, "{\"safeguard-request\":1,\"verb\":\"record-open\"}", body.start, &size, 1, NULL, NULL);
+  g_autofree char *time = read_clock ();
+  /* This request has no event, so the library rejects it and checks its attachment for danger. */
+  g_autofree char *request
+      = g_strdup_printf ("{\"safeguard-request\":1,\"verb\":\"record-add\",\"now\":%s}", time);
+  char *answer = safeguard_plain_answer_files (door, request, body.start, &size, 1, NULL, NULL);
   HttpJson danger
       = http_json_get ((HttpJson){answer, answer != NULL ? strlen (answer) : 0}, "danger");
 
@@ -207,9 +218,7 @@ make_request (const HttpCall *call, const HttpRoute *route, HttpReply *reply)
     return NULL;
   if (!g_hash_table_contains (values, "now"))
     {
-      g_autoptr (GDateTime) now = g_date_time_new_now_utc ();
-
-      time = g_date_time_format (now, "\"%Y-%m-%dT%H:%M:%S.%fZ\"");
+      time = read_clock ();
       g_hash_table_insert (values, (gpointer) "now",
                            g_memdup2 (&(HttpJson){time, strlen (time)}, sizeof (HttpJson)));
     }

@@ -5,7 +5,10 @@
 
 #include "http-json.h"
 
-#define HTTP_JSON "application/json"
+#define HTTP_JSON_TYPE "application/json"
+/* Without this, Windows PowerShell 5.1 reads a reply as Latin-1. */
+#define HTTP_CHARSET "; charset=utf-8"
+#define HTTP_JSON HTTP_JSON_TYPE HTTP_CHARSET
 
 typedef struct
 {

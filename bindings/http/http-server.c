@@ -177,8 +177,8 @@ check_token (const HttpSettings *settings, const char *header)
 static gboolean
 is_json (const char *type)
 {
-  return strcspn (type, "; ") == strlen (HTTP_JSON)
-         && g_ascii_strncasecmp (type, HTTP_JSON, strlen (HTTP_JSON)) == 0;
+  return strcspn (type, "; ") == strlen (HTTP_JSON_TYPE)
+         && g_ascii_strncasecmp (type, HTTP_JSON_TYPE, strlen (HTTP_JSON_TYPE)) == 0;
 }
 
 static gboolean

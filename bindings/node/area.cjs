@@ -91,7 +91,7 @@ class Client {
    */
   ask(verb, keys, record, read = parse) {
     const type = verb === 'arrangements' ? verb : `record-${verb}`;
-    const request = `${this.#start}${type}"${verb === 'describe' ? '' : ',"compact":true'}${keys}}`;
+    const request = `${this.#start}${type}","compact":true${keys}}`;
     const answer = read(this.#answer(request, record));
     if (answer.error)
       throw new SafeguardError(answer.error, answer.danger);

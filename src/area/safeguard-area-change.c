@@ -334,7 +334,7 @@ change_with (SafeguardAreaRecord *self,
     safeguard_error_name_event (error, change.corrects == NULL ? change.type : NULL,
                                 change.corrects);
   if (id == NULL)
-    safeguard_error_add_event_danger (error, self->area, change.type, owned, read);
+    safeguard_error_add_event_danger (error, self, change.type, owned, read);
   else
     safeguard_area_record_notify (self);
 
@@ -368,7 +368,7 @@ safeguard_area_record_append (SafeguardRecord *record, SafeguardEvent *event, GE
 
   if (safeguard_area_record_change (self, &change, error) != NULL)
     return TRUE;
-  safeguard_error_add_event_danger (error, self->area, change.type, NULL, fields);
+  safeguard_error_add_event_danger (error, self, change.type, NULL, fields);
 
   return FALSE;
 }
@@ -395,8 +395,8 @@ safeguard_area_record_append (SafeguardRecord *record, SafeguardEvent *event, GE
  *
  * An event that is out of order or breaks a rule is accepted, and the result reports it. An unknown
  * type, field or value is rejected, and the record stays as it was. The error names the event and
- * the field. If the rejected event reports immediate danger, the first line of the error's message
- * says to call 999, so always show the message.
+ * the field. If the record or the event reports immediate danger, the first line of the error's
+ * message says to call 999, so always show the message.
  *
  * Returns: (transfer none): the id of the event, which lasts as long as the record
  *

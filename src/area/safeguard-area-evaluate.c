@@ -5,6 +5,7 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-future-events-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-placeholder-dates-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-unused-events-private.h"
@@ -46,6 +47,10 @@ evaluate_snapshot (const SafeguardEvaluation *evaluation,
   g_autoptr (GPtrArray) later = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (SafeguardHistory) history
       = safeguard_history_until (snapshot, self->kind->planned_type == NULL ? &at : NULL, later);
+  g_autoptr (GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
+
+  safeguard_placeholders_remove (history, warnings);
+
   SafeguardDayNumber day
       = self->kind->find_day != NULL
             ? self->kind->find_day (safeguard_history_get_events (history), at.day)
@@ -76,6 +81,8 @@ evaluate_snapshot (const SafeguardEvaluation *evaluation,
                                    "that date. Check the date. This result uses later rules.",
                                    date));
     }
+  for (guint i = 0; i < warnings->len; i++)
+    safeguard_result_take_warning (result, g_steal_pointer (&warnings->pdata[i]));
   safeguard_unused_events_check_text (result);
   if (!self->kind->has_own_actions)
     safeguard_actions_read (result);

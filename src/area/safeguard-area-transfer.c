@@ -326,7 +326,7 @@ safeguard_area_transfer (SafeguardArea *self,
             : NULL;
 
   if (moved == NULL)
-    safeguard_error_add_event_danger (error, self, NULL, owned, read);
+    safeguard_error_add_event_danger (error, record, NULL, owned, read);
 
   return moved;
 }

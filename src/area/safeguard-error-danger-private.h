@@ -7,12 +7,17 @@
  * the advice to call 999 on a line of its own, at the start of the message of @error. The bindings
  * depend on that layout. The issue in the error is not changed. */
 
-/* For an event. @type and @fields may be NULL. @read is @fields as a document, or NULL if they
- * could not be read. */
+/* For a change to @record, whose own danger counts too. @type and @fields may be NULL. @read is
+ * @fields as a document, or NULL if they could not be read. */
 void safeguard_error_add_event_danger (GError **error,
-                                       SafeguardArea *area,
+                                       SafeguardAreaRecord *record,
                                        const char *type,
                                        GVariant *fields,
                                        const SafeguardDocument *read);
 /* For the text of a record, which may be damaged. */
 void safeguard_error_add_record_danger (GError **error, SafeguardArea *area, const char *text);
+/* Evaluates a stored record in its own area. The answer is neither yes nor no if @root, which may
+ * be NULL, cannot be evaluated. If @now has no day, it uses the time of the last event. */
+SafeguardAnswer safeguard_stored_record_has_danger (const SafeguardNode *root,
+                                                    SafeguardCatalogue *catalogue,
+                                                    SafeguardMoment now);

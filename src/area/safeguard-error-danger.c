@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-area-record-private.h"
+#include "safeguard-area-request-private.h"
 #include "safeguard-danger-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-phrase-private.h"
@@ -35,6 +37,41 @@ fields_have_danger (const SafeguardVocabulary *words,
   return text != NULL && text_has_danger (words, g_strdelimit (text, "<>", ' '), NULL);
 }
 
+static SafeguardAnswer
+read_danger (SafeguardResult *result)
+{
+  if (result == NULL)
+    return SAFEGUARD_ANSWER_UNDETERMINED;
+
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+
+  return safeguard_summary_is_danger (summary) ? SAFEGUARD_ANSWER_YES : SAFEGUARD_ANSWER_NO;
+}
+
+SafeguardAnswer
+safeguard_stored_record_has_danger (const SafeguardNode *root,
+                                    SafeguardCatalogue *catalogue,
+                                    SafeguardMoment now)
+{
+  const char *name = safeguard_node_say (root, "area");
+
+  if (name == NULL || safeguard_node_get (root, SAFEGUARD_RECORD_FORMAT_KEY) == NULL)
+    return SAFEGUARD_ANSWER_UNDETERMINED;
+
+  g_autoptr (SafeguardArea) area = safeguard_area_new (name, catalogue, now, NULL);
+  g_autoptr (SafeguardAreaRecord) record
+      = area != NULL ? safeguard_area_load_node (area, root, NULL) : NULL;
+
+  if (record == NULL)
+    return SAFEGUARD_ANSWER_UNDETERMINED;
+
+  g_autoptr (SafeguardResult) result
+      = now.day != 0 ? safeguard_area_record_evaluate_now (record, now, G_MAXINT64, NULL)
+                     : safeguard_area_record_evaluate_untimed (record, G_MAXINT64, NULL);
+
+  return read_danger (result);
+}
+
 static void
 finish_message (GError **error, gboolean is_danger)
 {
@@ -46,7 +83,7 @@ finish_message (GError **error, gboolean is_danger)
 
 void
 safeguard_error_add_event_danger (GError **error,
-                                  SafeguardArea *area,
+                                  SafeguardAreaRecord *record,
                                   const char *type,
                                   GVariant *fields,
                                   const SafeguardDocument *read)
@@ -54,11 +91,15 @@ safeguard_error_add_event_danger (GError **error,
   if (error == NULL)
     return;
 
-  g_autoptr (SafeguardVocabulary) words = collect_words (area);
+  g_autoptr (SafeguardVocabulary) words = collect_words (record->area);
+  g_autoptr (SafeguardResult) result
+      = record->kind->is_about_child ? safeguard_area_record_evaluate (record, NULL, NULL, NULL)
+                                     : NULL;
   gboolean is_danger_type
       = type != NULL && g_utf8_validate (type, -1, NULL) && safeguard_danger_is_name (words, type);
 
-  finish_message (error, is_danger_type || fields_have_danger (words, fields, read));
+  finish_message (error, is_danger_type || read_danger (result) == SAFEGUARD_ANSWER_YES
+                             || fields_have_danger (words, fields, read));
 }
 
 void
@@ -70,6 +111,11 @@ safeguard_error_add_record_danger (GError **error, SafeguardArea *area, const ch
   g_autoptr (SafeguardVocabulary) words = collect_words (area);
   g_autoptr (SafeguardDocument) read
       = safeguard_document_read_record ("record", text, strlen (text), NULL);
+  SafeguardAnswer danger = safeguard_stored_record_has_danger (
+      read != NULL ? safeguard_document_get_root (read) : NULL,
+      safeguard_area_peek_catalogue (area), safeguard_area_get_now (area));
 
-  finish_message (error, text_has_danger (words, text, read));
+  finish_message (error, danger == SAFEGUARD_ANSWER_UNDETERMINED
+                             ? text_has_danger (words, text, read)
+                             : danger == SAFEGUARD_ANSWER_YES);
 }

@@ -4,10 +4,12 @@
 
 #include <string.h>
 
+#include "safeguard-camel-case-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-time-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-placeholder-dates-private.h"
 
 /* These keep an event, once escaped, within what the reader takes. */
 #define MAX_EVENT_BYTES (1024 * 1024)
@@ -40,7 +42,8 @@ static const SafeguardField *
 find_field (const SafeguardFields *fields, const char *name)
 {
   const SafeguardField *field = safeguard_fields_find (fields, name);
-  g_autofree char *id = field == NULL ? safeguard_name_to_id (name) : NULL;
+  g_autofree char *words = field == NULL ? safeguard_camel_case_to_id (name) : NULL;
+  g_autofree char *id = field == NULL ? safeguard_name_to_id (words != NULL ? words : name) : NULL;
 
   return field != NULL                              ? field
          : strcmp (id, by_field.name) == 0          ? &by_field
@@ -291,7 +294,8 @@ safeguard_event_change_get_time (const SafeguardEventChange *change,
                                       "the date cannot be removed");
       *out = replaced != NULL ? *safeguard_event_peek_moment (replaced) : change->now;
     }
-  else if (!safeguard_field_read_date ("at", at->text, out, error))
+  else if (!safeguard_field_read_date ("at", at->text, out, error)
+           || !safeguard_placeholder_check ("at", out->day, error))
     return FALSE;
   else if (replaced == NULL || strcmp (at->text, safeguard_event_get_when_text (replaced)) != 0)
     *out = safeguard_moment_for_event (*out);

@@ -9,6 +9,7 @@
 #include "safeguard-event-time-private.h"
 #include "safeguard-names-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-placeholder-dates-private.h"
 #include "safeguard-whole-number-private.h"
 #include "safeguard-join-private.h"
 
@@ -99,7 +100,8 @@ store_date (const SafeguardField *self, const char *text, SafeguardJson *json, G
 {
   SafeguardMoment moment;
 
-  if (!safeguard_field_read_date (self->name, text, &moment, error))
+  if (!safeguard_field_read_date (self->name, text, &moment, error)
+      || !safeguard_placeholder_check (self->name, moment.day, error))
     return FALSE;
   moment = safeguard_moment_for_event (moment);
 

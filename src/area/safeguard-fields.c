@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-fields-private.h"
 #include "safeguard-choice-topics-private.h"
+#include "safeguard-camel-case-private.h"
 #include "safeguard-ids-private.h"
 
 #include <string.h>
@@ -118,7 +119,12 @@ safeguard_fields_find (const SafeguardFields *self, const char *name)
   SafeguardField *field = g_hash_table_lookup (self->names, name);
   g_autofree char *id = field == NULL ? safeguard_name_to_id (name) : NULL;
 
-  return field != NULL ? field : g_hash_table_lookup (self->names, id);
+  if (field != NULL || (field = g_hash_table_lookup (self->names, id)) != NULL)
+    return field;
+
+  g_autofree char *words = safeguard_camel_case_to_id (name);
+
+  return words != NULL ? g_hash_table_lookup (self->names, words) : NULL;
 }
 
 /* Returns FALSE if @id is already a choice. Callers may have shortened the list. */

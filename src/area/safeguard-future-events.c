@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Events that are dated in the future. A fast clock or a mistyped date must not hide a report. */
+/* Events that are dated in the future, or with a placeholder. A fast clock or a wrong date must not
+ * hide a report. */
 #include "safeguard-future-events-private.h"
 
 #include "safeguard-area-request-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-level-ruling-private.h"
+#include "safeguard-placeholder-dates-private.h"
 #include "safeguard-progress-private.h"
 #include "safeguard-result-private.h"
 
@@ -250,13 +252,26 @@ is_answer (SafeguardEvent *event)
 }
 
 static gboolean
-is_entered_early (const Search *self, SafeguardEvent *event)
+has_wrong_date (const Search *self, SafeguardEvent *event)
 {
   gint64 recorded = safeguard_event_peek_recorded (event);
+
+  if (safeguard_event_is_undated (event))
+    return self->evaluation.is_now || recorded <= self->evaluation.at.instant;
 
   return is_future (self, event) && !had_happened (event)
          && (self->evaluation.is_now
              || (recorded != G_MININT64 && recorded <= self->evaluation.at.instant));
+}
+
+/* An undated event counts from when it was recorded, so that a later answer covers it. */
+static gint64
+choose_time (const Search *self, SafeguardEvent *event)
+{
+  gint64 recorded = safeguard_event_peek_recorded (event), now = self->evaluation.at.instant;
+
+  return safeguard_event_is_undated (event) && recorded > G_TIME_SPAN_DAY ? MIN (recorded, now)
+                                                                          : now;
 }
 
 /* A "no" can raise the response, as "not seen by a doctor" does, so both ways are tried. */
@@ -268,7 +283,7 @@ try_reports (Search *self, gpointer *reports, guint n)
       guint first = self->moves->len;
 
       for (guint i = 0; i < n; i++)
-        add_move (self, reports[i], self->evaluation.at.instant, drops_denials);
+        add_move (self, reports[i], choose_time (self, reports[i]), drops_denials);
       try_moves (self, first);
     }
 }
@@ -280,7 +295,7 @@ count_early_reports (Search *self)
   g_autoptr (GPtrArray) reports = g_ptr_array_new ();
 
   for (guint i = 0; i < self->events->len; i++)
-    if (is_entered_early (self, self->events->pdata[i]) && is_report (self, self->events->pdata[i]))
+    if (has_wrong_date (self, self->events->pdata[i]) && is_report (self, self->events->pdata[i]))
       g_ptr_array_add (reports, self->events->pdata[i]);
   for (guint i = reports->len - MIN (reports->len, MAX_TRIED_ALONE); i < reports->len; i++)
     try_reports (self, &reports->pdata[i], 1);
@@ -296,9 +311,9 @@ count_early_danger (Search *self)
 
   self->needs_danger = TRUE;
   for (guint i = 0; i < self->events->len; i++)
-    if (is_entered_early (self, self->events->pdata[i]) && !is_report (self, self->events->pdata[i])
+    if (has_wrong_date (self, self->events->pdata[i]) && !is_report (self, self->events->pdata[i])
         && !is_answer (self->events->pdata[i]))
-      add_move (self, self->events->pdata[i], self->evaluation.at.instant, FALSE);
+      add_move (self, self->events->pdata[i], choose_time (self, self->events->pdata[i]), FALSE);
   try_moves (self, first);
 }
 
@@ -348,21 +363,26 @@ add_notices (const Search *self, guint n_from_fast_clocks)
       gboolean is_past = had_happened (event)
                          || safeguard_event_peek_moment (event)->day
                                 <= safeguard_area_get_today (self->evaluation.area);
+      gboolean is_undated = safeguard_event_is_undated (event);
 
-      if (move == NULL && (!is_future (self, event) || (is_past && !self->evaluation.is_now)))
+      if (move == NULL && !is_undated
+          && (!is_future (self, event) || (is_past && !self->evaluation.is_now)))
         continue;
 
       g_autofree char *date = safeguard_moment_to_text (safeguard_event_peek_moment (event));
       const char *effect
           = ". This result counts it now, because it makes the answer more urgent. Check its date.";
 
-      if (move == NULL)
+      if (is_undated && move == NULL)
+        effect = ", which looks like an empty date, so this result does not count it. Correct its "
+                 "date, or retract it.";
+      else if (move == NULL)
         effect
             = ", so this result does not count it. If it has already happened, correct its date.";
       else if (move < &g_array_index (self->moves, Move, n_from_fast_clocks))
         effect = ". This result counts it now, because it has already been recorded. Check the "
                  "clock of the computer that recorded it.";
-      else if (!is_entered_early (self, event))
+      else if (!has_wrong_date (self, event))
         effect = ", but it was entered before a newer report, so it does not cancel that report. "
                  "Check its date.";
       safeguard_result_take_warning (

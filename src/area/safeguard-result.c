@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-listing-table-private.h"
+#include "safeguard-double-entries-private.h"
 #include "safeguard-result-private.h"
 
 #include "safeguard-actions-private.h"
@@ -197,6 +198,7 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
         parts->notices,
         g_strdup_printf (
             "There are %u of these warnings in total. They are listed in the findings.", n));
+  safeguard_double_entries_add_notice (&self->context, parts);
 }
 
 static gboolean

@@ -25,6 +25,12 @@ void safeguard_cli_change_set (JsonObject *self,
                                JsonObject *schema,
                                const char *name,
                                const char *typed);
+/* Reads a due date with no year as the first such date from the event's own. Call it once all the
+ * fields are set. @corrected is the stored event, or NULL for a new one. */
+void safeguard_cli_change_resolve_due (JsonObject *self,
+                                       SafeguardCommand *command,
+                                       JsonObject *schema,
+                                       JsonObject *corrected);
 /* Prints what to do if the change reports immediate danger, and returns whether it does. */
 gboolean safeguard_cli_change_print_danger (JsonObject *self, SafeguardCommand *command);
 /* The same for the @words of a command line that was not understood. */

@@ -77,6 +77,8 @@ safeguard_cli_describe (SafeguardCommand *command, const char *type)
 
   if (type != NULL)
     json_object_set_string_member (keys, "type", type);
+  /* Only JSON output has the summary, which needs an evaluation. */
+  json_object_set_boolean_member (keys, "compact", !command->json);
 
   return safeguard_cli_send_file (command, "record-describe", keys);
 }
@@ -112,12 +114,12 @@ is_date (JsonObject *field)
              || json_object_has_member (field, "x-format"));
 }
 
+static const char *const deadlines[] = {"due", "until", "review-on", "spend-by", NULL};
+
 /* Which "Friday" is meant. A meeting can be opened before or after it is held. */
 static SafeguardDateFlags
 choose_direction (const char *type, const char *name)
 {
-  static const char *const deadlines[] = {"due", "until", "review-on", "spend-by", NULL};
-
   if (g_str_equal (name, "at") && g_strcmp0 (type, "opened") != 0)
     return SAFEGUARD_DATE_PAST;
 
@@ -155,15 +157,50 @@ safeguard_cli_change_set (JsonObject *self,
   JsonObject *field = safeguard_json_object (safeguard_json_object (schema, "properties"), name);
   gboolean is_list = safeguard_json_object (field, "items") != NULL || g_str_equal (name, "only");
   g_auto (GStrv) values = g_strsplit (typed, ",", is_list ? -1 : 1);
+  SafeguardDateFlags direction = choose_direction (safeguard_json_text (self, "type"), name);
 
   if (values[0] == NULL)
     add_value (fields, name, "");
   for (char **value = values; *value != NULL; value++)
     {
-      if (is_date (field) || g_str_equal (name, "at"))
-        safeguard_command_take_day (
-            command, value, choose_direction (safeguard_json_text (self, "type"), name), NULL);
+      if ((is_date (field) || g_str_equal (name, "at")) && direction != SAFEGUARD_DATE_FUTURE)
+        safeguard_command_take_day (command, value, direction, NULL);
       add_value (fields, name, is_list ? g_strstrip (*value) : *value);
+    }
+}
+
+/* NULL unless the field is one string. */
+static const char *
+get_string (JsonObject *fields, const char *name)
+{
+  JsonNode *node = fields != NULL ? json_object_get_member (fields, name) : NULL;
+
+  return node != NULL && JSON_NODE_HOLDS_VALUE (node) ? json_node_get_string (node) : NULL;
+}
+
+void
+safeguard_cli_change_resolve_due (JsonObject *self,
+                                  SafeguardCommand *command,
+                                  JsonObject *schema,
+                                  JsonObject *corrected)
+{
+  JsonObject *fields = safeguard_json_object (self, "fields");
+  const char *at = get_string (json_object_has_member (fields, "at") ? fields : corrected, "at");
+  /* An event reads a date in any spelling, with or without a time. */
+  g_autoptr (SafeguardEvent) event = at != NULL ? safeguard_event_new ("note", at, NULL) : NULL;
+  g_autofree char *start
+      = event != NULL ? g_strndup (safeguard_event_get_when_text (event), strlen ("YYYY-MM-DD"))
+                      : NULL;
+
+  for (const char *const *name = deadlines; *name != NULL; name++)
+    {
+      g_autofree char *due = g_strdup (get_string (fields, *name));
+
+      if (due == NULL
+          || !is_date (safeguard_json_object (safeguard_json_object (schema, "properties"), *name)))
+        continue;
+      safeguard_command_take_day (command, &due, SAFEGUARD_DATE_FUTURE, start);
+      json_object_set_string_member (fields, *name, due);
     }
 }
 

@@ -189,6 +189,7 @@ ask_field (Form *self, const char *name, JsonObject *field)
       safeguard_cli_change_set (self->change, self->command, choice != NULL ? NULL : self->schema,
                                 name, choice != NULL ? get_choice_id (choice) : *value);
     }
+  safeguard_cli_change_resolve_due (self->change, self->command, self->schema, NULL);
   /* A call to 999 must not wait for the rest of the form. */
   if (*typed != '\0' && !self->has_shown_danger)
     self->has_shown_danger = safeguard_cli_change_print_danger (self->change, self->command);

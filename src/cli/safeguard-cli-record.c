@@ -363,6 +363,7 @@ run_add (SafeguardCommand *command)
 
   if (!read_fields (command, schema, change))
     return SAFEGUARD_EXIT_MISUSED;
+  safeguard_cli_change_resolve_due (change, command, schema, NULL);
   if (options.list)
     {
       safeguard_cli_change_print_danger (change, command);
@@ -421,6 +422,7 @@ run_correct (SafeguardCommand *command)
   json_object_set_string_member (change, "corrects", id);
   if (!read_fields (command, schema, change))
     return SAFEGUARD_EXIT_MISUSED;
+  safeguard_cli_change_resolve_due (change, command, schema, event);
   if (misuse != NULL)
     {
       if (!safeguard_cli_change_print_danger (change, command) && options.reason != NULL)

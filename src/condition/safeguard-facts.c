@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-facts-private.h"
 
+#include "safeguard-camel-case-private.h"
 #include "safeguard-ids-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-note-age-private.h"
@@ -316,7 +317,12 @@ safeguard_vocabulary_understand (const SafeguardVocabulary *self, const char *wo
   char buffer[MOST_LENGTH];
   const char *id = fact == SAFEGUARD_NO_FACT ? spell_as_id (word, buffer) : NULL;
 
-  return id != NULL ? safeguard_vocabulary_find (self, id) : fact;
+  if (id == NULL || (fact = safeguard_vocabulary_find (self, id)) != SAFEGUARD_NO_FACT)
+    return fact;
+
+  g_autofree char *words = safeguard_camel_case_to_id (word);
+
+  return words != NULL ? safeguard_vocabulary_find (self, words) : fact;
 }
 
 /* By any of its names; NULL if none is near. */

@@ -49,6 +49,7 @@ safeguard_sources += files(
   'safeguard-expectation.c',
   'safeguard-form-groups.c',
   'safeguard-held-records.c',
+  'safeguard-input-danger.c',
   'safeguard-kept-records.c',
   'safeguard-record-kinds.c',
   'safeguard-newest.c',

@@ -18,6 +18,7 @@
 #include "safeguard-fields-schema-private.h"
 #include "safeguard-form-groups-private.h"
 #include "safeguard-held-records-private.h"
+#include "safeguard-input-danger-private.h"
 #include "safeguard-json-strings-private.h"
 #include "safeguard-newest-private.h"
 #include "safeguard-outlook-private.h"
@@ -295,6 +296,35 @@ write_opened (Opened *self, gboolean with_current, SafeguardJson *json)
     safeguard_json_add_list (json, "current_events", current, safeguard_event_write);
 }
 
+/* A record that the rules reject is still returned, so that it can be corrected. */
+static void
+write_summary (Opened *self, SafeguardJson *json)
+{
+  SafeguardRequest *request = self->request;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate_now (
+      self->held->record, safeguard_area_get_now (self->area), G_MAXINT64, &error);
+
+  if (result != NULL)
+    {
+      g_autoptr (SafeguardSummary) summary
+          = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+
+      safeguard_json_set_name (json, "summary");
+      safeguard_summary_write (summary, json);
+      return;
+    }
+
+  char *text = safeguard_area_record_to_json (self->held->record);
+  g_autoptr (GBytes) bytes = g_bytes_new_take (text, strlen (text));
+
+  safeguard_json_set_name (json, "not_evaluated");
+  safeguard_door_write_issue (safeguard_error_peek_issue (error), json);
+  safeguard_danger_search_file (
+      &(SafeguardDangerSearch){request->door, request->document, &request->danger},
+      &(SafeguardBeside){"record", NULL, bytes});
+}
+
 static gboolean
 set_extras (Opened *self, GError **error)
 {
@@ -341,11 +371,11 @@ safeguard_door_record_open (SafeguardRequest *request, SafeguardJson *builder, G
     write_opened (&self, with_current, builder);
   else
     safeguard_transfer_write_overlays (self.area, builder);
-  if (!self.is_compact)
-    safeguard_answer_summary_printf (request, builder, "%s",
-                                     self.held != NULL
-                                         ? "The record is open. Evaluate it to see what to do."
-                                         : "The area is open. Give a kind to create a record.");
+  if (!self.is_compact && self.held != NULL)
+    write_summary (&self, builder);
+  else if (!self.is_compact)
+    safeguard_answer_summary_printf (request, builder,
+                                     "The area is open. Give a kind to create a record.");
   safeguard_json_end_object (builder);
 
   return TRUE;
@@ -443,9 +473,7 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
       safeguard_event_write (event, builder);
       if (change.fields != NULL)
         safeguard_request_hear (request, change.fields);
-      safeguard_answer_summary_printf (request, builder,
-                                       "The event is %s. Evaluate the record to see what to do.",
-                                       safeguard_event_is_erasure (event) ? "erased" : "added");
+      write_summary (&self, builder);
     }
   safeguard_json_end_object (builder);
 
@@ -453,15 +481,14 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
 }
 
 static gboolean
-write_new_record (Opened *self, const char *headline, SafeguardJson *json)
+write_new_record (Opened *self, SafeguardJson *json)
 {
   safeguard_door_begin_answer (json);
   safeguard_json_add_text (json, "area", safeguard_area_get_id (self->area));
   safeguard_json_add_text (json, "name", safeguard_area_get_name (self->area));
   write_opened (self, FALSE, json);
   if (!self->is_compact)
-    safeguard_answer_summary_printf (self->request, json, "%s Evaluate it to see what to do.",
-                                     headline);
+    write_summary (self, json);
   safeguard_json_end_object (json);
 
   return TRUE;
@@ -482,7 +509,7 @@ safeguard_door_record_import (SafeguardRequest *request, SafeguardJson *builder,
          && set_record (&self, safeguard_area_create (self.area, kind, id, error))
          && safeguard_area_record_add_all (self.held->record, safeguard_node_get (input, "events"),
                                            error)
-         && write_new_record (&self, "The record is imported.", builder);
+         && write_new_record (&self, builder);
 }
 
 gboolean
@@ -512,7 +539,7 @@ safeguard_door_record_transfer (SafeguardRequest *request, SafeguardJson *builde
   return record != NULL
          && set_record (&self, safeguard_area_transfer_node (self.area, record, fields, error))
          && safeguard_transfer_check_overlays (self.area, request->root, error)
-         && write_new_record (&self, "The record is transferred.", builder);
+         && write_new_record (&self, builder);
 }
 
 static int
@@ -568,8 +595,8 @@ describe_all (Opened *self, SafeguardJson *json, GError **error)
   safeguard_json_end_object (json);
   safeguard_form_groups_write (self->held->record->kind->name, all, json);
   write_starts (all, json);
-  safeguard_answer_summary_printf (self->request, json, "This record accepts %u types of event.",
-                                   all->len);
+  if (!self->is_compact)
+    write_summary (self, json);
   safeguard_json_end_object (json);
 
   return TRUE;
@@ -578,7 +605,7 @@ describe_all (Opened *self, SafeguardJson *json, GError **error)
 gboolean
 safeguard_door_record_describe (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
-  g_auto (Opened) self = {.request = request};
+  g_auto (Opened) self = {.request = request, .is_compact = get_flag (request, "compact")};
   const char *type = get_text (request, "type");
 
   if (!open_required (&self, NULL, error))
@@ -594,8 +621,8 @@ safeguard_door_record_describe (SafeguardRequest *request, SafeguardJson *builde
   safeguard_door_begin_answer (builder);
   safeguard_json_set_name (builder, "schema");
   safeguard_area_record_write_schema (self.held->record, fields, builder);
-  safeguard_answer_summary_printf (request, builder, "These are the fields of the event '%s'.",
-                                   fields->type);
+  if (!self.is_compact)
+    write_summary (&self, builder);
   safeguard_json_end_object (builder);
 
   return TRUE;
@@ -847,6 +874,8 @@ write_document_summary (SafeguardRequest *request,
   SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
 
   parts.headline = g_strdup (headline);
+  parts.urgency = safeguard_summary_get_urgency (own);
+  parts.action = safeguard_summary_get_action (own);
   for (guint i = 0; result->warnings != NULL && i < result->warnings->len; i++)
     safeguard_summary_add_notice (&parts, result->warnings->pdata[i]);
   safeguard_answer_summary_write (request, &parts, json);

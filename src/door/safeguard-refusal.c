@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-input-danger-private.h"
 #include "safeguard-scraps-private.h"
 
 /* Adds the case's id, and any reported danger, to an error. */
@@ -42,27 +43,6 @@ safeguard_refusal_begin (SafeguardJson *answer, SafeguardCatalogue *catalogue, c
   safeguard_door_write_error (catalogue, error, answer);
 }
 
-static void
-search_attachments (const SafeguardVocabulary *words,
-                    const SafeguardAside *aside,
-                    SafeguardDanger *danger)
-{
-  for (guint i = 0; !danger->is_named && i < aside->n_beside; i++)
-    {
-      gsize length;
-      const char *text = g_bytes_get_data (aside->beside[i].bytes, &length);
-
-      if (text == NULL)
-        continue;
-
-      const char *name = aside->beside[i].name;
-      g_autoptr (SafeguardDocument) record
-          = safeguard_document_read_record (name, text, length, NULL);
-
-      safeguard_danger_read (words, name, text, length, record, danger);
-    }
-}
-
 void
 safeguard_refusal_add_danger (SafeguardDoor *door,
                               const char *request,
@@ -70,14 +50,14 @@ safeguard_refusal_add_danger (SafeguardDoor *door,
                               const SafeguardAside *aside,
                               SafeguardJson *answer)
 {
-  const SafeguardVocabulary *words = safeguard_door_get_danger (door);
   g_auto (SafeguardDanger) danger = {0};
+  const SafeguardDangerSearch search = {door, aside->request, &danger};
 
   if (aside->id != NULL && *aside->id != NULL)
     safeguard_json_add_text (answer, "id", *aside->id);
-  search_attachments (words, aside, &danger);
-  if (!danger.is_named
-      && !safeguard_danger_read (words, "request", request, length, aside->request, &danger))
+  for (guint i = 0; !danger.is_named && i < aside->n_beside; i++)
+    safeguard_danger_search_file (&search, &aside->beside[i]);
+  if (!danger.is_named && !safeguard_danger_search_request (&search, request, length))
     return;
 
   safeguard_json_set_name (answer, "danger");

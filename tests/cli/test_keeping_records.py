@@ -64,6 +64,12 @@ class Tasks(RecordTest):
             answer = self.run_command('add', 'r.json', 'imported', 'at=today', f'stage={stage}', '--json')[1]
             self.assertEqual(json.loads(answer)['error']['nearest'], nearest)
 
+    def test_a_due_date_with_no_year_follows_its_event(self):
+        self.new('incident', 'information-requested agencies=police due=29/12 at=2024-12-18T10:00',
+                 'information-requested agencies=GP at=2024-12-18 due=29/12')
+        self.text('correct', 'r.json', 'e2', 'due=3/1', '--reason', 'Extended')
+        self.assertEqual([event['due'] for event in self.events()], ['2024-12-29', '2025-01-03'])
+
     def test_a_risk_of_16_is_escalated(self):
         self.new('risk', 'raised at=2026-10-01 what="Too few chairs" likelihood=4 impact=4 owner=health')
         self.assertEqual(self.states('2026-10-01')['escalated'], 'due')

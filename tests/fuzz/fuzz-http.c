@@ -27,7 +27,7 @@ LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
       http_answer (door, route, body, size, &reply);
       g_assert_true (reply.status == 200 || reply.status / 100 == 4);
       g_assert_nonnull (reply.body);
-      if (g_str_has_suffix (reply.type, "json"))
+      if (g_str_has_suffix (reply.type, "json" HTTP_CHARSET))
         json_parser_load_from_data (parser, g_bytes_get_data (reply.body, NULL),
                                     (gssize)g_bytes_get_size (reply.body), &error);
       g_assert_no_error (error);

@@ -5,7 +5,7 @@ http_env = no_installed_packs + {
   'PYTHONDONTWRITEBYTECODE': '1',
   'G_DEBUG': 'fatal-warnings',
 }
-foreach name, suites : {'guards': [], 'routes': [], 'client': ['extended']}
+foreach name, suites : {'guards': [], 'replies': [], 'routes': [], 'client': ['extended']}
   test('http-' + name, python, args: files('test_' + name + '.py'), depends: http_server, env: http_env,
     suite: ['http'] + suites, timeout: 120)
 endforeach

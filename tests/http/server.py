@@ -12,6 +12,11 @@ NOW = '2026-12-22T09:00:00Z'
 TIMEOUT = 60
 
 
+def make_record(*events, **members):
+    return {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'leeds', **members,
+            'events': [{'id': f'e{number}', **event} for number, event in enumerate(events, 1)]}
+
+
 def read_reply(response):
     """Adds `data`, and `json` if that is its type."""
     response.data = response.read()

@@ -42,7 +42,8 @@ class GuardsTest(unittest.TestCase):
         self.token_option = f'--token-file={self.folder}/token'
 
     def check(self, reply, status, code):
-        self.assertEqual((reply.status, reply.headers['Content-Type']), (status, 'application/problem+json'))
+        self.assertEqual((reply.status, reply.headers['Content-Type']),
+                         (status, 'application/problem+json; charset=utf-8'))
         self.assertEqual((reply.json['status'], reply.json['code']), (status, code))
 
     def test_every_route_under_v1_needs_the_token(self):

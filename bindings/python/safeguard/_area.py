@@ -187,8 +187,8 @@ class Area:
         return self._fixed_now or _current_time()
 
     def _ask(self, verb: str, keys: str, record: Optional[bytes] = None, read: Optional[Read] = None) -> Dict[str, Any]:
-        compact = '' if verb == 'describe' else ',"compact":true'
-        return _library.answer_of_record(self._door, f'{self._start}{verb}"{compact}{keys}}}'.encode(), record, read)
+        request = f'{self._start}{verb}","compact":true{keys}}}'
+        return _library.answer_of_record(self._door, request.encode(), record, read)
 
 
 class Arrangements(results.Arrangements):

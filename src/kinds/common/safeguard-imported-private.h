@@ -14,6 +14,12 @@ void safeguard_imported_read (SafeguardResult *result, const SafeguardProcedure 
 /* The event that began the latest imported stage, or NULL. With a concern's @step, the stage must
  * come after that step. */
 SafeguardEvent *safeguard_imported_find (SafeguardResult *result, const char *step);
+/* Whether the latest import is at a later stage than the one with the id @stage. */
+gboolean safeguard_imported_is_after (SafeguardResult *result,
+                                      const SafeguardProcedure *procedure,
+                                      const char *stage);
+/* Whether the import was recorded by the end of @due, so that it does not show a duty was done. */
+gboolean safeguard_imported_is_before_due (SafeguardEvent *start, SafeguardDayNumber due);
 /* Marks @item as not recorded, unless it was done or another event ended it. */
 void safeguard_imported_end_item (SafeguardChecklistItem *item, SafeguardEvent *start);
 /* Does that for the items of a procedure's earlier stages. @part is its ruling, or NULL. */

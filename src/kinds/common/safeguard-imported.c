@@ -224,6 +224,16 @@ safeguard_imported_find (SafeguardResult *result, const char *step)
   return find_latest (result, step).start;
 }
 
+gboolean
+safeguard_imported_is_after (SafeguardResult *result,
+                             const SafeguardProcedure *procedure,
+                             const char *stage)
+{
+  int position = safeguard_procedure_find_stage (procedure, stage, NULL);
+
+  return position != SAFEGUARD_NO_STAGE && (int)find_latest (result, NULL).stage > position;
+}
+
 void
 safeguard_imported_end_item (SafeguardChecklistItem *item, SafeguardEvent *start)
 {
@@ -330,6 +340,13 @@ safeguard_imported_list_clocks (SafeguardResult *result)
   return all != NULL ? g_object_ref (all) : safeguard_ruling_get_clocks (SAFEGUARD_RULING (result));
 }
 
+gboolean
+safeguard_imported_is_before_due (SafeguardEvent *start, SafeguardDayNumber due)
+{
+  return due != 0
+         && safeguard_day_number_to_instant (due + 1) > safeguard_event_peek_recorded (start);
+}
+
 /* Reaching a stage does not show that a duty was done before it was due. A later report, such as a
  * death, can also bring a duty that the earlier stages did not cover. @act may be NULL. */
 static gboolean
@@ -341,9 +358,7 @@ outlasts_import (const SafeguardItemParts *item,
   if ((!safeguard_item_parts_is_open (item) && item->state != SAFEGUARD_ITEM_STATE_LATER)
       || item->suggested || item->clock == NULL || item->clock->started.day == 0)
     return FALSE;
-  if (item->due != 0
-      && safeguard_day_number_to_instant (item->due + 1)
-             > safeguard_event_peek_recorded (import.start))
+  if (safeguard_imported_is_before_due (import.start, item->due))
     return TRUE;
 
   return act != NULL && act->enters != SAFEGUARD_NO_STAGE ? act->enters > (int)import.stage

@@ -371,6 +371,26 @@ is_death_news (const History *self)
   return death.was_denied || (harm.since != 0 && harm.changed.position < death.changed.position);
 }
 
+/* An import covers only what came before it. Returns the date of the first later report that needs
+ * a notification, if none had been sent by then. Otherwise returns 0. */
+static SafeguardDayNumber
+find_news_after_import (const History *self)
+{
+  if (self->imported_review == NULL || !needs_rapid_review (self)
+      || find_first (self, TYPES (AWARE)) == NULL)
+    return 0;
+
+  SafeguardEvent *notified = find_first (self, TYPES (NOTIFIED));
+  SafeguardDayNumber met, died = get_reports (self, DIED).since,
+                          imported = get_day (self->imported_review);
+
+  get_criteria_time (self, &met);
+
+  SafeguardDayNumber news = met > imported ? met : died;
+
+  return news > imported && (notified == NULL || get_day (notified) >= news) ? news : 0;
+}
+
 /* The date on which news of a death met @criterion, or 0. */
 static SafeguardDayNumber
 find_death (const History *self, const SafeguardCriterion *criterion)
@@ -416,12 +436,19 @@ find_first_death (const History *self, guint index)
   return first;
 }
 
-/* The date on which the council could first have known that @rule applies, or 0. */
+/* The date on which the council could first have known that @clock applies, or 0. */
 static SafeguardDayNumber
-find_start (const History *self, const SafeguardTimescaleRule *rule)
+find_start (const History *self, const SafeguardClock *clock)
 {
+  const SafeguardTimescaleRule *rule = clock->rule;
+  SafeguardDayNumber restored = find_news_after_import (self);
+
+  /* A duty that outlasted the import keeps its earlier due date. */
+  if (restored == 0
+      || safeguard_imported_is_before_due (self->imported_review, clock->dates.due.day))
+    restored = self->restored;
   if (safeguard_ids_contain ((const char *const *)rule->falls_away, NOT_MET))
-    return self->restored;
+    return restored;
   for (guint i = 0; i < self->reviews->criteria->len; i++)
     {
       const SafeguardCriterion *criterion = self->reviews->criteria->pdata[i];
@@ -430,7 +457,7 @@ find_start (const History *self, const SafeguardTimescaleRule *rule)
           || !g_strv_contains ((const char *const *)criterion->clocks, rule->id))
         continue;
       if (criterion->rapid_review)
-        return self->restored;
+        return restored;
 
       SafeguardDayNumber start = self->facts->children != NULL ? find_first_death (self, i)
                                                                : find_death (self, criterion);
@@ -472,7 +499,7 @@ safeguard_incident_history_restart (SafeguardResult *result, SafeguardStartedClo
   for (guint i = 0; i < clocks->clocks->len; i++)
     {
       SafeguardClock *clock = clocks->clocks->pdata[i];
-      SafeguardDayNumber start = find_start (self, clock->rule);
+      SafeguardDayNumber start = find_start (self, clock);
       SafeguardStartedClocks again;
 
       if (clock->circumstances == NULL || clock->started.day == 0 || clock->started.day >= start
@@ -727,12 +754,16 @@ safeguard_incident_history_has_later_death (SafeguardResult *result, SafeguardEv
 {
   const History *self = get_history (result);
   SafeguardFactReports death = get_reports (self, DIED);
-  SafeguardEvent *notified = death.since != 0 ? find_first (self, TYPES (NOTIFIED)) : NULL;
+  const char *const *types
+      = find_news_after_import (self) != 0 ? TYPES (NOTIFIED) : TYPES (NOTIFIED, IMPORTED_REVIEW);
+  SafeguardEvent *notified = death.since != 0 ? find_first (self, types) : NULL;
 
   *told = notified != NULL ? find_covering (self, TYPES (NOTIFIED), death.changed) : NULL;
 
   return notified != NULL && !covers (self, notified, death.changed)
-         && (is_death_news (self) || safeguard_incident_ruling_count_children (self->facts) > 1);
+         && (is_death_news (self) || safeguard_incident_ruling_count_children (self->facts) > 1
+             || (notified == safeguard_imported_find (result, NULL)
+                 && death.since > get_day (notified)));
 }
 
 gboolean
@@ -955,8 +986,7 @@ safeguard_incident_history_read (SafeguardResult *result,
   SafeguardEvent *import = safeguard_imported_find (result, NULL);
 
   if (import != NULL
-      && is_one_of (self, import,
-                    TYPES ("local-review-commissioned", "learning-review-commissioned")))
+      && safeguard_imported_is_after (result, self->reviews->procedure, "rapid-review"))
     self->imported_review = import;
   self->outdated = g_hash_table_new (NULL, NULL);
   self->new_acts = g_ptr_array_new ();

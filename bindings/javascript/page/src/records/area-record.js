@@ -147,17 +147,17 @@ export class AreaRecord {
 
   /** @param {string} type @returns {Promise<Schema>} */
   async describe(type) {
-    return (await this.#ask('describe', {type})).schema;
+    return (await this.#ask('describe', {type, compact: true})).schema;
   }
 
   /** @returns {Promise<Record<string, Schema>>} */
   async describeAll() {
-    return (await this.#ask('describe', {})).schemas;
+    return (await this.#ask('describe', {compact: true})).schemas;
   }
 
   /** @returns {Promise<import('./types').Forms>} */
   describeForms() {
-    return this.#ask('describe', {});
+    return this.#ask('describe', {compact: true});
   }
 
   /**
@@ -165,7 +165,7 @@ export class AreaRecord {
    * @returns {Promise<import('./types').Start[]>}
    */
   async starts() {
-    return (await this.#ask('describe', {})).starts;
+    return (await this.#ask('describe', {compact: true})).starts;
   }
 
   /** @param {string} type @param {Fields} [fields] */

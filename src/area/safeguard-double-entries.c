@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A double click or a retry can store an event twice. Both count, because both may be real. */
+#include "safeguard-double-entries-private.h"
+
+#include "safeguard-ledger-private.h"
+
+/* Whether the event has the time at which it was added, which differs in a retry. */
+static gboolean
+has_default_time (SafeguardEvent *event)
+{
+  const SafeguardMoment *at = safeguard_event_peek_moment (event);
+
+  return at->has_time
+         && at->instant / G_USEC_PER_SEC == safeguard_event_peek_recorded (event) / G_USEC_PER_SEC;
+}
+
+static gboolean
+is_double (SafeguardEvent *first, SafeguardEvent *second)
+{
+  static const char *const types[] = {"paid", "received", "referral-received", "spent", NULL};
+  const char *type = safeguard_event_get_event_type (first);
+  const SafeguardMoment *one = safeguard_event_peek_moment (first);
+  const SafeguardMoment *other = safeguard_event_peek_moment (second);
+
+  return one->day == other->day && g_str_equal (type, safeguard_event_get_event_type (second))
+         && g_strv_contains (types, type)
+         && (!one->has_time || !other->has_time || one->instant == other->instant
+             || (has_default_time (first) && has_default_time (second)))
+         && g_strcmp0 (safeguard_event_get_by (first), safeguard_event_get_by (second)) == 0
+         && safeguard_node_equal (safeguard_event_peek_payload (first, NULL),
+                                  safeguard_event_peek_payload (second, NULL));
+}
+
+void
+safeguard_double_entries_add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  int year = safeguard_day_number_get_financial_year (context->at.day);
+  SafeguardEvent *latest = NULL;
+  guint n = 0;
+
+  /* An earlier year's accounts may be locked, and then nobody could clear the notice. */
+  for (guint i = 1; i < events->len; i++)
+    if (is_double (events->pdata[i - 1], events->pdata[i])
+        && (i + 1 == events->len
+            || safeguard_day_number_get_financial_year (
+                   safeguard_event_peek_moment (events->pdata[i])->day)
+                   == year))
+      {
+        latest = events->pdata[i];
+        n++;
+      }
+  if (latest == NULL)
+    return;
+
+  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (latest)->day);
+  g_autofree char *name
+      = g_strdelimit (g_strdup (safeguard_event_get_event_type (latest)), "-", ' ');
+  g_autofree char *total
+      = n > 1 ? g_strdup_printf (" There are %u such repeats.", n) : g_strdup ("");
+  g_autofree char *notice = g_strdup_printf ("The event '%s' on %s was entered twice in a row. If "
+                                             "it happened only once, retract one entry.%s",
+                                             name, date, total);
+
+  safeguard_summary_add_notice (parts, notice);
+}

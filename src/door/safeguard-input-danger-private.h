@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-request-private.h"
+
+/* Finds danger in input that was rejected. A stored record is evaluated, so that danger which has
+ * ended is not reported. Only the rest of the input is searched. */
+typedef struct
+{
+  SafeguardDoor *door;
+  const SafeguardDocument *request; /* for the time; or NULL */
+  SafeguardDanger *found;
+} SafeguardDangerSearch;
+
+/* Each returns whether it found danger. */
+gboolean safeguard_danger_search_node (const SafeguardDangerSearch *self,
+                                       const SafeguardNode *node);
+gboolean safeguard_danger_search_file (const SafeguardDangerSearch *self,
+                                       const SafeguardBeside *file);
+gboolean
+safeguard_danger_search_request (const SafeguardDangerSearch *self, const char *text, gsize length);

@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-input-danger-private.h"
+
+#include <string.h>
+
+#include "safeguard-area-record-private.h"
+#include "safeguard-document-json-private.h"
+#include "safeguard-document-private.h"
+#include "safeguard-error-danger-private.h"
+
+static SafeguardMoment
+find_now (const SafeguardDocument *request)
+{
+  static const char *const keys[] = {"now", "today", "at"};
+  SafeguardMoment now;
+
+  for (guint i = 0; request != NULL && i < G_N_ELEMENTS (keys); i++)
+    {
+      const char *text = safeguard_node_say (safeguard_document_get_root (request), keys[i]);
+
+      if (text != NULL && safeguard_moment_parse (text, NULL, &now, NULL))
+        return safeguard_moment_from_instant (safeguard_moment_end (&now));
+    }
+
+  return SAFEGUARD_MOMENT_NONE;
+}
+
+static gboolean
+is_record (const SafeguardNode *node)
+{
+  return safeguard_node_get (node, SAFEGUARD_RECORD_FORMAT_KEY) != NULL;
+}
+
+static gboolean
+is_record_text (const SafeguardNode *node)
+{
+  return node->kind == SAFEGUARD_NODE_SCALAR && g_strcmp0 (node->key, "input-text") == 0;
+}
+
+static gboolean
+contains_record (const SafeguardNode *node)
+{
+  if (is_record (node)
+      || (is_record_text (node) && strstr (node->text, SAFEGUARD_RECORD_FORMAT_KEY) != NULL))
+    return TRUE;
+  SAFEGUARD_NODE_FOREACH (child, node)
+    if (contains_record (child))
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+search_child (const SafeguardDangerSearch *self, const SafeguardNode *child)
+{
+  gboolean is_in_request = safeguard_node_get (child->parent, "safeguard-request") != NULL;
+
+  if (is_record_text (child) && child->document == self->request)
+    {
+      const char *name = safeguard_node_say (child->parent, "input-name");
+      g_autoptr (GBytes) bytes = g_bytes_new_static (child->text, strlen (child->text));
+
+      return safeguard_danger_search_file (
+          self, &(SafeguardBeside){name != NULL ? name : "input", NULL, bytes});
+    }
+  /* The record is newer than an earlier result. */
+  if (g_strcmp0 (child->key, "earlier") == 0 && !contains_record (child))
+    return FALSE;
+  /* A request's other strings are options. */
+  if (is_in_request && child->kind == SAFEGUARD_NODE_SCALAR
+      && !safeguard_danger_is_name (safeguard_door_get_danger (self->door), child->key))
+    return FALSE;
+
+  return safeguard_danger_search_node (self, child);
+}
+
+gboolean
+safeguard_danger_search_node (const SafeguardDangerSearch *self, const SafeguardNode *node)
+{
+  if (node->first != NULL && !is_record (node) && contains_record (node))
+    {
+      SAFEGUARD_NODE_FOREACH (child, node)
+        if (search_child (self, child))
+          return TRUE;
+      return FALSE;
+    }
+
+  const SafeguardVocabulary *words = safeguard_door_get_danger (self->door);
+  SafeguardAnswer danger = safeguard_stored_record_has_danger (
+      node, safeguard_door_peek_catalogue (self->door), find_now (self->request));
+  const SafeguardNode *place
+      = danger != SAFEGUARD_ANSWER_NO ? safeguard_danger_find (words, node) : NULL;
+
+  if (place == NULL && danger != SAFEGUARD_ANSWER_YES)
+    return FALSE;
+  safeguard_danger_keep (self->found, words, place != NULL ? place : node);
+
+  return TRUE;
+}
+
+static gboolean
+search_text (const SafeguardDangerSearch *self,
+             const char *name,
+             const char *text,
+             gsize length,
+             const SafeguardDocument *document)
+{
+  /* JSON with a typo can be valid YAML with another structure. */
+  if (document != NULL && (document->written != NULL || !safeguard_json_is_likely (text, length))
+      && contains_record (document->root))
+    return safeguard_danger_search_node (self, document->root);
+
+  return safeguard_danger_read (safeguard_door_get_danger (self->door), name, text, length,
+                                document, self->found);
+}
+
+gboolean
+safeguard_danger_search_file (const SafeguardDangerSearch *self, const SafeguardBeside *file)
+{
+  gsize length;
+  const char *text = g_bytes_get_data (file->bytes, &length);
+
+  if (text == NULL)
+    return FALSE;
+
+  g_autoptr (SafeguardDocument) document
+      = safeguard_document_read_record (file->name, text, length, NULL);
+
+  return search_text (self, file->name, text, length, document);
+}
+
+gboolean
+safeguard_danger_search_request (const SafeguardDangerSearch *self, const char *text, gsize length)
+{
+  return search_text (self, "request", text, length, self->request);
+}
