@@ -66,6 +66,7 @@ subdir('languages')
 if has_http
   subdir('http')
 endif
+subdir('kinds')
 subdir('walk')
 subdir('page')
 if get_option('benchmarks')

@@ -126,6 +126,7 @@ interface Events extends
   Record<'action-dropped' | 'action-signed-off', Record<'action' | 'by' | 'reason', 'text'>>,
   Record<'action-moderated', Record<'action' | 'by' | 'reason', 'text'> & Record<'due', 'date'> & Record<'outcome',
     ['accepted' | 'returned' | 'returned-for-more-work-or-evidence']>>,
+  Record<'action-reviewed', Record<'action' | 'meeting' | 'progress' | 'status', 'text'> & Record<'due', 'date'>>,
   Record<'adviser-reported' | 'mediated' | 'outcome-recorded' | 'resolved' | 'withdrawn', Record<'by' | 'outcome' |
     'reason', 'text'>>,
   Record<'apologies', Record<'agency' | 'person' | 'seat', 'text'> & Record<'role', 'any'>>,
@@ -139,6 +140,7 @@ interface Events extends
     'outcome' | 'source', 'any'> & Record<'year', 'text'>>,
   Record<'budgeted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'heading' |
     'year', 'text'> & Record<'pence', 'integer'>>,
+  Record<'cancelled', Record<'reason', 'text'>>,
   Record<'carried-forward', Record<'clause' | 'year', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
     'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'case-refused', Record<'case' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
@@ -162,7 +164,8 @@ interface Events extends
     & Record<'from' | 'reason' | 'year', 'text'> & Record<'pence', 'integer'>>,
   Record<'decided', Record<'by' | 'case' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
     'source', 'any'>>,
-  Record<'decision', Record<'item' | 'what', 'text'>>,
+  Record<'decision' | 'discussion', Record<'item' | 'what', 'text'>>,
+  Record<'decision-confirmed', Record<'meeting' | 'what', 'text'>>,
   Record<'delegation-ended' | 'stood-down', Record<'person' | 'post', 'text'> & Record<'seat', 'any'>>,
   Record<'due', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' | 'year',
     'text'> & Record<'pence', 'integer'>>,
@@ -218,6 +221,8 @@ interface Events extends
   Record<'information-requested', Record<'agencies', 'list'> & Record<'by' | 'reason', 'text'> & Record<'due', 'date'>>,
   Record<'initial-conference-held', Record<'by' | 'reason', 'text'> & Record<'plan', ['yes' | 'no' | '0' | '1' | 'false'
     | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'interest-declared', Record<'agency' | 'item' | 'person' | 'what', 'text'> & Record<'stood-aside', ['yes' |
+    'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'item', Record<'item', 'text'>>,
   Record<'judgement', Record<'by' | 'duty' | 'level' | 'reason', 'text'> & Record<'level-duty' | 'level-id' |
     'level-name' | 'level-response', 'any'> & Record<'signs', 'list'>>,
@@ -230,8 +235,8 @@ interface Events extends
     'off' | 'on' | 'true' | 'y']> & Record<'reading' | 'suggested', 'any'>>,
   Record<'note-reviewed', Record<'*', 'any'>>,
   Record<'observed', Record<'indicators', 'list'> & Record<'topics', 'any'>>,
-  Record<'opened', Record<'about' | 'body' | 'lowest-met' | 'name' | 'process', 'text'> & Record<'grades' | 'parties' |
-    'standards', 'list'> & Record<'nobody-attended', 'any'>>,
+  Record<'opened', Record<'about' | 'body' | 'lowest-met' | 'name' | 'process', 'text'> & Record<'chair' |
+    'nobody-attended' | 'place', 'any'> & Record<'grades' | 'parties' | 'standards', 'list'>>,
   Record<'organisation-joined', Record<'agency' | 'organisation' | 'succeeds', 'text'>>,
   Record<'paid', Record<'clause' | 'commitment' | 'grant' | 'heading' | 'review', 'text'> & Record<'currency' | 'digest'
     | 'generated' | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
@@ -241,6 +246,7 @@ interface Events extends
   Record<'partner-signed-off', Record<'by' | 'comment', 'text'>>,
   Record<'period-locked', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'period',
     'text'>>,
+  Record<'planned', Record<'body' | 'chair' | 'place', 'text'> & Record<'date', 'date'> & Record<'items', 'list'>>,
   Record<'pledged', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' | 'year',
     'text'> & Record<'pence' | 'years', 'integer'>>,
   Record<'price-index', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'index',

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-composer.c',
+  'safeguard-document-audit-request.c',
   'safeguard-document-contribution-request.c',
   'safeguard-document-escalation.c',
   'safeguard-document-fund-statement.c',

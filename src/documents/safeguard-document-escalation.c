@@ -5,8 +5,21 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-dispute-progress-private.h"
 #include "safeguard-citation-unconfirmed-private.h"
+#include "safeguard-escalation-private.h"
 
 #define ANSWER_LINES 5
+
+/* Any danger or risk to a child has its own notice, whatever the dispute is about. */
+static gboolean
+is_about_business (SafeguardComposer *self)
+{
+  SafeguardDisputeRuling *ruling
+      = safeguard_result_find_part (self->result, SAFEGUARD_TYPE_DISPUTE_RULING);
+
+  return ruling != NULL
+         && (safeguard_dispute_is_business (ruling)
+             || (ruling->subject != NULL && ruling->subject->topic != SAFEGUARD_TOPIC_CHILD));
+}
 
 static const char *
 format_number (SafeguardComposer *self, guint number)
@@ -112,7 +125,8 @@ add_details (SafeguardComposer *self,
     add_name (self, "between", log->parties, "not-recorded");
   add_name (self, "stage", stage->name, "stage-prompt");
   add_name (self, "about", log->about, "about-prompt");
-  add_name (self, "case", NULL, "case-prompt");
+  if (!is_about_business (self))
+    add_name (self, "case", NULL, "case-prompt");
   safeguard_composer_add_field (self, "date", safeguard_composer_date (self, stage->began));
   if (log->stages->len > 1)
     safeguard_composer_add_field (self, "raised", safeguard_composer_date (self, log->began));
@@ -137,7 +151,8 @@ add_challenge (SafeguardComposer *self, const SafeguardDisputeStage *stage)
       has_text |= text != NULL;
     }
   if (!has_text)
-    safeguard_composer_add_paragraph (self, "challenge-prompt");
+    safeguard_composer_add_paragraph (self, is_about_business (self) ? "business-prompt"
+                                                                     : "challenge-prompt");
   safeguard_composer_add_heading (self, 1, "wanted");
   safeguard_paper_add_paragraph (self->paper,
                                  safeguard_composer_or (self, stage->wanted, "wanted-prompt"));
@@ -223,7 +238,8 @@ add_next (SafeguardComposer *self,
                                  safeguard_composer_take (self, safeguard_dispute_describe_stage (
                                                                     next->number, next->name)),
                                  (char *)NULL));
-  safeguard_paper_add_bullet (self->paper, safeguard_composer_text (self, "child-first"));
+  if (!is_about_business (self))
+    safeguard_paper_add_bullet (self->paper, safeguard_composer_text (self, "child-first"));
   if (stage->is_suggested || (next != NULL && next->is_suggested))
     safeguard_composer_add_paragraph (self, "model");
   else if (stage->clock != NULL

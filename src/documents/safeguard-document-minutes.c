@@ -21,16 +21,20 @@ format_time (SafeguardComposer *self, const SafeguardMoment *moment)
 }
 
 static void
-add_details (SafeguardComposer *self, const SafeguardMeeting *meeting)
+add_details (SafeguardComposer *self,
+             const SafeguardMeeting *meeting,
+             const SafeguardSchedule *schedule)
 {
   const char *group = meeting != NULL ? meeting->body->name : NULL;
-  SafeguardMoment start = meeting != NULL ? meeting->moment : SAFEGUARD_MOMENT_NONE;
 
   safeguard_paper_set_title (self->paper,
                              safeguard_composer_fill (self, "title", "group", group, NULL));
-  safeguard_composer_add_field (self, "date", safeguard_composer_date (self, start.day));
-  safeguard_composer_add_field (self, "time", format_time (self, &start));
-  safeguard_composer_add_field (self, "place", safeguard_composer_text (self, "place-prompt"));
+  if (schedule->state == SAFEGUARD_SCHEDULE_CANCELLED)
+    safeguard_paper_add_notice (self->paper, safeguard_composer_text (self, "cancelled"));
+  safeguard_composer_add_field (self, "date", safeguard_composer_date (self, schedule->start.day));
+  safeguard_composer_add_field (self, "time", format_time (self, &schedule->start));
+  safeguard_composer_add_field (self, "place",
+                                safeguard_composer_or (self, schedule->place, "place-prompt"));
 }
 
 static void
@@ -39,6 +43,18 @@ put_name (SafeguardComposer *self, SafeguardListing *table, const char *name)
   safeguard_listing_put_text (
       table,
       safeguard_composer_or (self, safeguard_composer_capitalise (self, name), "not-recorded"));
+}
+
+/* "Member" is the default, so the post decides. */
+static SafeguardPresence
+find_capacity (const SafeguardAttendee *attendee)
+{
+  if (attendee->as != SAFEGUARD_PRESENCE_MEMBER || attendee->seat == NULL)
+    return attendee->as;
+
+  return attendee->seat->klass == SAFEGUARD_SEAT_ADVISER    ? SAFEGUARD_PRESENCE_ADVISER
+         : attendee->seat->klass == SAFEGUARD_SEAT_OBSERVER ? SAFEGUARD_PRESENCE_OBSERVER
+                                                            : SAFEGUARD_PRESENCE_MEMBER;
 }
 
 static void
@@ -67,10 +83,14 @@ add_attendees (SafeguardComposer *self, const SafeguardMeeting *meeting)
 
       safeguard_listing_put_text (table, is_unnamed ? safeguard_composer_text (self, "name-prompt")
                                                     : attendee->person);
-      put_name (self, table, agency);
+      /* Some posts, such as the scrutineer, belong to no agency. */
+      if (agency == NULL && attendee->seat != NULL)
+        safeguard_listing_put_text (table, NULL);
+      else
+        put_name (self, table, agency);
       put_name (self, table, role);
-      safeguard_listing_put_text (table,
-                                  safeguard_composer_text (self, capacities[attendee->as - 1]));
+      safeguard_listing_put_text (
+          table, safeguard_composer_text (self, capacities[find_capacity (attendee) - 1]));
     }
   safeguard_paper_take_table (self->paper, table);
 }
@@ -112,7 +132,8 @@ add_apologies (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
 
       for (guint j = 0; j < G_N_ELEMENTS (parts); j++)
         if (parts[j] != NULL && line->len > 0)
-          g_string_append_printf (line, ", %s", parts[j]);
+          g_string_append_printf (line, g_str_has_suffix (line->str, ".") ? " (%s)" : ", %s",
+                                  parts[j]);
         else if (parts[j] != NULL)
           g_string_append (line, safeguard_composer_capitalise (self, parts[j]));
       safeguard_paper_add_bullet (self->paper, line->str);
@@ -172,7 +193,8 @@ has_ballot (const SafeguardVote *vote, guint place)
     {
       const SafeguardVoterEntry *entry = vote->entries->pdata[i];
 
-      if (entry->place == (int)place && entry->ballot != 0)
+      if (entry->place == (int)place
+          && (entry->ballot != 0 || safeguard_vote_stands_aside (vote, entry)))
         return TRUE;
     }
 
@@ -315,7 +337,7 @@ add_vote (SafeguardComposer *self,
 typedef struct
 {
   const char *name;
-  GPtrArray *decisions, *votes, *actions;
+  GPtrArray *decisions, *votes, *actions, *interests, *discussion;
 } Item;
 
 typedef struct
@@ -334,6 +356,8 @@ free_item (gpointer data)
   g_ptr_array_unref (item->decisions);
   g_ptr_array_unref (item->votes);
   g_ptr_array_unref (item->actions);
+  g_ptr_array_unref (item->interests);
+  g_ptr_array_unref (item->discussion);
   g_free (item);
 }
 
@@ -342,7 +366,12 @@ append_item (Agenda *agenda, const char *name)
 {
   Item *item = g_new (Item, 1);
 
-  *item = (Item){name, g_ptr_array_new (), g_ptr_array_new (), g_ptr_array_new ()};
+  *item = (Item){name,
+                 g_ptr_array_new (),
+                 g_ptr_array_new (),
+                 g_ptr_array_new (),
+                 g_ptr_array_new (),
+                 g_ptr_array_new ()};
   g_ptr_array_add (agenda->items, item);
   if (name != NULL)
     g_hash_table_insert (agenda->by_name, (char *)name, item);
@@ -373,6 +402,10 @@ fill_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling, Agenda *ag
   for (guint i = 0, n = 0; i < events->len; i++)
     if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_DECISION)
       g_ptr_array_add (find_item (agenda, events->pdata[i])->decisions, events->pdata[i]);
+    else if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_INTEREST)
+      g_ptr_array_add (find_item (agenda, events->pdata[i])->interests, events->pdata[i]);
+    else if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_DISCUSSION)
+      g_ptr_array_add (find_item (agenda, events->pdata[i])->discussion, events->pdata[i]);
     else if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_VOTE)
       {
         g_ptr_array_add (find_item (agenda, events->pdata[i])->votes, events->pdata[i]);
@@ -458,6 +491,94 @@ add_item_quorum (SafeguardComposer *self, SafeguardMeetingRuling *ruling, guint 
                                                 : "item-quorum-unknown");
 }
 
+static void
+add_interests (SafeguardComposer *self, SafeguardMeetingRuling *ruling, const Item *item)
+{
+  for (guint i = 0; i < item->interests->len; i++)
+    {
+      SafeguardEvent *event = item->interests->pdata[i];
+      const char *who = safeguard_event_peek_particular (event, "person");
+      gboolean stood_aside
+          = g_strcmp0 (safeguard_event_peek_particular (event, "stood-aside"), "true") == 0;
+
+      if (who == NULL && ruling != NULL)
+        who = safeguard_composer_capitalise (
+            self, safeguard_actors_name (ruling->meeting->governance->actors,
+                                         safeguard_meeting_find_declarer (ruling->meeting, event)));
+      safeguard_paper_add_paragraph (
+          self->paper, safeguard_composer_fill (
+                           self, stood_aside ? "interest-stood-aside" : "interest", "who", who,
+                           "what", safeguard_event_peek_particular (event, "what"), NULL));
+    }
+}
+
+static void
+add_discussion (SafeguardComposer *self, const Item *item)
+{
+  for (guint i = 0; i < item->discussion->len; i++)
+    safeguard_paper_add_paragraph (
+        self->paper, safeguard_event_peek_particular (item->discussion->pdata[i], "what"));
+}
+
+static void
+put_progress (SafeguardComposer *self, SafeguardListing *table, SafeguardEvent *event)
+{
+  const char *status = safeguard_event_peek_particular (event, "status");
+  g_autofree char *reference
+      = g_strconcat (safeguard_event_peek_particular (event, "meeting"), "/",
+                     safeguard_event_peek_particular (event, "action"), NULL);
+  SafeguardDayNumber due = 0;
+  gboolean has_due = safeguard_event_read_day (event, "due", &due, NULL) && due != 0;
+  const char *id = g_str_equal (status, "completed") ? "status-completed"
+                   : g_str_equal (status, "dropped") ? "status-dropped"
+                   : has_due                         ? "status-new-date"
+                                                     : "status-open";
+
+  safeguard_listing_put_text (table, reference);
+  safeguard_listing_put_text (table, safeguard_event_peek_particular (event, "progress"));
+  safeguard_listing_put_text (
+      table, safeguard_composer_fill (self, id, "date", safeguard_composer_date (self, due), NULL));
+}
+
+static void
+add_matters_arising (SafeguardComposer *self)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"action", "action", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"progress", "progress", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"status", "status", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {0},
+  };
+
+  if (safeguard_result_find_table (self->result, "matters-arising") == NULL)
+    return;
+
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (self->context->history);
+  SafeguardListing *table = safeguard_composer_new_table (self, "matters", columns);
+
+  safeguard_composer_add_heading (self, 1, "matters");
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      const char *what = safeguard_event_peek_particular (event, "what");
+
+      if (safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_ACTION_REVIEWED)
+        put_progress (self, table, event);
+      if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_DECISION_CONFIRMED)
+        continue;
+
+      const char *id = !safeguard_meeting_can_confirm (self->result, event) ? "unconfirmed"
+                       : what != NULL                                       ? "confirmed"
+                                                                            : "confirmed-all";
+
+      safeguard_paper_add_paragraph (
+          self->paper, safeguard_composer_fill (self, id, "meeting",
+                                                safeguard_event_peek_particular (event, "meeting"),
+                                                "what", what, NULL));
+    }
+  safeguard_paper_take_table (self->paper, table);
+}
+
 /* Adds whatever names no item. The flags say what the items above had. */
 static void
 add_others (SafeguardComposer *self,
@@ -491,8 +612,16 @@ add_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
   gboolean had_decisions = FALSE, had_actions = FALSE;
 
   fill_agenda (self, ruling, &agenda);
+
+  const Item *general = items->pdata[0];
+
+  if (general->interests->len > 0)
+    safeguard_composer_add_heading (self, 1, "interests");
+  add_interests (self, ruling, general);
+  add_matters_arising (self);
   safeguard_composer_add_heading (self, 1, "items");
-  if (items->len == 1)
+  add_discussion (self, general);
+  if (items->len == 1 && general->discussion->len == 0)
     safeguard_composer_add_paragraph (self, "items-prompt");
   for (guint i = 1; i < items->len; i++)
     {
@@ -500,7 +629,10 @@ add_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
 
       safeguard_paper_add_heading (self->paper, 2, item->name);
       add_item_quorum (self, ruling, i - 1);
-      safeguard_composer_add_paragraph (self, "item-prompt");
+      add_interests (self, ruling, item);
+      add_discussion (self, item);
+      if (item->discussion->len == 0)
+        safeguard_composer_add_paragraph (self, "item-prompt");
       add_decisions (self, &agenda, item);
       add_actions (self, item, 3, "actions");
       had_decisions |= item->decisions->len + item->votes->len > 0;
@@ -514,12 +646,14 @@ compose (SafeguardComposer *self)
 {
   SafeguardMeetingRuling *ruling = safeguard_result_get_meeting (self->result);
 
-  add_details (self, ruling != NULL ? ruling->meeting : NULL);
+  SafeguardSchedule schedule = safeguard_meeting_read_schedule (self->result);
+
+  add_details (self, ruling != NULL ? ruling->meeting : NULL, &schedule);
   add_attendance (self, ruling);
   add_quorum (self, ruling);
   add_agenda (self, ruling);
   safeguard_composer_add_heading (self, 1, "approval");
-  safeguard_composer_add_field (self, "chair", "");
+  safeguard_composer_add_field (self, "chair", schedule.chair != NULL ? schedule.chair : "");
   safeguard_composer_add_field (self, "signature", "");
   safeguard_composer_add_field (self, "date-signed", "");
 }

@@ -198,8 +198,9 @@ safeguard_dispute_new_from_note (SafeguardEscalation *escalation,
                            n_parties > 0);
   counted.n = n_parties;
 
-  const SafeguardLadder *ladder = choose_ladder (escalation, subject, matter, &counted,
-                                                 n_parties > 2 && !parties.has_post && !is_concern);
+  gboolean has_many_agencies = n_parties > 2 && !parties.has_post && !is_concern;
+  const SafeguardLadder *ladder
+      = choose_ladder (escalation, subject, matter, &counted, has_many_agencies);
   SafeguardDispute *self = safeguard_dispute_new_on (
       escalation, ladder, id, ids->len > 1 ? (const char *const *)ids->pdata : NULL, error);
 
@@ -207,7 +208,8 @@ safeguard_dispute_new_from_note (SafeguardEscalation *escalation,
     return NULL;
   SAFEGUARD_PROCEEDING (self)->n_other_parties = n_parties - (ids->len - 1);
   SAFEGUARD_PROCEEDING (self)->parties_known = n_parties > 0;
-  SAFEGUARD_PROCEEDING (self)->parties_guessed = TRUE;
+  /* A note may leave parties out, but a stage for two agencies cannot suit three. */
+  SAFEGUARD_PROCEEDING (self)->parties_guessed = !has_many_agencies;
   self->about = g_strdup (matter);
   self->subject = subject;
   self->was_found = matter != NULL;

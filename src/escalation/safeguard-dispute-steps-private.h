@@ -37,3 +37,6 @@ char *safeguard_dispute_name_responsible (SafeguardProceedingRuling *self);
 char *safeguard_dispute_make_headline (SafeguardProceedingRuling *self, const char *action);
 /* @action, after the news that the child is at risk. */
 char *safeguard_dispute_make_risk_headline (SafeguardProceedingRuling *self, const char *action);
+
+/* Whether it is about money or a partner's commitments, with no risk to a child recorded. */
+gboolean safeguard_dispute_is_business (SafeguardDisputeRuling *self);

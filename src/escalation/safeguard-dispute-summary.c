@@ -756,7 +756,8 @@ summarise_dispute (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   else
     ((SafeguardProceedingRulingClass *)G_OBJECT_GET_CLASS (self))
         ->add_first (proceeding, about_process);
-  safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-dispute"));
+  if (!safeguard_dispute_is_business (self))
+    safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-dispute"));
   summarise_findings (about_process, "process-assumed", out);
   summarise_findings (about_process, "ladder-may-be-for-it", out);
   if (lacks_officers_process (self))

@@ -2,6 +2,7 @@
 #include "safeguard-escalation-private.h"
 
 #include "safeguard-phrase-private.h"
+#include "safeguard-dispute-steps-private.h"
 
 #include <string.h>
 
@@ -24,6 +25,14 @@ static gboolean
 is_business (const char *matter)
 {
   return g_strcmp0 (matter, "money") == 0 || g_strcmp0 (matter, "partner-commitments") == 0;
+}
+
+gboolean
+safeguard_dispute_is_business (SafeguardDisputeRuling *self)
+{
+  /* A subject that was read from words may be the funding of a child's care. */
+  return is_business (self->about) && self->reading == NULL && self->subject == NULL
+         && !SAFEGUARD_PROCEEDING_RULING (self)->progress->at_risk;
 }
 
 static int

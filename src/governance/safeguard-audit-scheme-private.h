@@ -71,6 +71,11 @@ gboolean safeguard_audit_field_is_standard (const char *name);
 /* The form of a name in ids. Look it up in a safeguard_name_table_new(). It is empty if
  * @name has no letter or digit. (transfer full) */
 char *safeguard_audit_scheme_make_key (const SafeguardAuditScheme *self, const char *name);
+/* The same, but if @agencies lacks that key and has one other name for the same safeguarding
+ * partner, this returns that one's key. (transfer full) */
+char *safeguard_audit_scheme_find_key (const SafeguardAuditScheme *self,
+                                       GHashTable *agencies,
+                                       const char *name);
 /* The name of the actor whose id is @name, or otherwise @name. */
 const char *safeguard_audit_scheme_name_agency (const SafeguardAuditScheme *self, const char *name);
 

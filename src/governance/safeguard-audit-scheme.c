@@ -5,6 +5,7 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-name-key-private.h"
+#include "safeguard-returns-private.h"
 
 const char *const safeguard_audit_duties[] = {"section-11", "section-175", NULL};
 const char *const safeguard_audit_titles[] = {"Section 11 audit", "Section 175 audit", NULL};
@@ -81,6 +82,30 @@ safeguard_audit_scheme_make_key (const SafeguardAuditScheme *self, const char *n
   const char *actor = g_hash_table_lookup (self->actor_keys, key);
 
   return actor != NULL ? g_strdup (actor) : g_steal_pointer (&key);
+}
+
+char *
+safeguard_audit_scheme_find_key (const SafeguardAuditScheme *self,
+                                 GHashTable *agencies,
+                                 const char *name)
+{
+  g_autofree char *key = safeguard_audit_scheme_make_key (self, name);
+  const char *partner = self->governance != NULL && !g_hash_table_contains (agencies, key)
+                            ? safeguard_returns_find_partner (self->governance->actors, key)
+                            : NULL;
+  gpointer other, found = NULL;
+  GHashTableIter each;
+
+  g_hash_table_iter_init (&each, agencies);
+  while (partner != NULL && g_hash_table_iter_next (&each, &other, NULL))
+    if (safeguard_returns_find_partner (self->governance->actors, other) == partner)
+      {
+        if (found != NULL)
+          return g_steal_pointer (&key);
+        found = other;
+      }
+
+  return g_strdup (found != NULL ? found : key);
 }
 
 const char *

@@ -158,9 +158,11 @@ free_agency (gpointer data)
 }
 
 static void
-add_agency (SafeguardAudit *self, const char *name)
+add_agency (SafeguardAudit *self, const char *name, gboolean is_request)
 {
-  g_autofree char *key = safeguard_audit_scheme_make_key (self->scheme, name);
+  g_autofree char *key = is_request
+                             ? safeguard_audit_scheme_make_key (self->scheme, name)
+                             : safeguard_audit_scheme_find_key (self->scheme, self->by_key, name);
 
   if (*key == '\0' || g_hash_table_contains (self->by_key, key))
     return;
@@ -188,7 +190,7 @@ add_agencies (SafeguardAudit *self, SafeguardAuditEventType type, GError **error
       g_autoptr (GPtrArray) names = safeguard_audit_event_list_agencies (self->events->pdata[i]);
 
       for (guint j = 0; j < names->len; j++)
-        add_agency (self, names->pdata[j]);
+        add_agency (self, names->pdata[j], type == SAFEGUARD_AUDIT_RETURN_REQUESTED);
       if (self->agencies->len > SAFEGUARD_AUDIT_MAX_AGENCIES)
         return safeguard_audit_reject_size (error);
     }
@@ -414,7 +416,8 @@ read_agency_event (Reader *self, SafeguardEvent *event, const char *field, GErro
     safeguard_audit_check_grades (self->audit->scheme, event, error);
   for (guint i = 0; i < names->len; i++)
     {
-      g_autofree char *key = safeguard_audit_scheme_make_key (self->audit->scheme, names->pdata[i]);
+      g_autofree char *key = safeguard_audit_scheme_find_key (self->audit->scheme,
+                                                              self->audit->by_key, names->pdata[i]);
       SafeguardAuditAgency *agency = g_hash_table_lookup (self->audit->by_key, key);
       GError **first = *error == NULL ? error : NULL;
 

@@ -109,6 +109,9 @@ compare_vote (const SafeguardVoteRule *first,
   safeguard_differences_add_term (out, &rule, "referred-to", first_to, second_to, citations);
   safeguard_differences_add_term (out, &rule, "sign-off", first->sign_off, second->sign_off,
                                   citations);
+  safeguard_differences_add_term (out, &rule, "may-stand-aside",
+                                  first->may_stand_aside ? "yes" : "no",
+                                  second->may_stand_aside ? "yes" : "no", citations);
 }
 
 static void

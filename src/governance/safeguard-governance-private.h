@@ -95,7 +95,8 @@ typedef struct
   char *duty; /* the right that is a duty whatever the vote; or NULL */
   GListModel *citations;
   SafeguardDecision *decision;
-  GPtrArray *referred_to; /* an actor's id or NULL for each row, by its index */
+  GPtrArray *referred_to;   /* an actor's id or NULL for each row, by its index */
+  gboolean may_stand_aside; /* a voter with a conflict does not block the others */
 } SafeguardVoteRule;
 
 typedef enum

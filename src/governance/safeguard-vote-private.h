@@ -45,6 +45,8 @@ const char *safeguard_vote_get_quorum_doubt (SafeguardVote *self);
 gboolean safeguard_vote_is_inquorate (SafeguardVote *self);
 /* Whether the vote was taken at a meeting of @actor, which may be NULL. */
 gboolean safeguard_vote_is_taken_by (const SafeguardVote *self, const char *actor);
+/* Whether a voter took no part because of a conflict, and the rule lets the others decide. */
+gboolean safeguard_vote_stands_aside (const SafeguardVote *self, const SafeguardVoterEntry *entry);
 /* The event for signing off a decision that was carried. */
 #define SAFEGUARD_VOTE_SIGNED_OFF "signed-off"
 

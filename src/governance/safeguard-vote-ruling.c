@@ -213,6 +213,46 @@ safeguard_vote_ruling_is_deadlocked (SafeguardVoteRuling *self)
   return refers_to_itself (self->vote, self->row);
 }
 
+gboolean
+safeguard_vote_stands_aside (const SafeguardVote *self, const SafeguardVoterEntry *entry)
+{
+  return self->rule->may_stand_aside && entry->conflict && entry->place >= 0
+         && entry->ballot != SAFEGUARD_BALLOT_YES && entry->ballot != SAFEGUARD_BALLOT_NO;
+}
+
+/* If the other voters are a majority and agree, the table treats the vote as unanimous. Otherwise
+ * those who stand aside abstain. */
+static void
+leave_out_conflicts (const SafeguardVote *vote, SafeguardFacts *facts)
+{
+  guint n_voters = g_strv_length (vote->rule->voters), n_others = n_voters, n_for = 0,
+        n_against = 0;
+
+  for (guint i = 0; i < vote->entries->len; i++)
+    {
+      const SafeguardVoterEntry *entry = vote->entries->pdata[i];
+
+      n_others -= safeguard_vote_stands_aside (vote, entry) ? 1 : 0;
+      n_for += entry->place >= 0 && entry->ballot == SAFEGUARD_BALLOT_YES;
+      n_against += entry->place >= 0 && entry->ballot == SAFEGUARD_BALLOT_NO;
+    }
+
+  SafeguardBallot ballot = 2 * n_others <= n_voters || MAX (n_for, n_against) < n_others
+                               ? SAFEGUARD_BALLOT_ABSTAIN
+                           : n_for > 0 ? SAFEGUARD_BALLOT_YES
+                                       : SAFEGUARD_BALLOT_NO;
+
+  for (guint i = 0; i < vote->entries->len; i++)
+    {
+      const SafeguardVoterEntry *entry = vote->entries->pdata[i];
+
+      if (!safeguard_vote_stands_aside (vote, entry))
+        continue;
+      safeguard_facts_clear (facts, (guint)entry->place);
+      safeguard_facts_set_choice (facts, (guint)entry->place, (guint)ballot - 1, NULL);
+    }
+}
+
 static SafeguardVoteOutcome
 outcome_of (const SafeguardVote *vote, const SafeguardFacts *facts, int *row)
 {
@@ -250,6 +290,8 @@ is_carried_by_attendees (const SafeguardVote *vote)
         safeguard_facts_set_choice (facts, (guint)entry->place, (guint)ballot - 1, NULL);
     }
 
+  leave_out_conflicts (vote, facts);
+
   SafeguardVoteOutcome outcome = outcome_of (vote, facts, &row);
 
   safeguard_facts_free (facts);
@@ -277,6 +319,7 @@ safeguard_vote_ruling_new (SafeguardVote *vote)
         safeguard_facts_set_choice (self->facts, (guint)entry->place, (guint)entry->ballot - 1,
                                     NULL);
     }
+  leave_out_conflicts (vote, self->facts);
   self->outcome = self->counted = outcome_of (vote, self->facts, &self->row);
   if (self->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED
       && (safeguard_vote_get_quorum_doubt (vote) != NULL || !is_carried_by_attendees (vote)))

@@ -171,7 +171,8 @@ reviews:
       # The five triggers, and then the facts that suggest an external or unnatural cause.
       even-if:
         [death-external-cause, death-sudden-unexplained, death-in-custody, death-possibly-unnatural, unattended-stillbirth,
-         abuse-or-neglect-known-or-suspected, abuse-possible-cause-of-death, non-accidental-injury, unexplained-injury, overdose]
+         abuse-or-neglect-known-or-suspected, abuse-possible-cause-of-death, non-accidental-injury, unexplained-injury, overdose,
+         in-custody]
       asks: [death-external-cause, death-possibly-unnatural, death-in-custody, death-sudden-unexplained, unattended-stillbirth]
       do: begin the joint response to the death
       by: police, health and social care

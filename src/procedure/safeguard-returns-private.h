@@ -50,6 +50,8 @@ void safeguard_returns_free (SafeguardReturns *self);
 const SafeguardAgency *safeguard_returns_find (const SafeguardReturns *self,
                                                const SafeguardProcedure *procedure,
                                                const char *name);
+/* The id of the safeguarding partner that @said is a name for, such as "ICB"; or NULL. */
+const char *safeguard_returns_find_partner (const SafeguardActors *actors, const char *said);
 gboolean safeguard_agency_is_missing (const SafeguardAgency *self);
 /* Whether every return from the agency says that it does not know the child or family. */
 gboolean safeguard_agency_is_nil (const SafeguardAgency *self);

@@ -112,6 +112,22 @@ know_id (gconstpointer actors, const char *id)
   return safeguard_actors_find (actors, id, NULL);
 }
 
+/* An area has only one of each safeguarding partner, whatever it is called. */
+const char *
+safeguard_returns_find_partner (const SafeguardActors *actors, const char *said)
+{
+  const char *id = safeguard_actors_find_called (actors, said, NULL);
+  SafeguardCalled called;
+
+  if (id == NULL || !safeguard_actors_is_partner (actors, id))
+    return NULL;
+  safeguard_common_names_look_up (said, "england", know_id, actors, &called);
+
+  return g_str_equal (id, said) || (called.kind == SAFEGUARD_CALLED_AGENCY && !called.leads_to)
+             ? id
+             : NULL;
+}
+
 static Agency *
 agency_new (const SafeguardActors *actors, const char *written)
 {
@@ -126,11 +142,8 @@ agency_new (const SafeguardActors *actors, const char *written)
   safeguard_common_names_look_up (said, "england", know_id, actors, &called);
   if (type != NULL && (has_key (type, key) || has_key (safeguard_actors_name (actors, type), key)))
     name = safeguard_actors_name (actors, type);
-  /* An area has only one of each safeguarding partner, whatever it is called. */
-  self->is_general = name != NULL
-                     || (type != NULL && safeguard_actors_is_partner (actors, type)
-                         && called.kind == SAFEGUARD_CALLED_AGENCY && !called.leads_to
-                         && safeguard_actors_find_called (actors, said, NULL) == type);
+  self->is_general
+      = name != NULL || (type != NULL && safeguard_returns_find_partner (actors, said) == type);
   self->key = name != NULL ? make_id (type) : NULL;
   /* One school was asked, not "a school or other education setting". */
   if (name != NULL && strstr (name, " or ") != NULL && has_key (type, key))

@@ -175,7 +175,8 @@ check_step (SafeguardPack *pack, const SafeguardNode *step, SafeguardIssueLog *l
       = {"name",  "do",      "done",       "who",      "headline",   "short",     "why", "clock",
          "stage", "same-as", "if-overdue", "due-with", "if-outcome", "why-after", NULL};
   static const char *const on_hold[] = {"waits", "continues", NULL};
-  static const char *const comes_first[] = {"always", "before-deadlines", "never", NULL};
+  static const char *const comes_first[]
+      = {"always", "before-deadlines", "unless-urgent", "never", NULL};
   gboolean flag;
   gint64 order;
 
@@ -188,6 +189,7 @@ check_step (SafeguardPack *pack, const SafeguardNode *step, SafeguardIssueLog *l
     safeguard_node_as_choice (safeguard_node_get (step, "comes-first"), comes_first, log);
   safeguard_node_as_boolean (safeguard_node_get (step, "in-summary"), log, &flag);
   safeguard_node_as_boolean (safeguard_node_get (step, "makes-safe"), log, &flag);
+  safeguard_node_as_boolean (safeguard_node_get (step, "before-family"), log, &flag);
   safeguard_node_as_boolean (safeguard_node_get (step, "essential"), log, &flag);
   safeguard_node_as_boolean (safeguard_node_get (step, "milestone"), log, &flag);
   safeguard_node_as_boolean (safeguard_node_get (step, "whole-plan"), log, &flag);

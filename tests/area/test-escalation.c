@@ -366,7 +366,7 @@ test_year (void)
   g_autoptr (SafeguardYear) year
       = safeguard_year_read_bytes ((GBytes *[]){whole, whole, cut, NULL}, NULL, catalogue, NULL);
 
-  g_assert_cmpstr (safeguard_year_get_name (year), ==, "2026-27");
+  g_assert_cmpstr (safeguard_year_get_name (year), ==, "Rutland, 2026-27");
   /* The copy and the damaged file. */
   g_assert_cmpuint (g_list_model_get_n_items (safeguard_year_get_issues (year)), ==, 2);
 }

@@ -110,8 +110,8 @@ class EveryDocument(DocumentTest):
                 if info['to']:
                     for to, code in (((), 'missing-key'), (('--to', 'A Person'), 'unknown-actor')):
                         error = self.assert_refused(('document', name, sample, '--output', 'out.docx', *AT, *to), code)
-                        # A case's agencies are the user's text, so only a fund's partners are listed.
-                        self.assertEqual(f"'{info['to']}'" in error['remedy'], not info['confidential'])
+                        # Other agencies are the user's text, so only a fund's partners are listed.
+                        self.assertEqual(f"'{info['to']}'" in error['remedy'], name == 'contribution-request')
                         self.assertNotIn('A Person', json.dumps(error))
 
     def test_a_notified_cut_is_not_requested_as_if_agreed(self):

@@ -180,7 +180,8 @@ class Records(unittest.TestCase):
                 self.assertEqual(cells(year.table('decisions'), 'vote'),
                                  [('carried' if n_partners == 4 else 'agreed',), ('agreed',)])
                 self.assertEqual(cells(year.table('risks'), 'ref', 'score'), [('K1', 16)])
-                self.assertEqual(cells(year.table('audits'), 'asked', 'state'), [(n_partners, 'late')])
+                self.assertEqual(cells(year.table('audits'), 'asked', 'state'),
+                                 [(n_partners, 'late'), (None, 'reported')])
                 self.assertLessEqual({'R1/A1', 'S1', 'K1'}, {row['ref'] for row in year.table('agenda')})
                 self.assertEqual(cells(report.table('contributions'), 'agreed', 'paid')[-1],
                                  (n_partners * 2_000_000, (n_partners - 1) * 2_000_000))

@@ -26,7 +26,7 @@ LEFT_EMPTY = ('standards', 'grades', 'lowest-met', 'clause', 'year', 'years', 'f
               'commitment', 'grant', 'time')
 RARE = re.compile('risk$|danger|withdrawn|not-met|closed|dropped|paused|^note$|excused|locked|against|secretary')
 NOT_WORK = ('facts', 'note', 'immediate-risk', 'at-risk', 'vote', 'paused', 'withdrawn', 'criteria-not-met',
-            'put-on-hold', 'council-involved', 'case-refused')
+            'put-on-hold', 'council-involved', 'case-refused', 'planned', 'cancelled')
 RECURRING = ('review-conference-held', 'looked-after-child-visited')
 # The first match takes an item's subject. Spending counts against a grant only if `grant` names it, not `note`.
 SUBJECT_FIELDS = ('case', 'action', 'from', 'agency', 'agencies', 'grant', 'note', 'review', 'decision', 'waiting-for',

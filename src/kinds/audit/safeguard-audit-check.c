@@ -135,6 +135,15 @@ adds_agencies (SafeguardEvent *event)
   return type == SAFEGUARD_AUDIT_RETURN_REQUESTED || type == SAFEGUARD_AUDIT_RETURN_RECEIVED;
 }
 
+/* A request may ask two parts of one partner for separate returns. (transfer full) */
+static char *
+find_key (const State *self, SafeguardEvent *event, const char *name)
+{
+  return safeguard_audit_event_get_type_of (event) == SAFEGUARD_AUDIT_RETURN_REQUESTED
+             ? safeguard_audit_scheme_make_key (self->scheme, name)
+             : safeguard_audit_scheme_find_key (self->scheme, self->agencies, name);
+}
+
 /* @change is 1 for a new event, or -1 for one that is being replaced. */
 static void
 count_agencies (State *self, SafeguardEvent *event, int change)
@@ -144,7 +153,7 @@ count_agencies (State *self, SafeguardEvent *event, int change)
 
   for (guint i = 0; names != NULL && i < names->len; i++)
     {
-      char *key = safeguard_audit_scheme_make_key (self->scheme, names->pdata[i]);
+      char *key = find_key (self, event, names->pdata[i]);
       int count = GPOINTER_TO_INT (g_hash_table_lookup (self->counts, key)) + change;
 
       if (change > 0)
@@ -204,7 +213,7 @@ check_agencies (State *self, const SafeguardContext *context, SafeguardEvent *ev
                                   "the field is required");
   for (guint i = 0; i < names->len; i++)
     {
-      g_autofree char *key = safeguard_audit_scheme_make_key (self->scheme, names->pdata[i]);
+      g_autofree char *key = find_key (self, event, names->pdata[i]);
 
       if (*key == '\0' || !g_hash_table_add (seen, g_strdup (key)))
         return safeguard_field_error_with_remedy (

@@ -11,6 +11,7 @@ safeguard_sources += files(
   'safeguard-episodes.c',
   'safeguard-imported.c',
   'safeguard-note-review.c',
+  'safeguard-separate-posts.c',
   'safeguard-stored-note.c',
   'safeguard-text-danger.c',
   'safeguard-unused-acts.c',

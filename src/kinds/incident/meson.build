@@ -13,6 +13,7 @@ safeguard_sources += files(
   'safeguard-incident-reports.c',
   'safeguard-kind-incident.c',
   'safeguard-local-checklist.c',
+  'safeguard-local-dates.c',
   'safeguard-local-events.c',
   'safeguard-rapid-review-checklist.c',
   'safeguard-rapid-review-clocks.c',

@@ -75,7 +75,8 @@ describe_cause (const SafeguardIncidentPlan *self,
   return text != NULL ? text : safeguard_review_step_say (self->changes, "hold-for-other", key);
 }
 
-/* A binding date keeps running, but nobody is told to go ahead. */
+/* National dates keep running, but nobody is told to go ahead. Only publication can become overdue,
+ * so that a held review is listed once. */
 static void
 postpone (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
 {
@@ -88,9 +89,14 @@ postpone (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
   g_autofree char *label = safeguard_review_step_fill (
       self->changes, "step-on-hold", "do", (const char *[]){"{step}", parts.name, NULL});
 
-  if (parts.state != SAFEGUARD_ITEM_STATE_OVERDUE)
+  gboolean is_still_possible = parts.state != SAFEGUARD_ITEM_STATE_OVERDUE
+                               && safeguard_review_step_is (self->changes, parts.id, "milestone");
+  gboolean keeps_date = !parts.suggested && parts.clock != NULL
+                        && (!parts.clock->rule->before || is_still_possible);
+
+  if (!keeps_date || parts.state != SAFEGUARD_ITEM_STATE_OVERDUE)
     parts.state = SAFEGUARD_ITEM_STATE_LATER;
-  if (parts.suggested || parts.clock == NULL)
+  if (!keeps_date)
     {
       parts.clock = NULL;
       parts.due = 0;

@@ -140,6 +140,9 @@ word_item (const SafeguardIncidentPlan *self,
     parts.state = SAFEGUARD_ITEM_STATE_LATER;
   if (!safeguard_incident_item_is_pending (&parts))
     return;
+  /* The checklist has put off or brought forward the date that the advice gives. */
+  if (step->clock != NULL && safeguard_incident_item_is_retimed (item))
+    return;
   parts.ended_because = NULL;
   parts.urgency = MAX (parts.urgency, step->urgency);
   if (is_immediate_action (&parts))
@@ -282,7 +285,7 @@ find_earlier (const SafeguardIncidentPlan *self,
   if (always != NULL)
     return always;
   if (asked == NULL)
-    return NULL;
+    return find_leading (self, "unless-urgent");
   /* Every timescale of a new record depends on this date. */
   if (self->rapid->events->len == 0 && self->result->shown == NULL)
     return safeguard_incident_find_item (self, "authority-aware");
@@ -311,6 +314,8 @@ find_earlier (const SafeguardIncidentPlan *self,
     }
   if (preparation != NULL)
     return preparation;
+  if (asked->urgency < SAFEGUARD_URGENCY_TODAY && find_leading (self, "unless-urgent") != NULL)
+    return find_leading (self, "unless-urgent");
   for (guint i = 0; asked->state == SAFEGUARD_ITEM_STATE_LATER && items->pdata[i] != advice->asked;
        i++)
     {
@@ -686,20 +691,24 @@ is_more_urgent (const Advice *one, const Advice *other)
          && (other->asked == NULL || PARTS (one->asked)->urgency > PARTS (other->asked)->urgency);
 }
 
-/* Whether the review has begun while a child may still be unsafe. */
 static gboolean
-is_review_ahead_of_safety (const SafeguardIncidentPlan *self)
+has_review_begun (const SafeguardIncidentPlan *self)
 {
-  if (!self->is_past_first_steps
-      && safeguard_rapid_review_find (self->rapid, "notification-sent") == NULL
-      && safeguard_rapid_review_find (self->rapid, "review-undertaken") == NULL)
-    return FALSE;
+  return self->is_past_first_steps
+         || safeguard_rapid_review_find (self->rapid, "notification-sent") != NULL
+         || safeguard_rapid_review_find (self->rapid, "review-undertaken") != NULL;
+}
+
+/* Whether an open immediate action has the flag @key in the packs. */
+static gboolean
+has_open_action (const SafeguardIncidentPlan *self, const char *key)
+{
   for (guint i = 0; i < self->plan->items->len; i++)
     {
       const SafeguardItemParts *item = PARTS (self->plan->items->pdata[i]);
 
       if (is_immediate_action (item) && safeguard_item_parts_is_open (item) && item->subject != NULL
-          && safeguard_review_step_is (self->changes, item->subject, "makes-safe"))
+          && safeguard_review_step_is (self->changes, item->subject, key))
         return TRUE;
     }
 
@@ -770,10 +779,15 @@ safeguard_incident_propose_advice (const SafeguardIncidentPlan *self)
   plan->answer.provisional |= facts.says.provisional;
   if (!self->is_past_first_steps || family->tell_family == SAFEGUARD_TELL_FAMILY_NOT_FIRST)
     safeguard_summary_set_family (&plan->answer, family->family, family->tell_family);
-  if (plan->answer.tell_family <= SAFEGUARD_TELL_FAMILY_YES && is_review_ahead_of_safety (self))
+
+  gboolean is_unsafe_to_tell = has_open_action (self, "before-family");
+
+  if (is_unsafe_to_tell ? plan->answer.tell_family != SAFEGUARD_TELL_FAMILY_NOT_FIRST
+                        : plan->answer.tell_family <= SAFEGUARD_TELL_FAMILY_YES
+                              && has_review_begun (self) && has_open_action (self, "makes-safe"))
     safeguard_summary_set_family (
         &plan->answer, safeguard_review_step_say (self->changes, "family-until-safe", "do"),
-        SAFEGUARD_TELL_FAMILY_NOT_STATED);
+        is_unsafe_to_tell ? SAFEGUARD_TELL_FAMILY_NOT_FIRST : SAFEGUARD_TELL_FAMILY_NOT_STATED);
 
   safeguard_summary_merge_notices (&plan->answer, &facts.says);
   if (has_review)

@@ -267,7 +267,17 @@ add_stage_work (const SafeguardIncidentPlan *self, const SafeguardActRule *act)
   const SafeguardProgress *progress = self->process->progress;
   int position = find_stage (self, safeguard_review_step_find (self->changes, act->id)->stage);
 
-  if (position == SAFEGUARD_NO_STAGE || safeguard_incident_find_item (self, act->id) != NULL)
+  if (position == SAFEGUARD_NO_STAGE)
+    return;
+
+  SafeguardChecklistItem *listed = safeguard_incident_find_item (self, act->id);
+
+  /* A stage that leads up to the notification starts its work at once. */
+  if (listed != NULL && position > 0 && position == progress->stage
+      && safeguard_rapid_review_is_ahead (self->process, self->rapid_stage)
+      && safeguard_checklist_item_peek_parts (listed)->state != SAFEGUARD_ITEM_STATE_DONE)
+    g_ptr_array_remove (self->plan->items, listed);
+  else if (listed != NULL)
     return;
 
   const SafeguardStageRule *stage = safeguard_procedure_get_stage (procedure, (guint)position);
@@ -552,6 +562,8 @@ safeguard_incident_fill_plan (SafeguardPlan *plan)
   if (self.process != NULL)
     add_process (&self);
   add_other_duties (&self);
+  if (self.process != NULL)
+    safeguard_incident_fit_local_dates (&self);
   safeguard_incident_propose_further_deaths (&self);
   for (guint i = 0; i < plan->items->len; i++)
     finish_item (&self, plan->items->pdata[i]);

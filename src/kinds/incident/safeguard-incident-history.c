@@ -620,7 +620,15 @@ safeguard_incident_history_is_done (SafeguardResult *result,
 {
   const History *self = get_history (result);
 
-  return covers (self, done, get_act_time (self, act));
+  SafeguardReportTime time = get_act_time (self, act);
+  SafeguardEvent *aware
+      = time.position <= self->reports->first_position ? find_first (self, TYPES (AWARE)) : NULL;
+
+  /* The first facts describe the incident itself, however late they were entered. */
+  if (aware != NULL && get_day (aware) <= time.at.day)
+    time.at = safeguard_moment_from_day (get_day (aware));
+
+  return covers (self, done, time);
 }
 
 gboolean
@@ -681,6 +689,35 @@ find_new_acts (History *self, SafeguardResult *result)
 
       if (done == NULL || !safeguard_incident_history_is_done (result, act, done))
         g_ptr_array_add (self->new_acts, act);
+    }
+}
+
+/* An action that a later report overtook needs no notice. One that could never count does. */
+static void
+explain_early_actions (const History *self)
+{
+  if (find_first (self, TYPES (SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE)) == NULL)
+    return;
+
+  g_autoptr (SafeguardRapidReview) rapid = safeguard_rapid_review_new (self->result);
+
+  for (guint i = 0; i < self->reviews->acts->len; i++)
+    {
+      const SafeguardIncidentAct *act = self->reviews->acts->pdata[i];
+      SafeguardEvent *done = g_hash_table_lookup (rapid->done, act->id);
+
+      if (done == NULL || !safeguard_incident_ruling_calls_for (self->facts, act)
+          || safeguard_incident_history_is_done (self->result, act, done))
+        continue;
+
+      SafeguardReportTime entered = {.position = get_act_time (self, act).position};
+
+      if (covers (self, done, entered))
+        safeguard_unused_events_add (self->result, done,
+                                     "it is dated before the report that calls for it");
+      else if (entered.position <= self->reports->first_position)
+        safeguard_unused_events_add (self->result, done,
+                                     "it was entered before the facts that call for it");
     }
 }
 
@@ -1002,6 +1039,7 @@ safeguard_incident_history_read (SafeguardResult *result,
 
   self->progress = end != NULL ? end : find_first (self, TYPES (DECIDED));
   find_new_acts (self, result);
+  explain_early_actions (self);
   if (self->new_acts->len == 0)
     return TRUE;
 

@@ -33,3 +33,6 @@ void safeguard_local_events_add_steps (SafeguardResult *result, GPtrArray *out);
 
 /* Adds the table `actions`. */
 void safeguard_local_review_add_tables (SafeguardResult *result, GPtrArray *out);
+
+/* Counts local timescales back from the planned publication. Call it once @review has its plan. */
+void safeguard_local_dates_follow_plan (SafeguardReviewRuling *review);

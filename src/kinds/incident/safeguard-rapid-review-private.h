@@ -136,6 +136,8 @@ GPtrArray *safeguard_rapid_review_list_actions (const SafeguardRapidReview *self
 /* The state of a step of the rapid review that has no event: later, due, not recorded or not
  * needed. */
 SafeguardItemState safeguard_rapid_review_get_phase (const SafeguardRapidReview *self);
+/* Whether the process is at a stage that comes before the rapid review. */
+gboolean safeguard_rapid_review_is_ahead (const SafeguardProceedingRuling *ruling, int rapid_stage);
 /* The state of @agency's return, in a rapid review whose phase is @phase. */
 SafeguardItemState safeguard_rapid_review_get_return_state (const SafeguardRapidReview *self,
                                                             SafeguardItemState phase,

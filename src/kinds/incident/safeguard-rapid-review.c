@@ -422,6 +422,24 @@ safeguard_rapid_review_add_meeting (const SafeguardRapidReview *self)
 
 /* --- progress */
 
+gboolean
+safeguard_rapid_review_is_ahead (const SafeguardProceedingRuling *ruling, int rapid_stage)
+{
+  const SafeguardProgress *progress = ruling->progress;
+
+  if (progress->outcome != NULL || rapid_stage == SAFEGUARD_NO_STAGE)
+    return FALSE;
+  for (guint i = 0; i < progress->visits->len; i++)
+    if ((int)g_array_index (progress->visits, SafeguardVisit, i).stage == rapid_stage)
+      return FALSE;
+
+  /* An area's own stages are listed after the national ones, whatever their order. */
+  return progress->stage < rapid_stage
+         || safeguard_positions_contain (
+             safeguard_procedure_get_stage (ruling->procedure, (guint)progress->stage)->leads_to,
+             (guint)rapid_stage);
+}
+
 SafeguardItemState
 safeguard_rapid_review_get_phase (const SafeguardRapidReview *self)
 {
@@ -442,6 +460,8 @@ safeguard_rapid_review_get_phase (const SafeguardRapidReview *self)
       || (safeguard_review_ruling_count (review, "criteria-not-met") > 0
           && (clock == NULL || !safeguard_summary_is_owed (clock))))
     return SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  if (safeguard_rapid_review_is_ahead (ruling, stage))
+    return SAFEGUARD_ITEM_STATE_LATER;
   if (ruling->progress->outcome != NULL || ruling->progress->stage > stage)
     return safeguard_review_ruling_count (review, "notification-sent") > 0
                ? SAFEGUARD_ITEM_STATE_NOT_RECORDED

@@ -8,6 +8,7 @@ safeguard_sources += files(
   'safeguard-meeting-fields.c',
   'safeguard-meeting-members.c',
   'safeguard-meeting-result-summary.c',
+  'safeguard-meeting-schedule.c',
   'safeguard-meeting-tables.c',
   'safeguard-meeting-unused.c',
   'safeguard-meeting-votes.c',

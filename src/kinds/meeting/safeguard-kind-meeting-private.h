@@ -24,6 +24,12 @@ typedef enum
   SAFEGUARD_MEETING_SIGNED_OFF,
   SAFEGUARD_MEETING_APOLOGIES,
   SAFEGUARD_MEETING_DECISION,
+  SAFEGUARD_MEETING_PLANNED,
+  SAFEGUARD_MEETING_CANCELLED,
+  SAFEGUARD_MEETING_DISCUSSION,
+  SAFEGUARD_MEETING_INTEREST,
+  SAFEGUARD_MEETING_ACTION_REVIEWED,
+  SAFEGUARD_MEETING_DECISION_CONFIRMED,
   SAFEGUARD_MEETING_UNKNOWN,
 } SafeguardMeetingEventType;
 
@@ -80,6 +86,9 @@ SafeguardRuling *safeguard_meeting_fill_answer (SafeguardPlan *plan);
 void safeguard_meeting_propose (const SafeguardContext *context,
                                 SafeguardResult *result,
                                 SafeguardPlan *plan);
+void safeguard_meeting_add_tables (const SafeguardContext *context,
+                                   SafeguardResult *result,
+                                   GPtrArray *out);
 /* Adds the member "members": the attendance list of the group that met. */
 void safeguard_meeting_write_members (const SafeguardContext *context,
                                       SafeguardResult *result,

@@ -130,6 +130,13 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
               ruling != NULL ? SAFEGUARD_MEETING_ATTENDED : SAFEGUARD_MEETING_OPENED, out);
   if (governance->votes->len > 0)
     add_step (context, result, SAFEGUARD_MEETING_VOTE, out);
+
+  SafeguardSchedule schedule = safeguard_meeting_read_schedule (result);
+
+  if (ruling == NULL && governance->bodies->len > 0)
+    add_step (context, result, SAFEGUARD_MEETING_PLANNED, out);
+  if (schedule.state == SAFEGUARD_SCHEDULE_PLANNED && schedule.body != NULL)
+    add_step (context, result, SAFEGUARD_MEETING_CANCELLED, out);
   if (ruling == NULL || ruling->meeting->attendees->len == 0)
     return;
   add_step (context, result, SAFEGUARD_MEETING_ITEM, out);
@@ -137,6 +144,10 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
   add_step (context, result, SAFEGUARD_MEETING_LEFT, out);
   add_step (context, result, SAFEGUARD_MEETING_APOLOGIES, out);
   add_step (context, result, SAFEGUARD_MEETING_DECISION, out);
+  add_step (context, result, SAFEGUARD_MEETING_DISCUSSION, out);
+  add_step (context, result, SAFEGUARD_MEETING_INTEREST, out);
+  add_step (context, result, SAFEGUARD_MEETING_ACTION_REVIEWED, out);
+  add_step (context, result, SAFEGUARD_MEETING_DECISION_CONFIRMED, out);
   safeguard_actions_offer_new (result, out);
 }
 
@@ -148,7 +159,9 @@ add_types (const SafeguardContext *context, GStrvBuilder *out)
 
 const SafeguardKind safeguard_kind_meeting = {
     .name = "meeting",
-    .untimed_types = (const char *const[]){"attended", "apologies", "signed-off", NULL},
+    .untimed_types
+    = (const char *const[]){"attended", "apologies", "signed-off", "planned", "cancelled",
+                            "discussion", "interest-declared", "action-reviewed", NULL},
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
     .find_day = safeguard_meeting_events_find_day,
     .add_types = add_types,

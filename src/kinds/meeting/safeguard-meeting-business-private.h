@@ -1,9 +1,39 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-kind-meeting-private.h"
+#include <safeguard/safeguard.h>
 
-/* A meeting's apologies, and its decisions without a vote. */
+#include "safeguard-moment-private.h"
+#include "safeguard-node-private.h"
+
+/* A meeting's schedule, apologies, decisions and matters arising. */
+
+#define SAFEGUARD_MEETING_STEP_QUORUM "quorum"
+
+typedef enum
+{
+  SAFEGUARD_SCHEDULE_PLANNED, /* nobody is recorded as attending yet */
+  SAFEGUARD_SCHEDULE_CANCELLED,
+  SAFEGUARD_SCHEDULE_HELD,
+} SafeguardScheduleState;
+
+/* Everything is borrowed from the record's events, and may be NULL. */
+typedef struct
+{
+  SafeguardScheduleState state;
+  const char *body, *place, *chair;
+  SafeguardMoment start;
+  const SafeguardNode *items; /* the planned business */
+  SafeguardEvent *planned, *cancelled;
+} SafeguardSchedule;
+
+SafeguardSchedule safeguard_meeting_read_schedule (SafeguardResult *result);
+/* The names of the planned and recorded agenda items, each once. (transfer container) */
+GPtrArray *safeguard_meeting_list_business (SafeguardResult *result);
+/* Whether the meeting could confirm an earlier decision when @event happened. */
+gboolean safeguard_meeting_can_confirm (SafeguardResult *result, SafeguardEvent *event);
+/* The id of the agency that declared @interest, or NULL. @meeting may be NULL. */
+const char *safeguard_meeting_find_declarer (SafeguardMeeting *meeting, SafeguardEvent *interest);
 
 /* The strings last as long as the result. Any of them may be NULL. */
 typedef struct
@@ -25,6 +55,3 @@ SafeguardQuorate safeguard_meeting_get_decision_quorum (SafeguardResult *result,
                                                         SafeguardEvent *decision);
 /* Whether @decision names a matter that has a voting rule, and the record has no such vote. */
 gboolean safeguard_meeting_decision_lacks_vote (SafeguardResult *result, SafeguardEvent *decision);
-void safeguard_meeting_add_tables (const SafeguardContext *context,
-                                   SafeguardResult *result,
-                                   GPtrArray *out);

@@ -12,6 +12,7 @@
 #include "safeguard-vote-steps-private.h"
 #include "safeguard-worded-item-private.h"
 #include "safeguard-entry-order-private.h"
+#include "safeguard-separate-posts-private.h"
 
 /* The item is done if @event is given. @values is NULL unless the step is about a vote. */
 static SafeguardChecklistItem *
@@ -106,7 +107,7 @@ add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, DecisionCounts 
   g_autoptr (SafeguardSummaryStep) step
       = g_list_model_get_item (safeguard_summary_get_steps (summary), 0);
   SafeguardItemParts parts
-      = {.id = "quorum",
+      = {.id = SAFEGUARD_MEETING_STEP_QUORUM,
          .to_do_label = step != NULL ? step->act : NULL,
          .section = "Meeting",
          .state = SAFEGUARD_ITEM_STATE_NOT_NEEDED,
@@ -122,6 +123,72 @@ add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, DecisionCounts 
   else if (ruling->answer.answer == SAFEGUARD_QUORATE_YES)
     parts.ended_because = "The meeting was quorate.";
   add_item (plan, parts.id, NULL, NULL, parts);
+}
+
+static void
+check_chair (SafeguardPlan *plan, const SafeguardMeeting *meeting)
+{
+  g_autoptr (GArray) holders = g_array_new (FALSE, FALSE, sizeof (SafeguardPostHolder));
+
+  g_array_append_vals (holders,
+                       &(SafeguardPostHolder){safeguard_meeting_read_schedule (plan->result).chair,
+                                              meeting->body->chair},
+                       1);
+  for (guint i = 0; i < meeting->attendees->len; i++)
+    {
+      const SafeguardAttendee *one = meeting->attendees->pdata[i];
+
+      g_array_append_vals (
+          holders,
+          &(SafeguardPostHolder){one->person, one->seat != NULL ? one->seat->id : one->role}, 1);
+    }
+  safeguard_plan_check_separate_posts (plan, holders);
+}
+
+/* Adds the steps of a meeting that is only planned, or is cancelled. Returns FALSE for any other.
+ */
+static gboolean
+add_schedule (SafeguardPlan *plan, const GPtrArray *events)
+{
+  SafeguardSchedule schedule = safeguard_meeting_read_schedule (plan->result);
+  SafeguardEvent *opened = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED);
+  gboolean is_cancelled = schedule.state == SAFEGUARD_SCHEDULE_CANCELLED;
+
+  if (!is_cancelled && (schedule.planned == NULL || opened != NULL))
+    return FALSE;
+
+  g_autofree char *date = is_cancelled ? NULL : safeguard_day_number_to_text (schedule.start.day);
+  const char *const values[] = {"{date}", date, NULL};
+  const char *rule = is_cancelled ? "cancelled-meeting" : "planned-meeting";
+  g_autofree char *to_do = safeguard_plan_word_step (plan, rule, "do", values);
+  g_autofree char *headline = safeguard_plan_word_step (plan, rule, "headline", values);
+  SafeguardItemState waiting
+      = is_cancelled ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_LATER;
+  gboolean is_due = !is_cancelled && schedule.start.day <= plan->result->context.at.day;
+  SafeguardItemParts parts = {.id = "opened",
+                              .act = "opened",
+                              .section = "Meeting",
+                              .state = is_due ? SAFEGUARD_ITEM_STATE_DUE : waiting,
+                              .to_do_label = to_do,
+                              .ended_because = headline};
+
+  add_item (plan, parts.id, NULL, opened, parts);
+  parts.id = parts.act = "attended";
+  parts.state = waiting;
+  parts.to_do_label = NULL;
+  add_item (plan, parts.id, NULL,
+            safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED), parts);
+  plan->closes_when_done = is_cancelled;
+  /* A vote keeps the headline, because it may be about notifying an incident. */
+  if (g_list_model_get_n_items (safeguard_result_get_votes (plan->result)) == 0)
+    {
+      g_free (plan->answer.headline);
+      plan->answer.headline = g_steal_pointer (&headline);
+      g_clear_pointer (&plan->answer.brief, g_free);
+      plan->is_verdict = !is_due;
+    }
+
+  return TRUE;
 }
 
 static void
@@ -153,7 +220,10 @@ add_meeting (SafeguardPlan *plan, const GPtrArray *events)
     }
   add_item (plan, parts.id, NULL, attended, parts);
   if (is_known)
-    add_quorum (plan, ruling, decisions);
+    {
+      add_quorum (plan, ruling, decisions);
+      check_chair (plan, ruling->meeting);
+    }
   else if (!is_vote_only && !SAFEGUARD_IS_VOTE_RULING (plan->result->shown))
     plan->is_verdict = FALSE;
   safeguard_plan_sort_worded (plan, 0);
@@ -394,7 +464,7 @@ safeguard_meeting_propose (const SafeguardContext *context,
   const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
   SafeguardRuling *lead = safeguard_meeting_fill_answer (plan);
   g_autoptr (GHashTable) done = safeguard_step_done_index (result);
-  SafeguardEvent *quorum_done = g_hash_table_lookup (done, "quorum");
+  SafeguardEvent *quorum_done = g_hash_table_lookup (done, SAFEGUARD_MEETING_STEP_QUORUM);
   SafeguardEntryOrder *order
       = quorum_done != NULL ? safeguard_entry_order_new (context->history) : NULL;
 
@@ -402,7 +472,8 @@ safeguard_meeting_propose (const SafeguardContext *context,
   /* On the day itself, the meeting may still be going on. */
   plan->closes_when_done
       = safeguard_meeting_events_find_day (events, context->at.day) < context->at.day;
-  add_meeting (plan, events);
+  if (!add_schedule (plan, events))
+    add_meeting (plan, events);
   /* Actions have their own warning. */
   safeguard_text_danger_add_notice (&(SafeguardContext){.history = context->history},
                                     &plan->answer);

@@ -9,9 +9,22 @@
 #include "safeguard-meeting-private.h"
 #include "safeguard-nearest-private.h"
 
-const char *const safeguard_meeting_event_types[]
-    = {"opened",     "attended",  "arrived",  "left", "item", SAFEGUARD_EVENT_VOTE,
-       "signed-off", "apologies", "decision", NULL};
+const char *const safeguard_meeting_event_types[] = {"opened",
+                                                     "attended",
+                                                     "arrived",
+                                                     "left",
+                                                     "item",
+                                                     SAFEGUARD_EVENT_VOTE,
+                                                     "signed-off",
+                                                     "apologies",
+                                                     "decision",
+                                                     "planned",
+                                                     "cancelled",
+                                                     "discussion",
+                                                     "interest-declared",
+                                                     "action-reviewed",
+                                                     "decision-confirmed",
+                                                     NULL};
 const char *const safeguard_meeting_presences[]
     = {"member", "substitute", "observer", "adviser", NULL};
 
@@ -55,6 +68,8 @@ safeguard_meeting_events_find_day (const GPtrArray *events, SafeguardDayNumber o
 
   if (first == NULL)
     first = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_VOTE);
+  if (first == NULL)
+    first = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_PLANNED);
 
   return first != NULL ? safeguard_event_peek_moment (first)->day : otherwise;
 }
@@ -172,6 +187,45 @@ check_sign_off (SafeguardPolicy *policy, SafeguardEvent *event, GError **error)
   return by != NULL && safeguard_actors_find_called (governance->actors, by, error) != NULL;
 }
 
+static gboolean
+check_plan (SafeguardEvent *event, GError **error)
+{
+  const char *date = require (event, "body", error) != NULL ? require (event, "date", error) : NULL;
+  SafeguardMoment start;
+
+  return date != NULL
+         && (safeguard_moment_parse (date, NULL, &start, error)
+             || safeguard_error_blame_field (error, "date"));
+}
+
+static gboolean
+check_interest (SafeguardMeeting *meeting, SafeguardEvent *event, GError **error)
+{
+  if (safeguard_event_peek_particular (event, "person") == NULL
+      && safeguard_event_peek_particular (event, "agency") == NULL)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "person", NULL,
+                                  "a declaration of interest needs a 'person' or an 'agency'");
+
+  return require (event, "what", error) != NULL
+         && safeguard_meeting_read_apology (meeting, event, &(SafeguardApology){NULL}, error);
+}
+
+const char *
+safeguard_meeting_find_declarer (SafeguardMeeting *meeting, SafeguardEvent *interest)
+{
+  SafeguardApology who;
+
+  /* The evaluation has already checked the event. */
+  if (meeting == NULL || !safeguard_meeting_read_apology (meeting, interest, &who, NULL))
+    return NULL;
+
+  const SafeguardAttendee *attendee
+      = who.person != NULL ? g_hash_table_lookup (meeting->people, who.person) : NULL;
+
+  return who.agency == NULL && attendee != NULL ? safeguard_attendee_get_agency (attendee)
+                                                : who.agency;
+}
+
 /* @meeting is NULL if the policy has no group to check the attendance against. */
 static gboolean
 read_event (SafeguardPolicy *policy,
@@ -202,6 +256,18 @@ read_event (SafeguardPolicy *policy,
       return check_sign_off (policy, event, error);
     case SAFEGUARD_MEETING_APOLOGIES:
       return safeguard_meeting_read_apology (meeting, event, &(SafeguardApology){NULL}, error);
+    case SAFEGUARD_MEETING_PLANNED:
+      return check_plan (event, error);
+    case SAFEGUARD_MEETING_CANCELLED:
+      return TRUE;
+    case SAFEGUARD_MEETING_INTEREST:
+      return check_interest (meeting, event, error);
+    case SAFEGUARD_MEETING_ACTION_REVIEWED:
+      return require (event, "meeting", error) != NULL && require (event, "action", error) != NULL
+             && require (event, "status", error) != NULL;
+    case SAFEGUARD_MEETING_DECISION_CONFIRMED:
+      return require (event, "meeting", error) != NULL;
+    case SAFEGUARD_MEETING_DISCUSSION:
     case SAFEGUARD_MEETING_DECISION:
       return require (event, "what", error) != NULL;
     default:
@@ -238,6 +304,15 @@ safeguard_meeting_events_read (SafeguardPolicy *policy,
 
   if (failure != NULL)
     reject (opened, g_steal_pointer (&failure), data);
+  /* Once the meeting is opened, its plan may name a group from earlier rules. */
+  for (guint i = 0; opened == NULL && i < events->len; i++)
+    if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_PLANNED)
+      {
+        g_autoptr (SafeguardMeeting) planned = open_meeting (policy, events->pdata[i], &failure);
+
+        if (planned == NULL)
+          reject (events->pdata[i], g_steal_pointer (&failure), data);
+      }
   /* Arrivals and departures refer to people, so they are read last. */
   for (int movements = FALSE; movements <= TRUE; movements++)
     for (guint i = 0; i < events->len; i++)

@@ -27,15 +27,17 @@ add_actors (SafeguardField *field, const SafeguardActors *actors)
       safeguard_field_add_choice (field, ids[i], safeguard_actors_name (actors, ids[i]));
 }
 
-static SafeguardFields *
-describe_opened (SafeguardGovernance *governance)
+static SafeguardField *
+add_text (SafeguardFields *fields, const char *name, const char *title)
 {
-  SafeguardFields *fields = safeguard_fields_new ("opened", "The meeting starts");
-  SafeguardField *field = add_open_choice (fields, "body", "Which group met?");
-  SafeguardField *nobody = safeguard_fields_add (fields, SAFEGUARD_FIELD_NOBODY_ATTENDED,
-                                                 "Nobody attended", SAFEGUARD_FIELD_BOOLEAN);
+  return safeguard_fields_add (fields, name, title, SAFEGUARD_FIELD_TEXT);
+}
 
-  nobody->is_hidden = TRUE;
+static void
+add_body (SafeguardFields *fields, SafeguardGovernance *governance, const char *title)
+{
+  SafeguardField *field = add_open_choice (fields, "body", title);
+
   field->is_required = TRUE;
   for (guint i = 0; i < governance->bodies->len; i++)
     {
@@ -44,6 +46,114 @@ describe_opened (SafeguardGovernance *governance)
       if (!body->no_meeting)
         safeguard_field_add_choice (field, body->id, body->name);
     }
+}
+
+static SafeguardFields *
+describe_opened (SafeguardGovernance *governance)
+{
+  SafeguardFields *fields = safeguard_fields_new ("opened", "The meeting starts");
+
+  add_body (fields, governance, "Which group met?");
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_NOBODY_ATTENDED, "Nobody attended",
+                        SAFEGUARD_FIELD_BOOLEAN)
+      ->is_hidden
+      = TRUE;
+  add_text (fields, "place", "Place")->is_hidden = TRUE;
+  add_text (fields, "chair", "Chair")->is_hidden = TRUE;
+
+  return fields;
+}
+
+static SafeguardFields *
+describe_plan (SafeguardGovernance *governance, const char *type)
+{
+  SafeguardFields *fields = safeguard_fields_new (type, "The meeting is planned or rearranged");
+
+  add_body (fields, governance, "Which group will meet?");
+  safeguard_fields_add (fields, "date", "When will it meet?", SAFEGUARD_FIELD_DATE)->is_required
+      = TRUE;
+  add_text (fields, "place", "Where will it meet?");
+  add_text (fields, "chair", "Who will chair it?");
+  safeguard_fields_add (fields, "items", "Agenda items", SAFEGUARD_FIELD_TEXTS);
+
+  return fields;
+}
+
+static SafeguardFields *
+describe_cancellation (const char *type)
+{
+  SafeguardFields *fields = safeguard_fields_new (type, "The meeting is cancelled");
+
+  add_text (fields, "reason", "Reason");
+
+  return fields;
+}
+
+static SafeguardFields *
+describe_discussion (const char *type)
+{
+  SafeguardFields *fields = safeguard_fields_new (type, "Something is discussed");
+
+  add_text (fields, "what", "What was said?")->is_required = TRUE;
+  add_text (fields, "item", "Under which agenda item?");
+
+  return fields;
+}
+
+static SafeguardFields *
+describe_interest (SafeguardGovernance *governance, const char *type)
+{
+  SafeguardFields *fields = safeguard_fields_new (type, "Someone declares an interest");
+
+  add_text (fields, "person", "Who declared it?")->is_asked = TRUE;
+  add_actors (add_open_choice (fields, "agency", "Which agency do they represent?"),
+              governance->actors);
+  add_text (fields, "what", "What is the interest?")->is_required = TRUE;
+  add_text (fields, "item", "Under which agenda item?");
+  safeguard_fields_add (fields, "stood-aside", "Did they stand aside?", SAFEGUARD_FIELD_BOOLEAN);
+
+  return fields;
+}
+
+static SafeguardFields *
+describe_matter_arising (const char *type, const char *title)
+{
+  SafeguardFields *fields = safeguard_fields_new (type, title);
+
+  add_text (fields, "meeting", "Reference of the earlier meeting")->is_required = TRUE;
+
+  return fields;
+}
+
+static SafeguardFields *
+describe_action_review (const char *type)
+{
+  SafeguardFields *fields
+      = describe_matter_arising (type, "An earlier meeting's action is reviewed");
+
+  add_text (fields, "action", "Reference of the action")->is_required = TRUE;
+
+  SafeguardField *status
+      = safeguard_fields_add (fields, "status", "Status", SAFEGUARD_FIELD_CHOICE);
+
+  status->is_required = TRUE;
+  safeguard_field_add_choice (status, "open", "Still open");
+  safeguard_field_add_choice (status, "completed", "Completed");
+  safeguard_field_add_choice (status, "dropped", "Dropped");
+  add_text (fields, "progress", "What progress was reported?");
+  safeguard_fields_add (fields, "due", "New due date", SAFEGUARD_FIELD_DATE);
+
+  return fields;
+}
+
+static SafeguardFields *
+describe_confirmation (const char *type)
+{
+  SafeguardFields *fields
+      = describe_matter_arising (type, "A decision made without a quorum is confirmed");
+
+  add_text (fields, "what", "Which decision?")->description
+      = g_strdup ("Use the words in the earlier minutes. Leave this empty to confirm all of them.");
 
   return fields;
 }
@@ -207,6 +317,18 @@ make_fields (SafeguardGovernance *governance, const char *type, const char *body
     return describe_apologies (governance, body);
   if (strcmp (type, "decision") == 0)
     return describe_decision ();
+  if (strcmp (type, safeguard_meeting_event_types[SAFEGUARD_MEETING_PLANNED]) == 0)
+    return describe_plan (governance, type);
+  if (strcmp (type, safeguard_meeting_event_types[SAFEGUARD_MEETING_CANCELLED]) == 0)
+    return describe_cancellation (type);
+  if (strcmp (type, safeguard_meeting_event_types[SAFEGUARD_MEETING_DISCUSSION]) == 0)
+    return describe_discussion (type);
+  if (strcmp (type, safeguard_meeting_event_types[SAFEGUARD_MEETING_INTEREST]) == 0)
+    return describe_interest (governance, type);
+  if (strcmp (type, safeguard_meeting_event_types[SAFEGUARD_MEETING_ACTION_REVIEWED]) == 0)
+    return describe_action_review (type);
+  if (strcmp (type, safeguard_meeting_event_types[SAFEGUARD_MEETING_DECISION_CONFIRMED]) == 0)
+    return describe_confirmation (type);
   if (strcmp (type, "signed-off") == 0)
     return describe_sign_off (governance);
 

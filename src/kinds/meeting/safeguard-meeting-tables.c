@@ -9,6 +9,10 @@
 #include "safeguard-offices-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-actors-partners-private.h"
+#include "safeguard-step-done-private.h"
+#include "safeguard-vote-steps-private.h"
+#include "safeguard-actions-private.h"
+#include "safeguard-kind-meeting-private.h"
 
 /* --- attendance */
 
@@ -197,6 +201,29 @@ name_outcome (SafeguardResult *result, SafeguardEvent *event, SafeguardVoteRulin
   return safeguard_meeting_decision_lacks_vote (result, event) ? "May need a vote" : "Agreed";
 }
 
+/* Adds the cells "taken" and "to_confirm". @done has the steps that are marked as done. */
+static void
+put_effect (SafeguardListing *table,
+            SafeguardResult *result,
+            SafeguardEvent *event,
+            SafeguardVoteRuling *vote,
+            GHashTable *done)
+{
+  g_autofree char *own_step
+      = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_CONFIRM, safeguard_event_get_id (event), NULL);
+  gboolean is_agreed = vote == NULL || vote->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED;
+  gboolean is_inquorate
+      = (vote != NULL ? vote->vote->quorate : safeguard_meeting_get_decision_quorum (result, event))
+        == SAFEGUARD_QUORATE_NO;
+  gboolean is_in_doubt
+      = (vote != NULL ? vote->outcome != vote->counted : is_inquorate)
+        && !g_hash_table_contains (done, own_step)
+        && !(is_inquorate && g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM));
+
+  safeguard_listing_put_count (table, is_agreed && !is_in_doubt);
+  safeguard_listing_put_count (table, is_agreed && is_in_doubt);
+}
+
 static void
 add_decisions (SafeguardResult *result, GPtrArray *out)
 {
@@ -206,10 +233,13 @@ add_decisions (SafeguardResult *result, GPtrArray *out)
       {"outcome", "Outcome", SAFEGUARD_COLUMN_TEXT},
       {"voted", "Vote taken", SAFEGUARD_COLUMN_BOOLEAN},
       {"date", "Date", SAFEGUARD_COLUMN_DAY},
+      {"taken", "Decision taken", SAFEGUARD_COLUMN_BOOLEAN, TRUE},
+      {"to_confirm", "Needs confirming", SAFEGUARD_COLUMN_BOOLEAN, TRUE},
       {NULL},
   };
   const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  g_autoptr (GHashTable) done = safeguard_step_done_index (result);
   SafeguardListing *table = NULL;
 
   for (guint i = 0, n = 0; i < events->len; i++)
@@ -230,6 +260,52 @@ add_decisions (SafeguardResult *result, GPtrArray *out)
       safeguard_listing_put_text (table, name_outcome (result, event, ruling));
       safeguard_listing_put_count (table, ruling != NULL);
       safeguard_listing_put_day (table, safeguard_event_peek_moment (event)->day);
+      put_effect (table, result, event, ruling, done);
+    }
+  if (table != NULL)
+    g_ptr_array_add (out, table);
+}
+
+/* --- matters arising */
+
+static void
+add_matters_arising (SafeguardResult *result, GPtrArray *out)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"meeting", "Earlier meeting", SAFEGUARD_COLUMN_TEXT},
+      {"action", "Action", SAFEGUARD_COLUMN_TEXT},
+      {"decision", "Decision", SAFEGUARD_COLUMN_TEXT},
+      {"status", "Status", SAFEGUARD_COLUMN_TEXT},
+      {"progress", "Progress", SAFEGUARD_COLUMN_TEXT},
+      {"due", "New due date", SAFEGUARD_COLUMN_DAY},
+      {"date", "Date", SAFEGUARD_COLUMN_DAY, TRUE},
+      {NULL},
+  };
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  SafeguardListing *table = NULL;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      SafeguardMeetingEventType type = safeguard_meeting_event_get_type_of (event);
+      SafeguardDayNumber due = 0;
+
+      if (type != SAFEGUARD_MEETING_ACTION_REVIEWED && type != SAFEGUARD_MEETING_DECISION_CONFIRMED)
+        continue;
+      if (table == NULL)
+        table = safeguard_listing_new ("matters-arising", "Matters arising", columns);
+      safeguard_listing_put_text (table, safeguard_event_peek_particular (event, "meeting"));
+      safeguard_listing_put_text (table, safeguard_event_peek_particular (event, "action"));
+      safeguard_listing_put_text (table, safeguard_event_peek_particular (event, "what"));
+      safeguard_listing_put_text (table, type == SAFEGUARD_MEETING_ACTION_REVIEWED
+                                             ? safeguard_event_peek_particular (event, "status")
+                                         : safeguard_meeting_can_confirm (result, event)
+                                             ? "confirmed"
+                                             : "unconfirmed");
+      safeguard_listing_put_text (table, safeguard_event_peek_particular (event, "progress"));
+      safeguard_listing_put_day (table,
+                                 safeguard_event_read_day (event, "due", &due, NULL) ? due : 0);
+      safeguard_listing_put_day (table, safeguard_event_peek_moment (event)->day);
     }
   if (table != NULL)
     g_ptr_array_add (out, table);
@@ -243,4 +319,5 @@ safeguard_meeting_add_tables (const SafeguardContext *context,
   if (safeguard_result_get_meeting (result) != NULL)
     add_attendance (result, safeguard_result_get_meeting (result)->meeting, out);
   add_decisions (result, out);
+  add_matters_arising (result, out);
 }

@@ -5,6 +5,7 @@
 #include "safeguard-meeting-summary-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-unused-events-private.h"
+#include "safeguard-meeting-business-private.h"
 
 /* The answer if nobody had arrived late or left early. */
 static SafeguardQuorate
@@ -68,11 +69,16 @@ safeguard_unused_events_check_meeting (SafeguardResult *result)
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
   SafeguardEvent *opened = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED);
 
+  SafeguardSchedule schedule = safeguard_meeting_read_schedule (result);
+
+  if (schedule.state == SAFEGUARD_SCHEDULE_HELD && schedule.cancelled != NULL)
+    safeguard_unused_events_add (result, schedule.cancelled, "people are recorded as attending");
   if (opened != NULL)
     check_movements (result, events, opened);
   else if (safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED) != NULL
-           || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_APOLOGIES) != NULL
-           || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ITEM) != NULL)
+           || (schedule.planned == NULL
+               && (safeguard_meeting_events_find (events, SAFEGUARD_MEETING_APOLOGIES) != NULL
+                   || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ITEM) != NULL)))
     safeguard_result_take_warning (
         result,
         g_strdup ("Attendance and agenda items are not counted until you record which group met."));

@@ -7,6 +7,7 @@
 #include "safeguard-step-done-private.h"
 #include "safeguard-unused-events-private.h"
 #include "safeguard-vote-steps-private.h"
+#include "safeguard-name-key-private.h"
 
 #define QUORUMS_KEY "safeguard-decision-quorums"
 
@@ -176,6 +177,79 @@ safeguard_meeting_get_decision_quorum (SafeguardResult *result, SafeguardEvent *
 }
 
 gboolean
+safeguard_meeting_can_confirm (SafeguardResult *result, SafeguardEvent *event)
+{
+  SafeguardQuorate quorate = safeguard_meeting_get_decision_quorum (result, event);
+
+  /* A group with no quorum rule cannot be short of a quorum. */
+  return quorate == SAFEGUARD_QUORATE_YES || quorate == SAFEGUARD_QUORATE_UNDECIDED;
+}
+
+/* From an agenda item to the set of agencies that stood aside for it. (transfer full) */
+static GHashTable *
+index_interests (SafeguardMeeting *meeting, const GPtrArray *events)
+{
+  GHashTable *index = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL,
+                                                (GDestroyNotify)g_hash_table_unref);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+
+      if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_INTEREST
+          || g_strcmp0 (safeguard_event_peek_particular (event, "stood-aside"), "true") != 0)
+        continue;
+
+      const char *item = safeguard_event_peek_particular (event, "item");
+      const char *agency = safeguard_meeting_find_declarer (meeting, event);
+
+      if (item == NULL || agency == NULL)
+        continue;
+      if (!g_hash_table_contains (index, item))
+        g_hash_table_insert (index, (char *)item, g_hash_table_new (g_str_hash, g_str_equal));
+      g_hash_table_add (g_hash_table_lookup (index, item), (char *)agency);
+    }
+
+  return index;
+}
+
+static gboolean
+add_interests (SafeguardVote *vote, SafeguardEvent *event, GHashTable *interests, GError **error)
+{
+  const char *item = safeguard_event_peek_particular (event, "item");
+  GHashTable *agencies = item != NULL ? g_hash_table_lookup (interests, item) : NULL;
+
+  for (char **voter = vote->rule->voters; agencies != NULL && *voter != NULL; voter++)
+    if (g_hash_table_contains (agencies, *voter)
+        && !safeguard_vote_declare_conflict (vote, *voter, error))
+      return FALSE;
+
+  return TRUE;
+}
+
+/* Whether @movement is a partner leaving the room to stand aside from @vote. */
+static gboolean
+leaves_for_vote (SafeguardMeeting *meeting, SafeguardEvent *movement, const SafeguardVote *vote)
+{
+  const SafeguardAttendee *person
+      = g_hash_table_lookup (meeting->people, safeguard_event_get_by (movement));
+
+  if (person == NULL || safeguard_meeting_event_get_type_of (movement) != SAFEGUARD_MEETING_LEFT)
+    return FALSE;
+  for (guint i = 0; i < vote->entries->len; i++)
+    {
+      const SafeguardVoterEntry *entry = vote->entries->pdata[i];
+
+      if (safeguard_vote_stands_aside (vote, entry)
+          && g_strcmp0 (vote->rule->voters[entry->place], safeguard_attendee_get_agency (person))
+                 == 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+gboolean
 safeguard_meeting_add_votes (const SafeguardContext *context,
                              SafeguardMeeting *meeting,
                              SafeguardResult *result,
@@ -187,6 +261,7 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
   g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (SafeguardRoll) roll = NULL;
+  g_autoptr (GHashTable) interests = index_interests (meeting, events);
   Timeline timeline = {movements, answers, FALSE, 0};
   gboolean has_attendance
       = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED) != NULL;
@@ -199,7 +274,8 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
       add_movement (&timeline, events->pdata[i]);
   if (meeting != NULL && has_attendance
       && (safeguard_meeting_events_find (events, SAFEGUARD_MEETING_VOTE) != NULL
-          || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_DECISION) != NULL))
+          || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_DECISION) != NULL
+          || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_DECISION_CONFIRMED) != NULL))
     roll = safeguard_roll_start (meeting, movements);
   if (roll != NULL && movements->len <= SAFEGUARD_MEETING_MAX_ENTRIES)
     judge_timeline (&timeline, roll);
@@ -209,9 +285,16 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
 
       if (is_counted_movement (meeting, event))
         n_before++;
-      if (safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_DECISION)
+
+      gboolean confirms
+          = safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_DECISION_CONFIRMED;
+
+      if (confirms || safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_DECISION)
         g_hash_table_insert (quorums, event,
                              GUINT_TO_POINTER (find_quorum (&timeline, event, n_before)));
+      if (confirms && !safeguard_meeting_can_confirm (result, event))
+        safeguard_unused_events_add (result, event,
+                                     "the record does not show that this meeting was quorate");
       if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_VOTE)
         continue;
 
@@ -221,8 +304,15 @@ safeguard_meeting_add_votes (const SafeguardContext *context,
         return safeguard_error_explain_event (error, event, safeguard_event_get_id (event));
       g_ptr_array_add (votes, vote);
       g_hash_table_insert (by_id, (gpointer)safeguard_event_get_id (event), vote);
+      if (!add_interests (vote, event, interests, error))
+        return safeguard_error_explain_event (error, event, safeguard_event_get_id (event));
+
+      guint n_counted = n_before;
+
+      while (n_counted > 0 && leaves_for_vote (meeting, movements->pdata[n_counted - 1], vote))
+        n_counted--;
       if (meeting != NULL || has_attendance)
-        vote->quorate = find_quorum (&timeline, event, n_before);
+        vote->quorate = find_quorum (&timeline, event, n_counted);
       if (meeting == NULL)
         continue;
       if (has_attendance)

@@ -7,6 +7,7 @@
 #include "safeguard-partnership-private.h"
 #include "safeguard-step-wording-private.h"
 #include "safeguard-worded-item-private.h"
+#include "safeguard-separate-posts-private.h"
 
 typedef enum
 {
@@ -502,6 +503,23 @@ add_appointments (SafeguardPlan *plan, SafeguardDayNumber today)
 }
 
 static void
+check_separate_posts (SafeguardPlan *plan, SafeguardDayNumber today)
+{
+  const GPtrArray *terms = peek_partnership (plan->result)->terms;
+  g_autoptr (GArray) holders = g_array_new (FALSE, FALSE, sizeof (SafeguardPostHolder));
+
+  for (guint i = 0; i < terms->len; i++)
+    {
+      const SafeguardTenure *term = terms->pdata[i];
+
+      if (term->kind == SAFEGUARD_TERM_HOLDS && term->from <= today
+          && (term->until == 0 || term->until >= today))
+        g_array_append_vals (holders, &(SafeguardPostHolder){term->who, term->place}, 1);
+    }
+  safeguard_plan_check_separate_posts (plan, holders);
+}
+
+static void
 propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan *plan)
 {
   SafeguardDayNumber start = find_start (context);
@@ -513,6 +531,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
                                                                       : SAFEGUARD_ITEM_STATE_DUE,
                                                   .done = start});
   add_appointments (plan, context->at.day);
+  check_separate_posts (plan, context->at.day);
   safeguard_duties_propose (plan);
 }
 

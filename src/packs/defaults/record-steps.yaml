@@ -311,6 +311,10 @@ meeting:
     {order: 20, who: the business unit,
      name: Attendance is recorded, do: "Record who attended, to find out whether the meeting was quorate.",
      done: Attendance recorded, short: Record who attended}
+  planned-meeting:
+    {headline: "The meeting is planned for {date}.", do: "Record the meeting that was planned for {date}, or cancel it."}
+  cancelled-meeting:
+    {headline: The meeting was cancelled.}
   quorum:
     {order: 30, do: Confirm any decisions made without a quorum at a quorate meeting.,
      name: Decisions made without a quorum are confirmed, done: Lack of a quorum dealt with, who: the chair}
@@ -401,6 +405,14 @@ partnership:
   appointed:
     {name: "Appointment of {post}", do: "Fill the vacancy for {post}.", short: Fill a vacant post,
      posts: independent-chair partnership-chair}
+  # One person should not hold a post from each list. Working Together 2023, paragraph 63.
+  separate-posts:
+    chairs: partnership-chair independent-chair chair
+    scrutineers: scrutineer independent-scrutineer
+    if-post-exists: partnership-chair
+    warning: >-
+      The same person is recorded as the chair and the independent scrutineer. National guidance says that the
+      scrutineer should not chair the partnership.
   duty-done: {name: "{duty}", do: 'Complete "{duty}".'}
   # A step with a duty's id gives its instruction. `do-again` is used each time after the first.
   yearly-report: {do: Publish the yearly report., do-again: Publish the next yearly report.}
@@ -438,11 +450,12 @@ process:
   action-plan-agreed: {do: Agree the action plan.}
   topic-agreed: {do: Agree the topic.}
   audit-planned: {do: Add the audit to the year's plan.}
-  audit-conducted: {do: Carry out the audit.}
-  findings-reported: {do: Report the findings.}
+  # `counts-as` lists the process among the year's audits.
+  audit-conducted: {do: Carry out the audit., counts-as: audit-done}
+  findings-reported: {do: Report the findings., counts-as: audit-reported}
   case-learning-disseminated: {do: Share the learning from each case with the agencies that work with the child.}
   actions-identified: {do: Identify the actions.}
-  audit-report-shared: {do: Share the audit report.}
+  audit-report-shared: {counts-as: audit-reported, do: Share the audit report.}
   actions-completed: {do: Complete every action.}
   actions-signed-off: {do: Sign off the completed actions.}
   evidence-submitted: {do: Submit the evidence.}

@@ -85,12 +85,14 @@ other-children:
   why: Other children may be at risk, and this cannot wait for a review.
 strategy-discussion:
   makes-safe: true
+  before-family: true
   done: Strategy discussion held
   headline: Make sure the child is safe, and hold a strategy discussion today.
   short: "Today: hold a strategy discussion"
   why: Abuse or neglect is known or suspected.
 harmed-siblings:
   makes-safe: true
+  before-family: true
   done: Strategy discussion held about the other children
   headline: Hold a strategy discussion about the other children today.
   short: "Today: hold a strategy discussion"
@@ -127,7 +129,9 @@ authority-aware:
   {stage: awareness, do: Record when the local authority became aware of the incident., done: Local authority aware}
 partners-aware: {do: Inform the other safeguarding partners., done: Other partners informed}
 case-review-form-submitted: {do: Submit the Case Review Notification form., done: Form submitted}
-teleconference-held: {do: Hold the partners' teleconference., done: Teleconference held}
+teleconference-held:
+  {stage: case-review-form, do: Hold the partners' teleconference., done: Teleconference held, in-summary: true,
+   comes-first: unless-urgent}
 referred-to-practice-review-sub-group: {do: Refer the case to the Practice Review sub-group., done: Case referred}
 criteria-met: {do: Decide whether the incident meets the criteria., done: Criteria found to be met}
 notification-sent:
@@ -230,14 +234,16 @@ family-engaged:
 review-written:
   {order: 200, stage: local-review, do: Make sure the report is written., done: Report written, in-summary: true,
    short: Make sure the report is written, on-hold: waits}
-local-review-signed-off: {order: 130, stage: publication, do: Get the report signed off., done: Report signed off, on-hold: waits}
+local-review-signed-off:
+  {order: 130, stage: publication, do: Get the report signed off., done: Report signed off, on-hold: waits,
+   waits-for: [review-written, report-shared-with-family, report-sent-before-publication]}
 report-endorsed: {do: Ask the Executive to endorse the report., done: Report endorsed, in-summary: true, on-hold: waits}
 report-shared-with-family:
   {order: 140, stage: publication, do: Share the report with the family., done: Report shared with the family,
-   on-hold: waits}
+   on-hold: waits, waits-for: [review-written, local-review-signed-off, report-sent-before-publication]}
 report-sent-before-publication:
   {order: 150, do: Send the full report to the national panel and the Secretary of State., done: Full report sent,
-   on-hold: waits, milestone: true}
+   on-hold: waits, milestone: true, waits-for: [review-written, local-review-signed-off, report-shared-with-family]}
 report-sent-to-ofsted: {on-hold: waits}
 # That step, if the report will not be published.
 unpublished-report:

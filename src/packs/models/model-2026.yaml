@@ -499,14 +499,14 @@ governance:
       cite: *votes
     commission-local-review:
       {name: Whether to commission a local child safeguarding practice review, about: the local review,
-       body: executive, voters: [local-authority, health, police], rows: *consensus, cite: *votes}
+       body: executive, voters: [local-authority, health, police], rows: *consensus, may-stand-aside: true, cite: *votes}
     # Basis: national. The lead partners sign off the budget.
     approve-budget:
       {name: Whether to approve the budget, about: the budget, body: executive, voters: [local-authority, health, police],
-       rows: *consensus, sign-off: lead-safeguarding-partners, cite: *votes}
+       rows: *consensus, may-stand-aside: true, sign-off: lead-safeguarding-partners, cite: *votes}
     decision:
       {name: Any other decision of the partners, about: the proposal, body: executive,
-       voters: [local-authority, health, police], rows: *consensus, cite: *votes}
+       voters: [local-authority, health, police], rows: *consensus, may-stand-aside: true, cite: *votes}
   other-votes: decision
 
   # Basis: common. These follow the functions of the groups in Stockport 2019, Cheshire West and Salford.

@@ -20,30 +20,6 @@ typedef struct
   GArray *meetings, *funds, *others; /* of SafeguardLoadedRecord */
 } Reader;
 
-/* The log once every event has happened. (transfer full) */
-static SafeguardDisputeLog *
-read_whole (SafeguardAreaRecord *record, GError **error)
-{
-  SafeguardDayNumber last = 0;
-
-  for (guint i = 0; i < safeguard_record_get_n_events (SAFEGUARD_RECORD (record)); i++)
-    {
-      SafeguardEvent *event = safeguard_record_peek_event (SAFEGUARD_RECORD (record), i);
-
-      last = MAX (last, safeguard_event_peek_moment (event)->day);
-    }
-
-  return safeguard_dispute_log_new_on (record, last, error);
-}
-
-/* The business unit's own name for the agency, if it has one. */
-static const char *
-name_agency (SafeguardOffice *self, const char *name)
-{
-  return name != NULL ? safeguard_office_name_agency (self, safeguard_office_tidy_name (self, name))
-                      : NULL;
-}
-
 static SafeguardYearDispute
 describe (SafeguardOffice *self, const char *file, const SafeguardDisputeLog *log)
 {
@@ -57,8 +33,8 @@ describe (SafeguardOffice *self, const char *file, const SafeguardDisputeLog *lo
     {
       const SafeguardDisputeStage *first = &g_array_index (log->stages, SafeguardDisputeStage, 0);
 
-      dispute.by = name_agency (self, first->challenger);
-      dispute.with = name_agency (self, first->respondents);
+      dispute.by = safeguard_office_name_typed_agency (self, first->challenger);
+      dispute.with = safeguard_office_name_typed_agency (self, first->respondents);
     }
 
   return dispute;
@@ -163,7 +139,7 @@ list_record (Reader *self, GArray *list, SafeguardLoadedRecord loaded)
     *kept = loaded;
 }
 
-static void
+static gboolean
 count_record (SafeguardOffice *self, const SafeguardLoadedRecord *loaded)
 {
   g_autoptr (GError) error = NULL;
@@ -173,21 +149,8 @@ count_record (SafeguardOffice *self, const SafeguardLoadedRecord *loaded)
     safeguard_office_count_stored (self, loaded, result, NULL);
   else
     safeguard_office_warn_stored (self, loaded->file, error);
-}
 
-/* Incidents and disputes have their own tables, so they are listed only for their actions. */
-static void
-count_actions (SafeguardOffice *self, const char *file, SafeguardAreaRecord *record)
-{
-  for (guint i = 0; record != NULL && i < safeguard_record_get_n_events (SAFEGUARD_RECORD (record));
-       i++)
-    if (g_str_equal (safeguard_event_get_event_type (
-                         safeguard_record_peek_event (SAFEGUARD_RECORD (record), i)),
-                     "action-agreed"))
-      {
-        count_record (self, &(SafeguardLoadedRecord){file, record});
-        return;
-      }
+  return result != NULL;
 }
 
 static void
@@ -196,9 +159,19 @@ count_others (SafeguardOffice *self, const GArray *others)
   static const char *fields[] = {NULL};
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearIncident, incident, self->records->incidents)
-    count_actions (self, incident->at.file, incident->record);
+    if (incident->record != NULL)
+      count_record (self, &(SafeguardLoadedRecord){incident->at.file, incident->record});
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearDispute, dispute, self->records->disputes)
-    count_actions (self, dispute->at.file, dispute->record);
+    if (dispute->record != NULL
+        && count_record (self, &(SafeguardLoadedRecord){dispute->at.file, dispute->record}))
+      {
+        GArray *counted = self->records->counted;
+        SafeguardYearStored *stored
+            = &g_array_index (counted, SafeguardYearStored, counted->len - 1);
+
+        stored->parties[0] = dispute->by;
+        stored->parties[1] = dispute->with;
+      }
   SAFEGUARD_OFFICE_FOREACH (SafeguardLoadedRecord, loaded, others)
     count_record (self, loaded);
   if (others->len > 0)
@@ -243,7 +216,9 @@ read_file (Reader *self,
       return;
     }
 
-  g_autoptr (SafeguardDisputeLog) log = record != NULL ? read_whole (record, &error) : NULL;
+  g_autoptr (SafeguardResult) result
+      = record != NULL ? safeguard_office_evaluate_stored (record, &error) : NULL;
+  g_autoptr (SafeguardDisputeLog) log = result != NULL ? safeguard_dispute_log_new (result) : NULL;
 
   if (log == NULL)
     {

@@ -58,6 +58,8 @@ add_posting (SafeguardOffice *self,
                                 : entry.purpose;
     }
   g_array_append_val (self->records->entries, entry);
+  self->records->last_fund_year = MAX (self->records->last_fund_year,
+                                       (guint)safeguard_day_number_get_financial_year (entry.day));
 }
 
 static void
@@ -133,10 +135,11 @@ add_fund (SafeguardOffice *self, const SafeguardLoadedRecord *loaded, GArray *so
       add_postings (self, loaded->file, fund->book);
       add_opening_balances (self, loaded->file, fund->book, source.first);
       SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, promise, fund->book->promises_by_year)
+        self->records->last_fund_year = MAX (self->records->last_fund_year, (guint)promise->year);
+      for (guint i = 0; i < fund->book->funding->contributors->len; i++)
         {
           const SafeguardFunding *funding = fund->book->funding;
-          const SafeguardContributor *who
-              = safeguard_funding_get_contributor (funding, (guint)promise->contributor);
+          const SafeguardContributor *who = safeguard_funding_get_contributor (funding, i);
 
           g_hash_table_insert (self->records->names,
                                (char *)safeguard_office_keep (self, who->name),

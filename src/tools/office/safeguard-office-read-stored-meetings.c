@@ -1,18 +1,20 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Adds stored meeting records to the meetings from a business unit's tables. Only agencies are
- * copied, never people or their roles. */
+/* Adds stored meeting records to the meetings from a business unit's tables. Attendance is copied
+ * by agency, never by person or role. */
 #include "safeguard-office-stored-readers-private.h"
 
 #include "safeguard-ledger-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-record-private.h"
+#include "safeguard-meeting-business-private.h"
 
 typedef struct
 {
   const SafeguardLoadedRecord *loaded;
   SafeguardResult *result;
-  SafeguardMeeting *meeting; /* of the result */
+  SafeguardMeeting *meeting;
+  SafeguardSchedule schedule;
   gboolean is_copy;
   guint position;        /* among the business unit's meetings */
   gboolean needs_absent; /* it has no register, and every attendee's agency is known */
@@ -22,6 +24,7 @@ static void
 clear_stored (gpointer data)
 {
   g_object_unref (((Stored *)data)->result);
+  g_object_unref (((Stored *)data)->meeting);
 }
 
 static SafeguardYearMeeting *
@@ -108,6 +111,35 @@ name_agency (SafeguardOffice *self, const Stored *stored, const char *id)
   return safeguard_office_name_stored_agency (self, actors, id, safeguard_actors_name (actors, id));
 }
 
+/* Only a register's names need to be interpreted. */
+static const char *
+find_actor (const Stored *stored, const SafeguardYearSeat *seat)
+{
+  return seat->actor != NULL ? seat->actor
+                             : safeguard_actors_understand (stored->meeting->governance->actors,
+                                                            seat->agency, NULL);
+}
+
+/* An adviser or observer does not make up for the absence of their agency's member. */
+static gboolean
+represents (const SafeguardMeeting *meeting, const SafeguardAttendee *attendee, const char *agency)
+{
+  const GPtrArray *seats = meeting->governance->seats;
+
+  if (attendee->seat == NULL || attendee->seat->votes || attendee->seat->class_open)
+    return TRUE;
+  for (guint i = 0; i < seats->len; i++)
+    {
+      const SafeguardSeat *seat = seats->pdata[i];
+
+      if (seat->votes && g_strcmp0 (seat->agency, agency) == 0
+          && safeguard_seat_is_of (seat, meeting->body->id))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
 /* The best mark of any agency that is called @name, or that the rules take for @id; or NULL. */
 static SafeguardYearSeat *
 find_seat (const Stored *stored, const GArray *seats, const char *id, const char *name)
@@ -116,11 +148,7 @@ find_seat (const Stored *stored, const GArray *seats, const char *id, const char
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearSeat, seat, seats)
     if ((g_strcmp0 (seat->agency, name) == 0
-         || (id != NULL
-             && g_strcmp0 (safeguard_actors_understand (stored->meeting->governance->actors,
-                                                        seat->agency, NULL),
-                           id)
-                    == 0))
+         || (id != NULL && g_strcmp0 (find_actor (stored, seat), id) == 0))
         && (best == NULL || seat->presence > best->presence))
       best = seat;
 
@@ -153,14 +181,15 @@ add_attendees (SafeguardOffice *self, const Stored *stored, GArray *seats)
       if (one->as != SAFEGUARD_PRESENCE_MEMBER && one->as != SAFEGUARD_PRESENCE_SUBSTITUTE)
         continue;
       knows_all &= id != NULL || one->seat != NULL;
-      if (id == NULL)
+      if (id == NULL || !represents (stored->meeting, one, id))
         continue;
 
       SafeguardYearSeat fresh
           = {{stored->loaded->file},
              name_agency (self, stored, id),
              one->as == SAFEGUARD_PRESENCE_MEMBER ? SAFEGUARD_YEAR_PRESENCE_CAME
-                                                  : SAFEGUARD_YEAR_PRESENCE_DEPUTY};
+                                                  : SAFEGUARD_YEAR_PRESENCE_DEPUTY,
+             safeguard_office_keep (self, id)};
       SafeguardYearSeat *seat = find_seat (stored, seats, id, fresh.agency);
 
       if (seat == NULL)
@@ -185,26 +214,48 @@ add_attendees (SafeguardOffice *self, const Stored *stored, GArray *seats)
 static void
 add_apologies (SafeguardOffice *self, const Stored *stored, GArray *seats)
 {
-  SafeguardTable *table = safeguard_result_find_table (stored->result, "attendance");
+  g_autoptr (GArray) apologies = safeguard_meeting_list_apologies (stored->result);
 
-  for (guint row = 0; row < safeguard_stored_count_rows (table); row++)
+  SAFEGUARD_OFFICE_FOREACH (SafeguardApology, apology, apologies)
     {
-      const char *id = safeguard_stored_get_text (table, row, "agency_id");
-
-      if (id == NULL
-          || g_strcmp0 (safeguard_stored_get_text (table, row, "status"), "Apologies") != 0)
+      if (apology->agency == NULL)
         continue;
 
       SafeguardYearSeat fresh = {{stored->loaded->file},
-                                 name_agency (self, stored, id),
-                                 SAFEGUARD_YEAR_PRESENCE_APOLOGIES};
-      SafeguardYearSeat *seat = find_seat (stored, seats, id, fresh.agency);
+                                 name_agency (self, stored, apology->agency),
+                                 SAFEGUARD_YEAR_PRESENCE_APOLOGIES,
+                                 safeguard_office_keep (self, apology->agency)};
+      SafeguardYearSeat *seat = find_seat (stored, seats, fresh.actor, fresh.agency);
 
       if (seat == NULL)
         g_array_append_val (seats, fresh);
       else
         seat->presence = MAX (seat->presence, fresh.presence);
     }
+}
+
+/* What the agenda needs. */
+static void
+add_details (SafeguardOffice *self, const Stored *stored)
+{
+  const SafeguardSchedule *schedule = &stored->schedule;
+  g_autoptr (GPtrArray) items = safeguard_meeting_list_business (stored->result);
+  SafeguardYearMeeting *meeting = get_meeting (self, stored->position);
+  g_autoptr (GDateTime) start
+      = schedule->start.has_time ? safeguard_moment_to_clock (&schedule->start) : NULL;
+  g_autofree char *time = start != NULL ? g_date_time_format (start, "%H:%M") : NULL;
+
+  meeting->body = safeguard_office_keep (self, stored->meeting->body->id);
+  meeting->time = safeguard_office_keep (self, time);
+  meeting->place = safeguard_office_keep (self, schedule->place);
+  meeting->chair = safeguard_office_keep (self, schedule->chair);
+  for (guint i = 0; i < items->len; i++)
+    g_array_append_vals (self->records->items,
+                         &(SafeguardYearItem){{stored->loaded->file},
+                                              safeguard_office_keep (self, items->pdata[i]),
+                                              meeting->group,
+                                              .day = meeting->day},
+                         1);
 }
 
 static void
@@ -228,24 +279,42 @@ add_meeting (SafeguardOffice *self, Stored *stored)
   SafeguardYearMeeting *meeting = get_meeting (self, stored->position);
   gboolean has_register = meeting->seats->len > 0;
 
+  gboolean is_held = stored->schedule.state == SAFEGUARD_SCHEDULE_HELD;
+
   if (meeting->at.file != stored->loaded->file)
-    safeguard_office_remark (
-        self, meeting->is_cancelled ? SAFEGUARD_YEAR_REMARK_FAULT : SAFEGUARD_YEAR_REMARK_READ_AS,
-        meeting->at, "this meeting also has a stored record, so it counts once, as held");
-  meeting->record = stored->loaded->record;
-  meeting->is_cancelled = FALSE;
-  stored->needs_absent = add_attendees (self, stored, meeting->seats) && !has_register;
-  add_apologies (self, stored, meeting->seats);
+    safeguard_office_remark (self,
+                             meeting->is_cancelled && is_held ? SAFEGUARD_YEAR_REMARK_FAULT
+                                                              : SAFEGUARD_YEAR_REMARK_READ_AS,
+                             meeting->at,
+                             "this meeting also has a stored record, so it counts once%s",
+                             is_held ? ", as held" : "");
+  if (is_held)
+    {
+      meeting->record = stored->loaded->record;
+      meeting->is_cancelled = FALSE;
+      stored->needs_absent = add_attendees (self, stored, meeting->seats) && !has_register;
+      add_apologies (self, stored, meeting->seats);
+    }
+  else if (!has_register)
+    {
+      meeting->lacks_attendance = TRUE;
+      meeting->is_cancelled |= stored->schedule.state == SAFEGUARD_SCHEDULE_CANCELLED;
+    }
+  add_details (self, stored);
   safeguard_office_count_stored (self, stored->loaded, stored->result, meeting->group);
 }
 
 static void
-expect (const Stored *stored, GArray *seats, const char *id, const char *name)
+expect (
+    SafeguardOffice *self, const Stored *stored, GArray *seats, const char *id, const char *name)
 {
   if (find_seat (stored, seats, id, name) == NULL)
-    g_array_append_vals (
-        seats, &(SafeguardYearSeat){{stored->loaded->file}, name, SAFEGUARD_YEAR_PRESENCE_ABSENT},
-        1);
+    g_array_append_vals (seats,
+                         &(SafeguardYearSeat){{stored->loaded->file},
+                                              name,
+                                              SAFEGUARD_YEAR_PRESENCE_ABSENT,
+                                              safeguard_office_keep (self, id)},
+                         1);
 }
 
 static gpointer
@@ -282,7 +351,7 @@ add_absent (SafeguardOffice *self, const GArray *all)
       const SafeguardGovernance *governance = stored->meeting->governance;
 
       for (guint i = 0; i < names->len; i++)
-        expect (stored, meeting->seats,
+        expect (self, stored, meeting->seats,
                 safeguard_actors_understand (governance->actors, names->pdata[i], NULL),
                 names->pdata[i]);
       for (guint i = 0; i < governance->seats->len; i++)
@@ -295,15 +364,18 @@ add_absent (SafeguardOffice *self, const GArray *all)
                   || safeguard_actors_is_partner (governance->actors, seat->agency))
               && seat->standing == SAFEGUARD_STANDING_MEMBER
               && safeguard_seat_is_of (seat, stored->meeting->body->id))
-            expect (stored, meeting->seats, seat->agency, name_agency (self, stored, seat->agency));
+            expect (self, stored, meeting->seats, seat->agency,
+                    name_agency (self, stored, seat->agency));
         }
     }
 }
 
+/* The record of a meeting that was held outranks a separate record of its plan. */
 static guint
-count_events (const Stored *stored)
+rank_copy (const Stored *stored)
 {
-  return safeguard_record_get_n_events (SAFEGUARD_RECORD (stored->loaded->record));
+  return safeguard_record_get_n_events (SAFEGUARD_RECORD (stored->loaded->record))
+         + (stored->schedule.state == SAFEGUARD_SCHEDULE_HELD ? G_MAXINT : 0u);
 }
 
 /* A record only grows, so the longer of two copies is the newer. */
@@ -316,7 +388,7 @@ mark_copies (SafeguardOffice *self, GArray *all)
     {
       gpointer key = make_key (self, stored->meeting->moment.day, stored->meeting->body->id);
       Stored *other = g_hash_table_lookup (kept, key);
-      Stored *copy = other == NULL || count_events (stored) > count_events (other) ? other : stored;
+      Stored *copy = other == NULL || rank_copy (stored) > rank_copy (other) ? other : stored;
 
       if (copy != stored)
         g_hash_table_insert (kept, key, stored);
@@ -335,13 +407,23 @@ evaluate (SafeguardOffice *self, const SafeguardLoadedRecord *loaded, GArray *al
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardResult) result = safeguard_office_evaluate_stored (loaded->record, &error);
 
-  if (result == NULL)
+  Stored stored = {loaded};
+
+  if (result != NULL)
+    stored.schedule = safeguard_meeting_read_schedule (result);
+  if (stored.schedule.body != NULL)
+    stored.meeting
+        = safeguard_result_get_meeting (result) != NULL
+              ? g_object_ref (safeguard_result_get_meeting (result)->meeting)
+              : safeguard_meeting_make (safeguard_stored_get_governance (result),
+                                        stored.schedule.body, stored.schedule.start, &error);
+  if (error != NULL)
     safeguard_office_warn_stored (self, loaded->file, error);
-  else if (safeguard_result_get_meeting (result) != NULL)
-    g_array_append_vals (
-        all,
-        &(Stored){loaded, g_object_ref (result), safeguard_result_get_meeting (result)->meeting},
-        1);
+  else if (stored.meeting != NULL)
+    {
+      stored.result = g_steal_pointer (&result);
+      g_array_append_val (all, stored);
+    }
   /* A vote can be taken outside a meeting. */
   else if (safeguard_result_find_table (result, "decisions") != NULL
            || safeguard_result_find_table (result, "actions") != NULL)

@@ -7,6 +7,7 @@
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-texts-private.h"
+#include "safeguard-worded-item-private.h"
 
 typedef struct
 {
@@ -217,6 +218,8 @@ add_decision (const Reader *self)
       .again = decision->again,
       .record = self->stored->record,
       .outcome = get_text (self, "outcome"),
+      .is_not_taken = get_count (self->table, self->row, "taken") == 0,
+      .needs_confirming = get_count (self->table, self->row, "to_confirm") == 1,
   };
 }
 
@@ -236,6 +239,7 @@ add_audit (const Reader *self, const SafeguardAudit *audit)
                               .group = row->group,
                               .reported = safeguard_audit_get_day (audit->signed_off),
                               .good = SAFEGUARD_NOT_COUNTED,
+                              .counts_agencies = TRUE,
                               .record = self->stored->record};
   for (guint i = 0; i < audit->returns->len; i++)
     {
@@ -251,21 +255,113 @@ add_audit (const Reader *self, const SafeguardAudit *audit)
   row->done = last != 0 && row->received == row->asked ? last : row->reported;
 }
 
+/* The step of a process that the packs mark with `counts-as: @role`, or NULL. */
+static const SafeguardItemParts *
+find_marked_step (const SafeguardPlan *plan, const char *role)
+{
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+      g_autofree char *mark = item->act != NULL
+                                  ? safeguard_plan_word_step (plan, item->act, "counts-as", NULL)
+                                  : NULL;
+
+      if (g_strcmp0 (mark, role) == 0 && item->state != SAFEGUARD_ITEM_STATE_NOT_NEEDED)
+        return item;
+    }
+
+  return NULL;
+}
+
+static const char *
+find_theme (SafeguardResult *result)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  const char *theme = NULL;
+
+  for (guint i = 0; theme == NULL && i < events->len; i++)
+    theme = safeguard_event_peek_particular (events->pdata[i], "about");
+
+  return theme;
+}
+
 static void
-add_pledges (const Reader *self, const SafeguardBook *book, guint year)
+add_case_audit (const Reader *self)
+{
+  static const char kind[] = "Multi-agency audit";
+  const SafeguardPlan *plan = safeguard_result_peek_plan (self->stored->result);
+  const SafeguardItemParts *work = find_marked_step (plan, "audit-done");
+
+  if (work == NULL)
+    return;
+
+  const SafeguardItemParts *report = find_marked_step (plan, "audit-reported");
+  const char *theme = find_theme (self->stored->result);
+  SafeguardDayNumber reported = report != NULL ? report->done : 0;
+
+  /* It was stopped before any cases were audited. */
+  if (work->state == SAFEGUARD_ITEM_STATE_NOT_RECORDED && reported == 0)
+    return;
+
+  SafeguardYearAudit *row = take_row (self, self->records->audits, self->id, 0, theme);
+
+  if (row->at.file == NULL)
+    row->asked = row->received = row->good = SAFEGUARD_NOT_COUNTED;
+  row->at = self->stored->at;
+  row->record = self->stored->record;
+  row->ref = self->id;
+  row->theme = theme != NULL ? theme : kind;
+  row->kind = kind;
+  row->planned = work->suggested ? 0 : work->due;
+  row->done = work->done != 0 ? work->done : reported;
+  row->report_due = report == NULL || report->suggested ? 0 : report->due;
+  row->reported = reported;
+}
+
+static SafeguardYearAgency *
+get_contributor (const Reader *self, const SafeguardBook *book, guint position, guint year)
+{
+  const char *name = safeguard_funding_get_contributor (book->funding, position)->name;
+  SafeguardYearAgency *agency = safeguard_year_records_ensure_agency (
+      self->records, safeguard_year_records_find_name (self->records, name), self->stored->at);
+
+  /* A sheet's figures are for the sheet's own year. */
+  if (!agency->is_from_fund && year != self->records->year)
+    *agency = (SafeguardYearAgency){agency->at, agency->name, agency->is_statutory};
+  agency->is_from_fund = TRUE;
+
+  return agency;
+}
+
+static void
+add_contributors (const Reader *self, const SafeguardBook *book, guint year)
 {
   SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, promise, book->promises_by_year)
     {
-      if (promise->year != (gint)year || promise->pledged == 0)
+      gboolean is_pledge = promise->year == (gint)year && promise->pledged != 0;
+
+      if (!is_pledge && promise->year + 1 != (gint)year)
         continue;
 
-      const char *name
-          = safeguard_funding_get_contributor (book->funding, (guint)promise->contributor)->name;
-      SafeguardYearAgency *agency = safeguard_year_records_ensure_agency (
-          self->records, safeguard_year_records_find_name (self->records, name), self->stored->at);
+      SafeguardYearAgency *agency = get_contributor (self, book, (guint)promise->contributor, year);
 
-      agency->has_agreed = TRUE;
-      agency->agreed = promise->pledged - promise->given_up;
+      if (is_pledge)
+        {
+          agency->has_agreed = TRUE;
+          agency->agreed = promise->pledged - promise->given_up;
+        }
+      else
+        {
+          agency->has_last_year = TRUE;
+          agency->last_year = promise->received;
+        }
+    }
+  for (guint i = 0; year != 0 && i < book->funding->contributors->len; i++)
+    {
+      gint64 value = safeguard_statement_get_in_kind (book, i, (gint)year);
+
+      if (value != 0)
+        get_contributor (self, book, i, year)->in_kind = value;
     }
 }
 
@@ -286,13 +382,17 @@ add_result (Reader *self, guint fund_year)
   SafeguardRuling *audit = safeguard_result_find_part (result, SAFEGUARD_TYPE_AUDIT_RULING);
   SafeguardFundRuling *fund = safeguard_result_get_fund (result);
 
+  g_hash_table_insert (self->records->results, self->stored->record, (gpointer)self->stored);
   add_rows (self, "actions", "actions", add_action);
   add_rows (self, "risk", "risks", add_risk);
   add_rows (self, "decisions", "decisions", add_decision);
   if (audit != NULL && !safeguard_year_records_withholds (self->records, "audits", NULL))
     add_audit (self, safeguard_audit_ruling_peek_audit (audit));
   if (fund != NULL && !safeguard_year_records_withholds (self->records, "fund", NULL))
-    add_pledges (self, fund->book, fund_year);
+    add_contributors (self, fund->book, fund_year);
+  if (g_str_equal (self->kind, "process")
+      && !safeguard_year_records_withholds (self->records, "audits", NULL))
+    add_case_audit (self);
 }
 
 void
@@ -328,4 +428,5 @@ safeguard_year_records_add_results (SafeguardYearRecords *self,
                 TRUE},
             1);
     }
+  safeguard_year_records_follow_up (self);
 }

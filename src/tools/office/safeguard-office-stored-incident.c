@@ -7,26 +7,6 @@
 #include "safeguard-plan-private.h"
 #include "safeguard-rapid-review-private.h"
 
-/* The result once every event has happened. (transfer full) */
-static SafeguardResult *
-evaluate_whole (SafeguardAreaRecord *record, GError **error)
-{
-  SafeguardDayNumber last = 0;
-
-  for (guint i = 0; i < safeguard_record_get_n_events (SAFEGUARD_RECORD (record)); i++)
-    {
-      SafeguardEvent *event = safeguard_record_peek_event (SAFEGUARD_RECORD (record), i);
-
-      last = MAX (last, safeguard_event_peek_moment (event)->day);
-    }
-
-  SafeguardMoment day
-      = safeguard_moment_from_day (last != 0 ? last : safeguard_area_get_now (record->area).day);
-
-  return safeguard_area_record_evaluate_at (
-      record, safeguard_moment_from_instant (safeguard_moment_end (&day)), G_MAXINT64, error);
-}
-
 static SafeguardDayNumber
 find_date (const SafeguardRapidReview *review, const char *type)
 {
@@ -60,7 +40,7 @@ is_not_needed (SafeguardResult *result, const char *act)
 gboolean
 safeguard_office_describe_incident (SafeguardYearIncident *incident, GError **error)
 {
-  g_autoptr (SafeguardResult) result = evaluate_whole (incident->record, error);
+  g_autoptr (SafeguardResult) result = safeguard_office_evaluate_stored (incident->record, error);
 
   if (result == NULL)
     return FALSE;

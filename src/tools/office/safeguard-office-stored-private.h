@@ -38,6 +38,8 @@ GPtrArray *safeguard_inputs_new_for_records (SafeguardAreaRecord *const *records
 void safeguard_year_records_add_results (SafeguardYearRecords *self,
                                          SafeguardDayNumber on,
                                          guint fund_year);
+/* The last step of that: applies each meeting's matters arising to the earlier meeting's rows. */
+void safeguard_year_records_follow_up (SafeguardYearRecords *self);
 /* @self must have no results yet, and must outlive the copy. (transfer full) */
 SafeguardYearRecords *safeguard_year_records_copy (const SafeguardYearRecords *self);
 /* The business unit's name for an agency in a stored record, or otherwise @name. */

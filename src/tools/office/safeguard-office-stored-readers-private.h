@@ -23,6 +23,8 @@ const char *safeguard_office_name_stored_agency (SafeguardOffice *self,
                                                  const char *id,
                                                  const char *name);
 
+/* The same for a name that someone typed. @text may be NULL. */
+const char *safeguard_office_name_typed_agency (SafeguardOffice *self, const char *text);
 /* @loaded are SafeguardLoadedRecord. Call these after the sheets are read. */
 void safeguard_office_add_stored_meetings (SafeguardOffice *self, const GArray *loaded);
 void safeguard_office_add_stored_funds (SafeguardOffice *self, const GArray *loaded);

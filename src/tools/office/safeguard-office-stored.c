@@ -14,6 +14,7 @@
 #include "safeguard-governance-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-record-private.h"
+#include "safeguard-returns-private.h"
 
 /* Enough to pass a byte order mark and blank lines, in UTF-16 too. */
 #define MAX_BYTES_BEFORE_BRACE 64
@@ -151,18 +152,37 @@ safeguard_office_name_stored_agency (SafeguardOffice *self,
 
   if (found != NULL)
     return found;
+
+  /* An area has only one of each partner, so every record can share a partner's name. */
+  gboolean is_partner = g_strcmp0 (safeguard_actors_find (actors, id, NULL), id) == 0
+                        && safeguard_actors_is_partner (actors, id);
+
   name = safeguard_office_tidy_name (self,
                                      g_str_has_prefix (name, "a ") ? name + strlen ("a ") : name);
   found = safeguard_office_find_agency (self, name);
   if (found == NULL)
     found = find_only_agency (self, actors, id);
-  if (found == NULL)
-    found = safeguard_office_name_agency (self, name);
+  if (found == NULL && is_partner)
+    found = safeguard_office_name_agency (
+        self, safeguard_office_tidy_name (self, safeguard_actors_name (actors, id)));
   if (found == NULL)
     found = safeguard_office_keep (self, name);
   *known = found;
 
   return found;
+}
+
+/* The name is not added to the known agencies, so it cannot change how another record is read. */
+const char *
+safeguard_office_name_typed_agency (SafeguardOffice *self, const char *text)
+{
+  if (text == NULL)
+    return NULL;
+
+  const char *name = safeguard_office_tidy_name (self, text);
+  const char *known = safeguard_office_find_agency (self, name);
+
+  return known != NULL ? known : safeguard_office_keep (self, name);
 }
 
 GPtrArray *
@@ -194,11 +214,12 @@ learn_name (SafeguardOffice *self, const SafeguardActors *actors, const char *te
   const char *id = actors != NULL ? safeguard_actors_understand (actors, text, NULL) : NULL;
   const char *name = id != NULL ? safeguard_actors_name (actors, id) : NULL;
   /* Two schools are the same actor, but are not the same owner. */
-  gboolean is_actor
-      = id != NULL && (g_ascii_strcasecmp (text, id) == 0 || g_ascii_strcasecmp (text, name) == 0);
-  const char *own
-      = is_actor ? safeguard_office_name_stored_agency (self, actors, id, name)
-                 : safeguard_office_name_agency (self, safeguard_office_tidy_name (self, text));
+  gboolean is_actor = id != NULL
+                      && (g_ascii_strcasecmp (text, id) == 0 || g_ascii_strcasecmp (text, name) == 0
+                          || (safeguard_office_find_agency (self, text) == NULL
+                              && safeguard_returns_find_partner (actors, text) == id));
+  const char *own = is_actor ? safeguard_office_name_stored_agency (self, actors, id, name)
+                             : safeguard_office_name_typed_agency (self, text);
 
   g_hash_table_insert (self->records->names, (char *)safeguard_office_keep (self, text),
                        (char *)own);
@@ -248,6 +269,12 @@ safeguard_office_count_stored (SafeguardOffice *self,
 
   if (body != NULL && governance != NULL)
     stored.group = safeguard_office_name_stored_group (self, loaded->file, governance, body, 0);
+
+  g_autofree const char **partners
+      = actors != NULL ? safeguard_actors_list_partners (actors) : NULL;
+
+  for (guint i = 0; partners != NULL && partners[i] != NULL; i++)
+    learn_name (self, actors, partners[i]);
   /* On an earlier date, an action may have had another owner. */
   for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
     {
@@ -255,6 +282,7 @@ safeguard_office_count_stored (SafeguardOffice *self,
 
       learn_owners (self, actors, safeguard_event_peek_particular (event, "owner"));
       stored.first = MIN (stored.first, safeguard_event_peek_moment (event)->day);
+      stored.last = MAX (stored.last, safeguard_event_peek_moment (event)->day);
     }
   for (guint i = 0; i < items->len; i++)
     learn_name (self, actors, safeguard_checklist_item_get_who (items->pdata[i]));

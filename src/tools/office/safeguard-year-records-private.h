@@ -34,6 +34,8 @@ typedef struct
   gboolean is_statutory;
   gboolean has_last_year, has_agreed;
   gint64 last_year, agreed; /* contributions, in pence */
+  gboolean is_from_fund;    /* a stored fund gave those figures, for the year that is asked for */
+  gint64 in_kind;
 } SafeguardYearAgency;
 
 typedef enum
@@ -50,6 +52,7 @@ typedef struct
   SafeguardCellPlace at;
   const char *agency;
   SafeguardYearPresence presence;
+  const char *actor; /* its id in a stored record, or NULL */
 } SafeguardYearSeat;
 
 typedef struct
@@ -60,7 +63,13 @@ typedef struct
   gboolean is_cancelled;
   GArray *seats;               /* of SafeguardYearSeat, one per agency; empty if not recorded */
   SafeguardAreaRecord *record; /* NULL unless it has a stored record */
+  /* The rest come only from a stored record. */
+  gboolean lacks_attendance; /* so it does not count as held */
+  const char *body;          /* the id of its group */
+  const char *time, *place, *chair;
 } SafeguardYearMeeting;
+
+gboolean safeguard_year_meeting_was_held (const SafeguardYearMeeting *self, SafeguardDayNumber on);
 
 /* A typed date, which may have two readings, as "Dec 25" does. */
 typedef struct
@@ -144,6 +153,7 @@ typedef struct
   SafeguardDayNumber planned, done, report_due, reported;
   int asked, received, good;
   SafeguardAreaRecord *record; /* NULL for a row of a table */
+  gboolean counts_agencies;    /* rather than children's cases */
 } SafeguardYearAudit;
 
 typedef struct
@@ -236,6 +246,8 @@ typedef struct
   SafeguardDayNumber day, again;
   SafeguardAreaRecord *record; /* NULL for a row of a table */
   const char *outcome;         /* as that record has it; or NULL */
+  gboolean is_not_taken;       /* that record shows that it failed or is unconfirmed */
+  gboolean needs_confirming;
 } SafeguardYearDecision;
 
 /* An item of the forward plan. */
@@ -363,6 +375,9 @@ typedef struct
   const char *group;        /* that met, or that raised the risk; or NULL */
   SafeguardDayNumber first; /* the date of its first event, or G_MAXINT */
   SafeguardResult *result;  /* from safeguard_year_records_add_results(); or NULL. Owned */
+  SafeguardDayNumber last;  /* the date of its last event */
+  const char *parties[2];   /* to a dispute */
+  gboolean is_confirmed;    /* later meetings confirmed all its inquorate decisions */
 } SafeguardYearStored;
 
 /* Each list has the struct that it is named after, in file order. The first group is the one that
@@ -370,10 +385,12 @@ typedef struct
 typedef struct _SafeguardYearRecords
 {
   GStringChunk *texts;
-  GPtrArray *owned;  /* the lists of texts */
-  GPtrArray *stored; /* of SafeguardAreaRecord */
-  GArray *counted;   /* of SafeguardYearStored */
-  GHashTable *names; /* from an agency in a stored record to the business unit's name for it */
+  GPtrArray *owned;     /* the lists of texts */
+  GPtrArray *stored;    /* of SafeguardAreaRecord */
+  GArray *counted;      /* of SafeguardYearStored */
+  GHashTable *results;  /* from a record to its entry in @counted, once that has a result */
+  guint last_fund_year; /* with money or a pledge in a stored fund; or 0 */
+  GHashTable *names;    /* from an agency in a stored record to the business unit's name for it */
   const char *partnership, *partnership_file;
   guint year; /* the year of most records: 2025 for 2025-26 */
   GArray *groups, *agencies, *meetings, *actions, *risks, *indicators, *audits, *courses;

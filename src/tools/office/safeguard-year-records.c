@@ -37,6 +37,7 @@ safeguard_year_records_new (void)
       .owned = g_ptr_array_new_with_free_func (g_free),
       .stored = g_ptr_array_new_with_free_func (g_object_unref),
       .counted = LIST_OF (SafeguardYearStored),
+      .results = g_hash_table_new (NULL, NULL),
       .names = g_hash_table_new (g_str_hash, g_str_equal),
       .groups = LIST_OF (SafeguardYearGroup),
       .agencies = LIST_OF (SafeguardYearAgency),
@@ -106,6 +107,7 @@ safeguard_year_records_copy (const SafeguardYearRecords *self)
   copy->partnership = self->partnership;
   copy->partnership_file = self->partnership_file;
   copy->year = self->year;
+  copy->last_fund_year = self->last_fund_year;
 
   return copy;
 }
@@ -144,6 +146,7 @@ safeguard_year_records_free (SafeguardYearRecords *self)
   g_free (self->cache);
   g_clear_pointer (&self->with_guesses, safeguard_year_records_free);
   g_hash_table_unref (self->names);
+  g_hash_table_unref (self->results);
   g_hash_table_unref (self->approvals);
   g_ptr_array_unref (self->owned);
   g_ptr_array_unref (self->stored);
@@ -180,4 +183,10 @@ safeguard_year_records_lack_columns (const SafeguardYearRecords *self,
     }
 
   return FALSE;
+}
+
+gboolean
+safeguard_year_meeting_was_held (const SafeguardYearMeeting *self, SafeguardDayNumber on)
+{
+  return !self->is_cancelled && !self->lacks_attendance && self->day <= on;
 }

@@ -220,9 +220,30 @@ list_contributions (SafeguardYearlyReport *report,
       safeguard_listing_put_text (listing, sum->name);
       safeguard_listing_put_number (listing, agency->has_last_year, (double)agency->last_year);
       safeguard_listing_put_number (listing, agency->has_agreed, (double)agency->agreed);
-      safeguard_listing_put_number (listing, shows_zero || sum->pence != 0, (double)sum->pence);
+      safeguard_listing_put_number (listing, shows_zero || agency->is_from_fund || sum->pence != 0,
+                                    (double)sum->pence);
     }
   safeguard_report_add_total (report);
+}
+
+static void
+list_gifts_in_kind (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"agency", "Partner"}, SAFEGUARD_REPORT_PENCE ("value", "Value"), {NULL}};
+  SafeguardListing *listing = NULL;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearAgency, agency, self->records->agencies)
+    {
+      if (agency->in_kind == 0)
+        continue;
+      if (listing == NULL)
+        listing = safeguard_report_begin_table (self->report, "in_kind", "Contributions in kind",
+                                                columns, SAFEGUARD_REPORT_PUBLIC);
+      put_amount (listing, agency->name, TRUE, agency->in_kind);
+    }
+  if (listing != NULL)
+    safeguard_report_add_total (self->report);
 }
 
 /* FALSE if there are none. */
@@ -283,6 +304,7 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
       has_balance = has_payments = has_income = has_spending = FALSE;
     }
   list_contributions (self->report, fund, has_payments && is_complete);
+  list_gifts_in_kind (self);
 
   SafeguardListing *listing = safeguard_report_begin_table (
       self->report, "spending", "Spending by purpose", purposes, SAFEGUARD_REPORT_PUBLIC);

@@ -3,6 +3,7 @@
 #include "safeguard-report-making-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-timescales-private.h"
+#include "safeguard-report-labels-private.h"
 
 /* The timescale @id in the policy at year end, in working days. It is 0 if there is no such
  * timescale, or if that has another unit. */
@@ -181,6 +182,9 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       safeguard_year_put_place (listing, &one->at);
     }
 
+  /* Anyone can count the published reviews. */
+  safeguard_report_classify_row (self->report, counted[PUBLISHED], TRUE);
+
   gboolean is_known = covers_year || n[REVIEWED] + n[PUBLISHED] + n[UNDER_WAY] > 0;
 
   for (guint i = 0; is_known && i < G_N_ELEMENTS (counted); i++)
@@ -253,7 +257,15 @@ safeguard_report_add_audits (const SafeguardReportMaking *self)
 
       if (!is_audit_of_year (self, one))
         continue;
-      safeguard_listing_put_text (both[0], safeguard_year_name (one->theme, one->ref));
+
+      const char *name = safeguard_year_name (one->theme, one->ref);
+      const char *label = safeguard_report_decide_label (
+                              self->report, safeguard_label_kind_of_column (shown[0].id), name)
+                              .text;
+
+      safeguard_report_classify_row (self->report, label != NULL ? label : SAFEGUARD_REPORT_OTHER,
+                                     one->counts_agencies);
+      safeguard_listing_put_text (both[0], name);
       safeguard_listing_put_text (both[0], safeguard_year_has_come (one->reported, self->last)
                                                ? "reported"
                                            : is_done ? "done"

@@ -67,6 +67,11 @@ SafeguardListing *safeguard_report_begin_table (SafeguardYearlyReport *self,
                                                 const char *title,
                                                 const SafeguardListingColumn *columns,
                                                 SafeguardReportTableFlags flags);
+/* Says whether a row of the section's first table counts something that cannot identify a child.
+ * @label is its public label. It is exempt from suppression only if all rows with that label are.
+ */
+void
+safeguard_report_classify_row (SafeguardYearlyReport *self, const char *label, gboolean is_safe);
 /* Ends the table that was begun last with the sums of its counts and amounts, if it has rows. */
 void safeguard_report_add_total (SafeguardYearlyReport *self);
 /* NULL if there is none. Borrowed. */

@@ -19,6 +19,7 @@ static void
 clear_table (gpointer table)
 {
   safeguard_listing_free (((SafeguardReportTable *)table)->listing);
+  g_clear_pointer (&((SafeguardReportTable *)table)->safe_rows, g_hash_table_unref);
 }
 
 SafeguardReportSection *
@@ -61,6 +62,18 @@ safeguard_report_begin_table (SafeguardYearlyReport *self,
   g_array_append_val (get_last_section (self)->tables, table);
 
   return table.listing;
+}
+
+void
+safeguard_report_classify_row (SafeguardYearlyReport *self, const char *label, gboolean is_safe)
+{
+  SafeguardReportTable *table
+      = &g_array_index (get_last_section (self)->tables, SafeguardReportTable, 0);
+
+  if (table->safe_rows == NULL)
+    table->safe_rows = g_hash_table_new (g_str_hash, g_str_equal);
+  if (!is_safe || !g_hash_table_contains (table->safe_rows, label))
+    g_hash_table_insert (table->safe_rows, (char *)label, GINT_TO_POINTER (is_safe));
 }
 
 void
@@ -151,6 +164,12 @@ safeguard_report_has_other_records (const SafeguardYearlyReport *self)
 
   if (self->records->year == 0 || self->records->year == self->year)
     return FALSE;
+  /* Stored records run on from year to year. */
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->records->counted)
+    if (self->records->columns->len == 0
+        && stored->first <= safeguard_financial_year_end ((gint)self->year)
+        && stored->last >= safeguard_financial_year_begin ((gint)self->year))
+      return FALSE;
   COUNT_YEARS (SafeguardYearAction, self->records->actions, raised);
   COUNT_YEARS (SafeguardYearMeeting, self->records->meetings, day);
   COUNT_YEARS (SafeguardYearEntry, self->records->entries, day);

@@ -36,7 +36,7 @@ list_decisions (const SafeguardReportMaking *self)
       const SafeguardYearDecision *one
           = &g_array_index (self->records->decisions, SafeguardYearDecision, i);
 
-      if (!safeguard_report_is_in_year (self, one->day))
+      if (one->is_not_taken || !safeguard_report_is_in_year (self, one->day))
         continue;
       safeguard_listing_put_text (listing, one->ref);
       safeguard_listing_put_text (listing, one->title);
@@ -89,7 +89,7 @@ safeguard_report_add_meetings (const SafeguardReportMaking *self)
 
       safeguard_listing_get_cell (listing, row, PLANNED)->number++;
       /* A meeting with a future date counts as held only if it has attendance. */
-      if (one->is_cancelled || one->day <= self->report->today
+      if (one->is_cancelled || safeguard_year_meeting_was_held (one, self->report->today)
           || (one->seats != NULL && one->seats->len > 0))
         safeguard_listing_get_cell (listing, row, one->is_cancelled ? CANCELLED : HELD)->number++;
       safeguard_listing_put_text (each, one->ref);

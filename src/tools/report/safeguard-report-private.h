@@ -15,6 +15,7 @@ typedef struct
   gboolean is_internal; /* its rows are single incidents, disputes or records: not for the public */
   gboolean counts_children; /* small numbers in it are suppressed for the public */
   gboolean ends_in_total;   /* its last row adds up the others */
+  GHashTable *safe_rows;    /* from a label to whether it is exempt from suppression; or NULL */
 } SafeguardReportTable;
 
 typedef struct

@@ -601,6 +601,12 @@ describe_contributions (Writer *self)
 }
 
 static void
+describe_gifts_in_kind (Writer *self)
+{
+  SAY (self, "Partners gave support in kind worth $.", total (self, "value"));
+}
+
+static void
 describe_spending (Writer *self)
 {
   double spent = total (self, "spent");
@@ -652,6 +658,7 @@ safeguard_public_table_describe (const SafeguardPublicTable *table)
       {"meetings", describe_meetings},
       {"attendance", describe_attendance},
       {"contributions", describe_contributions},
+      {"in_kind", describe_gifts_in_kind},
       {"spending", describe_spending},
       {"statement", describe_statement},
   };

@@ -479,7 +479,13 @@ add_table (Sums *self,
       = width == 3 && g_str_equal (safeguard_report_get_column (listing, 1)->id, "last_year");
 
   for (guint i = 0; i < height * width; i++)
-    grid[i] = add_count (self, listing, i, internal);
+    {
+      const char *label = safeguard_listing_get_cell (listing, i / width, 0)->text;
+
+      if (table->safe_rows == NULL || label == NULL
+          || g_hash_table_lookup (table->safe_rows, label) == NULL)
+        grid[i] = add_count (self, listing, i, internal);
+    }
   /* Each audit has its own cases. */
   if (g_str_equal (listing->id, "audits"))
     {

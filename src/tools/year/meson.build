@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-year-agenda-stored.c',
   'safeguard-year-area-records.c',
   'safeguard-year-fund-events.c',
   'safeguard-year-fund.c',
@@ -45,5 +46,6 @@ safeguard_sources += files(
 
 # What programs hold of a year.
 safeguard_sources += files(
+  'safeguard-year-tasks.c',
   'safeguard-year.c',
 )

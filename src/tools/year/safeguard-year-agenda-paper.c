@@ -20,6 +20,13 @@ format_date (SafeguardDayNumber date)
                           g_date_get_year (parts));
 }
 
+/* A meeting's record does not name a lead for each item, so its agenda does not ask for one. */
+static gboolean
+is_stored (const SafeguardAgenda *agenda)
+{
+  return agenda->meeting.body != NULL;
+}
+
 static const char *
 describe_status (const SafeguardAgenda *agenda, const SafeguardAgendaItem *item)
 {
@@ -71,9 +78,12 @@ add_heading (SafeguardPaper *paper, const SafeguardAgenda *agenda)
   safeguard_paper_set_footer (paper, footer, "Page", "of");
   safeguard_paper_add_paragraph (paper, records->partnership);
   safeguard_paper_add_field (paper, "Date", date != NULL ? date : PROMPT ("date of the meeting"));
-  safeguard_paper_add_field (paper, "Time", PROMPT ("start and finish"));
-  safeguard_paper_add_field (paper, "Venue", PROMPT ("room or link"));
-  safeguard_paper_add_field (paper, "Chair", PROMPT ("name"));
+  safeguard_paper_add_field (
+      paper, "Time", safeguard_year_name (agenda->meeting.time, PROMPT ("start and finish")));
+  safeguard_paper_add_field (paper, "Venue",
+                             safeguard_year_name (agenda->meeting.place, PROMPT ("room or link")));
+  safeguard_paper_add_field (paper, "Chair",
+                             safeguard_year_name (agenda->meeting.chair, PROMPT ("name")));
   if (safeguard_year_is_provisional (records))
     safeguard_paper_add_notice (
         paper, "This agenda is provisional. Answer the questions about how the records were read, "
@@ -136,10 +146,13 @@ add_forward_plan (SafeguardPaper *paper, const SafeguardAgenda *agenda)
     {
       const SafeguardAgendaItem *item = &g_array_index (items, SafeguardAgendaItem, i);
 
-      add_item (paper, item->title != NULL ? item->title : PROMPT ("item"),
-                item->who != NULL ? item->who : PROMPT ("name"),
-                item->purpose != NULL ? item->purpose
-                                      : PROMPT ("decision, discussion or information"));
+      if (is_stored (agenda) && item->title != NULL)
+        add_item (paper, item->title, item->who, item->purpose);
+      else
+        add_item (paper, item->title != NULL ? item->title : PROMPT ("item"),
+                  item->who != NULL ? item->who : PROMPT ("name"),
+                  item->purpose != NULL ? item->purpose
+                                        : PROMPT ("decision, discussion or information"));
     }
 }
 
@@ -175,13 +188,15 @@ static void
 add_registers (SafeguardPaper *paper, const SafeguardAgenda *agenda)
 {
   static const Register registers[] = {
+      {SAFEGUARD_AGENDA_TO_CONFIRM, "Decisions made without a quorum", "Confirmation"},
       {SAFEGUARD_AGENDA_REVIEWS, "Local reviews that are not yet published", "Assurance"},
       {SAFEGUARD_AGENDA_RISKS, "Risks above their group's limit", "Decision", "Group", "Score"},
       {SAFEGUARD_AGENDA_DISPUTES, "Open disputes", "Assurance", "Raised by"},
       {SAFEGUARD_AGENDA_AUDITS, "Audit reports", "Assurance", "Lead"},
       {SAFEGUARD_AGENDA_DECISIONS, "Decisions to review", "Decision"},
       {SAFEGUARD_AGENDA_POLICIES, "Policies to review", "Decision"},
-      {SAFEGUARD_AGENDA_STEPS, "Other steps that are due", "Update", "Responsible"},
+      {SAFEGUARD_AGENDA_STEPS, "Other outstanding work", "Update", "Responsible"},
+      {SAFEGUARD_AGENDA_MISSED, "Meetings not recorded as held", "Information"},
       {SAFEGUARD_AGENDA_FIGURES, "Missing performance figures", "Information", "From", "Quarter"},
   };
 
@@ -190,7 +205,7 @@ add_registers (SafeguardPaper *paper, const SafeguardAgenda *agenda)
       const GArray *items = agenda->items[kind->part];
 
       if (items->len > 0)
-        add_item (paper, kind->title, PROMPT ("name"), kind->purpose);
+        add_item (paper, kind->title, is_stored (agenda) ? NULL : PROMPT ("name"), kind->purpose);
       for (guint i = 0; i < items->len; i++)
         add_entry (paper, agenda, kind, &g_array_index (items, SafeguardAgendaItem, i));
     }

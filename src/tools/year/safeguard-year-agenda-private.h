@@ -17,6 +17,8 @@ typedef enum
   SAFEGUARD_AGENDA_DECISIONS,
   SAFEGUARD_AGENDA_POLICIES,
   SAFEGUARD_AGENDA_STEPS,
+  SAFEGUARD_AGENDA_TO_CONFIRM,
+  SAFEGUARD_AGENDA_MISSED,
   SAFEGUARD_AGENDA_FIGURES,
   SAFEGUARD_AGENDA_N_PARTS,
 } SafeguardAgendaPart;
@@ -38,6 +40,7 @@ typedef struct
   SafeguardDayNumber until;      /* the next meeting, or otherwise four weeks ahead */
   SafeguardDayNumber following;  /* the meeting after the next, or 0 */
   gboolean has_met;              /* otherwise @last is only the start of the records */
+  SafeguardYearMeeting meeting;  /* the next one, or all zeros */
   GArray *items[SAFEGUARD_AGENDA_N_PARTS];
   GPtrArray *owned;
 } SafeguardAgenda;
@@ -48,3 +51,6 @@ SafeguardAgenda safeguard_agenda_find (const SafeguardYearAsked *asked);
 void safeguard_agenda_find_missing_figures (SafeguardAgenda *self);
 void safeguard_agenda_clear (SafeguardAgenda *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardAgenda, safeguard_agenda_clear)
+
+/* Adds the business that comes from the checklists of the stored records in @records. */
+void safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *records);

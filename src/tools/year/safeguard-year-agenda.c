@@ -11,7 +11,7 @@ static const struct
   const char *member, *heading;
 } parts[SAFEGUARD_AGENDA_N_PARTS] = {
     {"forward_plan", "Forward plan"},
-    {"local_reviews_not_published", "Review to publish"},
+    {"local_reviews_not_published", "Local review"},
     {"risks_above_the_limit_of_their_group", "Risk above limit"},
     {"disputes_open", "Open dispute"},
     {"its_actions_due_by_then", "Action due"},
@@ -20,6 +20,8 @@ static const struct
     {"decisions_to_look_at_again", "Decision to review"},
     {"its_policies_due_for_review", "Policy to review"},
     {"steps_due_by_then", "Step due"},
+    {"decisions_to_confirm", "Decision to confirm"},
+    {"meetings_missed", "Meeting not held"},
     {"figures", "Figure missing"},
 };
 
@@ -69,12 +71,15 @@ find_meetings (SafeguardAgenda *self)
 
       if (meeting->is_cancelled || !belongs_to_group (self, meeting->group))
         continue;
-      if (meeting->day <= self->asked.on)
+      if (meeting->lacks_attendance && meeting->day < self->asked.on)
+        continue;
+      if (safeguard_year_meeting_was_held (meeting, self->asked.on))
         self->last = MAX (self->last, meeting->day);
       else if (self->next == 0 || meeting->day < self->next)
         {
           self->following = self->next;
           self->next = meeting->day;
+          self->meeting = *meeting;
         }
       else if (meeting->day > self->next
                && (self->following == 0 || meeting->day < self->following))
@@ -145,6 +150,9 @@ find_group_business (SafeguardAgenda *self)
       const SafeguardYearDecision *decision
           = &g_array_index (records->decisions, SafeguardYearDecision, i);
 
+      if (decision->needs_confirming && belongs_to_group (self, decision->group))
+        add (self, SAFEGUARD_AGENDA_TO_CONFIRM,
+             (SafeguardAgendaItem){decision->ref, decision->title, NULL, 0, &decision->at});
       if ((self->is_first || belongs_to_group (self, decision->group))
           && decision->day <= self->asked.on && decision->again > self->last
           && decision->again <= self->until)
@@ -176,43 +184,27 @@ find_disputes_and_reviews (SafeguardAgenda *self)
       const SafeguardYearDispute *dispute
           = &g_array_index (records->disputes, SafeguardYearDispute, i);
 
-      if (dispute->raised <= self->asked.on
+      if (dispute->record == NULL && dispute->raised <= self->asked.on
           && !safeguard_year_is_dispute_closed (&self->asked, dispute))
         add (self, SAFEGUARD_AGENDA_DISPUTES,
-             (SafeguardAgendaItem){dispute->ref,
-                                   dispute->with != NULL
-                                       ? keep (self, g_strconcat ("With ", dispute->with, NULL))
-                                       : "Dispute",
-                                   dispute->by, 0, &dispute->at});
+             (SafeguardAgendaItem){
+                 dispute->ref,
+                 dispute->with != NULL
+                     ? keep (self, g_strconcat ("Disagreement with ", dispute->with, NULL))
+                     : "Dispute",
+                 dispute->by, 0, &dispute->at});
     }
   for (guint i = 0; i < records->incidents->len; i++)
     {
       const SafeguardYearIncident *incident
           = &g_array_index (records->incidents, SafeguardYearIncident, i);
 
-      if (incident->has_local_review && incident->known <= self->asked.on
-          && incident->rapid_review <= self->asked.on && !has_come (self, incident->published))
+      if (incident->record == NULL && incident->has_local_review
+          && incident->known <= self->asked.on && incident->rapid_review <= self->asked.on
+          && !has_come (self, incident->published))
         add (self, SAFEGUARD_AGENDA_REVIEWS,
              (SafeguardAgendaItem){incident->ref, "Local review", NULL, incident->review_due,
                                    &incident->at});
-    }
-}
-
-static void
-find_steps (SafeguardAgenda *self)
-{
-  g_autoptr (GArray) steps = g_array_new (FALSE, FALSE, sizeof (SafeguardYearOwed));
-  SafeguardYearAsked asked = self->asked;
-
-  asked.group = self->body;
-  safeguard_year_owe_stored (&asked, steps);
-  for (guint i = 0; i < steps->len; i++)
-    {
-      const SafeguardYearOwed *step = &g_array_index (steps, SafeguardYearOwed, i);
-
-      if (step->due <= self->until)
-        add (self, SAFEGUARD_AGENDA_STEPS,
-             (SafeguardAgendaItem){step->ref, step->what, step->owner, step->due, step->at});
     }
 }
 
@@ -233,7 +225,7 @@ safeguard_agenda_find (const SafeguardYearAsked *asked)
   find_meetings (&self);
   find_actions_and_risks (&self);
   find_group_business (&self);
-  find_steps (&self);
+  safeguard_agenda_add_stored (&self, asked->records);
   find_disputes_and_reviews (&self);
 
   return self;
@@ -300,7 +292,10 @@ put_item (SafeguardListing *listing,
   safeguard_listing_put_text (listing, what);
   safeguard_listing_put_text (listing, item->who);
   safeguard_listing_put_day (listing, item->due);
-  safeguard_year_put_place (listing, item->at);
+  if (item->at != NULL)
+    safeguard_year_put_place (listing, item->at);
+  else
+    safeguard_listing_put_text (listing, NULL);
 }
 
 SafeguardListing *
@@ -403,7 +398,7 @@ safeguard_year_write_agenda (const SafeguardYearAsked *asked, SafeguardJson *bui
   safeguard_json_set_name (builder, "items");
   safeguard_json_begin_object (builder);
   for (SafeguardAgendaPart part = 0; part < SAFEGUARD_AGENDA_FIGURES; part++)
-    if (part != SAFEGUARD_AGENDA_STEPS || asked->records->counted->len > 0)
+    if (part < SAFEGUARD_AGENDA_STEPS || asked->records->counted->len > 0)
       write_part (&agenda, part, builder);
   safeguard_json_set_name (builder, parts[SAFEGUARD_AGENDA_FIGURES].member);
   safeguard_json_begin_object (builder);

@@ -4,6 +4,7 @@
 #include "safeguard-dispute-log-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-year-rules-private.h"
+#include "safeguard-checklist-item-private.h"
 
 /* A row of a sheet is evaluated as a SafeguardAreaRecord, so that it gets the same due dates and
  * statuses as it would from the API. */
@@ -48,23 +49,32 @@ SafeguardResult *safeguard_year_evaluate_record (const SafeguardYearAsked *asked
 SafeguardYearStep safeguard_year_step_of_item (SafeguardChecklistItem *item);
 /* The same for the outcome of the last stage of a dispute. */
 SafeguardYearStep safeguard_year_step_of_stage (const SafeguardDisputeLog *log);
-/* Adds @one to @owed if @item has not ended and has a deadline. The item gives any text that @one
- * lacks. */
-void safeguard_year_owe_item (const SafeguardYearAsked *asked,
-                              GArray *owed,
-                              SafeguardYearOwed one,
-                              SafeguardChecklistItem *item);
-/* Each does that for the whole checklist of a stored record. */
-void safeguard_year_owe_stored_incident (const SafeguardYearAsked *asked,
-                                         const SafeguardYearIncident *incident,
-                                         GArray *owed);
-void safeguard_year_owe_stored_dispute (const SafeguardYearAsked *asked,
-                                        const SafeguardYearDispute *dispute,
-                                        GArray *owed);
+/* A copy of @text, with a capital and no full stop, that lasts as long as the records. */
+const char *safeguard_year_keep_label (const SafeguardYearAsked *asked, const char *text);
+
+/* An unfinished step from a stored record's checklist. Actions are listed separately. */
+typedef struct
+{
+  const SafeguardYearStored *stored;
+  SafeguardChecklistItem *item;
+  const SafeguardItemParts *parts;
+  SafeguardYearOwed owed; /* its due date is 0 if it has none, or only a suggested one */
+} SafeguardYearTask;
+
+/* For the owner and group that are asked for. Each record's tasks are together, most urgent first.
+ * (transfer full) */
+GArray *safeguard_year_find_tasks (const SafeguardYearAsked *asked);
+/* The checklist item for one of an incident's national steps, or NULL. */
+SafeguardChecklistItem *safeguard_year_find_incident_item (SafeguardResult *result,
+                                                           SafeguardIncidentStep step);
+/* Whether @act notifies the national panel or sends the rapid review. */
+gboolean safeguard_year_is_urgent_act (const char *act);
+gboolean safeguard_year_is_on_hold (SafeguardResult *result);
+
 /* Whether @dispute was closed on the date asked for, even if it was reopened later. */
 gboolean safeguard_year_is_dispute_closed (const SafeguardYearAsked *asked,
                                            const SafeguardYearDispute *dispute);
-/* The entries for the steps that a sheet has too. */
+/* The entries for the steps in a sheet. */
 SafeguardYearOwed safeguard_year_describe_incident_step (const SafeguardYearIncident *incident,
                                                          SafeguardIncidentStep step);
 SafeguardYearOwed safeguard_year_describe_dispute_step (const SafeguardYearAsked *asked,
@@ -78,12 +88,11 @@ SafeguardArea *safeguard_year_open_local_area (const SafeguardYearAsked *asked,
 /* Evaluates @record at its area's current time. (transfer full) */
 SafeguardResult *safeguard_year_evaluate_now (SafeguardAreaRecord *record, GError **error);
 
-/* Adds the deadlines of the stored records other than incidents and disputes. */
+/* Adds the deadlines of the stored records. */
 void safeguard_year_owe_stored (const SafeguardYearAsked *asked, GArray *owed);
-/* Adds a sentence for those of them that report danger, whatever the owner and the group. */
+/* Adds a sentence for records that report danger, apart from incidents and disputes. It ignores
+ * the owner and the group. */
 void safeguard_year_tell_stored_dangers (const SafeguardYearAsked *asked, GPtrArray *lines);
-/* Adds a sentence for unpaid pledges that have no due date, and so are never overdue. */
-void safeguard_year_tell_pledges (const SafeguardYearAsked *asked, GPtrArray *lines);
-/* Adds sentences for urgent steps of processes, and for risks to escalate. Neither needs a date. */
+/* Adds sentences for important steps that may have no due date, and so are never overdue. */
 void
 safeguard_year_tell_undated (const SafeguardYearAsked *asked, GPtrArray *urgent, GPtrArray *lines);

@@ -4,8 +4,6 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-event-private.h"
 #include "safeguard-plan-private.h"
-#include "safeguard-office-stored-private.h"
-#include "safeguard-text-danger-private.h"
 
 /* The rows that have been evaluated for one area on one date. */
 typedef struct
@@ -104,6 +102,11 @@ safeguard_year_evaluate_record (const SafeguardYearAsked *asked,
                                 SafeguardAreaRecord *record,
                                 GError **error)
 {
+  const SafeguardYearStored *stored = g_hash_table_lookup (asked->records->results, record);
+
+  if (stored != NULL && stored->result->context.at.day == asked->on)
+    return g_object_ref (stored->result);
+
   return safeguard_area_record_evaluate_at (record, get_end (asked), G_MAXINT64, error);
 }
 
@@ -266,9 +269,8 @@ safeguard_year_step_of_item (SafeguardChecklistItem *item)
   return step;
 }
 
-/* A copy of @text, with a capital and no full stop, that lasts as long as the records. */
-static const char *
-keep_label (const SafeguardYearAsked *asked, const char *text)
+const char *
+safeguard_year_keep_label (const SafeguardYearAsked *asked, const char *text)
 {
   g_autofree char *label = safeguard_summary_make_sentence (text);
 
@@ -288,157 +290,4 @@ keep_label (const SafeguardYearAsked *asked, const char *text)
   G_UNLOCK (cache);
 
   return text;
-}
-
-void
-safeguard_year_owe_item (const SafeguardYearAsked *asked,
-                         GArray *owed,
-                         SafeguardYearOwed one,
-                         SafeguardChecklistItem *item)
-{
-  const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (item);
-  SafeguardYearStep step = safeguard_year_step_of_item (item);
-
-  /* An action is listed with the other actions. */
-  if (parts->subject != NULL && g_strcmp0 (parts->act, "action-completed") == 0)
-    return;
-  /* A step that waits for another can have a deadline, but is never overdue. */
-  if (!safeguard_item_parts_is_open (parts) && step.due < asked->on)
-    return;
-  if (one.what == NULL)
-    one.what = keep_label (asked, safeguard_checklist_item_get_to_do_label (item));
-  if (one.owner == NULL && parts->who != NULL)
-    one.owner = keep_label (asked, parts->who);
-  safeguard_year_owe (owed, one, &step);
-}
-
-/* NULL for an incident or a dispute, which has its own wording. */
-static const SafeguardPlan *
-get_plan (const SafeguardYearStored *stored)
-{
-  const char *kind = safeguard_area_record_get_kind (stored->record);
-
-  return stored->result == NULL || g_str_equal (kind, "incident") || g_str_equal (kind, "dispute")
-             ? NULL
-             : safeguard_result_peek_plan (stored->result);
-}
-
-/* The record's items that are not finished, if it is the business of the group that is asked for.
- * (nullable) */
-static const GPtrArray *
-get_items (const SafeguardYearAsked *asked, const SafeguardYearStored *stored)
-{
-  gboolean is_asked = stored->group != NULL ? safeguard_year_asks_group (asked, stored->group)
-                                            : safeguard_year_asks_for_partnership (asked);
-
-  return is_asked && stored->first <= asked->on && get_plan (stored) != NULL
-             ? get_plan (stored)->ranked
-             : NULL;
-}
-
-static const char *
-name_owner (const SafeguardYearAsked *asked, const SafeguardItemParts *item)
-{
-  const char *name = safeguard_year_records_find_name (asked->records, item->who);
-
-  return name != NULL && name == item->who ? keep_label (asked, name) : name;
-}
-
-void
-safeguard_year_owe_stored (const SafeguardYearAsked *asked, GArray *owed)
-{
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, asked->records->counted)
-    {
-      const GPtrArray *items = get_items (asked, stored);
-      SafeguardYearOwed one = {safeguard_area_record_get_kind (stored->record),
-                               safeguard_area_record_get_id (stored->record), .at = &stored->at};
-
-      if (g_str_equal (one.kind, "partnership"))
-        one = (SafeguardYearOwed){"duty", .at = &stored->at};
-      for (guint i = 0; items != NULL && i < items->len; i++)
-        {
-          one.owner = name_owner (asked, safeguard_checklist_item_peek_parts (items->pdata[i]));
-          if (safeguard_year_asks_owner (asked, one.owner))
-            safeguard_year_owe_item (asked, owed, one, items->pdata[i]);
-        }
-    }
-}
-
-void
-safeguard_year_tell_stored_dangers (const SafeguardYearAsked *asked, GPtrArray *lines)
-{
-  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, asked->records->counted)
-    {
-      g_autoptr (SafeguardSummary) summary
-          = get_plan (stored) != NULL
-                ? safeguard_ruling_get_summary (SAFEGUARD_RULING (stored->result))
-                : NULL;
-
-      if (summary != NULL
-          && (safeguard_summary_is_danger (summary)
-              || (safeguard_summary_get_urgency (summary) == SAFEGUARD_URGENCY_NOW
-                  && safeguard_text_danger_is_unchecked (&stored->result->context))))
-        g_ptr_array_add (ids, (char *)safeguard_area_record_get_id (stored->record));
-    }
-  safeguard_year_tell_some (
-      lines, "Check now, and call 999 if a child is in danger. These records suggest it", ids);
-}
-
-void
-safeguard_year_tell_pledges (const SafeguardYearAsked *asked, GPtrArray *lines)
-{
-  g_autoptr (GPtrArray) names = g_ptr_array_new ();
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, asked->records->counted)
-    {
-      const GPtrArray *items = g_str_equal (safeguard_area_record_get_kind (stored->record), "fund")
-                                   ? get_items (asked, stored)
-                                   : NULL;
-
-      for (guint i = 0; items != NULL && i < items->len; i++)
-        {
-          const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
-          const char *name = name_owner (asked, item);
-
-          if (g_strcmp0 (item->act, "received") == 0 && item->due == 0
-              && safeguard_item_parts_is_open (item) && name != NULL
-              && safeguard_year_asks_owner (asked, name) && !g_ptr_array_find (names, name, NULL))
-            g_ptr_array_add (names, (char *)name);
-        }
-    }
-  safeguard_year_tell_some (lines, "Unpaid pledges with no due date", names);
-}
-
-void
-safeguard_year_tell_undated (const SafeguardYearAsked *asked, GPtrArray *urgent, GPtrArray *lines)
-{
-  g_autoptr (GPtrArray) processes = g_ptr_array_new ();
-  g_autoptr (GPtrArray) risks = g_ptr_array_new ();
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, asked->records->counted)
-    {
-      const char *kind = safeguard_area_record_get_kind (stored->record);
-      gboolean is_risk = g_str_equal (kind, "risk");
-      const GPtrArray *items
-          = is_risk || g_str_equal (kind, "process") ? get_items (asked, stored) : NULL;
-
-      for (guint i = 0; items != NULL && i < items->len; i++)
-        {
-          const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
-
-          if ((is_risk ? g_strcmp0 (item->act, "escalated") == 0
-                       : item->urgency == SAFEGUARD_URGENCY_NOW)
-              && safeguard_item_parts_is_open (item)
-              && safeguard_year_asks_owner (asked, name_owner (asked, item)))
-            {
-              g_ptr_array_add (is_risk ? risks : processes,
-                               (char *)safeguard_area_record_get_id (stored->record));
-              break;
-            }
-        }
-    }
-  safeguard_year_tell_some (urgent, "Processes with a step to do now", processes);
-  safeguard_year_tell_some (lines, "Risks not yet escalated", risks);
 }

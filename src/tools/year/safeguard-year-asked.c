@@ -79,10 +79,9 @@ safeguard_year_find_owners (const SafeguardYearRecords *records)
         find (&found, g_array_index (learners, SafeguardYearLearners, j).agency);
     }
 
-  g_autoptr (GArray) steps = g_array_new (FALSE, FALSE, sizeof (SafeguardYearOwed));
+  g_autoptr (GArray) tasks = safeguard_year_find_tasks (&(SafeguardYearAsked){records, G_MAXINT});
 
-  safeguard_year_owe_stored (&(SafeguardYearAsked){records, G_MAXINT}, steps);
-  FIND_EACH (&found, steps, SafeguardYearOwed, owner);
+  FIND_EACH (&found, tasks, SafeguardYearTask, owed.owner);
 
   return found.all;
 }

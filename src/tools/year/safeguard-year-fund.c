@@ -166,12 +166,13 @@ safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, Safegu
       = {"Expenses:", SAFEGUARD_ACCOUNT_EXPENDITURE, self->spending, purposes},
   };
 
-  for (guint i = 0; year == records->year && i < records->agencies->len; i++)
+  for (guint i = 0; i < records->agencies->len; i++)
     {
       const SafeguardYearAgency *agency
           = &g_array_index (records->agencies, SafeguardYearAgency, i);
 
-      get_sum (&accounts, &sections[SAFEGUARD_ENTRY_CONTRIBUTION], agency->name)->agency = agency;
+      if (year == records->year || agency->is_from_fund)
+        get_sum (&accounts, &sections[SAFEGUARD_ENTRY_CONTRIBUTION], agency->name)->agency = agency;
     }
   self->is_too_large = !bring_forward (&accounts, records, year);
   for (guint i = 0; i < records->entries->len; i++)
@@ -201,7 +202,10 @@ safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, Safegu
     {
       const SafeguardYearSum *sum = &g_array_index (self->contributions, SafeguardYearSum, i);
 
-      if (sum->pence == 0 && (sum->agency == NULL || sum->agency->agreed == 0))
+      if (sum->pence == 0
+          && (sum->agency == NULL
+              || (sum->agency->agreed == 0
+                  && (!sum->agency->is_from_fund || sum->agency->last_year == 0))))
         g_array_remove_index (self->contributions, i);
     }
   g_array_sort (self->income, compare_sums);
@@ -231,7 +235,7 @@ safeguard_year_find_fund_year (const SafeguardYearAsked *asked)
         == year)
       return year;
 
-  return MIN (year, records->year);
+  return MIN (year, records->last_fund_year != 0 ? records->last_fund_year : records->year);
 }
 
 static void
@@ -293,7 +297,7 @@ safeguard_year_list_fund (const SafeguardYearAsked *asked)
   g_autoptr (SafeguardYearFund) fund
       = safeguard_year_fund_new (asked->records, safeguard_year_find_fund_year (asked), asked->on);
   /* Without a ledger nobody knows what was paid. */
-  gboolean is_kept = asked->records->entries->len > 0;
+  gboolean is_kept = asked->records->entries->len > 0 || asked->records->last_fund_year != 0;
   gboolean is_whole = is_kept && asked->owner == NULL;
   gboolean has_brought = is_recorded (asked, SAFEGUARD_ENTRY_BROUGHT_FORWARD);
   gboolean has_income = is_recorded (asked, SAFEGUARD_ENTRY_CONTRIBUTION)

@@ -6,6 +6,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-rapid-review-private.h"
+#include "safeguard-proceeding-private.h"
 
 /* In the order of SafeguardIncidentStep. */
 static const struct
@@ -49,8 +50,8 @@ is_late (const SafeguardYearStep *step)
 
 /* A step can be on the checklist several times. An open item comes first, then one that was needed,
  * and then the one with the national timescale. (nullable) */
-static SafeguardChecklistItem *
-find_item (SafeguardResult *result, SafeguardIncidentStep step)
+SafeguardChecklistItem *
+safeguard_year_find_incident_item (SafeguardResult *result, SafeguardIncidentStep step)
 {
   const GPtrArray *items = safeguard_result_peek_plan (result)->items;
   SafeguardChecklistItem *found = NULL;
@@ -103,9 +104,10 @@ read_result (SafeguardResult *result, gconstpointer item, SafeguardYearEvaluatio
       g_autoptr (SafeguardClock) clock
           = incident->record == NULL ? find_clock (result, step) : NULL;
 
-      out->steps[step] = incident->record != NULL
-                             ? safeguard_year_step_of_item (find_item (result, step))
-                             : safeguard_year_step_of_clock (clock);
+      out->steps[step]
+          = incident->record != NULL
+                ? safeguard_year_step_of_item (safeguard_year_find_incident_item (result, step))
+                : safeguard_year_step_of_clock (clock);
     }
   out->working_days[0] = safeguard_year_count_working_days (result->context.policy, incident->known,
                                                             date_by (incident->notified, on));
@@ -343,6 +345,8 @@ evaluate_stored (const SafeguardYearAsked *asked,
   *is_danger = safeguard_summary_is_danger (summary);
   if (*is_danger)
     evaluation->note = g_strdup ("A child is at immediate risk");
+  else if (safeguard_year_is_on_hold (result))
+    evaluation->note = g_strdup ("The review is on hold");
 }
 
 gboolean
@@ -389,30 +393,17 @@ safeguard_year_judge_incident (const SafeguardYearAsked *asked,
   return TRUE;
 }
 
-void
-safeguard_year_owe_stored_incident (const SafeguardYearAsked *asked,
-                                    const SafeguardYearIncident *incident,
-                                    GArray *owed)
+gboolean
+safeguard_year_is_urgent_act (const char *act)
 {
-  /* The table of incidents reports a record that cannot be evaluated. */
-  g_autoptr (SafeguardResult) result
-      = safeguard_year_evaluate_record (asked, incident->record, NULL);
-  const GPtrArray *items = result != NULL ? safeguard_result_peek_plan (result)->ranked : NULL;
+  return g_strcmp0 (act, steps[SAFEGUARD_INCIDENT_NOTIFICATION].act) == 0
+         || g_strcmp0 (act, steps[SAFEGUARD_INCIDENT_RAPID_REVIEW].act) == 0;
+}
 
-  for (guint i = 0; items != NULL && i < items->len; i++)
-    {
-      SafeguardYearOwed one = {"incident", incident->ref, .at = &incident->at};
-      const char *act = safeguard_checklist_item_get_act (items->pdata[i]);
+gboolean
+safeguard_year_is_on_hold (SafeguardResult *result)
+{
+  SafeguardReviewRuling *review = safeguard_result_get_review (result);
 
-      /* Its own words are about a child, and the year's tables go to many people. */
-      if (g_strcmp0 (act, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE) == 0)
-        {
-          one.what = "Carry out an immediate action";
-          one.is_urgent = TRUE;
-        }
-      for (guint step = 0; step < G_N_ELEMENTS (steps); step++)
-        if (g_strcmp0 (act, steps[step].act) == 0)
-          one = safeguard_year_describe_incident_step (incident, step);
-      safeguard_year_owe_item (asked, owed, one, items->pdata[i]);
-    }
+  return review != NULL && SAFEGUARD_PROCEEDING_RULING (review)->progress->holds.open->len > 0;
 }

@@ -12,6 +12,7 @@ typedef struct
   const SafeguardCellPlace *at;
   gboolean is_uncertain; /* a guess decides whether it is overdue */
   gboolean is_urgent;    /* a notification or a rapid review */
+  const char *brief;     /* or NULL */
 } Owed;
 
 static void
@@ -33,9 +34,10 @@ add_duties (const SafeguardYearAsked *asked, GArray *all, GHashTable *seen)
   for (guint i = 0; i < ruled->len; i++)
     {
       const SafeguardYearOwed *one = &g_array_index (ruled, SafeguardYearOwed, i);
-      Owed owed = {one->kind,  one->ref, one->what,
-                   one->owner, NULL,     NULL,
-                   one->due,   one->at,  .is_urgent = one->is_urgent};
+      Owed owed = {one->kind,          one->ref, one->what,
+                   one->owner,         NULL,     NULL,
+                   one->due,           one->at,  .is_urgent = one->is_urgent,
+                   .brief = one->brief};
 
       if (one->due > asked->on + SAFEGUARD_YEAR_SOON)
         continue;
@@ -227,7 +229,9 @@ describe_incident (const Owed *owed, SafeguardDayNumber on)
                            ? (owed->is_uncertain ? "may be overdue since" : "overdue, was due")
                            : (owed->is_uncertain ? "may be due by" : "by");
 
-  return g_strdup_printf ("%c%s for %s (%s %s)", g_ascii_tolower (*owed->title), owed->title + 1,
+  const char *what = owed->brief != NULL ? owed->brief : owed->title;
+
+  return g_strdup_printf ("%c%s for %s (%s %s)", g_ascii_tolower (*what), what + 1,
                           safeguard_year_name (owed->ref, "an incident"), status, date);
 }
 
@@ -303,7 +307,6 @@ safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *urgent, GP
         }
       safeguard_year_tell_some (lines, headings[list], names);
     }
-  safeguard_year_tell_pledges (asked, lines);
 
   char *lead = summarise_incidents (all, asked->on, urgent);
 

@@ -15,20 +15,31 @@ typedef struct
   const char *group, *body;
   SafeguardDayNumber from, to;
   GPtrArray *meetings; /* of the group in the year, held or planned */
+  gboolean is_stored;  /* so the attendance is that of members, not of advisers */
 } Group;
 
 /* (transfer container): the agency's seats on the body; ends in NULL. */
 static GPtrArray *
-list_seats (const Group *group, const char *agency)
+list_seats (const Group *group, const SafeguardYearSeat *mark)
 {
-  const char *actor = safeguard_year_find_actor (group->governance, agency);
+  const char *actor = mark->actor != NULL
+                          ? mark->actor
+                          : safeguard_year_find_actor (group->governance, mark->agency);
   GPtrArray *ids = g_ptr_array_new ();
+  gboolean has_member = FALSE;
 
   for (guint i = 0; actor != NULL && i < group->governance->seats->len; i++)
     {
       const SafeguardSeat *seat = g_ptr_array_index (group->governance->seats, i);
 
-      if (safeguard_seat_is_of (seat, group->body) && g_strcmp0 (seat->agency, actor) == 0)
+      if (!safeguard_seat_is_of (seat, group->body) || g_strcmp0 (seat->agency, actor) != 0)
+        continue;
+      if (group->is_stored && seat->votes && !has_member)
+        {
+          g_ptr_array_set_size (ids, 0);
+          has_member = TRUE;
+        }
+      if (seat->votes || !has_member)
         g_ptr_array_add (ids, seat->id);
     }
   if (ids->len == 0 && actor != NULL)
@@ -91,9 +102,9 @@ minimum_of (const SafeguardSeatAttendance *seat)
 /* Counts the meetings at which the agency was expected. A sheet does not say which member came, so
  * the lowest minimum applies. Returns NULL if there is no minimum. (transfer full) */
 static SafeguardSeatAttendance *
-judge (const Group *group, const char *agency, GError **error)
+judge (const Group *group, const SafeguardYearSeat *mark, GError **error)
 {
-  g_autoptr (GPtrArray) ids = list_seats (group, agency);
+  g_autoptr (GPtrArray) ids = list_seats (group, mark);
   const char *const *seats = (const char *const *)ids->pdata;
   g_autoptr (GDate) from = safeguard_day_number_to_date (group->from);
   g_autoptr (GDate) to = safeguard_day_number_to_date (group->to);
@@ -106,7 +117,8 @@ judge (const Group *group, const char *agency, GError **error)
   for (guint i = 0; seats[i] != NULL; i++)
     safeguard_attendance_expect (record, seats[i]);
   for (guint i = 0; i < group->meetings->len; i++)
-    if (!add_meeting (group, record, g_ptr_array_index (group->meetings, i), agency, seats, error))
+    if (!add_meeting (group, record, g_ptr_array_index (group->meetings, i), mark->agency, seats,
+                      error))
       return NULL;
 
   g_autoptr (SafeguardAttendanceRuling) ruling
@@ -129,10 +141,10 @@ judge (const Group *group, const char *agency, GError **error)
 }
 
 static void
-put_agency (SafeguardListing *listing, const Group *group, const char *agency)
+put_agency (SafeguardListing *listing, const Group *group, const SafeguardYearSeat *mark)
 {
   g_autoptr (GError) error = NULL;
-  g_autoptr (SafeguardSeatAttendance) seat = judge (group, agency, &error);
+  g_autoptr (SafeguardSeatAttendance) seat = judge (group, mark, &error);
 
   if (seat == NULL && error == NULL)
     return;
@@ -142,7 +154,7 @@ put_agency (SafeguardListing *listing, const Group *group, const char *agency)
   Minimum minimum = minimum_of (seat);
 
   safeguard_listing_put_text (listing, group->group);
-  safeguard_listing_put_text (listing, agency);
+  safeguard_listing_put_text (listing, mark->agency);
   safeguard_listing_put_count (listing, came);
   safeguard_listing_put_count (listing, held);
   safeguard_listing_put_number (listing, seat != NULL,
@@ -178,6 +190,9 @@ put_group (SafeguardListing *listing, Group *group)
         g_ptr_array_add (meetings, meeting);
     }
   group->meetings = meetings;
+  group->is_stored = FALSE;
+  for (guint i = 0; i < meetings->len; i++)
+    group->is_stored |= ((SafeguardYearMeeting *)meetings->pdata[i])->record != NULL;
   for (guint i = 0; i < meetings->len; i++)
     {
       const SafeguardYearMeeting *meeting = g_ptr_array_index (meetings, i);
@@ -188,7 +203,7 @@ put_group (SafeguardListing *listing, Group *group)
 
           if ((asked->owner == NULL || strcmp (asked->owner, agency) == 0)
               && g_hash_table_add (seen, (gpointer)agency))
-            put_agency (listing, group, agency);
+            put_agency (listing, group, &g_array_index (meeting->seats, SafeguardYearSeat, k));
         }
     }
   group->meetings = NULL;

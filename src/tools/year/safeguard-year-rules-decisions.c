@@ -131,7 +131,7 @@ judge_right (SafeguardGovernance *governance, const SafeguardYearDecision *decis
 static gboolean
 is_agreement_unread (const SafeguardYearDecision *decision, const char *outcome)
 {
-  return decision->record == NULL && decision->agreed_by != NULL && !has_ballots (decision)
+  return decision->agreed_by != NULL && !has_ballots (decision)
          && g_strcmp0 (outcome, "not known") == 0;
 }
 
@@ -141,18 +141,13 @@ put_judgement (SafeguardListing *listing,
                const SafeguardYearDecision *decision)
 {
   g_autoptr (GError) error = NULL;
-  g_autofree char *voted
-      = decision->outcome != NULL ? g_ascii_strdown (decision->outcome, -1) : NULL;
   g_autoptr (SafeguardPolicy) policy
-      = decision->record != NULL
-            ? safeguard_area_get_policy (decision->record->area, decision->day, &error)
-            : safeguard_year_get_local_policy (asked, decision->day, &error);
+      = safeguard_year_get_local_policy (asked, decision->day, &error);
   SafeguardGovernance *governance = policy != NULL && decision->title != NULL
                                         ? safeguard_policy_get_governance (policy, &error)
                                         : NULL;
-  const char *outcome = governance != NULL && decision->record == NULL
-                            ? judge_vote (asked, governance, decision, &error)
-                            : voted;
+  const char *outcome
+      = governance != NULL ? judge_vote (asked, governance, decision, &error) : NULL;
   g_autoptr (SafeguardRuling) right
       = governance != NULL && error == NULL
             ? (SafeguardRuling *)judge_right (governance, decision, &error)
@@ -181,6 +176,17 @@ put_judgement (SafeguardListing *listing,
                                        : outcome == NULL
                                            ? "no local rule was found for this decision"
                                            : NULL);
+}
+
+static void
+put_recorded (SafeguardListing *listing, const SafeguardYearDecision *decision)
+{
+  g_autofree char *outcome = g_ascii_strdown (decision->outcome, -1);
+
+  safeguard_listing_put_text (listing, outcome);
+  safeguard_listing_put_text (listing, NULL);
+  safeguard_listing_put_text (
+      listing, decision->needs_confirming ? "a quorate meeting needs to confirm this" : NULL);
 }
 
 SafeguardListing *
@@ -213,7 +219,10 @@ safeguard_year_list_decisions (const SafeguardYearAsked *asked)
       safeguard_listing_put_text (listing, decision->group);
       safeguard_listing_put_text (listing, decision->title);
       safeguard_listing_put_day (listing, decision->again);
-      put_judgement (listing, asked, decision);
+      if (decision->record != NULL)
+        put_recorded (listing, decision);
+      else
+        put_judgement (listing, asked, decision);
       safeguard_year_put_place (listing, &decision->at);
     }
 

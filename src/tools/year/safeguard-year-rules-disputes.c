@@ -211,8 +211,7 @@ safeguard_year_owe_disputes (const SafeguardYearAsked *asked, GArray *owed)
 
       if (!safeguard_year_asks_for_dispute (asked, dispute))
         continue;
-      if (dispute->record != NULL)
-        safeguard_year_owe_stored_dispute (asked, dispute, owed);
+
       if (dispute->record != NULL || safeguard_year_has_come (dispute->settled, asked->on)
           || !safeguard_year_judge_dispute (asked, dispute, &judged))
         continue;

@@ -13,6 +13,7 @@
 
 /* Enough for a monthly duty of arrangements that are twenty years old. */
 #define MAX_OCCURRENCES 240
+#define DAYS_IN_YEAR 365
 
 typedef struct
 {
@@ -20,6 +21,9 @@ typedef struct
   const char *holder;
   SafeguardDayNumber next;
   gboolean is_assumed;
+  const SafeguardYearAsked *asked;
+  const char *group;      /* whose meetings meet it, if they are stored; or NULL */
+  SafeguardClock *origin; /* the clock in its first period, from which the periods are counted */
 } Duty;
 
 typedef void (*TellDuty) (const Duty *duty, gpointer to);
@@ -92,30 +96,81 @@ put_recorded (const SafeguardYearAsked *asked,
     }
 }
 
+static const char *
+find_group (const SafeguardYearAsked *asked,
+            SafeguardGovernance *governance,
+            const SafeguardClock *clock)
+{
+  for (guint i = 0; i < governance->bodies->len; i++)
+    {
+      const SafeguardBody *body = governance->bodies->pdata[i];
+
+      if (body->meets == NULL
+          || !g_strv_contains ((const char *const *)body->meets, clock->rule->id))
+        continue;
+      SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, asked->records->meetings)
+        if (g_strcmp0 (meeting->body, body->id) == 0)
+          return meeting->group;
+    }
+
+  return NULL;
+}
+
+static SafeguardDayNumber
+find_period_end (const Duty *duty, SafeguardDayNumber day)
+{
+  return safeguard_clock_find_occurrence (duty->origin, day, MAX_OCCURRENCES);
+}
+
+/* How many more times the group needed to meet in the period that ends on @end. */
+static guint
+count_shortfall (const Duty *duty, SafeguardDayNumber end)
+{
+  guint n = MAX (duty->clock->rule->repeats.times, 1);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, duty->asked->records->meetings)
+    if (n > 0 && g_strcmp0 (meeting->group, duty->group) == 0
+        && safeguard_year_meeting_was_held (meeting, MIN (end, duty->asked->on))
+        && meeting->day >= duty->clock->started.day && find_period_end (duty, meeting->day) == end)
+      n--;
+
+  return n;
+}
+
 /* The end of this period, or of the next if stored records show that the group has met often
  * enough. */
 static SafeguardDayNumber
-find_next (const SafeguardYearAsked *asked, const SafeguardClock *clock)
+find_next (const Duty *duty)
 {
-  SafeguardDayNumber next = safeguard_clock_find_occurrence (clock, asked->on, MAX_OCCURRENCES);
-  guint n_held = 0;
+  SafeguardDayNumber end = find_period_end (duty, duty->asked->on);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, asked->records->counted)
-    {
-      SafeguardMeetingRuling *ruling
-          = stored->result != NULL ? safeguard_result_get_meeting (stored->result) : NULL;
-      const SafeguardMeeting *meeting = ruling != NULL ? ruling->meeting : NULL;
+  return end == 0 || duty->group == NULL || count_shortfall (duty, end) > 0
+             ? end
+             : find_period_end (duty, end + 1);
+}
 
-      n_held += meeting != NULL && meeting->body->meets != NULL
-                && g_strv_contains ((const char *const *)meeting->body->meets, clock->rule->id)
-                && meeting->moment.day >= clock->started.day
-                && safeguard_clock_find_occurrence (clock, meeting->moment.day, MAX_OCCURRENCES)
-                       == next;
-    }
+/* The last dates of the periods after @since in which the group met too few times. The records say
+ * nothing about the time before the group's first meeting. (transfer full) */
+static GArray *
+find_missed (const Duty *duty, SafeguardDayNumber since)
+{
+  GArray *ends = g_array_new (FALSE, FALSE, sizeof (SafeguardDayNumber));
+  SafeguardDayNumber on = duty->asked->on, first = on;
 
-  return next == 0 || n_held < MAX (clock->rule->repeats.times, 1)
-             ? next
-             : safeguard_clock_find_occurrence (clock, next + 1, MAX_OCCURRENCES);
+  if (duty->group == NULL || safeguard_clock_suggests (duty->clock, on))
+    return ends;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, duty->asked->records->meetings)
+    if (meeting->day > SAFEGUARD_SOME_DAY && g_strcmp0 (meeting->group, duty->group) == 0)
+      first = MIN (first, meeting->day);
+  if (duty->clock->rule->repeats.times > 1)
+    first = find_period_end (duty, first) + 1;
+  for (SafeguardDayNumber end
+       = find_period_end (duty, MAX (first, MAX (since + 1, on - DAYS_IN_YEAR)));
+       end != 0 && end < on; end = find_period_end (duty, end + 1))
+    if (count_shortfall (duty, end) > 0)
+      g_array_append_val (ends, end);
+
+  return ends;
 }
 
 /* There are none on a date that no rules cover. */
@@ -142,7 +197,17 @@ for_each_duty (const SafeguardYearAsked *asked, TellDuty tell, gpointer to)
       const char *const *assumed = safeguard_clock_get_assumed (clock);
       Duty duty
           = {clock, holder != NULL ? safeguard_actors_name (governance->actors, holder) : NULL,
-             find_next (asked, clock), assumed != NULL && assumed[0] != NULL};
+             0,     assumed != NULL && assumed[0] != NULL,
+             asked, find_group (asked, governance, clock)};
+
+      g_autoptr (SafeguardClock) origin
+          = duty.group != NULL && clock->started.day != 0 ? safeguard_clock_as_before (
+                clock, safeguard_day_number_to_instant (clock->started.day + 1))
+                                                          : NULL;
+
+      duty.origin = origin != NULL ? origin : clock;
+      duty.next = find_next (&duty);
+
       gboolean is_past = duty.next == 0 && safeguard_year_step_of_clock (clock).due != 0;
 
       if (!is_past && !is_recorded (asked, clock) && is_asked_for (asked, governance, holder))
@@ -151,17 +216,68 @@ for_each_duty (const SafeguardYearAsked *asked, TellDuty tell, gpointer to)
 }
 
 static void
-put_duty (const Duty *duty, gpointer listing)
+put_row (SafeguardListing *listing, const Duty *duty, SafeguardDayNumber due, const char *note)
 {
   safeguard_listing_put_text (listing, safeguard_clock_get_name (duty->clock));
   safeguard_listing_put_text (listing, duty->holder);
   safeguard_listing_put_text (listing, safeguard_clock_get_limit (duty->clock));
-  safeguard_listing_put_day (listing, duty->next);
-  safeguard_listing_put_text (listing, duty->next == 0 ? "the documents do not set a date"
-                                       : duty->is_assumed
-                                           ? "this date is assumed, because no document sets one"
-                                           : NULL);
+  safeguard_listing_put_day (listing, due);
+  safeguard_listing_put_text (listing, note);
   safeguard_listing_put_text (listing, NULL);
+}
+
+static void
+put_duty (const Duty *duty, gpointer listing)
+{
+  g_autoptr (GArray) missed = find_missed (duty, 0);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardDayNumber, end, missed)
+    put_row (listing, duty, *end, duty->is_assumed ? "May have been missed" : "Missed");
+  put_row (listing, duty, duty->next,
+           duty->next == 0    ? "the documents do not set a date"
+           : duty->is_assumed ? "this date is assumed, because no document sets one"
+                              : NULL);
+}
+
+typedef struct
+{
+  SafeguardDayNumber since;
+  GPtrArray *texts;
+} Missed;
+
+static void
+describe_missed (const Duty *duty, gpointer data)
+{
+  const Missed *out = data;
+  g_autoptr (GArray) missed = find_missed (duty, out->since);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardDayNumber, end, missed)
+    {
+      g_autofree char *date = safeguard_year_say_day (*end);
+
+      g_ptr_array_add (out->texts,
+                       g_strdup_printf ("%s (%s by %s)", duty->group,
+                                        duty->is_assumed ? "assumed to be due" : "due", date));
+    }
+}
+
+GPtrArray *
+safeguard_year_list_missed_meetings (const SafeguardYearAsked *asked, SafeguardDayNumber since)
+{
+  Missed missed = {since, g_ptr_array_new_with_free_func (g_free)};
+
+  if (asked->records->counted->len > 0)
+    for_each_duty (asked, describe_missed, &missed);
+
+  return missed.texts;
+}
+
+void
+safeguard_year_tell_missed_meetings (const SafeguardYearAsked *asked, GPtrArray *lines)
+{
+  g_autoptr (GPtrArray) texts = safeguard_year_list_missed_meetings (asked, 0);
+
+  safeguard_year_tell_some (lines, "Meetings not recorded as held", texts);
 }
 
 SafeguardListing *

@@ -7,6 +7,7 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-names-private.h"
+#include "safeguard-fund-ruling-private.h"
 
 /* A fund's statement, under the headings in the area's documents. A ledger does not say who decided
  * or signed, so no audit exceptions are reported. */
@@ -109,6 +110,38 @@ put_lines (SafeguardListing *listing, const char *part, GListModel *lines)
   g_object_unref (lines);
 }
 
+/* The result of the stored fund that has all the money for @year, or NULL. */
+static SafeguardFundRuling *
+find_stored_fund (const SafeguardYearRecords *records, guint year)
+{
+  const char *file = NULL;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearEntry, entry, records->entries)
+    if (safeguard_year_entry_get_year (records, entry) == year)
+      {
+        if (file != NULL && file != entry->at.file)
+          return NULL;
+        file = entry->at.file;
+      }
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
+    {
+      SafeguardFundRuling *fund
+          = stored->result != NULL ? safeguard_result_get_fund (stored->result) : NULL;
+
+      if (fund != NULL && stored->at.file == file && fund->year == (gint)year)
+        return fund;
+    }
+
+  return NULL;
+}
+
+static void
+put_result (SafeguardListing *listing, SafeguardFundRuling *ruling)
+{
+  put_lines (listing, "Income", safeguard_fund_ruling_get_income (ruling));
+  put_lines (listing, "Expenditure", safeguard_fund_ruling_get_expenditure (ruling));
+}
+
 static gboolean
 put_statement (SafeguardListing *listing, const SafeguardYearAsked *asked, GError **error)
 {
@@ -148,10 +181,7 @@ put_statement (SafeguardListing *listing, const SafeguardYearAsked *asked, GErro
   if (result == NULL)
     return FALSE;
 
-  SafeguardFundRuling *ruling = safeguard_result_get_fund (result);
-
-  put_lines (listing, "Income", safeguard_fund_ruling_get_income (ruling));
-  put_lines (listing, "Expenditure", safeguard_fund_ruling_get_expenditure (ruling));
+  put_result (listing, safeguard_result_get_fund (result));
 
   return TRUE;
 }
@@ -171,8 +201,16 @@ safeguard_year_list_statement (const SafeguardYearAsked *asked)
       "statement", "Fund statement, using the area's budget headings", columns);
   g_autoptr (GError) error = NULL;
 
-  if (asked->area != NULL && asked->records->entries->len > 0 && asked->owner == NULL
-      && safeguard_year_asks_for_partnership (asked) && !put_statement (listing, asked, &error))
+  if (asked->owner != NULL || !safeguard_year_asks_for_partnership (asked))
+    return listing;
+
+  SafeguardFundRuling *stored
+      = find_stored_fund (asked->records, safeguard_year_find_fund_year (asked));
+
+  if (stored != NULL)
+    put_result (listing, stored);
+  else if (asked->area != NULL && asked->records->entries->len > 0
+           && !put_statement (listing, asked, &error))
     put_line (listing, "No statement", NULL, 0, safeguard_year_say_why (error));
 
   return listing;

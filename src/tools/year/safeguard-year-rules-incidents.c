@@ -87,8 +87,6 @@ safeguard_year_owe_incidents (const SafeguardYearAsked *asked, GArray *owed)
       const SafeguardYearIncident *incident = &g_array_index (incidents, SafeguardYearIncident, i);
       SafeguardYearIncidentJudged judged;
 
-      if (incident->record != NULL)
-        safeguard_year_owe_stored_incident (asked, incident, owed);
       if (incident->record != NULL || is_finished (incident, asked->on)
           || !safeguard_year_judge_incident (asked, incident, &judged))
         continue;

@@ -282,7 +282,7 @@ safeguard_year_list_meetings (const SafeguardYearAsked *asked)
     {
       const SafeguardYearMeeting *meeting = &g_array_index (meetings, SafeguardYearMeeting, i);
 
-      if (!meeting->is_cancelled && meeting->day > SAFEGUARD_SOME_DAY && meeting->day <= asked->on
+      if (meeting->day > SAFEGUARD_SOME_DAY && safeguard_year_meeting_was_held (meeting, asked->on)
           && (asked->group == NULL || g_strcmp0 (asked->group, meeting->group) == 0))
         put_meeting (listing, asked, meeting);
     }

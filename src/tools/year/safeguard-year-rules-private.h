@@ -113,6 +113,7 @@ typedef struct
   const SafeguardCellPlace *at;   /* NULL for a recurring duty */
   SafeguardDayNumber due;         /* overdue if it is before the requested date */
   gboolean is_urgent;             /* a notification or a rapid review */
+  const char *brief;              /* shorter words for the summary, or NULL */
 } SafeguardYearOwed;
 
 /* (transfer full): of SafeguardYearOwed */
@@ -165,6 +166,11 @@ int safeguard_year_find_area_limit (const SafeguardYearAsked *asked,
 /* Adds the summary's lines about risk limits. */
 void safeguard_year_tell_limits (const SafeguardYearAsked *asked, GPtrArray *lines);
 void safeguard_year_tell_expected_attendance (const SafeguardYearAsked *asked, GPtrArray *lines);
+/* Names the groups that met less often than their rules require, in the last 12 months. */
+void safeguard_year_tell_missed_meetings (const SafeguardYearAsked *asked, GPtrArray *lines);
+/* The group and last date of each such period that ended after @since. (transfer full) */
+GPtrArray *safeguard_year_list_missed_meetings (const SafeguardYearAsked *asked,
+                                                SafeguardDayNumber since);
 
 /* Each (transfer full). */
 SafeguardListing *safeguard_year_list_incidents (const SafeguardYearAsked *asked);
@@ -177,3 +183,4 @@ SafeguardListing *safeguard_year_list_fund (const SafeguardYearAsked *asked);
 SafeguardListing *safeguard_year_list_statement (const SafeguardYearAsked *asked);
 SafeguardListing *safeguard_year_list_limits (const SafeguardYearAsked *asked);
 SafeguardListing *safeguard_year_list_duties (const SafeguardYearAsked *asked);
+SafeguardListing *safeguard_year_list_tasks (const SafeguardYearAsked *asked);

@@ -160,17 +160,21 @@ safeguard_year_find_start (const SafeguardYearRecords *records, SafeguardDayNumb
   gint year = safeguard_day_number_get_financial_year (on);
   SafeguardDayNumber april = safeguard_financial_year_begin (year);
 
-  if (records->year == 0 || year <= (gint)records->year)
-    return april;
-  for (guint i = 0; i < records->meetings->len; i++)
-    {
-      const SafeguardYearMeeting *meeting
-          = &g_array_index (records->meetings, SafeguardYearMeeting, i);
+  SafeguardDayNumber last_held = 0;
+  gboolean is_stored = FALSE;
 
-      if (meeting->day >= april && meeting->day <= on && meeting->seats != NULL
-          && meeting->seats->len > 0)
-        return april;
-    }
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
+    if (meeting->day <= on && meeting->day > last_held && meeting->seats != NULL
+        && meeting->seats->len > 0)
+      {
+        last_held = meeting->day;
+        is_stored = meeting->record != NULL;
+      }
+  /* Stored records run on from year to year, so the year with most of them means nothing. */
+  if (is_stored)
+    return safeguard_financial_year_begin (safeguard_day_number_get_financial_year (last_held));
+  if (records->year == 0 || year <= (gint)records->year || last_held >= april)
+    return april;
 
   return safeguard_financial_year_begin ((gint)records->year);
 }

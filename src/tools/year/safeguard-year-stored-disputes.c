@@ -4,6 +4,7 @@
 #include "safeguard-year-area-records-private.h"
 
 #include "safeguard-dispute-progress-private.h"
+#include "safeguard-office-stored-private.h"
 
 #define DANGER "A child is at immediate risk"
 #define SUGGESTED_DANGER "A child may be at immediate risk"
@@ -18,6 +19,38 @@ make_note (const SafeguardDisputeLog *log)
     return g_strdup (log->is_danger ? DANGER : AT_RISK);
 
   return log->who != NULL ? g_strdup_printf ("waiting for %s to %s", log->who, log->action) : NULL;
+}
+
+static SafeguardDisputeLog *
+read_log (const SafeguardYearAsked *asked, const SafeguardYearDispute *dispute, GError **error)
+{
+  g_autoptr (SafeguardResult) result
+      = safeguard_year_evaluate_record (asked, dispute->record, error);
+
+  return result != NULL ? safeguard_dispute_log_new (result) : NULL;
+}
+
+/* A dispute is in time only if every stage was. */
+static void
+check_earlier_stages (const SafeguardDisputeLog *log, SafeguardYearDisputeJudged *out)
+{
+  SafeguardTable *stages = safeguard_result_find_table (log->result, "stages");
+
+  for (guint row = 0; row + 1 < safeguard_stored_count_rows (stages); row++)
+    {
+      SafeguardDayNumber due = safeguard_stored_get_day (stages, row, "due");
+
+      if (due == 0 || safeguard_stored_get_day (stages, row, "ended") <= due)
+        continue;
+
+      g_autofree char *note = out->note;
+
+      out->note = g_strconcat (note != NULL ? note : "", note != NULL ? "; " : "",
+                               "an earlier stage ended late", NULL);
+      if (log->closed != 0)
+        out->settling.timing = SAFEGUARD_YEAR_TIMING_DONE_LATE;
+      return;
+    }
 }
 
 SafeguardYearStep
@@ -37,8 +70,7 @@ safeguard_year_is_dispute_closed (const SafeguardYearAsked *asked,
     return has_ended;
 
   /* The table of disputes reports a record that cannot be evaluated. */
-  g_autoptr (SafeguardDisputeLog) log
-      = safeguard_dispute_log_new_on (dispute->record, asked->on, NULL);
+  g_autoptr (SafeguardDisputeLog) log = read_log (asked, dispute, NULL);
 
   return log != NULL && log->closed != 0;
 }
@@ -49,8 +81,7 @@ safeguard_year_judge_stored_dispute (const SafeguardYearAsked *asked,
                                      SafeguardYearDisputeJudged *out)
 {
   g_autoptr (GError) error = NULL;
-  g_autoptr (SafeguardDisputeLog) log
-      = safeguard_dispute_log_new_on (dispute->record, asked->on, &error);
+  g_autoptr (SafeguardDisputeLog) log = read_log (asked, dispute, &error);
 
   *out = (SafeguardYearDisputeJudged){.step = SAFEGUARD_NOT_COUNTED,
                                       .working_days = SAFEGUARD_NOT_COUNTED};
@@ -69,6 +100,7 @@ safeguard_year_judge_stored_dispute (const SafeguardYearAsked *asked,
       out->settling = safeguard_year_step_of_stage (log);
     }
   out->note = make_note (log);
+  check_earlier_stages (log, out);
   out->settling.done = log->closed;
   out->is_withdrawn = g_strcmp0 (log->outcome, "withdrawn") == 0;
   out->working_days = safeguard_year_count_working_days (
@@ -88,9 +120,7 @@ safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked,
     {
       const SafeguardYearDispute *dispute = &g_array_index (disputes, SafeguardYearDispute, i);
       g_autoptr (SafeguardDisputeLog) log
-          = dispute->record != NULL
-                ? safeguard_dispute_log_new_on (dispute->record, asked->on, NULL)
-                : NULL;
+          = dispute->record != NULL ? read_log (asked, dispute, NULL) : NULL;
 
       if (log != NULL && log->is_danger_suggested)
         g_ptr_array_add (suggested, (gpointer)dispute->ref);
@@ -104,35 +134,4 @@ safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked,
       "Check now, and call 999 if a child is in danger. The words in these disputes suggest it",
       suggested);
   safeguard_year_tell_some (lines, "Escalate today. " AT_RISK " in these disputes", at_risk);
-}
-
-void
-safeguard_year_owe_stored_dispute (const SafeguardYearAsked *asked,
-                                   const SafeguardYearDispute *dispute,
-                                   GArray *owed)
-{
-  /* The table of disputes reports a record that cannot be evaluated. */
-  g_autoptr (SafeguardDisputeLog) log
-      = safeguard_dispute_log_new_on (dispute->record, asked->on, NULL);
-
-  if (log == NULL)
-    return;
-
-  const SafeguardPlan *plan = safeguard_result_peek_plan (log->result);
-  SafeguardChecklistItem *outcome = safeguard_dispute_find_outcome (log, plan);
-  SafeguardYearOwed other = {"dispute", dispute->ref, .at = &dispute->at};
-
-  for (guint i = 0; i < plan->ranked->len; i++)
-    {
-      SafeguardChecklistItem *item = plan->ranked->pdata[i];
-
-      /* The steps of a stage share its deadline, which is listed once. */
-      if (item == outcome)
-        safeguard_year_owe_item (asked, owed, safeguard_year_describe_dispute_step (asked, dispute),
-                                 item);
-      else if (log->closed != 0
-               || safeguard_year_step_of_item (item).due
-                      != safeguard_year_step_of_item (outcome).due)
-        safeguard_year_owe_item (asked, owed, other, item);
-    }
 }

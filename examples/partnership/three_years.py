@@ -1,0 +1,150 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Runs a partnership from April 2024 to March 2027, and writes its papers. Every event is invented."""
+import argparse
+from datetime import date, timedelta
+from pathlib import Path
+from typing import Dict, Optional
+
+from safeguard import Area, AreaRecord
+
+TODAY = date(2027, 3, 1)
+YEARS = 2024, 2025, 2026
+PLEDGES = {'local-authority': 9_000_000, 'health': 5_000_000, 'police': 3_000_000}
+MEMBERS = {'council-delegate': 'Member A', 'health-delegate': 'Member B', 'police-delegate': 'Member C',
+           'education-member': 'Member D', 'scrutineer': 'Member E'}
+WEEK = timedelta(weeks=1)
+
+
+class Partnership:
+    def __init__(self) -> None:
+        self.area = Area.open('rutland', now=TODAY, packs=Path(__file__).with_name('ours.yaml'))
+        self.records: Dict[str, AreaRecord] = {}
+        self.run_executive()
+        self.run_fund()
+        self.run_audits()
+        self.run_reviews()
+        self.run_disputes()
+
+    def create(self, kind: str, id: str) -> AreaRecord:
+        self.records[id] = self.area.create(kind, id)
+        return self.records[id]
+
+    def run_executive(self) -> None:
+        """It meets every quarter. One meeting is cancelled, and the police miss another."""
+        last: Optional[str] = None
+        for number in range(1, 13):
+            day = date(2024, 6, 11) + (number - 1) * 13 * WEEK
+            meeting = self.create('meeting', f'E{number}')
+            meeting.add('planned', at=day - 6 * WEEK, body='executive', date=f'{day}T10:00', place='Council offices',
+                        chair=MEMBERS['council-delegate'], items=['Neglect strategy', 'Training contract'])
+            if number == 9:
+                meeting.add('cancelled', at=day - WEEK, reason='Inspection')
+            elif day <= TODAY:
+                self.hold(meeting, day, absent='police-delegate' if number == 10 else 'education-member')
+                if last:
+                    meeting.add('action-reviewed', at=day, meeting=last, action='A1', status='completed',
+                                progress='The figures on neglect were circulated.')
+                if number == 11:
+                    meeting.add('decision-confirmed', at=day, meeting='E10')
+                    self.vote_on_contract(meeting, day)
+                last = f'E{number}'
+
+    def hold(self, meeting: AreaRecord, day: date, absent: str) -> None:
+        meeting.add('opened', at=day, body='executive')
+        for role, person in MEMBERS.items():
+            meeting.add('apologies' if role == absent else 'attended', at=day, person=person, role=role)
+        item = 'Neglect strategy'
+        meeting.add('discussion', at=day, item=item, what='Members noted that more schools use the neglect toolkit.')
+        meeting.add('decision', at=day, item=item, what='Extend the toolkit to another group of schools')
+        meeting.add('action-agreed', at=day, item=item, action='A1', what='Circulate the figures on neglect',
+                    owner='health', due=day + 13 * WEEK)
+
+    def vote_on_contract(self, meeting: AreaRecord, day: date) -> None:
+        item = 'Training contract'
+        meeting.add('interest-declared', at=day, item=item, person=MEMBERS['health-delegate'], stood_aside=True,
+                    what='Their employer is one of the bidders.')
+        meeting.add('discussion', at=day, item=item, what='The two bids were compared on cost and quality.')
+        meeting.add('vote', at=day, item=item, decision='Award the training contract', local_authority='yes',
+                    police='yes')
+
+    def run_fund(self) -> None:
+        """The police pay nothing in the second year, but lend an analyst."""
+        fund = self.create('fund', 'F1')
+        for year in YEARS:
+            for partner, pence in PLEDGES.items():
+                fund.add('pledged', at=date(year, 4, 1), from_=partner, pence=pence)
+                if (partner, year) != ('police', 2025):
+                    fund.add('received', at=date(year, 5, 1), from_=partner, pence=pence)
+            for month in 6, 9, 12:
+                fund.add('spent', at=date(year, month, 28), heading='staffing', pence=4_500_000)
+        fund.add('in-kind', at='2025-10-01', from_='police', pence=1_200_000)
+
+    def run_audits(self) -> None:
+        audit = self.create('audit', 'S1')
+        audit.add('opened', at='2025-10-01', under='section-11')
+        audit.add('return-requested', at='2025-10-01', agencies=list(PLEDGES), due='2025-11-28')
+        for agency in 'council', 'ICB', 'police':
+            audit.add('return-received', at='2025-11-20', by=agency)
+        audit.add('signed-off', at='2026-01-20')
+        cases = self.create('process', 'T1')
+        cases.add('opened', at='2025-07-01', process='audit', about='Neglect')
+        cases.add('audit-conducted', at='2025-09-15')
+        cases.add('findings-reported', at='2025-10-07')
+        cases.add('re-audited', at='2026-09-15')
+
+    def review(self, id: str, day: date, decision: str) -> AreaRecord:
+        incident = self.create('incident', id)
+        incident.add('authority-aware', at=day)
+        incident.add('facts', at=day, child_seriously_harmed=True, abuse_or_neglect_known_or_suspected=True,
+                     in_area=True)
+        for days, step in (1, 'notification-sent'), (17, decision), (18, 'rapid-review-sent'):
+            incident.add(step, at=day + timedelta(days))
+        return incident
+
+    def run_reviews(self) -> None:
+        """One is published, one waits for a trial, and the national panel disagrees about the third."""
+        first = self.review('R1', date(2025, 2, 3), 'local-review-decided')
+        for day, step in (('03-10', 'local-review-commissioned'), ('06-16', 'review-written'),
+                          ('07-14', 'local-review-signed-off'), ('07-21', 'report-shared-with-family'),
+                          ('07-28', 'report-sent-before-publication'), ('08-11', 'local-review-published'),
+                          ('12-01', 'review-closed')):
+            first.add(step, at=f'2025-{day}')
+        second = self.review('R2', date(2026, 2, 2), 'local-review-decided')
+        second.add('local-review-commissioned', at='2026-03-09')
+        second.add('put-on-hold', at='2026-05-05', waiting_for='criminal-proceedings')
+        third = self.review('R3', date(2027, 1, 11), 'no-review-decided')
+        third.add('panel-answered', at='2027-02-22', outcome='disagrees')
+
+    def run_disputes(self) -> None:
+        first = self.create('dispute', 'D1')
+        first.add('raised', at='2025-11-03', by='school', agency_name='Elm Academy',
+                  parties=['school', 'local-authority'])
+        first.add('escalated', at='2026-01-05')
+        first.add('resolved', at='2026-01-06')
+        second = self.create('dispute', 'D2')
+        second.add('raised', at='2027-02-25', by='local-authority', parties=['local-authority', 'police'],
+                   about='Unpaid contribution to the budget')
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument('--output', type=Path, metavar='FOLDER', help='save the agenda, minutes and reports here')
+    folder = parser.parse_args().output
+    partnership = Partnership()
+    area, records = partnership.area, list(partnership.records.values())
+    position = area.year(records)
+
+    print(position.answer['summary']['headline'])
+    for row in position.table('agenda'):
+        print(f"  {row['part']}: {row['item']}")
+    if folder:
+        folder.mkdir(exist_ok=True)
+        position.to_docx(folder / 'agenda.docx')
+        (folder / 'minutes.docx').write_bytes(partnership.records['E11'].document('minutes'))
+        for year in YEARS:
+            area.report(records, year=f'{year}-{year % 100 + 1}').to_docx(folder / f'report-{year}.docx')
+
+
+if __name__ == '__main__':
+    main()

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The business that stored records bring to a meeting. An agenda is circulated, so it never gives
+ * the subject of a dispute or an incident. */
+#include "safeguard-year-agenda-private.h"
+
+#include "safeguard-local-review-private.h"
+#include "safeguard-year-area-records-private.h"
+
+static const char *
+keep (SafeguardAgenda *self, char *text)
+{
+  g_ptr_array_add (self->owned, text);
+
+  return text;
+}
+
+/* Adds the row for a whole record. Returns its position, from 1. */
+static gpointer
+add_row (SafeguardAgenda *self, SafeguardAgendaPart part, SafeguardAgendaItem item)
+{
+  return GUINT_TO_POINTER (g_array_append_val (self->items[part], item)->len);
+}
+
+static void
+add_dispute (SafeguardAgenda *self,
+             const SafeguardYearAsked *asked,
+             const SafeguardYearDispute *dispute,
+             GHashTable *rows)
+{
+  SafeguardYearDisputeJudged status;
+
+  if (dispute->record == NULL || safeguard_year_is_dispute_closed (asked, dispute)
+      || !safeguard_year_judge_dispute (asked, dispute, &status))
+    return;
+
+  GString *title = g_string_new ("Disagreement");
+
+  if (dispute->with != NULL)
+    g_string_append_printf (title, " with %s", dispute->with);
+  if (status.step > 0)
+    g_string_append_printf (title, ", now at stage %d", status.step);
+  g_hash_table_insert (
+      rows, dispute->record,
+      add_row (self, SAFEGUARD_AGENDA_DISPUTES,
+               (SafeguardAgendaItem){dispute->ref, keep (self, g_string_free (title, FALSE)),
+                                     dispute->by, status.settling.due, &dispute->at}));
+  g_free (status.stage);
+  g_free (status.note);
+}
+
+/* Adds the row for an unpublished review. @listed gets the step that the row stands for. */
+static void
+add_review (SafeguardAgenda *self,
+            const SafeguardYearStored *stored,
+            GHashTable *rows,
+            GHashTable *listed)
+{
+  SafeguardReviewRuling *review
+      = stored->result != NULL ? safeguard_result_get_review (stored->result) : NULL;
+
+  if (review == NULL || !safeguard_review_ruling_awaits_publication (review))
+    return;
+
+  SafeguardChecklistItem *publication
+      = safeguard_year_find_incident_item (stored->result, SAFEGUARD_INCIDENT_LOCAL_REVIEW);
+  gboolean is_held = safeguard_year_is_on_hold (stored->result);
+  gpointer position = add_row (
+      self, SAFEGUARD_AGENDA_REVIEWS,
+      (SafeguardAgendaItem){safeguard_area_record_get_id (stored->record),
+                            is_held ? "The review is on hold" : "The review is in progress", NULL,
+                            safeguard_year_step_of_item (publication).due, &stored->at});
+
+  g_hash_table_add (listed, publication);
+  if (is_held)
+    g_hash_table_insert (rows, stored->record, position);
+}
+
+static gboolean
+is_for_meeting (const SafeguardAgenda *self, const SafeguardYearTask *task)
+{
+  return task->parts->due <= self->until && (task->owed.due != 0 || !task->parts->is_minor);
+}
+
+void
+safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *records)
+{
+  SafeguardYearAsked asked = self->asked;
+
+  asked.records = records;
+  asked.group = self->body;
+
+  g_autoptr (GArray) tasks = safeguard_year_find_tasks (&asked);
+  g_autoptr (GPtrArray) missed = safeguard_year_list_missed_meetings (&asked, self->last);
+  /* An open dispute or a review on hold has one row, which takes in its steps. */
+  g_autoptr (GHashTable) rows = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearDispute, dispute, records->disputes)
+    add_dispute (self, &asked, dispute, rows);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
+    add_review (self, stored, rows, listed);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearTask, task, tasks)
+    {
+      const SafeguardYearOwed *step = &task->owed;
+      guint position = GPOINTER_TO_UINT (g_hash_table_lookup (rows, task->stored->record));
+
+      if (!is_for_meeting (self, task) || g_hash_table_contains (listed, task->item))
+        continue;
+      if (position == 0 || step->is_urgent)
+        add_row (self, SAFEGUARD_AGENDA_STEPS,
+                 (SafeguardAgendaItem){step->ref, step->what, step->owner, step->due, step->at});
+      else if (safeguard_item_parts_is_open (task->parts))
+        {
+          GArray *items
+              = self->items[g_str_equal (step->kind, "dispute") ? SAFEGUARD_AGENDA_DISPUTES
+                                                                : SAFEGUARD_AGENDA_REVIEWS];
+          SafeguardAgendaItem *row = &g_array_index (items, SafeguardAgendaItem, position - 1);
+
+          row->title = keep (self, g_strconcat (row->title, ". ", step->what, NULL));
+        }
+    }
+  for (guint i = 0; i < missed->len; i++)
+    add_row (self, SAFEGUARD_AGENDA_MISSED,
+             (SafeguardAgendaItem){NULL, keep (self, g_strdup (missed->pdata[i]))});
+}

@@ -1,0 +1,239 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The unfinished steps of stored records. Their words, dates and statuses come from each record's
+ * checklist. */
+#include "safeguard-year-area-records-private.h"
+
+#include "safeguard-actions-private.h"
+#include "safeguard-meeting-business-private.h"
+#include "safeguard-office-stored-private.h"
+#include "safeguard-rapid-review-private.h"
+#include "safeguard-text-danger-private.h"
+#include "safeguard-vote-steps-private.h"
+#include "safeguard-clock-private.h"
+
+static gboolean
+is_kind (const SafeguardYearStored *stored, const char *kind)
+{
+  return g_str_equal (safeguard_area_record_get_kind (stored->record), kind);
+}
+
+static gboolean
+asks_for_record (const SafeguardYearAsked *asked, const SafeguardYearStored *stored)
+{
+  return stored->result != NULL && stored->first <= asked->on
+         && (stored->group != NULL ? safeguard_year_asks_group (asked, stored->group)
+                                   : safeguard_year_asks_for_partnership (asked));
+}
+
+/* Every partner sees the steps of an incident, and both parties see those of a dispute. */
+static gboolean
+asks_for_task (const SafeguardYearAsked *asked, const SafeguardYearTask *task)
+{
+  return safeguard_year_asks_owner (asked, task->owed.owner)
+         || safeguard_year_asks_owner (asked, task->stored->parties[0])
+         || safeguard_year_asks_owner (asked, task->stored->parties[1])
+         || (is_kind (task->stored, "incident")
+             && safeguard_year_is_statutory (asked->records, asked->owner));
+}
+
+static gboolean
+was_confirmed_later (const SafeguardYearStored *stored, const SafeguardItemParts *item)
+{
+  if (!stored->is_confirmed)
+    return FALSE;
+
+  g_autofree char *id
+      = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_CONFIRM, item->started_by, NULL);
+
+  return g_str_equal (item->id, id) || g_str_equal (item->id, SAFEGUARD_MEETING_STEP_QUORUM);
+}
+
+static gboolean
+is_task (const SafeguardYearAsked *asked,
+         const SafeguardYearStored *stored,
+         const SafeguardItemParts *item)
+{
+  if ((item->subject != NULL && g_strcmp0 (item->act, SAFEGUARD_PLAN_EVENT_COMPLETED) == 0)
+      || was_confirmed_later (stored, item))
+    return FALSE;
+
+  if (safeguard_item_parts_is_open (item))
+    return TRUE;
+
+  /* A step that waits can have a deadline. During a hold, only that of publication is listed. */
+  return !item->suggested && item->due >= asked->on
+         && !(item->clock != NULL && item->clock->rule->before
+              && safeguard_year_is_on_hold (stored->result));
+}
+
+static SafeguardYearTask
+make_task (const SafeguardYearAsked *asked,
+           const SafeguardYearStored *stored,
+           SafeguardChecklistItem *item)
+{
+  const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (item);
+  const char *owner = safeguard_year_records_find_name (asked->records, parts->who);
+  gboolean is_immediate = g_strcmp0 (parts->act, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE) == 0;
+  SafeguardEvent *start
+      = is_immediate && parts->started_by != NULL
+            ? safeguard_history_find (stored->result->context.history, parts->started_by)
+            : NULL;
+  /* Words that someone typed may name a child, and the year's tables go to many people. */
+  gboolean is_private = start != NULL && safeguard_event_peek_particular (start, "action") != NULL;
+  gboolean is_duty = is_kind (stored, "partnership");
+
+  return (SafeguardYearTask){
+      stored,
+      item,
+      parts,
+      {.kind = is_duty ? "duty" : safeguard_area_record_get_kind (stored->record),
+       .ref = is_duty ? NULL : safeguard_area_record_get_id (stored->record),
+       .what = is_private ? "Carry out an immediate action"
+                          : safeguard_year_keep_label (
+                              asked, safeguard_checklist_item_get_to_do_label (item)),
+       .owner
+       = owner != NULL && owner == parts->who ? safeguard_year_keep_label (asked, owner) : owner,
+       .at = &stored->at,
+       .due = parts->suggested ? 0 : parts->due,
+       .is_urgent = is_kind (stored, "incident")
+                    && (is_immediate || safeguard_year_is_urgent_act (parts->act)),
+       .brief = is_private ? NULL : parts->brief}};
+}
+
+GArray *
+safeguard_year_find_tasks (const SafeguardYearAsked *asked)
+{
+  GArray *tasks = g_array_new (FALSE, FALSE, sizeof (SafeguardYearTask));
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, asked->records->counted)
+    {
+      const GPtrArray *items = asks_for_record (asked, stored)
+                                   ? safeguard_result_peek_plan (stored->result)->ranked
+                                   : NULL;
+
+      for (guint i = 0; items != NULL && i < items->len; i++)
+        {
+          if (!is_task (asked, stored, safeguard_checklist_item_peek_parts (items->pdata[i])))
+            continue;
+
+          SafeguardYearTask task = make_task (asked, stored, items->pdata[i]);
+
+          if (asks_for_task (asked, &task))
+            g_array_append_val (tasks, task);
+        }
+    }
+
+  return tasks;
+}
+
+SafeguardListing *
+safeguard_year_list_tasks (const SafeguardYearAsked *asked)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"ref", "Ref"},
+      {"kind", "Type"},
+      {"what", "Step"},
+      {"owner", "Responsible"},
+      {"due", "Due", SAFEGUARD_COLUMN_DAY},
+      {"suggested", "Suggested date", SAFEGUARD_COLUMN_DAY},
+      {"state", "Status"},
+      SAFEGUARD_YEAR_PLACE,
+      {NULL},
+  };
+  SafeguardListing *listing = safeguard_listing_new ("tasks", "Open steps", columns);
+  g_autoptr (GArray) tasks = safeguard_year_find_tasks (asked);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearTask, task, tasks)
+    {
+      if (!safeguard_item_parts_is_open (task->parts))
+        continue;
+      safeguard_listing_put_text (listing, safeguard_area_record_get_id (task->stored->record));
+      safeguard_listing_put_text (listing, safeguard_area_record_get_kind (task->stored->record));
+      safeguard_listing_put_text (listing, task->owed.what);
+      safeguard_listing_put_text (listing, task->owed.owner);
+      safeguard_listing_put_day (listing, task->owed.due);
+      safeguard_listing_put_day (listing, task->parts->suggested ? task->parts->due : 0);
+      safeguard_listing_put_text (
+          listing, task->parts->state == SAFEGUARD_ITEM_STATE_OVERDUE ? "overdue" : "due");
+      safeguard_year_put_place (listing, task->owed.at);
+    }
+
+  return listing;
+}
+
+void
+safeguard_year_owe_stored (const SafeguardYearAsked *asked, GArray *owed)
+{
+  g_autoptr (GArray) tasks = safeguard_year_find_tasks (asked);
+  const SafeguardYearTask *last = NULL;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearTask, task, tasks)
+    {
+      /* The steps of a dispute's stage share its deadline, which is listed once. */
+      if (task->owed.due == 0
+          || (last != NULL && last->stored == task->stored && last->owed.due == task->owed.due
+              && is_kind (task->stored, "dispute")))
+        continue;
+      g_array_append_val (owed, task->owed);
+      last = task;
+    }
+}
+
+void
+safeguard_year_tell_stored_dangers (const SafeguardYearAsked *asked, GPtrArray *lines)
+{
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, asked->records->counted)
+    {
+      g_autoptr (SafeguardSummary) summary
+          = stored->result != NULL && !is_kind (stored, "incident") && !is_kind (stored, "dispute")
+                ? safeguard_ruling_get_summary (SAFEGUARD_RULING (stored->result))
+                : NULL;
+
+      if (summary != NULL
+          && (safeguard_summary_is_danger (summary)
+              || (safeguard_summary_get_urgency (summary) == SAFEGUARD_URGENCY_NOW
+                  && safeguard_text_danger_is_unchecked (&stored->result->context))))
+        g_ptr_array_add (ids, (char *)safeguard_area_record_get_id (stored->record));
+    }
+  safeguard_year_tell_some (
+      lines, "Check now, and call 999 if a child is in danger. These records suggest it", ids);
+}
+
+/* A record's tasks are together, so only the last entry can be the same. */
+static void
+add_ref (GPtrArray *refs, const SafeguardYearTask *task)
+{
+  if (refs->len == 0 || refs->pdata[refs->len - 1] != task->owed.ref)
+    g_ptr_array_add (refs, (char *)task->owed.ref);
+}
+
+void
+safeguard_year_tell_undated (const SafeguardYearAsked *asked, GPtrArray *urgent, GPtrArray *lines)
+{
+  g_autoptr (GArray) tasks = safeguard_year_find_tasks (asked);
+  g_autoptr (GPtrArray) payers = g_ptr_array_new (), processes = g_ptr_array_new ();
+  g_autoptr (GPtrArray) risks = g_ptr_array_new (), incidents = g_ptr_array_new ();
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearTask, task, tasks)
+    {
+      const SafeguardItemParts *item = task->parts;
+
+      if (!safeguard_item_parts_is_open (item))
+        continue;
+      if (is_kind (task->stored, "fund") && g_strcmp0 (item->act, "received") == 0 && item->due == 0
+          && task->owed.owner != NULL && !g_ptr_array_find (payers, task->owed.owner, NULL))
+        g_ptr_array_add (payers, (char *)task->owed.owner);
+      else if (is_kind (task->stored, "risk") && g_strcmp0 (item->act, "escalated") == 0)
+        add_ref (risks, task);
+      else if (is_kind (task->stored, "process") && item->urgency == SAFEGUARD_URGENCY_NOW)
+        add_ref (processes, task);
+      else if (is_kind (task->stored, "incident") && task->owed.due == 0)
+        add_ref (incidents, task);
+    }
+  safeguard_year_tell_some (urgent, "Processes with a step to do now", processes);
+  safeguard_year_tell_some (lines, "Unpaid pledges with no due date", payers);
+  safeguard_year_tell_some (lines, "Risks not yet escalated", risks);
+  safeguard_year_tell_some (lines, "Incidents with open steps that have no due date", incidents);
+}

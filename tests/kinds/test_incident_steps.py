@@ -1,0 +1,99 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""An incident's protective steps, and the local timetable of its review."""
+import pathlib
+import tempfile
+import unittest
+from datetime import date
+
+import safeguard
+
+ADOPTED = pathlib.Path(__file__).parents[2] / 'examples/partnership/ours.yaml'
+HARM = {'child-seriously-harmed': True, 'abuse-or-neglect-known-or-suspected': True, 'in-area': True}
+STRATEGY = 'immediate-action-done/strategy-discussion'
+START = ('authority-aware', '2026-05-13'), ('facts', '2026-05-13', HARM)
+NOTIFIED = *START, ('notification-sent', '2026-05-15')
+REVIEW = (*NOTIFIED, ('local-review-decided', '2026-06-04'), ('rapid-review-sent', '2026-06-05'),
+          ('local-review-commissioned', '2026-07-02'))
+
+
+def evaluate(now, *events, area='rutland', packs=ADOPTED):
+    record = safeguard.Area.open(area, now=now, packs=packs).create('incident')
+    for type, at, *fields in events:
+        record.add(type, *fields, at=at)
+    return record.evaluate()
+
+
+def find(result, id):
+    return next(item for item in result.checklist if item.id == id)
+
+
+def done(day, action='strategy-discussion'):
+    return 'immediate-action-done', day, {'action': action}
+
+
+class Protection(unittest.TestCase):
+    def test_the_family_is_not_told_first_before_or_after_notification(self):
+        for events in START, NOTIFIED:
+            self.assertEqual(evaluate('2026-05-15', *events).summary.tell_family, 'not-first')
+
+    def test_a_step_counts_although_the_first_facts_were_entered_late(self):
+        for at in None, '2026-05-20':
+            result = evaluate('2026-05-20T10:00', START[0], ('facts', at, HARM), done('2026-05-14'))
+            self.assertEqual(find(result, STRATEGY).done, date(2026, 5, 14))
+
+    def test_a_step_from_before_the_report_is_explained(self):
+        for events, day in ((START, '2026-05-12'),
+                            ((*START, ('facts', '2026-05-19', {'non-accidental-injury': True})), '2026-05-14')):
+            before, after = evaluate('2026-05-20', *events), evaluate('2026-05-20', *events, done(day))
+            self.assertEqual(find(after, STRATEGY).state, 'due')
+            self.assertTrue(set(after.summary.notices) - set(before.summary.notices))
+
+    def test_an_expected_death_in_custody_needs_the_joint_response(self):
+        for in_custody in True, False:
+            facts = {'child-died': True, 'death-expected': True, 'in-custody': in_custody}
+            result = evaluate('2026-05-13', START[0], ('facts', '2026-05-13', facts))
+            self.assertEqual('joint-response' in [item.subject for item in result.checklist], in_custody)
+
+
+class Timetable(unittest.TestCase):
+    HOLD = ('put-on-hold', '2026-09-02', {'waiting-for': 'inquest'}), ('hold-ended', '2027-03-19')
+
+    def test_a_held_review_is_overdue_once(self):
+        result = evaluate('2027-01-15', *REVIEW, self.HOLD[0])
+        self.assertEqual([item.id for item in result.checklist if item.state == 'overdue'], ['local-review-published'])
+
+    def test_an_unwritten_report_is_not_shared_or_sent(self):
+        for draft, state in ((), 'later'), ([('review-written', '2027-03-24')], 'overdue'):
+            result = evaluate('2027-03-25', *REVIEW, *self.HOLD, *draft)
+            for id in 'local-review-signed-off', 'report-shared-with-family', 'report-sent-before-publication':
+                self.assertEqual(find(result, id).state, state, id)
+
+    def test_local_steps_count_back_from_the_latest_plan(self):
+        plans = (('publication-planned', '2027-03-22', {'date': '2027-06-16'}),
+                 ('publication-planned', '2027-03-24', {'date': '2027-07-21'}))
+        for n, due in (1, date(2027, 6, 2)), (2, date(2027, 7, 7)):
+            result = evaluate('2027-03-25', *REVIEW, *self.HOLD, *plans[:n])
+            self.assertEqual(find(result, 'report-shared-with-family').due, due)
+
+    def test_a_plan_to_publish_late_does_not_delay_the_steps(self):
+        result = evaluate('2026-08-03', *REVIEW, ('publication-planned', '2026-08-03', {'date': '2027-06-16'}))
+        self.assertEqual(find(result, 'report-shared-with-family').due, date(2026, 11, 20))
+
+    def test_no_local_step_falls_after_the_rapid_review(self):
+        with tempfile.TemporaryDirectory() as folder:
+            pack = pathlib.Path(folder, 'ours.yaml')
+            pack.write_text(ADOPTED.read_text() + 'timescales:\n  rapid-review-sign-off: {name: Sign-off, '
+                            'stage: rapid-review, limit: 18 working days, starts: notification-sent, '
+                            'met-by: rapid-review-signed-off}\n')
+            result = evaluate('2026-05-18', *NOTIFIED, packs=pack)
+        self.assertEqual(max(item.due for item in result.checklist if item.due), date(2026, 6, 8))
+
+    def test_cheshire_west_calls_the_partners_unless_a_child_needs_protection(self):
+        form = 'case-review-form-submitted', '2019-10-07'
+        for more, act in ((), 'teleconference-held'), ([('facts', '2019-10-07', HARM)], 'immediate-action-done'):
+            result = evaluate('2019-10-08', form, *more, area='cheshire-west-and-chester', packs=None)
+            self.assertEqual(result.next_steps[0].act, act)
+
+
+if __name__ == '__main__':
+    unittest.main()

@@ -1,0 +1,125 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Over three financial years, the year, the agenda and the report agree with the stored records."""
+import io
+import pathlib
+import random
+import runpy
+import tempfile
+import unittest
+import zipfile
+from collections import Counter
+from datetime import date, timedelta
+
+EXAMPLE = runpy.run_path(str(pathlib.Path(__file__).parents[2] / 'examples/partnership/three_years.py'))
+PARTNERSHIP = EXAMPLE['Partnership']()
+AREA, RECORDS = PARTNERSHIP.area, PARTNERSHIP.records
+ALL = list(RECORDS.values())
+YEAR = AREA.year(ALL)
+DATES = [date(2024, 7, 1) + timedelta(days) for days in random.Random(1).sample(range(970), 12)] + [EXAMPLE['TODAY']]
+
+
+def cells(table, *columns):
+    return [tuple(row[column] for column in columns) for row in table]
+
+
+def begun(on):
+    return {id: record.evaluate(f'{on}T23:59') for id, record in RECORDS.items()
+            if str(record.events[0].at)[:10] <= str(on)}
+
+
+def meeting(id, day, *roles):
+    record = AREA.create('meeting', id)
+    record.add('opened', at=day, body='executive')
+    for role in roles:
+        record.add('attended', at=day, person=role, role=role)
+    return record
+
+
+class Properties(unittest.TestCase):
+    def test_every_open_task_appears_in_its_records_words(self):
+        compared = 0
+        for on in DATES:
+            confirmed = ('E10', 'quorum') if on >= date(2026, 12, 8) else None
+            own = Counter((id, item.to_do_label.rstrip('.'), item.state, None if item.suggested else item.due)
+                          for id, result in begun(on).items() for item in result.checklist
+                          if item.state in ('due', 'overdue') and item.act != 'action-completed'
+                          and (id, item.id) != confirmed)
+            self.assertEqual(Counter(cells(YEAR.table('tasks', on=on), 'ref', 'what', 'state', 'due')), own, on)
+            self.assertLessEqual({id for id, _, state, _ in own if state == 'overdue'},
+                                 {row['ref'] for row in YEAR.table('agenda', on=on)})
+            compared += len(own)
+        self.assertGreater(compared, 40)
+
+    def test_every_total_is_the_records_own(self):
+        for year, meetings, decisions in (2024, (4, 4, 0), 4), (2025, (4, 4, 0), 4), (2026, (4, 2, 1), 3):
+            report = AREA.report(ALL, year=f'{year}-{year % 100 + 1}')
+            fund = RECORDS['F1'].evaluate(f'{year + 1}-03-01').fund
+            self.assertEqual(cells(report.table('contributions'), 'agreed', 'paid')[-1],
+                             (sum(EXAMPLE['PLEDGES'].values()), sum(line.pence for line in fund.income)))
+            self.assertEqual(cells(report.table('spending'), 'spent')[-1],
+                             (sum(line.pence for line in fund.expenditure),))
+            self.assertEqual(cells(YEAR.table('statement', on=f'{year + 1}-03-01'), 'name', 'pence'),
+                             [(line.name, line.pence) for line in (*fund.income, *fund.expenditure)])
+            self.assertEqual(cells(report.table('meetings'), 'planned', 'held', 'cancelled')[-1], meetings)
+            self.assertEqual(cells(report.table('attendance'), 'present')[-1], (3 * meetings[1],))
+            self.assertEqual(cells(report.table('oversight'), 'number'), [(decisions,)])
+            self.assertIn(('Meeting', meetings[1]), cells(report.table('actions_by_source'), 'source', 'raised'))
+
+    def test_an_unrelated_record_changes_nothing_else(self):
+        def rows(year, on, without):
+            tables = ['tasks', 'late', 'actions', 'attendance', 'expected-attendance', 'decisions', 'disputes',
+                      'audits', 'incidents'] + ['fund'] * (without != 'F1')
+            return {name: sorted(str({**row, 'place': None}) for row in year.table(name, on=on)
+                                 if row.get('ref') != without) for name in tables}
+
+        for id, on in ('D1', '2026-02-01'), ('F1', '2026-04-10'), ('S1', '2025-11-01'), ('R2', '2027-03-01'):
+            others = [record for record in ALL if record is not RECORDS[id]]
+            random.Random(id).shuffle(others)
+            expected = rows(YEAR, on, id)
+            self.assertTrue(expected['attendance'])
+            self.assertEqual(rows(AREA.year(others), on, id), expected, id)
+
+
+class Papers(unittest.TestCase):
+    def test_a_held_review_is_one_row_and_undated_work_is_on_the_agenda(self):
+        self.assertEqual([row['ref'] for row in YEAR.table('late')].count('R2'), 1)
+        refs = [row['ref'] for row in YEAR.table('agenda')]
+        self.assertEqual([refs.count(id) for id in ('R1', 'R2', 'R3', 'D1', 'D2')], [0, 1, 1, 0, 1])
+
+    def test_a_dispute_is_late_if_any_stage_was(self):
+        self.assertEqual(cells(YEAR.table('disputes'), 'ref', 'timing'), [('D1', 'done late'), ('D2', 'due')])
+
+    def test_a_missed_quarter_is_reported_once_it_has_ended(self):
+        for on, missed in ('2026-06-30', []), ('2026-07-01', [date(2026, 6, 30)]), ('2027-03-01', [date(2026, 6, 30)]):
+            self.assertEqual([row['due'] for row in YEAR.table('duties', on=on) if row['note'] == 'Missed'], missed)
+
+    def test_partners_with_the_same_attendance_get_the_same_verdict(self):
+        records = [meeting('M1', '2026-06-09', 'council-delegate', 'health-delegate', 'police-delegate'),
+                   meeting('M2', '2026-09-08', 'council-delegate', 'designated-professional')]
+        self.assertEqual(cells(AREA.year(records).table('expected-attendance'), 'present', 'minimum', 'state')[:3],
+                         [(2, 75, 'met'), (1, 75, 'below'), (1, 75, 'below')])
+
+    def test_the_second_report(self):
+        report = AREA.report(ALL, year='2025-26')
+        public = report.to_csv()
+        self.assertIn(('Police', 3_000_000, 3_000_000, 0),
+                      cells(report.table('contributions'), 'agency', 'last_year', 'agreed', 'paid'))
+        self.assertEqual(cells(report.table('in_kind'), 'agency', 'value')[0], ('Police', 1_200_000))
+        self.assertEqual(cells(report.table('audits'), 'state'), [('reported',)] * 2)
+        self.assertIn('"reported",3,3', str(public['audits']))
+        self.assertIn('Local reviews published",1', str(public['reviews']))
+        self.assertIn('Serious incidents identified","*"', str(public['reviews']))
+
+    def test_the_agenda_and_minutes_ask_only_for_what_is_not_recorded(self):
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, 'agenda.docx')
+            YEAR.to_docx(path)
+            agenda = path.read_bytes()
+        for paper, prompts in (agenda, 1), (RECORDS['E11'].document('minutes'), 0):
+            text = zipfile.ZipFile(io.BytesIO(paper)).read('word/document.xml').decode()
+            self.assertIn('Training contract', text)
+            self.assertEqual(text.count('['), prompts)
+
+
+if __name__ == '__main__':
+    unittest.main()
