@@ -67,7 +67,7 @@ def read_type(event: str, field: str, schema: Dict[str, Any], spellings: Spellin
         return BAR.join(choices)
     if schema.get('format') in ('date', 'date-time'):
         return 'date'
-    return {'string': 'text', 'array': 'list', 'integer': 'integer'}[schema['type']]
+    return {'string': 'text', 'array': 'list', 'integer': 'integer', 'number': 'any'}[schema['type']]
 
 
 def read_groups(spellings: Spellings) -> List[Group]:

@@ -77,65 +77,80 @@ type Common = Record<'at', 'date'> & Record<'id' | 'recorded-by' | 'time' | 'str
 interface Events extends
   Record<'absence-reported' | 'abuse' | 'abuse-linked-to-faith-or-belief' | 'abuse-or-neglect-known-or-suspected' |
     'abuse-suspected' | 'acknowledged' | 'action-plan-agreed' | 'action-plan-required' | 'action-plan-submitted' |
-    'actions-completed' | 'adviser-commissioned' | 'allegation-against-staff' | 'allegation-known' |
-    'analysis-form-sent' | 'assessment-completed' | 'assessment-started' | 'at-risk' | 'at-risk-ended' |
-    'audit-conducted' | 'authority-aware' | 'became-looked-after' | 'brief-produced' | 'care-order-made' | 'case-closed'
-    | 'ceased-to-be-looked-after' | 'child-death-form-sent' | 'child-death-known' | 'child-found-or-returned' |
-    'child-in-need-plan-began' | 'child-in-need-plan-ended' | 'child-protection-plan-began' |
-    'child-protection-plan-ended' | 'child-seriously-harmed' | 'child-sexual-exploitation' | 'child-told' | 'closed' |
-    'conference-held-elsewhere' | 'conference-not-required' | 'contact-received' | 'core-group-held' |
-    'criminal-exploitation' | 'criteria-met' | 'criteria-not-met' | 'database-informed' | 'dbs-referral-made' |
-    'designated-officer-informed' | 'domestic-abuse' | 'draft-circulated' | 'early-help-began' | 'early-help-ended' |
-    'emergency-protection-order-ended' | 'enforcement-considered' | 'exploitation' | 'facts-gathered' | 'failing-found'
-    | 'family-engaged' | 'family-supported' | 'fgm-found' | 'fgm-reported' | 'findings-reported' | 'first-day-absent' |
-    'first-day-in-care' | 'first-review-conference-held' | 'forced-marriage' | 'goes-missing' | 'group-commissioned' |
-    'harm-of-long-ago' | 'harmful-practice' | 'harms-others' | 'high-risk-domestic-abuse' | 'honour-based-abuse' |
-    'hurt-in-domestic-abuse' | 'immediate-danger' | 'immediate-danger-ended' | 'immediate-risk' | 'immediate-risk-ended'
-    | 'improvement-confirmed' | 'information-needed' | 'information-provided' | 'initial-health-assessment-completed' |
+    'actions-completed' | 'adviser-commissioned' | 'agreement-proposed' | 'agreement-signed' |
+    'allegation-against-staff' | 'allegation-known' | 'analysis-form-sent' | 'analysis-started' | 'assessment-completed'
+    | 'assessment-started' | 'at-risk' | 'at-risk-ended' | 'authority-aware' | 'became-looked-after' | 'brief-produced'
+    | 'briefing-requested' | 'care-order-made' | 'case-closed' | 'ceased-to-be-looked-after' | 'child-death-form-sent' |
+    'child-death-known' | 'child-found-or-returned' | 'child-in-need-plan-began' | 'child-in-need-plan-ended' |
+    'child-not-located' | 'child-protection-plan-began' | 'child-protection-plan-ended' | 'child-seriously-harmed' |
+    'child-sexual-exploitation' | 'child-told' | 'closed' | 'conference-held-elsewhere' | 'conference-not-required' |
+    'contact-received' | 'core-group-held' | 'criminal-exploitation' | 'criteria-met' | 'criteria-not-met' |
+    'database-informed' | 'dbs-referral-made' | 'designated-officer-informed' | 'domestic-abuse' | 'draft-circulated' |
+    'early-help-began' | 'early-help-offered' | 'emergency-protection-order-ended' | 'enforcement-considered' |
+    'exemptions-considered' | 'exploitation' | 'exploitation-suspected' | 'facts-gathered' | 'failing-found' |
+    'family-engaged' | 'family-supported' | 'fgm-found' | 'fgm-reported' | 'first-day-absent' | 'first-day-in-care' |
+    'first-review-conference-held' | 'forced-marriage' | 'goes-missing' | 'gp-informed' | 'group-commissioned' |
+    'handover-started' | 'harm-of-long-ago' | 'harmful-practice' | 'harms-others' | 'high-risk-domestic-abuse' |
+    'high-risk-identified' | 'home-education-known' | 'honour-based-abuse' | 'hurt-in-domestic-abuse' |
+    'immediate-danger' | 'immediate-danger-ended' | 'immediate-risk' | 'immediate-risk-ended' | 'improvement-confirmed'
+    | 'incident-attended' | 'information-needed' | 'information-provided' | 'initial-health-assessment-completed' |
     'joint-response-begun' | 'joint-response-not-needed' | 'lasting-placement-a-year-old' |
     'learning-review-commissioned' | 'learning-review-completed' | 'learning-review-decided' |
     'local-review-commissioned' | 'local-review-decided' | 'local-review-published' | 'local-review-signed-off' |
     'looked-after-child-visited' | 'looked-after-first-review-held' | 'looked-after-first-visit-held' |
     'looked-after-later-review-held' | 'looked-after-review-held' | 'looked-after-second-review-held' |
-    'missing-from-education' | 'modern-slavery' | 'national-review-decided' | 'national-review-suggested' | 'neglect' |
-    'no-child-protection-plan' | 'no-further-action' | 'no-review-decided' | 'non-accidental-injury' |
-    'non-mobile-baby-with-bruise' | 'notification-sent' | 'online-grooming-or-images' | 'other-area-told' | 'overdose' |
-    'panel-reviewed' | 'partners-against-notifying' | 'partners-aware' | 'partners-for-notifying' | 'partners-informed'
-    | 'partners-split' | 'paused' | 'person-posing-a-risk' | 'person-removed' | 'placement-made' |
-    'police-protection-ended' | 'policy-approved' | 'policy-published' | 'pre-birth-assessment-completed' |
-    'private-fostering-a-year-old' | 'private-fostering-begins' | 'private-fostering-known' |
-    'private-fostering-notified' | 'private-fostering-visited' | 'progress-monitored' | 'publication-withheld' |
-    'radicalisation' | 'rapid-review-convened' | 'rapid-review-sent' | 'rapid-review-signed-off' | 're-audited' |
+    'marac-referral-made' | 'missing-from-education' | 'modern-slavery' | 'national-review-decided' |
+    'national-review-suggested' | 'neglect' | 'no-child-protection-plan' | 'no-further-action' | 'no-review-decided' |
+    'non-accidental-injury' | 'non-mobile-baby-with-bruise' | 'notification-sent' | 'online-grooming-or-images' |
+    'other-area-told' | 'overdose' | 'partners-against-notifying' | 'partners-aware' | 'partners-for-notifying' |
+    'partners-informed' | 'partners-split' | 'paused' | 'peer-review-commissioned' | 'person-posing-a-risk' |
+    'person-removed' | 'placement-made' | 'police-protection-ended' | 'policy-approved' | 'policy-published' |
+    'pre-birth-assessment-completed' | 'prevent-referral-made' | 'private-fostering-a-year-old' |
+    'private-fostering-begins' | 'private-fostering-known' | 'private-fostering-notified' | 'private-fostering-visited'
+    | 'progress-monitored' | 'publication-withheld' | 'radicalisation' | 'radicalisation-suspected' |
+    'rapid-review-convened' | 'rapid-review-sent' | 'rapid-review-signed-off' | 're-audited' | 'records-archived' |
     'redated' | 'referral-decided' | 'referred-to-inspectorate' | 'referred-to-lead-partners' | 'regulator-considered' |
-    'report-sent-before-publication' | 'report-shared-with-family' | 'request-refused' | 'request-sent' | 'resumed' |
-    'return-home-interview-held' | 'returns-complete' | 'review-closed' | 'review-conference-held' |
-    'review-health-assessment-completed' | 'review-meeting-held' | 'review-undertaken' | 'review-written' |
-    'risk-to-unborn-child-known' | 'secretary-of-state-and-ofsted-notified' |
-    'secretary-of-state-and-ofsted-notified-of-care-leaver' | 'section-47-enquiry-completed' |
-    'section-47-enquiry-started' | 'seen-at-hospital' | 'seen-by-childrens-doctor' | 'self-harm' |
-    'senior-manager-informed' | 'sexual-abuse' | 'sexual-activity' | 'sibling-harmed' | 'significant-harm-suspected' |
-    'signs-of-harm' | 'strategy-discussion' | 'substance-misuse-in-the-family' | 'suicidal' | 'suspect-released' |
-    'taken-into-police-protection' | 'taken-over-elsewhere' | 'topic-agreed' | 'transferred-in' | 'transferred-out' |
-    'unexplained-injury' | 'welfare-considered' | 'went-missing' | 'work-reported' | 'work-signed-off' |
-    'young-carer-assessed' | 'young-carer-known', Record<'by' | 'reason', 'text'>>,
-  Record<'action-agreed', Record<'action' | 'by' | 'item' | 'owner' | 'reason' | 'what', 'text'> & Record<'due',
-    'date'>>,
-  Record<'action-changed' | 'immediate-action-determined', Record<'action' | 'by' | 'owner' | 'reason', 'text'> &
+    'report-sent-before-publication' | 'report-shared-with-family' | 'request-received' | 'request-refused' |
+    'request-sent' | 'response-agreed' | 'response-shared' | 'resumed' | 'return-home-interview-held' |
+    'returns-complete' | 'review-closed' | 'review-conference-held' | 'review-health-assessment-completed' |
+    'review-meeting-held' | 'review-undertaken' | 'review-written' | 'reviews-ended' | 'risk-to-unborn-child-known' |
+    'safety-considered' | 'safety-plan-checked' | 'school-age-ended' | 'scrutiny-commissioned' |
+    'secretary-of-state-and-ofsted-notified' | 'secretary-of-state-and-ofsted-notified-of-care-leaver' |
+    'section-47-enquiry-completed' | 'section-47-enquiry-started' | 'seen-at-hospital' | 'seen-by-childrens-doctor' |
+    'self-harm' | 'senior-manager-informed' | 'sexual-abuse' | 'sexual-activity' | 'sibling-harmed' |
+    'significant-harm-suspected' | 'signs-of-harm' | 'social-care-informed' | 'strategy-discussion' |
+    'substance-misuse-in-the-family' | 'suicidal' | 'suspect-released' | 'taken-into-police-protection' |
+    'taken-over-elsewhere' | 'topic-agreed' | 'training-cancelled' | 'training-plan-agreed' | 'training-planned' |
+    'transferred-in' | 'transferred-out' | 'transition-needed' | 'unexplained-injury' | 'views-sought' | 'visit-planned'
+    | 'welfare-considered' | 'went-missing' | 'work-reported' | 'work-signed-off' | 'young-carer-assessed' |
+    'young-carer-known', Record<'by' | 'reason', 'text'>>,
+  Record<'action-agreed', Record<'action' | 'by' | 'item' | 'owner' | 'priority' | 'reason' | 'what', 'text'> &
     Record<'due', 'date'>>,
+  Record<'action-changed', Record<'action' | 'by' | 'owner' | 'priority' | 'reason', 'text'> & Record<'due', 'date'>>,
   Record<'action-completed', Record<'action' | 'by' | 'evidence' | 'reason', 'text'>>,
   Record<'action-dropped' | 'action-signed-off', Record<'action' | 'by' | 'reason', 'text'>>,
   Record<'action-moderated', Record<'action' | 'by' | 'reason', 'text'> & Record<'due', 'date'> & Record<'outcome',
     ['accepted' | 'returned' | 'returned-for-more-work-or-evidence']>>,
   Record<'action-reviewed', Record<'action' | 'meeting' | 'progress' | 'status', 'text'> & Record<'due', 'date'>>,
-  Record<'adviser-reported' | 'mediated' | 'outcome-recorded' | 'resolved' | 'withdrawn', Record<'by' | 'outcome' |
+  Record<'adviser-reported' | 'channel-closed' | 'child-located' | 'early-help-ended' | 'home-education-ended' |
+    'mediated' | 'outcome-recorded' | 'resolved' | 'transition-completed' | 'withdrawn', Record<'by' | 'outcome' |
     'reason', 'text'>>,
+  Record<'agency-attended', Record<'agency' | 'by' | 'reason', 'text'> & Record<'attended', 'integer'>>,
+  Record<'agency-training-reported', Record<'agency' | 'course' | 'impact', 'text'> & Record<'attended', 'integer'>>,
+  Record<'agreement-drafted', Record<'boards' | 'by' | 'reason' | 'reporting' | 'roles', 'text'>>,
   Record<'apologies', Record<'agency' | 'person' | 'seat', 'text'> & Record<'role', 'any'>>,
-  Record<'appointed' | 'delegated' | 'substitute-named', Record<'person' | 'post', 'text'> & Record<'seat', 'any'> &
-    Record<'until', 'date'>>,
+  Record<'appointed', Record<'agreed-by-the-leads' | 'delegated-safeguarding-partner' | 'independent-scrutineer', ['yes'
+    | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' | 'off' | 'on' | 'true' | 'y']> & Record<'person' |
+    'post', 'text'> & Record<'seat', 'any'> & Record<'until', 'date'>>,
   Record<'arrived' | 'left', Record<'by', 'text'>>,
   Record<'attended', Record<'agency' | 'for' | 'person' | 'role', 'text'> & Record<'as', ['member' | 'substitute' |
     'observer' | 'adviser' | 'a-member' | 'a-substitute' | 'an-adviser' | 'an-observer']> & Record<'authority' |
     'nominated', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'audit-conducted', Record<'by' | 'reason', 'text'> & Record<'cases' | 'good' | 'requested', 'integer'>>,
+  Record<'board-agreed', Record<'board' | 'by' | 'reason', 'text'>>,
+  Record<'briefing-shared', Record<'audience' | 'by' | 'reason', 'text'>>,
+  Record<'briefing-written', Record<'background' | 'by' | 'findings' | 'good-practice' | 'learning' | 'questions' |
+    'reason' | 'resources' | 'why-it-matters', 'text'>>,
   Record<'budget-proposed', Record<'basis-points' | 'pence', 'integer'> & Record<'currency' | 'digest' | 'generated' |
     'outcome' | 'source', 'any'> & Record<'year', 'text'>>,
   Record<'budgeted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'heading' |
@@ -147,6 +162,10 @@ interface Events extends
     'source', 'any'>>,
   Record<'case-submitted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'heading',
     'text'> & Record<'pence', 'integer'>>,
+  Record<'channel-panel-held', Record<'by' | 'decision' | 'reason', 'text'>>,
+  Record<'channel-reviewed' | 'transition-reviewed', Record<'by' | 'progress' | 'reason', 'text'> & Record<'review-on',
+    'date'>>,
+  Record<'channel-support-agreed', Record<'by' | 'reason' | 'support', 'text'> & Record<'review-on', 'date'>>,
   Record<'committed', Record<'case' | 'heading', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
     'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'contribution-requested', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
@@ -166,10 +185,16 @@ interface Events extends
     'source', 'any'>>,
   Record<'decision' | 'discussion', Record<'item' | 'what', 'text'>>,
   Record<'decision-confirmed', Record<'meeting' | 'what', 'text'>>,
+  Record<'delegated' | 'substitute-named', Record<'person' | 'post', 'text'> & Record<'seat', 'any'> & Record<'until',
+    'date'>>,
   Record<'delegation-ended' | 'stood-down', Record<'person' | 'post', 'text'> & Record<'seat', 'any'>>,
   Record<'due', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' | 'year',
     'text'> & Record<'pence', 'integer'>>,
   Record<'duty-done', Record<'duty', 'text'>>,
+  Record<'early-help-assessed', Record<'by' | 'child-views' | 'lead-practitioner' | 'needs' | 'reason' | 'strengths',
+    'text'> & Record<'family-agrees', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'early-help-planned', Record<'by' | 'goals' | 'reason', 'text'> & Record<'review-on', 'date'>>,
+  Record<'early-help-reviewed', Record<'by' | 'change' | 'progress' | 'reason', 'text'> & Record<'review-on', 'date'>>,
   Record<'emergency-protection-order-extended' | 'emergency-protection-order-made', Record<'by' | 'reason', 'text'> &
     Record<'until', 'date'>>,
   Record<'entry', Record<'clause', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'>>,
@@ -206,12 +231,20 @@ interface Events extends
     'unaccompanied-asylum-seeker' | 'unattended-stillbirth' | 'unborn-child' | 'unexplained-injury' |
     'viewing-harmful-content' | 'young-carer', ['yes' | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' |
     'off' | 'on' | 'true' | 'y']> & Record<'age', 'integer'> & Record<'child' | 'reporter', 'text'>>,
+  Record<'figure-reported', Record<'agency' | 'comment' | 'measure', 'text'> & Record<'percentage', 'any'> &
+    Record<'quarter', 'date'> & Record<'snapshot' | 'total', 'integer'>>,
+  Record<'findings-reported', Record<'by' | 'improvements' | 'reason' | 'strengths', 'text'>>,
   Record<'good-practice-recognised' | 'improvements-considered' | 'learning-shared', Record<'by' | 'reason' | 'what',
     'text'>>,
   Record<'hold-ended', Record<'by' | 'reason', 'text'> & Record<'waiting-for', ['criminal-proceedings' | 'inquest' |
     'other' | 'an-inquest' | 'something-else']>>,
   Record<'hold-reviewed' | 'put-on-hold', Record<'by' | 'reason', 'text'> & Record<'review-on', 'date'> &
     Record<'waiting-for', ['criminal-proceedings' | 'inquest' | 'other' | 'an-inquest' | 'something-else']>>,
+  Record<'home-education-recorded', Record<'by' | 'reason', 'text'> & Record<'known-to-social-care', ['yes' | 'no' | '0'
+    | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'home-education-reviewed', Record<'by' | 'findings' | 'reason', 'text'> & Record<'child-seen', ['yes' | 'no' |
+    '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> & Record<'review-on', 'date'>>,
+  Record<'immediate-action-determined', Record<'action' | 'by' | 'owner' | 'reason', 'text'> & Record<'due', 'date'>>,
   Record<'immediate-action-done', Record<'action' | 'by' | 'outcome', 'text'>>,
   Record<'imported', Record<'stage', 'text'>>,
   Record<'in-kind', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' |
@@ -226,13 +259,17 @@ interface Events extends
   Record<'item', Record<'item', 'text'>>,
   Record<'judgement', Record<'by' | 'duty' | 'level' | 'reason', 'text'> & Record<'level-duty' | 'level-id' |
     'level-name' | 'level-response', 'any'> & Record<'signs', 'list'>>,
+  Record<'marac-held', Record<'advocate' | 'repeat-case', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' |
+    'true' | 'y']> & Record<'by' | 'reason', 'text'> & Record<'children', 'integer'>>,
   Record<'moderated', Record<'*', 'any'> & Record<'agency' | 'by' | 'reason' | 's11-allegations' | 's11-joint-work' |
     's11-leadership' | 's11-learning' | 's11-listening' | 's11-policies' | 's11-recruitment' | 's11-training' |
     's175-allegations' | 's175-attendance' | 's175-governance' | 's175-lead' | 's175-online' | 's175-policies' |
     's175-pupils' | 's175-records' | 's175-recruitment' | 's175-training', 'text'> & Record<'agree-rest', ['yes' | 'no'
     | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
-  Record<'note', Record<'child' | 'text', 'text'> & Record<'from-child', ['yes' | 'no' | '0' | '1' | 'false' | 'n' |
-    'off' | 'on' | 'true' | 'y']> & Record<'reading' | 'suggested', 'any'>>,
+  Record<'need-identified', Record<'agency' | 'by' | 'reason' | 'topic', 'text'> & Record<'staff', 'integer'>>,
+  Record<'note', Record<'by' | 'child' | 'text', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
+    'reading' | 'source' | 'suggested', 'any'> & Record<'from-child', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off'
+    | 'on' | 'true' | 'y']>>,
   Record<'note-reviewed', Record<'*', 'any'>>,
   Record<'observed', Record<'indicators', 'list'> & Record<'topics', 'any'>>,
   Record<'opened', Record<'about' | 'body' | 'lowest-met' | 'name' | 'process', 'text'> & Record<'chair' |
@@ -243,7 +280,11 @@ interface Events extends
   Record<'panel-answered', Record<'by' | 'reason', 'text'> & Record<'outcome', ['agrees' | 'disagrees' |
     'more-information' | 'national-review' | 'it-agrees-with-the-decision' | 'it-disagrees-with-the-decision' |
     'it-is-considering-a-national-review' | 'it-needs-more-information']>>,
+  Record<'panel-reviewed', Record<'by' | 'learning' | 'reason', 'text'> & Record<'expected' | 'modifiable', ['yes' |
+    'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> & Record<'factors', 'list'>>,
   Record<'partner-signed-off', Record<'by' | 'comment', 'text'>>,
+  Record<'peer-review-reported' | 'scrutiny-reported', Record<'by' | 'improvements' | 'reason' | 'reviewer' |
+    'strengths', 'text'> & Record<'recommendations', 'integer'>>,
   Record<'period-locked', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'period',
     'text'>>,
   Record<'planned', Record<'body' | 'chair' | 'place', 'text'> & Record<'date', 'date'> & Record<'items', 'list'>>,
@@ -251,6 +292,8 @@ interface Events extends
     'text'> & Record<'pence' | 'years', 'integer'>>,
   Record<'price-index', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'index',
     'integer'> & Record<'year', 'text'>>,
+  Record<'priority-ended', Record<'priority', 'text'>>,
+  Record<'priority-set', Record<'aim' | 'lead' | 'priority', 'text'> & Record<'until', 'date'>>,
   Record<'publication-planned', Record<'by' | 'reason', 'text'> & Record<'date', 'date'>>,
   Record<'raised', Record<'about' | 'agency-name' | 'by' | 'challenge' | 'kind' | 'owner' | 'reason' | 'wanted' |
     'what', 'text'> & Record<'impact' | 'likelihood', 'integer'> & Record<'parties', 'list'> & Record<'review-on',
@@ -261,6 +304,8 @@ interface Events extends
   Record<'recommendation-made', Record<'reason', 'text'> & Record<'recommendation', ['local-review' | 'national-review'
     | 'learning-review' | 'no-review' | 'a-local-child-safeguarding-practice-review' | 'a-national-review' |
     'another-type-of-learning-review' | 'no-further-review']>>,
+  Record<'records-transferred', Record<'by' | 'reason' | 'recipient' | 'records', 'text'> & Record<'open-actions' |
+    'open-reviews', 'integer'>>,
   Record<'referral-details', Record<'consent', ['given' | 'refused' | 'not-asked' | 'not-safe' | 'it-is-not-safe-to-ask'
     | 'no' | 'not-asked-yet' | 'yes']> & Record<'strengths', 'text'>>,
   Record<'referral-received', Record<'by' | 'reason', 'text'> & Record<'in-need', 'any'>>,
@@ -268,6 +313,7 @@ interface Events extends
     'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'reminder-sent', Record<'agencies', 'list'> & Record<'by' | 'reason', 'text'> & Record<'to', 'any'>>,
   Record<'reopened', Record<'agency-name' | 'by' | 'challenge' | 'reason' | 'wanted', 'text'>>,
+  Record<'request-answered', Record<'by' | 'exemptions' | 'outcome' | 'reason', 'text'>>,
   Record<'reservation-posted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
     Record<'pence', 'integer'> & Record<'reservation', 'text'>>,
   Record<'reservation-voided', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
@@ -291,6 +337,10 @@ interface Events extends
   Record<'reviewer-appointed' | 'reviewer-checked', Record<'by' | 'reason', 'text'> & Record<'conflict-of-interest' |
     'involved-in-case' | 'works-for-agency', ['yes' | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' | 'off'
     | 'on' | 'true' | 'y']>>,
+  Record<'risk-assessed', Record<'by' | 'reason' | 'risk', 'text'> & Record<'concerns', 'list'> & Record<'review-on',
+    'date'>>,
+  Record<'risk-reviewed', Record<'by' | 'progress' | 'reason' | 'risk', 'text'> & Record<'review-on', 'date'>>,
+  Record<'school-notified', Record<'by' | 'reason', 'text'> & Record<'children', 'integer'>>,
   Record<'signed', Record<'by' | 'case', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
     'any'>>,
   Record<'signed-off', Record<'by' | 'reason', 'text'> & Record<'vote', 'any'>>,
@@ -299,13 +349,31 @@ interface Events extends
     | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'step-done', Record<'by' | 'step', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
     'any'>>,
+  Record<'subgroup-reported', Record<'decisions-needed' | 'group' | 'progress' | 'risks', 'text'> & Record<'meetings',
+    'integer'> & Record<'on-track', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'support-offered', Record<'by' | 'reason' | 'support', 'text'>>,
   Record<'tested', Record<'answer', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> &
     Record<'case' | 'reason' | 'test', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
     'any'>>,
+  Record<'tracking-checks-run', Record<'by' | 'checks' | 'findings' | 'reason', 'text'> & Record<'review-on', 'date'>>,
+  Record<'trainer-joined', Record<'agency' | 'topics' | 'trainer', 'text'>>,
+  Record<'trainer-left', Record<'trainer', 'text'>>,
+  Record<'training-evaluated', Record<'by' | 'learning' | 'reason', 'text'> & Record<'responses' | 'satisfied',
+    'integer'>>,
+  Record<'training-followed-up', Record<'by' | 'impact' | 'reason', 'text'> & Record<'changed-practice' | 'responded' |
+    'surveyed', 'integer'>>,
+  Record<'training-held', Record<'absent' | 'attended' | 'booked' | 'places', 'integer'> & Record<'by' | 'reason',
+    'text'> & Record<'charges', 'any'>>,
+  Record<'transition-plan-begun', Record<'by' | 'goals' | 'needs' | 'reason', 'text'> & Record<'review-on', 'date'>>,
   Record<'undertaken', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' |
     'reason' | 'year', 'text'> & Record<'pence' | 'years', 'integer'>>,
   Record<'uplift-agreed', Record<'basis-points', 'integer'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
     'source', 'any'> & Record<'year', 'text'>>,
+  Record<'views-acted-on', Record<'by' | 'changed' | 'reason', 'text'>>,
+  Record<'views-heard', Record<'by' | 'how' | 'reason' | 'said' | 'who', 'text'> & Record<'people', 'integer'>>,
+  Record<'visit-made', Record<'agency' | 'by' | 'improvements' | 'reason' | 'strengths', 'text'> &
+    Record<'knows-learning' | 'knows-policies', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' |
+    'y']> & Record<'practitioners', 'integer'>>,
   Record<'vote', Record<'*', 'any'> & Record<'conflicts', 'list'> & Record<'decision', 'text'> & Record<'health' |
     'local-authority' | 'police', ['yes' | 'no' | 'abstain' | 'absent' | '0' | '1' | 'abstained' | 'against' | 'false' |
     'for' | 'n' | 'off' | 'on' | 'true' | 'y']>> {}

@@ -66,6 +66,7 @@ add_agreed_fields (SafeguardFields *fields)
   add_text (fields, "what", "What needs to be done?")->is_required = TRUE;
   add_text (fields, "owner", "Which agency or role is responsible?")->is_asked = TRUE;
   safeguard_fields_add (fields, "due", "Due date", SAFEGUARD_FIELD_DATE)->is_asked = TRUE;
+  add_text (fields, "priority", "Which of the partnership's priorities does it support?");
 }
 
 static void
@@ -91,6 +92,7 @@ add_action_fields (SafeguardFields *fields, SafeguardFieldType action_type)
     {
       add_text (fields, "owner", "New owner");
       safeguard_fields_add (fields, "due", "New due date", SAFEGUARD_FIELD_DATE);
+      add_text (fields, "priority", "New partnership priority");
     }
   else if (g_str_equal (type, SAFEGUARD_PLAN_EVENT_COMPLETED))
     add_text (fields, "evidence", "What is the evidence?");
@@ -149,9 +151,10 @@ safeguard_actions_check (SafeguardEvent *event, gboolean is_agreed, GError **err
       return safeguard_error_blame_field (error, "action");
     }
   if (is_type (event, SAFEGUARD_PLAN_EVENT_CHANGED) && !has_due
-      && safeguard_event_peek_particular (event, "owner") == NULL)
+      && safeguard_event_peek_particular (event, "owner") == NULL
+      && safeguard_event_peek_particular (event, "priority") == NULL)
     return safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "due", NULL,
-                                  "a change needs a new 'owner' or a new 'due' date");
+                                  "a change needs a new 'owner', 'due' date or 'priority'");
   if (has_due && g_strcmp0 (safeguard_event_peek_particular (event, "outcome"), "accepted") == 0)
     return safeguard_field_error_with_remedy (
         error, SAFEGUARD_ERROR_WRONG_VALUE, "due", "Leave out the date, or change the outcome.",

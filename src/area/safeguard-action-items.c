@@ -332,6 +332,7 @@ safeguard_actions_add_table (SafeguardResult *result,
       {"reason", "Why returned or dropped", SAFEGUARD_COLUMN_TEXT, TRUE},
       {"item", "Agenda item", SAFEGUARD_COLUMN_TEXT, TRUE},
       {"dropped", "Dropped", SAFEGUARD_COLUMN_DAY, TRUE},
+      {"priority", "Priority", SAFEGUARD_COLUMN_TEXT, TRUE},
       {NULL},
   };
   SafeguardDayNumber today = result->context.at.day;
@@ -360,6 +361,7 @@ safeguard_actions_add_table (SafeguardResult *result,
       safeguard_listing_put_text (table, action->reason);
       safeguard_listing_put_text (table, action->item);
       safeguard_listing_put_day (table, action->dropped);
+      safeguard_listing_put_text (table, action->priority);
     }
   g_ptr_array_add (out, table);
 }

@@ -11,6 +11,7 @@
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-fields-schema-private.h"
+#include "safeguard-plain-notes-private.h"
 #include "safeguard-variant-fields-private.h"
 #include "safeguard-event-types-private.h"
 #include "safeguard-history-index-private.h"
@@ -122,6 +123,8 @@ describe (SafeguardAreaRecord *self,
     return NULL;
   else if (strcmp (id, SAFEGUARD_EVENT_STEP_DONE) == 0)
     return safeguard_step_done_describe (NULL);
+  else if (safeguard_plain_notes_include (self->kind, context, id))
+    return safeguard_plain_notes_describe ();
   else if (!self->kind->has_own_actions && safeguard_actions_get_title (id) != NULL)
     return describe_action (self->kind, context, id, change);
   else
@@ -199,6 +202,8 @@ check (SafeguardAreaRecord *self,
 
   if ((self->kind->check == NULL && !is_action)
       || safeguard_event_is_of_type (subject, SAFEGUARD_EVENT_IMPORTED)
+      || safeguard_plain_notes_include (self->kind, context,
+                                        safeguard_event_get_event_type (subject))
       || g_str_equal (safeguard_event_get_event_type (subject), SAFEGUARD_EVENT_STEP_DONE))
     return TRUE;
 
@@ -566,6 +571,7 @@ safeguard_area_record_list_fields (SafeguardAreaRecord *self, GError **error)
 
   self->kind->add_types (&context, builder);
   g_strv_builder_add (builder, SAFEGUARD_EVENT_STEP_DONE);
+  g_strv_builder_add (builder, SAFEGUARD_EVENT_NOTE);
   if (self->kind->is_about_child)
     g_strv_builder_add (builder, SAFEGUARD_EVENT_IMPORTED);
   safeguard_actions_add_types (builder);

@@ -6,8 +6,10 @@
 #include "safeguard-future-events-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-placeholder-dates-private.h"
+#include "safeguard-plain-notes-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-result-private.h"
+#include "safeguard-typed-entries-private.h"
 #include "safeguard-unused-events-private.h"
 #include "safeguard-area-transfer-private.h"
 
@@ -86,8 +88,12 @@ evaluate_snapshot (const SafeguardEvaluation *evaluation,
   safeguard_unused_events_check_text (result);
   if (!self->kind->has_own_actions)
     safeguard_actions_read (result);
+  safeguard_plain_notes_read (result);
+  if (!self->kind->evaluate (&result->context, result, error))
+    return NULL;
+  safeguard_typed_entries_read_acts (result);
 
-  return self->kind->evaluate (&result->context, result, error) ? g_steal_pointer (&result) : NULL;
+  return g_steal_pointer (&result);
 }
 
 static SafeguardResult *

@@ -14,6 +14,8 @@ typedef enum
   SAFEGUARD_FIELD_TEXTS, /* a list of strings */
   SAFEGUARD_FIELD_DATE,  /* with or without a time */
   SAFEGUARD_FIELD_INTEGER,
+  SAFEGUARD_FIELD_DECIMAL,
+  SAFEGUARD_FIELD_POUNDS, /* stored as a number of pounds */
   SAFEGUARD_FIELD_CHOICE,
   SAFEGUARD_FIELD_CHOICES, /* any number of the choices */
   SAFEGUARD_FIELD_ANSWER,  /* stored as "yes", "no" or "unknown" */
@@ -35,7 +37,7 @@ typedef struct
   gboolean is_open;    /* a value that is not one of the choices is kept, for the kind to check */
   SafeguardError unknown_choice;      /* the code of the error for such a value otherwise */
   char *preset;                       /* the value that a form starts with, or NULL */
-  gint64 min, max;                    /* of an integer */
+  gint64 min, max;                    /* of a number */
   GPtrArray *choices, *choice_titles; /* of char *; NULL until a choice is added */
 } SafeguardField;
 
@@ -82,6 +84,8 @@ gboolean safeguard_field_store (const SafeguardField *self,
                                 const SafeguardNode *value,
                                 SafeguardJson *json,
                                 GError **error);
+/* Reads a plain number, such as "-12.5". */
+gboolean safeguard_decimal_parse (const char *text, double *number);
 /* Whether @value is what a form sends for a field that was left empty. */
 gboolean safeguard_value_is_empty (const SafeguardNode *value);
 /* "In_Area" as "in-area". (transfer full) */

@@ -239,9 +239,11 @@ write_field (const SafeguardField *field, const Stored *stored, SafeguardJson *j
     safeguard_json_add_text (json, "description", field->description);
   if (field->preset != NULL)
     safeguard_json_add_text (json, "default", field->preset);
-  if (field->type == SAFEGUARD_FIELD_INTEGER)
+  if (field->type == SAFEGUARD_FIELD_INTEGER || field->type == SAFEGUARD_FIELD_DECIMAL
+      || field->type == SAFEGUARD_FIELD_POUNDS)
     {
-      write_type ("integer", stored->has_unknown ? "string" : NULL, json);
+      write_type (field->type == SAFEGUARD_FIELD_INTEGER ? "integer" : "number",
+                  stored->has_unknown ? "string" : NULL, json);
       if (stored->has_unknown)
         safeguard_json_add_text (json, "pattern", "^unknown$");
       if (field->min != G_MININT64)

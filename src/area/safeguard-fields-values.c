@@ -10,6 +10,7 @@
 #include "safeguard-names-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-placeholder-dates-private.h"
+#include "safeguard-sum-private.h"
 #include "safeguard-whole-number-private.h"
 #include "safeguard-join-private.h"
 
@@ -112,6 +113,49 @@ store_date (const SafeguardField *self, const char *text, SafeguardJson *json, G
   return TRUE;
 }
 
+static gboolean
+reject_range (const SafeguardField *self, gboolean is_low, GError **error)
+{
+  return safeguard_field_error (error, SAFEGUARD_ERROR_OUT_OF_RANGE, self->name, NULL,
+                                "the number must be at %s %" G_GINT64_FORMAT,
+                                is_low ? "least" : "most", is_low ? self->min : self->max);
+}
+
+gboolean
+safeguard_decimal_parse (const char *text, double *number)
+{
+  char *end;
+
+  *number = g_ascii_strtod (text, &end);
+
+  /* strtod() would also take "nan" and hexadecimal. */
+  return end != text && end[strspn (end, " ")] == '\0'
+         && text[strspn (text, "0123456789.eE+- ")] == '\0';
+}
+
+static gboolean
+store_decimal (const SafeguardField *self, const char *text, SafeguardJson *json, GError **error)
+{
+  gboolean is_money = self->type == SAFEGUARD_FIELD_POUNDS;
+  char written[G_ASCII_DTOSTR_BUF_SIZE];
+  SafeguardPounds pounds = {0};
+  double number = 0;
+
+  if (is_money
+          ? !safeguard_pounds_parse (text, &pounds, NULL) || pounds.money != SAFEGUARD_MONEY_EITHER
+          : !safeguard_decimal_parse (text, &number))
+    return safeguard_field_error (
+        error, SAFEGUARD_ERROR_WRONG_TYPE, self->name, NULL, "the value must be %s",
+        is_money ? "an amount in pounds, such as 1250.50" : "a number, such as 12.5");
+  if (is_money)
+    number = (double)pounds.pence / 100;
+  if (number < (double)self->min || number > (double)self->max)
+    return reject_range (self, number < (double)self->min, error);
+  safeguard_json_put_plain (json, g_ascii_formatd (written, sizeof written, "%.15g", number));
+
+  return TRUE;
+}
+
 /* An open field also takes "unknown". */
 static gboolean
 store_integer (const SafeguardField *self, const char *text, SafeguardJson *json, GError **error)
@@ -132,10 +176,7 @@ store_integer (const SafeguardField *self, const char *text, SafeguardJson *json
     return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, self->name, NULL,
                                   "the value must be a whole number");
   if (number < self->min || number > self->max)
-    return safeguard_field_error (error, SAFEGUARD_ERROR_OUT_OF_RANGE, self->name, NULL,
-                                  "the number must be at %s %" G_GINT64_FORMAT,
-                                  number < self->min ? "least" : "most",
-                                  number < self->min ? self->min : self->max);
+    return reject_range (self, number < self->min, error);
   safeguard_json_put_integer (json, number);
 
   return TRUE;
@@ -155,6 +196,8 @@ store_one (const SafeguardField *self,
     return store_date (self, value->text, json, error);
   if (self->type == SAFEGUARD_FIELD_INTEGER)
     return store_integer (self, value->text, json, error);
+  if (self->type == SAFEGUARD_FIELD_DECIMAL || self->type == SAFEGUARD_FIELD_POUNDS)
+    return store_decimal (self, value->text, json, error);
   if (self->type == SAFEGUARD_FIELD_ANSWER || self->type == SAFEGUARD_FIELD_BOOLEAN)
     return store_answer (self, value->text, json, error);
 

@@ -41,6 +41,7 @@ typedef struct
   gpointer *state;         /* for anything that the kind keeps between checks */
   /* In an evaluation, the events about actions that were taken out of @history; or NULL. */
   GPtrArray *action_events;
+  GPtrArray *notes; /* the same for plain notes, in date order */
 } SafeguardContext;
 
 typedef struct

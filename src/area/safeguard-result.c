@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-listing-table-private.h"
 #include "safeguard-double-entries-private.h"
+#include "safeguard-plain-notes-private.h"
 #include "safeguard-result-private.h"
 
 #include "safeguard-actions-private.h"
@@ -12,6 +13,7 @@
 #include "safeguard-question-private.h"
 #include "safeguard-stage-private.h"
 #include "safeguard-timescales-private.h"
+#include "safeguard-typed-entries-private.h"
 
 /* The findings list any further warnings. */
 #define MAX_WARNINGS_SHOWN 3
@@ -95,6 +97,7 @@ safeguard_result_finalize (GObject *object)
   g_clear_pointer (&self->steps_done, g_ptr_array_unref);
   g_clear_pointer (&self->actions, safeguard_action_plan_free);
   g_clear_pointer (&self->context.action_events, g_ptr_array_unref);
+  g_clear_pointer (&self->context.notes, g_ptr_array_unref);
   g_clear_pointer (&self->stored, g_ptr_array_unref);
   g_clear_pointer (&self->warnings, g_ptr_array_unref);
   g_clear_pointer (&self->context.history, safeguard_history_free);
@@ -571,7 +574,9 @@ list_tables (SafeguardResult *self)
 
   if (self->kind->add_tables != NULL)
     self->kind->add_tables (&self->context, self, tables);
+  safeguard_typed_entries_add_tables (self, tables);
   safeguard_actions_add_table (self, self->actions, tables);
+  safeguard_plain_notes_add_table (self, tables);
   for (guint i = 0; i < tables->len; i++)
     tables->pdata[i] = safeguard_listing_into_table (tables->pdata[i]);
 

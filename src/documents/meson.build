@@ -10,7 +10,9 @@ safeguard_sources += files(
   'safeguard-document-minutes.c',
   'safeguard-document-notification.c',
   'safeguard-document-rapid-review.c',
+  'safeguard-document-record.c',
   'safeguard-document-referral.c',
   'safeguard-documents.c',
   'safeguard-incident-sections.c',
+  'safeguard-pack-documents.c',
 )

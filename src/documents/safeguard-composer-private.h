@@ -15,6 +15,7 @@ typedef struct
   /*< private >*/
   GHashTable *wording;
   GStringChunk *texts;
+  const SafeguardNode *layout;
 } SafeguardComposer;
 
 /* The agencies or partners that a document can be addressed to. */
@@ -26,18 +27,22 @@ void safeguard_addressees_add (SafeguardAddressees *self, const char *id, const 
 typedef struct
 {
   const char *name; /* such as "rapid-review" */
-  const char *kind; /* of record */
+  const char *kind; /* of record; NULL for any */
   gboolean is_about_case;
   /* Lists who it can be addressed to. NULL unless it is addressed to one party. */
   void (*list_addressees) (SafeguardResult *result, SafeguardAddressees *out);
   /* Fills in the paper. It must work for any record of its kind, even one with no events. */
   void (*compose) (SafeguardComposer *composer);
+  const SafeguardNode *layout; /* if it is from `record-documents`; otherwise NULL */
 } SafeguardDocumentType;
 
 #define DOCUMENT(id) extern const SafeguardDocumentType safeguard_document_type_##id;
 #include "safeguard-documents.def"
 #undef DOCUMENT
 
+/* The wording of @type, by id. (transfer container) */
+GHashTable *safeguard_document_type_collect_wording (const SafeguardDocumentType *type,
+                                                     SafeguardResult *result);
 /* Returns the paper for @result. @to and @to_name may be NULL. (transfer full) */
 SafeguardPaper *safeguard_compose (const SafeguardDocumentType *type,
                                    SafeguardResult *result,

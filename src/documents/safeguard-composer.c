@@ -8,6 +8,20 @@
 #include "safeguard-wording-private.h"
 #include "safeguard-area-partnership-private.h"
 
+GHashTable *
+safeguard_document_type_collect_wording (const SafeguardDocumentType *type, SafeguardResult *result)
+{
+  GHashTable *wording
+      = safeguard_wording_collect (safeguard_policy_peek_layers (result->context.policy),
+                                   type->layout != NULL ? "record" : type->name);
+
+  if (type->layout != NULL)
+    g_hash_table_insert (wording, (gpointer) "name",
+                         (gpointer)safeguard_node_say (type->layout, "name"));
+
+  return wording;
+}
+
 SafeguardPaper *
 safeguard_compose (const SafeguardDocumentType *type,
                    SafeguardResult *result,
@@ -15,11 +29,12 @@ safeguard_compose (const SafeguardDocumentType *type,
                    const char *to_name)
 {
   const SafeguardContext *context = &result->context;
-  g_autoptr (GHashTable) wording
-      = safeguard_wording_collect (safeguard_policy_peek_layers (context->policy), type->name);
+  g_autoptr (GHashTable) wording = safeguard_document_type_collect_wording (type, result);
   g_autoptr (GStringChunk) texts = g_string_chunk_new (4096);
-  SafeguardComposer self = {result, context, to, to_name, safeguard_paper_new (), wording, texts};
-  const char *name = safeguard_composer_text (&self, "name");
+  SafeguardComposer self
+      = {result, context, to, to_name, safeguard_paper_new (), wording, texts, type->layout};
+  const char *name = type->layout != NULL ? safeguard_node_say (type->layout, "name")
+                                          : safeguard_composer_text (&self, "name");
 
   safeguard_paper_set_name (self.paper, name);
   safeguard_paper_set_title (self.paper, name);

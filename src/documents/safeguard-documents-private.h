@@ -11,7 +11,7 @@ typedef struct
   const char *to;     /* NULL unless the document is addressed to one party */
 } SafeguardDocumentChoice;
 
-/* The kind of record that the document @name is made from, or NULL for an unknown name. */
+/* The kind of record that the document @name is made from, or NULL unless it needs one kind. */
 const char *safeguard_documents_find_kind (const char *name);
 /* Returns the file. @made may be NULL, and gets its description (transfer full). (transfer full) */
 GBytes *safeguard_documents_make (SafeguardResult *result,

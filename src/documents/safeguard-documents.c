@@ -10,6 +10,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-paper-writers-private.h"
 #include "safeguard-policy-private.h"
+#include "safeguard-record-sections-private.h"
 #include "safeguard-wording-private.h"
 #include "safeguard-join-private.h"
 
@@ -39,6 +40,12 @@ addressees_clear (SafeguardAddressees *self)
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardAddressees, addressees_clear)
 
+static gboolean
+is_addressed (const SafeguardDocumentType *type)
+{
+  return type->list_addressees != NULL || safeguard_node_say (type->layout, "for-each") != NULL;
+}
+
 static SafeguardAddressees
 list_addressees (const SafeguardDocumentType *type, SafeguardResult *result)
 {
@@ -47,6 +54,8 @@ list_addressees (const SafeguardDocumentType *type, SafeguardResult *result)
 
   if (type->list_addressees != NULL)
     type->list_addressees (result, &self);
+  else if (is_addressed (type))
+    safeguard_pack_document_list_subjects (type->layout, result, &self);
 
   return self;
 }
@@ -122,31 +131,60 @@ safeguard_documents_find_kind (const char *name)
   return type != NULL ? type->kind : NULL;
 }
 
-/* @type is NULL if the name is unknown. */
-static gboolean
-check_type (const SafeguardDocumentType *type, const char *kind, GError **error)
+/* The SafeguardDocumentTypes that @result offers. (transfer full) */
+static GArray *
+list_types (SafeguardResult *result)
+{
+  GArray *offered = g_array_new (FALSE, FALSE, sizeof (SafeguardDocumentType));
+
+  for (guint i = 0; i < G_N_ELEMENTS (types); i++)
+    if (types[i]->kind == NULL || strcmp (types[i]->kind, result->kind->name) == 0)
+      g_array_append_vals (offered, types[i], 1);
+  safeguard_pack_documents_list (result, offered);
+
+  return offered;
+}
+
+static const SafeguardDocumentType *
+choose_type (const GArray *offered, const char *name, const char *kind, GError **error)
 {
   g_autoptr (GPtrArray) names = g_ptr_array_new ();
 
-  if (type != NULL && strcmp (type->kind, kind) == 0)
-    return TRUE;
-  for (guint i = 0; i < G_N_ELEMENTS (types); i++)
-    if (strcmp (types[i]->kind, kind) == 0)
-      g_ptr_array_add (names, (gpointer)types[i]->name);
+  for (guint i = 0; i < offered->len; i++)
+    {
+      const SafeguardDocumentType *type = &g_array_index (offered, SafeguardDocumentType, i);
 
+      if (strcmp (type->name, name) == 0)
+        return type;
+      g_ptr_array_add (names, (gpointer)type->name);
+    }
+
+  const SafeguardDocumentType *other = find_type (name);
   g_autofree char *list = join (names);
-  g_autofree char *remedy
-      = names->len > 0
-            ? g_strdup_printf ("For this %s record, use %s.", kind, list)
-            : g_strdup_printf ("This %s record has no documents. Use another record.", kind);
+  g_autofree char *remedy = g_strdup_printf ("For this %s record, use %s.", kind, list);
 
-  if (type == NULL)
-    return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, "name", remedy,
-                                              "there is no document with this name");
+  if (other == NULL)
+    safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, "name", remedy,
+                                       "the record has no document with this name");
+  else
+    safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_KIND, "name", remedy,
+                                       "'%s' needs a record of the kind '%s'", other->name,
+                                       other->kind);
 
-  return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_KIND, "name", remedy,
-                                            "'%s' needs a record of the kind '%s'", type->name,
-                                            type->kind);
+  return NULL;
+}
+
+/* This is not checked when a policy is loaded, so a typo in wording never blocks advice. */
+static gboolean
+check_wording (const SafeguardDocumentType *type, SafeguardResult *result, GError **error)
+{
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+
+  safeguard_wording_check (safeguard_policy_peek_layers (result->context.policy), log);
+  if (type->layout != NULL && safeguard_issue_log_get_n_errors (log) == 0)
+    safeguard_pack_document_check (type->layout, result, log);
+
+  return safeguard_issue_log_check (log, error);
 }
 
 /* Sets @id to the party that @to means, if the document is addressed to one. */
@@ -157,13 +195,19 @@ check_to (const SafeguardDocumentType *type,
           const char **id,
           GError **error)
 {
-  if (type->list_addressees == NULL)
+  if (!is_addressed (type))
     return to == NULL
            || safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, "to",
                                                  "Leave out 'to'.",
                                                  "'%s' is not addressed to one party", type->name);
   if (to != NULL && (*id = find_addressee (addressees, to)) != NULL)
     return TRUE;
+  if (type->layout != NULL)
+    return safeguard_field_error_with_remedy (
+        error, to == NULL ? SAFEGUARD_ERROR_MISSING_KEY : SAFEGUARD_ERROR_WRONG_VALUE, "to",
+        "Set 'to' to a name from the record's list of documents.",
+        "there is a separate '%s' for each %s", type->name,
+        safeguard_node_say (type->layout, "for-each"));
   if (addressees->ids->len == 0)
     return safeguard_field_error_with_remedy (
         error, SAFEGUARD_ERROR_UNKNOWN_ACTOR, "to",
@@ -174,7 +218,7 @@ check_to (const SafeguardDocumentType *type,
   /* In a case's record, an agency's name is the user's text, and it may name a person. */
   g_autofree char *remedy = g_strdup_printf (
       "Set 'to' to %s.",
-      strcmp (type->kind, "fund") == 0 ? list : "an agency from the record's list of documents");
+      g_strcmp0 (type->kind, "fund") == 0 ? list : "an agency from the record's list of documents");
 
   if (to == NULL)
     return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_MISSING_KEY, "to", remedy,
@@ -192,8 +236,7 @@ describe (const SafeguardDocumentType *type,
           const SafeguardAddressees *addressees,
           const char *to)
 {
-  g_autoptr (GHashTable) wording = safeguard_wording_collect (
-      safeguard_policy_peek_layers (result->context.policy), type->name);
+  g_autoptr (GHashTable) wording = safeguard_document_type_collect_wording (type, result);
 
   return safeguard_document_info_new (
       type->name, g_hash_table_lookup (wording, "name"), to,
@@ -206,11 +249,13 @@ safeguard_documents_make (SafeguardResult *result,
                           SafeguardDocumentInfo **made,
                           GError **error)
 {
-  const SafeguardDocumentType *type = find_type (choice->name);
+  g_autoptr (GArray) offered = list_types (result);
+  const SafeguardDocumentType *type
+      = choose_type (offered, choice->name, result->kind->name, error);
   gboolean is_html = g_strcmp0 (choice->format, "html") == 0;
   const char *to = NULL;
 
-  if (!check_type (type, result->kind->name, error))
+  if (type == NULL)
     return NULL;
   if (!is_html && choice->format != NULL && strcmp (choice->format, "docx") != 0)
     {
@@ -220,12 +265,8 @@ safeguard_documents_make (SafeguardResult *result,
     }
 
   g_auto (SafeguardAddressees) addressees = list_addressees (type, result);
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
 
-  /* This is not checked when a policy is loaded, so a typo in wording never blocks advice. */
-  safeguard_wording_check (safeguard_policy_peek_layers (result->context.policy), log);
-  if (!safeguard_issue_log_check (log, error)
-      || !check_to (type, &addressees, choice->to, &to, error))
+  if (!check_wording (type, result, error) || !check_to (type, &addressees, choice->to, &to, error))
     return NULL;
 
   g_autoptr (SafeguardPaper) paper = safeguard_compose (
@@ -243,18 +284,17 @@ static GListModel *
 list_documents (SafeguardResult *result)
 {
   GPtrArray *infos = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (GArray) offered = list_types (result);
 
-  for (guint i = 0; i < G_N_ELEMENTS (types); i++)
+  for (guint i = 0; i < offered->len; i++)
     {
-      if (strcmp (types[i]->kind, result->kind->name) != 0)
-        continue;
+      const SafeguardDocumentType *type = &g_array_index (offered, SafeguardDocumentType, i);
+      g_auto (SafeguardAddressees) addressees = list_addressees (type, result);
 
-      g_auto (SafeguardAddressees) addressees = list_addressees (types[i], result);
-
-      if (types[i]->list_addressees == NULL)
-        g_ptr_array_add (infos, describe (types[i], result, &addressees, NULL));
+      if (!is_addressed (type))
+        g_ptr_array_add (infos, describe (type, result, &addressees, NULL));
       for (guint j = 0; j < addressees.ids->len; j++)
-        g_ptr_array_add (infos, describe (types[i], result, &addressees, addressees.ids->pdata[j]));
+        g_ptr_array_add (infos, describe (type, result, &addressees, addressees.ids->pdata[j]));
     }
 
   return safeguard_list_new_take (SAFEGUARD_TYPE_DOCUMENT_INFO, infos);
@@ -267,7 +307,7 @@ list_documents (SafeguardResult *result)
  * Lists the documents that [method@AreaRecord.document] can make from the record, at the time of
  * the result. A letter is listed once for each agency that it can be addressed to.
  *
- * Returns: (transfer none): a list of [class@DocumentInfo], which may be empty
+ * Returns: (transfer none): a list of [class@DocumentInfo]
  *
  * Since: 1.3
  */

@@ -6,6 +6,7 @@
 
 /* Takes @listing. (transfer full) */
 SafeguardTable *safeguard_listing_into_table (SafeguardListing *listing);
+const SafeguardListing *safeguard_table_peek_listing (SafeguardTable *self);
 /* (transfer full) */
 SafeguardListing *safeguard_listing_copy (const SafeguardListing *self);
 /* As safeguard_listing_write(), for a SafeguardTable. */

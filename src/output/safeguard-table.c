@@ -77,6 +77,12 @@ safeguard_listing_into_table (SafeguardListing *listing)
   return self;
 }
 
+const SafeguardListing *
+safeguard_table_peek_listing (SafeguardTable *self)
+{
+  return self->listing;
+}
+
 void
 safeguard_table_write (gpointer table, SafeguardJson *json)
 {

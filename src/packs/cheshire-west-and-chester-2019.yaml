@@ -2,7 +2,7 @@
 # Cheshire West and Chester's arrangements of June 2019, in the project's own words. Its continuum of
 # need is a picture in the document, so there are no thresholds here.
 safeguard-pack: 1
-needs-library: "1.4"
+needs-library: "1.5"
 id: cheshire-west-and-chester-2019
 area: cheshire-west-and-chester
 title: Cheshire West and Chester Safeguarding Children Partnership arrangements (2019)
@@ -2441,6 +2441,11 @@ governance:
           name: The audit is carried out
           enters: conducted
           expects: [topic-agreed]
+          table: Cases audited
+          fields:
+            requested: {name: Cases requested, type: count, in-year: audit-requested}
+            cases: {name: Cases audited, type: count, in-year: audit-cases}
+            good: {name: Good or better, type: count, in-year: audit-good}
           cite: {document: arrangements, section: section 6.1}
         case-learning-disseminated:
           name: Learning from individual cases is shared with the agencies working with the child
@@ -2453,6 +2458,12 @@ governance:
           by: practice-improvement
           after: [audit-conducted]
           enters: actions
+          table: Audit findings
+          report-section: audits
+          counts-children: false
+          fields:
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
           cite: {document: arrangements, section: section 6.1}
         audit-report-shared:
           name: The report is shared with the agencies and the wider partnership
@@ -2469,6 +2480,436 @@ governance:
           expects: [audit-report-shared, case-learning-disseminated]
           closes: completed
           cite: {document: arrangements, section: section 6.1}
+    # The document describes the work below, but gives no forms. The fields, order and urgency are ours.
+    training:
+      name: A training course
+      also: [course, training-course]
+      cite: &training {document: arrangements, section: section 6.2}
+      stages:
+        - id: work
+          name: Delivery and evaluation
+          holder: training-and-development
+          clocks: [training-follow-up]
+          cite: *training
+      acts:
+        training-planned:
+          name: The course is planned
+          also: [opened]
+          enters: work
+          cite: *training
+        training-held:
+          name: The course is held
+          to-do: Hold the course, and record who attended.
+          stage: [work]
+          table: Attendance
+          fields:
+            places: {name: Places, type: count, in-year: course-places}
+            booked: {name: Booked, type: count, in-year: course-booked}
+            attended: {name: Attended, type: count, in-year: course-attended}
+            absent: {name: Did not attend, type: count, in-year: course-absent}
+            charges: {name: Charges for not attending, type: money}
+          cite: *training
+        agency-attended:
+          name: An agency's attendance is recorded
+          stage: [work]
+          repeats: true
+          expects: [training-held]
+          table: Attendance by agency
+          fields:
+            agency: {name: Agency, type: text, in-year: course-agency, required: true}
+            attended: {name: Attended, type: count, in-year: course-from-agency, required: true}
+          cite: *training
+        training-evaluated:
+          name: The course is evaluated
+          to-do: Ask learners what they learned and how they will use it.
+          stage: [work]
+          expects: [training-held]
+          table: Course evaluations
+          report-section: training
+          counts-children: false
+          fields:
+            responses: {name: Forms returned, type: count, in-year: sum}
+            satisfied: {name: Learners who were satisfied, type: count, in-year: sum}
+            learning: {name: What they learned, type: text}
+          cite: *training
+        training-followed-up:
+          name: Learners are followed up
+          to-do: Ask learners how the course has changed their practice.
+          stage: [work]
+          expects: [training-evaluated]
+          closes: completed
+          table: Follow-up
+          fields:
+            surveyed: {name: Surveyed, type: count, in-year: course-surveyed}
+            responded: {name: Responded, type: count, in-year: course-responded}
+            changed-practice: {name: Changed their practice, type: count, in-year: course-changed}
+            impact: {name: Examples of the impact, type: text}
+          cite: *training
+        training-cancelled:
+          name: The course is cancelled
+          stage: [work]
+          closes: cancelled
+          cite: *training
+    training-needs:
+      name: A training needs analysis
+      also: [training-needs-analysis]
+      cite: &training-needs {document: arrangements, section: section 4.6}
+      stages:
+        - id: work
+          name: Analysis and planning
+          holder: training-and-development
+          cite: *training-needs
+      acts:
+        analysis-started:
+          name: The analysis starts
+          also: [opened]
+          enters: work
+          cite: *training-needs
+        need-identified:
+          name: A training need is identified
+          to-do: Ask agencies what training their staff need, and record each need.
+          stage: [work]
+          repeats: true
+          table: Training needs
+          report-section: training
+          counts-children: false
+          fields:
+            topic: {name: Topic, type: text, in-year: list, required: true}
+            agency: {name: Agency, type: text}
+            staff: {name: Places needed, type: count, in-year: sum}
+          cite: *training-needs
+        training-plan-agreed:
+          name: The training plan is agreed
+          to-do: Agree a training plan that meets the needs.
+          stage: [work]
+          expects: [need-identified]
+          closes: completed
+          cite: *training-needs
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *training-needs
+    feedback:
+      name: Feedback from children and families
+      also: [listening-loop]
+      cite: &feedback {document: arrangements, section: section 3.7}
+      stages:
+        - id: work
+          name: Listening and responding
+          holder: partnership
+          cite: *feedback
+      acts:
+        views-sought:
+          name: Children or families are asked for their views
+          also: [opened]
+          enters: work
+          cite: *feedback
+        views-heard:
+          name: Their views are heard
+          to-do: Record what children or families said, without their names.
+          stage: [work]
+          table: You said
+          fields:
+            who: {name: Who gave feedback, type: text, in-year: feedback-who}
+            how: {name: How we heard, type: text, in-year: feedback-how}
+            said: {name: What they said, type: text, in-year: feedback-said, required: true}
+            people: {name: People who took part, type: count}
+          cite: *feedback
+        views-acted-on:
+          name: The partnership responds
+          to-do: Act on the feedback, or record why nothing can change.
+          stage: [work]
+          expects: [views-heard]
+          closes: completed
+          table: We did
+          fields:
+            changed: {name: What changed, type: text, in-year: feedback-changed}
+          cite: *feedback
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *feedback
+    front-line-visit:
+      name: A visit to front-line staff
+      also: [frontline-visit]
+      cite: &front-line-visit {document: arrangements, section: section 6.1}
+      stages:
+        - id: work
+          name: The visit and its findings
+          holder: partnership
+          cite: *front-line-visit
+      acts:
+        visit-planned:
+          name: The visit is planned
+          also: [opened]
+          enters: work
+          cite: *front-line-visit
+        visit-made:
+          name: The visit is made
+          to-do: Visit the team, and record what you find.
+          stage: [work]
+          table: Front-line visits
+          report-section: audits
+          counts-children: false
+          fields:
+            agency: {name: Agency visited, type: text}
+            practitioners: {name: Practitioners seen, type: count, in-year: sum}
+            knows-policies: {name: Staff knew the policies, type: yes-or-no, in-year: count}
+            knows-learning: {name: Staff knew the learning from reviews, type: yes-or-no, in-year: count}
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
+          cite: *front-line-visit
+        findings-reported:
+          name: The findings are reported
+          to-do: Report the findings to the partnership.
+          stage: [work]
+          expects: [visit-made]
+          closes: completed
+          cite: *front-line-visit
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *front-line-visit
+    peer-review:
+      name: A peer review
+      also: [peer-challenge]
+      cite: &peer-review {document: arrangements, section: section 7}
+      stages:
+        - id: work
+          name: Findings and response
+          holder: partnership
+          cite: *peer-review
+      acts:
+        peer-review-commissioned:
+          name: The peer review is commissioned
+          also: [opened]
+          enters: work
+          cite: *peer-review
+        peer-review-reported:
+          name: The findings are received
+          to-do: Get the findings of the peer review.
+          stage: [work]
+          table: Peer reviews
+          report-section: scrutineer
+          counts-children: false
+          fields:
+            reviewer: {name: Carried out by, type: text}
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
+            recommendations: {name: Recommendations made, type: count, in-year: sum}
+          cite: *peer-review
+        response-agreed:
+          name: The response is agreed
+          to-do: Agree a response to the findings, and record any actions.
+          stage: [work]
+          expects: [peer-review-reported]
+          closes: completed
+          cite: *peer-review
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *peer-review
+    board-agreement:
+      name: An agreement between boards
+      also: [memorandum-of-understanding, inter-board-protocol]
+      cite: &board-agreement {document: arrangements, section: section 4.9}
+      stages:
+        - id: work
+          name: Drafting and agreement
+          holder: partnership
+          cite: *board-agreement
+      acts:
+        agreement-proposed:
+          name: A new or revised agreement is proposed
+          also: [opened]
+          enters: work
+          cite: *board-agreement
+        agreement-drafted:
+          name: The agreement is drafted
+          to-do: Set out each board's role, and how the boards report to and challenge each other.
+          stage: [work]
+          table: Terms
+          fields:
+            boards: {name: Boards, type: text, required: true}
+            roles: {name: Roles and lead responsibilities, type: text}
+            reporting: {name: Reporting and challenge, type: text}
+          cite: *board-agreement
+        board-agreed:
+          name: A board approves it
+          to-do: Ask each board to approve the agreement.
+          stage: [work]
+          expects: [agreement-drafted]
+          repeats: true
+          table: Approvals
+          fields:
+            board: {name: Board, type: text, required: true}
+          cite: *board-agreement
+        agreement-signed:
+          name: The agreement is signed
+          to-do: Sign the agreement once every board has approved it.
+          stage: [work]
+          expects: [board-agreed]
+          closes: completed
+          cite: *board-agreement
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *board-agreement
+    freedom-of-information:
+      name: A freedom of information request
+      also: [foi]
+      cite: &freedom-of-information {document: arrangements, section: section 11}
+      stages:
+        - id: work
+          name: Answering the request
+          holder: safeguarding-partners
+          cite: *freedom-of-information
+      acts:
+        request-received:
+          name: The request is received
+          also: [opened]
+          enters: work
+          cite: *freedom-of-information
+        exemptions-considered:
+          name: Exemptions are considered
+          to-do: Find the information that your own agency has, and consider exemptions.
+          stage: [work]
+          cite: *freedom-of-information
+        request-answered:
+          name: The request is answered
+          to-do: Answer the request within the legal time limit.
+          stage: [work]
+          expects: [exemptions-considered]
+          closes: completed
+          table: Freedom of information requests answered
+          report-section: oversight
+          counts-children: false
+          fields:
+            outcome:
+              name: Outcome
+              type: choice
+              in-year: count
+              choices: {provided: Provided, partly-provided: Partly provided, refused: Refused, not-held: Not held}
+              required: true
+            exemptions: {name: Exemptions used, type: text}
+          cite: *freedom-of-information
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *freedom-of-information
+    handover:
+      name: A handover of records and unfinished work
+      also: [data-transfer]
+      cite: &handover {document: arrangements, section: section 11}
+      stages:
+        - id: work
+          name: Transfer and archiving
+          holder: business-support
+          cite: *handover
+      acts:
+        handover-started:
+          name: The handover starts
+          also: [opened]
+          enters: work
+          cite: *handover
+        records-transferred:
+          name: Records are transferred
+          to-do: Transfer the records needed for unfinished work, and list them.
+          stage: [work]
+          repeats: true
+          table: Records transferred
+          fields:
+            records: {name: Records, type: text, required: true}
+            recipient: {name: Received by, type: text}
+            open-reviews: {name: Unfinished reviews, type: count}
+            open-actions: {name: Open actions, type: count}
+          cite: *handover
+        records-archived:
+          name: The other records are archived
+          to-do: Store the other records under the retention policy.
+          stage: [work]
+          expects: [records-transferred]
+          closes: completed
+          cite: *handover
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *handover
+  events:
+    figure-reported:
+      name: A scorecard figure is reported
+      table: Scorecard
+      fields:
+        measure: {name: Measure, type: text, in-year: figure-name, required: true}
+        agency: {name: Agency, type: text, in-year: figure-agency}
+        quarter: {name: Any date in the quarter, type: date, in-year: figure-date, required: true}
+        total:
+          name: Number during the quarter
+          type: count
+          in-year: figure-total
+          help: Give only one of the three figures.
+        snapshot: {name: Number at the end of the quarter, type: count, in-year: figure-snapshot}
+        percentage: {name: Percentage, type: number, in-year: figure-percentage, least: 0, most: 100}
+        comment: {name: Comment, type: text}
+      cite: {document: arrangements, section: section 6.1}
+    subgroup-reported:
+      name: A subgroup reports on its work
+      table: Subgroups' reports
+      report-section: meetings
+      counts-children: false
+      fields:
+        group:
+          name: Group
+          type: choice
+          required: true
+          choices:
+            quality-assurance: Quality Assurance and Scrutiny Group
+            practice-improvement: Practice Improvement Group
+            exploitation: Child Exploitation Working Group
+            training-and-development: Training and Development Hub
+          completes:
+            quality-assurance: quality-assurance-update
+            practice-improvement: practice-improvement-update
+            exploitation: exploitation-update
+            training-and-development: training-hub-update
+        meetings: {name: Meetings held, type: count}
+        on-track: {name: The work plan is on track, type: yes-or-no, in-year: count}
+        progress: {name: Progress, type: text, required: true}
+        risks: {name: Risks, type: text}
+        decisions-needed: {name: Decisions needed, type: text}
+      cite: {document: arrangements, section: section 4.1}
+    trainer-joined:
+      name: A trainer joins the pool
+      table: Trainers who joined the pool
+      report-section: training
+      counts-children: false
+      fields:
+        trainer: {name: Trainer, type: text, required: true}
+        agency: {name: Agency, type: text}
+        topics: {name: Topics, type: text}
+      cite: {document: arrangements, section: section 4.6}
+    trainer-left:
+      name: A trainer leaves the pool
+      table: Trainers who left the pool
+      report-section: training
+      counts-children: false
+      fields:
+        trainer: {name: Trainer, type: text, required: true}
+      cite: {document: arrangements, section: section 4.6}
 
   agencies:
     # The partners are in every group; the others are the relevant agencies of the table.
@@ -3232,6 +3673,11 @@ governance:
       verified: false
       because: the plan's end date is not given
       cite: {document: arrangements, section: section 6.2}
+
+# The three lead representatives in section 3.1 hold posts, although they are not members of a group.
+record-steps:
+  partnership:
+    appointed: {posts: independent-chair partnership-chair lay-member chief-executive accountable-officer chief-constable}
 
 whistleblowing:
   says: >-

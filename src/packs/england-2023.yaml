@@ -2,7 +2,7 @@
 # What the law and the national guidance say from Working Together 2023.
 # Facts as read for the project; `verified: false` marks what nobody on the project has read.
 safeguard-pack: 1
-needs-library: "1.4"
+needs-library: "1.5"
 id: england-2023
 area: england
 title: England, Working Together to Safeguard Children 2023
@@ -2155,6 +2155,23 @@ governance:
           to-do: Review the death at the child death overview panel, and inform anyone who needs to act.
           stage: [overview]
           expects: [analysis-form-sent]
+          table: Child deaths reviewed
+          report-section: activity
+          fields:
+            expected: {name: The death was expected, type: yes-or-no, in-year: count}
+            modifiable: {name: Modifiable factors were found, type: yes-or-no, in-year: count}
+            factors:
+              name: Modifiable factor
+              type: choices
+              in-year: count
+              choices:
+                smoking: Smoking
+                maternal-bmi: High maternal BMI
+                unsafe-sleep: Unsafe sleeping
+                substance-use: Alcohol or drug use
+                services: Access to or quality of services
+                other: Other
+            learning: {name: Learning, type: text}
           cite: {document: working-together, paragraph: "401"}
         database-informed:
           name: The National Child Mortality Database has the findings

@@ -89,6 +89,7 @@
   <gresource prefix="/org/safeguard/defaults">
     <file alias="form-groups.yaml">defaults/form-groups.yaml</file>
     <file alias="import-stages.yaml">defaults/import-stages.yaml</file>
+    <file alias="record-documents.yaml">defaults/record-documents.yaml</file>
     <file alias="record-steps.yaml">defaults/record-steps.yaml</file>
     <file alias="report-contents.yaml">defaults/report-contents.yaml</file>
     <file alias="review-checklist.yaml">defaults/review-checklist.yaml</file>

@@ -2,7 +2,7 @@
 # Salford's arrangements of 2022/23, in the project's own words. Its levels of need stand in a document
 # that the arrangements link to, so there are no thresholds here.
 safeguard-pack: 1
-needs-library: "1.4"
+needs-library: "1.5"
 id: salford-2022
 area: salford
 title: Salford Safeguarding Children Partnership, multi-agency safeguarding arrangements (2022/23)
@@ -1970,6 +1970,386 @@ governance:
           expects: [actions-fed-on]
           closes: evaluated
           cite: {document: arrangements, section: section 5.1, paragraph: Safeguarding Effectiveness Framework}
+    # The document describes the work below, but gives no forms. The fields, order and urgency are ours.
+    training:
+      name: A training course
+      also: [course, training-course]
+      cite: &training {document: arrangements, section: section 7, paragraph: Joint Strategic Workforce Development sub-group}
+      stages:
+        - id: work
+          name: Delivery and evaluation
+          holder: workforce
+          cite: *training
+      acts:
+        training-planned:
+          name: The course is planned
+          also: [opened]
+          enters: work
+          cite: *training
+        training-held:
+          name: The course is held
+          to-do: Hold the course, and record who attended.
+          stage: [work]
+          table: Attendance
+          fields:
+            places: {name: Places, type: count, in-year: course-places}
+            booked: {name: Booked, type: count, in-year: course-booked}
+            attended: {name: Attended, type: count, in-year: course-attended}
+            absent: {name: Did not attend, type: count, in-year: course-absent}
+            charges: {name: Charges for not attending, type: money}
+          cite: *training
+        agency-attended:
+          name: An agency's attendance is recorded
+          stage: [work]
+          repeats: true
+          expects: [training-held]
+          table: Attendance by agency
+          fields:
+            agency: {name: Agency, type: text, in-year: course-agency, required: true}
+            attended: {name: Attended, type: count, in-year: course-from-agency, required: true}
+          cite: *training
+        training-evaluated:
+          name: The course is evaluated
+          to-do: Ask learners what they learned and how they will use it.
+          stage: [work]
+          expects: [training-held]
+          table: Course evaluations
+          report-section: training
+          counts-children: false
+          fields:
+            responses: {name: Forms returned, type: count, in-year: sum}
+            satisfied: {name: Learners who were satisfied, type: count, in-year: sum}
+            learning: {name: What they learned, type: text}
+          cite: *training
+        training-followed-up:
+          name: Learners are followed up
+          to-do: Ask learners how the course has changed their practice.
+          stage: [work]
+          expects: [training-evaluated]
+          closes: completed
+          table: Follow-up
+          fields:
+            surveyed: {name: Surveyed, type: count, in-year: course-surveyed}
+            responded: {name: Responded, type: count, in-year: course-responded}
+            changed-practice: {name: Changed their practice, type: count, in-year: course-changed}
+            impact: {name: Examples of the impact, type: text}
+          cite: *training
+        training-cancelled:
+          name: The course is cancelled
+          stage: [work]
+          closes: cancelled
+          cite: *training
+    training-needs:
+      name: A training needs analysis
+      also: [training-needs-analysis]
+      cite: &training-needs {document: arrangements, section: section 10.1}
+      stages:
+        - id: work
+          name: Analysis and planning
+          holder: business-support
+          cite: *training-needs
+      acts:
+        analysis-started:
+          name: The analysis starts
+          also: [opened]
+          enters: work
+          cite: *training-needs
+        need-identified:
+          name: A training need is identified
+          to-do: Ask agencies what training their staff need, and record each need.
+          stage: [work]
+          repeats: true
+          table: Training needs
+          report-section: training
+          counts-children: false
+          fields:
+            topic: {name: Topic, type: text, in-year: list, required: true}
+            agency: {name: Agency, type: text}
+            staff: {name: Places needed, type: count, in-year: sum}
+          cite: *training-needs
+        training-plan-agreed:
+          name: The training plan is agreed
+          to-do: Agree a training plan that meets the needs.
+          stage: [work]
+          expects: [need-identified]
+          closes: completed
+          cite: *training-needs
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *training-needs
+    feedback:
+      name: A Listening Loop
+      also: [listening-loop]
+      cite: &feedback {document: arrangements, section: section 9}
+      stages:
+        - id: work
+          name: Listening and responding
+          holder: partnership
+          cite: *feedback
+      acts:
+        views-sought:
+          name: Children or families are asked for their views
+          also: [opened]
+          enters: work
+          cite: *feedback
+        views-heard:
+          name: Their views are heard
+          to-do: Record what children or families said, without their names.
+          stage: [work]
+          table: You said
+          fields:
+            who: {name: Who gave feedback, type: text, in-year: feedback-who}
+            how: {name: How we heard, type: text, in-year: feedback-how}
+            said: {name: What they said, type: text, in-year: feedback-said, required: true}
+            people: {name: People who took part, type: count}
+          cite: *feedback
+        views-acted-on:
+          name: The partnership responds
+          to-do: Act on the feedback, or record why nothing can change.
+          stage: [work]
+          expects: [views-heard]
+          table: We did
+          fields:
+            changed: {name: What changed, type: text, in-year: feedback-changed}
+          cite: *feedback
+        response-shared:
+          name: They are told what was done
+          to-do: Tell those who gave feedback what was done about it.
+          stage: [work]
+          expects: [views-acted-on]
+          closes: completed
+          cite: *feedback
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *feedback
+    scrutiny:
+      name: Independent scrutiny
+      also: [independent-scrutiny]
+      cite: &scrutiny {document: arrangements, section: section 6}
+      stages:
+        - id: work
+          name: Findings and response
+          holder: strategic-effectiveness
+          cite: *scrutiny
+      acts:
+        scrutiny-commissioned:
+          name: The scrutiny is commissioned
+          also: [opened]
+          enters: work
+          cite: *scrutiny
+        scrutiny-reported:
+          name: The findings are received
+          to-do: Get the findings of the scrutiny.
+          stage: [work]
+          table: Independent scrutiny reports
+          report-section: scrutineer
+          counts-children: false
+          fields:
+            reviewer: {name: Carried out by, type: text}
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
+            recommendations: {name: Recommendations made, type: count, in-year: sum}
+          cite: *scrutiny
+        response-agreed:
+          name: The response is agreed
+          to-do: Agree a response to the findings, and record any actions.
+          stage: [work]
+          expects: [scrutiny-reported]
+          closes: completed
+          cite: *scrutiny
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *scrutiny
+    peer-review:
+      name: A peer review
+      also: [peer-challenge]
+      cite: &peer-review {document: arrangements, section: section 6}
+      stages:
+        - id: work
+          name: Findings and response
+          holder: strategic-effectiveness
+          cite: *peer-review
+      acts:
+        peer-review-commissioned:
+          name: The peer review is commissioned
+          also: [opened]
+          enters: work
+          cite: *peer-review
+        peer-review-reported:
+          name: The findings are received
+          to-do: Get the findings of the peer review.
+          stage: [work]
+          table: Peer reviews
+          report-section: scrutineer
+          counts-children: false
+          fields:
+            reviewer: {name: Carried out by, type: text}
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
+            recommendations: {name: Recommendations made, type: count, in-year: sum}
+          cite: *peer-review
+        response-agreed:
+          name: The response is agreed
+          to-do: Agree a response to the findings, and record any actions.
+          stage: [work]
+          expects: [peer-review-reported]
+          closes: completed
+          cite: *peer-review
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *peer-review
+    board-agreement:
+      name: An agreement between boards
+      also: [memorandum-of-understanding, inter-board-protocol]
+      cite: &board-agreement {document: arrangements, section: section 3.1}
+      stages:
+        - id: work
+          name: Drafting and agreement
+          holder: partnership
+          cite: *board-agreement
+      acts:
+        agreement-proposed:
+          name: A new or revised agreement is proposed
+          also: [opened]
+          enters: work
+          cite: *board-agreement
+        agreement-drafted:
+          name: The agreement is drafted
+          to-do: Set out each board's role, and how the boards report to and challenge each other.
+          stage: [work]
+          table: Terms
+          fields:
+            boards: {name: Boards, type: text, required: true}
+            roles: {name: Roles and lead responsibilities, type: text}
+            reporting: {name: Reporting and challenge, type: text}
+          cite: *board-agreement
+        board-agreed:
+          name: A board approves it
+          to-do: Ask each board to approve the agreement.
+          stage: [work]
+          expects: [agreement-drafted]
+          repeats: true
+          table: Approvals
+          fields:
+            board: {name: Board, type: text, required: true}
+          cite: *board-agreement
+        agreement-signed:
+          name: The agreement is signed
+          to-do: Sign the agreement once every board has approved it.
+          stage: [work]
+          expects: [board-agreed]
+          closes: completed
+          cite: *board-agreement
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *board-agreement
+    freedom-of-information:
+      name: A freedom of information request
+      also: [foi]
+      cite: &freedom-of-information {document: arrangements, section: section 10.3}
+      stages:
+        - id: work
+          name: Answering the request
+          holder: safeguarding-partners
+          cite: *freedom-of-information
+      acts:
+        request-received:
+          name: The request is received
+          also: [opened]
+          enters: work
+          cite: *freedom-of-information
+        exemptions-considered:
+          name: Exemptions are considered
+          to-do: Find the information that your own agency has, and consider exemptions.
+          stage: [work]
+          cite: *freedom-of-information
+        request-answered:
+          name: The request is answered
+          to-do: Answer the request within the legal time limit.
+          stage: [work]
+          expects: [exemptions-considered]
+          closes: completed
+          table: Freedom of information requests answered
+          report-section: oversight
+          counts-children: false
+          fields:
+            outcome:
+              name: Outcome
+              type: choice
+              in-year: count
+              choices: {provided: Provided, partly-provided: Partly provided, refused: Refused, not-held: Not held}
+              required: true
+            exemptions: {name: Exemptions used, type: text}
+          cite: *freedom-of-information
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *freedom-of-information
+  events:
+    figure-reported:
+      name: A scorecard figure is reported
+      table: Scorecard
+      fields:
+        measure: {name: Measure, type: text, in-year: figure-name, required: true}
+        agency: {name: Agency, type: text, in-year: figure-agency}
+        quarter: {name: Any date in the quarter, type: date, in-year: figure-date, required: true}
+        total:
+          name: Number during the quarter
+          type: count
+          in-year: figure-total
+          help: Give only one of the three figures.
+        snapshot: {name: Number at the end of the quarter, type: count, in-year: figure-snapshot}
+        percentage: {name: Percentage, type: number, in-year: figure-percentage, least: 0, most: 100}
+        comment: {name: Comment, type: text}
+      cite: {document: arrangements, section: section 5.1, paragraph: Monitor performance}
+    subgroup-reported:
+      name: A subgroup reports on its work
+      table: Subgroups' reports
+      report-section: meetings
+      counts-children: false
+      fields:
+        group: {name: Group, type: text, required: true}
+        meetings: {name: Meetings held, type: count}
+        on-track: {name: The work plan is on track, type: yes-or-no, in-year: count}
+        progress: {name: Progress, type: text, required: true}
+        risks: {name: Risks, type: text}
+        decisions-needed: {name: Decisions needed, type: text}
+      cite: {document: arrangements, section: section 7, paragraph: Safeguarding Children Partnership}
+    trainer-joined:
+      name: A trainer joins the pool
+      table: Trainers who joined the pool
+      report-section: training
+      counts-children: false
+      fields:
+        trainer: {name: Trainer, type: text, required: true}
+        agency: {name: Agency, type: text}
+        topics: {name: Topics, type: text}
+      cite: {document: arrangements, section: section 5.1 (the second)}
+    trainer-left:
+      name: A trainer leaves the pool
+      table: Trainers who left the pool
+      report-section: training
+      counts-children: false
+      fields:
+        trainer: {name: Trainer, type: text, required: true}
+      cite: {document: arrangements, section: section 5.1 (the second)}
   agencies:
     local-authority:
       takes-part: [executive, partnership, strategic-effectiveness]

@@ -2,7 +2,7 @@
 # Stockport's board of about 2010, as its Statement of Commitment has it, in the project's own words. It
 # prints no levels of need and no ladder for disagreements.
 safeguard-pack: 1
-needs-library: "1.4"
+needs-library: "1.5"
 id: stockport-2010
 area: stockport
 title: Stockport Local Safeguarding Children Board, Statement of Commitment (about 2010)
@@ -2042,6 +2042,7 @@ governance:
           cite: {document: commitment, section: section 8, paragraph: Lay Membership}
     independent-chair:
       name: Requirements for the independent chair
+      posts: [chair, independent-chair]
       cite: {document: commitment, section: section 8, paragraph: Role of the Independent Chair}
       tests:
         - id: independence
@@ -2220,6 +2221,265 @@ governance:
           verified: false
           because: the document does not describe how the matter ends
           cite: {document: commitment, section: section 8, paragraph: Role of the Partner Organisations}
+    # The document describes the work below, but gives no forms. The fields, order and urgency are ours.
+    training:
+      name: A training course
+      also: [course, training-course]
+      cite: &training {document: commitment, section: Appendix 7}
+      stages:
+        - id: work
+          name: Delivery and evaluation
+          holder: training-and-development
+          cite: *training
+      acts:
+        training-planned:
+          name: The course is planned
+          also: [opened]
+          enters: work
+          cite: *training
+        training-held:
+          name: The course is held
+          to-do: Hold the course, and record who attended.
+          stage: [work]
+          table: Attendance
+          fields:
+            places: {name: Places, type: count, in-year: course-places}
+            booked: {name: Booked, type: count, in-year: course-booked}
+            attended: {name: Attended, type: count, in-year: course-attended}
+            absent: {name: Did not attend, type: count, in-year: course-absent}
+            charges: {name: Charges for not attending, type: money}
+          cite: *training
+        agency-attended:
+          name: An agency's attendance is recorded
+          stage: [work]
+          repeats: true
+          expects: [training-held]
+          table: Attendance by agency
+          fields:
+            agency: {name: Agency, type: text, in-year: course-agency, required: true}
+            attended: {name: Attended, type: count, in-year: course-from-agency, required: true}
+          cite: *training
+        training-evaluated:
+          name: The course is evaluated
+          to-do: Ask learners what they learned and how they will use it.
+          stage: [work]
+          expects: [training-held]
+          closes: completed
+          table: Course evaluations
+          report-section: training
+          counts-children: false
+          fields:
+            responses: {name: Forms returned, type: count, in-year: sum}
+            satisfied: {name: Learners who were satisfied, type: count, in-year: sum}
+            learning: {name: What they learned, type: text}
+          cite: *training
+        training-cancelled:
+          name: The course is cancelled
+          stage: [work]
+          closes: cancelled
+          cite: *training
+    training-needs:
+      name: A training needs analysis
+      also: [training-needs-analysis]
+      cite: &training-needs {document: commitment, section: Appendix 7}
+      stages:
+        - id: work
+          name: Analysis and planning
+          holder: training-and-development
+          cite: *training-needs
+      acts:
+        analysis-started:
+          name: The analysis starts
+          also: [opened]
+          enters: work
+          cite: *training-needs
+        need-identified:
+          name: A training need is identified
+          to-do: Ask agencies what training their staff need, and record each need.
+          stage: [work]
+          repeats: true
+          table: Training needs
+          report-section: training
+          counts-children: false
+          fields:
+            topic: {name: Topic, type: text, in-year: list, required: true}
+            agency: {name: Agency, type: text}
+            staff: {name: Places needed, type: count, in-year: sum}
+          cite: *training-needs
+        training-plan-agreed:
+          name: The training plan is agreed
+          to-do: Agree a training plan that meets the needs.
+          stage: [work]
+          expects: [need-identified]
+          closes: completed
+          cite: *training-needs
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *training-needs
+    peer-review:
+      name: A peer review
+      also: [peer-challenge]
+      cite: &peer-review {document: commitment, section: section 8}
+      stages:
+        - id: work
+          name: Findings and response
+          holder: partnership
+          cite: *peer-review
+      acts:
+        peer-review-commissioned:
+          name: The peer review is commissioned
+          also: [opened]
+          enters: work
+          cite: *peer-review
+        peer-review-reported:
+          name: The findings are received
+          to-do: Get the findings of the peer review.
+          stage: [work]
+          table: Peer reviews
+          report-section: scrutineer
+          counts-children: false
+          fields:
+            reviewer: {name: Carried out by, type: text}
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
+            recommendations: {name: Recommendations made, type: count, in-year: sum}
+          cite: *peer-review
+        response-agreed:
+          name: The response is agreed
+          to-do: Agree a response to the findings, and record any actions.
+          stage: [work]
+          expects: [peer-review-reported]
+          closes: completed
+          cite: *peer-review
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *peer-review
+    feedback:
+      name: Feedback from children and families
+      also: [listening-loop]
+      cite: &feedback {document: commitment, section: Appendix 4}
+      stages:
+        - id: work
+          name: Listening and responding
+          holder: communication
+          cite: *feedback
+      acts:
+        views-sought:
+          name: Children or families are asked for their views
+          also: [opened]
+          enters: work
+          cite: *feedback
+        views-heard:
+          name: Their views are heard
+          to-do: Record what children or families said, without their names.
+          stage: [work]
+          table: You said
+          fields:
+            who: {name: Who gave feedback, type: text, in-year: feedback-who}
+            how: {name: How we heard, type: text, in-year: feedback-how}
+            said: {name: What they said, type: text, in-year: feedback-said, required: true}
+            people: {name: People who took part, type: count}
+          cite: *feedback
+        views-acted-on:
+          name: The partnership responds
+          to-do: Act on the feedback, or record why nothing can change.
+          stage: [work]
+          expects: [views-heard]
+          closes: completed
+          table: We did
+          fields:
+            changed: {name: What changed, type: text, in-year: feedback-changed}
+          cite: *feedback
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *feedback
+    information-request:
+      name: A request for personal information
+      also: [request-for-information]
+      cite: &information-request {document: commitment, section: section 4}
+      stages:
+        - id: work
+          name: The request and the reply
+          holder: partnership
+          cite: *information-request
+      acts:
+        information-needed:
+          name: The Board needs the information
+          also: [opened]
+          enters: work
+          cite: *information-request
+        request-sent:
+          name: The request is sent
+          to-do: Ask only for information that is appropriate, relevant and proportionate, and explain why you need it.
+          stage: [work]
+          table: Request
+          fields:
+            purpose: {name: Purpose, type: text, required: true}
+            justification: {name: Why the request is justified, type: text}
+          cite: *information-request
+        information-provided:
+          name: The information is provided
+          to-do: Get the information.
+          stage: [work]
+          expects: [request-sent]
+          closes: completed
+          cite: *information-request
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *information-request
+  events:
+    agency-training-reported:
+      name: An agency reports on its own training
+      table: Agencies' reports on their own training
+      report-section: training
+      counts-children: false
+      fields:
+        agency: {name: Agency, type: text, required: true}
+        course: {name: Course, type: text}
+        attended: {name: Attendances, type: count, in-year: sum}
+        impact: {name: Impact, type: text}
+      cite: {document: commitment, section: Appendix 7}
+    figure-reported:
+      name: A scorecard figure is reported
+      table: Scorecard
+      fields:
+        measure: {name: Measure, type: text, in-year: figure-name, required: true}
+        agency: {name: Agency, type: text, in-year: figure-agency}
+        quarter: {name: Any date in the quarter, type: date, in-year: figure-date, required: true}
+        total:
+          name: Number during the quarter
+          type: count
+          in-year: figure-total
+          help: Give only one of the three figures.
+        snapshot: {name: Number at the end of the quarter, type: count, in-year: figure-snapshot}
+        percentage: {name: Percentage, type: number, in-year: figure-percentage, least: 0, most: 100}
+        comment: {name: Comment, type: text}
+      cite: {document: commitment, section: Appendix 2}
+    subgroup-reported:
+      name: A subgroup reports on its work
+      table: Subgroups' reports
+      report-section: meetings
+      counts-children: false
+      fields:
+        group: {name: Group, type: text, required: true}
+        meetings: {name: Meetings held, type: count}
+        on-track: {name: The work plan is on track, type: yes-or-no, in-year: count}
+        progress: {name: Progress, type: text, required: true}
+        risks: {name: Risks, type: text}
+        decisions-needed: {name: Decisions needed, type: text}
+      cite: {document: commitment, section: Appendix 5}
 
   agencies:
     local-authority:

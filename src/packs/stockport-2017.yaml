@@ -2,7 +2,7 @@
 # Stockport's board before the arrangements of 2019. The source is a report of what the board did in
 # 2017/18: it tells of rules, it does not lay them down, and what stands here is as reported.
 safeguard-pack: 1
-needs-library: "1.4"
+needs-library: "1.5"
 id: stockport-2017
 area: stockport
 title: Stockport Safeguarding Children Board, as described in its 2017/18 annual report
@@ -2741,6 +2741,792 @@ governance:
           closes: completed
           note: as described in the annual report
           cite: {document: report, section: Serious Case Review improvement plan}
+    # The document describes the work below, but gives no forms. The fields, order and urgency are ours.
+    training:
+      name: A training course
+      also: [course, training-course]
+      cite: &training {document: report, section: Training Sub Group}
+      stages:
+        - id: work
+          name: Delivery and evaluation
+          holder: training-and-development
+          clocks: [training-evaluation]
+          cite: *training
+      acts:
+        training-planned:
+          name: The course is planned
+          also: [opened]
+          enters: work
+          cite: *training
+        training-held:
+          name: The course is held
+          to-do: Hold the course, and record who attended.
+          stage: [work]
+          table: Attendance
+          fields:
+            places: {name: Places, type: count, in-year: course-places}
+            booked: {name: Booked, type: count, in-year: course-booked}
+            attended: {name: Attended, type: count, in-year: course-attended}
+            absent: {name: Did not attend, type: count, in-year: course-absent}
+            charges: {name: Charges for not attending, type: money}
+          cite: *training
+        agency-attended:
+          name: An agency's attendance is recorded
+          stage: [work]
+          repeats: true
+          expects: [training-held]
+          table: Attendance by agency
+          fields:
+            agency: {name: Agency, type: text, in-year: course-agency, required: true}
+            attended: {name: Attended, type: count, in-year: course-from-agency, required: true}
+          cite: *training
+        training-evaluated:
+          name: The course is evaluated
+          to-do: Ask learners what they remember, and how they have used it.
+          stage: [work]
+          expects: [training-held]
+          closes: completed
+          table: Course evaluations
+          report-section: training
+          counts-children: false
+          fields:
+            responses: {name: Forms returned, type: count, in-year: sum}
+            remembered: {name: Learners who remembered the learning, type: count, in-year: sum}
+            satisfaction: {name: "Satisfaction, as a percentage", type: number, least: 0, most: 100}
+            impact: {name: Examples of the impact, type: text}
+          cite: *training
+        training-cancelled:
+          name: The course is cancelled
+          stage: [work]
+          closes: cancelled
+          cite: *training
+    audit:
+      name: A multi-agency audit
+      also: [multi-agency-audit]
+      cite: &audit {document: report, section: Quality Assurance Sub Group}
+      stages:
+        - id: work
+          name: The audit and its findings
+          holder: quality-assurance
+          cite: *audit
+      acts:
+        topic-agreed:
+          name: The topic is agreed
+          also: [opened]
+          enters: work
+          cite: *audit
+        audit-conducted:
+          name: The audit is carried out
+          to-do: Carry out the audit.
+          stage: [work]
+          table: Cases audited
+          fields:
+            requested: {name: Cases requested, type: count, in-year: audit-requested}
+            cases: {name: Cases audited, type: count, in-year: audit-cases}
+            good: {name: Good or better, type: count, in-year: audit-good}
+          cite: *audit
+        findings-reported:
+          name: The findings are reported
+          to-do: Report the findings, and agree any actions.
+          stage: [work]
+          expects: [audit-conducted]
+          closes: completed
+          table: Audit findings
+          report-section: audits
+          counts-children: false
+          fields:
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
+          cite: *audit
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *audit
+    front-line-visit:
+      name: A visit to front-line staff
+      also: [frontline-visit]
+      cite: &front-line-visit {document: report, section: Section 11 Audits}
+      stages:
+        - id: work
+          name: The visit and its findings
+          holder: board-partners
+          cite: *front-line-visit
+      acts:
+        visit-planned:
+          name: The visit is planned
+          also: [opened]
+          enters: work
+          cite: *front-line-visit
+        visit-made:
+          name: The visit is made
+          to-do: Visit the team, and record what you find.
+          stage: [work]
+          table: Front-line visits
+          report-section: audits
+          counts-children: false
+          fields:
+            agency: {name: Agency visited, type: text}
+            practitioners: {name: Practitioners seen, type: count, in-year: sum}
+            knows-policies: {name: Staff knew the policies, type: yes-or-no, in-year: count}
+            knows-learning: {name: Staff knew the learning from reviews, type: yes-or-no, in-year: count}
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
+          cite: *front-line-visit
+        findings-reported:
+          name: The findings are reported
+          to-do: Report the findings to the partnership.
+          stage: [work]
+          expects: [visit-made]
+          closes: completed
+          cite: *front-line-visit
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *front-line-visit
+    seven-minute-briefing:
+      name: A seven-minute briefing
+      also: [briefing]
+      cite: &seven-minute-briefing {document: report, section: Communication Sub Group}
+      stages:
+        - id: work
+          name: Writing and sharing
+          holder: communication
+          cite: *seven-minute-briefing
+      acts:
+        briefing-requested:
+          name: A briefing is needed
+          also: [opened]
+          enters: work
+          cite: *seven-minute-briefing
+        briefing-written:
+          name: The briefing is written
+          to-do: Write the briefing, without anything that could identify a child or family.
+          stage: [work]
+          table: Briefing
+          fields:
+            background: {name: Background, type: text}
+            why-it-matters: {name: Why it matters, type: text}
+            findings: {name: What we found, type: text}
+            good-practice: {name: What worked well, type: text}
+            learning: {name: What to do differently, type: text, required: true}
+            questions: {name: Questions for teams, type: text}
+            resources: {name: Where to find out more, type: text}
+          cite: *seven-minute-briefing
+        briefing-shared:
+          name: The briefing is shared
+          to-do: Send the briefing to every agency.
+          stage: [work]
+          expects: [briefing-written]
+          closes: completed
+          table: Briefings shared
+          report-section: recommendations
+          counts-children: false
+          fields:
+            audience: {name: Sent to, type: text}
+          cite: *seven-minute-briefing
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *seven-minute-briefing
+    child-death-review:
+      name: A review by the child death overview panel
+      also: [child-death, cdop]
+      cite: &child-death-review {document: report, section: Child Death Overview Panel}
+      stages:
+        - id: work
+          name: Review by the panel
+          holder: cdop
+          cite: *child-death-review
+      acts:
+        child-death-known:
+          name: The child's death becomes known
+          also: [opened]
+          enters: work
+          cite: *child-death-review
+        panel-reviewed:
+          name: The panel reviews the death
+          to-do: Review the death, and record any factors that could be changed to prevent another.
+          stage: [work]
+          closes: completed
+          table: Child deaths reviewed
+          report-section: activity
+          fields:
+            expected: {name: The death was expected, type: yes-or-no, in-year: count}
+            modifiable: {name: Modifiable factors were found, type: yes-or-no, in-year: count}
+            factors:
+              name: Modifiable factor
+              type: choices
+              in-year: count
+              choices:
+                smoking: Smoking
+                maternal-bmi: High maternal BMI
+                unsafe-sleep: Unsafe sleeping
+                substance-use: Alcohol or drug use
+                services: Access to or quality of services
+                other: Other
+            learning: {name: Learning, type: text}
+          cite: *child-death-review
+    early-help:
+      name: An early help assessment and plan
+      also: [early-help-assessment, early-help-plan]
+      cite: &early-help {document: report, section: Early Help Activity and Developments in the Multi Agency Safeguarding and Support Hub}
+      stages:
+        - id: work
+          name: Assessment, plan and reviews
+          holder: local-authority
+          cite: *early-help
+      acts:
+        early-help-offered:
+          name: Early help is offered
+          also: [opened]
+          enters: work
+          cite: *early-help
+        early-help-assessed:
+          name: The assessment is completed
+          to-do: With the family's agreement, assess what help they need.
+          stage: [work]
+          table: Early help assessments
+          report-section: activity
+          fields:
+            lead-practitioner: {name: Lead practitioner, type: text}
+            family-agrees: {name: The family agrees to early help, type: yes-or-no}
+            child-views: {name: What the child says, type: text}
+            strengths: {name: What is going well, type: text}
+            needs:
+              name: What the family needs help with
+              type: text
+              required: true
+              help: If you think that a child may be harmed, tell children's social care today.
+          cite: *early-help
+        early-help-planned:
+          name: The plan is agreed
+          to-do: Agree a plan with the family, and record each action.
+          stage: [work]
+          expects: [early-help-assessed]
+          table: Plan
+          fields:
+            goals: {name: What we want to achieve, type: text, required: true}
+            review-on: {name: Date of the next review, type: date, due-for: early-help-reviewed}
+          cite: *early-help
+        early-help-reviewed:
+          name: The plan is reviewed
+          to-do: Review the plan with the family.
+          stage: [work]
+          expects: [early-help-planned]
+          repeats: true
+          table: Reviews
+          fields:
+            change:
+              name: How are things now?
+              type: choice
+              choices: {better: Better, the-same: The same, worse: Worse}
+            progress: {name: Progress, type: text}
+            review-on: {name: Date of the next review, type: date, due-for: early-help-reviewed}
+          cite: *early-help
+        early-help-ended:
+          name: Early help ends
+          stage: [work]
+          closes: completed
+          table: Early help ended
+          report-section: activity
+          fields:
+            outcome:
+              name: Outcome
+              type: choice
+              in-year: count
+              choices:
+                needs-met: Needs met
+                stepped-up: Stepped up to children's social care
+                declined: The family declined help
+                moved: The family moved away
+              required: true
+          cite: *early-help
+    channel:
+      name: A Prevent referral and Channel support
+      also: [prevent]
+      cite: &channel {document: report, section: Children at risk of violent extremism}
+      stages:
+        - id: work
+          name: Referral, panel and support
+          holder: local-authority
+          cite: *channel
+      acts:
+        radicalisation-suspected:
+          name: There is a concern about radicalisation
+          also: [opened]
+          enters: work
+          cite: *channel
+        prevent-referral-made:
+          name: The Prevent referral is made
+          to-do: Make a Prevent referral, and tell children's social care.
+          urgency: today
+          stage: [work]
+          cite: *channel
+        channel-panel-held:
+          name: The Channel panel considers the case
+          to-do: Take the case to the Channel panel, or record that the referral will go no further.
+          stage: [work]
+          expects: [prevent-referral-made]
+          table: Cases at the Channel panel
+          report-section: activity
+          fields:
+            decision: {name: What the panel decided, type: text}
+          cite: *channel
+        channel-support-agreed:
+          name: Support is agreed
+          to-do: Ask for consent and agree the support, or close the case if there will be none.
+          stage: [work]
+          expects: [channel-panel-held]
+          table: Support
+          fields:
+            support: {name: Support agreed, type: text, required: true}
+            review-on: {name: Date of the next review, type: date, due-for: channel-reviewed}
+          cite: *channel
+        channel-reviewed:
+          name: The panel reviews the case
+          to-do: Review the risk and the support at the Channel panel.
+          stage: [work]
+          expects: [channel-support-agreed]
+          repeats: true
+          table: Reviews
+          fields:
+            progress: {name: Progress, type: text}
+            review-on: {name: Date of the next review, type: date, due-for: channel-reviewed}
+          cite: *channel
+        channel-closed:
+          name: The case is closed
+          stage: [work]
+          closes: completed
+          table: Outcome
+          fields:
+            outcome:
+              name: Outcome
+              type: choice
+              choices:
+                support-completed: Support completed
+                not-taken-on: Not taken on
+                consent-refused: Consent refused
+                passed-to-another-service: Passed to another service
+              required: true
+          cite: *channel
+    marac:
+      name: A multi-agency risk assessment conference (MARAC)
+      also: [high-risk-domestic-abuse]
+      cite: &marac {document: report, section: Domestic violence and abuse}
+      stages:
+        - id: work
+          name: Referral, conference and safety plan
+          holder: board-partners
+          cite: *marac
+      acts:
+        high-risk-identified:
+          name: Domestic abuse is assessed as high risk
+          also: [opened]
+          enters: work
+          cite: *marac
+        marac-referral-made:
+          name: The MARAC referral is made
+          to-do: Without telling the abuser, refer the case to MARAC and tell children's social care about any children.
+          urgency: today
+          stage: [work]
+          cite: *marac
+        gp-informed:
+          name: The GP is informed
+          stage: [work]
+          expects: [marac-referral-made]
+          cite: *marac
+        marac-held:
+          name: The conference is held
+          to-do: Take the case to the conference, and record each action.
+          stage: [work]
+          expects: [marac-referral-made]
+          table: MARAC cases
+          report-section: activity
+          fields:
+            children: {name: Children in the household, type: count, in-year: sum}
+            repeat-case: {name: Repeat case, type: yes-or-no, in-year: count}
+            advocate: {name: Supported by an independent advocate (IDVA), type: yes-or-no, in-year: count}
+          cite: *marac
+        safety-plan-checked:
+          name: The safety plan is checked
+          to-do: Check that the agreed actions have been taken.
+          stage: [work]
+          expects: [marac-held]
+          closes: completed
+          cite: *marac
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *marac
+    encompass:
+      name: An Operation Encompass notification
+      also: [operation-encompass]
+      cite: &encompass {document: report, section: Children exposed to Domestic abuse}
+      stages:
+        - id: work
+          name: Notification and support
+          holder: [police, school]
+          cite: *encompass
+      acts:
+        incident-attended:
+          name: The police attend a domestic abuse incident
+          also: [opened]
+          enters: work
+          cite: *encompass
+        school-notified:
+          name: The school is notified
+          to-do: Tell the school's safeguarding lead, as well as making any referral.
+          urgency: today
+          stage: [work]
+          by: police
+          table: Operation Encompass notifications
+          report-section: activity
+          fields:
+            children: {name: Children, type: count, in-year: sum}
+          cite: *encompass
+        support-offered:
+          name: The school offers support
+          to-do: Decide what support the child needs at school, and offer it.
+          stage: [work]
+          expects: [school-notified]
+          closes: completed
+          table: Support
+          fields:
+            support: {name: Support offered, type: text}
+          cite: *encompass
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *encompass
+    complex-safeguarding:
+      name: Complex safeguarding risk reviews
+      also: [exploitation-review]
+      cite: &complex-safeguarding {document: report, section: Complex Safeguarding Sub Group}
+      stages:
+        - id: work
+          name: Assessment and reviews
+          holder: local-authority
+          cite: *complex-safeguarding
+      acts:
+        exploitation-suspected:
+          name: There is a concern about exploitation or related harm
+          also: [opened]
+          enters: work
+          cite: *complex-safeguarding
+        social-care-informed:
+          name: Children's social care is informed
+          to-do: Make sure that children's social care knows about the concern.
+          urgency: today
+          stage: [work]
+          cite: *complex-safeguarding
+        risk-assessed:
+          name: The risk is assessed
+          to-do: Assess the risk with the police and other agencies.
+          stage: [work]
+          expects: [social-care-informed]
+          table: Complex safeguarding assessments
+          report-section: activity
+          fields:
+            concerns:
+              name: Concern
+              type: choices
+              in-year: count
+              choices:
+                sexual-exploitation: Sexual exploitation
+                criminal-exploitation: Criminal exploitation
+                modern-slavery: Modern slavery
+                honour-based-abuse: Honour-based abuse
+                forced-marriage: Forced marriage
+                female-genital-mutilation: Female genital mutilation
+                radicalisation: Radicalisation
+                going-missing: Going missing
+            risk:
+              name: Level of risk
+              type: choice
+              choices: {low: Low, medium: Medium, high: High}
+              required: true
+              in-year: count
+            review-on: {name: Date of the next review, type: date, due-for: risk-reviewed}
+          cite: *complex-safeguarding
+        risk-reviewed:
+          name: The risk is reviewed
+          to-do: Review the risk and the plan with the other agencies.
+          stage: [work]
+          expects: [risk-assessed]
+          repeats: true
+          table: Reviews
+          fields:
+            risk: {name: Level of risk, type: choice, choices: {low: Low, medium: Medium, high: High}, required: true}
+            progress: {name: Progress, type: text}
+            review-on: {name: Date of the next review, type: date, due-for: risk-reviewed}
+          cite: *complex-safeguarding
+        reviews-ended:
+          name: The reviews end
+          stage: [work]
+          requires: [reason]
+          closes: completed
+          cite: *complex-safeguarding
+    transition:
+      name: Transition to adulthood
+      also: [transitions]
+      cite: &transition {document: report, section: Transitions}
+      stages:
+        - id: work
+          name: Planning and handover
+          holder: local-authority
+          cite: *transition
+      acts:
+        transition-needed:
+          name: A young person needs a transition plan
+          also: [opened]
+          enters: work
+          cite: *transition
+        transition-plan-begun:
+          name: Planning starts
+          to-do: Start a plan with the young person when they are 15.
+          stage: [work]
+          table: Transition plans
+          report-section: activity
+          fields:
+            goals: {name: What the young person wants, type: text}
+            needs: {name: Support needed as an adult, type: text}
+            review-on: {name: Date of the next review, type: date, due-for: transition-reviewed}
+          cite: *transition
+        transition-reviewed:
+          name: The plan is reviewed
+          to-do: Review the plan with the young person.
+          stage: [work]
+          expects: [transition-plan-begun]
+          repeats: true
+          table: Reviews
+          fields:
+            progress: {name: Progress, type: text}
+            review-on: {name: Date of the next review, type: date, due-for: transition-reviewed}
+          cite: *transition
+        transition-completed:
+          name: The transition is completed
+          stage: [work]
+          closes: completed
+          table: Outcome
+          fields:
+            outcome:
+              name: Who supports them now
+              type: choice
+              choices:
+                adult-services: Adult services
+                team-around-the-adult: Team around the adult
+                no-support-needed: No support needed
+                support-declined: Support declined
+              required: true
+          cite: *transition
+    home-education:
+      name: Elective home education
+      also: [elective-home-education]
+      cite: &home-education {document: report, section: Electively Home Educated Children}
+      stages:
+        - id: work
+          name: Monitoring
+          holder: local-authority
+          cite: *home-education
+      acts:
+        home-education-known:
+          name: The council learns that a child is educated at home
+          also: [opened]
+          enters: work
+          cite: *home-education
+        home-education-recorded:
+          name: The arrangement is recorded
+          to-do: Record the arrangement, and check whether any agency has concerns about the child.
+          stage: [work]
+          table: New home education arrangements
+          report-section: activity
+          fields:
+            known-to-social-care: {name: Known to children's social care, type: yes-or-no}
+          cite: *home-education
+        home-education-reviewed:
+          name: The arrangement is reviewed
+          to-do: Ask the family about the child's education and welfare.
+          stage: [work]
+          expects: [home-education-recorded]
+          repeats: true
+          table: Reviews
+          fields:
+            child-seen: {name: The child was seen, type: yes-or-no}
+            findings: {name: Findings, type: text}
+            review-on: {name: Date of the next review, type: date, due-for: home-education-reviewed}
+          cite: *home-education
+        home-education-ended:
+          name: Home education ends
+          stage: [work]
+          closes: completed
+          table: Home education ended
+          report-section: activity
+          fields:
+            outcome:
+              name: Outcome
+              type: choice
+              in-year: count
+              choices:
+                returned-to-school: Returned to school
+                over-school-age: Over school age
+                moved-away: Moved away
+                missing-education: Missing education
+              required: true
+          cite: *home-education
+    missing-education:
+      name: Tracing a child who is missing education
+      also: [children-missing-education]
+      cite: &missing-education {document: report, section: Children Missing from Education}
+      stages:
+        - id: work
+          name: Tracking
+          holder: local-authority
+          clocks: [tracking-checks]
+          cite: *missing-education
+      acts:
+        child-not-located:
+          name: The child cannot be traced
+          also: [opened]
+          enters: work
+          cite: *missing-education
+        safety-considered:
+          name: The child's safety is considered
+          to-do: Decide whether there is a safeguarding concern, and tell children's social care if there is.
+          urgency: today
+          stage: [work]
+          cite: *missing-education
+        tracking-checks-run:
+          name: Tracking checks are run
+          to-do: Run the checks to trace the child.
+          stage: [work]
+          expects: [child-not-located]
+          repeats: true
+          table: Checks
+          fields:
+            checks: {name: Checks made, type: text}
+            findings: {name: Findings, type: text}
+            review-on: {name: Date of the next checks, type: date, due-for: tracking-checks-run}
+          cite: *missing-education
+        child-located:
+          name: The child is found
+          stage: [work]
+          closes: found
+          table: Children traced
+          report-section: activity
+          fields:
+            outcome:
+              name: Where
+              type: choice
+              in-year: count
+              choices:
+                on-roll: On a school roll
+                other-council: On another council's list
+                home-educated: Educated at home
+          cite: *missing-education
+        school-age-ended:
+          name: The child is over school age
+          stage: [work]
+          closes: over-school-age
+          cite: *missing-education
+    board-agreement:
+      name: An agreement between boards
+      also: [memorandum-of-understanding, inter-board-protocol]
+      cite: &board-agreement {document: report, section: Membership}
+      stages:
+        - id: work
+          name: Drafting and agreement
+          holder: partnership
+          cite: *board-agreement
+      acts:
+        agreement-proposed:
+          name: A new or revised agreement is proposed
+          also: [opened]
+          enters: work
+          cite: *board-agreement
+        agreement-drafted:
+          name: The agreement is drafted
+          to-do: Set out each board's role, and how the boards report to and challenge each other.
+          stage: [work]
+          table: Terms
+          fields:
+            boards: {name: Boards, type: text, required: true}
+            roles: {name: Roles and lead responsibilities, type: text}
+            reporting: {name: Reporting and challenge, type: text}
+          cite: *board-agreement
+        board-agreed:
+          name: A board approves it
+          to-do: Ask each board to approve the agreement.
+          stage: [work]
+          expects: [agreement-drafted]
+          repeats: true
+          table: Approvals
+          fields:
+            board: {name: Board, type: text, required: true}
+          cite: *board-agreement
+        agreement-signed:
+          name: The agreement is signed
+          to-do: Sign the agreement once every board has approved it.
+          stage: [work]
+          expects: [board-agreed]
+          closes: completed
+          cite: *board-agreement
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *board-agreement
+  events:
+    figure-reported:
+      name: A scorecard figure is reported
+      table: Scorecard
+      fields:
+        measure: {name: Measure, type: text, in-year: figure-name, required: true}
+        agency: {name: Agency, type: text, in-year: figure-agency}
+        quarter: {name: Any date in the quarter, type: date, in-year: figure-date, required: true}
+        total:
+          name: Number during the quarter
+          type: count
+          in-year: figure-total
+          help: Give only one of the three figures.
+        snapshot: {name: Number at the end of the quarter, type: count, in-year: figure-snapshot}
+        percentage: {name: Percentage, type: number, in-year: figure-percentage, least: 0, most: 100}
+        comment: {name: Comment, type: text}
+      cite: {document: report, section: Quality Assurance Sub Group}
+    subgroup-reported:
+      name: A subgroup reports on its work
+      table: Subgroups' reports
+      report-section: meetings
+      counts-children: false
+      fields:
+        group: {name: Group, type: text, required: true}
+        meetings: {name: Meetings held, type: count}
+        on-track: {name: The work plan is on track, type: yes-or-no, in-year: count}
+        progress: {name: Progress, type: text, required: true}
+        risks: {name: Risks, type: text}
+        decisions-needed: {name: Decisions needed, type: text}
+      cite: {document: report, section: Implementation Sub Group}
+    agency-training-reported:
+      name: An agency reports on its own training
+      table: Agencies' reports on their own training
+      report-section: training
+      counts-children: false
+      fields:
+        agency: {name: Agency, type: text, required: true}
+        course: {name: Course, type: text}
+        attended: {name: Attendances, type: count, in-year: sum}
+        impact: {name: Impact, type: text}
+      cite: {document: report, section: Appendix B}
 
   boards:
     safeguarding-children-board:

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Stockport's arrangements of 2019, in the project's own words.
 safeguard-pack: 1
-needs-library: "1.4"
+needs-library: "1.5"
 id: stockport-2019
 area: stockport
 title: Safeguarding Children in Stockport (2019)
@@ -2364,11 +2364,22 @@ governance:
           name: The audit is carried out
           enters: conducted
           expects: [audit-planned]
+          table: Cases audited
+          fields:
+            requested: {name: Cases requested, type: count, in-year: audit-requested}
+            cases: {name: Cases audited, type: count, in-year: audit-cases}
+            good: {name: Good or better, type: count, in-year: audit-good}
           cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
         findings-reported:
           name: The findings are reported
           after: [audit-conducted]
           enters: actions
+          table: Audit findings
+          report-section: audits
+          counts-children: false
+          fields:
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
           cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
         action-completed:
           name: An action is completed
@@ -2386,6 +2397,509 @@ governance:
           expects: [actions-signed-off]
           closes: verified
           cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
+    # The document describes the work below, but gives no forms. The fields, order and urgency are ours.
+    training-needs:
+      name: A training needs analysis
+      also: [training-needs-analysis]
+      cite: &training-needs {document: arrangements, section: Governance arrangements, paragraph: Training and Development}
+      stages:
+        - id: work
+          name: Analysis and planning
+          holder: training-and-development
+          cite: *training-needs
+      acts:
+        analysis-started:
+          name: The analysis starts
+          also: [opened]
+          enters: work
+          cite: *training-needs
+        need-identified:
+          name: A training need is identified
+          to-do: Ask agencies what training their staff need, and record each need.
+          stage: [work]
+          repeats: true
+          table: Training needs
+          report-section: training
+          counts-children: false
+          fields:
+            topic: {name: Topic, type: text, in-year: list, required: true}
+            agency: {name: Agency, type: text}
+            staff: {name: Places needed, type: count, in-year: sum}
+          cite: *training-needs
+        training-plan-agreed:
+          name: The training plan is agreed
+          to-do: Agree a training plan that meets the needs.
+          stage: [work]
+          expects: [need-identified]
+          closes: completed
+          cite: *training-needs
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *training-needs
+    feedback:
+      name: Feedback from children and families
+      also: [listening-loop]
+      cite: &feedback {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
+      stages:
+        - id: work
+          name: Listening and responding
+          holder: partnership
+          cite: *feedback
+      acts:
+        views-sought:
+          name: Children or families are asked for their views
+          also: [opened]
+          enters: work
+          cite: *feedback
+        views-heard:
+          name: Their views are heard
+          to-do: Record what children or families said, without their names.
+          stage: [work]
+          table: You said
+          fields:
+            who: {name: Who gave feedback, type: text, in-year: feedback-who}
+            how: {name: How we heard, type: text, in-year: feedback-how}
+            said: {name: What they said, type: text, in-year: feedback-said, required: true}
+            people: {name: People who took part, type: count}
+          cite: *feedback
+        views-acted-on:
+          name: The partnership responds
+          to-do: Act on the feedback, or record why nothing can change.
+          stage: [work]
+          expects: [views-heard]
+          closes: completed
+          table: We did
+          fields:
+            changed: {name: What changed, type: text, in-year: feedback-changed}
+          cite: *feedback
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *feedback
+    front-line-visit:
+      name: A visit to front-line staff
+      also: [frontline-visit]
+      cite: &front-line-visit {document: arrangements, section: Engaging with Front Line Practice}
+      stages:
+        - id: work
+          name: The visit and its findings
+          holder: partnership
+          cite: *front-line-visit
+      acts:
+        visit-planned:
+          name: The visit is planned
+          also: [opened]
+          enters: work
+          cite: *front-line-visit
+        visit-made:
+          name: The visit is made
+          to-do: Visit the team, and record what you find.
+          stage: [work]
+          table: Front-line visits
+          report-section: audits
+          counts-children: false
+          fields:
+            agency: {name: Agency visited, type: text}
+            practitioners: {name: Practitioners seen, type: count, in-year: sum}
+            knows-policies: {name: Staff knew the policies, type: yes-or-no, in-year: count}
+            knows-learning: {name: Staff knew the learning from reviews, type: yes-or-no, in-year: count}
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
+          cite: *front-line-visit
+        findings-reported:
+          name: The findings are reported
+          to-do: Report the findings to the partnership.
+          stage: [work]
+          expects: [visit-made]
+          closes: completed
+          cite: *front-line-visit
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *front-line-visit
+    scrutiny:
+      name: Independent scrutiny
+      also: [independent-scrutiny]
+      cite: &scrutiny {document: arrangements, section: Arrangements for Independent Scrutiny}
+      stages:
+        - id: work
+          name: Findings and response
+          holder: executive
+          cite: *scrutiny
+      acts:
+        scrutiny-commissioned:
+          name: The scrutiny is commissioned
+          also: [opened]
+          enters: work
+          cite: *scrutiny
+        scrutiny-reported:
+          name: The findings are received
+          to-do: Get the findings of the scrutiny.
+          stage: [work]
+          table: Independent scrutiny reports
+          report-section: scrutineer
+          counts-children: false
+          fields:
+            reviewer: {name: Carried out by, type: text}
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
+            recommendations: {name: Recommendations made, type: count, in-year: sum}
+          cite: *scrutiny
+        response-agreed:
+          name: The response is agreed
+          to-do: Agree a response to the findings, and record any actions.
+          stage: [work]
+          expects: [scrutiny-reported]
+          closes: completed
+          cite: *scrutiny
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *scrutiny
+    peer-review:
+      name: A peer review
+      also: [peer-challenge]
+      cite: &peer-review {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
+      stages:
+        - id: work
+          name: Findings and response
+          holder: quality-assurance
+          cite: *peer-review
+      acts:
+        peer-review-commissioned:
+          name: The peer review is commissioned
+          also: [opened]
+          enters: work
+          cite: *peer-review
+        peer-review-reported:
+          name: The findings are received
+          to-do: Get the findings of the peer review.
+          stage: [work]
+          table: Peer reviews
+          report-section: scrutineer
+          counts-children: false
+          fields:
+            reviewer: {name: Carried out by, type: text}
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
+            recommendations: {name: Recommendations made, type: count, in-year: sum}
+          cite: *peer-review
+        response-agreed:
+          name: The response is agreed
+          to-do: Agree a response to the findings, and record any actions.
+          stage: [work]
+          expects: [peer-review-reported]
+          closes: completed
+          cite: *peer-review
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *peer-review
+    seven-minute-briefing:
+      name: A seven-minute briefing
+      also: [briefing]
+      cite: &seven-minute-briefing {document: arrangements, section: Local Child Safeguarding Practice Reviews}
+      stages:
+        - id: work
+          name: Writing and sharing
+          holder: practice-improvement
+          cite: *seven-minute-briefing
+      acts:
+        briefing-requested:
+          name: A briefing is needed
+          also: [opened]
+          enters: work
+          cite: *seven-minute-briefing
+        briefing-written:
+          name: The briefing is written
+          to-do: Write the briefing, without anything that could identify a child or family.
+          stage: [work]
+          table: Briefing
+          fields:
+            background: {name: Background, type: text}
+            why-it-matters: {name: Why it matters, type: text}
+            findings: {name: What we found, type: text}
+            good-practice: {name: What worked well, type: text}
+            learning: {name: What to do differently, type: text, required: true}
+            questions: {name: Questions for teams, type: text}
+            resources: {name: Where to find out more, type: text}
+          cite: *seven-minute-briefing
+        briefing-shared:
+          name: The briefing is shared
+          to-do: Send the briefing to every agency.
+          stage: [work]
+          expects: [briefing-written]
+          closes: completed
+          table: Briefings shared
+          report-section: recommendations
+          counts-children: false
+          fields:
+            audience: {name: Sent to, type: text}
+          cite: *seven-minute-briefing
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *seven-minute-briefing
+    early-help:
+      name: An early help assessment and plan
+      also: [early-help-assessment, early-help-plan]
+      cite: &early-help {document: arrangements, section: Local Context, paragraph: Effective Support - Stockport Early Help Model and Continuum of Need}
+      stages:
+        - id: work
+          name: Assessment, plan and reviews
+          holder: practitioner
+          cite: *early-help
+      acts:
+        early-help-offered:
+          name: Early help is offered
+          also: [opened]
+          enters: work
+          cite: *early-help
+        early-help-assessed:
+          name: The assessment is completed
+          to-do: With the family's agreement, assess what help they need.
+          stage: [work]
+          table: Early help assessments
+          report-section: activity
+          fields:
+            lead-practitioner: {name: Lead practitioner, type: text}
+            family-agrees: {name: The family agrees to early help, type: yes-or-no}
+            child-views: {name: What the child says, type: text}
+            strengths: {name: What is going well, type: text}
+            needs:
+              name: What the family needs help with
+              type: text
+              required: true
+              help: If you think that a child may be harmed, tell children's social care today.
+          cite: *early-help
+        early-help-planned:
+          name: The plan is agreed
+          to-do: Agree a plan with the family, and record each action.
+          stage: [work]
+          expects: [early-help-assessed]
+          table: Plan
+          fields:
+            goals: {name: What we want to achieve, type: text, required: true}
+            review-on: {name: Date of the next review, type: date, due-for: early-help-reviewed}
+          cite: *early-help
+        early-help-reviewed:
+          name: The plan is reviewed
+          to-do: Review the plan with the family.
+          stage: [work]
+          expects: [early-help-planned]
+          repeats: true
+          table: Reviews
+          fields:
+            change:
+              name: How are things now?
+              type: choice
+              choices: {better: Better, the-same: The same, worse: Worse}
+            progress: {name: Progress, type: text}
+            review-on: {name: Date of the next review, type: date, due-for: early-help-reviewed}
+          cite: *early-help
+        early-help-ended:
+          name: Early help ends
+          stage: [work]
+          closes: completed
+          table: Early help ended
+          report-section: activity
+          fields:
+            outcome:
+              name: Outcome
+              type: choice
+              in-year: count
+              choices:
+                needs-met: Needs met
+                stepped-up: Stepped up to children's social care
+                declined: The family declined help
+                moved: The family moved away
+              required: true
+          cite: *early-help
+    board-agreement:
+      name: An agreement between boards
+      also: [memorandum-of-understanding, inter-board-protocol]
+      cite: &board-agreement {document: arrangements, section: Working with Other Strategic Boards in Stockport}
+      stages:
+        - id: work
+          name: Drafting and agreement
+          holder: executive
+          cite: *board-agreement
+      acts:
+        agreement-proposed:
+          name: A new or revised agreement is proposed
+          also: [opened]
+          enters: work
+          cite: *board-agreement
+        agreement-drafted:
+          name: The agreement is drafted
+          to-do: Set out each board's role, and how the boards report to and challenge each other.
+          stage: [work]
+          table: Terms
+          fields:
+            boards: {name: Boards, type: text, required: true}
+            roles: {name: Roles and lead responsibilities, type: text}
+            reporting: {name: Reporting and challenge, type: text}
+          cite: *board-agreement
+        board-agreed:
+          name: A board approves it
+          to-do: Ask each board to approve the agreement.
+          stage: [work]
+          expects: [agreement-drafted]
+          repeats: true
+          table: Approvals
+          fields:
+            board: {name: Board, type: text, required: true}
+          cite: *board-agreement
+        agreement-signed:
+          name: The agreement is signed
+          to-do: Sign the agreement once every board has approved it.
+          stage: [work]
+          expects: [board-agreed]
+          closes: completed
+          cite: *board-agreement
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *board-agreement
+    freedom-of-information:
+      name: A freedom of information request
+      also: [foi]
+      cite: &freedom-of-information {document: arrangements, section: Information Sharing and Hosting Arrangements}
+      stages:
+        - id: work
+          name: Answering the request
+          holder: safeguarding-partners
+          cite: *freedom-of-information
+      acts:
+        request-received:
+          name: The request is received
+          also: [opened]
+          enters: work
+          cite: *freedom-of-information
+        exemptions-considered:
+          name: Exemptions are considered
+          to-do: Find the information that your own agency has, and consider exemptions.
+          stage: [work]
+          cite: *freedom-of-information
+        request-answered:
+          name: The request is answered
+          to-do: Answer the request within the legal time limit.
+          stage: [work]
+          expects: [exemptions-considered]
+          closes: completed
+          table: Freedom of information requests answered
+          report-section: oversight
+          counts-children: false
+          fields:
+            outcome:
+              name: Outcome
+              type: choice
+              in-year: count
+              choices: {provided: Provided, partly-provided: Partly provided, refused: Refused, not-held: Not held}
+              required: true
+            exemptions: {name: Exemptions used, type: text}
+          cite: *freedom-of-information
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *freedom-of-information
+    handover:
+      name: A handover of records and unfinished work
+      also: [data-transfer]
+      cite: &handover {document: arrangements, section: Information Sharing and Hosting Arrangements}
+      stages:
+        - id: work
+          name: Transfer and archiving
+          holder: business-support
+          cite: *handover
+      acts:
+        handover-started:
+          name: The handover starts
+          also: [opened]
+          enters: work
+          cite: *handover
+        records-transferred:
+          name: Records are transferred
+          to-do: Transfer the records needed for unfinished work, and list them.
+          stage: [work]
+          repeats: true
+          table: Records transferred
+          fields:
+            records: {name: Records, type: text, required: true}
+            recipient: {name: Received by, type: text}
+            open-reviews: {name: Unfinished reviews, type: count}
+            open-actions: {name: Open actions, type: count}
+          cite: *handover
+        records-archived:
+          name: The other records are archived
+          to-do: Store the other records under the retention policy.
+          stage: [work]
+          expects: [records-transferred]
+          closes: completed
+          cite: *handover
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *handover
+  events:
+    figure-reported:
+      name: A scorecard figure is reported
+      table: Scorecard
+      fields:
+        measure: {name: Measure, type: text, in-year: figure-name, required: true}
+        agency: {name: Agency, type: text, in-year: figure-agency}
+        quarter: {name: Any date in the quarter, type: date, in-year: figure-date, required: true}
+        total:
+          name: Number during the quarter
+          type: count
+          in-year: figure-total
+          help: Give only one of the three figures.
+        snapshot: {name: Number at the end of the quarter, type: count, in-year: figure-snapshot}
+        percentage: {name: Percentage, type: number, in-year: figure-percentage, least: 0, most: 100}
+        comment: {name: Comment, type: text}
+      cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
+    subgroup-reported:
+      name: A subgroup reports on its work
+      table: Subgroups' reports
+      report-section: meetings
+      counts-children: false
+      fields:
+        group:
+          name: Group
+          type: choice
+          required: true
+          choices:
+            practice-improvement: Practice Improvement Partnership
+            quality-assurance: Quality Assurance and Scrutiny Partnership
+            complex-safeguarding: Complex Safeguarding
+            early-help-and-prevention: Early Help and Prevention
+            training-and-development: Training and Development
+          completes: {practice-improvement: practice-improvement-report, quality-assurance: quality-assurance-report}
+        meetings: {name: Meetings held, type: count}
+        on-track: {name: The work plan is on track, type: yes-or-no, in-year: count}
+        progress: {name: Progress, type: text, required: true}
+        risks: {name: Risks, type: text}
+        decisions-needed: {name: Decisions needed, type: text}
+      cite: {document: arrangements, section: Governance arrangements, paragraph: Accountability and Delegated Authority}
 
   agencies:
     stockport-nhs-foundation-trust:

@@ -30,4 +30,5 @@ safeguard_sources += files(
   'safeguard-stage-visit.c',
   'safeguard-stage-words.c',
   'safeguard-statistics.c',
+  'safeguard-typed-event.c',
 )

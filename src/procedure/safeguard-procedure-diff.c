@@ -4,10 +4,12 @@
 #include <string.h>
 
 #include "safeguard-act-keys-private.h"
+#include "safeguard-listed-differences-private.h"
 #include "safeguard-procedure-inside-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-stage-responder-private.h"
 #include "safeguard-table-names-private.h"
+#include "safeguard-typed-event-private.h"
 
 /* Two procedures, and which stage of the second each stage of the first is. */
 typedef struct
@@ -361,6 +363,32 @@ after_text (const Comparison *self, guint side, const SafeguardActRule *act)
                                    : safeguard_phrase_fill ("is-one-of", "list", list, NULL);
 }
 
+static void
+compare_fields (Comparison *self,
+                const SafeguardComparedRule *rule,
+                const char *act,
+                GListModel *const citations[2])
+{
+  static const char *const keys[] = {"fields", "report-section", "counts-children"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    {
+      g_autoptr (GPtrArray) first = g_ptr_array_new (), second = g_ptr_array_new ();
+
+      for (guint side = 0; side < 2; side++)
+        {
+          const SafeguardTypedEvent *type = safeguard_typed_events_find (
+              safeguard_procedure_peek_typed_events (self->sides[side]), act);
+          const SafeguardNode *value
+              = type != NULL ? safeguard_node_get (type->node, keys[i]) : NULL;
+
+          if (value != NULL)
+            g_ptr_array_add (side == 0 ? first : second, (gpointer)value);
+        }
+      safeguard_differences_add_said (self->out, rule, keys[i], first, second, citations);
+    }
+}
+
 /* What it does to the matter, where it belongs, and what goes with it. */
 static void
 compare_effects (Comparison *self,
@@ -400,6 +428,7 @@ compare_effects (Comparison *self,
       g_free (texts[0][i]);
       g_free (texts[1][i]);
     }
+  compare_fields (self, rule, acts[0]->id, citations);
 }
 
 static void

@@ -20,8 +20,9 @@ struct _SafeguardProcedure
   SafeguardActors *actors;
   const SafeguardGaps *gaps;
   SafeguardVocabulary *vocabulary;
-  GPtrArray *stages; /* of SafeguardStageRule */
-  GPtrArray *acts;   /* of SafeguardActRule */
+  GPtrArray *stages;       /* of SafeguardStageRule */
+  GPtrArray *acts;         /* of SafeguardActRule */
+  GPtrArray *typed_events; /* of SafeguardTypedEvent */
   SafeguardIndex *act_by_id;
   SafeguardIndex *stage_by_id;
   GPtrArray *act_ids;        /* borrowed; ends in NULL */

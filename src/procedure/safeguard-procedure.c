@@ -105,6 +105,7 @@ safeguard_procedure_new (const char *id)
   self->name = g_strdup (id);
   self->stages = g_ptr_array_new_with_free_func ((GDestroyNotify)stage_rule_free);
   self->acts = g_ptr_array_new_with_free_func ((GDestroyNotify)act_rule_free);
+  self->typed_events = g_ptr_array_new_with_free_func (g_free);
   self->act_by_id = safeguard_index_new ();
   self->stage_by_id = safeguard_index_new ();
   self->act_ids = g_ptr_array_new ();
@@ -181,6 +182,7 @@ safeguard_procedure_unref (SafeguardProcedure *self)
   safeguard_names_free (self->stage_names);
   g_ptr_array_unref (self->stages);
   g_ptr_array_unref (self->acts);
+  g_ptr_array_unref (self->typed_events);
   statement_clear (&self->reference);
   statement_clear (&self->whistleblowing);
   statement_clear (&self->emergency);

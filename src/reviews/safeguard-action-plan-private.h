@@ -29,8 +29,9 @@ typedef struct
 {
   const char *reference;
   const char *what;
-  const char *owner; /* for a sentence */
-  const char *item;  /* on a meeting's agenda */
+  const char *owner;    /* for a sentence */
+  const char *item;     /* on a meeting's agenda */
+  const char *priority; /* of the partnership */
   const char *evidence;
   const char *reason; /* why it was returned or dropped */
   SafeguardPlanStatus status;

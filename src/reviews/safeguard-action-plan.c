@@ -114,6 +114,7 @@ read_owner_and_due (SafeguardActionPlan *self,
   if (action->first_due == 0)
     action->first_due = action->due;
   read_text (self, event, "owner", &owner);
+  read_text (self, event, "priority", &action->priority);
   /* An id is shown as its name. Anything else stays as it was typed. */
   if (owner != NULL)
     action->owner = self->actors != NULL ? safeguard_actors_name (self->actors, owner) : owner;

@@ -27,6 +27,7 @@ struct _SafeguardChecklist
   char *where; /* "governance/checklists/lay-member": where its gaps are declared */
   GListModel *citations;
   GPtrArray *tests; /* of SafeguardChecklistTest */
+  char **posts;     /* whose holders must pass it; or NULL */
   /* All the tests in one row. Two may depend on the same fact, so together they can decide more
    * than separately. NULL if one has disputed readings, or is a "should". */
   SafeguardDecisionTable *together;

@@ -25,6 +25,7 @@ clear_rules (SafeguardChecklist *self)
   g_free (self->id);
   g_free (self->name);
   g_free (self->where);
+  g_strfreev (self->posts);
   g_clear_object (&self->citations);
   g_clear_pointer (&self->tests, g_ptr_array_unref);
   g_clear_pointer (&self->together, safeguard_table_free);

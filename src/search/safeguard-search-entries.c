@@ -42,6 +42,8 @@ is_left_out (const char *key)
                                      "verified",
                                      "when",
                                      "documents",
+                                     "record-documents",
+                                     "fields",
                                      "record-steps",
                                      NULL};
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-layouts-private.h"
 #include "safeguard-nearest-private.h"
 
 #define SECTION "documents"
@@ -198,6 +199,7 @@ check_document (const SafeguardNode *changes, SafeguardIssueLog *log)
 void
 safeguard_wording_check (const SafeguardLayers *layers, SafeguardIssueLog *log)
 {
+  safeguard_layouts_check (layers, log);
   for (guint layer = 0; layer < safeguard_layers_get_n_packs (layers); layer++)
     {
       const SafeguardNode *section = get_section (layers, layer);

@@ -120,7 +120,8 @@ class EveryDocument(DocumentTest):
 
     def test_the_guide_lists_each(self):
         listed = re.findall(r'^\| `([a-z-]+)` \|', (ROOT / 'doc' / 'documents.md').read_text(), re.M)
-        self.assertEqual(sorted(listed), sorted(NAMES))
+        from_packs = yaml.safe_load((ROOT / 'src/packs/defaults/record-documents.yaml').read_text())
+        self.assertEqual(sorted(listed), sorted([*NAMES, *from_packs]))
 
     def test_the_default_wording_is_a_valid_overlay(self):
         texts = [self.text('policy', 'wording', name) for name in ['common'] + NAMES]

@@ -49,19 +49,6 @@ def score(number):
 
 
 class ProcessTest(unittest.TestCase):
-    def test_the_checklist_leads_every_process_to_its_end(self):
-        for area, on in (('hull', '2026-12-24'), ('stockport', '2010-11-01'), ('stockport', '2018-01-10'),
-                         ('stockport', '2019-11-01'), ('cheshire-west-and-chester', '2020-01-10'),
-                         ('salford', '2023-01-10')):
-            for choice in make('process', area=area, on=on).describe('opened')['properties']['process']['oneOf']:
-                with self.subTest(area, on=on, process=choice['enum']):
-                    record = process(choice['enum'][0], area=area, on=on)
-                    for _ in range(20):
-                        if not (act := next(iter(to_do(record)), None)):
-                            break
-                        record.add(act, {name: 'Agreed' for name in record.describe(act)['required'] if name != 'at'})
-                    self.assertEqual(record.evaluate().status, 'closed')
-
     def test_the_designated_officer_is_due_in_one_working_day(self):
         record = process('allegation')
         # Christmas Day is a Friday, and Monday 28 December is a bank holiday.

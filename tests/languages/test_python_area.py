@@ -208,7 +208,8 @@ class AreaTest(unittest.TestCase):
     def test_documents(self):
         meeting = AREA.create('meeting', 'm-1')
         meeting.add('opened', at='2026-12-15', body='executive')
-        info, = meeting.evaluate().documents
+        info, whole = meeting.evaluate().documents
+        self.assertEqual(whole.name, 'record')
         self.assertEqual((info.name, info.title, info.to, info.to_name, info.confidential),
                          ('minutes', 'Minutes', None, None, True))
         self.assertEqual(meeting.document('minutes')[:2], b'PK')

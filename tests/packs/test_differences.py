@@ -59,6 +59,8 @@ TOLD = {
         r'pack\.(actors|facts)|(substitutes|two-seats)\.gap'
         r'|(checklist-test|criterion|decision-row|level-row|risk-row)\.(gap|readings)',
     'expanded into other keys, which are compared': r'pack\.adopts|(adopts|short-group)\..+',
+    'the layout of a document, and the title of a table':
+        r'pack\.record-documents|(record-document|document-section)\..+|(act|partnership-event)\.table',
     'there is one way': r'level-table\.pick',
 }
 TYPES = {'object': dict, 'array': list, 'string': (str, int), 'boolean': bool, 'integer': int, 'number': (int, float)}

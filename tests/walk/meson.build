@@ -27,3 +27,5 @@ test('walk-next-change', python, args: files('test_next_change.py'), depends: li
   suite: ['languages', 'walk'], timeout: 300)
 test('walk-concern-steps', python, args: files('test_concern_steps.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
+test('walk-processes', python, args: files('test_processes.py'), depends: libsafeguard, env: language_env,
+  suite: ['languages', 'walk'], timeout: 300)

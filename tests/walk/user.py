@@ -134,6 +134,8 @@ def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
         return history.add('attended', {'person': f'Partner {number}', 'agency': PARTNERS[number]})
     if history.kind != 'incident' and len(history.entries) == 4 and rng.random() < 0.3:
         return history.add('action-agreed', fill(history.record.describe('action-agreed'), history.today, rng, 0.3))
+    if history.kind not in ('concern', 'incident') and len(history.entries) == 5 and history.today.day % 2 == 0:
+        return history.add('note', {'text': 'Discussed by telephone.'})
     if history.kind == 'concern' and len(history.entries) in (3, 6) and history.today.day % 3 == 0:
         return history.add('transferred', {'to': rng.choice(('kent', 'stockport', history.setting.council))})
     if history.kind == 'concern' and history.entries and rng.random() < 0.25:
@@ -204,6 +206,7 @@ def finish(history: History) -> History:
         item = next((item for item in history.result.checklist
                      if item.state in OPEN and item.act and item.act != 'facts'
                      and item.id + item.name not in tried
+                     and not (history.kind == 'process' and item.act + item.name in tried)
                      and (history.kind != 'concern' or item.urgency in ('now', 'today'))), None)
         try:
             if item:

@@ -31,69 +31,91 @@ EVENTS = [
     ('absence-reported abuse abuse-linked-to-faith-or-belief '
      'abuse-or-neglect-known-or-suspected abuse-suspected acknowledged action-plan-agreed '
      'action-plan-required action-plan-submitted actions-completed adviser-commissioned '
-     'allegation-against-staff allegation-known analysis-form-sent assessment-completed '
-     'assessment-started at-risk at-risk-ended audit-conducted authority-aware '
-     'became-looked-after brief-produced care-order-made case-closed '
-     'ceased-to-be-looked-after child-death-form-sent child-death-known '
-     'child-found-or-returned child-in-need-plan-began child-in-need-plan-ended '
-     'child-protection-plan-began child-protection-plan-ended child-seriously-harmed '
-     'child-sexual-exploitation child-told closed conference-held-elsewhere '
-     'conference-not-required contact-received core-group-held criminal-exploitation '
-     'criteria-met criteria-not-met database-informed dbs-referral-made '
-     'designated-officer-informed domestic-abuse draft-circulated early-help-began '
-     'early-help-ended emergency-protection-order-ended enforcement-considered exploitation '
+     'agreement-proposed agreement-signed allegation-against-staff allegation-known '
+     'analysis-form-sent analysis-started assessment-completed assessment-started at-risk '
+     'at-risk-ended authority-aware became-looked-after brief-produced briefing-requested '
+     'care-order-made case-closed ceased-to-be-looked-after child-death-form-sent '
+     'child-death-known child-found-or-returned child-in-need-plan-began '
+     'child-in-need-plan-ended child-not-located child-protection-plan-began '
+     'child-protection-plan-ended child-seriously-harmed child-sexual-exploitation '
+     'child-told closed conference-held-elsewhere conference-not-required contact-received '
+     'core-group-held criminal-exploitation criteria-met criteria-not-met database-informed '
+     'dbs-referral-made designated-officer-informed domestic-abuse draft-circulated '
+     'early-help-began early-help-offered emergency-protection-order-ended '
+     'enforcement-considered exemptions-considered exploitation exploitation-suspected '
      'facts-gathered failing-found family-engaged family-supported fgm-found fgm-reported '
-     'findings-reported first-day-absent first-day-in-care first-review-conference-held '
-     'forced-marriage goes-missing group-commissioned harm-of-long-ago harmful-practice '
-     'harms-others high-risk-domestic-abuse honour-based-abuse hurt-in-domestic-abuse '
-     'immediate-danger immediate-danger-ended immediate-risk immediate-risk-ended '
-     'improvement-confirmed information-needed information-provided '
+     'first-day-absent first-day-in-care first-review-conference-held forced-marriage '
+     'goes-missing gp-informed group-commissioned handover-started harm-of-long-ago '
+     'harmful-practice harms-others high-risk-domestic-abuse high-risk-identified '
+     'home-education-known honour-based-abuse hurt-in-domestic-abuse immediate-danger '
+     'immediate-danger-ended immediate-risk immediate-risk-ended improvement-confirmed '
+     'incident-attended information-needed information-provided '
      'initial-health-assessment-completed joint-response-begun joint-response-not-needed '
      'lasting-placement-a-year-old learning-review-commissioned learning-review-completed '
      'learning-review-decided local-review-commissioned local-review-decided '
      'local-review-published local-review-signed-off looked-after-child-visited '
      'looked-after-first-review-held looked-after-first-visit-held '
      'looked-after-later-review-held looked-after-review-held '
-     'looked-after-second-review-held missing-from-education modern-slavery '
-     'national-review-decided national-review-suggested neglect no-child-protection-plan '
-     'no-further-action no-review-decided non-accidental-injury non-mobile-baby-with-bruise '
-     'notification-sent online-grooming-or-images other-area-told overdose panel-reviewed '
-     'partners-against-notifying partners-aware partners-for-notifying partners-informed '
-     'partners-split paused person-posing-a-risk person-removed placement-made '
+     'looked-after-second-review-held marac-referral-made missing-from-education '
+     'modern-slavery national-review-decided national-review-suggested neglect '
+     'no-child-protection-plan no-further-action no-review-decided non-accidental-injury '
+     'non-mobile-baby-with-bruise notification-sent online-grooming-or-images '
+     'other-area-told overdose partners-against-notifying partners-aware '
+     'partners-for-notifying partners-informed partners-split paused '
+     'peer-review-commissioned person-posing-a-risk person-removed placement-made '
      'police-protection-ended policy-approved policy-published '
-     'pre-birth-assessment-completed private-fostering-a-year-old private-fostering-begins '
-     'private-fostering-known private-fostering-notified private-fostering-visited '
-     'progress-monitored publication-withheld radicalisation rapid-review-convened '
-     'rapid-review-sent rapid-review-signed-off re-audited redated referral-decided '
+     'pre-birth-assessment-completed prevent-referral-made private-fostering-a-year-old '
+     'private-fostering-begins private-fostering-known private-fostering-notified '
+     'private-fostering-visited progress-monitored publication-withheld radicalisation '
+     'radicalisation-suspected rapid-review-convened rapid-review-sent '
+     'rapid-review-signed-off re-audited records-archived redated referral-decided '
      'referred-to-inspectorate referred-to-lead-partners regulator-considered '
-     'report-sent-before-publication report-shared-with-family request-refused request-sent '
-     'resumed return-home-interview-held returns-complete review-closed '
-     'review-conference-held review-health-assessment-completed review-meeting-held '
-     'review-undertaken review-written risk-to-unborn-child-known '
+     'report-sent-before-publication report-shared-with-family request-received '
+     'request-refused request-sent response-agreed response-shared resumed '
+     'return-home-interview-held returns-complete review-closed review-conference-held '
+     'review-health-assessment-completed review-meeting-held review-undertaken '
+     'review-written reviews-ended risk-to-unborn-child-known safety-considered '
+     'safety-plan-checked school-age-ended scrutiny-commissioned '
      'secretary-of-state-and-ofsted-notified '
      'secretary-of-state-and-ofsted-notified-of-care-leaver section-47-enquiry-completed '
      'section-47-enquiry-started seen-at-hospital seen-by-childrens-doctor self-harm '
      'senior-manager-informed sexual-abuse sexual-activity sibling-harmed '
-     'significant-harm-suspected signs-of-harm strategy-discussion '
+     'significant-harm-suspected signs-of-harm social-care-informed strategy-discussion '
      'substance-misuse-in-the-family suicidal suspect-released taken-into-police-protection '
-     'taken-over-elsewhere topic-agreed transferred-in transferred-out unexplained-injury '
-     'welfare-considered went-missing work-reported work-signed-off young-carer-assessed '
-     'young-carer-known',
+     'taken-over-elsewhere topic-agreed training-cancelled training-plan-agreed '
+     'training-planned transferred-in transferred-out transition-needed unexplained-injury '
+     'views-sought visit-planned welfare-considered went-missing work-reported '
+     'work-signed-off young-carer-assessed young-carer-known',
      {'text': 'by reason'}),
-    ('action-agreed', {'text': 'action by item owner reason what', 'date': 'due'}),
-    ('action-changed immediate-action-determined', {'text': 'action by owner reason', 'date': 'due'}),
+    ('action-agreed', {'text': 'action by item owner priority reason what', 'date': 'due'}),
+    ('action-changed', {'text': 'action by owner priority reason', 'date': 'due'}),
     ('action-completed', {'text': 'action by evidence reason'}),
     ('action-dropped action-signed-off', {'text': 'action by reason'}),
     ('action-moderated', {'text': 'action by reason', 'date': 'due', 'accepted|returned': 'outcome'}),
     ('action-reviewed', {'text': 'action meeting progress status', 'date': 'due'}),
-    ('adviser-reported mediated outcome-recorded resolved withdrawn', {'text': 'by outcome reason'}),
+    ('adviser-reported channel-closed child-located early-help-ended home-education-ended '
+     'mediated outcome-recorded resolved transition-completed withdrawn',
+     {'text': 'by outcome reason'}),
+    ('agency-attended', {'text': 'agency by reason', 'integer': 'attended'}),
+    ('agency-training-reported', {'text': 'agency course impact', 'integer': 'attended'}),
+    ('agreement-drafted', {'text': 'boards by reason reporting roles'}),
     ('apologies', {'text': 'agency person seat', 'any': 'role'}),
-    ('appointed delegated substitute-named', {'text': 'person post', 'any': 'seat', 'date': 'until'}),
+    ('appointed',
+     {'yes|no|unknown': 'agreed-by-the-leads delegated-safeguarding-partner independent-scrutineer',
+      'text': 'person post',
+      'any': 'seat',
+      'date': 'until'}),
     ('arrived left', {'text': 'by'}),
     ('attended',
      {'text': 'agency for person role',
       'member|substitute|observer|adviser': 'as',
       'yes|no': 'authority nominated'}),
+    ('audit-conducted', {'text': 'by reason', 'integer': 'cases good requested'}),
+    ('board-agreed', {'text': 'board by reason'}),
+    ('briefing-shared', {'text': 'audience by reason'}),
+    ('briefing-written',
+     {'text': 'background by findings good-practice learning questions reason resources '
+      'why-it-matters'}),
     ('budget-proposed',
      {'integer': 'basis-points pence',
       'any': 'currency digest generated outcome source',
@@ -106,6 +128,9 @@ EVENTS = [
       'integer': 'pence'}),
     ('case-refused', {'text': 'case reason', 'any': 'currency digest generated outcome source'}),
     ('case-submitted', {'any': 'currency digest generated outcome source', 'text': 'heading', 'integer': 'pence'}),
+    ('channel-panel-held', {'text': 'by decision reason'}),
+    ('channel-reviewed transition-reviewed', {'text': 'by progress reason', 'date': 'review-on'}),
+    ('channel-support-agreed', {'text': 'by reason support', 'date': 'review-on'}),
     ('committed', {'text': 'case heading', 'any': 'currency digest generated outcome source', 'integer': 'pence'}),
     ('contribution-requested', {'any': 'currency digest generated outcome source', 'text': 'from year'}),
     ('contributions-agreed', {'any': 'by currency digest generated outcome reason source', 'text': 'year'}),
@@ -119,9 +144,15 @@ EVENTS = [
     ('decided', {'text': 'by case reason', 'any': 'currency digest generated outcome source'}),
     ('decision discussion', {'text': 'item what'}),
     ('decision-confirmed', {'text': 'meeting what'}),
+    ('delegated substitute-named', {'text': 'person post', 'any': 'seat', 'date': 'until'}),
     ('delegation-ended stood-down', {'text': 'person post', 'any': 'seat'}),
     ('due', {'any': 'currency digest generated outcome source', 'text': 'from year', 'integer': 'pence'}),
     ('duty-done', {'text': 'duty'}),
+    ('early-help-assessed',
+     {'text': 'by child-views lead-practitioner needs reason strengths',
+      'yes|no': 'family-agrees'}),
+    ('early-help-planned', {'text': 'by goals reason', 'date': 'review-on'}),
+    ('early-help-reviewed', {'text': 'by change progress reason', 'date': 'review-on'}),
     ('emergency-protection-order-extended emergency-protection-order-made', {'text': 'by reason', 'date': 'until'}),
     ('entry', {'text': 'clause', 'any': 'currency digest generated outcome source'}),
     ('escalated', {'text': 'agency-name by challenge outcome reason to wanted'}),
@@ -162,12 +193,21 @@ EVENTS = [
       'unborn-child unexplained-injury viewing-harmful-content young-carer',
       'integer': 'age',
       'text': 'child reporter'}),
+    ('figure-reported',
+     {'text': 'agency comment measure',
+      'any': 'percentage',
+      'date': 'quarter',
+      'integer': 'snapshot total'}),
+    ('findings-reported', {'text': 'by improvements reason strengths'}),
     ('good-practice-recognised improvements-considered learning-shared', {'text': 'by reason what'}),
     ('hold-ended', {'text': 'by reason', 'criminal-proceedings|inquest|other': 'waiting-for'}),
     ('hold-reviewed put-on-hold',
      {'text': 'by reason',
       'date': 'review-on',
       'criminal-proceedings|inquest|other': 'waiting-for'}),
+    ('home-education-recorded', {'text': 'by reason', 'yes|no': 'known-to-social-care'}),
+    ('home-education-reviewed', {'text': 'by findings reason', 'yes|no': 'child-seen', 'date': 'review-on'}),
+    ('immediate-action-determined', {'text': 'action by owner reason', 'date': 'due'}),
     ('immediate-action-done', {'text': 'action by outcome'}),
     ('imported', {'text': 'stage'}),
     ('in-kind', {'any': 'currency digest generated outcome source', 'text': 'from reason', 'integer': 'pence'}),
@@ -180,6 +220,7 @@ EVENTS = [
      {'text': 'by duty level reason',
       'any': 'level-duty level-id level-name level-response',
       'list': 'signs'}),
+    ('marac-held', {'yes|no': 'advocate repeat-case', 'text': 'by reason', 'integer': 'children'}),
     ('moderated',
      {'any': '*',
       'text': 'agency by reason s11-allegations s11-joint-work s11-leadership s11-learning '
@@ -187,7 +228,11 @@ EVENTS = [
       's175-attendance s175-governance s175-lead s175-online s175-policies s175-pupils '
       's175-records s175-recruitment s175-training',
       'yes|no': 'agree-rest'}),
-    ('note', {'text': 'child text', 'yes|no': 'from-child', 'any': 'reading suggested'}),
+    ('need-identified', {'text': 'agency by reason topic', 'integer': 'staff'}),
+    ('note',
+     {'text': 'by child text',
+      'any': 'currency digest generated outcome reading source suggested',
+      'yes|no': 'from-child'}),
     ('note-reviewed', {'any': '*'}),
     ('observed', {'list': 'indicators', 'any': 'topics'}),
     ('opened',
@@ -200,11 +245,17 @@ EVENTS = [
       'any': 'currency digest generated outcome source',
       'integer': 'pence'}),
     ('panel-answered', {'text': 'by reason', 'agrees|disagrees|more-information|national-review': 'outcome'}),
+    ('panel-reviewed', {'text': 'by learning reason', 'yes|no': 'expected modifiable', 'list': 'factors'}),
     ('partner-signed-off', {'text': 'by comment'}),
+    ('peer-review-reported scrutiny-reported',
+     {'text': 'by improvements reason reviewer strengths',
+      'integer': 'recommendations'}),
     ('period-locked', {'any': 'currency digest generated outcome source', 'text': 'period'}),
     ('planned', {'text': 'body chair place', 'date': 'date', 'list': 'items'}),
     ('pledged', {'any': 'currency digest generated outcome source', 'text': 'from year', 'integer': 'pence years'}),
     ('price-index', {'any': 'currency digest generated outcome source', 'integer': 'index', 'text': 'year'}),
+    ('priority-ended', {'text': 'priority'}),
+    ('priority-set', {'text': 'aim lead priority', 'date': 'until'}),
     ('publication-planned', {'text': 'by reason', 'date': 'date'}),
     ('raised',
      {'text': 'about agency-name by challenge kind owner reason wanted what',
@@ -221,11 +272,13 @@ EVENTS = [
     ('recommendation-made',
      {'text': 'reason',
       'local-review|national-review|learning-review|no-review': 'recommendation'}),
+    ('records-transferred', {'text': 'by reason recipient records', 'integer': 'open-actions open-reviews'}),
     ('referral-details', {'given|refused|not-asked|not-safe': 'consent', 'text': 'strengths'}),
     ('referral-received', {'text': 'by reason', 'any': 'in-need'}),
     ('released', {'text': 'commitment reason', 'any': 'currency digest generated outcome source', 'integer': 'pence'}),
     ('reminder-sent', {'list': 'agencies', 'text': 'by reason', 'any': 'to'}),
     ('reopened', {'text': 'agency-name by challenge reason wanted'}),
+    ('request-answered', {'text': 'by exemptions outcome reason'}),
     ('reservation-posted',
      {'any': 'currency digest generated outcome source',
       'integer': 'pence',
@@ -261,6 +314,9 @@ EVENTS = [
     ('reviewer-appointed reviewer-checked',
      {'text': 'by reason',
       'yes|no|unknown': 'conflict-of-interest involved-in-case works-for-agency'}),
+    ('risk-assessed', {'text': 'by reason risk', 'list': 'concerns', 'date': 'review-on'}),
+    ('risk-reviewed', {'text': 'by progress reason risk', 'date': 'review-on'}),
+    ('school-notified', {'text': 'by reason', 'integer': 'children'}),
     ('signed', {'text': 'by case', 'any': 'currency digest generated outcome source'}),
     ('signed-off', {'text': 'by reason', 'any': 'vote'}),
     ('signs-of-harm-decided', {'any': 'about', 'text': 'by reason'}),
@@ -269,12 +325,30 @@ EVENTS = [
       'any': 'currency digest generated outcome source',
       'integer': 'pence'}),
     ('step-done', {'text': 'by step', 'any': 'currency digest generated outcome source'}),
+    ('subgroup-reported',
+     {'text': 'decisions-needed group progress risks',
+      'integer': 'meetings',
+      'yes|no': 'on-track'}),
+    ('support-offered', {'text': 'by reason support'}),
     ('tested', {'yes|no': 'answer', 'text': 'case reason test', 'any': 'currency digest generated outcome source'}),
+    ('tracking-checks-run', {'text': 'by checks findings reason', 'date': 'review-on'}),
+    ('trainer-joined', {'text': 'agency topics trainer'}),
+    ('trainer-left', {'text': 'trainer'}),
+    ('training-evaluated', {'text': 'by learning reason', 'integer': 'responses satisfied'}),
+    ('training-followed-up', {'text': 'by impact reason', 'integer': 'changed-practice responded surveyed'}),
+    ('training-held', {'integer': 'absent attended booked places', 'text': 'by reason', 'any': 'charges'}),
+    ('transition-plan-begun', {'text': 'by goals needs reason', 'date': 'review-on'}),
     ('undertaken',
      {'any': 'currency digest generated outcome source',
       'text': 'from reason year',
       'integer': 'pence years'}),
     ('uplift-agreed', {'integer': 'basis-points', 'any': 'currency digest generated outcome source', 'text': 'year'}),
+    ('views-acted-on', {'text': 'by changed reason'}),
+    ('views-heard', {'text': 'by how reason said who', 'integer': 'people'}),
+    ('visit-made',
+     {'text': 'agency by improvements reason strengths',
+      'yes|no': 'knows-learning knows-policies',
+      'integer': 'practitioners'}),
     ('vote',
      {'any': '*',
       'list': 'conflicts',

@@ -5,6 +5,7 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-plain-notes-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-name-key-private.h"
 
@@ -270,7 +271,8 @@ has_later_steps (const GPtrArray *events)
 
   for (guint i = 0; i < events->len; i++)
     n += !g_str_equal (safeguard_event_get_event_type (events->pdata[i]), SAFEGUARD_EVENT_STEP_DONE)
-         && !safeguard_event_names_action (events->pdata[i]);
+         && !safeguard_event_names_action (events->pdata[i])
+         && !safeguard_event_is_note (events->pdata[i]);
 
   return n > 1;
 }

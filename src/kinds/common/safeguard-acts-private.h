@@ -25,6 +25,9 @@ void safeguard_field_add_actors (SafeguardField *field,
 /* The earliest date of @events, or @latest if that is earlier. */
 SafeguardDayNumber safeguard_events_find_first_day (const GPtrArray *events,
                                                     SafeguardDayNumber latest);
+/* The same without notes, for a kind whose notes must not change which rules apply. */
+SafeguardDayNumber safeguard_events_find_first_step_day (const GPtrArray *events,
+                                                         SafeguardDayNumber latest);
 /* The field `parties` of @event, or NULL if it has none. (transfer container) */
 const char **safeguard_event_list_parties (SafeguardEvent *event);
 

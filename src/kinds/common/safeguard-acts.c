@@ -7,8 +7,10 @@
 #include "safeguard-area-import-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-next-step-private.h"
+#include "safeguard-plain-notes-private.h"
 #include "safeguard-simple-file-private.h"
 #include "safeguard-stage-private.h"
+#include "safeguard-typed-entries-private.h"
 
 /* --- fields */
 
@@ -93,6 +95,9 @@ safeguard_acts_describe (const SafeguardProcedure *procedure, const SafeguardAct
     add_to (fields, procedure);
   if (strcmp (act->id, SAFEGUARD_EVENT_INFORMATION_REQUESTED) == 0)
     safeguard_fields_add (fields, "agencies", "Which agencies were asked?", SAFEGUARD_FIELD_TEXTS);
+  safeguard_fields_add_typed (
+      fields,
+      safeguard_typed_events_find (safeguard_procedure_peek_typed_events (procedure), act->id));
   for (char **name = act->particulars; *name != NULL; name++)
     {
       g_autofree char *title = g_strdelimit (safeguard_summary_make_sentence (*name), "-", ' ');
@@ -111,6 +116,17 @@ safeguard_events_find_first_day (const GPtrArray *events, SafeguardDayNumber lat
 {
   for (guint i = 0; i < events->len; i++)
     if (!safeguard_event_names_action (events->pdata[i]))
+      latest = MIN (latest, safeguard_event_peek_moment (events->pdata[i])->day);
+
+  return latest;
+}
+
+SafeguardDayNumber
+safeguard_events_find_first_step_day (const GPtrArray *events, SafeguardDayNumber latest)
+{
+  for (guint i = 0; i < events->len; i++)
+    if (!safeguard_event_names_action (events->pdata[i])
+        && !safeguard_event_is_note (events->pdata[i]))
       latest = MIN (latest, safeguard_event_peek_moment (events->pdata[i])->day);
 
   return latest;

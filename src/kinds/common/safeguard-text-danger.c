@@ -5,6 +5,7 @@
 #include "safeguard-acts-private.h"
 #include "safeguard-case-events-private.h"
 #include "safeguard-concern-private.h"
+#include "safeguard-free-text-private.h"
 #include "safeguard-ids-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-plan-private.h"
@@ -43,8 +44,10 @@ static const char *
 get_field (SafeguardEvent *event)
 {
   GQuark quark = field_quark ();
-  const char *field = g_object_get_qdata (G_OBJECT (event), quark);
+  const char *field = safeguard_event_peek_danger_field (event);
 
+  if (field == NULL)
+    field = g_object_get_qdata (G_OBJECT (event), quark);
   if (field != NULL)
     return *field != '\0' ? field : NULL;
   field = find_field (event, NULL);
@@ -63,6 +66,8 @@ list_events (const SafeguardContext *context)
                       NULL);
   if (context->action_events != NULL)
     g_ptr_array_extend (events, context->action_events, NULL, NULL);
+  if (context->notes != NULL)
+    g_ptr_array_extend (events, context->notes, NULL, NULL);
 
   return events;
 }
@@ -139,6 +144,19 @@ typedef struct
   guint answered, described;
 } Entry;
 
+static gboolean
+changes_danger_field (SafeguardEvent *event, SafeguardEvent *earlier)
+{
+  if (safeguard_event_peek_danger_field (event) != NULL)
+    SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
+      if (value->kind == SAFEGUARD_NODE_SCALAR
+          && g_strcmp0 (value->text, safeguard_event_peek_particular (earlier, value->key)) != 0
+          && safeguard_words_suggest_danger (value->text))
+        return TRUE;
+
+  return FALSE;
+}
+
 /* Returns an Entry for each event's id. (transfer full) */
 static GHashTable *
 index_entries (SafeguardHistory *history)
@@ -156,7 +174,8 @@ index_entries (SafeguardHistory *history)
       *entry = (Entry){event, i, i};
       if (old != NULL && read_answer (old->event) == read_answer (event))
         entry->answered = old->answered;
-      if (old != NULL && find_field (event, old->event) == NULL)
+      if (old != NULL && find_field (event, old->event) == NULL
+          && !changes_danger_field (event, old->event))
         entry->described = old->described;
       g_hash_table_insert (entries, (gpointer)id, entry);
     }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-actions-private.h"
+#include "safeguard-plain-notes-private.h"
 #include "safeguard-policy-private.h"
 
 /* --- posting */
@@ -55,7 +56,7 @@ gboolean
 safeguard_fund_ignores (SafeguardEvent *event)
 {
   return g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_STEP_DONE)
-         || safeguard_event_names_action (event);
+         || safeguard_event_names_action (event) || safeguard_event_is_note (event);
 }
 
 /* An event after @until is left out if it does not fit. */

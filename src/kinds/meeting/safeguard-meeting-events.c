@@ -8,6 +8,7 @@
 #include "safeguard-meeting-business-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-plain-notes-private.h"
 
 const char *const safeguard_meeting_event_types[] = {"opened",
                                                      "attended",
@@ -272,7 +273,7 @@ read_event (SafeguardPolicy *policy,
       return require (event, "what", error) != NULL;
     default:
       return g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_STEP_DONE)
-             || safeguard_event_names_action (event)
+             || safeguard_event_names_action (event) || safeguard_event_is_note (event)
              || safeguard_meeting_reject_type (safeguard_event_get_event_type (event), error);
     }
 }

@@ -16,3 +16,35 @@ gboolean safeguard_duties_evaluate (SafeguardResult *result,
                                     GError **error);
 void safeguard_duties_propose (SafeguardPlan *plan);
 SafeguardListing *safeguard_duties_make_table (SafeguardResult *result);
+
+/* --- the events under `governance.events` */
+
+/* Returns NULL if the packs have no such event. (transfer full) */
+SafeguardFields *safeguard_pack_events_describe (const SafeguardContext *context, const char *type);
+void safeguard_pack_events_add_types (const SafeguardContext *context, GStrvBuilder *out);
+gboolean
+safeguard_pack_events_evaluate (SafeguardResult *result, const GPtrArray *events, GError **error);
+/* Whether @event is one of them. If so, @duty gets the duty that one of its choices completes, or
+ * NULL. */
+gboolean
+safeguard_pack_events_include (SafeguardResult *result, SafeguardEvent *event, const char **duty);
+
+/* --- priorities */
+
+#define SAFEGUARD_EVENT_PRIORITY_SET "priority-set"
+#define SAFEGUARD_EVENT_PRIORITY_ENDED "priority-ended"
+
+void safeguard_priorities_add_fields (SafeguardFields *fields);
+/* @events are about priorities, and in order. */
+void safeguard_priorities_evaluate (SafeguardResult *result, const GPtrArray *events);
+void safeguard_priorities_add_table (SafeguardResult *result, GPtrArray *out);
+
+/* --- the requirements for a post, from the checklist with its id */
+
+void safeguard_post_tests_add_fields (SafeguardFields *fields, SafeguardGovernance *governance);
+void safeguard_post_tests_propose (SafeguardPlan *plan, SafeguardPartnership *partnership);
+void safeguard_post_tests_add_table (SafeguardResult *result,
+                                     SafeguardPartnership *partnership,
+                                     GPtrArray *out);
+/* A post is a seat, or a role that the packs name without one. Returns NULL for anything else. */
+const char *safeguard_post_get_name (SafeguardGovernance *governance, const char *id);

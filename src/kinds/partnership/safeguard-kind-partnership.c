@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The kind of record "partnership": who holds each post, and the recurring duties. */
+/* The kind of record "partnership": its posts, priorities and recurring duties. */
 #include "safeguard-kind-partnership-private.h"
 
 #include "safeguard-assurance-private.h"
@@ -18,6 +18,8 @@ typedef enum
   STOOD_DOWN,
   DELEGATION_ENDED,
   ORGANISATION_JOINED,
+  PRIORITY_SET,
+  PRIORITY_ENDED,
   REQUESTED,
   SUBMITTED,
   SCRUTINISED,
@@ -38,6 +40,8 @@ static const struct
     {"stood-down", "Someone leaves a post", SAFEGUARD_TERM_HOLDS},
     {"delegation-ended", "A delegate or substitute stops acting", SAFEGUARD_TERM_DELEGATE},
     {"organisation-joined", "An organisation joins"},
+    {SAFEGUARD_EVENT_PRIORITY_SET, "A priority is agreed"},
+    {SAFEGUARD_EVENT_PRIORITY_ENDED, "A priority ends"},
     {"requested", "Information is requested", 0, "submission", "submissions"},
     {"submitted", "An agency sends information", 0, "submission", "submissions"},
     {"scrutinised", "Scrutiny takes place", 0, "scrutiny", "scrutiny"},
@@ -66,9 +70,8 @@ is_extra_post (SafeguardGovernance *governance, const char *id)
   return g_strv_contains ((const char *const *)posts, id);
 }
 
-/* A post is a seat, or a chair that the packs name without one. Returns NULL for anything else. */
-static const char *
-name_post (SafeguardGovernance *governance, const char *id)
+const char *
+safeguard_post_get_name (SafeguardGovernance *governance, const char *id)
 {
   const SafeguardSeat *seat = safeguard_governance_find_seat (governance, id, NULL);
 
@@ -102,10 +105,10 @@ add_post (SafeguardFields *fields, SafeguardGovernance *governance, gboolean sta
   post->unknown_choice = SAFEGUARD_ERROR_UNKNOWN_SEAT;
   safeguard_fields_add_alias (fields, "seat", post);
   for (char **id = governance->seat_ids; *id != NULL; id++)
-    safeguard_field_add_choice (post, *id, name_post (governance, *id));
+    safeguard_field_add_choice (post, *id, safeguard_post_get_name (governance, *id));
   for (const char **id = actors; *id != NULL; id++)
     if (is_extra_post (governance, *id))
-      safeguard_field_add_choice (post, *id, name_post (governance, *id));
+      safeguard_field_add_choice (post, *id, safeguard_post_get_name (governance, *id));
   safeguard_fields_add (fields, "person", "Who?", SAFEGUARD_FIELD_TEXT)->is_required = starts;
   if (starts)
     safeguard_fields_add (fields, "until", "When is their last day?", SAFEGUARD_FIELD_DATE);
@@ -140,7 +143,11 @@ describe (const SafeguardContext *context, const char *id, GError **error)
   EventType type = find_type (id);
 
   if (type == ABOUT_DUTY)
-    return safeguard_duties_describe (context, id, error);
+    {
+      SafeguardFields *own = safeguard_pack_events_describe (context, id);
+
+      return own != NULL ? own : safeguard_duties_describe (context, id, error);
+    }
 
   SafeguardGovernance *governance = safeguard_policy_get_governance (context->policy, error);
   g_autoptr (SafeguardFields) fields = safeguard_fields_new (id, types[type].title);
@@ -155,10 +162,14 @@ describe (const SafeguardContext *context, const char *id, GError **error)
       safeguard_fields_add (fields, "succeeds", "Which organisation does it replace?",
                             SAFEGUARD_FIELD_TEXT);
     }
+  else if (type == PRIORITY_SET || type == PRIORITY_ENDED)
+    safeguard_priorities_add_fields (fields);
   else if (types[type].section != NULL)
     choice = add_provision (fields, governance, type);
   else if (type != OPENED)
     choice = add_post (fields, governance, type < STOOD_DOWN);
+  if (type == APPOINTED)
+    safeguard_post_tests_add_fields (fields, governance);
   if (choice == NULL || choice->choices != NULL)
     return g_steal_pointer (&fields);
   safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type", NULL,
@@ -172,6 +183,7 @@ add_types (const SafeguardContext *context, GStrvBuilder *out)
 {
   for (guint i = 0; i < G_N_ELEMENTS (types); i++)
     g_strv_builder_add (out, types[i].id);
+  safeguard_pack_events_add_types (context, out);
 }
 
 static gboolean
@@ -206,6 +218,9 @@ check (const SafeguardContext *context,
   const char *agency = type == SUBMITTED ? safeguard_event_get_by (event)
                                          : safeguard_event_peek_particular (event, field);
 
+  /* A pack may give its own meaning to these fields. */
+  if (type == ABOUT_DUTY)
+    return TRUE;
   if (agency != NULL && safeguard_actors_understand (governance->actors, agency, NULL) == NULL)
     return safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_ACTOR, field, NULL,
                                   "this area's rules do not have this agency");
@@ -305,7 +320,7 @@ change_post (SafeguardPartnership *self,
   SafeguardTenureKind kind = types[type].term;
   SafeguardMoment until;
 
-  if (post == NULL || name_post (self->governance, post) == NULL)
+  if (post == NULL || safeguard_post_get_name (self->governance, post) == NULL)
     return safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_SEAT, "post", NULL,
                                   "the rules in force do not have this post");
 
@@ -419,6 +434,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
       = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, free_terms);
   g_autoptr (GPtrArray) duties = g_ptr_array_new ();
   g_autoptr (GPtrArray) assurance = g_ptr_array_new ();
+  g_autoptr (GPtrArray) priorities = g_ptr_array_new ();
   g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&context->at);
   SafeguardDayNumber start = find_start (context);
 
@@ -430,6 +446,8 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
       if (type >= REQUESTED)
         g_ptr_array_add (type == ABOUT_DUTY ? duties : assurance, event);
+      else if (type == PRIORITY_SET || type == PRIORITY_ENDED)
+        g_ptr_array_add (priorities, event);
       else if (type == ORGANISATION_JOINED)
         join (partnership, event, &problem);
       else if (type != OPENED)
@@ -437,7 +455,9 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
       if (problem != NULL)
         safeguard_result_skip_event (result, event, &problem);
     }
-  if (!safeguard_duties_evaluate (result, duties, start != 0 ? start : context->at.day, error))
+  safeguard_priorities_evaluate (result, priorities);
+  if (!safeguard_pack_events_evaluate (result, duties, error)
+      || !safeguard_duties_evaluate (result, duties, start != 0 ? start : context->at.day, error))
     return FALSE;
 
   gpointer posts = safeguard_governance_assess_partnership (governance, partnership, at, error);
@@ -485,7 +505,8 @@ add_appointments (SafeguardPlan *plan, SafeguardDayNumber today)
       if (seat != NULL && !safeguard_seat_exists (seat, governance, today))
         continue;
       safeguard_plan_add_worded (
-          plan, "appointed", (const char *[]){"{post}", name_post (governance, term->place), NULL},
+          plan, "appointed",
+          (const char *[]){"{post}", safeguard_post_get_name (governance, term->place), NULL},
           (SafeguardItemParts){
               .id = id,
               .section = "Posts",
@@ -532,15 +553,22 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
                                                   .done = start});
   add_appointments (plan, context->at.day);
   check_separate_posts (plan, context->at.day);
+  safeguard_post_tests_propose (plan, peek_partnership (result));
   safeguard_duties_propose (plan);
 }
 
 static void
 add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
 {
-  for (guint i = APPOINTED; i < G_N_ELEMENTS (types); i++)
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+
+  add_types (context, builder);
+
+  g_auto (GStrv) ids = g_strv_builder_end (builder);
+
+  for (guint i = APPOINTED; ids[i] != NULL; i++)
     {
-      g_autoptr (SafeguardFields) fields = describe (context, types[i].id, NULL);
+      g_autoptr (SafeguardFields) fields = describe (context, ids[i], NULL);
 
       if (fields != NULL)
         safeguard_result_add_step (result, out, fields, NULL);
@@ -570,7 +598,7 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
       safeguard_listing_put_text (table,
                                   term->kind == SAFEGUARD_TERM_ORGANISATION
                                       ? safeguard_actors_name (governance->actors, term->place)
-                                      : name_post (governance, term->place));
+                                      : safeguard_post_get_name (governance, term->place));
       safeguard_listing_put_text (table, term->who);
       safeguard_listing_put_text (table, roles[term->kind]);
       safeguard_listing_put_day (table, term->from);
@@ -578,6 +606,8 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
     }
   g_ptr_array_add (out, table);
   g_ptr_array_add (out, safeguard_duties_make_table (result));
+  safeguard_post_tests_add_table (result, peek_partnership (result), out);
+  safeguard_priorities_add_table (result, out);
 }
 
 const SafeguardKind safeguard_kind_partnership = {

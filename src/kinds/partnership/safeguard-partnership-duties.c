@@ -83,11 +83,14 @@ safeguard_duties_evaluate (SafeguardResult *result,
     {
       SafeguardEvent *event = events->pdata[i];
       const char *id = safeguard_event_peek_particular (event, "duty");
+      gboolean has_own_table = safeguard_pack_events_include (result, event, &id);
       const char *type = safeguard_event_get_event_type (event);
       const SafeguardTimescaleRule *rule = find_duty (duties, id, type);
       const SafeguardMoment *when = safeguard_event_peek_moment (event);
       GError *problem = NULL;
 
+      if (has_own_table && rule == NULL && id == NULL)
+        continue;
       type = rule != NULL && id != NULL ? rule->met_by[0] : type;
       if (rule == NULL)
         safeguard_field_error (&problem, SAFEGUARD_ERROR_WRONG_VALUE, id != NULL ? "duty" : "type",

@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-kind-process.c',
+  'safeguard-process-rounds.c',
 )

@@ -6,6 +6,7 @@
 #include "safeguard-imported-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-processes-private.h"
+#include "safeguard-process-rounds-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-unused-acts-private.h"
 #include "safeguard-unused-events-private.h"
@@ -376,6 +377,7 @@ add_step_item (SafeguardPlan *plan, SafeguardItemParts parts, const SafeguardAct
 {
   SafeguardProceedingRuling *ruling = peek_ruling (plan->result);
   const char *to_do = safeguard_act_rule_say (act, ruling->procedure, "to-do");
+  const char *urgency = safeguard_act_rule_say (act, ruling->procedure, "urgency");
   g_autofree char *label
       = safeguard_plan_word_step (plan, "step", "do", (const char *[]){"{step}", parts.name, NULL});
   g_autofree char *holder = safeguard_proceeding_ruling_get_holder_name (ruling);
@@ -387,6 +389,7 @@ add_step_item (SafeguardPlan *plan, SafeguardItemParts parts, const SafeguardAct
                                      SAFEGUARD_RULING (ruling)->layers, &plan->result->context.at)
                                  : NULL;
 
+  safeguard_process_item_use_agreed_date (&parts, plan->result, ruling, act);
   parts.to_do_label = to_do != NULL ? to_do : usual != NULL ? usual : label;
   parts.contact = officer;
   if (parts.ended_because == NULL
@@ -396,9 +399,61 @@ add_step_item (SafeguardPlan *plan, SafeguardItemParts parts, const SafeguardAct
                                                             : "The process has moved on.";
   if (parts.who == NULL && safeguard_item_parts_is_open (&parts) && g_strcmp0 (holder, "") != 0)
     parts.who = holder;
-  if (g_strcmp0 (safeguard_act_rule_say (act, ruling->procedure, "urgency"), "now") == 0)
+  if (g_strcmp0 (urgency, "now") == 0)
     parts.urgency = SAFEGUARD_URGENCY_NOW;
+  else if (g_strcmp0 (urgency, "today") == 0)
+    parts.urgency = SAFEGUARD_URGENCY_TODAY;
   safeguard_plan_add (plan, &parts);
+}
+
+/* Adds an item for each time that @act was done, and one for the next time. */
+static void
+add_rounds (SafeguardPlan *plan, SafeguardItemParts parts, const SafeguardActRule *act)
+{
+  const SafeguardProcedure *procedure = peek_ruling (plan->result)->procedure;
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (plan->result->context.history);
+  g_autofree char *id = g_strdup (act->id);
+
+  for (guint i = 0, round = 1; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+
+      if (safeguard_acts_find (procedure, safeguard_event_get_event_type (event)) != act)
+        continue;
+      add_step_item (plan,
+                     (SafeguardItemParts){.id = id,
+                                          .name = parts.name,
+                                          .section = parts.section,
+                                          .state = SAFEGUARD_ITEM_STATE_DONE,
+                                          .who = parts.who,
+                                          .done = safeguard_event_peek_moment (event)->day,
+                                          .act = act->id,
+                                          .citations = act->citations,
+                                          .ended_by = safeguard_event_get_id (event)},
+                     act);
+      g_free (id);
+      id = g_strdup_printf ("%s/%u", act->id, ++round);
+    }
+  parts.id = id;
+  safeguard_process_item_repeat (
+      &parts, safeguard_process_act_is_current (peek_ruling (plan->result), act));
+  add_step_item (plan, parts, act);
+}
+
+/* Work that recurs goes on until someone decides to end it, so its ending is not due. */
+static gboolean
+is_ongoing (const SafeguardProceedingRuling *ruling)
+{
+  for (guint i = 0; i < ruling->progress->n_acts; i++)
+    {
+      const SafeguardActRule *act = safeguard_procedure_get_act (ruling->procedure, i);
+
+      if (safeguard_process_act_recurs (ruling, act)
+          && safeguard_process_act_is_current (ruling, act))
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 static gboolean
@@ -417,10 +472,13 @@ filter_item (SafeguardItemParts *parts, GPtrArray *out, gpointer data)
       if (!is_required && act->enters != SAFEGUARD_NO_STAGE
           && act->enters <= ruling->progress->stage)
         parts->state = SAFEGUARD_ITEM_STATE_NOT_RECORDED;
-      else if (is_waiting (ruling, act))
+      else if (is_waiting (ruling, act)
+               || (act->closes != NULL && !is_required && is_ongoing (ruling)))
         parts->state = SAFEGUARD_ITEM_STATE_LATER;
     }
-  if (!g_str_equal (parts->id, OPENED))
+  if (act != NULL && parts->done != 0 && safeguard_process_act_recurs (ruling, act))
+    add_rounds (plan, *parts, act);
+  else if (!g_str_equal (parts->id, OPENED))
     add_step_item (plan, *parts, act);
 
   return FALSE;

@@ -584,7 +584,7 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
 const SafeguardKind safeguard_kind_risk = {
     .name = "risk",
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
-    .find_day = safeguard_events_find_first_day,
+    .find_day = safeguard_events_find_first_step_day,
     .describe = describe,
     .add_types = add_types,
     .check = check,

@@ -404,7 +404,10 @@ partnership:
   # `posts` lists the roles that someone can be appointed to although they are not members of a group.
   appointed:
     {name: "Appointment of {post}", do: "Fill the vacancy for {post}.", short: Fill a vacant post,
-     posts: independent-chair partnership-chair}
+     posts: independent-chair partnership-chair lay-member}
+  review-appointment:
+    {name: "Review of the appointment of {post}", who: the safeguarding partners, short: Review an appointment,
+     do: "Review the appointment of {post}, because a requirement is not met."}
   # One person should not hold a post from each list. Working Together 2023, paragraph 63.
   separate-posts:
     chairs: partnership-chair independent-chair chair

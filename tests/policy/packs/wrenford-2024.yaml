@@ -313,3 +313,6 @@ gaps:
 
 documents:
   minutes: {name: Record of the meeting}
+
+record-documents:
+  chronology: {name: Chronology, sections: [{heading: What happened, show: history}]}

@@ -10,7 +10,8 @@ import {dayInWords, readDay, typedDay} from '../days.js';
 const MOST_RADIOS = 6;
 const FIRST_CHECKBOXES = 8;
 const MAX_SCALE = 10;
-const PARAGRAPHS = ['challenge', 'comment', 'evidence', 'note', 'outcome', 'reason', 'response', 'summary', 'text', 'wanted', 'what'];
+const PARAGRAPHS = ['challenge', 'comment', 'evidence', 'note', 'outcome', 'reason', 'response', 'summary', 'text', 'wanted', 'what',
+  'background', 'changed', 'child-views', 'findings', 'goals', 'good-practice', 'improvements', 'learning', 'needs', 'progress', 'said'];
 
 /**
  * The library counts these in hundredths, and people do not.

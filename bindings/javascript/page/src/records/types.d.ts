@@ -26,7 +26,7 @@ export interface Property {
   /** The title without its unit. */
   'x-label'?: string;
   description?: string;
-  type: 'string' | 'integer' | 'array';
+  type: 'string' | 'integer' | 'number' | 'array';
   format?: 'date';
   'x-format'?: 'date-or-time';
   default?: Value;

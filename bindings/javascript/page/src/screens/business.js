@@ -10,7 +10,7 @@ export const business = {
   risk: {kind: 'risk', name: 'Risk', title: 'Manage a risk', areaLabel, checksDanger: true,
     intro: ['Score a risk to the partnership’s work, and see when to escalate or review it. Do not use this for a concern about a child.']},
   process: {kind: 'process', name: 'Process', title: 'Follow a process', areaLabel, checksDanger: true,
-    intro: ['Track another of your partnership’s processes, such as a multi-agency audit or a task and finish group.']},
+    intro: ['Track another of your partnership’s processes, such as a multi-agency audit, a training course or an early help plan.']},
   partnership: {kind: 'partnership', name: 'Partnership', title: 'Track posts and duties', areaLabel,
     intro: ['Record who holds each post, and see which of the partnership’s duties are due.']},
 };

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-listing-private.h"
+#include "safeguard-result-private.h"
+#include "safeguard-typed-event-private.h"
+
+/* A record's events of one type whose fields a pack declares. */
+typedef struct
+{
+  const SafeguardTypedEvent *type;
+  GPtrArray *events; /* those that count, in date order. It may be empty */
+  /* A row for each event. The first column is its date, and then each field has one. A value that
+   * no longer fits its field is there as text. */
+  SafeguardListing *table;
+} SafeguardTypedEntries;
+
+void safeguard_fields_add_typed (SafeguardFields *fields, const SafeguardTypedEvent *type);
+
+/* Gives a new @result the entries of @type, which must last as long as @result. Takes @events. */
+void safeguard_typed_entries_take (SafeguardResult *result,
+                                   const SafeguardTypedEvent *type,
+                                   GPtrArray *events);
+/* Looks for danger in the text fields of @event, whether or not it counts. */
+void safeguard_typed_entries_check_text (SafeguardResult *result,
+                                         const SafeguardTypedEvent *type,
+                                         SafeguardEvent *event);
+/* Does both for the acts of each procedure that @result follows. */
+void safeguard_typed_entries_read_acts (SafeguardResult *result);
+/* Returns NULL after the last. */
+const SafeguardTypedEntries *safeguard_typed_entries_get (SafeguardResult *result, guint position);
+void safeguard_typed_entries_add_tables (SafeguardResult *result, GPtrArray *out);
+/* Whether @event gives @choice for @field. */
+gboolean safeguard_event_has_choice (SafeguardEvent *event, const char *field, const char *choice);

@@ -1,0 +1,297 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The forms and tables of events whose fields a pack declares. */
+#include "safeguard-typed-entries-private.h"
+
+#include <math.h>
+
+#include "safeguard-free-text-private.h"
+#include "safeguard-ids-private.h"
+#include "safeguard-listing-table-private.h"
+#include "safeguard-proceeding-private.h"
+
+static const struct
+{
+  SafeguardFieldType field;
+  SafeguardColumnType column;
+} types[] = {
+    [SAFEGUARD_TYPED_TEXT] = {SAFEGUARD_FIELD_TEXT, SAFEGUARD_COLUMN_TEXT},
+    [SAFEGUARD_TYPED_COUNT] = {SAFEGUARD_FIELD_INTEGER, SAFEGUARD_COLUMN_COUNT},
+    [SAFEGUARD_TYPED_NUMBER] = {SAFEGUARD_FIELD_DECIMAL, SAFEGUARD_COLUMN_NUMBER},
+    [SAFEGUARD_TYPED_MONEY] = {SAFEGUARD_FIELD_POUNDS, SAFEGUARD_COLUMN_PENCE},
+    [SAFEGUARD_TYPED_DATE] = {SAFEGUARD_FIELD_DATE, SAFEGUARD_COLUMN_DAY},
+    [SAFEGUARD_TYPED_CHOICE] = {SAFEGUARD_FIELD_CHOICE, SAFEGUARD_COLUMN_TEXT},
+    [SAFEGUARD_TYPED_CHOICES] = {SAFEGUARD_FIELD_CHOICES, SAFEGUARD_COLUMN_TEXT},
+    [SAFEGUARD_TYPED_YES_OR_NO] = {SAFEGUARD_FIELD_BOOLEAN, SAFEGUARD_COLUMN_BOOLEAN},
+};
+
+void
+safeguard_fields_add_typed (SafeguardFields *fields, const SafeguardTypedEvent *type)
+{
+  for (guint i = 0; type != NULL && i < type->n_fields; i++)
+    {
+      const SafeguardTypedField *typed = &type->fields[i];
+
+      if (safeguard_fields_find (fields, typed->id) != NULL)
+        continue;
+
+      g_autofree char *title = g_strconcat (
+          typed->name, typed->type == SAFEGUARD_TYPED_MONEY ? ", in pounds" : "", NULL);
+      SafeguardField *field
+          = safeguard_fields_add (fields, typed->id, title, types[typed->type].field);
+
+      field->description = g_strdup (typed->help);
+      field->is_required = typed->is_required;
+      field->min = typed->min;
+      field->max = typed->max;
+      if (typed->choices != NULL)
+        SAFEGUARD_NODE_FOREACH (choice, typed->choices)
+          safeguard_field_add_choice (field, choice->key, choice->text);
+    }
+}
+
+/* --- stored values, which may be older than their field */
+
+static const SafeguardNode *
+peek_value (SafeguardEvent *event, const char *field)
+{
+  return safeguard_node_get (safeguard_event_peek_payload (event, NULL), field);
+}
+
+gboolean
+safeguard_event_has_choice (SafeguardEvent *event, const char *field, const char *choice)
+{
+  const SafeguardNode *value = peek_value (event, field);
+
+  if (value == NULL || value->kind == SAFEGUARD_NODE_SCALAR)
+    return value != NULL && g_str_equal (value->text, choice);
+  SAFEGUARD_NODE_FOREACH (item, value)
+    if (g_strcmp0 (item->text, choice) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+read_number (const SafeguardTypedField *field, const char *text, double *number)
+{
+  if (field->type == SAFEGUARD_TYPED_YES_OR_NO)
+    {
+      *number = safeguard_word_to_answer (text);
+      return *number >= 0;
+    }
+  if (field->type == SAFEGUARD_TYPED_DATE)
+    {
+      SafeguardMoment moment = SAFEGUARD_MOMENT_NONE;
+      gboolean is_date = safeguard_field_read_date (field->id, text, &moment, NULL);
+
+      *number = moment.day;
+      return is_date;
+    }
+  if (!safeguard_decimal_parse (text, number) || *number < (double)field->min
+      || *number > (double)field->max)
+    return FALSE;
+  if (field->type == SAFEGUARD_TYPED_MONEY)
+    *number = round (*number * 100);
+
+  return field->type != SAFEGUARD_TYPED_COUNT || *number == floor (*number);
+}
+
+/* This and put_value() return whether the value fits @field. */
+static gboolean
+append_text (GString *text, const SafeguardTypedField *field, const SafeguardNode *value)
+{
+  gboolean fits = field->type != SAFEGUARD_TYPED_CHOICE || value->n_children <= 1;
+
+  SAFEGUARD_NODE_FOREACH (item, value)
+    fits &= append_text (text, field, item);
+  if (value->kind != SAFEGUARD_NODE_SCALAR)
+    return fits;
+
+  const char *name = safeguard_node_say (field->choices, value->text);
+
+  g_string_append_printf (text, "%s%s", text->len > 0 ? "; " : "",
+                          name != NULL ? name : value->text);
+
+  return name != NULL || field->type == SAFEGUARD_TYPED_TEXT;
+}
+
+static gboolean
+put_value (SafeguardListing *table, const SafeguardTypedField *field, const SafeguardNode *value)
+{
+  double number;
+
+  if (value != NULL && value->kind == SAFEGUARD_NODE_SCALAR
+      && types[field->type].column != SAFEGUARD_COLUMN_TEXT
+      && read_number (field, value->text, &number))
+    {
+      safeguard_listing_put_number (table, TRUE, number);
+      return TRUE;
+    }
+
+  g_autoptr (GString) text = g_string_new (NULL);
+  gboolean fits = value == NULL || append_text (text, field, value);
+
+  safeguard_listing_put_text (table, text->len > 0 ? text->str : NULL);
+
+  return fits;
+}
+
+/* --- a result's entries */
+
+SAFEGUARD_DEFINE_QUARK (entries_quark, "safeguard-typed-entries")
+
+static void
+free_entries (gpointer data)
+{
+  SafeguardTypedEntries *self = data;
+
+  g_ptr_array_unref (self->events);
+  safeguard_listing_free (self->table);
+  g_free (self);
+}
+
+static SafeguardListing *
+new_table (const SafeguardTypedEvent *type)
+{
+  g_autofree SafeguardListingColumn *columns = g_new0 (SafeguardListingColumn, type->n_fields + 2);
+  g_auto (GStrv) ids = g_new0 (char *, type->n_fields + 1);
+
+  columns[0] = (SafeguardListingColumn){"at", "Date", SAFEGUARD_COLUMN_DAY};
+  for (guint i = 0; i < type->n_fields; i++)
+    {
+      const SafeguardTypedField *field = &type->fields[i];
+
+      ids[i] = g_strdelimit (g_strdup (field->id), "-", '_');
+      columns[i + 1] = (SafeguardListingColumn){ids[i], field->name, types[field->type].column};
+    }
+
+  return safeguard_listing_new (type->id, type->title, columns);
+}
+
+static void
+add_row (SafeguardResult *result, const SafeguardTypedEntries *self, SafeguardEvent *event)
+{
+  safeguard_listing_put_day (self->table, safeguard_event_peek_moment (event)->day);
+  for (guint i = 0; i < self->type->n_fields; i++)
+    {
+      const SafeguardTypedField *field = &self->type->fields[i];
+
+      if (put_value (self->table, field, peek_value (event, field->id)))
+        continue;
+
+      g_autofree char *date = safeguard_moment_to_text (safeguard_event_peek_moment (event));
+
+      safeguard_result_take_warning (
+          result,
+          g_strdup_printf ("The field '%s' of the event '%s' on %s has a value that the rules "
+                           "do not allow. It is left out of totals until you correct it.",
+                           field->id, self->type->id, date));
+    }
+}
+
+void
+safeguard_typed_entries_take (SafeguardResult *result,
+                              const SafeguardTypedEvent *type,
+                              GPtrArray *events)
+{
+  GPtrArray *all = g_object_get_qdata (G_OBJECT (result), entries_quark ());
+  SafeguardTypedEntries *self = g_new (SafeguardTypedEntries, 1);
+
+  if (all == NULL)
+    {
+      all = g_ptr_array_new_with_free_func (free_entries);
+      g_object_set_qdata_full (G_OBJECT (result), entries_quark (), all,
+                               (GDestroyNotify)g_ptr_array_unref);
+    }
+  *self = (SafeguardTypedEntries){type, events, new_table (type)};
+  g_ptr_array_add (all, self);
+  for (guint i = 0; i < events->len; i++)
+    add_row (result, self, events->pdata[i]);
+}
+
+void
+safeguard_typed_entries_check_text (SafeguardResult *result,
+                                    const SafeguardTypedEvent *type,
+                                    SafeguardEvent *event)
+{
+  for (guint i = 0; i < type->n_fields; i++)
+    if (type->fields[i].type == SAFEGUARD_TYPED_TEXT)
+      safeguard_result_check_free_text (result, event, type->fields[i].id);
+}
+
+static guint
+count_before_closure (const SafeguardProgress *progress, guint act)
+{
+  guint n = progress->counts[act];
+
+  for (guint i = 0; i < progress->remarks->len; i++)
+    {
+      const SafeguardRemark *remark = &g_array_index (progress->remarks, SafeguardRemark, i);
+
+      if (remark->kind == SAFEGUARD_REMARK_AFTER_CLOSURE && remark->act == act)
+        n -= MIN (n, remark->times);
+    }
+
+  return n;
+}
+
+/* The procedure ignores a repeat, and an act after closure, so the tables do too. */
+static void
+read_acts (SafeguardResult *result, const SafeguardProceedingRuling *ruling)
+{
+  const SafeguardProcedure *procedure = ruling->procedure;
+  const GPtrArray *typed = safeguard_procedure_peek_typed_events (procedure);
+  g_autoptr (GPtrArray) all
+      = typed->len > 0 ? safeguard_history_sort_events (result->context.history) : NULL;
+
+  for (guint i = 0; i < typed->len; i++)
+    {
+      const SafeguardTypedEvent *type = typed->pdata[i];
+      guint position = (guint)safeguard_procedure_find_act (procedure, type->id, NULL);
+      const SafeguardActRule *act = safeguard_procedure_get_act (procedure, position);
+      guint n
+          = MIN (count_before_closure (ruling->progress, position), act->repeats ? G_MAXUINT : 1);
+      GPtrArray *events = g_ptr_array_new ();
+
+      for (guint j = 0; j < all->len; j++)
+        {
+          const char *name = safeguard_event_get_event_type (all->pdata[j]);
+
+          if (!g_str_equal (name, act->id)
+              && (act->also == NULL || !g_strv_contains ((const char *const *)act->also, name)))
+            continue;
+          safeguard_typed_entries_check_text (result, type, all->pdata[j]);
+          if (events->len < n)
+            g_ptr_array_add (events, all->pdata[j]);
+        }
+      safeguard_typed_entries_take (result, type, events);
+    }
+}
+
+void
+safeguard_typed_entries_read_acts (SafeguardResult *result)
+{
+  const GPtrArray *parts = SAFEGUARD_RULING (result)->parts;
+
+  for (guint i = 0; i < parts->len; i++)
+    if (SAFEGUARD_IS_PROCEEDING_RULING (parts->pdata[i]))
+      read_acts (result, parts->pdata[i]);
+}
+
+const SafeguardTypedEntries *
+safeguard_typed_entries_get (SafeguardResult *result, guint position)
+{
+  const GPtrArray *all = g_object_get_qdata (G_OBJECT (result), entries_quark ());
+
+  return all != NULL && position < all->len ? all->pdata[position] : NULL;
+}
+
+void
+safeguard_typed_entries_add_tables (SafeguardResult *result, GPtrArray *out)
+{
+  const SafeguardTypedEntries *entries;
+
+  for (guint i = 0; (entries = safeguard_typed_entries_get (result, i)) != NULL; i++)
+    if (entries->events->len > 0)
+      g_ptr_array_add (out, safeguard_listing_copy (entries->table));
+}

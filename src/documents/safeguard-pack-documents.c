@@ -1,0 +1,264 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The documents whose headings and fields a pack chooses. */
+#include "safeguard-record-sections-private.h"
+
+#include "safeguard-layouts-private.h"
+#include "safeguard-name-key-private.h"
+#include "safeguard-policy-private.h"
+#include "safeguard-proceeding-private.h"
+#include "safeguard-typed-entries-private.h"
+
+/* Returns -1 if @table is NULL or has no column for @field. */
+static int
+find_column (SafeguardTable *table, const char *field)
+{
+  g_autofree char *id = g_strdelimit (g_strdup (field), "-", '_');
+
+  return table != NULL ? safeguard_table_find_column (table, id) : -1;
+}
+
+/* The table that @key of @node names, or NULL. */
+static SafeguardTable *
+find_table (SafeguardResult *result, const SafeguardNode *node, const char *key)
+{
+  const char *id = safeguard_node_say (node, key);
+
+  return id != NULL ? safeguard_result_find_table (result, id) : NULL;
+}
+
+/* (transfer container) (nullable) */
+static const char **
+list_fields (const SafeguardNode *section)
+{
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+
+  return safeguard_node_as_texts (safeguard_node_get (section, "fields"), log);
+}
+
+/* --- the value of a field */
+
+typedef struct
+{
+  const char *label; /* NULL if the record cannot have the field */
+  char *text;        /* NULL if it is not recorded */
+} Value;
+
+/* From the latest event that gives it. */
+static Value
+find_latest (SafeguardResult *result, const char *field)
+{
+  const SafeguardTypedEntries *entries;
+  SafeguardDayNumber latest = 0;
+  Value value = {NULL, NULL};
+
+  for (guint i = 0; (entries = safeguard_typed_entries_get (result, i)) != NULL; i++)
+    for (guint j = 0; j < entries->type->n_fields; j++)
+      {
+        if (!g_str_equal (entries->type->fields[j].id, field))
+          continue;
+        value.label = entries->type->fields[j].name;
+        for (guint row = 0; row < entries->events->len; row++)
+          {
+            SafeguardDayNumber day = safeguard_event_peek_moment (entries->events->pdata[row])->day;
+            g_autofree char *text = safeguard_listing_say_cell (entries->table, row, j + 1);
+
+            if (*text == '\0' || day < latest)
+              continue;
+            latest = day;
+            g_free (value.text);
+            value.text = g_steal_pointer (&text);
+          }
+      }
+
+  return value;
+}
+
+/* With `for-each`, every value is from the last row for @subject, so that an old report cannot fill
+ * the gaps in a new one. */
+static Value
+find_value (const SafeguardNode *layout,
+            SafeguardResult *result,
+            const char *subject,
+            const char *field)
+{
+  const char *each = safeguard_node_say (layout, "for-each");
+
+  if (each == NULL)
+    return find_latest (result, field);
+
+  SafeguardTable *table = find_table (result, layout, "needs");
+  int key = find_column (table, each), column = find_column (table, field);
+
+  if (key < 0 || column < 0)
+    return (Value){NULL, NULL};
+
+  Value value = {safeguard_table_get_column_heading (table, (guint)column), NULL};
+
+  for (guint row = safeguard_table_get_n_rows (table); value.text == NULL && row-- > 0;)
+    if (safeguard_name_matches (safeguard_table_get_text (table, row, (guint)key), subject,
+                                SAFEGUARD_NAME_OF_AGENCY))
+      value.text = safeguard_table_format_cell (table, row, (guint)column);
+  if (g_strcmp0 (value.text, "") == 0)
+    g_clear_pointer (&value.text, g_free);
+
+  return value;
+}
+
+/* --- writing */
+
+static gboolean
+add_fields (SafeguardComposer *self, const char *const *fields)
+{
+  gboolean has_any = FALSE;
+
+  for (guint i = 0; fields[i] != NULL; i++)
+    {
+      Value value = find_value (self->layout, self->result, self->to, fields[i]);
+      const char *text = safeguard_composer_take (self, value.text);
+
+      /* The heading is the label of a single field. */
+      if (fields[1] == NULL)
+        {
+          safeguard_paper_add_paragraph (self->paper, text);
+          return text != NULL;
+        }
+      if (value.label != NULL)
+        safeguard_paper_add_field (self->paper, value.label,
+                                   safeguard_composer_or (self, text, "not-recorded"));
+      has_any |= value.label != NULL;
+    }
+
+  return has_any;
+}
+
+static gboolean
+add_part (SafeguardComposer *self, const char *part)
+{
+  return g_str_equal (part, "history") ? safeguard_record_sections_add_history (self)
+         : g_str_equal (part, "notes") ? safeguard_record_sections_add_notes (self)
+                                       : safeguard_record_sections_add_next_steps (self);
+}
+
+static void
+add_section (SafeguardComposer *self, const SafeguardNode *section)
+{
+  g_autofree const char **fields = list_fields (section);
+  SafeguardTable *table = find_table (self->result, section, "table");
+  gboolean is_table = safeguard_node_get (section, "table") != NULL;
+  const char *part = safeguard_node_say (section, "show");
+  const char *prompt = safeguard_node_say (section, "prompt");
+
+  safeguard_paper_add_heading (self->paper, 1, safeguard_node_say (section, "heading"));
+
+  gboolean is_filled
+      = is_table ? table != NULL && safeguard_record_sections_add_table (self, table, fields)
+                 : fields != NULL && add_fields (self, fields);
+
+  if ((part != NULL && add_part (self, part)) || is_filled)
+    return;
+  if (prompt != NULL)
+    safeguard_paper_add_paragraph (
+        self->paper, safeguard_composer_take (self, g_strconcat (SAFEGUARD_PROMPT_START, prompt,
+                                                                 SAFEGUARD_PROMPT_END, NULL)));
+  else
+    safeguard_composer_add_paragraph (self, is_table || part != NULL ? "none" : "not-recorded");
+}
+
+static void
+compose (SafeguardComposer *self)
+{
+  safeguard_record_sections_begin (self, safeguard_node_say (self->layout, "name"));
+  SAFEGUARD_NODE_FOREACH (section, safeguard_node_get (self->layout, "sections"))
+    add_section (self, section);
+}
+
+/* --- which documents a record has */
+
+static gboolean
+allows (const SafeguardNode *layout, const char *key, const char *value)
+{
+  return safeguard_node_get (layout, key) == NULL
+         || g_strcmp0 (safeguard_node_say (layout, key), value) == 0;
+}
+
+void
+safeguard_pack_documents_list (SafeguardResult *result, GArray *out)
+{
+  g_autoptr (GPtrArray) layouts
+      = safeguard_layouts_list (safeguard_policy_peek_layers (result->context.policy));
+  const SafeguardProceedingRuling *process
+      = safeguard_result_find_part (result, SAFEGUARD_TYPE_WORKSTREAM_RULING);
+
+  for (guint i = 0; i < layouts->len; i++)
+    {
+      const SafeguardNode *layout = layouts->pdata[i];
+      const char *confidential = safeguard_node_say (layout, "confidential");
+      SafeguardDocumentType type
+          = {.name = layout->key,
+             .is_about_case = confidential == NULL || safeguard_word_to_answer (confidential) != 0,
+             .compose = compose,
+             .layout = layout};
+
+      if (safeguard_node_say (layout, "name") != NULL && allows (layout, "kind", result->kind->name)
+          && allows (layout, "process",
+                     process != NULL ? safeguard_procedure_get_id (process->procedure) : "")
+          && (safeguard_node_get (layout, "needs") == NULL
+              || find_table (result, layout, "needs") != NULL))
+        g_array_append_val (out, type);
+    }
+}
+
+void
+safeguard_pack_document_list_subjects (const SafeguardNode *layout,
+                                       SafeguardResult *result,
+                                       SafeguardAddressees *out)
+{
+  SafeguardTable *table = find_table (result, layout, "needs");
+  int column = find_column (table, safeguard_node_say (layout, "for-each"));
+  g_autoptr (GHashTable) seen = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, NULL, NULL);
+
+  for (guint row = 0; column >= 0 && row < safeguard_table_get_n_rows (table); row++)
+    {
+      const char *name = safeguard_table_get_text (table, row, (guint)column);
+
+      if (name != NULL && g_hash_table_add (seen, (gpointer)name))
+        safeguard_addressees_add (out, name, name);
+    }
+}
+
+static gboolean
+is_known (const SafeguardNode *layout,
+          const SafeguardNode *section,
+          SafeguardResult *result,
+          const char *field)
+{
+  SafeguardTable *table = find_table (result, section, "table");
+
+  if (safeguard_node_get (section, "table") != NULL)
+    return table == NULL || find_column (table, field) >= 0;
+
+  Value value = find_value (layout, result, NULL, field);
+
+  g_free (value.text);
+
+  return value.label != NULL;
+}
+
+void
+safeguard_pack_document_check (const SafeguardNode *layout,
+                               SafeguardResult *result,
+                               SafeguardIssueLog *log)
+{
+  /* Our own documents must still work if a pack gives their events other fields. */
+  if (safeguard_layout_is_default (layout))
+    return;
+  SAFEGUARD_NODE_FOREACH (section, safeguard_node_get (layout, "sections"))
+    {
+      g_autofree const char **fields = list_fields (section);
+
+      for (guint i = 0; fields != NULL && fields[i] != NULL; i++)
+        if (!is_known (layout, section, result, fields[i]))
+          safeguard_node_complain (section, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                   "this record cannot have the field '%.60s'", fields[i]);
+    }
+}

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The events that packs add to a partnership's record, such as a scorecard figure. */
+#include "safeguard-kind-partnership-private.h"
+
+#include "safeguard-policy-processes-private.h"
+#include "safeguard-typed-entries-private.h"
+
+#define TYPES "safeguard-partnership-events"
+
+/* The types borrow from layers that the policy keeps. Returns NULL only with an error. */
+static const GPtrArray *
+peek_types (const SafeguardContext *context, GError **error)
+{
+  GObject *owner = G_OBJECT (context->policy);
+
+  if (g_object_get_data (owner, TYPES) == NULL)
+    {
+      g_autoptr (SafeguardPolicy) policy = safeguard_policy_with_processes (context->policy, error);
+      /* Any error was reported when the policy was compiled. */
+      g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+
+      if (policy == NULL)
+        return NULL;
+
+      GPtrArray *types
+          = safeguard_typed_events_read_partnership (safeguard_policy_peek_layers (policy), log);
+
+      /* Another thread may have been quicker. */
+      if (!g_object_replace_data (owner, TYPES, NULL, types, (GDestroyNotify)g_ptr_array_unref,
+                                  NULL))
+        g_ptr_array_unref (types);
+    }
+
+  return g_object_get_data (owner, TYPES);
+}
+
+static const SafeguardTypedEvent *
+find_type (const SafeguardContext *context, const char *id)
+{
+  const GPtrArray *types = peek_types (context, NULL);
+
+  return types != NULL ? safeguard_typed_events_find (types, id) : NULL;
+}
+
+SafeguardFields *
+safeguard_pack_events_describe (const SafeguardContext *context, const char *type)
+{
+  const SafeguardTypedEvent *typed = find_type (context, type);
+
+  if (typed == NULL)
+    return NULL;
+
+  SafeguardFields *fields = safeguard_fields_new (typed->id, typed->name);
+
+  safeguard_fields_add_typed (fields, typed);
+
+  return fields;
+}
+
+void
+safeguard_pack_events_add_types (const SafeguardContext *context, GStrvBuilder *out)
+{
+  const GPtrArray *types = peek_types (context, NULL);
+
+  for (guint i = 0; types != NULL && i < types->len; i++)
+    g_strv_builder_add (out, ((const SafeguardTypedEvent *)types->pdata[i])->id);
+}
+
+gboolean
+safeguard_pack_events_evaluate (SafeguardResult *result, const GPtrArray *events, GError **error)
+{
+  const GPtrArray *types = peek_types (&result->context, error);
+
+  for (guint i = 0; types != NULL && i < types->len; i++)
+    {
+      const SafeguardTypedEvent *type = types->pdata[i];
+      GPtrArray *own = g_ptr_array_new ();
+
+      for (guint j = 0; j < events->len; j++)
+        if (g_str_equal (safeguard_event_get_event_type (events->pdata[j]), type->id))
+          g_ptr_array_add (own, events->pdata[j]);
+      for (guint j = own->len; j-- > 0;)
+        safeguard_typed_entries_check_text (result, type, own->pdata[j]);
+      safeguard_typed_entries_take (result, type, own);
+    }
+
+  return types != NULL;
+}
+
+gboolean
+safeguard_pack_events_include (SafeguardResult *result, SafeguardEvent *event, const char **duty)
+{
+  const SafeguardTypedEvent *type
+      = find_type (&result->context, safeguard_event_get_event_type (event));
+
+  if (type == NULL)
+    return FALSE;
+  *duty = NULL;
+  for (guint i = 0; *duty == NULL && i < type->n_fields; i++)
+    {
+      const char *choice = safeguard_event_peek_particular (event, type->fields[i].id);
+
+      *duty = choice != NULL ? safeguard_node_say (type->fields[i].completes, choice) : NULL;
+    }
+
+  return TRUE;
+}

@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-process-rounds-private.h"
+
+#include "safeguard-acts-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-reckoning-private.h"
+#include "safeguard-typed-event-private.h"
+
+/* The field of @from that gives a due date for @act, or NULL. @from may be NULL. */
+static const char *
+find_date_field (const SafeguardProcedure *procedure,
+                 const SafeguardActRule *from,
+                 const SafeguardActRule *act)
+{
+  const SafeguardTypedEvent *type = from != NULL ? safeguard_typed_events_find (
+                                        safeguard_procedure_peek_typed_events (procedure), from->id)
+                                                 : NULL;
+
+  for (guint i = 0; type != NULL && i < type->n_fields; i++)
+    if (g_strcmp0 (type->fields[i].due_for, act->id) == 0)
+      return type->fields[i].id;
+
+  return NULL;
+}
+
+gboolean
+safeguard_process_act_recurs (const SafeguardProceedingRuling *ruling, const SafeguardActRule *act)
+{
+  const GPtrArray *clocks = ruling->clocks.clocks;
+
+  if (!act->repeats)
+    return FALSE;
+  for (guint i = 0; i < clocks->len; i++)
+    {
+      const SafeguardClock *clock = clocks->pdata[i];
+
+      if (clock->rule->repeats.kind != SAFEGUARD_REPEATS_NEVER
+          && g_strcmp0 (clock->rule->met_by[0], act->id) == 0)
+        return TRUE;
+    }
+
+  return find_date_field (ruling->procedure, act, act) != NULL;
+}
+
+gboolean
+safeguard_process_act_is_current (const SafeguardProceedingRuling *ruling,
+                                  const SafeguardActRule *act)
+{
+  return ruling->progress->outcome == NULL
+         && (act->stages->len == 0
+             || safeguard_positions_contain (act->stages, (guint)ruling->progress->stage));
+}
+
+void
+safeguard_process_item_repeat (SafeguardItemParts *parts, gboolean is_current)
+{
+  SafeguardClock *clock = parts->clock;
+
+  if (clock != NULL)
+    safeguard_item_parts_use_clock (parts, clock);
+  parts->done = 0;
+  parts->ended_by = NULL;
+  if (!is_current)
+    parts->state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  if (safeguard_item_parts_is_open (parts) || parts->state == SAFEGUARD_ITEM_STATE_NOT_NEEDED)
+    return;
+  parts->state = SAFEGUARD_ITEM_STATE_DUE;
+  parts->clock = NULL;
+  parts->due = 0;
+  if (clock == NULL)
+    return;
+
+  /* It has been done often enough for this period, so it is due by the end of the next. */
+  SafeguardDue next = clock->dates.due;
+
+  parts->citations = clock->rule->citations;
+  if (clock->rule->repeats.kind == SAFEGUARD_REPEATS_TIMES_PER
+      && safeguard_reckon_next (clock->rule,
+                                safeguard_timescales_peek_calendar (clock->circumstances->set),
+                                &clock->started, &next, NULL))
+    parts->due = next.day;
+}
+
+/* Returns 0 if there is none. The result already warns about a value that is not a date. */
+static SafeguardDayNumber
+find_agreed_date (SafeguardResult *result,
+                  const SafeguardProcedure *procedure,
+                  const SafeguardActRule *act)
+{
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+  SafeguardDayNumber agreed = 0;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const SafeguardActRule *from
+          = safeguard_acts_find (procedure, safeguard_event_get_event_type (events->pdata[i]));
+      const char *field = find_date_field (procedure, from, act);
+      const char *text
+          = field != NULL ? safeguard_event_peek_particular (events->pdata[i], field) : NULL;
+      SafeguardMoment date;
+
+      if (from == NULL || (!g_hash_table_add (seen, (gpointer)from) && !from->repeats))
+        continue;
+      if (text != NULL && safeguard_field_read_date (field, text, &date, NULL))
+        agreed = date.day;
+      else if (from == act)
+        agreed = 0;
+    }
+
+  return agreed;
+}
+
+void
+safeguard_process_item_use_agreed_date (SafeguardItemParts *parts,
+                                        SafeguardResult *result,
+                                        const SafeguardProceedingRuling *ruling,
+                                        const SafeguardActRule *act)
+{
+  if (act == NULL
+      || (!safeguard_item_parts_is_open (parts) && parts->state != SAFEGUARD_ITEM_STATE_LATER))
+    return;
+
+  SafeguardDayNumber agreed = find_agreed_date (result, ruling->procedure, act);
+
+  if (agreed == 0 || (parts->due != 0 && !parts->suggested && parts->due <= agreed))
+    return;
+  parts->clock = NULL;
+  parts->citations = NULL;
+  parts->basis = SAFEGUARD_BASIS_LOCAL;
+  parts->why = "The record gives this as the agreed date.";
+  parts->suggested = FALSE;
+  parts->due = agreed;
+  parts->state = safeguard_item_parts_find_state (parts, result->context.at.day);
+}

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-procedure-private.h"
+
+/* A type of event whose fields a pack declares. Strings and nodes are borrowed from the pack. */
+
+/* Sums of numbers up to this size stay exact. */
+#define SAFEGUARD_TYPED_MAX_NUMBER 1000000000
+
+typedef enum
+{
+  SAFEGUARD_TYPED_TEXT,
+  SAFEGUARD_TYPED_COUNT,
+  SAFEGUARD_TYPED_NUMBER,
+  SAFEGUARD_TYPED_MONEY,
+  SAFEGUARD_TYPED_DATE,
+  SAFEGUARD_TYPED_CHOICE,
+  SAFEGUARD_TYPED_CHOICES,
+  SAFEGUARD_TYPED_YES_OR_NO,
+} SafeguardTypedType;
+
+typedef enum
+{
+  SAFEGUARD_USE_NONE,
+#define USE(name, id, types) SAFEGUARD_USE_##name,
+#include "safeguard-year-uses.def"
+  SAFEGUARD_N_USES,
+} SafeguardYearUse;
+
+typedef struct
+{
+  const char *id, *name;
+  const char *help; /* or NULL */
+  SafeguardTypedType type;
+  SafeguardYearUse use;
+  gboolean is_required;
+  gint64 min, max;
+  const char *due_for;            /* the act whose due date it gives; or NULL */
+  const SafeguardNode *choices;   /* a map from id to name, if it is a choice */
+  const SafeguardNode *completes; /* a map from a choice to a duty; or NULL */
+} SafeguardTypedField;
+
+typedef struct
+{
+  const char *id, *name;
+  const char *title;   /* of its table */
+  const char *section; /* of the yearly report; or NULL */
+  gboolean counts_children;
+  const SafeguardNode *node;
+  guint n_fields;
+  SafeguardTypedField fields[];
+} SafeguardTypedEvent;
+
+/* Reads the `fields` of @node. Returns NULL if it logs an error. Free it with g_free(). */
+SafeguardTypedEvent *safeguard_typed_event_read (const char *id,
+                                                 const char *name,
+                                                 const SafeguardNode *node,
+                                                 SafeguardIssueLog *log);
+/* Reads `governance.events`. (transfer full) */
+GPtrArray *safeguard_typed_events_read_partnership (const SafeguardLayers *layers,
+                                                    SafeguardIssueLog *log);
+/* The acts that have fields. */
+const GPtrArray *safeguard_procedure_peek_typed_events (const SafeguardProcedure *self);
+/* Returns NULL if none of @events has @id. */
+const SafeguardTypedEvent *safeguard_typed_events_find (const GPtrArray *events, const char *id);

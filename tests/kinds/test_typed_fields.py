@@ -1,0 +1,222 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Fields and documents that a pack declares, plain notes, and priorities."""
+import pathlib
+import tempfile
+import unittest
+from datetime import date
+
+import safeguard
+
+PACK = """
+safeguard-pack: 1
+id: hull-own
+overlays: hull
+title: Hull's own rules
+in-force: {from: 2025-04-01}
+governance:
+  procedures:
+    campaign:
+      name: A campaign
+      stages: [{id: work, name: The work, holder: police}]
+      acts:
+        started: {name: The campaign starts, also: [opened], enters: work}
+        stall-held:
+          name: A stall is held
+          to-do: Hold a stall.
+          repeats: true
+          table: Stalls
+          report-section: feedback
+          fields:
+            children: {name: Children seen, type: count, required: true, in-year: sum}
+            hours: {name: Hours, type: number, least: 0, most: 24}
+            cost: {name: Cost, type: money, in-year: sum}
+            next-on: {name: Next stall, type: date, due-for: stall-held}
+            place: {name: Place, type: choice, choices: {park: A park, shop: A shop}, in-year: count}
+            topics: {name: Topics, type: choices, choices: {roads: Roads, water: Water}, in-year: count}
+            busy: {name: Busy, type: yes-or-no, in-year: count}
+            heard: {name: What we heard, type: text, in-year: list}
+        finished: {name: The campaign finishes, closes: completed}
+record-documents:
+  campaign-report:
+    name: Campaign report
+    process: campaign
+    sections:
+      - {heading: Latest stall, fields: [cost, heard]}
+      - {heading: Plans, prompt: Say what comes next.}
+"""
+STALL = dict(at='2026-06-01', children='12', hours=2.5, cost='£1,250.10', next_on='2026-07-01', place='A park',
+             topics=['roads', 'water'], busy='yes', heard='<b>More lights</b>')
+DANGER = 'The baby is not breathing.'
+FIRST_EVENTS = {
+    'dispute': ('raised', {'by': 'school', 'parties': ['school', 'police']}),
+    'meeting': ('opened', {'body': 'executive'}), 'fund': ('received', {'from': 'police', 'pence': 100}),
+    'audit': ('opened', {'under': 'section-11'}), 'risk': ('raised', {'what': 'Vacancies'}),
+    'partnership': ('opened', {}), 'process': ('opened', {'process': 'audit'})}
+
+
+def open_area(old='', new=''):
+    with tempfile.TemporaryDirectory() as folder:
+        path = pathlib.Path(folder, 'own.yaml')
+        path.write_text(PACK.replace(old, new), encoding='utf-8')
+        return safeguard.Area.open('hull', now='2026-12-01T12:00', packs=[path])
+
+
+AREA = open_area()
+
+
+def process(name='campaign', area=AREA):
+    record = area.create('process')
+    record.add('opened', at='2026-03-01', process=name, about='Neglect')
+    return record
+
+
+def rows(record, table):
+    return [dict(row) for row in record.evaluate().find_table(table).rows]
+
+
+def to_do(record):
+    return [(item.act, item.due) for item in record.evaluate().checklist if item.state in ('due', 'overdue')]
+
+
+class FieldTest(unittest.TestCase):
+    def test_each_type_reaches_the_form_and_the_table(self):
+        record = process()
+        form = record.describe('stall-held')
+        self.assertEqual(form['required'], ['at', 'children'])
+        self.assertEqual([form['properties'][name]['type'] for name in ('children', 'hours', 'cost', 'topics')],
+                         ['integer', 'number', 'number', 'array'])
+        record.add('stall-held', **STALL)
+        self.assertEqual(rows(AREA.load(record.to_json()), 'stall-held'), [dict(
+            at=date(2026, 6, 1), children=12, hours=2.5, cost=125010, next_on=date(2026, 7, 1), place='A park',
+            topics='Roads; Water', busy=True, heard='<b>More lights</b>')])
+
+    def test_a_wrong_value_names_its_field(self):
+        record = process()
+        for name, value in (('children', -1), ('children', 1.5), ('children', ''), ('hours', 25), ('hours', 'nan'),
+                            ('hours', '1e999'), ('hours', '0x1'), ('cost', '1.234'), ('cost', 'lots'),
+                            ('next-on', '2026-02-30'), ('place', 'moon'), ('topics', ['moon']), ('busy', 'maybe'),
+                            ('colour', 'red')):
+            with self.subTest(name, value=value), self.assertRaisesRegex(safeguard.Error, name):
+                record.add('stall-held', {'children': 1, name: value})
+        self.assertEqual(record.revision, 1)
+
+    def test_a_wrong_declaration_names_its_field(self):
+        for old, new, name in (('type: money', 'type: cash', 'cost'), ('in-year: list', 'in-year: sum', 'heard'),
+                               ('choices: {park: A park, shop: A shop}, ', '', 'place'), ('busy:', 'by:', "'by'"),
+                               ('least: 0', 'least: 30', 'hours'), ('due-for: stall-held', 'due-for: x', 'next-on'),
+                               ('name: Hours, ', '', 'hours'), ('section: feedback', 'section: x', 'report-section')):
+            with self.subTest(new), self.assertRaisesRegex(safeguard.Error, name):
+                process(area=open_area(old, new))
+
+    def test_a_stored_record_outlives_a_change_to_its_fields(self):
+        record = process()
+        event = record.add('stall-held', **STALL)
+        for old, new, field, shown in (('type: number', 'type: count', 'hours', '2.5'),
+                                       ('park: A park', 'pool: A pool', 'place', 'park')):
+            loaded = open_area(old, new).load(record.to_json())
+            self.assertEqual(loaded.to_json(), record.to_json())
+            self.assertEqual(rows(loaded, 'stall-held')[0][field], shown)
+            self.assertIn('event-not-counted', [finding.code for finding in loaded.evaluate().findings])
+            loaded.correct(event, 'New form', {field: ''})
+            self.assertNotIn('event-not-counted', [finding.code for finding in loaded.evaluate().findings])
+        renamed = open_area('heard', 'views').load(record.to_json())
+        self.assertIn(b'More lights', renamed.document('record', 'html'))
+
+    def test_the_table_follows_the_history(self):
+        record = process()
+        second = record.add('stall-held', at='2026-07-01', children=2)
+        record.add('stall-held', at='2026-06-01', children=1)
+        record.retract(record.add('stall-held', at='2026-08-01', children=9), 'Wrong record')
+        record.correct(second, 'Typo', children=3)
+        record.add('finished', at='2026-09-01')
+        record.add('stall-held', at='2026-10-01', children=8)
+        self.assertEqual([row['children'] for row in rows(record, 'stall-held')], [1, 3])
+        course = process('training')
+        for _ in range(2):
+            course.add('training-held', attended=20)
+        self.assertEqual(len(rows(course, 'training-held')), 1)
+
+    def test_an_agreed_date_lasts_until_the_step_is_next_done(self):
+        record = process()
+        record.add('stall-held', **STALL)
+        self.assertEqual(to_do(record), [('stall-held', date(2026, 7, 1))])
+        record.add('stall-held', children=1)
+        self.assertEqual(to_do(record), [('stall-held', None)])
+
+    def test_danger_in_a_text_field_needs_a_check_even_after_closure(self):
+        record = process()
+        record.add('finished', at='2026-05-01')
+        event = record.add('stall-held', children=1, heard=DANGER)
+        self.assertEqual(record.evaluate().summary.urgency, 'now')
+        record.add('immediate-risk-ended')
+        self.assertEqual(record.evaluate().status, 'closed')
+        record.correct(event, 'More was said', heard='Her brother is unconscious.')
+        self.assertEqual(record.evaluate().summary.urgency, 'now')
+
+
+class NoteTest(unittest.TestCase):
+    def test_a_note_changes_nothing_unless_it_describes_danger(self):
+        for kind, (first, fields) in FIRST_EVENTS.items():
+            with self.subTest(kind):
+                record, plain = AREA.create(kind), AREA.create(kind)
+                record.add('note', at='2019-01-01', text='Papers were sent.')
+                for one in record, plain:
+                    one.add(first, fields, at='2026-11-02')
+                self.assertEqual(to_do(record), to_do(plain))
+                self.assertEqual(record.evaluate().summary.notices, plain.evaluate().summary.notices)
+                self.assertEqual([row['text'] for row in rows(record, 'notes')], ['Papers were sent.'])
+                self.assertIn(b'Papers were sent.', record.document('record', 'html'))
+                note = record.add('note', text=DANGER)
+                self.assertIn('999', ' '.join(record.evaluate().summary.notices))
+                self.assertIn(b'999', record.document('record', 'html'))
+                record.erase(note, 'Wrong record')
+                self.assertNotIn(b'breathing', record.document('record', 'html'))
+
+
+class DocumentTest(unittest.TestCase):
+    def test_every_kind_has_a_record_and_an_action_plan(self):
+        for kind in 'concern', 'incident', *FIRST_EVENTS:
+            with self.subTest(kind):
+                record = AREA.create(kind)
+                self.assertEqual(record.document('record')[:2], b'PK')
+                record.add(*FIRST_EVENTS.get(kind, ('note', {'text': 'Papers were sent.'})))
+                record.add('action-agreed', action='A1', what='Update the leaflet', priority='Neglect')
+                record.add('action-changed', action='A1', priority='Transitions')
+                self.assertEqual(rows(record, 'actions')[0]['priority'], 'Transitions')
+                for name in 'record', 'action-plan':
+                    self.assertIn(b'Update the leaflet', record.document(name, 'html'))
+
+    def test_a_pack_chooses_the_headings_and_fields(self):
+        record = process()
+        record.add('stall-held', **STALL)
+        self.assertEqual([info.name for info in record.evaluate().documents], ['record', 'campaign-report'])
+        page = record.document('campaign-report', 'html').decode()
+        for text in 'Campaign report: Neglect', '£1,250.10', 'More lights', 'Say what comes next.':
+            self.assertIn(text, page)
+        self.assertNotIn('A park', page)
+        self.assertNotIn('<b>', page)
+
+    def test_a_wrong_layout_stops_only_the_document(self):
+        for old, new, name in (('[cost, heard]', '[price]', 'price'), ('heading: Plans, ', '', 'heading'),
+                               ('    sections:', '    x-sections:', 'sections')):
+            record = process(area=open_area(old, new))
+            self.assertEqual(to_do(record), [('stall-held', None)])
+            with self.subTest(name), self.assertRaisesRegex(safeguard.Error, name):
+                record.document('campaign-report')
+
+
+class PriorityTest(unittest.TestCase):
+    def test_a_priority_can_change_end_and_return(self):
+        record = AREA.create('partnership')
+        record.add('priority-set', at='2026-05-01', priority='neglect', lead='The health trust')
+        record.add('priority-set', at='2026-04-01', priority='Neglect', aim='Earlier help')
+        record.add('priority-ended', at='2026-06-01', priority='NEGLECT')
+        record.add('priority-set', at='2026-09-01', priority='Neglect')
+        self.assertEqual([(row['aim'], row['lead'], row['until']) for row in rows(record, 'priorities')],
+                         [('Earlier help', 'The health trust', date(2026, 6, 1)), (None, None, None)])
+        record.add('priority-ended', priority='Housing')
+        self.assertIn('event-not-counted', [finding.code for finding in record.evaluate().findings])
+
+
+if __name__ == '__main__':
+    unittest.main()
