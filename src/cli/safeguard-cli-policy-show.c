@@ -16,7 +16,7 @@ static const GOptionEntry option_entries[] = {
     {"of", 0, 0, G_OPTION_ARG_STRING, &options.of,
      "show only the responsibilities of this agency, group or member", "WHO"},
     {"output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
-     "write every rule to this .docx file, for someone to check", "FILE"},
+     "write the advice to this .docx file, for someone to check", "FILE"},
     {NULL},
 };
 
@@ -553,7 +553,10 @@ print_saved (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   g_autofree char *file = g_filename_display_name (options.output);
 
-  safeguard_page_heading (page, "Every rule is listed with its source, and room for a comment.");
+  safeguard_page_heading (
+      page, command->explain
+                ? "The advice, the indicators and every rule are ready to check."
+                : "The advice is ready to check. Add --explain to include every rule.");
   safeguard_page_field (page, "written to", file);
 }
 
@@ -566,7 +569,7 @@ save_rules (SafeguardCommand *command, SafeguardJson *request)
     return safeguard_command_misuse (command, "--output must name a .docx file\n"
                                               "For example, use --output rules.docx.");
   if (options.section != NULL || options.of != NULL)
-    return safeguard_command_misuse (command, "--output always writes every rule\n"
+    return safeguard_command_misuse (command, "--output always covers every subject\n"
                                               "Leave out --section and --of.");
   safeguard_command_add (request, "format", "docx");
 
@@ -622,8 +625,9 @@ const SafeguardCliVerb safeguard_cli_policy_show = {
       "facts, timescales, procedures, contacts, definitions, priorities, commitments,\n"
       "figures, not-shown or gaps.\n"
       "--of WHO shows the responsibilities of an agency, group or member.\n\n"
-      "--output writes every rule to a Word file, with its source, its paragraph and a\n"
-      "column for a reviewer's comment. Add --packs to include your own rules.\n\n"
+      "--output writes the answers to example cases to a Word file, for a practitioner\n"
+      "to check. --explain adds the indicators and every rule, with its source. Add\n"
+      "--packs to include your own rules.\n\n"
       "Examples:\n"
       "  safeguard policy show --output rules.docx rutland\n"
       "  safeguard policy show --section priorities --on 2019-10-01 cheshire-west-and-chester\n"

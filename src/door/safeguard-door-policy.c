@@ -7,7 +7,7 @@
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-policy-show-private.h"
 #include "safeguard-responsibilities-private.h"
-#include "safeguard-search-private.h"
+#include "safeguard-advice-review-private.h"
 #include "safeguard-to-check-private.h"
 
 /* Which editions there are, and what a policy says. */
@@ -133,7 +133,8 @@ safeguard_door_policy_show (SafeguardRequest *request, SafeguardJson *builder, G
 
   if (wants_docx)
     {
-      g_autoptr (GBytes) file = safeguard_search_write_rules (layers, error);
+      g_autoptr (GBytes) file
+          = safeguard_advice_review_write (request->catalogue, policy, request->explain, error);
 
       if (file == NULL)
         return FALSE;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-catalogue-private.h"
+#include "safeguard-paper-private.h"
 
 /* The length of the longest query, in characters. */
 #define SAFEGUARD_SEARCH_MAX_QUERY 300
@@ -18,5 +19,5 @@ typedef struct
 
 /* Searches, and adds the results to the object that @json is in. */
 void safeguard_search_write (const SafeguardSearch *search, SafeguardJson *json);
-/* Every rule of @layers as a Word document, with a column for comments. (transfer full) */
-GBytes *safeguard_search_write_rules (const SafeguardLayers *layers, GError **error);
+/* Adds every rule of @layers to @paper, with a column for comments. */
+void safeguard_search_add_rules (const SafeguardLayers *layers, SafeguardPaper *paper);

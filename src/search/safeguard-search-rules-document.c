@@ -7,7 +7,6 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-national-rules-private.h"
-#include "safeguard-paper-writers-private.h"
 #include "safeguard-step-wording-private.h"
 
 #define WORDING "/org/safeguard/defaults/rules-document.yaml"
@@ -107,7 +106,7 @@ add_row (Writer *self, const SafeguardSearchEntry *entry, const char *title, con
 
   for (guint i = 0; i < G_N_ELEMENTS (self->headings); i++)
     {
-      safeguard_paper_add_heading (self->paper, i + 1, self->headings[i]);
+      safeguard_paper_add_heading (self->paper, i + 2, self->headings[i]);
       g_clear_pointer (&self->headings[i], g_free);
     }
   if (self->table == NULL)
@@ -333,36 +332,22 @@ add_subjects (Writer *self, const SafeguardNode *map, GHashTable *seen)
       }
 }
 
-GBytes *
-safeguard_search_write_rules (const SafeguardLayers *layers, GError **error)
+void
+safeguard_search_add_rules (const SafeguardLayers *layers, SafeguardPaper *paper)
 {
   static SafeguardDocument *wording;
   g_autoptr (GPtrArray) packs = g_ptr_array_new ();
   g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (SafeguardPaper) paper = safeguard_paper_new ();
   Writer writer
       = {layers, {.packs = packs}, safeguard_step_defaults_load (WORDING, &wording), paper};
-  const char *area = safeguard_layers_get_called (layers);
-  g_autofree char *date = safeguard_day_number_to_text (safeguard_layers_get_on (layers));
-  g_autofree char *title = g_strdup_printf ("Safeguarding rules for %s as at %s",
-                                            area != NULL ? area : "England", date);
 
   for (guint i = safeguard_layers_get_n_packs (layers); i > 0; i--)
     g_ptr_array_add (packs, safeguard_layers_get_pack (layers, i - 1));
-  safeguard_paper_set_title (paper, title);
-  safeguard_paper_set_name (paper, title);
-  safeguard_paper_set_footer (paper, title, "Page", "of");
-  safeguard_paper_add_notice (paper, safeguard_layers_get_notice (layers));
+  safeguard_paper_add_heading (paper, 1, "Every rule and its source");
   SAFEGUARD_NODE_FOREACH (paragraph, safeguard_node_get (writer.wording, "introduction"))
     safeguard_paper_add_paragraph (paper, paragraph->text);
-  safeguard_paper_add_field (paper, "Reviewer", "");
-  safeguard_paper_add_field (paper, "Date of review", "");
-  safeguard_paper_add_contents (paper, "Contents", 1);
-  safeguard_paper_add_page_break (paper);
   add_subjects (&writer, safeguard_node_get (writer.wording, "subjects"), seen);
   for (guint i = 0; i < packs->len; i++)
     add_subjects (&writer, safeguard_pack_get_root (packs->pdata[i]), seen);
   set_heading (&writer, 1, NULL);
-
-  return safeguard_paper_to_docx (paper, TRUE, error);
 }

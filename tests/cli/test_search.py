@@ -222,16 +222,16 @@ class SearchTest(CommandTest):
 
 
 class RulesDocumentTest(CommandTest):
-    """`policy show --output`."""
+    """`policy show --explain --output`."""
 
     def rows(self, *words):
         """Returns the JSON answer, and the title, text and source of each row."""
         word = '{http://schemas.openxmlformats.org/wordprocessingml/2006/main}'
-        answer = self.answer('policy', 'show', '--output', 'rules.docx', *words)
+        answer = self.answer('policy', 'show', '--explain', '--output', 'rules.docx', *words)
         with zipfile.ZipFile(self.folder / 'rules.docx') as file:
             root = ElementTree.fromstring(file.read('word/document.xml'))
         rows = [['\n'.join(cell.itertext()) for cell in row.iter(word + 'tc')] for row in root.iter(word + 'tr')]
-        rows = [row for row in rows if row[0][0].isdigit()]
+        rows = [row for row in rows if len(row) == 4 and row[0][0].isdigit()]
         self.assertEqual({row[3] for row in rows}, {''})
         return answer, [(title.split('. ', 1)[1], text, source) for title, text, source, _ in rows]
 

@@ -24,7 +24,8 @@ def a_step_without_its_own_source_is_a_suggestion(history: History) -> Faults:
         is_recorded = source is None and item.basis == 'local' and (item.due or item.subject)
         if source in (None, 'common-practice') and item.basis != 'model' and not is_recorded:
             yield without_numbers(item.id), f'"{item.name}" has no source, but its basis is {item.basis}'
-        if source == 'children-act-1989' or (history.kind == 'dispute' and item.basis == 'law'):
+        is_procedure = history.kind in ('dispute', 'meeting') and not item.id.startswith('notify-panel')
+        if source == 'children-act-1989' or (is_procedure and item.basis == 'law'):
             yield without_numbers(item.id), f'"{item.name}" borrows its source from the duty behind it'
 
 

@@ -296,9 +296,10 @@ add_to_vote (const Vote *self, const char *rule, SafeguardEvent *done, Safeguard
   parts.subject = parts.act != NULL ? safeguard_event_get_id (self->event) : NULL;
   parts.started_by = safeguard_event_get_id (self->event);
   /* The duty to notify is the law, even if the vote is only suggested. */
-  parts.citations = safeguard_vote_rule_is_to_notify (decision) && decision->decision->table != NULL
-                        ? safeguard_decision_get_citations (decision->decision, 0)
-                        : decision->citations;
+  parts.citations
+      = g_str_equal (rule, SAFEGUARD_VOTE_STEP_NOTIFY) && decision->decision->table != NULL
+            ? safeguard_decision_get_citations (decision->decision, 0)
+            : decision->citations;
 
   SafeguardChecklistItem *item = add_item (self->plan, rule, values, done, parts);
 

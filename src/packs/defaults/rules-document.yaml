@@ -6,9 +6,12 @@ introduction:
     column to confirm the rule or to correct it, and note any rule that is missing.
   - >-
     "Not checked" means that nobody has compared the rule with that source. "Suggestion" marks a rule from
-    libsafeguard's model arrangements, which the partnership has not adopted. A rule has several rows if several
+    libsafeguard's model or a partly read document, which the partnership has not adopted.
+    A rule has several rows if several
     documents add to it.
-  - The wording of letters and summaries is not included.
+  - >-
+    Do not act on one row by itself, because another rule may override it. What to tell the family depends on several
+    rules, so the duties here leave it out. The wording of letters and summaries is not included either.
 
 # The chapters, in order, by the first key of a rule's path. Any other key gets a chapter at the end.
 subjects:
@@ -39,6 +42,8 @@ hidden: [also, anywhere, beside, builds-on, carries-over, documents, done, earli
          reviews/checklist/*/comes-first, reviews/checklist/*/makes-safe, reviews/checklist/*/why-after, reviews/checklist/*/before-family,
          reviews/checklist/*/essential, reviews/checklist/*/hidden-after, reviews/checklist/*/milestone, reviews/checklist/*/whole-plan,
          reviews/checklist/*/same-as, reviews/checklist/*/short, reviews/steps, sources, status, thresholds/families,
+         thresholds/duties/*/family, thresholds/duties/*/tell-family,
+         thresholds/duties/*/in-case/*/family, thresholds/duties/*/in-case/*/tell-family,
          thresholds/harm/family, thresholds/harm/social-care, thresholds/steps, timescale-words, verified, where]
 
 # The label of a key. Search has the defaults.

@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-advice-review-examples.c',
+  'safeguard-advice-review-signs.c',
+  'safeguard-advice-review.c',
   'safeguard-decision-words.c',
   'safeguard-indicator-overlay.c',
   'safeguard-indicator-table.c',

@@ -89,16 +89,78 @@ write_levels (SafeguardIndicatorTable *table, GString *out)
   return TRUE;
 }
 
+/* --- A reviewed table does not show ids, signs or ages, so unchanged lines keep theirs. */
+
+static const SafeguardIndicatorTopic *
+find_known_topic (const GPtrArray *known, const char *name)
+{
+  for (guint i = 0; known != NULL && i < known->len; i++)
+    if (g_str_equal (((SafeguardIndicatorTopic *)known->pdata[i])->name, name))
+      return known->pdata[i];
+
+  return NULL;
+}
+
+static const SafeguardTopicRow *
+find_known_row (const SafeguardIndicatorTopic *topic, const char *says)
+{
+  for (guint i = 0; topic != NULL && i < topic->rows->len; i++)
+    if (g_str_equal (((SafeguardTopicRow *)topic->rows->pdata[i])->says, says))
+      return topic->rows->pdata[i];
+
+  return NULL;
+}
+
+static void
+add_optional (GString *out, const char *before, const char *text)
+{
+  if (text != NULL)
+    add_quoted (out, before, text);
+}
+
+static void
+write_known_topic (const SafeguardIndicatorTopic *topic, GString *out)
+{
+  add_optional (out, "\n      group: ", topic->group);
+  add_optional (out, "\n      part: ", topic->part);
+  if (topic->asks == NULL || topic->asks->n_children == 0)
+    return;
+  g_string_append (out, "\n      asks:");
+  SAFEGUARD_NODE_FOREACH (fact, topic->asks)
+    add_quoted (out, "\n        - ", fact->text);
+}
+
+static void
+write_known_row (const SafeguardTopicRow *row, GString *out)
+{
+  add_optional (out, "\n          fact: ", row->fact);
+  add_optional (out, "\n          step: ", row->step);
+  add_optional (out, "\n          if-younger: ", row->if_younger);
+  if (row->oldest == SAFEGUARD_AGE_UNBORN)
+    g_string_append (out, "\n          ages: unborn");
+  else if (row->oldest != G_MAXINT)
+    g_string_append_printf (out, "\n          ages: %d-%d", row->youngest, row->oldest);
+  else if (row->youngest != SAFEGUARD_AGE_UNBORN)
+    g_string_append_printf (out, "\n          ages: %d+", row->youngest);
+}
+
+/* --- the overlay */
+
+/* @reviewed has the topics that the table was made from, or is NULL. */
 static void
 write_topic (const SafeguardTableTopic *topic,
+             const GPtrArray *reviewed,
              gboolean with_levels,
              GString *out,
              GPtrArray *report)
 {
+  const SafeguardIndicatorTopic *known = find_known_topic (reviewed, topic->name);
   gboolean has_highest = FALSE;
 
-  g_string_append_printf (out, "    %s:\n", topic->id);
+  g_string_append_printf (out, "    %s:\n", known != NULL ? known->id : topic->id);
   add_quoted (out, "      name: ", topic->name);
+  if (known != NULL)
+    write_known_topic (known, out);
   g_string_append (out, "\n      cite: {document: table}\n      indicators:\n");
   for (guint grade = 1; grade <= HIGHEST; grade++)
     for (guint i = 0; i < topic->indicators->len; i++)
@@ -107,9 +169,19 @@ write_topic (const SafeguardTableTopic *topic,
 
         if (indicator->column->grade != grade)
           continue;
-        has_highest = grade == HIGHEST;
-        g_string_append_printf (out, "        %s:\n", indicator->id);
+
+        const SafeguardTopicRow *row = find_known_row (known, indicator->says);
+        const char *id = row != NULL ? row->id + strlen (row->topic->id) + 1 : indicator->id;
+
+        has_highest |= grade == HIGHEST || g_str_equal (id, "worse");
+        g_string_append_printf (out, "        %s:\n", id);
         add_quoted (out, "          says: ", indicator->says);
+        if (row != NULL)
+          write_known_row (row, out);
+        else if (reviewed != NULL)
+          g_ptr_array_add (report, g_strdup_printf ("'%s' is new or reworded, so it does not count "
+                                                    "as a sign. To change that, add its 'fact'.",
+                                                    indicator->says));
         g_string_append_printf (out, "\n          response: %s\n", safeguard_grade_to_id (grade));
         if (with_levels)
           g_string_append_printf (out, "          level: %s\n", indicator->column->level);
@@ -172,16 +244,19 @@ safeguard_indicator_overlay_write (SafeguardCatalogue *catalogue,
                    "thresholds:\n",
                    id, area, year, month, day);
 
-  gboolean with_levels = !has_own && write_levels (table, out);
+  g_autoptr (GPtrArray) reviewed
+      = table->is_from_review ? safeguard_topics_list (thresholds) : NULL;
+  gboolean with_levels = !has_own && reviewed == NULL && write_levels (table, out);
 
   g_ptr_array_add (report,
                    g_strdup (with_levels ? "The headings become the area's levels."
-                             : has_own ? "The area keeps its levels, which are matched by response."
-                                       : "The area's levels are unchanged, because the headings "
-                                         "are not one full set of levels."));
+                             : has_own || reviewed != NULL
+                                 ? "The area keeps its levels, which are matched by response."
+                                 : "The area's levels are unchanged, because the headings "
+                                   "are not one full set of levels."));
   g_string_append (out, "  topics:\n");
   for (guint i = 0; i < table->topics->len; i++)
-    write_topic (table->topics->pdata[i], with_levels, out, report);
+    write_topic (table->topics->pdata[i], reviewed, with_levels, out, report);
 
   return g_string_free (out, FALSE);
 }

@@ -6,6 +6,9 @@
 
 /* A partnership's table of indicators, with a row for each topic and a column for each level. */
 
+/* The heading above the indicators in our own review document. Its other tables are not read. */
+#define SAFEGUARD_REVIEWED_INDICATORS "libsafeguard's table of indicators"
+
 typedef struct
 {
   const char *heading, *name; /* "Level 2: Early help" and "Early help" */
@@ -35,6 +38,7 @@ typedef struct
   GPtrArray *topics;  /* of SafeguardTableTopic */
   GPtrArray *memory;  /* owns the strings, columns and indicators */
   gboolean has_mixed_headings;
+  gboolean is_from_review;
 } SafeguardIndicatorTable;
 
 /* Reads a Word, Excel or CSV file. @own has the area's own levels, and @answers maps headings to

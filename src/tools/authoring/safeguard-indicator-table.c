@@ -583,6 +583,12 @@ read_csv (Reader *self, const char *name, GBytes *bytes)
 }
 
 static gboolean
+is_from_review (const SafeguardSheet *sheet)
+{
+  return sheet->heading != NULL && is_same (sheet->heading, SAFEGUARD_REVIEWED_INDICATORS);
+}
+
+static gboolean
 read_zip (Reader *self, const char *name, GBytes *bytes)
 {
   g_autoptr (SafeguardTextTables) word = safeguard_text_tables_read_word (name, bytes, self->error);
@@ -595,8 +601,14 @@ read_zip (Reader *self, const char *name, GBytes *bytes)
                                                : NULL;
 
   for (guint i = 0; sheets != NULL && i < sheets->len; i++)
+    self->table->is_from_review |= is_from_review (sheets->pdata[i]);
+  for (guint i = 0; sheets != NULL && i < sheets->len; i++)
     {
       const SafeguardSheet *sheet = sheets->pdata[i];
+
+      if (self->table->is_from_review && !is_from_review (sheet))
+        continue;
+
       g_autoptr (GBytes) cells = word != NULL
                                      ? g_bytes_ref (sheet->cells)
                                      : safeguard_workbook_read_sheet (workbook, sheet, self->error);

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-area-private.h"
+
+/* A Word document for a practitioner to check libsafeguard's advice. Its rows are real answers,
+ * made by evaluating records. @with_rules adds the indicators and every rule. (transfer full) */
+GBytes *safeguard_advice_review_write (SafeguardCatalogue *catalogue,
+                                       SafeguardPolicy *policy,
+                                       gboolean with_rules,
+                                       GError **error);
