@@ -3,6 +3,8 @@
 lint_env = environment({'PYTHONDONTWRITEBYTECODE': '1'})
 source_root = meson.project_source_root()
 include_folder = source_root / 'include' / 'safeguard'
+# Only ./run test-all installs the programs that these tests use.
+needs_linters = ['lint', 'extended']
 
 checks = {
   'checks': ['test_checks.py', []],
@@ -11,6 +13,7 @@ checks = {
   'wording': ['check_wording.py', [source_root]],
   'codes': ['check_codes.py', [source_root]],
   'links': ['check_links.py', [source_root]],
+  'national-ids': ['count_national_ids.py', [source_root]],
   'limits': ['check_limits.py', [source_root]],
 }
 if add_languages('cpp', native: false, required: false)
@@ -32,7 +35,8 @@ if get_option('introspection')
 endif
 foreach name, check : checks
   # Every header is compiled in several ways: on a busy machine that takes more than half a minute.
-  test('lint-' + name, python, args: [files(check[0])] + check[1], env: lint_env, suite: 'lint', timeout: 180)
+  test('lint-' + name, python, args: [files(check[0])] + check[1], env: lint_env, timeout: 180,
+    suite: name in ['checks', 'headers'] ? needs_linters : 'lint')
 endforeach
 
 test('lint-private-symbols', python, args: [files('count_private_symbols.py'), source_root, meson.project_build_root()],
@@ -48,14 +52,14 @@ foreach language, programs : linters
   if is_there
     test('lint-' + language, python,
       args: [files('check_linters.py'), source_root, language, meson.current_build_dir() / 'linted-' + language],
-      env: lint_env, suite: 'lint', timeout: 300, priority: 10)
+      env: lint_env, suite: needs_linters, timeout: 300, priority: 10)
   endif
 endforeach
 if find_program('clang-format', required: false).found()
-  test('lint-format', shell, args: [files('check-format.sh'), source_root], suite: 'lint')
+  test('lint-format', shell, args: [files('check-format.sh'), source_root], suite: needs_linters)
 endif
 if find_program('shellcheck', required: false).found()
-  test('lint-shell', shell, args: [files('check-shell.sh'), source_root], suite: 'lint')
+  test('lint-shell', shell, args: [files('check-shell.sh'), source_root], suite: needs_linters)
 endif
 
 # The ABI is that of the ordinary build: sanitizers and coverage change it.
@@ -70,7 +74,7 @@ if get_option('introspection') and get_option('b_sanitize') == 'none' and not ge
       args: [
         files('check-abi.sh'), files('..' / 'abi' / 'safeguard-1.abi'), libsafeguard, include_folder,
       ],
-      suite: 'abi',
+      suite: ['abi', 'extended'],
     )
   endif
 endif

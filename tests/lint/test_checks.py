@@ -17,7 +17,16 @@ import check_links
 import check_symbols
 import check_texts
 import check_wording
+import count_national_ids
 import house
+
+
+class NationalIds(unittest.TestCase):
+    def test_ids_are_counted_in_code_and_macros_but_not_in_comments(self):
+        ids = count_national_ids.list_ids({'facts': {'young-carer': {}, 'age': {}},
+                                           'timescales': {'visit': {'starts': 'plan-began'}}})
+        code = '#define A "young-carer"\nf ("plan-began", "age", "other-id"); /* "young-carer" */'
+        self.assertEqual(count_national_ids.count_ids(code, ids), 2)
 
 
 class Wording(unittest.TestCase):
