@@ -699,7 +699,7 @@ has_review_begun (const SafeguardIncidentPlan *self)
          || safeguard_rapid_review_find (self->rapid, "review-undertaken") != NULL;
 }
 
-/* Whether an open immediate action has the flag @key in the packs. */
+/* Whether an open action that makes a child safe has the flag @key in the packs. */
 static gboolean
 has_open_action (const SafeguardIncidentPlan *self, const char *key)
 {
@@ -708,6 +708,7 @@ has_open_action (const SafeguardIncidentPlan *self, const char *key)
       const SafeguardItemParts *item = PARTS (self->plan->items->pdata[i]);
 
       if (is_immediate_action (item) && safeguard_item_parts_is_open (item) && item->subject != NULL
+          && safeguard_review_step_is (self->changes, item->subject, "makes-safe")
           && safeguard_review_step_is (self->changes, item->subject, key))
         return TRUE;
     }

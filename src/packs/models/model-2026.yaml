@@ -15,6 +15,7 @@
 # This file is not loaded as an edition. src/pack/safeguard-model.c adds the parts that an area has no rule for.
 # Partnerships adopt it by its year, so its rules must not change once it is released.
 safeguard-pack: 1
+needs-library: "1.5"
 id: model-2026
 area: model
 title: Model arrangements (a suggestion, until your partnership adopts them)

@@ -183,6 +183,7 @@ governance:
       body: executive
       voters: [local-authority, health, police]
       sign-off: scrutineer
+      may-stand-aside: true
       settles: {procedure: audit, act: agreed}
       rows:
         - {id: all, when: {"yes": {all: [local-authority, health, police]}}, then: carried, cite: {document: rules}}

@@ -10,7 +10,8 @@ import {saveDocument} from '../records/parts.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 
-const TIMED = ['item', 'arrived', 'left', 'apologies', 'decision'];
+const TIMED = ['item', 'arrived', 'left', 'apologies', 'decision', 'discussion', 'interest-declared', 'action-reviewed',
+  'decision-confirmed'];
 // The cards and the attendance list show these steps.
 const SHOWN = ['opened', 'attended', 'vote', 'signed-off'];
 
@@ -52,7 +53,7 @@ function statusLine(view) {
 function otherSteps(view) {
   const {next_steps: steps, votes} = view.evaluation.result;
   const forms = [...steps.filter(step => TIMED.includes(step.act)).map(step => timedForm(view, step)),
-    ...steps.filter(step => ['action-changed', 'action-dropped'].includes(step.act)).map(({act, schema}) => view.formFor(act, {schema})),
+    ...steps.filter(step => ['action-changed', 'action-dropped', 'planned', 'cancelled'].includes(step.act)).map(({act, schema}) => view.formFor(act, {schema})),
     ...votes.length > 0 ? [view.formFor('signed-off')] : []];
   return forms.length === 0 ? null : element('div', {class: 'sg-screen'}, details('Agenda items, arrivals, apologies, decisions and actions',
     element('ul', {class: 'govuk-list govuk-list--spaced'}, ...forms.map(form => element('li', {},
