@@ -9,6 +9,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Serialization;
 using System.Runtime.Serialization.Json;
 using System.Text;
+using System.Text.RegularExpressions;
 using System.Xml;
 
 namespace Safeguard
@@ -453,6 +454,11 @@ namespace Safeguard
             return written == null ? null : Door.Write((string)name) + ":" + written;
         }
 
+        private static string Hyphenate(string name)
+        {
+            return Regex.Replace(name, "_|(?<=[a-z])(?=[A-Z0-9])|(?<=[0-9])(?=[A-Z][a-z])", "-").ToLowerInvariant();
+        }
+
         // Returns null if JSON cannot represent the value.
         private static string WriteValue(object value, int depth)
         {
@@ -466,6 +472,11 @@ namespace Safeguard
                 return Door.Write(Door.Moment((DateTime)value));
             if (value is DateTimeOffset)
                 return Door.Write(((DateTimeOffset)value).ToString("yyyy-MM-dd'T'HH:mm:sszzz", CultureInfo.InvariantCulture));
+            // .NET Framework does not have this type, so it is found by name.
+            if (value.GetType().FullName == "System.DateOnly")
+                return Door.Write(((IFormattable)value).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
+            if (value is Enum)
+                return Enum.IsDefined(value.GetType(), value) ? Door.Write(Hyphenate(value.ToString())) : null;
             if (value is decimal || value.GetType().IsPrimitive)
             {
                 string number = string.Format(CultureInfo.InvariantCulture, value is double || value is float ? "{0:R}" : "{0}", value);

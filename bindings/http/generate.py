@@ -7,12 +7,13 @@ import re
 import sys
 from pathlib import Path
 
-from routes import CHECKLIST_COLUMNS, DUE_COLUMNS, MEMBERS, RECORD, ROUTES, Json, Route
+from routes import CHECKLIST_COLUMNS, DUE_COLUMNS, INSTEAD, MEMBERS, RECORD, ROUTES, Json, Route
 
 JSON, PROBLEM = 'application/json', 'application/problem+json'
 TEXT, OPTIONAL_TEXT = {'type': 'string'}, {'type': ['string', 'null']}
 # The server never asks for these, because it keeps no records.
 HIDDEN = ('kept', 'record_text', 'event_text')
+LICENSE = {'name': 'LGPL-2.1-or-later', 'url': 'https://spdx.org/licenses/LGPL-2.1-or-later.html'}
 ABOUT = ("Applies England's child safeguarding arrangements to a case. The server stores nothing, so send the whole "
          'record each time. Show `danger` and `summary` before anything else.')
 
@@ -25,24 +26,64 @@ def object_of(**properties: Json) -> Json:
     return {'type': 'object', 'properties': properties}
 
 
+def list_of(name: str) -> Json:
+    return {'type': 'array', 'items': ref(name)}
+
+
+def row_of(names: list[str]) -> Json:
+    types = {'count': 'integer', **dict.fromkeys(('overdue', 'assumed', 'proposed', 'later_round'), 'boolean')}
+    return object_of(**{name: {'type': [types.get(name, 'string'), 'null']} for name in names})
+
+
+def add_row_types(defs: Json) -> None:
+    """Types the lists of due dates. Their rows can have further members, which a client must keep."""
+    record = 'record record_id area record_kind '
+    for name, lists, members in (
+            ('due-entry', 'entries undated later', record + 'checklist_id clock name kind holder holder_name limit due '
+             'started overdue left urgency later_round assumed proposed basis last'),
+            ('alarm', 'alarms', record + 'checklist_id code message'),
+            ('unreadable-record', 'unreadable', record + 'source code message remedy'),
+            ('record-warning', 'warnings', record + 'message'),
+            ('open-process', 'matters', record + 'kind stage name holder since'),
+            ('not-listed', 'not_listed', 'count overdue message')):
+        defs[name] = {**row_of(members.split()), 'additionalProperties': True}
+        for key in lists.split():
+            defs['diary']['properties'][key]['items'] = ref(name)
+
+
+def add_event_type(defs: Json) -> None:
+    defs['event'] = {
+        **object_of(type=TEXT, at={**TEXT, 'description': 'When it happened. The default is now.'},
+                    id={**TEXT, 'description': 'Give your own id to make a retry safe.'}, by=TEXT,
+                    recorded={**TEXT, 'description': 'When it was entered. Leave this out of a new event.'},
+                    **{'recorded-by': TEXT}),
+        'description': 'An event. Its other fields depend on its type, and the route `describe` lists them.',
+        'required': ['type'], 'additionalProperties': True}
+    defs['record-add']['properties']['event'] = ref('event')
+    defs['record-open']['properties']['current_events']['items'] = ref('event')
+
+
 def add_answers(defs: Json) -> None:
     """Adds the schemas of the answers that only the server gives."""
     summary, table = ref('summary'), defs['table']['properties']
-    due = object_of(**{name: {'type': ['boolean' if name in ('overdue', 'assumed', 'proposed') else 'string', 'null']}
-                       for name in DUE_COLUMNS})
-    defs['brief']['properties']['tables'] = {'type': 'array', 'items': ref('table')}
+    add_row_types(defs)
+    add_event_type(defs)
+    defs['brief']['properties']['tables'] = list_of('table')
     for name in ('record-open', 'record-add'):
         defs[name]['properties']['record'] = RECORD
-    defs['record-add']['properties']['danger'] = ref('danger')
+        defs[name]['properties']['danger'] = ref('danger')
     defs.update({
-        'health': object_of(status=TEXT, library_version=TEXT, packs_version=TEXT),
+        'health': object_of(status=TEXT, library_version=TEXT, packs_version=TEXT, overlays=list_of('overlay')),
+        'overlay': row_of(['id', 'area', 'digest']),
+        'due-row': row_of(DUE_COLUMNS),
         'description': {'type': 'object'},
         'full': {**object_of(summary=summary, result={'type': 'object'}), 'additionalProperties': True,
                  'description': 'safeguard-ruling.schema.json describes all the members.'},
         'rows': object_of(summary=summary, columns=table['columns'], rows=table['rows']),
-        'due-rows': object_of(summary=summary, rows={'type': 'array', 'items': due}),
+        'due-rows': object_of(summary=summary, rows=list_of('due-row')),
         'problem': {**object_of(title=TEXT, danger=ref('danger'), status={'type': 'integer'}, code=TEXT, detail=TEXT,
-                                field=OPTIONAL_TEXT, remedy=OPTIONAL_TEXT, nearest=OPTIONAL_TEXT),
+                                field=OPTIONAL_TEXT, remedy=OPTIONAL_TEXT, nearest=OPTIONAL_TEXT,
+                                line={'type': 'integer'}, column={'type': 'integer'}),
                     'required': ['title', 'status', 'code', 'detail']}})
 
 
@@ -109,7 +150,7 @@ class Description:
         members = route.list_members()
         schema = self.add_schema(route.operation + '-request', {
             **object_of(**{name: self.describe_member(route, name) for name in members}),
-            'required': [name for name in members if members[name]], 'example': route.example})
+            'required': [name for name in members if members[name] and name not in INSTEAD], 'example': route.example})
         if self.is_2:
             return {'parameters': [{'name': 'body', 'in': 'body', 'required': True, 'schema': schema}]}
         return {'requestBody': {'required': True, 'content': {JSON: {'schema': schema, 'example': route.example}}}}
@@ -129,23 +170,27 @@ class Description:
                                                       **(flag if self.is_2 else {'schema': flag})}}
         problem = self.describe_response('The request was rejected.', [PROBLEM], self.convert(ref('problem')))
         operation = {'operationId': route.operation, 'summary': route.summary, 'description': route.summary + '.',
-                     'responses': {'200': answer, 'default': problem}, **({'produces': types} if self.is_2 else {})}
+                     'responses': {'200': answer, '400': problem, 'default': problem},
+                     **({'produces': types} if self.is_2 else {})}
         if route.request:
-            return {'post': {**operation, **self.describe_body(route), 'security': [{'token': []}]}}
-        return {'get': operation}
+            return {'post': {**operation, **self.describe_body(route), 'security': [{'token': []}, {'basic': []}]}}
+        return {'get': {**operation, 'security': []}}
 
     def write(self, version: str) -> str:
-        common = {'info': {'title': 'libsafeguard', 'version': version, 'description': ABOUT},
+        common = {'info': {'title': 'libsafeguard', 'version': version, 'description': ABOUT, 'license': LICENSE},
                   'paths': {route.path: self.describe_route(route) for route in ROUTES}}
+        basic = {'description': "Any user name, with the server's token as the password."}
         if self.is_2:
             token = {'type': 'apiKey', 'in': 'header', 'name': 'Authorization',
                      'description': "The word Bearer, a space and the server's token."}
             return json.dumps({'swagger': '2.0', 'host': 'localhost:8080', 'basePath': '/', 'schemes': ['https'],
                                'consumes': [JSON], **common, 'definitions': self.schemas,
-                               'securityDefinitions': {'token': token}})
+                               'securityDefinitions': {'token': token, 'basic': {'type': 'basic', **basic}}})
         token = {'type': 'http', 'scheme': 'bearer', 'description': 'Needed if the server has a token file.'}
-        return json.dumps({'openapi': '3.0.3', 'servers': [{'url': '/'}], **common,
-                           'components': {'schemas': self.schemas, 'securitySchemes': {'token': token}}})
+        schemes = {'token': token, 'basic': {'type': 'http', 'scheme': 'basic', **basic}}
+        # A relative address keeps the routes under a proxy's path prefix.
+        return json.dumps({'openapi': '3.0.3', 'servers': [{'url': '.'}], **common,
+                           'components': {'schemas': self.schemas, 'securitySchemes': schemes}})
 
 
 def quote(text: str) -> str:
@@ -157,7 +202,8 @@ def write_route(route: Route) -> str:
     if not route.request:
         return f'{{{quote(route.path)}, NULL, NULL, {output}}},'
     start = json.dumps({'safeguard-request': 1, **route.request})[:-1]
-    members = ''.join(f'{{{quote(name)}, {quote(route.get_key(name))}, {int(required)}}}, '
+    members = ''.join(f'{{{quote(name)}, {quote(route.get_key(name))}, {int(required)}, '
+                      f'{quote(INSTEAD.get(name, ""))}}}, '
                       for name, required in route.list_members().items())
     return f'{{{quote(route.path)}, {quote(start)}, (const HttpMember[]){{{members}{{0}}}}, {output}}},'
 

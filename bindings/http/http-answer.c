@@ -4,6 +4,9 @@
 
 #include <string.h>
 
+/* The largest body has room for fewer real records than this. */
+#define MAX_RECORDS 200000
+
 void
 http_reply_clear (HttpReply *reply)
 {
@@ -57,13 +60,8 @@ http_reject (HttpReply *reply, guint status, const char *code, const char *detai
   end_problem (reply, begin_problem (reply, status, (HttpJson){NULL, 0}), code, NULL, detail);
 }
 
-void
-http_reject_body (HttpReply *reply,
-                  gint64 door,
-                  HttpJson body,
-                  const char *code,
-                  const char *field,
-                  const char *detail)
+static GString *
+begin_body_problem (HttpReply *reply, gint64 door, HttpJson body)
 {
   const int64_t size = (int64_t)body.length;
   g_autofree char *time = read_clock ();
@@ -73,9 +71,39 @@ http_reject_body (HttpReply *reply,
   char *answer = safeguard_plain_answer_files (door, request, body.start, &size, 1, NULL, NULL);
   HttpJson danger
       = http_json_get ((HttpJson){answer, answer != NULL ? strlen (answer) : 0}, "danger");
+  GString *json = begin_problem (reply, 400, danger);
 
-  end_problem (reply, begin_problem (reply, 400, danger), code, field, detail);
   safeguard_plain_free (answer);
+
+  return json;
+}
+
+void
+http_reject_body (HttpReply *reply,
+                  gint64 door,
+                  HttpJson body,
+                  const char *code,
+                  const char *field,
+                  const char *detail)
+{
+  end_problem (reply, begin_body_problem (reply, door, body), code, field, detail);
+}
+
+static void
+reject_syntax (HttpReply *reply, gint64 door, HttpJson body)
+{
+  GString *json = begin_body_problem (reply, door, body);
+  guint line, column;
+
+  http_json_locate_error (body.start, body.length, &line, &column);
+  g_string_append_printf (json, ",\"line\":%u,\"column\":%u", line, column);
+
+  g_autofree char *detail = g_strdup_printf (
+      "The body is not valid at line %u, column %u. Send one JSON object in UTF-8, with at most 64 "
+      "levels of nesting. If a child is in danger, call 999.",
+      line, column);
+
+  end_problem (reply, json, "malformed-text", NULL, detail);
 }
 
 /* The path of an error, in the names of the body. (transfer full) (nullable) */
@@ -87,7 +115,10 @@ find_field (HttpJson error)
   g_autofree char *path
       = http_json_dup_string (http_json_get (http_json_get (error, "at"), "path"));
   g_autofree char *first = path != NULL ? g_strndup (path, strcspn (path, ".[")) : NULL;
+  g_autofree char *source = http_json_dup_string (http_json_get (error, "source"));
 
+  if (source != NULL && g_str_has_prefix (source, "records["))
+    return g_strjoin (".", source, path != NULL && *path != '\0' ? path : NULL, NULL);
   for (guint i = 0; first != NULL && i < G_N_ELEMENTS (names); i++)
     if (g_str_equal (first, names[i][0]))
       return g_strconcat (names[i][1], path + strlen (first), NULL);
@@ -101,10 +132,9 @@ free_answer (gpointer answer)
   safeguard_plain_free (answer);
 }
 
-GBytes *
-http_ask (gint64 door, const char *request, HttpReply *reply)
+static GBytes *
+take_answer (char *text, HttpReply *reply)
 {
-  char *text = safeguard_plain_answer (door, request);
   HttpJson answer = {text, strlen (text)}, key = {0}, error = {0};
   g_autoptr (GBytes) bytes = g_bytes_new_with_free_func (text, answer.length, free_answer, text);
 
@@ -114,6 +144,15 @@ http_ask (gint64 door, const char *request, HttpReply *reply)
   g_autofree char *code = http_json_dup_string (http_json_get (error, "code"));
   g_autofree char *message = http_json_dup_string (http_json_get (error, "message"));
   g_autofree char *field = find_field (error);
+
+  if (g_strcmp0 (code, "stopped") == 0)
+    {
+      http_reject (reply, 503, code,
+                   "The list was not finished in time, and was not checked for danger. Send fewer "
+                   "records at a time.");
+      return NULL;
+    }
+
   GString *json = begin_problem (reply, g_strcmp0 (code, "too-large") == 0 ? 413 : 422,
                                  http_json_get (answer, "danger"));
 
@@ -124,7 +163,84 @@ http_ask (gint64 door, const char *request, HttpReply *reply)
   return NULL;
 }
 
+GBytes *
+http_ask (gint64 door, const char *request, HttpReply *reply)
+{
+  return take_answer (safeguard_plain_answer (door, request), reply);
+}
+
+/* Each record is a separate attachment, so that a damaged one cannot spoil the request. */
+static GBytes *
+ask_about_records (const HttpCall *call, HttpJson records, HttpWatch watch, HttpReply *reply)
+{
+  g_autoptr (GString) data = g_string_sized_new (records.length);
+  g_autoptr (GArray) sizes = g_array_new (FALSE, FALSE, sizeof (int64_t));
+
+  for (HttpJson record = {0}; http_json_next (records, NULL, &record);)
+    {
+      if (sizes->len == MAX_RECORDS)
+        {
+          http_reject (reply, 413, "too-large",
+                       "The list has too many records. Send fewer at a time.");
+          return NULL;
+        }
+
+      g_autofree char *text = http_json_dup_string (record);
+      int64_t size = (int64_t)(text != NULL ? strlen (text) : record.length);
+
+      g_string_append_len (data, text != NULL ? text : record.start, (gssize)size);
+      g_array_append_val (sizes, size);
+    }
+
+  return take_answer (safeguard_plain_answer_files (call->door, call->request, data->str,
+                                                    (const void *)sizes->data, (int32_t)sizes->len,
+                                                    watch.must_stop, watch.data),
+                      reply);
+}
+
 /* --- the request */
+
+static const char *const json_members[] = {"events", "fields", "record", "records", NULL};
+
+/* The object or array that the string @value has in it, or NULL. (transfer full) */
+static char *
+decode_member (HttpJson key, HttpJson value)
+{
+  for (const char *const *name = json_members; *value.start == '"' && *name != NULL; name++)
+    if (http_json_is (key, *name))
+      {
+        g_autofree char *text = http_json_dup_string (value);
+        HttpJson json = text != NULL ? http_json_parse (text, strlen (text)) : (HttpJson){0};
+
+        if (json.start != NULL && (*json.start == '{' || *json.start == '['))
+          return g_strndup (json.start, json.length);
+      }
+
+  return NULL;
+}
+
+/* Workflow tools send stored JSON as a string, and "" for a member that was left empty. This
+ * decodes the first and makes the second null. */
+static GString *
+normalise (HttpJson body)
+{
+  GString *out = g_string_sized_new (body.length);
+  const char *copied = body.start;
+
+  for (HttpJson key = {0}, value = {0}; http_json_next (body, &key, &value);)
+    {
+      g_autofree char *text
+          = http_json_is (value, "") ? g_strdup ("null") : decode_member (key, value);
+
+      if (text == NULL)
+        continue;
+      g_string_append_len (out, copied, value.start - copied);
+      g_string_append (out, text);
+      copied = value.start + value.length;
+    }
+
+  return g_string_append_len (out, copied, body.start + body.length - copied);
+}
 
 static const HttpMember *
 find_member (const HttpRoute *route, HttpJson key)
@@ -148,7 +264,7 @@ reject_unknown (const HttpCall *call, const HttpRoute *route, HttpReply *reply)
   http_reject_body (reply, call->door, call->body, "unknown-key", NULL, text->str);
 }
 
-/* Workflow tools often send stored JSON as a string. Its text is still searched for danger. */
+/* For a string that is not valid JSON. Its text is still searched for danger. */
 static void
 reject_string (const HttpCall *call, const HttpMember *member, HttpJson value, HttpReply *reply)
 {
@@ -164,20 +280,15 @@ reject_string (const HttpCall *call, const HttpMember *member, HttpJson value, H
     else
       g_string_append_c (body, *c != '\\' ? *c : strchr ("nrt", *++c) != NULL ? ' ' : *c);
   g_string_append (body, end);
-
-  HttpJson decoded = http_json_parse (body->str, body->len);
-
-  http_reject_body (reply, call->door, decoded.start != NULL ? decoded : call->body, "wrong-type",
-                    member->name,
-                    "This member is a string. Send it as JSON, without encoding it a second time.");
+  http_reject_body (
+      reply, call->door, (HttpJson){body->str, body->len}, "wrong-type", member->name,
+      "This member is a string that is not valid JSON. Check that it was not cut short.");
 }
 
 /* Puts the value of each member in @values, by its name. Returns FALSE if it fills @reply. */
 static gboolean
 read_members (const HttpCall *call, const HttpRoute *route, GHashTable *values, HttpReply *reply)
 {
-  static const char *const objects[] = {"record", "records", "fields", NULL};
-
   for (HttpJson key = {0}, value = {0};
        reply->body == NULL && http_json_next (call->body, &key, &value);)
     {
@@ -185,7 +296,7 @@ read_members (const HttpCall *call, const HttpRoute *route, GHashTable *values, 
 
       if (member == NULL)
         reject_unknown (call, route, reply);
-      else if (*value.start == '"' && g_strv_contains (objects, member->name))
+      else if (*value.start == '"' && g_strv_contains (json_members, member->name))
         reject_string (call, member, value, reply);
       else if (*value.start != 'n'
                && !g_hash_table_insert (values, (gpointer)member->name,
@@ -195,7 +306,8 @@ read_members (const HttpCall *call, const HttpRoute *route, GHashTable *values, 
     }
   for (const HttpMember *member = route->members; reply->body == NULL && member->name != NULL;
        member++)
-    if (member->is_required && !g_hash_table_contains (values, member->name))
+    if (member->is_required && !g_hash_table_contains (values, member->name)
+        && (member->instead == NULL || !g_hash_table_contains (values, member->instead)))
       {
         g_autofree char *text = g_strdup_printf ("The body needs the member '%s'.", member->name);
 
@@ -206,9 +318,10 @@ read_members (const HttpCall *call, const HttpRoute *route, GHashTable *values, 
 }
 
 /* Only the route's members reach the library, and each is one whole JSON value. So a body cannot
- * choose the request type. Returns NULL if it fills @reply. */
+ * choose the request type. A list of records goes in @records instead. Returns NULL if it fills
+ * @reply. */
 static char *
-make_request (const HttpCall *call, const HttpRoute *route, HttpReply *reply)
+make_request (const HttpCall *call, const HttpRoute *route, HttpJson *records, HttpReply *reply)
 {
   g_autoptr (GHashTable) values = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
   g_autoptr (GString) request = g_string_new (route->request);
@@ -226,7 +339,12 @@ make_request (const HttpCall *call, const HttpRoute *route, HttpReply *reply)
     {
       const HttpJson *value = g_hash_table_lookup (values, member->name);
 
-      if (value != NULL && member->key != NULL)
+      if (value != NULL && g_str_equal (member->name, "records") && *value->start == '[')
+        {
+          *records = *value;
+          http_json_add (request, member->key, (HttpJson){"[]", 2});
+        }
+      else if (value != NULL && member->key != NULL)
         http_json_add (request, member->key, *value);
     }
   /* A diary's own default is the end of today, when something due this afternoon is overdue. */
@@ -241,9 +359,8 @@ make_request (const HttpCall *call, const HttpRoute *route, HttpReply *reply)
 
       if (area.start == NULL)
         {
-          http_reject_body (
-              reply, call->door, call->body, "missing-key", "record.area",
-              "The record has no area. Send the 'record' from an earlier answer, as an object.");
+          http_reject_body (reply, call->door, call->body, "missing-key", "record.area",
+                            "The record has no area. Send the 'record' from an earlier answer.");
           return NULL;
         }
       http_json_add (request, "policy", area);
@@ -254,7 +371,12 @@ make_request (const HttpCall *call, const HttpRoute *route, HttpReply *reply)
 }
 
 void
-http_answer (gint64 door, const HttpRoute *route, const char *body, gsize length, HttpReply *reply)
+http_answer (gint64 door,
+             const HttpRoute *route,
+             const char *body,
+             gsize length,
+             HttpWatch watch,
+             HttpReply *reply)
 {
   HttpCall call = {.door = door, .body = http_json_parse (body, length)};
 
@@ -266,18 +388,26 @@ http_answer (gint64 door, const HttpRoute *route, const char *body, gsize length
     }
   if (call.body.start == NULL || *call.body.start != '{')
     {
-      http_reject_body (reply, door, (HttpJson){body, length}, "malformed-text", NULL,
-                        "The body must be one JSON object in UTF-8, with at most 64 levels of "
-                        "nesting. If a child is in danger, call 999.");
+      reject_syntax (reply, door, (HttpJson){body, length});
       return;
     }
 
-  g_autofree char *request = make_request (&call, route, reply);
-  g_autoptr (GBytes) answer = request != NULL ? http_ask (door, request, reply) : NULL;
+  g_autoptr (GString) normal = normalise (call.body);
+  HttpJson records = {0};
+
+  call.body = (HttpJson){normal->str, normal->len};
+
+  g_autofree char *request = make_request (&call, route, &records, reply);
+
+  if ((call.request = request) == NULL)
+    return;
+
+  g_autoptr (GBytes) answer = records.start != NULL
+                                  ? ask_about_records (&call, records, watch, reply)
+                                  : http_ask (door, request, reply);
 
   if (answer == NULL)
     return;
-  call.request = request;
   call.answer = http_json_from_answer (answer);
   if (route->output != NULL)
     route->output (&call, reply);

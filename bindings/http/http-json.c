@@ -9,6 +9,17 @@
 
 /* Each skip function returns the position after its value, or NULL if the value is not valid. */
 
+/* Where this thread last found an error. */
+static GPrivate error_position;
+
+static const char *
+fail (const char *at)
+{
+  g_private_set (&error_position, (gpointer)at);
+
+  return NULL;
+}
+
 static const char *
 skip_space (const char *at)
 {
@@ -22,18 +33,18 @@ static const char *
 skip_string (const char *at)
 {
   if (*at++ != '"')
-    return NULL;
+    return fail (at - 1);
   for (; *at != '"'; at++)
     {
       if ((guchar)*at < ' ')
-        return NULL;
+        return fail (at);
       if (*at != '\\')
         continue;
       if (*++at == '\0' || strchr ("\"\\/bfnrtu", *at) == NULL)
-        return NULL;
+        return fail (at);
       for (int n = *at == 'u' ? 4 : 0; n > 0; n--)
         if (!g_ascii_isxdigit (*++at))
-          return NULL;
+          return fail (at);
     }
 
   return at + 1;
@@ -42,7 +53,7 @@ skip_string (const char *at)
 static const char *
 skip_digits (const char *at)
 {
-  return g_ascii_isdigit (*at) ? at + strspn (at, "0123456789") : NULL;
+  return g_ascii_isdigit (*at) ? at + strspn (at, "0123456789") : fail (at);
 }
 
 static const char *
@@ -70,19 +81,21 @@ skip_children (const char *at, char end, guint depth)
     {
       if (end == '}')
         {
-          if ((at = skip_string (at)) == NULL || *(at = skip_space (at)) != ':')
+          if ((at = skip_string (at)) == NULL)
             return NULL;
+          if (*(at = skip_space (at)) != ':')
+            return fail (at);
           at = skip_space (at + 1);
         }
       if ((at = skip_value (at, depth + 1)) == NULL)
         return NULL;
       at = skip_space (at);
       if (*at != ',')
-        return *at == end ? at + 1 : NULL;
+        return *at == end ? at + 1 : fail (at);
       at = skip_space (at + 1);
     }
 
-  return NULL;
+  return fail (at);
 }
 
 static const char *
@@ -106,11 +119,33 @@ read_value (const char *at)
   return end != NULL ? (HttpJson){start, (gsize)(end - start)} : (HttpJson){NULL, 0};
 }
 
+/* Windows programs often write a byte order mark. */
+static const char *
+skip_mark (const char *text)
+{
+  return strncmp (text, "\xef\xbb\xbf", 3) == 0 ? text + 3 : text;
+}
+
+void
+http_json_locate_error (const char *text, gsize length, guint *line, guint *column)
+{
+  const char *start = skip_space (skip_mark (text)), *valid_end;
+  const char *end = *start == '{' ? skip_value (start, 0) : start;
+  const char *error = end != NULL ? skip_space (end) : g_private_get (&error_position);
+
+  g_utf8_validate_len (text, length, &valid_end);
+  *line = *column = 1;
+  for (const char *at = skip_mark (text); at < MIN (error, valid_end); at = g_utf8_next_char (at))
+    {
+      *line += *at == '\n';
+      *column = *at == '\n' ? 1 : *column + 1;
+    }
+}
+
 HttpJson
 http_json_parse (const char *text, gsize length)
 {
-  /* Windows programs often write a byte order mark. */
-  HttpJson value = read_value (strncmp (text, "\xef\xbb\xbf", 3) == 0 ? text + 3 : text);
+  HttpJson value = read_value (skip_mark (text));
 
   return value.start != NULL && skip_space (value.start + value.length) == text + length
                  && g_utf8_validate_len (text, length, NULL)

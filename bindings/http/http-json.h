@@ -15,6 +15,8 @@ typedef struct
 
 /* The value in @text. It is missing unless all of @text is strict JSON in UTF-8. */
 HttpJson http_json_parse (const char *text, gsize length);
+/* Finds the first character that stops @text being one JSON object. Both numbers start at 1. */
+void http_json_locate_error (const char *text, gsize length, guint *line, guint *column);
 /* Moves @value to the next child of @parent, or to the first if it is missing. An object needs
  * @key. Returns FALSE at the end. */
 gboolean http_json_next (HttpJson parent, HttpJson *key, HttpJson *value);

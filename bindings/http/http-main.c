@@ -10,8 +10,11 @@
 #define MAX_BODY (8 << 20)
 #define MIN_TOKEN_LENGTH 32
 
-static HttpSettings settings
-    = {.port = 8080, .max_body = MAX_BODY, .max_connections = 128, .idle_seconds = 15};
+static HttpSettings settings = {.port = 8080,
+                                .max_body = MAX_BODY,
+                                .max_connections = 128,
+                                .idle_seconds = 15,
+                                .batch_seconds = 100};
 static char *address, *token_file, *certificate_file, *key_file, *packs_version, **packs;
 static gboolean shows_version;
 
@@ -39,6 +42,8 @@ static const GOptionEntry entries[] = {
      "The most connections at once (default: 128)", "N"},
     {"idle-seconds", 0, 0, G_OPTION_ARG_INT, &settings.idle_seconds,
      "Close a silent connection after this time (default: 15)", "N"},
+    {"batch-seconds", 0, 0, G_OPTION_ARG_INT, &settings.batch_seconds,
+     "Stop a list of records after this time (default: 100)", "N"},
     {"version", 0, 0, G_OPTION_ARG_NONE, &shows_version, "Show the version", NULL},
     {NULL},
 };
@@ -71,6 +76,7 @@ check_options (GError **error)
          && check_range ("max-body", settings.max_body, 1, MAX_BODY, error)
          && check_range ("max-connections", settings.max_connections, 1, 900, error)
          && check_range ("idle-seconds", settings.idle_seconds, 1, 3600, error)
+         && check_range ("batch-seconds", settings.batch_seconds, 1, 3600, error)
          && require ((certificate_file == NULL) == (key_file == NULL),
                      "give both --certificate and --key.", error)
          && require (!settings.is_behind_proxy || token_file != NULL,

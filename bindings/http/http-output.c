@@ -13,18 +13,40 @@ end_object (HttpReply *reply, GString *json)
   reply->body = g_string_free_to_bytes (g_string_append (json, "}\n"));
 }
 
+static GBytes *
+make_health (gint64 door)
+{
+  static const char *const members[] = {"id", "area", "digest"};
+  char *text = safeguard_plain_answer (door, "{\"safeguard-request\":1,\"verb\":\"policy-list\"}");
+  HttpJson answer = {text, strlen (text)}, packs = http_json_get (answer, "editions");
+  GString *json = g_string_new ("{\"status\":\"ok\"");
+
+  http_json_add (json, "library_version", http_json_get (answer, "library_version"));
+  http_json_add (json, "packs_version", http_json_get (answer, "packs_version"));
+  g_string_append (json, ",\"overlays\":[");
+  for (HttpJson pack = {0}; http_json_next (packs, NULL, &pack);)
+    {
+      if (*http_json_get (pack, "bundled").start == 't')
+        continue;
+      g_string_append (json, json->str[json->len - 1] == '[' ? "{" : ",{");
+      for (guint i = 0; i < G_N_ELEMENTS (members); i++)
+        http_json_add (json, members[i], http_json_get (pack, members[i]));
+      g_string_append_c (json, '}');
+    }
+  safeguard_plain_free (text);
+
+  return g_string_free_to_bytes (g_string_append (json, "]}\n"));
+}
+
+/* The packs do not change while the server runs. */
 void
 http_write_health (const HttpCall *call, HttpReply *reply)
 {
-  /* Every answer has the versions, and an error is the quickest to get. */
-  char *answer = safeguard_plain_answer (call->door, "{}");
-  HttpJson error = http_json_get ((HttpJson){answer, strlen (answer)}, "error");
-  GString *json = g_string_new ("{\"status\":\"ok\"");
+  static GBytes *health;
 
-  http_json_add (json, "library_version", http_json_get (error, "library_version"));
-  http_json_add (json, "packs_version", http_json_get (error, "packs_version"));
-  end_object (reply, json);
-  safeguard_plain_free (answer);
+  if (g_once_init_enter (&health))
+    g_once_init_leave (&health, make_health (call->door));
+  reply->body = g_bytes_ref (health);
 }
 
 void
@@ -97,17 +119,24 @@ add_rows (GString *out,
 {
   g_autofree char *name = g_strconcat ("\"", list, "\"", NULL);
   HttpJson items = http_json_get (call->answer, list);
+  guint n = g_strv_length ((char **)columns);
+  g_autofree HttpJson *values = g_new (HttpJson, n);
 
   for (HttpJson item = {0}; http_json_next (items, NULL, &item);)
     {
+      memset (values, 0, n * sizeof *values);
+      for (HttpJson key = {0}, value = {0}; http_json_next (item, &key, &value);)
+        for (guint i = 0; *value.start != 'n' && i < n; i++)
+          if (http_json_is (key, columns[i]))
+            values[i] = value;
       if (!is_csv)
         g_string_append (out, out->str[out->len - 1] == '[' ? "{" : ",{");
       for (const char *const *column = columns; *column != NULL; column++)
         {
           HttpJson value = g_str_equal (*column, "list") ? (HttpJson){name, strlen (name)}
-                                                         : http_json_get (item, *column);
+                                                         : values[column - columns];
 
-          /* An alarm has a message instead of a name. */
+          /* An alarm or a warning has a message instead of a name. */
           if (value.start == NULL && g_str_equal (*column, "name"))
             value = http_json_get (item, "message");
           if (is_csv)
@@ -152,7 +181,8 @@ write_lists (const HttpCall *call,
     end_object (reply, g_string_append (out, "]"));
 }
 
-static const char *const due_lists[] = {"alarms", "undated", "entries", NULL};
+static const char *const due_lists[]
+    = {"alarms", "unreadable", "warnings", "undated", "entries", "matters", "not_listed", NULL};
 
 void
 http_write_due_rows (const HttpCall *call, HttpReply *reply)

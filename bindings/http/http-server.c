@@ -3,10 +3,12 @@
  *
  * A few threads serve all the connections and answer small requests themselves, which keeps the
  * processor's caches warm. Anything that could be slow goes to a worker, so that it blocks nobody.
+ * Lists of records have workers of their own, so that a single record never waits for them.
  */
-/* Without this, glibc resets a handler after one signal, and a second would end the program. */
-#ifndef _DEFAULT_SOURCE
-#define _DEFAULT_SOURCE
+/* For POLLRDHUP. Without it, glibc also resets a handler after one signal, and a second would end
+ * the program. */
+#ifndef _GNU_SOURCE
+#define _GNU_SOURCE
 #endif
 
 #include "http-server.h"
@@ -16,6 +18,9 @@
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#ifdef G_OS_UNIX
+#include <poll.h>
+#endif
 
 #include "http-answer.h"
 
@@ -31,6 +36,9 @@
 #define MAX_DISCARDED_BYTES (1 << 20)
 /* A record of this size has a few dozen events at most. */
 #define MAX_QUICK_BYTES 4096
+/* A larger record, such as a fund with thousands of events, waits with the lists. */
+#define MAX_ORDINARY_BYTES (1 << 20)
+#define MAX_BATCH_WORKERS 4
 #define STACK_BYTES ((size_t)8 << 20)
 
 typedef struct
@@ -38,8 +46,8 @@ typedef struct
   const HttpSettings *settings;
   GMutex lock; /* for @connections and their deadlines */
   GHashTable *connections;
-  GThreadPool *workers; /* their number limits memory */
-  int n_requests;       /* atomic */
+  GThreadPool *workers, *batch_workers; /* their number limits memory */
+  int n_requests;                       /* atomic */
 } Server;
 
 typedef struct
@@ -55,7 +63,8 @@ typedef struct
   struct MHD_Connection *link;
   GString *body;
   gsize n_discarded;
-  gint64 started;
+  gint64 started, stop_at;
+  MHD_socket socket;
   HttpReply reply; /* has a body once the request is rejected or answered */
 } Request;
 
@@ -159,18 +168,40 @@ check_host (const HttpSettings *settings, const char *host)
   return g_str_equal (name, own);
 }
 
+/* With Basic authentication, the token is the password. (transfer full) (nullable) */
+static char *
+hash_token (const char *header)
+{
+  if (g_ascii_strncasecmp (header, "Bearer ", 7) == 0)
+    return g_compute_checksum_for_string (G_CHECKSUM_SHA256, header + 7, -1);
+  if (g_ascii_strncasecmp (header, "Basic ", 6) != 0)
+    return NULL;
+
+  gsize length;
+  g_autofree guchar *pair = g_base64_decode (header + 6, &length);
+  const guchar *colon = memchr (pair, ':', length);
+
+  return colon != NULL ? g_compute_checksum_for_data (G_CHECKSUM_SHA256, colon + 1,
+                                                      length - (gsize)(colon + 1 - pair))
+                       : NULL;
+}
+
 /* Digests are compared, so the time taken says nothing about the token. */
 static gboolean
 check_token (const HttpSettings *settings, const char *header)
 {
   if (settings->token_digest == NULL)
     return TRUE;
-  if (g_ascii_strncasecmp (header, "Bearer ", 7) != 0)
-    return FALSE;
 
-  g_autofree char *digest = g_compute_checksum_for_string (G_CHECKSUM_SHA256, header + 7, -1);
+  g_autofree char *digest = hash_token (header);
 
-  return g_str_equal (digest, settings->token_digest);
+  return g_strcmp0 (digest, settings->token_digest) == 0;
+}
+
+static gboolean
+is_encoded (const char *encoding)
+{
+  return *encoding != '\0' && g_ascii_strcasecmp (encoding, "identity") != 0;
 }
 
 /* A browser will not send this type to another site without asking first. */
@@ -223,14 +254,19 @@ check_headers (const HttpSettings *settings,
                  is_post ? "Use POST for this route." : "Use GET for this route.");
   else if (is_post && !check_token (settings, get_header (link, "Authorization")))
     http_reject (reply, 401, "unauthorised",
-                 "The token is missing or wrong. Send the header 'Authorization: Bearer TOKEN'.");
+                 "The token is missing or wrong. Send the header 'Authorization: Bearer TOKEN', or "
+                 "use the token as a Basic password.");
   else if (is_post && !is_json (get_header (link, "Content-Type")))
     http_reject (reply, 415, "wrong-content-type",
                  "Send the header 'Content-Type: " HTTP_JSON "'.");
+  else if (is_post && is_encoded (get_header (link, "Content-Encoding")))
+    http_reject (
+        reply, 415, "wrong-content-encoding",
+        "The server cannot decode the body. Send it uncompressed, with no 'Content-Encoding'.");
   else if (get_length (link) > (guint64)settings->max_body)
     reject_size (settings, reply);
   else if (!is_post)
-    http_answer (settings->door, request->route, "", 0, reply);
+    http_answer (settings->door, request->route, "", 0, (HttpWatch){0}, reply);
 }
 
 /* --- requests */
@@ -246,6 +282,7 @@ send_reply (Server *self, struct MHD_Connection *link, const Request *request)
       {"X-Content-Type-Options", "nosniff"},
       {"Safeguard-Danger", reply->danger},
       {"WWW-Authenticate", reply->status == 401 ? "Bearer" : NULL},
+      {"WWW-Authenticate", reply->status == 401 ? "Basic realm=\"safeguard\"" : NULL},
       {"Allow", reply->status != 405              ? NULL
                 : request->route->request != NULL ? "POST"
                                                   : "GET, HEAD"},
@@ -312,22 +349,55 @@ read_body (const HttpSettings *settings, Request *request, const char *data, siz
   return request->n_discarded <= MAX_DISCARDED_BYTES + (gsize)settings->max_body ? MHD_YES : MHD_NO;
 }
 
-/* The work on one record depends on its size. A short request for a diary can still be slow. */
 static gboolean
-is_quick (const Request *request)
+has_member (const HttpRoute *route, const char *name)
 {
-  for (const HttpMember *member = request->route->members; member->name != NULL; member++)
-    if (g_str_equal (member->name, "record"))
-      return request->body->len <= MAX_QUICK_BYTES;
+  for (const HttpMember *member = route->members; member->name != NULL; member++)
+    if (g_str_equal (member->name, name))
+      return TRUE;
 
   return FALSE;
+}
+
+/* Returns NULL if the request is quick enough to answer at once. The work on one record depends on
+ * its size, but a short request for a list can still be slow. */
+static GThreadPool *
+choose_workers (const Server *self, const Request *request)
+{
+  if (has_member (request->route, "records") || request->body->len > MAX_ORDINARY_BYTES)
+    return self->batch_workers;
+
+  return has_member (request->route, "record") && request->body->len <= MAX_QUICK_BYTES
+             ? NULL
+             : self->workers;
+}
+
+/* libmicrohttpd does not watch a suspended connection. Its sockets never block. */
+static gboolean
+has_hung_up (MHD_socket socket)
+{
+#ifdef POLLRDHUP
+  return poll (&(struct pollfd){socket, POLLRDHUP, 0}, 1, 0) > 0;
+#else
+  char byte;
+
+  return recv (socket, &byte, 1, MSG_PEEK) == 0;
+#endif
+}
+
+static int
+must_stop (int64_t done, int64_t all, void *data)
+{
+  const Request *request = data;
+
+  return g_get_monotonic_time () > request->stop_at || has_hung_up (request->socket);
 }
 
 static void
 answer (const Server *self, Request *request)
 {
   http_answer (self->settings->door, request->route, request->body->str, request->body->len,
-               &request->reply);
+               (HttpWatch){must_stop, request}, &request->reply);
 }
 
 /* libmicrohttpd then calls on_request() again, which sends the reply. */
@@ -359,13 +429,17 @@ on_request (void *server,
     return read_body (self->settings, request, data, size);
   if (request->reply.body == NULL)
     {
+      GThreadPool *workers = choose_workers (self, request);
+
       set_deadline (self, get_connection (link), FALSE);
-      if (!is_quick (request))
+      request->socket = get_connection (link)->socket;
+      request->stop_at = request->started + G_TIME_SPAN_SECOND * self->settings->batch_seconds;
+      if (workers != NULL)
         {
           request->link = link;
           MHD_suspend_connection (link);
           /* The pool's threads have all started, so this cannot fail. */
-          g_thread_pool_push (self->workers, request, NULL);
+          g_thread_pool_push (workers, request, NULL);
           return MHD_YES;
         }
       answer (self, request);
@@ -470,6 +544,15 @@ http_serve (const HttpSettings *settings, GError **error)
       = g_thread_pool_new (answer_in_worker, &self, 2 * (int)g_get_num_processors (), TRUE, error);
   if (self.workers == NULL)
     return FALSE;
+  /* This leaves a processor free for single records. */
+  self.batch_workers = g_thread_pool_new (
+      answer_in_worker, &self, CLAMP ((int)g_get_num_processors () - 1, 1, MAX_BATCH_WORKERS), TRUE,
+      error);
+  if (self.batch_workers == NULL)
+    {
+      g_thread_pool_free (self.workers, FALSE, TRUE);
+      return FALSE;
+    }
   g_mutex_init (&self.lock);
   signal (SIGTERM, on_signal);
   signal (SIGINT, on_signal);
@@ -497,6 +580,7 @@ http_serve (const HttpSettings *settings, GError **error)
       g_mutex_unlock (&self.lock);
     }
   g_thread_pool_free (self.workers, FALSE, TRUE);
+  g_thread_pool_free (self.batch_workers, FALSE, TRUE);
   if (is_started)
     MHD_stop_daemon (daemon);
   g_mutex_clear (&self.lock);

@@ -7,7 +7,7 @@ typedef struct
 {
   gint64 door;
   GInetAddress *address;
-  int port, max_body, max_connections, idle_seconds;
+  int port, max_body, max_connections, idle_seconds, batch_seconds;
   gboolean is_behind_proxy;
   /* Each of these may be NULL. */
   char *token_digest;      /* SHA-256 */

@@ -26,7 +26,10 @@ class Route(NamedTuple):
 
 
 CHECKLIST_COLUMNS = 'id name section state urgency who due due_at suggested done act subject'.split()
-DUE_COLUMNS = 'list record checklist_id name kind holder_name due overdue urgency assumed proposed basis'.split()
+DUE_COLUMNS = ('list record checklist_id name kind holder_name due overdue urgency assumed proposed basis '
+               'record_id area record_kind source code count').split()
+# A required member can be left out if the body has this one.
+INSTEAD = {'type': 'events'}
 
 # A record has no listed properties, so that no generated client drops the fields of its events.
 RECORD = {'type': 'object', 'description': 'The whole record. Store it, and send it back unchanged.'}
@@ -36,6 +39,8 @@ MEMBERS: dict[str, Json] = {
     'area': {'description': 'The council, by its name or id.'},
     'record': RECORD,
     'records': {'items': RECORD, 'description': 'The records, from any areas.'},
+    'events': {'type': 'array', 'items': {'$ref': '#/$defs/event'},
+               'description': 'Events to add, oldest first. If one is rejected, none is added.'},
     'now': {'description': "The current date and time. The default is the server's clock."},
     'at': {'description': 'The date and time of the result. The default is now.'},
     'on': {'description': 'The date of the arrangements. The default is today.'},
@@ -72,14 +77,14 @@ ROUTES = [
     Route('/health', 'getHealth', 'Get the versions of the library and the packs', 'health', output='health'),
     Route('/openapi.json', 'getOpenApi', 'Describe the routes in OpenAPI 3.0', 'description', output='openapi'),
     Route('/swagger.json', 'getSwagger', 'Describe the routes in OpenAPI 2.0', 'description', output='swagger'),
-    Route('/v1/records/create', 'createRecord', 'Create a record', 'record-open', OPEN, 'area* kind* id',
+    Route('/v1/records/create', 'createRecord', 'Create a record', 'record-open', OPEN, 'area* kind* id events',
           {'area': 'leeds', 'kind': 'incident', 'id': 'r-1'}),
     Route('/v1/records/load', 'loadRecord', 'Check a stored record, or convert a simple file', 'record-open', OPEN,
           'record* area kind current fields', {**ONE, 'current': True}),
     Route('/v1/records/import', 'importRecord', "Import another system's events", 'record-open',
           {'verb': 'record-import'}, 'area* kind* record* id',
           {'area': 'leeds', 'kind': 'concern', 'record': {'events': REFERRAL}}),
-    Route('/v1/records/add', 'addEvent', 'Add an event', 'record-add', ADD, 'record* type* fields',
+    Route('/v1/records/add', 'addEvent', 'Add one or more events', 'record-add', ADD, 'record* type* fields events',
           {**ONE, 'type': 'notification-sent', 'fields': {'at': '2026-12-22'}}),
     Route('/v1/records/correct', 'correctEvent', 'Correct an event', 'record-add', ADD,
           'record* corrects* reason* fields', {**MISTAKE, 'fields': {'at': '2026-12-02'}}),
@@ -93,7 +98,7 @@ ROUTES = [
     Route('/v1/records/describe', 'describeEvents', 'List the events that a record accepts, with their fields',
           'record-describe', {'verb': 'record-describe'}, 'record* type', {**ONE, 'type': 'notification-sent'}),
     Route('/v1/records/evaluate', 'evaluateRecord', 'Get the summary and checklist', 'brief', BRIEF,
-          'record* at known earlier with-tables', ONE),
+          'record* at known earlier with-tables with-next-steps with-next-change', ONE),
     Route('/v1/records/evaluate-full', 'evaluateRecordInFull', 'Get the whole result, with its sources', 'full',
           {'verb': 'record-evaluate'},
           'record* at known explain with-checklist with-tables with-form with-statement with-workbook', ONE),

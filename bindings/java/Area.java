@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.temporal.Temporal;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 
@@ -120,6 +121,18 @@ public final class Area {
             return GSON.toJsonTree(value);
         if (value instanceof CharSequence || value instanceof Temporal || value instanceof UUID)
             return new JsonPrimitive(value.toString());
+        if (value instanceof Enum)
+            return new JsonPrimitive(((Enum<?>) value).name().replaceAll("_|(?<=[a-z])(?=[A-Z0-9])|(?<=[0-9])(?=[A-Z][a-z])", "-")
+                .toLowerCase(Locale.ROOT));
+        // Only a date loads the module java.sql, which a small runtime may not have.
+        if (value instanceof java.util.Date) {
+            if (value instanceof java.sql.Date)
+                return write(((java.sql.Date) value).toLocalDate(), depth);
+            if (value instanceof java.sql.Time)
+                return write(((java.sql.Time) value).toLocalTime(), depth);
+            if (value instanceof java.sql.Timestamp)
+                return write(((java.sql.Timestamp) value).toLocalDateTime(), depth);
+        }
         if (value instanceof Object[])
             return write(Arrays.asList((Object[]) value), depth);
         if (value instanceof Collection && depth < MAX_DEPTH) {
@@ -134,6 +147,6 @@ public final class Area {
             ((Map<?, ?>) value).forEach((name, item) -> object.add(String.valueOf(name), write(item, depth + 1)));
             return object;
         }
-        throw Door.refusal("wrong-type", "a value must be a string, finite number, boolean, java.time date, list or map");
+        throw Door.refusal("wrong-type", "a value must be a string, finite number, boolean, enum, java.time or java.sql date, list or map");
     }
 }

@@ -20,3 +20,8 @@ gboolean safeguard_area_record_store_node (SafeguardAreaRecord *self,
 /* The id for an event's name in a simple file, such as "c-and-f" for "C&F". (transfer full)
  * (nullable) */
 char *safeguard_record_hyphenate (const char *type);
+/* Adds each of @events as safeguard_area_record_add() would, and returns the last. If one fails,
+ * the earlier ones stay, so discard the record. */
+SafeguardEvent *safeguard_area_record_add_new (SafeguardAreaRecord *self,
+                                               const SafeguardNode *events,
+                                               GError **error);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Creates a record from another system's events, with the checks that adding them would make. */
+/* Adds a list of events, from a form or another system, with the usual checks. */
 #include "safeguard-area-transfer-private.h"
 
 #include "safeguard-area-import-private.h"
@@ -68,6 +68,49 @@ safeguard_area_record_add_all (SafeguardAreaRecord *self,
       return safeguard_error_place_event (error, SAFEGUARD_RECORD (self)->events->len);
 
   return TRUE;
+}
+
+static SafeguardEvent *
+add_new (SafeguardAreaRecord *self, const SafeguardNode *event, GError **error)
+{
+  SafeguardEventChange change = {NULL};
+
+  if (!safeguard_stored_get_string (event, "type", TRUE, &change.type, error))
+    return NULL;
+
+  g_autoptr (SafeguardDocument) fields
+      = safeguard_document_copy_except ("fields", event, (const char *const[]){"type", NULL});
+
+  change.fields = safeguard_document_get_root (fields);
+
+  return safeguard_area_record_change (self, &change, error);
+}
+
+SafeguardEvent *
+safeguard_area_record_add_new (SafeguardAreaRecord *self,
+                               const SafeguardNode *events,
+                               GError **error)
+{
+  SafeguardEvent *last = NULL;
+  guint position = 0;
+
+  if (events->kind != SAFEGUARD_NODE_LIST || events->first == NULL)
+    {
+      safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, "events", NULL,
+                             "the value must be a list with at least one event");
+      return NULL;
+    }
+  SAFEGUARD_NODE_FOREACH (event, events)
+    {
+      if ((last = add_new (self, event, error)) == NULL)
+        {
+          safeguard_error_place_event (error, position);
+          return NULL;
+        }
+      position++;
+    }
+
+  return last;
 }
 
 /**

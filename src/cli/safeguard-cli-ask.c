@@ -143,7 +143,7 @@ files_clear (Files *self)
 }
 
 static gboolean
-files_read (Files *self, const char *const *files, gsize most, GError **error)
+files_read (Files *self, const char *const *files, gsize most, gboolean is_list, GError **error)
 {
   self->names = g_ptr_array_new_with_free_func (g_free);
   self->texts = g_ptr_array_new_with_free_func ((GDestroyNotify)g_bytes_unref);
@@ -158,6 +158,15 @@ files_read (Files *self, const char *const *files, gsize most, GError **error)
       g_ptr_array_add (self->names, (gpointer)beside.name);
       beside.bytes = read_early != NULL ? g_steal_pointer (&read_early)
                                         : read_record (files[i], most, error);
+      /* A list gives the file a row of its own, and carries on. */
+      if (beside.bytes == NULL && is_list && files[1] != NULL && error != NULL
+          && (g_file_test (files[i], G_FILE_TEST_EXISTS)
+              || g_file_test (files[i], G_FILE_TEST_IS_SYMLINK)))
+        {
+          safeguard_cli_print_error (*error);
+          g_clear_error (error);
+          beside.bytes = g_bytes_new_static ("", 0);
+        }
       if (beside.bytes == NULL)
         return FALSE;
       g_ptr_array_add (self->texts, beside.bytes);
@@ -214,7 +223,8 @@ answer (SafeguardCommand *self, const char *request, const char *const *files)
   if (door == NULL)
     return safeguard_json_read_error (error);
 
-  if (files_read (&read, files, most_bytes (self), error == NULL ? &error : NULL))
+  if (files_read (&read, files, most_bytes (self), g_strcmp0 (self->verb->ask, "diary") == 0,
+                  error == NULL ? &error : NULL))
     {
       const SafeguardAside aside
           = {.beside
@@ -428,6 +438,7 @@ status_of (JsonNode *answer)
                              && safeguard_json_length (object, "left_out") > 0;
 
       return json_object_has_member (object, "error") || has_errors (object) || lacks_lines
+                     || safeguard_json_length (object, "unreadable") > 0
                  ? SAFEGUARD_EXIT_REFUSED
                  : SAFEGUARD_EXIT_ANSWERED;
     }

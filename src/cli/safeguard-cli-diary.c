@@ -115,6 +115,29 @@ static const SafeguardColumn undated_duties[] = {
 };
 
 static void
+print_omissions (JsonObject *answer, SafeguardPage *page)
+{
+  for (guint i = 0; i < safeguard_json_length (answer, "unreadable"); i++)
+    {
+      JsonObject *row = safeguard_json_element (answer, "unreadable", i);
+      g_autofree char *text = g_strdup_printf ("%s: %s. %s", safeguard_json_text (row, "source"),
+                                               safeguard_json_text (row, "message"),
+                                               safeguard_json_text (row, "remedy"));
+
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "NOT READ: ", text);
+    }
+  for (guint i = 0; i < safeguard_json_length (answer, "not_listed"); i++)
+    {
+      JsonObject *row = safeguard_json_element (answer, "not_listed", i);
+
+      safeguard_page_line (page,
+                           safeguard_json_boolean (row, "overdue") ? SAFEGUARD_TONE_STRONG
+                                                                   : SAFEGUARD_TONE_PLAIN,
+                           safeguard_json_text (row, "message"));
+    }
+}
+
+static void
 print_calendar (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   g_string_append (page->text, safeguard_json_text (answer, "icalendar"));
@@ -194,7 +217,8 @@ list_undated (JsonObject *answer, guint shown, GPtrArray **suggested)
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     SAFEGUARD_FOREACH_ROW (entry, answer, lists[i])
       {
-        const char *clock = safeguard_json_text (entry, "clock");
+        const char *item = safeguard_json_text (entry, "checklist_id");
+        const char *clock = item != NULL ? item : safeguard_json_text (entry, "clock");
         gboolean is_optional = is_suggested (entry);
 
         /* Matters of a kind that have no limit are told one by one. */
@@ -625,7 +649,12 @@ print_diary (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 
   print_alarms (answer, page);
   if (any)
-    print_first (answer, TRUE, "Nothing is open in this period", page);
+    print_first (answer, TRUE,
+                 safeguard_json_length (answer, "unreadable") > 0
+                     ? "This list is incomplete"
+                     : "Nothing is open in this period",
+                 page);
+  print_omissions (answer, page);
   print_matters (command, answer, page);
   if (!command->explain)
     {
@@ -634,6 +663,20 @@ print_diary (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
     }
   print_tables (answer, entries, undated_entries, page);
   safeguard_cli_print_switched_off (answer, page);
+}
+
+static void
+print_diary_calendar (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  SafeguardPage errors;
+
+  print_calendar (command, answer, page);
+  if (safeguard_json_length (answer, "unreadable") == 0)
+    return;
+  safeguard_page_open (&errors, stderr);
+  print_alarms (answer, &errors);
+  print_omissions (answer, &errors);
+  safeguard_page_close (&errors, stderr);
 }
 
 static void
@@ -679,7 +722,7 @@ run_diary (SafeguardCommand *command)
   add_calendar (request);
 
   return safeguard_command_ask_records (command, request,
-                                        options.ics ? print_calendar : print_diary);
+                                        options.ics ? print_diary_calendar : print_diary);
 }
 
 /* --- duties */

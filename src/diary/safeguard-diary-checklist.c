@@ -2,10 +2,12 @@
 /* A record's diary entries. They come from its checklist, or from the clocks of an older result. */
 #include "safeguard-diary-checklist-private.h"
 
+#include "safeguard-area-request-private.h"
 #include "safeguard-area-transfer-private.h"
 #include "safeguard-agreed-date-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-plan-private.h"
+#include "safeguard-timescales-private.h"
 
 static void
 list_clocks (char *record, SafeguardRuling *ruling, GPtrArray *open, GPtrArray *ended)
@@ -145,31 +147,72 @@ index_by_clock (const GPtrArray *items)
   return firsts;
 }
 
+/* A clock names only one item, so each other item that shares it needs a copy. Returns NULL if
+ * the item shares no clock. (transfer full) */
+static SafeguardClock *
+copy_shared_clock (const Listing *self, const SafeguardItemParts *item)
+{
+  if (!g_hash_table_contains (self->due, item->clock))
+    return NULL;
+
+  SafeguardClock *copy = safeguard_clock_redate (
+      item->clock, safeguard_timescales_peek_calendar (item->clock->circumstances->set), NULL);
+
+  if (copy == NULL)
+    return NULL;
+  copy->checklist_id = g_strdup (item->id);
+  g_free (copy->holder_name);
+  copy->holder_name = g_strdup (safeguard_clock_get_holder_name (item->clock));
+
+  return copy;
+}
+
+static SafeguardDiaryEntry *
+make_open (const Listing *self, const SafeguardItemParts *item, gboolean is_pressing)
+{
+  gboolean has_event = is_due (self, item);
+  g_autoptr (SafeguardClock) clock
+      = has_event ? g_object_ref (item->clock) : copy_shared_clock (self, item);
+  gboolean has_timescale = clock != NULL;
+  gboolean has_date
+      = item->state == SAFEGUARD_ITEM_STATE_OVERDUE || !(is_pressing || item->suggested);
+
+  if (!has_timescale)
+    clock = make_clock (&self->result->context, item, has_date ? item->due : 0);
+
+  SafeguardDiaryEntry *entry = safeguard_diary_entry_new (self->record, clock, 1);
+
+  set_item (entry, item, has_event ? g_hash_table_lookup (self->firsts, clock) : item);
+  entry->has_no_timescale = !has_timescale;
+  entry->has_no_event = !has_event;
+
+  return entry;
+}
+
+/* Every open item of a record has an entry. A simple file has only the main events, so its routine
+ * steps would stay open for ever. */
 static void
 add_open_items (Listing *self)
 {
   const GPtrArray *ranked = safeguard_result_peek_plan (self->result)->ranked;
   const SafeguardContext *context = &self->result->context;
+  gboolean is_simple_file = safeguard_area_has_one_policy (context->area);
 
   for (guint i = 0; i < ranked->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (ranked->pdata[i]);
       gboolean is_pressing = safeguard_diary_is_pressing (item, context->at.day);
 
-      if (!is_due (self, item) && !is_pressing)
+      if (!is_due (self, item) && !is_pressing
+          && (is_simple_file || !safeguard_item_parts_is_open (item)))
         continue;
 
-      g_autoptr (SafeguardClock) clock
-          = is_due (self, item) ? g_object_ref (item->clock) : make_clock (context, item, 0);
-      SafeguardDiaryEntry *entry = safeguard_diary_entry_new (self->record, clock, 1);
+      SafeguardDiaryEntry *entry = make_open (self, item, is_pressing);
 
-      set_item (entry, item,
-                clock == item->clock ? g_hash_table_lookup (self->firsts, clock) : item);
       entry->pressing_rank = is_pressing ? i + 1 : 0;
-      entry->has_no_timescale = clock != item->clock;
       if (entry->key == NULL && g_hash_table_contains (self->events, entry))
         entry->key = g_strdup (item->id);
-      if (safeguard_diary_entry_has_day (entry))
+      if (safeguard_diary_entry_has_day (entry) && !entry->has_no_event)
         g_hash_table_add (self->events, entry);
       g_ptr_array_add (self->open, entry);
     }

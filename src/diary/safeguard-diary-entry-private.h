@@ -31,6 +31,7 @@ struct _SafeguardDiaryEntry
   guint
       pressing_rank; /* on the checklist, from 1, if it is urgent whatever its date; otherwise 0 */
   gboolean has_no_timescale;
+  gboolean has_no_event; /* in a calendar, because it shares its timescale or has none */
 };
 
 /* Whether there is something to do, or an ending to be aware of: started and not met. */

@@ -199,6 +199,7 @@ copy_details (SafeguardDiaryEntry *self, const SafeguardDiaryEntry *other)
   safeguard_diary_entry_set_rules (self, other->area, other->layers);
   self->key = g_strdup (other->key);
   self->is_replaced = other->is_replaced;
+  self->has_no_event = other->has_no_event;
 }
 
 SafeguardDiaryEntry *
@@ -255,6 +256,8 @@ safeguard_diary_entry_new_set (void)
 void
 safeguard_diary_entry_add_once (SafeguardDiaryEntry *self, GHashTable *set, GPtrArray *out)
 {
+  if (self->has_no_event)
+    return;
   if (!safeguard_diary_entry_has_day (self) || g_hash_table_contains (set, self))
     return;
   g_hash_table_add (set, self);
@@ -430,8 +433,10 @@ safeguard_diary_entry_get_limit (SafeguardDiaryEntry *self)
   g_return_val_if_fail (SAFEGUARD_IS_DIARY_ENTRY (self), NULL);
   g_return_val_if_fail (self->clock != NULL, NULL);
 
-  if (self->has_no_timescale)
-    return self->urgency == SAFEGUARD_URGENCY_NOW ? "now" : "today";
+  if (self->has_no_timescale && self->due.day == 0)
+    return self->urgency == SAFEGUARD_URGENCY_NOW     ? "now"
+           : self->urgency == SAFEGUARD_URGENCY_TODAY ? "today"
+                                                      : "no fixed date";
 
   return self->clock->rule->limit_text;
 }

@@ -323,9 +323,9 @@ write_calendar (SafeguardDiary *self,
   for (guint i = 0; i < entries->len; i++)
     {
       SafeguardDiaryEntry *entry = g_ptr_array_index (entries, i);
-      char *uid = make_uid (entry);
+      char *uid = entry->has_no_event ? NULL : make_uid (entry);
 
-      if (g_hash_table_add (uids, uid))
+      if (uid != NULL && g_hash_table_add (uids, uid))
         add_open_event (text, entry, uid, stamp);
     }
   add_cancelled (text, earlier, entries, uids, stamp);

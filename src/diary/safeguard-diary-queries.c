@@ -233,7 +233,7 @@ safeguard_diary_get_entries (SafeguardDiary *self, const GDate *from, const GDat
  * say what starts the clock, or the date cannot be worked out, such as of hours that
  * are counted from an event of which only the day is recorded.
  *
- * Checklist items that must be done now or today come first, in the order of each checklist.
+ * Every open checklist item with no due date is included. Those for now or today come first.
  *
  * Returns: (transfer full): a list of [class@DiaryEntry] by record, then by clock
  *

@@ -179,7 +179,8 @@ safeguard_revisions_list_entries (const SafeguardRevisions *self, GPtrArray *out
   guint n_events = 0;
 
   for (guint i = 0; i < self->open->len; i++)
-    if (safeguard_diary_entry_has_day (self->open->pdata[i]))
+    if (safeguard_diary_entry_has_day (self->open->pdata[i])
+        && !((const SafeguardDiaryEntry *)self->open->pdata[i])->has_no_event)
       g_hash_table_add (events, self->open->pdata[i]);
   for (guint i = 0; i < self->ended->len; i++)
     g_hash_table_add (events, self->ended->pdata[i]);

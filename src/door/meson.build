@@ -71,6 +71,7 @@ safeguard_sources += files(
   'safeguard-scenarios.c',
   'safeguard-stored-answer.c',
   'safeguard-stored-input.c',
+  'safeguard-unreadable.c',
   'safeguard-who-page.c',
 )
 ruling_schema = files('safeguard-ruling.schema.json')

@@ -15,6 +15,7 @@
 #include "safeguard-request-keys-private.h"
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-timescales-private.h"
+#include "safeguard-unreadable-private.h"
 
 #include <string.h>
 
@@ -29,6 +30,19 @@ typedef struct
   gboolean later;            /* what runs by its end and falls due after it is asked for too */
   SafeguardSummary *summary; /* borrowed; only for duties */
 } Window;
+
+/* What is gathered from the records, one at a time. */
+typedef struct
+{
+  SafeguardDiary *diary;
+  GArray *alarms;
+  const SafeguardRequest *request;
+  GHashTable *clocks;  /* see shrink_entry() */
+  GPtrArray *policies; /* the first to switch off each rule */
+  GHashTable *switched_off;
+  GHashTable *records; /* from an id to its SafeguardKeptRecord; borrowed */
+  GPtrArray *unreadable;
+} Gathered;
 
 static GDate *
 read_day (SafeguardRequest *request, const char *key)
@@ -124,19 +138,31 @@ write_details (const SafeguardRequest *request,
 }
 
 static void
-write_entry (const SafeguardRequest *request,
+write_names (const SafeguardKeptRecord *record, SafeguardJson *builder)
+{
+  safeguard_json_add_text (builder, "record", record->id);
+  if (record->kind == NULL)
+    return;
+  safeguard_json_add_text (builder, "record_id",
+                           record->stored_id != NULL ? record->stored_id : record->id);
+  safeguard_json_add_text (builder, "area", record->area);
+  safeguard_json_add_text (builder, "record_kind", record->kind);
+}
+
+static void
+write_entry (const Gathered *gathered,
              SafeguardDiaryEntry *entry,
              GDateTime *at,
              SafeguardJson *builder)
 {
   safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "record", safeguard_diary_entry_get_record (entry));
-  write_details (request, entry, at, builder);
+  write_names (g_hash_table_lookup (gathered->records, entry->record), builder);
+  write_details (gathered->request, entry, at, builder);
   safeguard_json_end_object (builder);
 }
 
 static void
-write_entries (const SafeguardRequest *request,
+write_entries (const Gathered *gathered,
                const char *name,
                GListModel *entries,
                GDateTime *at,
@@ -144,19 +170,33 @@ write_entries (const SafeguardRequest *request,
 {
   safeguard_json_begin_list (builder, name);
   for (guint i = 0; i < g_list_model_get_n_items (entries); i++)
-    write_entry (request, safeguard_list_peek (entries, i), at, builder);
+    write_entry (gathered, safeguard_list_peek (entries, i), at, builder);
   safeguard_json_end_array (builder);
+}
+
+/* Whether the entries from @first onwards have a timescale or need action today. */
+static gboolean
+has_timed_entry (const GPtrArray *entries, guint first)
+{
+  for (guint i = first; i < entries->len; i++)
+    {
+      const SafeguardDiaryEntry *entry = entries->pdata[i];
+
+      if (!entry->has_no_timescale || entry->pressing_rank != 0)
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 /* What is open and has no time limit is somebody's move all the same: an action plan, an audit.
  * NULL if the record is no such matter. */
 static SafeguardProceedingRuling *
-find_matter (SafeguardDiary *diary, const SafeguardKeptRecord *record)
+find_matter (const SafeguardKeptRecord *record, gboolean is_timed)
 {
   SafeguardProceedingRuling *ruling = safeguard_ruling_find_proceeding (record->ruling);
 
-  if (ruling == NULL || ruling->progress->stage == SAFEGUARD_NO_STAGE
-      || g_hash_table_contains (diary->records, record->id))
+  if (ruling == NULL || ruling->progress->stage == SAFEGUARD_NO_STAGE || is_timed)
     return NULL;
 
   gboolean is_closed = SAFEGUARD_IS_RESULT (record->ruling)
@@ -184,7 +224,7 @@ write_matters (const GPtrArray *records, SafeguardJson *builder)
       g_autofree char *holder = safeguard_proceeding_ruling_get_holder_name (ruling);
 
       safeguard_json_begin_object (builder);
-      safeguard_json_add_text (builder, "record", record->id);
+      write_names (record, builder);
       safeguard_json_add_text (builder, "kind", ruling->kind);
       safeguard_json_add_text (builder, "stage", safeguard_proceeding_ruling_get_stage (ruling));
       safeguard_json_add_text (
@@ -245,7 +285,7 @@ write_rounds (const GPtrArray *records, const Window *window, SafeguardJson *bui
 
 /* Due for the first time after the window: an annual report is owed in its first year too. */
 static void
-write_later (const SafeguardRequest *request,
+write_later (const Gathered *gathered,
              SafeguardDiary *diary,
              const Window *window,
              SafeguardJson *builder)
@@ -261,31 +301,96 @@ write_later (const SafeguardRequest *request,
       SafeguardDiaryEntry *entry = safeguard_list_peek (entries, i);
 
       if (!safeguard_diary_entry_is_later_round (entry))
-        write_entry (request, entry, NULL, builder);
+        write_entry (gathered, entry, NULL, builder);
     }
   safeguard_json_end_array (builder);
 }
 
-/* Later rounds are left out: without an end there are always more. */
-static guint
-count_entries (SafeguardDiary *diary, const GDate *from, const GDate *to)
+typedef struct
 {
-  g_autoptr (GListModel) entries = safeguard_diary_get_entries (diary, from, to);
-  guint n = 0;
+  guint all, overdue;
+} Count;
+
+/* Later rounds are left out: without an end there are always more. */
+static Count
+count_entries (GListModel *entries, GDateTime *at)
+{
+  Count count = {0, 0};
 
   for (guint i = 0; i < g_list_model_get_n_items (entries); i++)
-    n += safeguard_diary_entry_is_later_round (safeguard_list_peek (entries, i)) ? 0 : 1;
+    {
+      SafeguardDiaryEntry *entry = safeguard_list_peek (entries, i);
 
-  return n;
+      if (safeguard_diary_entry_is_later_round (entry))
+        continue;
+      count.all++;
+      count.overdue += at != NULL && safeguard_diary_entry_is_overdue_at (entry, at);
+    }
+
+  return count;
 }
 
-/* How much is open and falls due outside the window: why one may hold nothing. */
-static void
-write_outside (SafeguardDiary *diary, const Window *window, SafeguardJson *builder)
+/* Counts the open entries that are not in @listed, because of their dates. */
+static Count
+count_outside (SafeguardDiary *diary, GListModel *listed, GDateTime *at)
 {
-  guint inside = count_entries (diary, window->from, window->to);
+  g_autoptr (GListModel) entries = safeguard_diary_get_entries (diary, NULL, NULL);
+  Count total = count_entries (entries, at), inside = count_entries (listed, at);
 
-  safeguard_json_add_integer (builder, "outside", count_entries (diary, NULL, NULL) - inside);
+  return (Count){total.all - inside.all, total.overdue - inside.overdue};
+}
+
+/* (transfer full) */
+static char *
+describe_outside (guint n, gboolean is_overdue)
+{
+  g_autofree char *items
+      = is_overdue ? safeguard_headline_count (n, "overdue action is", "overdue actions are")
+                   : safeguard_headline_count (n, "other date is", "other dates are");
+
+  return g_strdup_printf ("%s outside this period, and not listed.", items);
+}
+
+static void
+write_outside (Count outside, SafeguardJson *builder)
+{
+  safeguard_json_add_integer (builder, "outside", outside.all);
+  safeguard_json_begin_list (builder, "not_listed");
+  for (int is_overdue = TRUE; is_overdue >= FALSE; is_overdue--)
+    {
+      guint n = is_overdue ? outside.overdue : outside.all - outside.overdue;
+
+      if (n == 0)
+        continue;
+
+      g_autofree char *message = describe_outside (n, is_overdue);
+
+      safeguard_json_begin_object (builder);
+      safeguard_json_add_integer (builder, "count", n);
+      safeguard_json_add_boolean (builder, "overdue", is_overdue);
+      safeguard_json_add_text (builder, "message", message);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
+static void
+write_warnings (const GPtrArray *records, SafeguardJson *builder)
+{
+  safeguard_json_begin_list (builder, "warnings");
+  for (guint i = 0; i < records->len; i++)
+    {
+      const SafeguardKeptRecord *record = records->pdata[i];
+
+      for (guint j = 0; record->warnings != NULL && j < record->warnings->len; j++)
+        {
+          safeguard_json_begin_object (builder);
+          write_names (record, builder);
+          safeguard_json_add_text (builder, "message", record->warnings->pdata[j]);
+          safeguard_json_end_object (builder);
+        }
+    }
+  safeguard_json_end_array (builder);
 }
 
 static gboolean
@@ -346,7 +451,8 @@ typedef struct
   const char *record;
   guint code; /* its place among them */
   char *message;
-  char *checklist_id; /* or NULL */
+  char *checklist_id;                    /* or NULL */
+  const SafeguardUnreadable *unreadable; /* or NULL */
 } Alarm;
 
 static void
@@ -434,17 +540,6 @@ add_checklist_alarms (GArray *alarms, const char *record, SafeguardResult *resul
     }
 }
 
-/* What is gathered from the records, one at a time. */
-typedef struct
-{
-  SafeguardDiary *diary;
-  GArray *alarms;
-  const SafeguardRequest *request;
-  GHashTable *clocks;  /* see shrink_entry() */
-  GPtrArray *policies; /* the first to switch off each rule */
-  GHashTable *switched_off;
-} Gathered;
-
 static Gathered
 gathered_new (const SafeguardRequest *request)
 {
@@ -453,7 +548,9 @@ gathered_new (const SafeguardRequest *request)
                    request,
                    g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref),
                    g_ptr_array_new_with_free_func (g_object_unref),
-                   g_hash_table_new (NULL, NULL)};
+                   g_hash_table_new (NULL, NULL),
+                   g_hash_table_new (g_str_hash, g_str_equal),
+                   g_ptr_array_new_with_free_func (safeguard_unreadable_free)};
   gboolean has_calendar = FALSE;
 
   safeguard_node_as_boolean (safeguard_node_get (request->root, "icalendar"), NULL, &has_calendar);
@@ -471,6 +568,8 @@ gathered_clear (Gathered *self)
   g_hash_table_unref (self->clocks);
   g_ptr_array_unref (self->policies);
   g_hash_table_unref (self->switched_off);
+  g_hash_table_unref (self->records);
+  g_ptr_array_unref (self->unreadable);
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Gathered, gathered_clear)
@@ -536,11 +635,13 @@ gather (SafeguardKeptRecord *record, gpointer data, GError **error)
   else
     add_alarms (self->alarms, record->id, record->ruling);
   if (!SAFEGUARD_IS_DUTIES_RULING (record->ruling))
-    g_set_object (&record->ruling, (SafeguardRuling *)find_matter (self->diary, record));
+    g_set_object (&record->ruling,
+                  (SafeguardRuling *)find_matter (record, has_timed_entry (entries, first)));
   if (record->ruling == NULL && self->diary->skips_earlier && !self->request->draws)
     for (guint i = first; i < entries->len; i++)
       shrink_entry (self, entries->pdata[i]);
   take_policy (self, record);
+  g_hash_table_insert (self->records, (gpointer)record->id, record);
   /* This index is for replacing a record, and each is put only once. */
   g_hash_table_remove (self->diary->records, record->id);
 
@@ -548,8 +649,29 @@ gather (SafeguardKeptRecord *record, gpointer data, GError **error)
 }
 
 static void
-write_alarms (const GArray *alarms, SafeguardJson *builder)
+add_unreadable_alarms (Gathered *self)
 {
+  for (guint i = 0; i < self->unreadable->len; i++)
+    {
+      const SafeguardUnreadable *record = self->unreadable->pdata[i];
+
+      if (!record->has_danger)
+        continue;
+
+      Alarm alarm = {safeguard_unreadable_get_name (record), ALARM_DANGER,
+                     g_strdup ("This record could not be read, but it reports immediate danger. "
+                               "Call 999 if a child is in danger now."),
+                     NULL, record};
+
+      g_array_append_val (self->alarms, alarm);
+    }
+}
+
+static void
+write_alarms (const Gathered *gathered, SafeguardJson *builder)
+{
+  const GArray *alarms = gathered->alarms;
+
   safeguard_json_begin_list (builder, "alarms");
   for (guint code = 0; code < G_N_ELEMENTS (alarm_codes); code++)
     for (guint i = 0; i < alarms->len; i++)
@@ -559,7 +681,10 @@ write_alarms (const GArray *alarms, SafeguardJson *builder)
         if (alarm->code != code)
           continue;
         safeguard_json_begin_object (builder);
-        safeguard_json_add_text (builder, "record", alarm->record);
+        if (alarm->unreadable != NULL)
+          safeguard_unreadable_write_names (alarm->unreadable, builder);
+        else
+          write_names (g_hash_table_lookup (gathered->records, alarm->record), builder);
         safeguard_json_add_text (builder, "code", alarm_codes[code]);
         safeguard_json_add_text (builder, "message", alarm->message);
         safeguard_json_add_text (builder, "checklist_id", alarm->checklist_id);
@@ -625,6 +750,31 @@ summarise_entries (SafeguardSummaryParts *parts,
       g_string_append_printf (text, " %s no date.", items);
     }
   parts->headline = g_string_free (text, FALSE);
+}
+
+/* What the list leaves out goes first, so that "No actions are due" is never read alone. */
+static void
+summarise_omissions (SafeguardSummaryParts *parts, Count outside, guint n_unreadable)
+{
+  g_autofree char *listed = g_steal_pointer (&parts->headline);
+  GString *text = g_string_new (NULL);
+
+  if (n_unreadable > 0)
+    {
+      g_autofree char *records = safeguard_headline_count (n_unreadable, "record", "records");
+
+      g_string_append_printf (text, "%s could not be read, so more may be due. ", records);
+    }
+  if (outside.overdue > 0)
+    {
+      g_autofree char *overdue = describe_outside (outside.overdue, TRUE);
+
+      g_string_append_printf (text, "%s ", overdue);
+    }
+  if (text->len > 0)
+    parts->urgency = MAX (parts->urgency, SAFEGUARD_URGENCY_TODAY);
+  *listed = g_ascii_toupper (*listed);
+  parts->headline = g_string_free (g_string_append (text, listed), FALSE);
 }
 
 /* Some duties must be started at once, whatever their due date. */
@@ -792,6 +942,7 @@ write_diary (SafeguardRequest *request,
   g_autofree char *text = at != NULL ? safeguard_moment_to_iso (&moment) : NULL;
   g_autoptr (GListModel) entries = safeguard_diary_get_entries (diary, window->from, window->to);
   g_autoptr (GListModel) undated = safeguard_diary_get_undated (diary);
+  Count outside = count_outside (diary, entries, at);
 
   safeguard_json_begin_object (builder);
   safeguard_json_add_integer (builder, "safeguard-diary", DIARY_FORMAT);
@@ -804,14 +955,16 @@ write_diary (SafeguardRequest *request,
                                (int)safeguard_summary_get_basis (window->summary));
       safeguard_json_add_text (builder, "rule", safeguard_summary_get_rule (window->summary));
     }
-  write_alarms (alarms, builder);
-  write_entries (request, "entries", entries, at, builder);
-  write_entries (request, "undated", undated, at, builder);
+  write_alarms (gathered, builder);
+  safeguard_unreadable_write_all (gathered->unreadable, builder);
+  write_warnings (records, builder);
+  write_entries (gathered, "entries", entries, at, builder);
+  write_entries (gathered, "undated", undated, at, builder);
   write_matters (records, builder);
   write_rounds (records, window, builder);
-  write_outside (diary, window, builder);
+  write_outside (outside, builder);
   if (window->later && window->to != NULL)
-    write_later (request, diary, window, builder);
+    write_later (gathered, diary, window, builder);
   safeguard_policies_write_clocks_off (gathered->policies, builder);
   if (!write_calendar (request, diary, window, stamp, builder, error))
     return FALSE;
@@ -819,6 +972,7 @@ write_diary (SafeguardRequest *request,
   SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
 
   summarise_entries (&parts, entries, undated, window, at);
+  summarise_omissions (&parts, outside, gathered->unreadable->len);
   if (window->summary != NULL)
     safeguard_answer_summary_set_source (&parts, window->summary);
   if (alarms->len > 0)
@@ -840,9 +994,13 @@ safeguard_door_diary (SafeguardRequest *request, SafeguardJson *builder, GError 
   Window window = {NULL, NULL, FALSE};
   gboolean good = read_window (request, &window, error);
   g_auto (Gathered) gathered = gathered_new (request);
+  /* Updating a calendar without one of its records would cancel that record's dates. */
+  GPtrArray *unreadable
+      = safeguard_node_get (request->root, "earlier") == NULL ? gathered.unreadable : NULL;
   g_autoptr (GPtrArray) records
-      = good ? safeguard_request_judge_each (request, gather, &gathered, error) : NULL;
+      = good ? safeguard_request_judge_each (request, gather, &gathered, unreadable, error) : NULL;
 
+  add_unreadable_alarms (&gathered);
   g_hash_table_remove_all (gathered.clocks);
   if (records != NULL)
     {
@@ -982,7 +1140,7 @@ safeguard_door_statistics (SafeguardRequest *request, SafeguardJson *builder, GE
 {
   g_autoptr (SafeguardStatistics) statistics = safeguard_statistics_new ();
   g_autoptr (GPtrArray) records
-      = safeguard_request_judge_each (request, count_record, statistics, error);
+      = safeguard_request_judge_each (request, count_record, statistics, NULL, error);
 
   if (records == NULL)
     return FALSE;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-area-format-private.h"
+#include "safeguard-area-import-private.h"
 #include "safeguard-area-partnership-private.h"
 #include "safeguard-area-transfer-private.h"
 #include "safeguard-attributes-private.h"
@@ -343,6 +344,34 @@ set_extras (Opened *self, GError **error)
   return TRUE;
 }
 
+/* NULL if there are none. */
+static const SafeguardNode *
+get_events (const SafeguardRequest *request)
+{
+  const SafeguardNode *events = safeguard_node_get (request->root, "events");
+
+  return events != NULL && !safeguard_value_is_empty (events) ? events : NULL;
+}
+
+/* Adds all of @events or none, and returns the last. */
+static SafeguardEvent *
+add_events (Opened *self, const SafeguardNode *events, GError **error)
+{
+  SafeguardHeldRecord *held = self->held;
+  /* Only a kept record outlasts a rejected request, so only that needs a copy. */
+  g_autofree char *text = held->token != NULL ? safeguard_area_record_to_json (held->record) : NULL;
+  g_autoptr (SafeguardAreaRecord) record
+      = text != NULL ? safeguard_area_load_text (self->area, text, NULL, error)
+                     : g_object_ref (held->record);
+  SafeguardEvent *last
+      = record != NULL ? safeguard_area_record_add_new (record, events, error) : NULL;
+
+  if (last != NULL)
+    g_set_object (&held->record, record);
+
+  return last;
+}
+
 gboolean
 safeguard_door_record_open (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -350,6 +379,7 @@ safeguard_door_record_open (SafeguardRequest *request, SafeguardJson *builder, G
   const char *kind = get_text (request, "kind");
   const char *id = get_text (request, "id");
   gboolean with_current = get_flag (request, "current");
+  const SafeguardNode *events = get_events (request);
 
   if (!open_given (&self, kind, error))
     return FALSE;
@@ -358,10 +388,15 @@ safeguard_door_record_open (SafeguardRequest *request, SafeguardJson *builder, G
         error, SAFEGUARD_ERROR_WRONG_VALUE, "id",
         "Give a kind to create a record, or leave out the id.",
         "an id can only be given for a new record");
+  if (events != NULL && (kind == NULL || self.held != NULL))
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_WRONG_VALUE, "events",
+        "Give a kind to create a record, or use 'record-add'.",
+        "events can only be given for a new record");
   if (self.held == NULL && kind != NULL
       && !set_record (&self, safeguard_area_create (self.area, kind, id, error)))
     return FALSE;
-  if (!set_extras (&self, error))
+  if (!set_extras (&self, error) || (events != NULL && add_events (&self, events, error) == NULL))
     return FALSE;
 
   safeguard_door_begin_answer (builder);
@@ -389,7 +424,14 @@ read_change (SafeguardRequest *request, SafeguardEventChange *change, GError **e
                                    .reason = get_text (request, "reason"),
                                    .fields = safeguard_node_get (request->root, "fields")};
   safeguard_node_is_map (change->fields, request->log);
-  if (change->corrects == NULL)
+  if (get_events (request) != NULL
+      && (change->type != NULL || change->corrects != NULL
+          || (change->fields != NULL && change->fields->first != NULL)))
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_WRONG_VALUE, "events",
+        "Put every new event in 'events', or make a separate request.",
+        "'events' cannot be given with 'type', 'fields' or 'corrects'");
+  if (change->corrects == NULL && get_events (request) == NULL)
     safeguard_node_require (request->root, "type", request->log);
   if (!safeguard_request_check (request, error))
     return FALSE;
@@ -436,11 +478,14 @@ gboolean
 safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
   g_auto (Opened) self = begin_change (request);
+  const SafeguardNode *events = get_events (request);
   SafeguardEventChange change;
   SafeguardEvent *event;
 
   if (!read_change (request, &change, error) || !open_required (&self, NULL, error)
-      || (event = safeguard_area_record_change (self.held->record, &change, error)) == NULL)
+      || (event = events != NULL ? add_events (&self, events, error)
+                                 : safeguard_area_record_change (self.held->record, &change, error))
+             == NULL)
     {
       keep_danger_in_type (request);
       return FALSE;
@@ -454,7 +499,7 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
   safeguard_door_begin_answer (builder);
   safeguard_json_add_text (builder, "event_id", safeguard_event_get_id (event));
   write_record (&self, builder);
-  if ((request->n_beside > 0 || changes_stored_text (self.held->record, event))
+  if ((request->n_beside > 0 || events != NULL || changes_stored_text (self.held->record, event))
       && (self.is_compact || safeguard_node_get (request->root, "kept") != NULL))
     {
       g_autofree char *text = safeguard_area_record_to_json (self.held->record);
@@ -744,6 +789,22 @@ write_changes (SafeguardResult *result,
   return changes != NULL;
 }
 
+static void
+write_next_step (gpointer step, SafeguardJson *json)
+{
+  const char *text = safeguard_next_step_get_schema (step);
+  g_autoptr (SafeguardDocument) schema
+      = safeguard_document_read ("schema", text, strlen (text), NULL);
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "act", safeguard_next_step_get_act (step));
+  safeguard_json_add_text (json, "name", safeguard_next_step_get_name (step));
+  safeguard_json_add_text (json, "checklist_id", safeguard_next_step_get_checklist_id (step));
+  safeguard_json_set_name (json, "schema");
+  safeguard_node_append_json (safeguard_document_get_root (schema), json);
+  safeguard_json_end_object (json);
+}
+
 /* Without "now", a file is evaluated as for the request "review". @self owns the result. */
 static SafeguardResult *
 open_and_evaluate (Opened *self, GError **error)
@@ -774,6 +835,8 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
   gboolean with_workbook = get_flag (request, "with-workbook");
   gboolean with_statement = get_flag (request, "with-statement") || with_workbook;
   gboolean with_form = get_flag (request, "with-form");
+  gboolean with_steps = get_flag (request, "with-next-steps");
+  gboolean with_change = get_flag (request, "with-next-change");
   gboolean is_brief = get_flag (request, "brief") && attribute == NULL;
   const SafeguardNode *earlier = safeguard_node_get (request->root, "earlier");
   SafeguardResult *result = open_and_evaluate (&self, error);
@@ -800,6 +863,14 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
     safeguard_result_write_tables (result, builder);
   if (with_statement && !write_statement (result, with_workbook, builder, error))
     return FALSE;
+  if (with_steps)
+    safeguard_json_add_list (builder, "next_steps", safeguard_result_get_next_steps (result),
+                             write_next_step);
+  if (with_change)
+    {
+      safeguard_json_set_name (builder, "next_change");
+      safeguard_object_write_attribute (result, "next_change", SAFEGUARD_DETAIL_USUAL, builder);
+    }
   if (with_form)
     safeguard_concern_form_write (result, builder);
   if (keeps && self.held->token == NULL)

@@ -400,7 +400,8 @@ write_refusal (gpointer item, SafeguardJson *refusal)
       safeguard_danger_write (&read->danger, refusal);
     }
   /* Cases by which policies are compared are of any year, and nobody waits for the police. */
-  else if (read->verb == NULL || !g_str_has_prefix (read->verb, "policy-"))
+  else if ((read->verb == NULL || !g_str_has_prefix (read->verb, "policy-"))
+           && !g_error_matches (self->error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_STOPPED))
     safeguard_refusal_add_danger (read->door, self->text, strlen (self->text), self->aside,
                                   refusal);
   /* Of an area that was read in part what is refused as unknown may not have been read. */

@@ -11,6 +11,10 @@ typedef struct
   SafeguardPolicy *policy; /* for the date of its first event */
   SafeguardRuling *ruling; /* NULL once the answer has all that it needs of it */
   char *own_id;            /* of a stored record; otherwise NULL */
+  /* For a stored record. */
+  char *stored_id;         /* only if @id had to differ from it */
+  const char *area, *kind; /* interned */
+  GPtrArray *warnings;     /* of char *; or NULL */
 } SafeguardKeptRecord;
 
 /* Takes what the answer needs from @record, and may then drop its ruling to save memory. */
@@ -19,10 +23,13 @@ typedef gboolean (*SafeguardKeepFunc) (SafeguardKeptRecord *record, gpointer dat
 /* Evaluates each of the request's records at the requested time. A repeated id is an error. Returns
  * SafeguardKeptRecords, or NULL on error. (transfer full) */
 GPtrArray *safeguard_request_judge_records (SafeguardRequest *request, GError **error);
-/* The same, calling @keep for each record as soon as it has been evaluated. */
+/* The same, calling @keep for each record as soon as it has been evaluated. If any input is a
+ * stored record, @unreadable gets a SafeguardUnreadable for each that fails, and the rest are still
+ * used. It may be NULL. The thread's current GCancellable stops the work. */
 GPtrArray *safeguard_request_judge_each (SafeguardRequest *request,
                                          SafeguardKeepFunc keep,
                                          gpointer data,
+                                         GPtrArray *unreadable,
                                          GError **error);
 /* The review, dispute or other process in @ruling, which may be a SafeguardResult; or NULL. */
 SafeguardProceedingRuling *safeguard_ruling_find_proceeding (SafeguardRuling *ruling);

@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-kept-records-private.h"
 
+#include "safeguard-area-record-private.h"
 #include "safeguard-funding-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-request-inputs-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-stored-input-private.h"
+#include "safeguard-unreadable-private.h"
 
 #include <string.h>
 
@@ -15,6 +19,8 @@ kept_record_free (SafeguardKeptRecord *record)
   g_clear_object (&record->policy);
   g_clear_object (&record->ruling);
   g_free (record->own_id);
+  g_free (record->stored_id);
+  g_clear_pointer (&record->warnings, g_ptr_array_unref);
   g_free (record);
 }
 
@@ -196,6 +202,7 @@ kept_record_new (SafeguardRequest *request, const SafeguardNode *node, GError **
 #define MAX_SIZE 6500000
 /* A clock and its entry in the answer take as much memory as this many values. */
 #define CLOCK_SIZE 9
+#define UNREADABLE_SIZE 100
 
 static gboolean
 check_size (gsize size, GError **error)
@@ -235,6 +242,7 @@ typedef struct
   GPtrArray *warnings; /* of SafeguardIssue */
   gboolean has_older;  /* a record was not in the stored format */
   gsize size;
+  GPtrArray *unreadable; /* NULL if any error rejects the request */
 } Batch;
 
 static void
@@ -251,8 +259,8 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Batch, batch_clear)
 static gboolean
 add_id (Batch *self, const char *id, const char *owner, GError **error)
 {
-  if (g_hash_table_insert (self->ids, (gpointer)id, (gpointer)owner))
-    return TRUE;
+  if (!g_hash_table_contains (self->ids, id))
+    return g_hash_table_insert (self->ids, (gpointer)id, (gpointer)owner);
   safeguard_error_set (error, SAFEGUARD_ERROR_DUPLICATE_ID, NULL, NULL,
                        "two records have the id '%.80s'", id);
 
@@ -288,6 +296,8 @@ name_stored (Batch *self, SafeguardKeptRecord *record, SafeguardResult *result, 
   record->id = record->own_id = other != NULL && other != owner
                                     ? g_strdup_printf ("%s (%s)", result->context.id, owner)
                                     : g_strdup (result->context.id);
+  if (!g_str_equal (record->id, result->context.id))
+    record->stored_id = g_strdup (result->context.id);
 
   return add_id (self, record->id, owner, error);
 }
@@ -308,6 +318,9 @@ add_stored (Batch *self, const SafeguardStoredInput *input, GError **error)
 
   record->ruling = SAFEGUARD_RULING (result);
   record->policy = g_object_ref (result->context.policy);
+  record->area = g_intern_string (safeguard_area_get_id (loaded->area));
+  record->kind = result->kind->name;
+  record->warnings = result->warnings != NULL ? g_ptr_array_ref (result->warnings) : NULL;
   g_ptr_array_add (self->records, record);
   if (!name_stored (self, record, result, error))
     return safeguard_stored_input_place (input, error);
@@ -349,6 +362,150 @@ add_node (Batch *self, const SafeguardNode *node, GError **error)
   return FALSE;
 }
 
+/* Reports progress, which lets the caller stop the work. */
+static gboolean
+may_continue (const Batch *self, guint done, guint all, GError **error)
+{
+  GCancellable *cancellable = g_cancellable_get_current ();
+
+  if (cancellable != NULL && self->request->progress != NULL)
+    self->request->progress (done, all, self->request->progress_data);
+  if (!g_cancellable_is_cancelled (cancellable))
+    return TRUE;
+  safeguard_error_set (error, SAFEGUARD_ERROR_STOPPED, NULL, NULL, "the request was stopped");
+
+  return FALSE;
+}
+
+/* Removes any trace of a record that failed. There were @n_before records before it. */
+static gboolean
+set_aside (Batch *self, guint n_before, SafeguardUnreadable *unreadable, GError **error)
+{
+  gpointer key;
+
+  if (self->records->len > n_before)
+    {
+      const char *id = ((SafeguardKeptRecord *)self->records->pdata[n_before])->id;
+
+      if (g_hash_table_lookup_extended (self->ids, id, &key, NULL) && key == id)
+        g_hash_table_remove (self->ids, id);
+      g_ptr_array_remove_index (self->records, n_before);
+    }
+  safeguard_issue_log_free (self->request->log);
+  self->request->log = safeguard_issue_log_new (TRUE);
+  g_ptr_array_add (self->unreadable, unreadable);
+  self->size += UNREADABLE_SIZE;
+
+  return check_size (self->size, error);
+}
+
+/* @node is a record or a list of them, from @file or the request. */
+static gboolean
+try_node (Batch *self, const SafeguardBeside *file, const SafeguardNode *node, GError **error)
+{
+  SafeguardRequest *request = self->request;
+  g_autoptr (GError) failure = NULL;
+  guint n_before = self->records->len;
+
+  if (node->kind == SAFEGUARD_NODE_LIST)
+    {
+      SAFEGUARD_NODE_FOREACH (child, node)
+        if (!may_continue (self, 0, 1, error) || !try_node (self, file, child, error))
+          return FALSE;
+      return TRUE;
+    }
+  if (node->kind != SAFEGUARD_NODE_MAP
+      || (safeguard_node_get (node, SAFEGUARD_RECORD_FORMAT_KEY) == NULL
+          && safeguard_node_get (node, "id") == NULL))
+    safeguard_error_set_with_remedy (&failure, SAFEGUARD_ERROR_WRONG_TYPE, NULL,
+                                     "Give the record exactly as it was saved.",
+                                     "this is not a record");
+  else if (safeguard_node_get (node, SAFEGUARD_RECORD_FORMAT_KEY) == NULL
+           && safeguard_node_get (request->root, "policy") == NULL)
+    safeguard_error_set_with_remedy (&failure, SAFEGUARD_ERROR_MISSING_KEY, NULL,
+                                     "Convert it to a record, or give a policy.",
+                                     "this is not a stored record, so its area is not known");
+  else if (add_node (self, node, &failure))
+    return TRUE;
+
+  return set_aside (self, n_before, safeguard_unreadable_new (request, file, node, failure), error);
+}
+
+static gboolean
+try_file (Batch *self, const SafeguardBeside *file, GError **error)
+{
+  g_auto (SafeguardStoredInput) stored = {NULL};
+  g_autoptr (GError) failure = NULL;
+  SafeguardDocument *document = NULL;
+  guint n_before = self->records->len;
+  gsize length;
+  const char *text = g_bytes_get_data (file->bytes, &length);
+
+  if (length == 0)
+    safeguard_error_set_with_remedy (&failure, SAFEGUARD_ERROR_MALFORMED_TEXT, NULL,
+                                     "Check that it can be opened, or restore a backup.",
+                                     "the record is empty or could not be opened");
+  else if (!safeguard_stored_input_from_bytes (&stored, file->name, file->bytes))
+    document = safeguard_document_read_record (file->name, text, length, &failure);
+  else if (add_stored (self, &stored, &failure))
+    return TRUE;
+  if (document == NULL)
+    return set_aside (self, n_before, safeguard_unreadable_new (self->request, file, NULL, failure),
+                      error);
+  g_ptr_array_add (self->request->more, document);
+  self->size += safeguard_node_count_values (safeguard_document_get_root (document));
+
+  return check_size (self->size, error)
+         && try_node (self, file, safeguard_document_get_root (document), error);
+}
+
+static gboolean
+try_each (Batch *self, GError **error)
+{
+  SafeguardRequest *request = self->request;
+  const SafeguardNode *inputs = safeguard_node_get (request->root, "inputs");
+
+  /* These are errors in the request, and not in its records. */
+  safeguard_node_is_list (inputs, request->log);
+  if (request->at.day == 0 && request->today == 0 && request->on == 0)
+    safeguard_node_require (request->root, "at", request->log);
+  if (!safeguard_request_check (request, error))
+    return FALSE;
+  for (guint i = 0; i < request->n_beside; i++)
+    if (!may_continue (self, i, request->n_beside, error)
+        || !try_file (self, &request->beside[i], error))
+      return FALSE;
+
+  return request->n_beside > 0 || try_node (self, NULL, inputs, error);
+}
+
+static gboolean
+has_stored_node (const SafeguardNode *node)
+{
+  if (node != NULL && node->kind == SAFEGUARD_NODE_LIST)
+    SAFEGUARD_NODE_FOREACH (child, node)
+      if (has_stored_node (child))
+        return TRUE;
+
+  return safeguard_node_get (node, SAFEGUARD_RECORD_FORMAT_KEY) != NULL;
+}
+
+static gboolean
+has_stored_record (const SafeguardRequest *request)
+{
+  for (guint i = 0; i < request->n_beside; i++)
+    {
+      gsize length;
+      const char *text = g_bytes_get_data (request->beside[i].bytes, &length);
+
+      if ((length > 0 && g_strstr_len (text, (gssize)length, SAFEGUARD_RECORD_FORMAT_KEY) != NULL)
+          || safeguard_bytes_are_stored_record (request->beside[i].bytes))
+        return TRUE;
+    }
+
+  return has_stored_node (safeguard_node_get (request->root, "inputs"));
+}
+
 /* Reads the inputs of the request, or the texts in @texts if there are any. */
 static gboolean
 add_inputs (Batch *self, const GArray *texts, GError **error)
@@ -369,26 +526,16 @@ add_inputs (Batch *self, const GArray *texts, GError **error)
   if (nodes == NULL || !check_size (self->size, error))
     return FALSE;
   for (guint i = 0; i < nodes->len; i++)
-    if (!add_node (self, nodes->pdata[i], error))
+    if (!may_continue (self, i, nodes->len, error) || !add_node (self, nodes->pdata[i], error))
       return FALSE;
 
   return TRUE;
 }
 
-GPtrArray *
-safeguard_request_judge_each (SafeguardRequest *request,
-                              SafeguardKeepFunc keep,
-                              gpointer data,
-                              GError **error)
+static gboolean
+add_all (Batch *self, GError **error)
 {
-  g_auto (Batch) self
-      = {.request = request,
-         .keep = keep,
-         .data = data,
-         .records = g_ptr_array_new_with_free_func ((GDestroyNotify)kept_record_free),
-         .ids = g_hash_table_new (g_str_hash, g_str_equal),
-         .areas = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref),
-         .warnings = g_ptr_array_new_with_free_func (g_object_unref)};
+  SafeguardRequest *request = self->request;
   g_autoptr (GArray) others = g_array_new (FALSE, FALSE, sizeof (SafeguardBeside));
 
   /* A text that is one stored record is parsed, evaluated and dropped before the next. */
@@ -399,10 +546,33 @@ safeguard_request_judge_each (SafeguardRequest *request,
 
       if (!safeguard_stored_input_from_bytes (&stored, text->name, text->bytes))
         g_array_append_vals (others, text, 1);
-      else if (!add_stored (&self, &stored, error))
-        return NULL;
+      else if (!may_continue (self, i, request->n_beside, error)
+               || !add_stored (self, &stored, error))
+        return FALSE;
     }
-  if ((others->len > 0 || request->n_beside == 0) && !add_inputs (&self, others, error))
+
+  return (others->len == 0 && request->n_beside > 0) || add_inputs (self, others, error);
+}
+
+GPtrArray *
+safeguard_request_judge_each (SafeguardRequest *request,
+                              SafeguardKeepFunc keep,
+                              gpointer data,
+                              GPtrArray *unreadable,
+                              GError **error)
+{
+  g_auto (Batch) self
+      = {.request = request,
+         .keep = keep,
+         .data = data,
+         .records = g_ptr_array_new_with_free_func ((GDestroyNotify)kept_record_free),
+         .ids = g_hash_table_new (g_str_hash, g_str_equal),
+         .areas = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref),
+         .warnings = g_ptr_array_new_with_free_func (g_object_unref)};
+
+  if (unreadable != NULL && has_stored_record (request))
+    self.unreadable = unreadable;
+  if (!(self.unreadable != NULL ? try_each : add_all) (&self, error))
     return NULL;
   g_ptr_array_extend (request->left_out, self.warnings, safeguard_list_copy_object, NULL);
   /* Stored records always use the model arrangements. */
@@ -414,5 +584,5 @@ safeguard_request_judge_each (SafeguardRequest *request,
 GPtrArray *
 safeguard_request_judge_records (SafeguardRequest *request, GError **error)
 {
-  return safeguard_request_judge_each (request, NULL, NULL, error);
+  return safeguard_request_judge_each (request, NULL, NULL, NULL, error);
 }

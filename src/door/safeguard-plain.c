@@ -200,6 +200,48 @@ answer_record (SafeguardDoor *door,
       door, request, &(SafeguardAside){.beside = &record, .n_beside = 1, .request = document});
 }
 
+static void
+report_records (guint done, guint all, gpointer watcher)
+{
+  report_progress (done, all, watcher);
+}
+
+/* Each file is parsed separately, so one that is damaged cannot spoil the request. */
+static char *
+answer_diary (SafeguardDoor *door,
+              const char *request,
+              const char *data,
+              const int64_t *sizes,
+              guint n_files,
+              Watcher watcher)
+{
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  g_autofree SafeguardBeside *files = g_new0 (SafeguardBeside, n_files);
+  const SafeguardAside aside
+      = {files, n_files, watcher.watch != NULL ? report_records : NULL, &watcher};
+  gsize at = 0;
+
+  for (guint i = 0; i < n_files; i++)
+    {
+      files[i].name = g_strdup_printf ("records[%u]", i);
+      files[i].bytes = g_bytes_new_static (sizes[i] > 0 ? data + at : "", (gsize)sizes[i]);
+      at += (gsize)sizes[i];
+    }
+  watcher.cancellable = cancellable;
+  g_cancellable_push_current (cancellable);
+
+  char *answer = safeguard_door_answer_in_a_line (door, request, &aside);
+
+  g_cancellable_pop_current (cancellable);
+  for (guint i = 0; i < n_files; i++)
+    {
+      g_free ((char *)files[i].name);
+      g_bytes_unref (files[i].bytes);
+    }
+
+  return answer;
+}
+
 /* Returns NULL with an error if the request is rejected or stopped. */
 static char *
 answer_files (SafeguardDoor *door,
@@ -240,6 +282,10 @@ safeguard_plain_answer_files (int64_t number,
 
   if (n_files == 1 && is_record_request (document))
     return answer_record (door, request, document, data, (gsize)all);
+  if (document != NULL
+      && g_strcmp0 (safeguard_node_say (safeguard_document_get_root (document), "verb"), "diary")
+             == 0)
+    return answer_diary (door, request, data, sizes, (guint)n_files, (Watcher){watch, user, NULL});
 
   g_autoptr (GPtrArray) inputs = borrow_files (data, sizes, n_files);
   g_autoptr (GCancellable) cancellable = watch != NULL ? g_cancellable_new () : NULL;

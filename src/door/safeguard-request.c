@@ -11,6 +11,7 @@
 #include "safeguard-concern-case-private.h"
 #include "safeguard-concern-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-request-inputs-private.h"
 #include "safeguard-request-types-private.h"
 #include "safeguard-record-read-private.h"
 #include "safeguard-request-keys-private.h"
@@ -242,13 +243,13 @@ safeguard_request_take_first (SafeguardRequest *request, const char *key, GError
   return safeguard_document_get_root (document);
 }
 
-static gsize
-count_values (const SafeguardNode *node)
+gsize
+safeguard_node_count_values (const SafeguardNode *node)
 {
   gsize n = 1;
 
   SAFEGUARD_NODE_FOREACH (child, node)
-    n += count_values (child);
+    n += safeguard_node_count_values (child);
 
   return n;
 }
@@ -270,7 +271,7 @@ safeguard_request_read_inputs (SafeguardRequest *request,
       if (document == NULL)
         return NULL;
       g_ptr_array_add (request->more, document);
-      *n_values += count_values (safeguard_document_get_root (document));
+      *n_values += safeguard_node_count_values (safeguard_document_get_root (document));
       add_records (safeguard_document_get_root (document), request->log, records);
     }
   if (request->n_beside == 0)

@@ -124,8 +124,8 @@ is_quoted_advice (const SafeguardVocabulary *words, const SafeguardNode *node)
 static const SafeguardNode *
 find_report (const SafeguardNode *member)
 {
-  static const char *const advice[] = {"changes",   "checklist", "clocks",    "decided", "findings",
-                                       "questions", "result",    "undecided", NULL};
+  static const char *const advice[] = {"changes",    "checklist", "clocks", "decided",   "findings",
+                                       "next_steps", "questions", "result", "undecided", NULL};
 
   if (member->kind == SAFEGUARD_NODE_SCALAR)
     return member;

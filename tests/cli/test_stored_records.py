@@ -178,8 +178,12 @@ class ManyRecords(CommandTest):
         older = self.write('older.json', {'id': 'old', 'events': [{'type': 'authority-aware', 'at': '2026-12-21'}]})
         answer = self.answer('diary', *AT, '--policy', 'england', 'all', older)
         self.assertEqual({entry['record'] for entry in answer['entries']}, {'r-1', 'r-1 (salford incident)', 'old'})
-        self.assert_misused(['diary', 'all', older], '--policy is missing')
-        self.assert_refused(['diary', *AT, 'all', 'all/a.json'], 'duplicate-id', 'a.json')
+        self.assert_misused(['diary', older], '--policy is missing')
+        status, text, _ = self.run_command('diary', 'all', older, '--json')
+        self.assertEqual((status, [row['code'] for row in json.loads(text)['unreadable']]), (1, ['missing-key']))
+        status, text, _ = self.run_command('diary', *AT, 'all', 'all/a.json', '--json')
+        self.assertEqual((status, [(row['code'], row['source']) for row in json.loads(text)['unreadable']]),
+                         (1, [('duplicate-id', 'all/a.json')]))
 
     def test_danger_and_urgent_concerns_come_first(self):
         for kind, event, code in (

@@ -97,10 +97,10 @@ class Calendar(unittest.TestCase):
         self.assertEqual([events[old_uid('agency-return', place)] for place in (1, 2)], [None, None])
 
     def test_an_agreed_action_is_listed_without_its_words(self):
-        before = len(diary(self.record)['undated'])
+        before = {entry['checklist_id'] for entry in diary(self.record)['undated']}
         self.record.add('immediate-action-determined', action='Visit Child Q', owner='Aunt of Child Q')
         answer = diary(self.record, icalendar=True)
-        self.assertEqual(len(answer['undated']), before + 1)
+        self.assertEqual(len({entry['checklist_id'] for entry in answer['undated']} - before), 1)
         self.assertNotIn('Child Q', str(answer))
 
     def test_a_shared_date_keeps_its_uid_until_the_last_return(self):
@@ -135,7 +135,7 @@ class Alarms(unittest.TestCase):
         self.assertEqual([(alarm['code'], alarm['checklist_id']) for alarm in answer['alarms']],
                          [('harm-comes-first', result.summary.steps[0].checklist_id)])
         self.assertEqual({entry['checklist_id'] for entry in answer['entries'] + answer['undated']},
-                         {item.id for item in result.checklist if item.urgency in ('now', 'today')}
+                         {item.id for item in result.checklist if item.state in ('due', 'overdue')}
                          | {clock.checklist_id for clock in result.due})
 
     def test_routine_work_for_today_is_listed_without_an_alarm(self):
@@ -189,7 +189,11 @@ class SimpleFiles(unittest.TestCase):
                 record.add(name, at='2026-12-14')
                 simple = {'id': 'r-1', 'events': [{'type': name, 'at': '2026-12-14'}], **members}
                 answer = DOOR.ask('diary', policy='leeds', model=True, lapsed=True, at=TODAY, inputs=[simple])
-                self.assertEqual(outline(answer), outline(diary(record)))
+                stored = diary(record)
+                # Only a stored record lists its routine steps.
+                stored['undated'] = [entry for entry in stored['undated'] if entry['clock'] != entry['checklist_id']
+                                     or entry['urgency'] in ('now', 'today')]
+                self.assertEqual(outline(answer), outline(stored))
 
 
 if __name__ == '__main__':

@@ -2,6 +2,7 @@
 """The server's CPU time with 64 connections, as a ratio to the same calls in one thread of this process.
 
 It fails if an answer differs from the library's, or if the server's memory keeps growing.
+It also times one record behind four long lists, as a ratio to its time on an idle server.
 """
 import concurrent.futures
 import contextlib
@@ -9,11 +10,12 @@ import ctypes
 import json
 import os
 import pathlib
+import select
 import statistics
 import sys
 import time
 
-from server import NOW, Server
+from server import NOW, Server, make_record
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / 'bindings' / 'http'))
 from routes import ROUTES  # noqa: E402
@@ -59,7 +61,33 @@ def read_usage(server):
             int(fields[21]) * os.sysconf('SC_PAGE_SIZE') / 1e6)
 
 
+def time_record(server, body):
+    """The mean, so that one long wait would show."""
+    start = time.perf_counter()
+    for _ in range(REPEATS):
+        assert server.ask('/v1/records/evaluate', body).json['summary']['danger']
+    return (time.perf_counter() - start) / REPEATS
+
+
+def measure_waiting(n_events):
+    events = [{'type': 'contact-received', 'at': '2026-12-01'}] * (n_events - 1)
+    body = {'now': NOW, 'record': make_record(*events, {'type': 'facts', 'at': NOW, 'immediate-danger': 'yes'})}
+    referral = {'type': 'referral-received', 'at': '2026-12-01'}
+    batch = json.dumps({'now': NOW, 'records': [make_record(referral, id=f'c-{n}') for n in range(40000)]})
+    with Server() as server, contextlib.ExitStack() as stack:
+        time_record(server, body)
+        idle = time_record(server, body)
+        links = [stack.enter_context(contextlib.closing(server.connect())) for _ in range(4)]
+        for link in links:
+            link.request('POST', '/v1/due/rows', batch, {'Content-Type': 'application/json'})
+        busy = time_record(server, body)
+        assert len(select.select([link.sock for link in links], [], [], 0)[0]) < 4, 'the lists finished too soon'
+    print(f'A record of {n_events} events behind four lists: {busy / idle:.1f} times its idle {idle * 1000:.1f} ms')
+
+
 def main():
+    for n_events in (10, 100, 1000):
+        measure_waiting(n_events)
     errors, times, memory = 0, [], []
     with Server('--idle-seconds=600') as server, contextlib.ExitStack() as stack:
         pool = stack.enter_context(concurrent.futures.ThreadPoolExecutor(CONNECTIONS))

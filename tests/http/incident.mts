@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// An incident from awareness to the rapid review document. test_client.py generates the client.
+// An incident from awareness to the rapid review document, and a referral form. test_client.py generates the client.
 import * as api from './client.mjs';
 
 export async function run(url: string): Promise<void> {
@@ -28,5 +28,11 @@ export async function run(url: string): Promise<void> {
   await add('recommendation-made', {recommendation: 'no-review', reason: 'The agencies have already acted.'});
   const {content} = await api.makeDocument({record, now, document: {name: 'rapid-review', format: 'docx'}});
 
-  console.log(JSON.stringify({notifyBy, reviewBy, content}));
+  const form = await api.createRecord({area: 'rutland', kind: 'concern', now,
+    events: [{type: 'facts', immediateDanger: true, age: 6}, {type: 'referral-received'}]});
+  const brief = await api.evaluateRecord({'record': form.record!, now, 'with-next-steps': true});
+  const acts: string[] = brief.next_steps!.map(step => step.act);
+  const areas = (await api.listDue({records: [record], now})).entries.map(entry => entry.area?.toUpperCase());
+
+  console.log(JSON.stringify({notifyBy, reviewBy, content, headline: form.summary!.headline, acts, areas}));
 }

@@ -9,5 +9,9 @@ foreach name, suites : {'guards': [], 'replies': [], 'routes': [], 'client': ['e
   test('http-' + name, python, args: files('test_' + name + '.py'), depends: http_server, env: http_env,
     suite: ['http'] + suites, timeout: 120)
 endforeach
+# This loads the library into Python, which a build with sanitizers does not allow.
+test('http-worklist', python, args: files('test_worklist.py'), depends: [http_server, safeguard_cli],
+  env: http_env + {'SAFEGUARD': safeguard_cli.full_path(), 'PYTHONPATH': meson.project_source_root() / 'bindings' / 'python'},
+  suite: 'languages', timeout: 120)
 benchmark('http', python, args: files('bench.py'), depends: http_server, env: http_env + {'MALLOC_PERTURB_': '0'},
   timeout: 600)

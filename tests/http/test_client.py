@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Swagger Parser accepts both descriptions, and a client that oazapfts generates runs an incident."""
+"""Swagger Parser and Redocly accept both descriptions, and a client that oazapfts generates runs an incident."""
 import base64
 import io
 import json
@@ -15,6 +15,10 @@ from server import Server
 
 HERE = pathlib.Path(__file__).resolve().parent
 VALIDATE = "require('@apidevtools/swagger-parser').validate(process.argv[1], {resolve: {external: false}})"
+LINT = """
+const {createConfig, lint} = require('@redocly/openapi-core');
+createConfig({extends: ['recommended']}).then(config => lint({ref: process.argv[1], config}))
+  .then(problems => problems.forEach(one => console.log(one.ruleId, one.location[0].pointer, one.message)));"""
 
 
 class ClientTest(unittest.TestCase):
@@ -31,6 +35,7 @@ class ClientTest(unittest.TestCase):
             for name in ('openapi.json', 'swagger.json'):
                 (self.folder / name).write_bytes(server.ask('/' + name).data)
                 self.node('--eval', VALIDATE, name)
+                self.assertEqual(self.node('--eval', LINT, name), '')
             self.node('node_modules/.bin/oazapfts', '--optimistic', 'openapi.json', 'client.mts')
             self.node('node_modules/.bin/tsc', '--strict', '--skipLibCheck', '--module', 'nodenext', 'incident.mts')
             found = json.loads(self.node('--eval', "import('./incident.mjs').then(one => one.run(process.argv[1]))",
@@ -39,6 +44,9 @@ class ClientTest(unittest.TestCase):
         self.assertEqual((found['notifyBy'], found['reviewBy']), ('2026-09-14', '2026-09-30'))
         document = docx.Document(io.BytesIO(base64.b64decode(found['content'])))
         self.assertIn('The agencies have already acted.', document.element.xml)
+        self.assertIn('999', found['headline'])
+        self.assertIn('facts', found['acts'])
+        self.assertEqual(set(found['areas']), {'RUTLAND'})
 
 
 if __name__ == '__main__':

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The server's access checks, limits, log and shutdown."""
+import base64
 import contextlib
 import http.client
 import json
@@ -58,6 +59,52 @@ class GuardsTest(unittest.TestCase):
                 reply = server.ask(CREATE, BODY, {'Authorization': f'bearer {TOKEN}'}, connection=link)
                 self.assertEqual((reply.status, server.ask(CREATE, BODY, connection=link).status), (200, 401))
         self.assertNotIn(TOKEN, server.log)
+
+    def test_the_token_as_a_basic_password(self):
+        with Server(self.token_option) as server:
+            for pair, status in ((f'flow:{TOKEN}', 200), (f':{TOKEN}', 200), (TOKEN, 401), (f'{TOKEN}:', 401),
+                                 (f'flow:{TOKEN}\0', 401), ('', 401)):
+                reply = server.ask(CREATE, BODY, {'Authorization': 'Basic ' + base64.b64encode(pair.encode()).decode()})
+                self.assertEqual(reply.status, status, pair)
+            self.assertEqual([one.split()[0] for one in reply.headers.get_all('WWW-Authenticate')], ['Bearer', 'Basic'])
+
+    def test_invalid_json_has_a_position(self):
+        with Server() as server:
+            for body, position in (('{\n "é": 1,\n}'.encode(), (3, 1)), ('{"é" 1}'.encode(), (1, 6)), (b'{} x', (1, 4)),
+                                   (b'{"a": "\xff"}', (1, 8)), (b'{"a": "b', (1, 9)), (b'', (1, 1))):
+                problem = server.ask(CREATE, body).json
+                self.assertEqual((problem['line'], problem['column']), position, body)
+
+    def test_health_identifies_the_overlays(self):
+        digests = set()
+        for month in ('04', '05'):
+            pack = self.folder / 'own.yaml'
+            pack.write_text(f'safeguard-pack: 1\nid: own\noverlays: leeds\nin-force: {{from: 2026-{month}-01}}\n')
+            with Server(f'--packs={pack}') as server:
+                [overlay] = server.ask('/health').json['overlays']
+            self.assertEqual((overlay['id'], overlay['area']), ('own', 'leeds'))
+            digests.add(overlay['digest'])
+        self.assertEqual(len(digests), 2)
+
+    def test_a_list_stops_at_its_time_limit(self):
+        def send_slowly():
+            yield b' '
+            time.sleep(1.5)
+            yield json.dumps({'records': [RECORD]}).encode()
+        with Server('--batch-seconds=1') as server:
+            self.check(server.ask('/v1/due', send_slowly()), 503, 'stopped')
+
+    def test_lists_delay_no_record_and_stop_when_their_clients_go(self):
+        events = [{'type': 'referral-received', 'at': '2026-12-01'}]
+        body = json.dumps({'now': NOW, 'records': [{**RECORD, 'id': f'c-{n}', 'events': events} for n in range(9000)]})
+        with Server() as server, contextlib.ExitStack() as stack:
+            links = [stack.enter_context(contextlib.closing(server.connect())) for _ in range(5)]
+            for link in links:
+                link.request('POST', '/v1/due', body, {'Content-Type': 'application/json'})
+            self.assertEqual(server.ask('/v1/records/evaluate', {'record': {**RECORD, 'x-a': 'a' * 9000}}).status, 200)
+            self.assertEqual(select.select([link.sock for link in links], [], [], 0)[0], [])
+        self.assertIn('/v1/due 503', server.log)
+        self.assertNotIn('/v1/due 200', server.log)
 
     def test_the_host(self):
         with Server() as server:
@@ -119,6 +166,7 @@ class GuardsTest(unittest.TestCase):
             self.check(server.ask(CREATE, b'{"kind": "fund",' + TEXT[1:]), 400, 'duplicate-key')
             self.check(server.ask(CREATE, {}), 400, 'missing-key')
             self.check(server.ask(CREATE, BODY, {'Content-Type': 'text/plain'}), 415, 'wrong-content-type')
+            self.check(server.ask(CREATE, BODY, {'Content-Encoding': 'gzip'}), 415, 'wrong-content-encoding')
             self.check(server.ask(CREATE), 405, 'wrong-method')
             self.check(server.ask('/v1/../health'), 404, 'unknown-route')
             for rest in (b'Content-Length: ten\r\n\r\n', b'Transfer-Encoding: chunked\r\n\r\nzz\r\n'):
@@ -188,7 +236,7 @@ class GuardsTest(unittest.TestCase):
         body = {'record': RECORD, 'type': 'facts', 'fields': {'immediate-danger': 'yes'}}
         with Server() as server:
             for wrong in ({**body, 'colour': 1}, {**body, 'record': None}, {**body, 'record': {}},
-                          {**body, 'fields': json.dumps(body['fields'], indent=1)}, {**body, 'record': 'text'},
+                          {**body, 'fields': json.dumps(body['fields'], indent=1)[:-1]}, {**body, 'record': 'text'},
                           {**body, 'now': 'soon'}, {**body, 'type': 'party'}, json.dumps(body).encode()[:-1]):
                 reply = server.ask(ADD, wrong)
                 self.assertEqual((reply.status // 100, reply.json['danger']['fact']), (4, 'immediate-danger'), wrong)

@@ -54,6 +54,37 @@ class RepliesTest(unittest.TestCase):
                                   **extra)
                 self.assertEqual((reply['status'] // 100, 'danger' in reply), (4, is_danger), (events, fields, extra))
 
+    def test_several_events_are_added_together_or_not_at_all(self):
+        record = self.post('create', area='leeds', kind='incident', events=[AWARE])['record']
+        added = self.post('add', record=record, events=[HARM, {'type': 'notification-sent'}])
+        self.assertEqual((added['revision'], added['event_id'], added['event']['at'][:10]), (3, 'e3', NOW[:10]))
+        rejected = self.post('add', record=record, events=[HARM, {**NOTIFIED, 'at': 'never'}, DANGER])
+        self.assertEqual((rejected['field'], 'danger' in rejected, 'record' in rejected), ('events[1].at', True, False))
+        for body, status in (({}, 400), ({'events': []}, 422), ({'events': [1]}, 422), ({'events': HARM}, 422),
+                             ({'events': [HARM], 'type': 'note'}, 422)):
+            self.assertEqual(self.post('add', record=record, **body)['status'], status, body)
+
+    def test_the_brief_answer_can_have_forms_and_the_next_change(self):
+        body = {'record': make_record(AWARE, HARM, kind='incident'), 'now': '2026-11-09T10:00'}
+        brief = self.post('evaluate', **body, **{'with-next-steps': True, 'with-next-change': True})
+        full = self.post('evaluate-full', **body)['result']['next_steps']
+        self.assertTrue(full)
+        self.assertEqual(brief['next_steps'],
+                         [{key: step[key] for key in ('act', 'name', 'checklist_id', 'schema')} for step in full])
+        # The notification is overdue after five working days.
+        self.assertEqual(brief['next_change'][:16], '2026-11-10T00:00')
+
+    def test_stored_text_and_empty_members(self):
+        record = make_record(DANGER, **{'x-name': 'Zoë "£" 😀', 'x-key': 2 ** 53 + 1})
+        reply = self.post('add', record=json.dumps(record, ensure_ascii=False), type='contact-received', fields='',
+                          events='')
+        self.assertEqual(reply['revision'], 2)
+        self.assertEqual(reply, self.post('add', record=record, type='contact-received'))
+        self.assertTrue(self.post('rows', record=json.dumps(record), table='', at='', now='')['summary']['danger'])
+        self.assertEqual(self.post('evaluate', record='')['code'], 'missing-key')
+        cut = self.post('evaluate', record=json.dumps(record)[:-2])
+        self.assertEqual((cut['field'], 'danger' in cut), ('record', True))
+
     def test_camel_case(self):
         event = self.post('add', record=make_record(), type='facts',
                           fields={'ImmediateDanger': True, 'recordedBy': 'u-1'})['event']

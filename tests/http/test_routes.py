@@ -9,6 +9,7 @@ import re
 import subprocess
 import sys
 import unittest
+import urllib.parse
 
 import jsonschema
 from server import NOW, Server
@@ -90,11 +91,15 @@ class RoutesTest(unittest.TestCase):
                     reply = self.server.ask(path)
                 self.assertEqual(reply.status, 200, reply.data[:500])
 
+    def test_the_description_works_under_a_path_prefix(self):
+        base = urllib.parse.urljoin('/safeguard/openapi.json', self.description['servers'][0]['url'])
+        self.assertEqual(base, '/safeguard/')
+
     def test_the_command_in_the_manual(self):
         page = (CONFORMANCE.parents[1] / 'doc' / 'http.md').read_text(encoding='utf-8')
         before, after = re.search(r'^```sh\n(curl .*?)http://localhost:8080(.*?)^```', page, re.M | re.S).groups()
         output = subprocess.check_output(before + self.server.url + after, shell=True, env={'PATH': os.environ['PATH']})
-        self.assertEqual(json.loads(output)['record']['events'], [])
+        self.assertTrue(json.loads(output)['summary']['danger'])
 
     def test_rows_and_csv_agree_and_text_stays_text(self):
         name = '=1+1,"é"'

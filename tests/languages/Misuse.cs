@@ -89,6 +89,9 @@ static class Misuse
 
         id = record.Add(step.Act, step.Fields);
         Expect("a completed step", record.Evaluate().Checklist.First(item => item.Id == step.Id).EndedBy, id);
+        record.Add("contact-received", new { x_row = new object[] { new DateOnly(), MidpointRounding.AwayFromZero } });
+        Expect("a date and an enum", record.ToJson().Contains("[\"2026-09-04\",\"away-from-zero\"]"), true);
+        Refused("wrong-type", () => record.Add("contact-received", new { x_day = (DayOfWeek)9 }));
     }
 
     static int Main(string[] arguments)
@@ -182,5 +185,17 @@ static class Misuse
         door.Dispose();
         Refused("wrong-value", () => door.Answer("{}"));
         return wrong;
+    }
+}
+
+namespace System
+{
+    // Mono does not have this type.
+    internal struct DateOnly : IFormattable
+    {
+        public string ToString(string format, IFormatProvider provider)
+        {
+            return new DateTime(2026, 9, 4).ToString(format, provider);
+        }
     }
 }

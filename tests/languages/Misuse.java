@@ -86,6 +86,11 @@ final class Misuse {
         expect("events from threads", area.load(record.toJson()).revision(), 42);
         record.add("contact-received", Collections.singletonMap("x-none", null));
         expect("a null of your own", record.toJson().contains("x-none"), false);
+        record.add("contact-received", Collections.singletonMap("x-row", new Object[] {
+            java.sql.Date.valueOf("2026-09-04"), java.sql.Time.valueOf("14:30:00"),
+            java.sql.Timestamp.valueOf("2026-09-04 14:30:00"), java.math.RoundingMode.HALF_UP}));
+        expect("SQL dates and an enum",
+            record.toJson().contains("[\"2026-09-04\",\"14:30\",\"2026-09-04T14:30\",\"half-up\"]"), true);
     }
 
     public static void main(String[] arguments) throws IOException {

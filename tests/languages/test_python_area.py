@@ -166,6 +166,13 @@ class AreaTest(unittest.TestCase):
                           for token in (record, added['kept'])], [1, 6])
         self.rejected('unknown-entry', 'kept', ask, 'record-evaluate', kept=tokens[0])
 
+    def test_a_rejected_list_of_events_leaves_a_kept_record_as_it_was(self):
+        door, keys, event = safeguard.Door(), {'policy': 'leeds', 'now': NOW}, {'type': 'contact-received'}
+        keys['kept'] = door.ask('record-open', kind='concern', keep=True, **keys)['kept']
+        with self.assertRaises(safeguard.Error):
+            door.ask('record-add', events=[event, {'type': 'party'}], **keys)
+        self.assertEqual(door.ask('record-add', events=[event, event], **keys)['revision'], 2)
+
     def test_short_records_can_be_changed_and_read_in_any_order(self):
         records = [fund(n) for n in range(12)]
         before = [record.evaluate() for record in records]

@@ -2,8 +2,11 @@
 /* eslint-env node, browser */
 // What all record screens share: Back, errors, corrections, saved files, and the list of what is due across records.
 import assert from 'node:assert/strict';
+import {execFileSync} from 'node:child_process';
+import {dirname} from 'node:path';
 import {after, before, test} from 'node:test';
-import {answered, press, saved, start} from './browser.mjs';
+import {fileURLToPath} from 'node:url';
+import {PYTHON, answered, press, saved, start} from './browser.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -116,10 +119,25 @@ task('the list shows a step for now that has no timescale', () => pages, async (
   await choose(page, [fileOf('harm.json', recordOf('incident', 'R-4', 'rutland', [harm, AWARE, {type: 'notification-sent', at: '2026-12-21'}])),
     fileOf('concern.json', recordOf('concern', 'C-1', 'york', [{'type': 'facts', 'at': '2026-12-21', 'signs-of-harm': 'no'}]))]);
   assert.match(await page.innerText('#urgent'), /R-4.*Now: .*strategy discussion/s);
-  assert.match(await page.innerText('#answer'), /in 1 of 2 records/);
+  assert.match(await page.innerText('#answer'), /due in 2 records/);
   // 3 of the 15 working days have passed.
   assert.match(await page.innerText('#due-dates'), /12 working days left/);
   await check('step-for-now');
+});
+
+// The records are made in Python, which needs the shared library.
+test('the list has every open task of every kind, and names a damaged file', {skip: !process.env.SAFEGUARD_LIBRARY}, async () => {
+  const path = name => fileURLToPath(new URL(name, import.meta.url));
+  const cases = JSON.parse(execFileSync(PYTHON, ['-B', path('../walk/worklist.py'), '2026-12-24T05:40'],
+    {env: {...process.env, PYTHONPATH: path('../../bindings/python'), LD_LIBRARY_PATH: dirname(process.env.SAFEGUARD_LIBRARY)}}));
+  const page = await pages.open();
+  await choose(page, [...cases.map(({record}, index) => fileOf(`${index}.json`, record)),
+    fileOf('damaged.json', recordOf('risk', 'X', 'atlantis', []))]);
+  const rows = await page.locator('#due-dates > li, #other-tasks > li').allInnerTexts();
+  const tasks = cases.flatMap(one => Object.values(one.tasks));
+  assert.deepEqual((await page.innerText('#errors')).match(/\w+\.json/g), ['damaged.json']);
+  assert.equal(rows.length, cases.reduce((total, one) => total + one.n_waiting, tasks.length));
+  assert.equal(rows.filter(row => /Overdue$/.test(row)).length, tasks.filter(Boolean).length);
 });
 
 test('the check for danger can be answered beside the due dates', async () => {

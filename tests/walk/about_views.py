@@ -13,7 +13,7 @@ from datetime import date, datetime
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
-from history import CASES, DAY, HOLIDAYS, History
+from history import CASES, DAY, HOLIDAYS, History, OPEN
 from invariants import Faults, SKIPPED, duties, invariant, is_forecast, is_national, short_date, without_numbers
 
 
@@ -37,7 +37,10 @@ def the_summary_shows_an_overdue_national_duty(history: History) -> Faults:
 @invariant()
 def the_diary_and_calendar_match_due(history: History) -> Faults:
     due = {(clock.id, str(clock.due)[:10], clock.overdue, clock.holder_name) for clock in duties(history)}
-    entries = history.diary['entries']
+    # Tasks that share a timescale have an entry each, but only the first has a calendar event.
+    others = {item.id for item in history.result.checklist if item.state in OPEN}
+    others -= {clock.checklist_id for clock in history.result.due}
+    entries = [entry for entry in history.diary['entries'] if entry['checklist_id'] not in others]
     listed = {(entry['clock'], entry['due'][:10], entry['overdue'], entry['holder_name'])
               for entry in entries if entry['kind'] == 'duty'}
     for row in sorted(due ^ listed, key=str):
@@ -50,6 +53,14 @@ def the_diary_and_calendar_match_due(history: History) -> Faults:
         yield 'calendar dates', str(days)
     if len(set(uids := re.findall(r'\nUID:(\S+)', calendar))) < len(uids):
         yield 'repeated UID', str(uids)
+
+
+@invariant()
+def every_open_task_is_in_the_diary(history: History) -> Faults:
+    rows = {row['checklist_id']: row for row in history.diary['entries'] + history.diary['undated']}
+    for item in history.result.checklist:
+        if item.state in OPEN and rows.get(item.id, {}).get('overdue') != (item.state == 'overdue'):
+            yield without_numbers(item.id), f'is {item.state}, but the diary has {rows.get(item.id)}'
 
 
 @invariant(*CASES, 'audit', share=0.3)

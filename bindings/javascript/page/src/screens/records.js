@@ -18,7 +18,8 @@ import {missingRulesNote} from '../rules/saved-with.js';
 
 /** @typedef {import('../types').Opened & {name: string, file: string}} Listed */
 /** @typedef {import('../records/area-record.js').AreaRecord} AreaRecord */
-/** @typedef {{listed: Listed, record: AreaRecord, summary: import('../types').Summary, due: import('../records/types').Clock[]}} Row */
+/** @typedef {import('../records/types').ChecklistItem} Task */
+/** @typedef {{listed: Listed, record: AreaRecord, summary: import('../types').Summary, due: import('../records/types').Clock[], tasks: Task[]}} Row */
 
 const TITLE = 'What is due across your records';
 const MAX_FILES = 1000;
@@ -103,10 +104,12 @@ function possibleCopies(rows) {
     `These files may be different copies of one case, so check any step that is shown as due: ${names.join(', ')}.`);
 }
 
+const overdueTag = () => element('strong', {class: 'sg-tag sg-tag--overdue'}, 'Overdue');
+
 /** @param {import('../records/types').Clock} clock */
 function stateOf({overdue, state, left, slack}) {
   if (overdue)
-    return element('strong', {class: 'sg-tag sg-tag--overdue'}, 'Overdue');
+    return overdueTag();
   if (state === 'running' && left && slack > 0)
     return `${left} left`;
   return state === 'past-suggested' ? 'Past the suggested date' : left ?? '';
@@ -118,6 +121,16 @@ function stateOf({overdue, state, left, slack}) {
  * @param {string} today
  */
 const currentSteps = ({summary}, today) => summary.steps.filter(({by, due, hidden}) => by && !hidden && (!due || due <= today));
+
+/**
+ * The open tasks that the due dates do not show, because they have no timescale or share one.
+ * @param {Task[]} checklist
+ * @param {Row['due']} due
+ */
+function otherTasks(checklist, due) {
+  const shown = new Set(due.map(clock => clock.checklist_id));
+  return checklist.filter(({id, state}) => ['due', 'overdue'].includes(state) && !shown.has(id));
+}
 
 /**
  * A step can be for today although the answer as a whole is not urgent.
@@ -153,6 +166,12 @@ export function records(tools) {
     element('span', {class: 'sg-small'}, link(row, clock.name), clock.holder_name ? `. Who: ${clock.holder_name}` : '', `. Timescale: ${clock.limit}`)),
   element('div', {}, stateOf(clock)));
 
+  /** @param {{row: Row, task: Task}} entry */
+  const taskItem = ({row, task}) => element('li', {}, element('div', {},
+    task.due && !task.suggested ? element('strong', {}, `${dayInWords(task.due, 'short')}: `) : null, task.to_do_label,
+    element('span', {class: 'sg-small'}, link(row, task.name), task.who ? `. Who: ${task.who}` : '')),
+  element('div', {}, task.state === 'overdue' ? overdueTag() : ''));
+
   /** @param {string} title @param {string} id @param {Node[]} items */
   const section = (title, id, items) => items.length === 0 ? [] : [element('h2', {class: 'govuk-heading-m'}, title),
     element('ul', {class: 'sg-entries govuk-body', id}, ...items)];
@@ -172,11 +191,12 @@ export function records(tools) {
     const due = rows.flatMap(row => row.due.map(clock => ({row, clock})))
       .sort((a, b) => (a.clock.due ?? '').localeCompare(b.clock.due ?? ''));
     const urgent = [...rows.filter(row => row.summary.danger), ...rows.filter(row => !row.summary.danger && isUrgent(row))];
-    const overdue = due.filter(({clock}) => clock.overdue).length;
-    const withSteps = rows.filter(row => row.due.length > 0).length;
+    const tasks = rows.flatMap(row => row.tasks.map(task => ({row, task})));
+    const overdue = due.filter(({clock}) => clock.overdue).length + tasks.filter(({task}) => task.state === 'overdue').length;
+    const withSteps = rows.filter(row => row.due.length + row.tasks.length > 0).length;
     const share = withSteps > 0 && withSteps < rows.length ? `${count(withSteps)} of ` : '';
     return [
-      element('p', {class: 'govuk-body-l', id: 'answer'}, `${counted(due.length, 'step is', 'steps are')} due in ${share}`
+      element('p', {class: 'govuk-body-l', id: 'answer'}, `${counted(due.length + tasks.length, 'step is', 'steps are')} due in ${share}`
         + `${counted(rows.length, 'record', 'records')}. ${overdue > 0 ? counted(overdue, 'is', 'are') : 'None is'} overdue.`
         + (urgent.length > 0 ? ` ${counted(urgent.length, 'record needs', 'records need')} action today.` : '')),
       ...[...missing.length > 0 ? [`More may be due in the files that could not be read: ${missing.map(name => `“${name}”`).join(', ')}.`] : [],
@@ -188,6 +208,7 @@ export function records(tools) {
         button('Print', () => window.print()), button('Close these records', closeAll)),
       ...section('Act today', 'urgent', urgent.map(recordItem)),
       ...section('Due dates', 'due-dates', due.map(dueItem)),
+      ...section('Other open tasks', 'other-tasks', tasks.map(taskItem)),
       ...section('Other records', 'other-records', rows.filter(row => !urgent.includes(row)).map(recordItem)),
     ];
   }
@@ -204,8 +225,8 @@ export function records(tools) {
     for (const one of listed) {
       try {
         const record = await loadRecord(tools, one.answers);
-        const {summary, result} = await record.evaluate({'with-checklist': false, 'with-tables': false});
-        rows.push({listed: one, record, summary, due: result.due});
+        const {summary, result, checklist = []} = await record.evaluate({'with-checklist': true, 'with-tables': false});
+        rows.push({listed: one, record, summary, due: result.due, tasks: otherTasks(checklist, result.due)});
         dangers.push(summary.danger ? {...summary, safety_notices: [`This is about the record ${record.id}.`, ...summary.safety_notices]} : null);
       } catch (error) {
         if (!(error instanceof Rejected))

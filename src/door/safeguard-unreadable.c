@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* One damaged record must not hide the others, and must itself be easy to find. */
+#include "safeguard-unreadable-private.h"
+
+#include "safeguard-input-danger-private.h"
+#include "safeguard-scraps-private.h"
+
+/* In damaged text, only what comes before the events is known to be about the record itself. */
+static char *
+find_in_text (GBytes *bytes, const char *key)
+{
+  gsize length;
+  const char *text = g_bytes_get_data (bytes, &length);
+  SafeguardScraps scraps;
+  gboolean is_next = FALSE;
+
+  safeguard_scraps_begin (&scraps, text != NULL ? text : "", length);
+  while (safeguard_scraps_next (&scraps) && !g_str_equal (scraps.scrap, "events"))
+    {
+      if (is_next)
+        {
+          const char *end = scraps.place + strlen (scraps.scrap);
+
+          /* Part of an id could be the id of another record. */
+          return !scraps.is_key && end < scraps.end && *end == '"' && scraps.place[-1] == '"'
+                         && g_utf8_validate (scraps.place, end - scraps.place, NULL)
+                     ? g_strndup (scraps.place, (gsize)(end - scraps.place))
+                     : NULL;
+        }
+      is_next = scraps.is_key && g_str_equal (scraps.scrap, key);
+    }
+
+  return NULL;
+}
+
+static char *
+find_member (const SafeguardBeside *file, const SafeguardNode *node, const char *key)
+{
+  return node != NULL ? g_strdup (safeguard_node_say (node, key)) : find_in_text (file->bytes, key);
+}
+
+SafeguardUnreadable *
+safeguard_unreadable_new (const SafeguardRequest *request,
+                          const SafeguardBeside *file,
+                          const SafeguardNode *node,
+                          const GError *error)
+{
+  SafeguardUnreadable *self = g_new0 (SafeguardUnreadable, 1);
+  g_auto (SafeguardDanger) danger = {0};
+  const SafeguardDangerSearch search = {request->door, request->document, &danger};
+  g_autoptr (SafeguardDocument) document = NULL;
+  g_autofree char *path = node != NULL ? safeguard_node_get_path (node) : NULL;
+
+  self->source = g_strconcat (file != NULL ? file->name : "", path, NULL);
+  self->issue = g_object_ref (safeguard_error_peek_issue (error));
+  self->has_danger = file != NULL && (node == NULL || node->parent == NULL)
+                         ? safeguard_danger_search_file (&search, file)
+                         : safeguard_danger_search_node (&search, node);
+  if (node == NULL && file != NULL && g_bytes_get_size (file->bytes) > 0)
+    document = safeguard_document_read_record (file->name, g_bytes_get_data (file->bytes, NULL),
+                                               g_bytes_get_size (file->bytes), NULL);
+  if (document != NULL)
+    node = safeguard_document_get_root (document);
+  self->id = find_member (file, node, "id");
+  self->area = find_member (file, node, "area");
+  self->kind = find_member (file, node, "kind");
+
+  return self;
+}
+
+void
+safeguard_unreadable_free (gpointer data)
+{
+  SafeguardUnreadable *self = data;
+
+  g_free (self->source);
+  g_free (self->id);
+  g_free (self->area);
+  g_free (self->kind);
+  g_object_unref (self->issue);
+  g_free (self);
+}
+
+const char *
+safeguard_unreadable_get_name (const SafeguardUnreadable *self)
+{
+  return self->id != NULL && *self->id != '\0' ? self->id : self->source;
+}
+
+void
+safeguard_unreadable_write_names (const SafeguardUnreadable *self, SafeguardJson *json)
+{
+  safeguard_json_add_text (json, "record", safeguard_unreadable_get_name (self));
+  safeguard_json_add_text (json, "record_id", self->id);
+  safeguard_json_add_text (json, "area", self->area);
+  safeguard_json_add_text (json, "record_kind", self->kind);
+}
+
+void
+safeguard_unreadable_write_all (const GPtrArray *all, SafeguardJson *json)
+{
+  safeguard_json_begin_list (json, "unreadable");
+  for (guint i = 0; i < all->len; i++)
+    {
+      const SafeguardUnreadable *self = all->pdata[i];
+
+      safeguard_json_begin_object (json);
+      safeguard_unreadable_write_names (self, json);
+      safeguard_json_add_text (json, "source", self->source);
+      safeguard_json_add_text (
+          json, "code", safeguard_error_lookup (safeguard_issue_get_code (self->issue))->nick);
+      safeguard_json_add_text (json, "message", safeguard_issue_get_message (self->issue));
+      safeguard_json_add_text (json, "remedy", safeguard_issue_get_remedy (self->issue));
+      safeguard_json_end_object (json);
+    }
+  safeguard_json_end_array (json);
+}
