@@ -33,6 +33,7 @@ safeguard_sources += files(
   'safeguard-plan.c',
   'safeguard-random-id.c',
   'safeguard-record-text.c',
+  'safeguard-replaced-version.c',
   'safeguard-result-change.c',
   'safeguard-result-next-change.c',
   'safeguard-result-steps.c',

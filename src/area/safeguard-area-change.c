@@ -489,8 +489,8 @@ safeguard_area_record_retract (
  * @self: a record
  * @id: the id of the event, or of one of its corrections
  * @reason: the reason, which is stored. Do not put personal data in it
- * @fields: (nullable): `recorded-by`, `only` and any fields of your own, as an `a{sv}`. A floating
- * reference is consumed
+ * @fields: (nullable): `recorded-by`, `only`, `only-replaced` and any fields of your own, as an
+ * `a{sv}`. A floating reference is consumed
  * @error: return location for an error
  *
  * Removes an event for good, with its corrections and anything derived from it, such as a note's
@@ -499,6 +499,9 @@ safeguard_area_record_retract (
  *
  * If `only` lists text fields, the event stays, and those fields become "Erased" in every version.
  * This also works where the event cannot be removed, such as in a fund's locked period.
+ *
+ * If `only-replaced` is true (since 1.5), only the text that corrections replaced is erased. The
+ * current version and its reviews stay. This fails if the event has not been corrected.
  *
  * Errors: those of [method@AreaRecord.retract], except that a retracted event can be erased.
  *

@@ -11,12 +11,14 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-replaced-version-private.h"
 #include "safeguard-understood-forget-private.h"
 
 #define ERASES "erases"   /* in an erasure, the id of the event */
 #define ERASURE "erasure" /* in a marker, the id of the erasure */
 #define ONLY "only"
-#define PLACEHOLDER "Erased"
+#define ONLY_REPLACED "only-replaced"
+#define PLACEHOLDER SAFEGUARD_ERASED_TEXT
 
 /* The events that only confirm or adjust another event, and the field that names it. */
 static const struct
@@ -35,6 +37,9 @@ typedef struct
   SafeguardEvent *target, *erasure;
   const SafeguardNode *only; /* the names of the fields to erase, or NULL for the whole event */
   SafeguardEvent *source;    /* the event that is being rewritten */
+  /* With ONLY_REPLACED, the version that stays and the fields of its type. Otherwise NULL. */
+  SafeguardEvent *current;
+  const SafeguardFields *fields;
 } Erasing;
 
 static const char *
@@ -179,6 +184,7 @@ write_remainder (Erasing *self, SafeguardJson *json)
                                      SAFEGUARD_FIELD_RECORDED_BY,
                                      ERASES,
                                      ONLY,
+                                     ONLY_REPLACED,
                                      "note",
                                      "vote",
                                      "entry",
@@ -197,6 +203,18 @@ write_remainder (Erasing *self, SafeguardJson *json)
         safeguard_field_write_value (value, json);
       }
   safeguard_json_end_object (json);
+}
+
+static void
+write_replaced (Erasing *self, SafeguardJson *json)
+{
+  safeguard_replaced_version_write (self->source, self->current, self->fields, json);
+}
+
+static void
+write_review (Erasing *self, SafeguardJson *json)
+{
+  safeguard_replaced_version_write_review (self->source, self->current, json);
 }
 
 static void
@@ -242,8 +260,24 @@ rewrite (Erasing *self, SafeguardEvent *event, void (*write) (Erasing *, Safegua
 
   if (write == write_remainder && parts.by != NULL && is_chosen (self, "by"))
     parts.by = PLACEHOLDER;
+  if (write == write_replaced && parts.by != NULL
+      && g_strcmp0 (parts.by, safeguard_event_get_by (self->current)) != 0)
+    parts.by = PLACEHOLDER;
 
   return safeguard_event_make (&parts, NULL);
+}
+
+/* Returns NULL if @event does not change. (transfer full) */
+static SafeguardEvent *
+rewrite_if_replaced (Erasing *self, SafeguardEvent *event)
+{
+  if (get_original (self, event) == self->target)
+    return rewrite (self, event, write_replaced);
+
+  return safeguard_event_is_of_type (event, SAFEGUARD_EVENT_NOTE_REVIEWED)
+                 && is_derived (self, event)
+             ? rewrite (self, event, write_review)
+             : NULL;
 }
 
 static SafeguardAreaRecord *
@@ -262,6 +296,8 @@ copy_erased (Erasing *self)
 
       if (event == self->erasure)
         changed = rewrite (self, event, write_erasure);
+      else if (self->current != NULL)
+        changed = rewrite_if_replaced (self, event);
       else if (is_whole && g_hash_table_contains (removed, get_original (self, event)))
         changed = rewrite (self, event, write_marker);
       else if (is_whole ? is_derived (self, event) : get_original (self, event) == self->target)
@@ -319,7 +355,10 @@ check_only (const Erasing *self, GError **error)
               && field->type != SAFEGUARD_FIELD_TEXTS))
         return reject_only (error, "the event has no text field with that name");
       if (g_str_equal (type, SAFEGUARD_EVENT_NOTE) && is_same_field (name->text, "text"))
-        return reject_only (error, "a note's text cannot be erased without its suggestions");
+        return safeguard_field_error_with_remedy (
+            error, SAFEGUARD_ERROR_WRONG_VALUE, ONLY,
+            "Correct the note and then use 'only-replaced', or erase the whole note.",
+            "a note's text cannot be erased without its suggestions");
       if (g_str_equal (type, SAFEGUARD_EVENT_TRANSFERRED) && is_same_field (name->text, "overlays"))
         return reject_only (error, "the rules need the previous council's overlays");
     }
@@ -369,6 +408,56 @@ take_events (SafeguardAreaRecord *record, SafeguardAreaRecord *from)
   safeguard_record_take_events (SAFEGUARD_RECORD (record), SAFEGUARD_RECORD (from));
 }
 
+static gboolean
+reject_replaced (GError **error, const char *problem, const char *remedy)
+{
+  return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, ONLY_REPLACED,
+                                            remedy, "%s", problem);
+}
+
+static gboolean
+erase_replaced (Erasing *self, GError **error)
+{
+  self->current = find_current (self, self->target);
+  if (get_text (self->erasure, ONLY_REPLACED) == NULL)
+    return reject_replaced (error, "the value is empty", "Give true or false.");
+  if (self->only != NULL)
+    return reject_replaced (error, "it cannot be used with 'only'", "Remove one of them.");
+  if (self->current == NULL)
+    return reject_replaced (error, "the event has no current version", "Erase the whole event.");
+  if (self->current == self->target)
+    return reject_replaced (error, "the event has not been corrected", "Correct it first.");
+
+  g_autoptr (SafeguardFields) fields = safeguard_area_record_get_fields (
+      self->record, safeguard_event_get_event_type (self->target), error);
+
+  if (fields == NULL)
+    return FALSE;
+  self->fields = fields;
+
+  g_autoptr (SafeguardAreaRecord) copy = copy_erased (self);
+
+  take_events (self->record, copy);
+
+  return TRUE;
+}
+
+/* An empty value is not stored, but it must not lead to the whole event being erased. */
+static gboolean
+asks_for_replaced (const Erasing *self)
+{
+  const char *stored = get_text (self->erasure, ONLY_REPLACED);
+
+  if (stored != NULL)
+    return g_str_equal (stored, "true");
+  if (self->change->fields != NULL)
+    SAFEGUARD_NODE_FOREACH (value, self->change->fields)
+      if (is_same_field (value->key, ONLY_REPLACED))
+        return TRUE;
+
+  return FALSE;
+}
+
 SafeguardEvent *
 safeguard_erasure_apply (SafeguardAreaRecord *record,
                          const SafeguardEventChange *change,
@@ -388,6 +477,7 @@ safeguard_erasure_apply (SafeguardAreaRecord *record,
   if (earlier != NULL)
     return self.target;
   safeguard_fields_add (fields, ONLY, ONLY, SAFEGUARD_FIELD_TEXTS);
+  safeguard_fields_add (fields, ONLY_REPLACED, ONLY_REPLACED, SAFEGUARD_FIELD_BOOLEAN);
 
   g_autoptr (SafeguardEvent) draft
       = safeguard_event_draft (NULL, NULL, fields, change, NULL, id, error);
@@ -396,6 +486,8 @@ safeguard_erasure_apply (SafeguardAreaRecord *record,
     return NULL;
   self.erasure = draft;
   self.only = safeguard_node_get (safeguard_event_peek_payload (draft, NULL), ONLY);
+  if (asks_for_replaced (&self))
+    return erase_replaced (&self, error) ? stored->pdata[stored->len - 1] : NULL;
   if (self.only != NULL || safeguard_node_get (change->fields, ONLY) != NULL
           ? !check_only (&self, error)
           : !check_whole (&self, error))

@@ -434,8 +434,10 @@ run_correct (SafeguardCommand *command)
   JsonObject *fields = safeguard_json_object (change, "fields");
   g_autofree char *old
       = event != NULL && type == NULL ? describe_fields (event, fields) : g_strdup ("");
-  const char *erased
-      = json_object_has_member (fields, "only") ? "Erased those fields of" : "Erased";
+  const char *erased = json_object_has_member (fields, "only") ? "Erased those fields of"
+                       : g_strcmp0 (safeguard_json_text (fields, "only-replaced"), "yes") == 0
+                           ? "Erased the replaced text of"
+                           : "Erased";
   g_autofree char *done = g_strdup_printf ("%s %s%s%s.",
                                            options.erase     ? erased
                                            : options.retract ? "Retracted"
@@ -510,7 +512,8 @@ const SafeguardCliVerb safeguard_cli_correct = {
     .details = "To find the event's ID, use 'safeguard show --events FILE'. Give only the fields\n"
                "that change, as for 'safeguard add'. An empty value removes a field. The earlier\n"
                "version stays in the file, unless you use --erase. To erase some text and keep\n"
-               "the event, add only=NAME,NAME.\n\n"
+               "the event, add only=NAME,NAME. To erase only the text that you have corrected,\n"
+               "add only-replaced=yes.\n\n"
                "Examples:\n"
                "  safeguard new concern c1.json --area leeds\n"
                "  safeguard add c1.json referral-received\n"

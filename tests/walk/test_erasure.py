@@ -55,6 +55,71 @@ class Case(unittest.TestCase):
         self.assertEqual((caught.exception.code, change.__self__.to_json()), (code, before))
 
 
+class ReplacedText(Case):
+    def setUp(self):
+        self.record = AREA.create('concern')
+        self.note = self.record.add('note', text=f'Unexplained {MARKER} bruise on her arm. {MARKER} self harms.',
+                                    by=MARKER, x_source=[{'fact': MARKER}])
+
+    def correct(self):
+        self.record.correct(self.note, MARKER, text='Unexplained bruise on her arm.', by='A teacher', x_source='form')
+
+    def erase(self, event):
+        def outcome(record):
+            result = record.evaluate()
+            return result.summary.action, result.summary.provisional, [(one.id, one.state) for one in result.checklist]
+
+        before = outcome(self.record)
+        self.record.erase(event, 'Names someone', only_replaced=True)
+        self.assertEqual(outcome(AREA.load(self.record.to_json())), before)
+        self.assertTrue(before[2])
+
+    def test_a_note_keeps_its_confirmed_facts(self):
+        self.record.add('note-reviewed', note=self.note, unexplained_injury='confirmed')
+        checksum = json.loads(self.record.to_json())['events'][1]['note-checksum']
+        self.correct()
+        self.assertIn('self-harm', self.record.to_json())
+        for _ in range(2):
+            self.erase(self.note)
+            self.assertNotIn(MARKER, everything(self.record))
+            self.assertNotRegex(self.record.to_json(), f'{checksum}|self-harm')
+            self.assertEqual(json.loads(self.record.to_json())['events'][1]['unexplained-injury'], 'confirmed')
+
+    def test_a_review_of_the_current_text_still_applies(self):
+        self.correct()
+        self.record.add('note-reviewed', note=self.note, unexplained_injury='rejected')
+        self.erase(self.note)
+
+    def test_an_earlier_closure_does_not_answer_what_the_correction_added(self):
+        self.record.add('referral-received')
+        self.record.add('case-closed')
+        self.record.correct(self.note, 'Incomplete', text='She says that her uncle sexually abuses her.')
+        self.erase(self.note)
+        self.assertIn(self.record.evaluate().summary.urgency, ('now', 'today'))
+
+    def test_a_mistake_erases_nothing(self):
+        self.assert_rejected('wrong-value', self.record.erase, self.note, 'Why', only_replaced=True)
+        self.correct()
+        self.assert_rejected('wrong-value', self.record.erase, self.note, 'Why', only_replaced='')
+        self.assert_rejected('wrong-value', self.record.erase, self.note, 'Why', only_replaced=True, only=['by'])
+        self.record.retract(self.note, 'Wrong child')
+        self.assert_rejected('wrong-value', self.record.erase, self.note, 'Why', only_replaced=True)
+
+    def test_every_kind_keeps_its_result(self):
+        for kind in KINDS:
+            with self.subTest(kind):
+                rng = random.Random(kind)
+                history = walk(SETTINGS[0], kind, rng)[-1]
+                record = history.record
+                planted = [plant(record, act, history.today, rng) for act in record.list_event_types()[:12]]
+                before = [(item.id, item.state, item.due) for item in record.evaluate().checklist]
+                for event, count in planted:
+                    if count:
+                        record.erase(event, 'Names someone', only_replaced=True)
+                self.assertIn('only-replaced', record.to_json())
+                self.assertEqual([(item.id, item.state, item.due) for item in record.evaluate().checklist], before)
+
+
 class Erasure(Case):
     def test_a_marker_in_each_text_field_is_gone(self):
         for kind in KINDS:

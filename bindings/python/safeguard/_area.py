@@ -402,6 +402,7 @@ class AreaRecord:
         """Removes an event, its corrections and anything derived from it. This cannot be undone.
 
         The fields can have `recorded_by`, and `only` to erase a list of text fields and keep the event.
+        With `only_replaced=True`, only the text that corrections replaced is erased.
         """
         self._change(',"type":"erased"' + _text('corrects', id) + _text('reason', reason), fields, named)
         self._erased.append(self.revision)

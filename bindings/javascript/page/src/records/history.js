@@ -55,12 +55,14 @@ function erasureForm(view, event) {
   const title = `Erase: ${doneLabel(view, event.type)}`;
   const versions = [event, ...view.record.events.filter(one => one.id === event.id || one.corrects === event.id)];
   const {properties} = schemaOf(view, event.type);
-  // A note's suggestions quote its text, so a note can only be erased whole.
+  // A note's suggestions quote its text, so the text cannot be erased alone.
   const names = event.type === 'note' ? [] : [...new Set(versions.flatMap(Object.keys))];
   const texts = names.filter(name => name.startsWith('x-') || properties[name]?.type === 'string' && !properties[name].format && !properties[name].oneOf);
   const lists = names.filter(name => properties[name]?.type === 'array' && !properties[name].items?.oneOf);
-  const choices = [...texts.length > 0 ? [{label: 'Erase only its text', only: texts}] : [],
-    ...lists.length > 0 ? [{label: 'Erase its text and lists', only: [...texts, ...lists]}] : []];
+  const isCorrected = versions.some(one => one.corrects) && versions.every(one => one.type !== 'retracted');
+  const choices = [...texts.length > 0 ? [{label: 'Erase only its text', scope: {only: texts}}] : [],
+    ...lists.length > 0 ? [{label: 'Erase its text and lists', scope: {only: [...texts, ...lists]}}] : [],
+    ...isCorrected ? [{label: 'Erase only the text that was corrected', scope: {'only-replaced': true}}] : []];
   const confirmation = 'Erased. Save the record, and delete your earlier copies';
   return {
     title, confirmation, button: 'Erase this entry',
@@ -70,8 +72,8 @@ function erasureForm(view, event) {
     schema: {title, required: [WHY], properties: {
       [WHY]: {type: 'string', title: 'Why are you erasing this?', description: 'The record keeps your reason, so do not name anyone.'}}},
     apply: (record, fields) => record.erase(event.id, String(fields[WHY] ?? '-'), view.author),
-    others: choices.map(({label, only}) => ({button: label, needs: [WHY], confirmation,
-      apply: (record, fields) => record.erase(event.id, String(fields[WHY]), {only, ...view.author})})),
+    others: choices.map(({label, scope}) => ({button: label, needs: [WHY], confirmation,
+      apply: (record, fields) => record.erase(event.id, String(fields[WHY]), {...scope, ...view.author})})),
   };
 }
 
