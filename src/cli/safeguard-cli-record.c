@@ -434,10 +434,9 @@ run_correct (SafeguardCommand *command)
   JsonObject *fields = safeguard_json_object (change, "fields");
   g_autofree char *old
       = event != NULL && type == NULL ? describe_fields (event, fields) : g_strdup ("");
-  const char *erased = json_object_has_member (fields, "only") ? "Erased those fields of"
-                       : g_strcmp0 (safeguard_json_text (fields, "only-replaced"), "yes") == 0
-                           ? "Erased the replaced text of"
-                           : "Erased";
+  const char *erased = json_object_has_member (fields, "only")            ? "Erased those fields of"
+                       : json_object_has_member (fields, "only-replaced") ? "Erased text from"
+                                                                          : "Erased";
   g_autofree char *done = g_strdup_printf ("%s %s%s%s.",
                                            options.erase     ? erased
                                            : options.retract ? "Retracted"

@@ -43,7 +43,8 @@ KNOWN = ('SKIP', 'ALONE', 'DENIAL', 'NO-DENIAL', 'PAST', 'DOUBT', 'RETRACTED', '
          'FOR-AMBULANCE', 'FOR-POLICE', 'FOR-FIRE')
 SAID = ('present', 'denied', 'past', 'doubted', 'doubtful', 'told')
 # In the order of SafeguardColumn.
-COLUMNS = ('help', 'harm', 'grave', 'danger', 'explains', 'family', 'ambulance', 'police', 'fire')
+COLUMNS = ('help', 'harm', 'grave', 'danger', 'explains', 'family', 'ambulance', 'police', 'fire',
+           'new-harm', 'new-danger')
 NO_POINTS = (0,) * len(COLUMNS)
 # "^+hit" is the stem "hit" at the start of a text, and "!+hit" is "hit" after a denial. See SAFEGUARD_PAIR_FIRST.
 MARKERS = {'^': 0xfffe, '!': 0xffff}
@@ -284,7 +285,7 @@ class Lists:
         return self.labels[name]
 
 
-def numbers(kind: str, name: str, values: Iterable[int]) -> Iterator[str]:
+def numbers(kind: str, name: str, values: Iterable[int | str]) -> Iterator[str]:
     listed = list(map(str, values)) or ['0']
     yield f'static const {kind} {name}[] = {{'
     for place in range(0, len(listed), 24):
@@ -324,6 +325,8 @@ def tables(lists: Lists) -> Iterator[str]:
     yield from groups('labels', [labels for labels, _ in lists.elements])
     yield from groups('frames', led)
     yield from numbers('guint8', 'element_flags', (flags for _, flags in lists.elements))
+    yield from numbers('guint64', 'label_bits',
+                       (hex(sum({1 << label % 64 for label in labels})) for labels, _ in lists.elements))
     yield from numbers('guint16', 'part_from', [begin for begin, _ in lists.parts] + [len(lists.elements)])
     yield from numbers('guint8', 'frame_meaning', (fact for fact, *_ in lists.frames))
     yield from numbers('guint8', 'frame_flags', (flags for _, flags, _, _ in lists.frames))
@@ -366,7 +369,8 @@ def tables(lists: Lists) -> Iterator[str]:
                  'phrases', 'phrase_stems'):
         yield f'  .{name} = {name.upper()},'
     for name in ('element_flags', 'part_from', 'frame_meaning', 'frame_flags', 'frame_from', 'phrase_meaning',
-                 'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'pair_highs', 'pair_lows', 'meanings'):
+                 'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'pair_highs', 'pair_lows', 'meanings',
+                 'label_bits'):
         yield f'  .{name} = {name},'
     yield f'  .n_classes = {lists.n_classes}, .n_frames = {len(lists.frames)},'
     yield f'  .n_meanings = {len(lists.facts)},'

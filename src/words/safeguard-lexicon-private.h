@@ -42,6 +42,7 @@ typedef enum
   SAFEGUARD_CLASS_FOR_AMBULANCE,
   SAFEGUARD_CLASS_FOR_POLICE,
   SAFEGUARD_CLASS_FOR_FIRE,
+  SAFEGUARD_N_CLASSES
 } SafeguardWordClass;
 
 enum
@@ -94,6 +95,8 @@ typedef enum
   SAFEGUARD_COLUMN_AMBULANCE, /* the service to ask for */
   SAFEGUARD_COLUMN_POLICE,
   SAFEGUARD_COLUMN_FIRE,
+  SAFEGUARD_COLUMN_NEW_HARM, /* these two are for a note on an open case */
+  SAFEGUARD_COLUMN_NEW_DANGER,
   SAFEGUARD_N_COLUMNS
 } SafeguardColumn;
 
@@ -110,7 +113,8 @@ typedef struct
   SafeguardGroups phrases; /* by their longest stem */
   SafeguardGroups phrase_stems;
   const guint8 *element_flags;
-  const guint16 *part_from; /* elements */
+  const guint64 *label_bits; /* of an element, as in SafeguardWord */
+  const guint16 *part_from;  /* elements */
   const guint8 *frame_meaning, *frame_flags;
   const guint16 *frame_from; /* parts */
   const guint8 *phrase_meaning, *phrase_flags;
@@ -151,10 +155,13 @@ typedef struct
   int stem;       /* among its stems; -1 */
   SafeguardPause pause;
   guint sentence;
-  guint labels, n_labels; /* where its labels begin, and how many there are */
-  gboolean is_mended;     /* it was corrected as a typo */
-  gboolean is_small;      /* an article, a pronoun, ... */
-  gboolean is_bare;       /* a person, denial or date, which means nothing alone */
+  guint sentence_from;      /* the first word of its sentence */
+  guint32 sentence_classes; /* in that word, a bit for each SafeguardWordClass in the sentence */
+  guint labels, n_labels;   /* where its labels begin, and how many there are */
+  guint64 label_bits;       /* a bit for each label, modulo 64, to rule out a match quickly */
+  gboolean is_mended;       /* it was corrected as a typo */
+  gboolean is_small;        /* an article, a pronoun, ... */
+  gboolean is_bare;         /* a person, denial or date, which means nothing alone */
 } SafeguardWord;
 
 typedef struct
@@ -175,7 +182,13 @@ void safeguard_words_init (SafeguardWords *self, const char *text);
 void
 safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, guint from, guint to);
 void safeguard_words_clear (SafeguardWords *self);
-const SafeguardWord *safeguard_words_get (const SafeguardWords *self, guint word);
+
+static inline const SafeguardWord *
+safeguard_words_get (const SafeguardWords *self, guint word)
+{
+  return &g_array_index (self->words, SafeguardWord, word);
+}
+
 /* The word in the lexicon that is one typo away from @typed, or -1. */
 int safeguard_words_mend (const char *typed);
 /* The length in words of that class's match at @word, or 0. */

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-lexicon-private.h"
+#include "safeguard-words-news-private.h"
 
 /* The learned part of the reader. learn/README.md explains how the points are made.
  *
@@ -84,6 +85,12 @@ void safeguard_words_get_traits (const SafeguardWords *words,
                                  const GArray *found,
                                  const SafeguardTriage *triage,
                                  SafeguardNoteTraits *traits);
+
+/* --- open cases */
+
+SafeguardNoteNews safeguard_words_find_news (const SafeguardWords *words,
+                                             const GArray *found,
+                                             const SafeguardTriage *triage);
 
 /* --- quoting */
 

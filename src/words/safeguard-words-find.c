@@ -227,6 +227,8 @@ take (Search *self, guint element, guint at)
 {
   const SafeguardWord *word = safeguard_words_get (self->words, at);
 
+  if ((word->label_bits & LEX->label_bits[element]) == 0)
+    return FALSE;
   for (guint i = 0; i < word->n_labels; i++)
     {
       const SafeguardLabelled *labelled
@@ -674,15 +676,24 @@ is_denied_at_once (const SafeguardWords *words, const Others *others, const Safe
 }
 
 static gboolean
+is_in_sentence (const SafeguardWords *words, const SafeguardRuns *runs, SafeguardWordClass label)
+{
+  guint from = safeguard_words_get (words, get_first (runs))->sentence_from;
+
+  return (safeguard_words_get (words, from)->sentence_classes & 1u << label) != 0;
+}
+
+static gboolean
 is_beside (const SafeguardWords *words, const SafeguardRuns *runs, SafeguardWordClass label)
 {
-  guint sentence = safeguard_words_get (words, get_first (runs))->sentence;
+  guint from = safeguard_words_get (words, get_first (runs))->sentence_from;
 
-  for (guint i = 0; i < words->words->len; i++)
+  if (!is_in_sentence (words, runs, label))
+    return FALSE;
+  for (guint i = from;
+       i < words->words->len && safeguard_words_get (words, i)->sentence_from == from; i++)
     {
-      guint n = safeguard_words_get (words, i)->sentence == sentence
-                    ? safeguard_words_measure (words, i, label)
-                    : 0;
+      guint n = safeguard_words_measure (words, i, label);
 
       /* "used to drink" was not found in "to". */
       if (n > 0 && (!has (runs, i) || !has (runs, i + n - 1)))
@@ -764,15 +775,8 @@ is_taken_back (const SafeguardWords *words, const SafeguardRuns *runs)
 static gboolean
 is_in_a_tale (const SafeguardWords *words, const SafeguardRuns *runs)
 {
-  static const SafeguardRuns nothing = {0};
-  SafeguardRuns sentence = nothing;
-
-  sentence.run[0].from = get_first (runs);
-  sentence.run[0].to = sentence.run[0].from;
-  sentence.n = 1;
-
-  return words->words->len > 3 && is_beside (words, &sentence, SAFEGUARD_CLASS_TALE)
-         && !is_beside (words, &sentence, SAFEGUARD_CLASS_NOW);
+  return words->words->len > 3 && is_in_sentence (words, runs, SAFEGUARD_CLASS_TALE)
+         && !is_in_sentence (words, runs, SAFEGUARD_CLASS_NOW);
 }
 
 static gboolean
@@ -786,16 +790,8 @@ means (const SafeguardFound *found, const char *id)
 static gboolean
 is_over (const SafeguardWords *words, const SafeguardRuns *runs)
 {
-  guint sentence = safeguard_words_get (words, get_first (runs))->sentence;
-
-  if (!is_dated (words, runs, SAFEGUARD_CLASS_EARLIER))
-    return FALSE;
-  for (guint i = 0; i < words->words->len; i++)
-    if (safeguard_words_get (words, i)->sentence == sentence
-        && safeguard_words_measure (words, i, SAFEGUARD_CLASS_ONGOING) > 0)
-      return FALSE;
-
-  return TRUE;
+  return is_dated (words, runs, SAFEGUARD_CLASS_EARLIER)
+         && !is_in_sentence (words, runs, SAFEGUARD_CLASS_ONGOING);
 }
 
 /* Whether danger is described in the present tense: "he is choking", "she has just collapsed". */

@@ -354,6 +354,26 @@ weakens (guint label)
          || label == SAFEGUARD_CLASS_EARLIER;
 }
 
+/* Sets the bits for the labels of the word @at, in the word and in its sentence. */
+static void
+index_labels (SafeguardWords *self, guint at)
+{
+  SafeguardWord *all = &g_array_index (self->words, SafeguardWord, 0), *word = &all[at];
+
+  word->sentence_from
+      = at > 0 && all[at - 1].sentence == word->sentence ? all[at - 1].sentence_from : at;
+  word->sentence_classes = 0;
+  word->label_bits = 0;
+  for (guint i = 0; i < word->n_labels; i++)
+    {
+      guint class = g_array_index (self->labelled, SafeguardLabelled, word->labels + i).label;
+
+      word->label_bits |= G_GUINT64_CONSTANT (1) << class % 64;
+      if (class < SAFEGUARD_N_CLASSES)
+        all[word->sentence_from].sentence_classes |= 1u << class;
+    }
+}
+
 static void
 label (SafeguardWords *self, guint at)
 {
@@ -387,6 +407,7 @@ label (SafeguardWords *self, guint at)
       g_array_append_val (self->labelled, number);
     }
   word->n_labels = self->labelled->len - word->labels;
+  index_labels (self, at);
 }
 
 void
@@ -439,12 +460,6 @@ safeguard_words_clear (SafeguardWords *self)
   g_array_unref (self->labelled);
   if (!self->is_part)
     g_string_free (self->letters, TRUE);
-}
-
-const SafeguardWord *
-safeguard_words_get (const SafeguardWords *self, guint word)
-{
-  return &g_array_index (self->words, SafeguardWord, word);
 }
 
 guint

@@ -225,13 +225,17 @@ mentions_harm (const GPtrArray *taken)
 }
 
 GPtrArray *
-safeguard_words_read_note (const char *text, SafeguardNoteTraits *traits)
+safeguard_words_read_case_note (const char *text,
+                                SafeguardNoteTraits *traits,
+                                SafeguardNoteNews *news)
 {
   GPtrArray *out = g_ptr_array_new_with_free_func (free_taken);
   SafeguardWords words;
   SafeguardTriage triage;
 
   *traits = (SafeguardNoteTraits){0};
+  if (news != NULL)
+    *news = SAFEGUARD_NEWS_UNKNOWN;
   if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
     return out;
   safeguard_words_init (&words, text);
@@ -245,6 +249,8 @@ safeguard_words_read_note (const char *text, SafeguardNoteTraits *traits)
   char *absence = safeguard_triage_limit_routine (&triage, text, found);
 
   safeguard_words_get_traits (&words, found, &triage, traits);
+  if (news != NULL)
+    *news = safeguard_words_find_news (&words, found, &triage);
   doubt_unsupported (found, &triage);
   add_from_sentences (found, &triage);
   add_found (&words, found, TRUE, out);
@@ -260,6 +266,12 @@ safeguard_words_read_note (const char *text, SafeguardNoteTraits *traits)
   safeguard_words_clear (&words);
 
   return out;
+}
+
+GPtrArray *
+safeguard_words_read_note (const char *text, SafeguardNoteTraits *traits)
+{
+  return safeguard_words_read_case_note (text, traits, NULL);
 }
 
 GPtrArray *

@@ -129,6 +129,8 @@ safeguard_note_review_describe (const SafeguardContext *context)
         SAFEGUARD_NODE_FOREACH (one, suggested)
           show (fields, safeguard_node_say (one, "fact"));
       show (fields, safeguard_hint_get_fact (safeguard_stored_note_get_hint (stored)));
+      if (safeguard_stored_note_get_news (stored) == SAFEGUARD_NEWS_EMERGENCY)
+        show (fields, SAFEGUARD_FACT_DANGER);
     }
 
   return fields;
@@ -186,6 +188,14 @@ safeguard_note_review_complete (const SafeguardContext *context,
   return note != NULL;
 }
 
+/* On an open case, a note can hint at more than it would as a first concern. */
+static gboolean
+is_hinted_by (SafeguardNoteNews news, const char *fact)
+{
+  return (news >= SAFEGUARD_NEWS_CONCERN && g_str_equal (fact, SAFEGUARD_FACT_ANY_SIGN))
+         || (news == SAFEGUARD_NEWS_EMERGENCY && g_str_equal (fact, SAFEGUARD_FACT_DANGER));
+}
+
 gboolean
 safeguard_note_review_check (const SafeguardContext *context, SafeguardEvent *event, GError **error)
 {
@@ -198,10 +208,12 @@ safeguard_note_review_check (const SafeguardContext *context, SafeguardEvent *ev
 
   g_autoptr (SafeguardNotes) note
       = safeguard_stored_note_load (vocabulary, safeguard_event_peek_payload (stored, NULL));
+  SafeguardNoteNews news
+      = safeguard_stored_note_get_news (safeguard_event_peek_payload (stored, NULL));
 
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
     if (safeguard_vocabulary_find (vocabulary, value->key) != SAFEGUARD_NO_FACT
-        && !safeguard_note_can_review (note, value->key))
+        && !safeguard_note_can_review (note, value->key) && !is_hinted_by (news, value->key))
       return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_FACT, value->key,
                                                 "Record it in a 'facts' event instead.",
                                                 "the note does not suggest this fact");

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-notes-private.h"
+#include "safeguard-words-news-private.h"
 
 /* A note is read once, when it is added. Its event stores everything that the reader found, so that
  * a later reader cannot change an old result. */
@@ -26,6 +27,14 @@ gboolean safeguard_stored_note_is_unclear (const SafeguardVocabulary *vocabulary
                                            const SafeguardNode *fields);
 /* The severity of the hint in those fields. */
 SafeguardLeadsTo safeguard_stored_note_get_hint (const SafeguardNode *fields);
+/* What the note adds to an open case. This is unknown if it was stored before version 1.5, or
+ * without `reading`. */
+SafeguardNoteNews safeguard_stored_note_get_news (const SafeguardNode *fields);
+/* Makes @note, which was loaded from @fields, as serious as its news. Call this for a note on an
+ * open case. Danger is never lowered. */
+void safeguard_stored_note_apply_news (SafeguardNotes *note,
+                                       const SafeguardVocabulary *vocabulary,
+                                       const SafeguardNode *fields);
 gboolean safeguard_note_is_from_child (SafeguardEvent *note);
 /* Adds the suggestions of @note to @all, and everything else from @hints. */
 void safeguard_stored_note_merge (SafeguardNotes *all,

@@ -15,6 +15,8 @@
 
 /* The stored names of SafeguardLeadsTo. */
 static const char *const severities[] = {"none", "help", "need", "sign", "enquiries", "danger"};
+/* The stored names of SafeguardNoteNews. */
+static const char *const news_names[] = {"unknown", "routine", "concern", "incident", "emergency"};
 
 static void
 add_one (SafeguardNotes *notes,
@@ -88,13 +90,20 @@ find_flag (const SafeguardVocabulary *vocabulary, const char *name)
 }
 
 static gboolean
-is_clear (const char *text, const GPtrArray *taken)
+has_enough_words (const char *text)
 {
   guint n_words = 0;
 
   for (const char *c = text; *c != '\0' && n_words < MIN_WORDS; c++)
     n_words += !g_ascii_isspace (*c) && (c == text || g_ascii_isspace (c[-1]));
-  for (guint i = 0; n_words < MIN_WORDS && i < taken->len; i++)
+
+  return n_words >= MIN_WORDS;
+}
+
+static gboolean
+is_clear (const char *text, const GPtrArray *taken)
+{
+  for (guint i = 0; i < taken->len; i++)
     {
       const SafeguardTaken *one = taken->pdata[i];
 
@@ -102,15 +111,21 @@ is_clear (const char *text, const GPtrArray *taken)
         return TRUE;
     }
 
-  return n_words >= MIN_WORDS;
+  return has_enough_words (text);
 }
 
-/* A text that is the name of a fact states that fact. Returns FALSE if the text is unclear. */
+/* A text that is the name of a fact states that fact. Raises @news unless it is NULL. Returns FALSE
+ * if the text is unclear. */
 static gboolean
-read_part (SafeguardNotes *notes, const SafeguardVocabulary *vocabulary, const char *text)
+read_part (SafeguardNotes *notes,
+           const SafeguardVocabulary *vocabulary,
+           const char *text,
+           SafeguardNoteNews *news)
 {
+  SafeguardNoteNews own = SAFEGUARD_NEWS_UNKNOWN;
   SafeguardNoteTraits traits;
-  g_autoptr (GPtrArray) taken = safeguard_words_read_note (text, &traits);
+  g_autoptr (GPtrArray) taken
+      = safeguard_words_read_case_note (text, &traits, news != NULL ? &own : NULL);
   int fact = find_flag (vocabulary, text);
   int age = notes->age < 0 ? safeguard_words_read_age (text) : -1;
 
@@ -123,7 +138,10 @@ read_part (SafeguardNotes *notes, const SafeguardVocabulary *vocabulary, const c
                                             name);
       traits.is_plain_danger
           = ((SafeguardTaken *)taken->pdata[0])->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER;
+      own = MAX (own, traits.is_plain_danger ? SAFEGUARD_NEWS_EMERGENCY : SAFEGUARD_NEWS_CONCERN);
     }
+  if (news != NULL)
+    *news = MAX (*news, own);
   safeguard_notes_add (notes, vocabulary, taken, &traits);
   if (age >= 0 && age <= safeguard_vocabulary_get_max_note_age (vocabulary))
     notes->age = age;
@@ -131,21 +149,36 @@ read_part (SafeguardNotes *notes, const SafeguardVocabulary *vocabulary, const c
   return is_clear (text, taken);
 }
 
-/* A list that starts with a fact, such as "neglect, overdose", is also read item by item. Returns
- * FALSE if any of it is unclear. */
-static gboolean
-read_text (SafeguardNotes *notes, const SafeguardVocabulary *vocabulary, const char *text)
+/* The items of a list that starts with a fact, such as "neglect, overdose". Returns NULL for any
+ * other text. (transfer full) */
+static char **
+split_list (const SafeguardVocabulary *vocabulary, const char *text)
 {
   g_autofree char *whole = g_strstrip (g_strdup (text));
   g_auto (GStrv) items = g_strsplit_set (whole, ",;\n", -1);
-  gboolean clear = read_part (notes, vocabulary, whole);
 
-  if (items[0] == NULL || items[1] == NULL
-      || find_flag (vocabulary, g_strstrip (items[0])) == SAFEGUARD_NO_FACT)
+  return items[0] != NULL && items[1] != NULL
+                 && find_flag (vocabulary, g_strstrip (items[0])) != SAFEGUARD_NO_FACT
+             ? g_steal_pointer (&items)
+             : NULL;
+}
+
+/* A list is also read item by item. Returns FALSE if any of the text is unclear. */
+static gboolean
+read_text (SafeguardNotes *notes,
+           const SafeguardVocabulary *vocabulary,
+           const char *text,
+           SafeguardNoteNews *news)
+{
+  g_autofree char *whole = g_strstrip (g_strdup (text));
+  g_auto (GStrv) items = split_list (vocabulary, text);
+  gboolean clear = read_part (notes, vocabulary, whole, news);
+
+  if (items == NULL)
     return clear;
   for (char **item = items; *item != NULL; item++)
     if (*g_strstrip (*item) != '\0')
-      clear &= read_part (notes, vocabulary, *item);
+      clear &= read_part (notes, vocabulary, *item, news);
 
   return clear;
 }
@@ -191,7 +224,8 @@ safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
                              SafeguardJson *json)
 {
   g_autoptr (SafeguardNotes) note = safeguard_notes_new ();
-  gboolean clear = read_text (note, vocabulary, text);
+  SafeguardNoteNews news = SAFEGUARD_NEWS_UNKNOWN;
+  gboolean clear = read_text (note, vocabulary, text, &news);
 
   safeguard_json_add_items (json, SAFEGUARD_FIELD_SUGGESTED, note->suggestions, write_suggestion);
   safeguard_json_set_name (json, SAFEGUARD_FIELD_READING);
@@ -203,6 +237,7 @@ safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
       safeguard_json_add_text (json, "name", note->hint_name);
       safeguard_json_add_text (json, "words", safeguard_notes_get_hint_words (note));
     }
+  safeguard_json_add_text (json, "open-case", news_names[news]);
   write_flag (json, "abuse", note->hints_at_abuse);
   write_flag (json, "unclear", !clear);
   write_flag (json, "doubts-harm", note->doubts_harm);
@@ -246,11 +281,28 @@ safeguard_stored_note_is_unclear (const SafeguardVocabulary *vocabulary,
                                   const SafeguardNode *fields)
 {
   const SafeguardNode *reading = safeguard_node_get (fields, SAFEGUARD_FIELD_READING);
-  g_autoptr (SafeguardNotes) note = reading == NULL ? safeguard_notes_new () : NULL;
+  const char *text = get_text (fields, SAFEGUARD_FIELD_NOTE_TEXT, "");
 
-  return reading != NULL
-             ? get_flag (reading, "unclear")
-             : !read_text (note, vocabulary, get_text (fields, SAFEGUARD_FIELD_NOTE_TEXT, ""));
+  if (reading != NULL)
+    return get_flag (reading, "unclear");
+
+  g_auto (GStrv) items = split_list (vocabulary, text);
+  g_autoptr (SafeguardNotes) note = safeguard_notes_new ();
+
+  return (items != NULL || !has_enough_words (text)) && !read_text (note, vocabulary, text, NULL);
+}
+
+SafeguardNoteNews
+safeguard_stored_note_get_news (const SafeguardNode *fields)
+{
+  const char *name
+      = get_text (safeguard_node_get (fields, SAFEGUARD_FIELD_READING), "open-case", "");
+
+  for (guint i = 0; i < G_N_ELEMENTS (news_names); i++)
+    if (g_str_equal (news_names[i], name))
+      return (SafeguardNoteNews)i;
+
+  return SAFEGUARD_NEWS_UNKNOWN;
 }
 
 SafeguardLeadsTo
@@ -285,7 +337,7 @@ load_suggestion (SafeguardNotes *note,
   const char *fact = safeguard_node_say (stored, "fact");
 
   if (stored->kind == SAFEGUARD_NODE_SCALAR && find_flag (vocabulary, stored->text) >= 0)
-    read_part (note, vocabulary, stored->text);
+    read_part (note, vocabulary, stored->text, NULL);
   else if (fact != NULL)
     add_one (note, vocabulary,
              (SafeguardMeaning){fact, get_text (stored, "name", fact), get_severity (stored), fact,
@@ -330,10 +382,66 @@ safeguard_stored_note_load (const SafeguardVocabulary *vocabulary, const Safegua
   if (has_list && reading != NULL && reading->kind == SAFEGUARD_NODE_MAP)
     load_reading (note, vocabulary, reading);
   else
-    read_text (note, vocabulary, get_text (fields, SAFEGUARD_FIELD_NOTE_TEXT, ""));
+    read_text (note, vocabulary, get_text (fields, SAFEGUARD_FIELD_NOTE_TEXT, ""), NULL);
   if (has_list)
     SAFEGUARD_NODE_FOREACH (stored, suggested)
       load_suggestion (note, vocabulary, stored);
 
   return note;
+}
+
+/* --- open cases */
+
+static SafeguardLeadsTo
+get_highest (const SafeguardNotes *note)
+{
+  SafeguardLeadsTo highest = note->hint;
+
+  for (guint i = 0; i < note->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = note->suggestions->pdata[i];
+
+      if (one->said == SAFEGUARD_MENTION_STATED)
+        highest = MAX (highest, one->leads_to);
+    }
+
+  return highest;
+}
+
+/* The suggestions become questions, so that a person can still confirm them. */
+static void
+doubt_all (SafeguardNotes *note)
+{
+  for (guint i = 0; i < note->suggestions->len; i++)
+    {
+      SafeguardSuggestion *one = note->suggestions->pdata[i];
+
+      if (one->said == SAFEGUARD_MENTION_STATED && one->leads_to > SAFEGUARD_LEADS_TO_NONE)
+        one->said = SAFEGUARD_MENTION_DOUBTED;
+    }
+  if (note->hint >= SAFEGUARD_LEADS_TO_SIGN)
+    {
+      note->doubts_harm = TRUE;
+      note->hint = SAFEGUARD_LEADS_TO_NONE;
+    }
+  note->hints_at_abuse = note->traits.implicates_family = FALSE;
+}
+
+void
+safeguard_stored_note_apply_news (SafeguardNotes *note,
+                                  const SafeguardVocabulary *vocabulary,
+                                  const SafeguardNode *fields)
+{
+  SafeguardNoteNews news = safeguard_stored_note_get_news (fields);
+  SafeguardLeadsTo highest = get_highest (note);
+  SafeguardMeaning hint
+      = {.name = safeguard_phrase ("note-possible-harm"), .leads_to = SAFEGUARD_LEADS_TO_SIGN};
+
+  if (news == SAFEGUARD_NEWS_EMERGENCY)
+    hint = (SafeguardMeaning){.name = "danger to the child", .leads_to = SAFEGUARD_LEADS_TO_DANGER};
+  if (news >= SAFEGUARD_NEWS_CONCERN && highest < hint.leads_to)
+    add_one (note, vocabulary, hint, SAFEGUARD_MENTION_STATED, NULL);
+  else if (news == SAFEGUARD_NEWS_ROUTINE && highest < SAFEGUARD_LEADS_TO_DANGER
+           && !get_flag (fields, "new-concern"))
+    doubt_all (note);
 }

@@ -6,6 +6,7 @@ learned_notes = files(
   'notes/contrasts.txt',
   'notes/health.txt',
   'notes/indicators.txt',
+  'notes/open-cases.txt',
   'notes/primary-schools.txt',
   'notes/secondary-schools.txt',
   'notes/short.txt',

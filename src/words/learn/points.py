@@ -20,8 +20,11 @@ import lexicon  # noqa: E402
 Points = dict[str, tuple[int, ...]]
 
 LINE = re.compile(r'([0-6]) \| ([0-6]) \| ([-nv?]) \| ([-apf?]) \| [^|]+ \| (.+)')
-# The short notes outnumber the others, but are less like real notes.
-WEIGHTS = {'short.txt': 0.4, 'indicators.txt': 1.5}
+# How much each file counts in each command of LEARN. The short notes outnumber the others, but are less like real notes.
+WEIGHTS: dict[str, dict[str, float]] = {
+    'points': {'short.txt': 0.4, 'indicators.txt': 1.5, 'open-cases.txt': 0, 'others': 1},
+    'news': {'short.txt': 0.2, 'indicators.txt': 0.2, 'open-cases.txt': 3, 'others': 0.5},
+}
 # Another processor may round differently.
 TOLERANCE = 2
 HEAD = f'''# SPDX-License-Identifier: LGPL-2.1-or-later
@@ -30,15 +33,18 @@ HEAD = f'''# SPDX-License-Identifier: LGPL-2.1-or-later
 '''
 
 
-def read_notes(path: pathlib.Path) -> Iterator[str]:
+def read_notes(path: pathlib.Path, weights: dict[str, float]) -> Iterator[str]:
     """Yields the lines that learn.c reads."""
+    weight = weights.get(path.name, weights['others'])
+    if not weight:
+        return
     for number, line in enumerate(path.read_text(encoding='utf-8').splitlines(), 1):
         if line.startswith('#'):
             continue
         fields = LINE.fullmatch(line)
         if not fields or fields[1] > fields[2]:
             raise SystemExit(f'{path}:{number}: expected LEAST | MOST | FAMILY | SERVICE | FACTS | NOTE')
-        yield f'{WEIGHTS.get(path.name, 1)} {" ".join(fields.groups())}\n'
+        yield f'{weight} {" ".join(fields.groups())}\n'
 
 
 def learn(lists: lexicon.Lists, program: str, notes: list[pathlib.Path]) -> Points:
@@ -52,9 +58,14 @@ def learn(lists: lexicon.Lists, program: str, notes: list[pathlib.Path]) -> Poin
             return names[low]
         return f'{markers.get(high) or names[high - 1]}+{names[low]}'
 
-    lines = ''.join(line for path in sorted(notes) for line in read_notes(path))
-    done = subprocess.run([program, 'points'], input=lines, encoding='utf-8', stdout=subprocess.PIPE, check=True)
-    return {name_of(int(key)): points for key, points in lexicon.read_points(done.stdout.splitlines()).items()}
+    learned: Points = {}
+    for command, weights in WEIGHTS.items():
+        lines = ''.join(line for path in sorted(notes) for line in read_notes(path, weights))
+        done = subprocess.run([program, command], input=lines, encoding='utf-8', stdout=subprocess.PIPE, check=True)
+        for key, points in lexicon.read_points(done.stdout.splitlines()).items():
+            sign = name_of(int(key))
+            learned[sign] = tuple(a + b for a, b in zip(points, learned.get(sign, lexicon.NO_POINTS)))
+    return learned
 
 
 def differ(one: Points, other: Points) -> bool:
