@@ -27,6 +27,7 @@ safeguard_sources += files(
   'safeguard-history.c',
   'safeguard-placeholder-dates.c',
   'safeguard-plain-notes.c',
+  'safeguard-note-checksum.c',
   'safeguard-plan-setting.c',
   'safeguard-plan-summary.c',
   'safeguard-plan-views.c',

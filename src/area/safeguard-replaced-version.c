@@ -5,6 +5,7 @@
 
 #include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-note-checksum-private.h"
 
 static void
 write_member (const SafeguardNode *value, SafeguardJson *json)
@@ -114,14 +115,12 @@ safeguard_replaced_version_write_review (SafeguardEvent *review,
                                          SafeguardEvent *note,
                                          SafeguardJson *json)
 {
-  const char *text = safeguard_event_peek_particular (note, "text");
-  g_autofree char *checksum
-      = g_compute_checksum_for_string (G_CHECKSUM_SHA256, text != NULL ? text : "", -1);
+  g_autofree char *checksum = safeguard_note_get_checksum (note);
 
   safeguard_json_begin_object (json);
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
-    if (g_str_equal (value->key, "note-checksum") && value->kind == SAFEGUARD_NODE_SCALAR
-        && !g_str_has_prefix (checksum, value->text))
+    if (g_str_equal (value->key, SAFEGUARD_FIELD_NOTE_CHECKSUM)
+        && value->kind == SAFEGUARD_NODE_SCALAR && !g_str_equal (checksum, value->text))
       safeguard_json_add_text (json, value->key, SAFEGUARD_ERASED_TEXT);
     else
       write_member (value, json);

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "safeguard-case-events-private.h"
+#include "safeguard-note-checksum-private.h"
 
 /* The event `note-reviewed`. */
 
 #define SAFEGUARD_FIELD_NOTE "note"
-#define SAFEGUARD_FIELD_NOTE_CHECKSUM "note-checksum"
 #define SAFEGUARD_REVIEW_CONFIRMED "confirmed"
 #define SAFEGUARD_REVIEW_REJECTED "rejected"
 #define SAFEGUARD_REVIEW_UNSURE "unsure"
@@ -24,9 +24,6 @@ gboolean safeguard_note_review_complete (const SafeguardContext *context,
 gboolean safeguard_note_review_check (const SafeguardContext *context,
                                       SafeguardEvent *event,
                                       GError **error);
-/* Identifies the text of @note. A review stores it, so that a rejection does not apply to words
- * that a correction has added. (transfer full) */
-char *safeguard_note_get_checksum (SafeguardEvent *note);
 /* The fields of a note. Only a concern asks whose words they are. (transfer full) */
 SafeguardFields *safeguard_note_event_describe (gboolean in_concern);
 /* The fact that confirms or rejects a hint of this severity, or NULL. */

@@ -7,19 +7,6 @@
 #include "safeguard-policy-private.h"
 #include "safeguard-stored-note-private.h"
 
-#define CHECKSUM_LENGTH 16
-
-char *
-safeguard_note_get_checksum (SafeguardEvent *note)
-{
-  const char *text = safeguard_event_peek_particular (note, SAFEGUARD_FIELD_NOTE_TEXT);
-  char *checksum = g_compute_checksum_for_string (G_CHECKSUM_SHA256, text != NULL ? text : "", -1);
-
-  checksum[CHECKSUM_LENGTH] = '\0';
-
-  return checksum;
-}
-
 const char *
 safeguard_hint_get_fact (SafeguardLeadsTo hint)
 {
