@@ -119,7 +119,16 @@ class FirstDaysTest(CommandTest):
             summary, result = answer['summary'], answer['result']
             with self.subTest(policy=request['policy'], events=request['input']['events']):
                 days = open_days(answer['clocks'])
-                if days:
+                if summary['basis'] == 'model':
+                    # A partly read process is only a suggestion, so the national advice to talk today still applies.
+                    is_answered = request['input']['events'][-1:] == [{'type': 'responded', 'at': '2026-12-23'}]
+                    if is_answered:
+                        self.assertEqual(summary['steps'][0]['who'], 'the agency that raised it')
+                    elif result['stage'] is not None:
+                        self.assertEqual(summary['urgency'], 'today')
+                    self.assertNotIn('overdue', [clock['state'] for clock in answer['clocks']])
+                    self.assertLessEqual(set(days), {step['due'] for step in summary['steps']})
+                elif days:
                     self.assert_agrees(summary, days)
                 elif result['stage'] is not None:
                     is_answered = request['input']['events'][-1]['type'] == 'responded'
