@@ -31,4 +31,6 @@ void safeguard_typed_entries_read_acts (SafeguardResult *result);
 const SafeguardTypedEntries *safeguard_typed_entries_get (SafeguardResult *result, guint position);
 void safeguard_typed_entries_add_tables (SafeguardResult *result, GPtrArray *out);
 /* Whether @event gives @choice for @field. */
-gboolean safeguard_event_has_choice (SafeguardEvent *event, const char *field, const char *choice);
+gboolean safeguard_event_has_choice (SafeguardEvent *event,
+                                     const SafeguardTypedField *field,
+                                     const char *choice);

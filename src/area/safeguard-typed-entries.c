@@ -58,12 +58,16 @@ peek_value (SafeguardEvent *event, const char *field)
 }
 
 gboolean
-safeguard_event_has_choice (SafeguardEvent *event, const char *field, const char *choice)
+safeguard_event_has_choice (SafeguardEvent *event,
+                            const SafeguardTypedField *field,
+                            const char *choice)
 {
-  const SafeguardNode *value = peek_value (event, field);
+  const SafeguardNode *value = peek_value (event, field->id);
 
   if (value == NULL || value->kind == SAFEGUARD_NODE_SCALAR)
     return value != NULL && g_str_equal (value->text, choice);
+  if (field->type == SAFEGUARD_TYPED_CHOICE && value->n_children > 1)
+    return FALSE;
   SAFEGUARD_NODE_FOREACH (item, value)
     if (g_strcmp0 (item->text, choice) == 0)
       return TRUE;

@@ -2458,7 +2458,7 @@ governance:
           by: practice-improvement
           after: [audit-conducted]
           enters: actions
-          table: Audit findings
+          table: Audit reports
           report-section: audits
           counts-children: false
           fields:
@@ -2484,6 +2484,8 @@ governance:
     training:
       name: A training course
       also: [course, training-course]
+      about: partnership
+      x-outline: true
       cite: &training {document: arrangements, section: section 6.2}
       stages:
         - id: work
@@ -2553,6 +2555,8 @@ governance:
     training-needs:
       name: A training needs analysis
       also: [training-needs-analysis]
+      about: partnership
+      x-outline: true
       cite: &training-needs {document: arrangements, section: section 4.6}
       stages:
         - id: work
@@ -2594,6 +2598,8 @@ governance:
     feedback:
       name: Feedback from children and families
       also: [listening-loop]
+      about: partnership
+      x-outline: true
       cite: &feedback {document: arrangements, section: section 3.7}
       stages:
         - id: work
@@ -2636,6 +2642,8 @@ governance:
     front-line-visit:
       name: A visit to front-line staff
       also: [frontline-visit]
+      about: partnership
+      x-outline: true
       cite: &front-line-visit {document: arrangements, section: section 6.1}
       stages:
         - id: work
@@ -2679,6 +2687,8 @@ governance:
     peer-review:
       name: A peer review
       also: [peer-challenge]
+      about: partnership
+      x-outline: true
       cite: &peer-review {document: arrangements, section: section 7}
       stages:
         - id: work
@@ -2720,6 +2730,8 @@ governance:
     board-agreement:
       name: An agreement between boards
       also: [memorandum-of-understanding, inter-board-protocol]
+      about: partnership
+      x-outline: true
       cite: &board-agreement {document: arrangements, section: section 4.9}
       stages:
         - id: work
@@ -2768,6 +2780,7 @@ governance:
     freedom-of-information:
       name: A freedom of information request
       also: [foi]
+      x-outline: true
       cite: &freedom-of-information {document: arrangements, section: section 11}
       stages:
         - id: work
@@ -2812,6 +2825,7 @@ governance:
     handover:
       name: A handover of records and unfinished work
       also: [data-transfer]
+      x-outline: true
       cite: &handover {document: arrangements, section: section 11}
       stages:
         - id: work

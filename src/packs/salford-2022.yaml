@@ -1974,6 +1974,8 @@ governance:
     training:
       name: A training course
       also: [course, training-course]
+      about: partnership
+      x-outline: true
       cite: &training {document: arrangements, section: section 7, paragraph: Joint Strategic Workforce Development sub-group}
       stages:
         - id: work
@@ -2042,6 +2044,8 @@ governance:
     training-needs:
       name: A training needs analysis
       also: [training-needs-analysis]
+      about: partnership
+      x-outline: true
       cite: &training-needs {document: arrangements, section: section 10.1}
       stages:
         - id: work
@@ -2083,6 +2087,8 @@ governance:
     feedback:
       name: A Listening Loop
       also: [listening-loop]
+      about: partnership
+      x-outline: true
       cite: &feedback {document: arrangements, section: section 9}
       stages:
         - id: work
@@ -2131,6 +2137,8 @@ governance:
     scrutiny:
       name: Independent scrutiny
       also: [independent-scrutiny]
+      about: partnership
+      x-outline: true
       cite: &scrutiny {document: arrangements, section: section 6}
       stages:
         - id: work
@@ -2172,6 +2180,8 @@ governance:
     peer-review:
       name: A peer review
       also: [peer-challenge]
+      about: partnership
+      x-outline: true
       cite: &peer-review {document: arrangements, section: section 6}
       stages:
         - id: work
@@ -2213,6 +2223,8 @@ governance:
     board-agreement:
       name: An agreement between boards
       also: [memorandum-of-understanding, inter-board-protocol]
+      about: partnership
+      x-outline: true
       cite: &board-agreement {document: arrangements, section: section 3.1}
       stages:
         - id: work
@@ -2261,6 +2273,7 @@ governance:
     freedom-of-information:
       name: A freedom of information request
       also: [foi]
+      x-outline: true
       cite: &freedom-of-information {document: arrangements, section: section 10.3}
       stages:
         - id: work

@@ -2225,6 +2225,8 @@ governance:
     training:
       name: A training course
       also: [course, training-course]
+      about: partnership
+      x-outline: true
       cite: &training {document: commitment, section: Appendix 7}
       stages:
         - id: work
@@ -2281,6 +2283,8 @@ governance:
     training-needs:
       name: A training needs analysis
       also: [training-needs-analysis]
+      about: partnership
+      x-outline: true
       cite: &training-needs {document: commitment, section: Appendix 7}
       stages:
         - id: work
@@ -2322,6 +2326,8 @@ governance:
     peer-review:
       name: A peer review
       also: [peer-challenge]
+      about: partnership
+      x-outline: true
       cite: &peer-review {document: commitment, section: section 8}
       stages:
         - id: work
@@ -2363,6 +2369,8 @@ governance:
     feedback:
       name: Feedback from children and families
       also: [listening-loop]
+      about: partnership
+      x-outline: true
       cite: &feedback {document: commitment, section: Appendix 4}
       stages:
         - id: work
@@ -2405,6 +2413,7 @@ governance:
     information-request:
       name: A request for personal information
       also: [request-for-information]
+      x-outline: true
       cite: &information-request {document: commitment, section: section 4}
       stages:
         - id: work

@@ -2745,6 +2745,8 @@ governance:
     training:
       name: A training course
       also: [course, training-course]
+      about: partnership
+      x-outline: true
       cite: &training {document: report, section: Training Sub Group}
       stages:
         - id: work
@@ -2803,6 +2805,7 @@ governance:
     audit:
       name: A multi-agency audit
       also: [multi-agency-audit]
+      x-outline: true
       cite: &audit {document: report, section: Quality Assurance Sub Group}
       stages:
         - id: work
@@ -2831,7 +2834,7 @@ governance:
           stage: [work]
           expects: [audit-conducted]
           closes: completed
-          table: Audit findings
+          table: Audit reports
           report-section: audits
           counts-children: false
           fields:
@@ -2847,6 +2850,8 @@ governance:
     front-line-visit:
       name: A visit to front-line staff
       also: [frontline-visit]
+      about: partnership
+      x-outline: true
       cite: &front-line-visit {document: report, section: Section 11 Audits}
       stages:
         - id: work
@@ -2890,6 +2895,8 @@ governance:
     seven-minute-briefing:
       name: A seven-minute briefing
       also: [briefing]
+      about: partnership
+      x-outline: true
       cite: &seven-minute-briefing {document: report, section: Communication Sub Group}
       stages:
         - id: work
@@ -2937,6 +2944,7 @@ governance:
     child-death-review:
       name: A review by the child death overview panel
       also: [child-death, cdop]
+      x-outline: true
       cite: &child-death-review {document: report, section: Child Death Overview Panel}
       stages:
         - id: work
@@ -2975,6 +2983,8 @@ governance:
     early-help:
       name: An early help assessment and plan
       also: [early-help-assessment, early-help-plan]
+      about: child
+      x-outline: true
       cite: &early-help {document: report, section: Early Help Activity and Developments in the Multi Agency Safeguarding and Support Hub}
       stages:
         - id: work
@@ -3050,6 +3060,8 @@ governance:
     channel:
       name: A Prevent referral and Channel support
       also: [prevent]
+      about: child
+      x-outline: true
       cite: &channel {document: report, section: Children at risk of violent extremism}
       stages:
         - id: work
@@ -3118,6 +3130,8 @@ governance:
     marac:
       name: A multi-agency risk assessment conference (MARAC)
       also: [high-risk-domestic-abuse]
+      about: child
+      x-outline: true
       cite: &marac {document: report, section: Domestic violence and abuse}
       stages:
         - id: work
@@ -3169,6 +3183,8 @@ governance:
     encompass:
       name: An Operation Encompass notification
       also: [operation-encompass]
+      about: child
+      x-outline: true
       cite: &encompass {document: report, section: Children exposed to Domestic abuse}
       stages:
         - id: work
@@ -3211,6 +3227,8 @@ governance:
     complex-safeguarding:
       name: Complex safeguarding risk reviews
       also: [exploitation-review]
+      about: child
+      x-outline: true
       cite: &complex-safeguarding {document: report, section: Complex Safeguarding Sub Group}
       stages:
         - id: work
@@ -3279,6 +3297,8 @@ governance:
     transition:
       name: Transition to adulthood
       also: [transitions]
+      about: child
+      x-outline: true
       cite: &transition {document: report, section: Transitions}
       stages:
         - id: work
@@ -3332,6 +3352,8 @@ governance:
     home-education:
       name: Elective home education
       also: [elective-home-education]
+      about: child
+      x-outline: true
       cite: &home-education {document: report, section: Electively Home Educated Children}
       stages:
         - id: work
@@ -3386,6 +3408,8 @@ governance:
     missing-education:
       name: Tracing a child who is missing education
       also: [children-missing-education]
+      about: child
+      x-outline: true
       cite: &missing-education {document: report, section: Children Missing from Education}
       stages:
         - id: work
@@ -3441,6 +3465,8 @@ governance:
     board-agreement:
       name: An agreement between boards
       also: [memorandum-of-understanding, inter-board-protocol]
+      about: partnership
+      x-outline: true
       cite: &board-agreement {document: report, section: Membership}
       stages:
         - id: work

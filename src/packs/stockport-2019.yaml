@@ -2374,7 +2374,7 @@ governance:
           name: The findings are reported
           after: [audit-conducted]
           enters: actions
-          table: Audit findings
+          table: Audit reports
           report-section: audits
           counts-children: false
           fields:
@@ -2401,6 +2401,8 @@ governance:
     training-needs:
       name: A training needs analysis
       also: [training-needs-analysis]
+      about: partnership
+      x-outline: true
       cite: &training-needs {document: arrangements, section: Governance arrangements, paragraph: Training and Development}
       stages:
         - id: work
@@ -2442,6 +2444,8 @@ governance:
     feedback:
       name: Feedback from children and families
       also: [listening-loop]
+      about: partnership
+      x-outline: true
       cite: &feedback {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
       stages:
         - id: work
@@ -2484,6 +2488,8 @@ governance:
     front-line-visit:
       name: A visit to front-line staff
       also: [frontline-visit]
+      about: partnership
+      x-outline: true
       cite: &front-line-visit {document: arrangements, section: Engaging with Front Line Practice}
       stages:
         - id: work
@@ -2527,6 +2533,8 @@ governance:
     scrutiny:
       name: Independent scrutiny
       also: [independent-scrutiny]
+      about: partnership
+      x-outline: true
       cite: &scrutiny {document: arrangements, section: Arrangements for Independent Scrutiny}
       stages:
         - id: work
@@ -2568,6 +2576,8 @@ governance:
     peer-review:
       name: A peer review
       also: [peer-challenge]
+      about: partnership
+      x-outline: true
       cite: &peer-review {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
       stages:
         - id: work
@@ -2609,6 +2619,8 @@ governance:
     seven-minute-briefing:
       name: A seven-minute briefing
       also: [briefing]
+      about: partnership
+      x-outline: true
       cite: &seven-minute-briefing {document: arrangements, section: Local Child Safeguarding Practice Reviews}
       stages:
         - id: work
@@ -2656,6 +2668,8 @@ governance:
     early-help:
       name: An early help assessment and plan
       also: [early-help-assessment, early-help-plan]
+      about: child
+      x-outline: true
       cite: &early-help {document: arrangements, section: Local Context, paragraph: Effective Support - Stockport Early Help Model and Continuum of Need}
       stages:
         - id: work
@@ -2731,6 +2745,8 @@ governance:
     board-agreement:
       name: An agreement between boards
       also: [memorandum-of-understanding, inter-board-protocol]
+      about: partnership
+      x-outline: true
       cite: &board-agreement {document: arrangements, section: Working with Other Strategic Boards in Stockport}
       stages:
         - id: work
@@ -2779,6 +2795,7 @@ governance:
     freedom-of-information:
       name: A freedom of information request
       also: [foi]
+      x-outline: true
       cite: &freedom-of-information {document: arrangements, section: Information Sharing and Hosting Arrangements}
       stages:
         - id: work
@@ -2823,6 +2840,7 @@ governance:
     handover:
       name: A handover of records and unfinished work
       also: [data-transfer]
+      x-outline: true
       cite: &handover {document: arrangements, section: Information Sharing and Hosting Arrangements}
       stages:
         - id: work

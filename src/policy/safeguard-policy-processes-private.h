@@ -13,3 +13,7 @@ const char *safeguard_policy_find_process (SafeguardPolicy *self, const char *na
 SafeguardPolicy *safeguard_policy_compile_with (SafeguardLayers *layers,
                                                 SafeguardPack *unit,
                                                 SafeguardIssueLog *log);
+/* A process marked `x-outline` has our steps for work that its source only mentions. This removes
+ * it if a higher layer gives it stages, so that the two are not merged. Call it before compiling.
+ */
+void safeguard_layers_drop_outlines (SafeguardLayers *layers);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Adds the model's processes to a policy. */
+/* Fits the processes that libsafeguard suggests around an area's own. */
 #include "safeguard-policy-processes-private.h"
 
 #include "safeguard-amendment-private.h"
@@ -115,4 +115,66 @@ safeguard_policy_with_processes (SafeguardPolicy *self, GError **error)
     }
 
   return safeguard_policy_on ((SafeguardPolicy *)kept, layers);
+}
+
+/* Whether a layer above @layer gives stages to a process called @id. */
+static gboolean
+is_redefined (const SafeguardLayers *layers, guint layer, const char *id)
+{
+  while (++layer < safeguard_layers_get_n_packs (layers))
+    {
+      const SafeguardNode *procedures
+          = safeguard_pack_find (safeguard_layers_get_pack (layers, layer), PROCEDURES);
+
+      if (procedures != NULL)
+        SAFEGUARD_NODE_FOREACH (own, procedures)
+          if (safeguard_node_get (own, "stages") != NULL
+              && (g_strcmp0 (own->key, id) == 0 || has_alias (own, id)))
+            return TRUE;
+    }
+
+  return FALSE;
+}
+
+static void
+drop_outlines (SafeguardLayers *layers, guint layer)
+{
+  SafeguardPack *pack = safeguard_layers_get_pack (layers, layer);
+  const SafeguardNode *procedures = safeguard_pack_find (pack, PROCEDURES);
+  SafeguardAmendment *amendment = NULL;
+
+  if (procedures == NULL || procedures->kind != SAFEGUARD_NODE_MAP)
+    return;
+  SAFEGUARD_NODE_FOREACH (procedure, procedures)
+    {
+      if (safeguard_node_get (procedure, "x-outline") == NULL
+          || !is_redefined (layers, layer, procedure->key))
+        continue;
+      if (amendment == NULL)
+        amendment = safeguard_amendment_new (pack);
+      safeguard_amendment_drop_key (amendment,
+                                    (SafeguardNode *)safeguard_node_find_path (
+                                        safeguard_amendment_get_root (amendment), PROCEDURES),
+                                    procedure->key);
+    }
+  if (amendment == NULL)
+    return;
+
+  g_autoptr (GPtrArray) kin = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_pack_unref);
+
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    g_ptr_array_add (kin, safeguard_pack_ref (safeguard_layers_get_pack (layers, i)));
+  safeguard_layers_replace_pack (layers, layer, safeguard_amendment_end (amendment, kin));
+}
+
+void
+safeguard_layers_drop_outlines (SafeguardLayers *layers)
+{
+  guint top = safeguard_layers_get_n_packs (layers);
+
+  /* Only a user's pack redefines one, and looking would parse more of each bundled pack. */
+  while (top > 0 && safeguard_pack_is_bundled (safeguard_layers_get_pack (layers, top - 1)))
+    top--;
+  for (guint i = 0; i + 1 < top; i++)
+    drop_outlines (layers, i);
 }

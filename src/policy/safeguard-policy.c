@@ -334,6 +334,7 @@ complete_layers (SafeguardLayers *layers, SafeguardIssueLog *log)
   static const SafeguardModels models = {safeguard_bundled_model_get, SAFEGUARD_MODEL_YEAR};
 
   safeguard_layers_lapse (layers);
+  safeguard_layers_drop_outlines (layers);
   safeguard_partners_add_councils (
       layers, &(SafeguardCouncilNames){find_council, safeguard_area_to_name}, log);
   safeguard_adoption_apply (layers, &models, log);

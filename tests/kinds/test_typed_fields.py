@@ -54,11 +54,15 @@ FIRST_EVENTS = {
     'partnership': ('opened', {}), 'process': ('opened', {'process': 'audit'})}
 
 
-def open_area(old='', new=''):
+def load(pack, council):
     with tempfile.TemporaryDirectory() as folder:
         path = pathlib.Path(folder, 'own.yaml')
-        path.write_text(PACK.replace(old, new), encoding='utf-8')
-        return safeguard.Area.open('hull', now='2026-12-01T12:00', packs=[path])
+        path.write_text(pack, encoding='utf-8')
+        return safeguard.Area.open(council, now='2026-12-01T12:00', packs=[path])
+
+
+def open_area(old='', new=''):
+    return load(PACK.replace(old, new), 'hull')
 
 
 AREA = open_area()
@@ -121,6 +125,21 @@ class FieldTest(unittest.TestCase):
             self.assertNotIn('event-not-counted', [finding.code for finding in loaded.evaluate().findings])
         renamed = open_area('heard', 'views').load(record.to_json())
         self.assertIn(b'More lights', renamed.document('record', 'html'))
+
+    def test_an_areas_own_process_is_not_merged_with_our_outline(self):
+        area = load(PACK.replace('hull', 'salford').replace('    campaign:', '    training:'), 'salford')
+        self.assertEqual(to_do(process('training', area)), [('stall-held', None)])
+
+    def test_a_review_can_have_fields(self):
+        area = open_area('governance:', """reviews:
+  procedure:
+    acts:
+      staff-briefed: {name: Staff are briefed, fields: {staff: {name: Staff, type: count}}}
+governance:""")
+        record = area.create('incident')
+        record.add('authority-aware')
+        record.add('staff-briefed', staff=12)
+        self.assertEqual(rows(record, 'staff-briefed')[0]['staff'], 12)
 
     def test_the_table_follows_the_history(self):
         record = process()
@@ -216,6 +235,52 @@ class PriorityTest(unittest.TestCase):
                          [('Earlier help', 'The health trust', date(2026, 6, 1)), (None, None, None)])
         record.add('priority-ended', priority='Housing')
         self.assertIn('event-not-counted', [finding.code for finding in record.evaluate().findings])
+
+
+class YearTest(unittest.TestCase):
+    def test_the_year_totals_only_its_own_events(self):
+        records = [process(), process()]
+        for record in records:
+            record.add('stall-held', **STALL)
+            record.add('stall-held', at='2026-03-31', children=100)
+        totals = {row['what']: row['number'] or row['amount'] or 0 for row in AREA.year(records).table('totals')}
+        self.assertEqual(totals, {'Number recorded': 2, 'Children seen': 24, 'Cost': 250020, 'Busy': 2,
+                                  'Place: A park': 2, 'Place: A shop': 0, 'Topics: Roads': 2, 'Topics: Water': 2})
+
+    def test_the_report_hides_small_numbers_and_unapproved_text(self):
+        record = process()
+        for place in ['park'] * 20 + ['shop'] * 2:
+            record.add('stall-held', at='2026-06-01', children=10, place=place, heard=f'Lights near the {place}')
+        report = AREA.report([record], '2026-27')
+        self.assertEqual([row['number'] for row in report.table('stall_held_place')], [20, 2, 22])
+        page = report.to_html()
+        self.assertIn('>220<', page)
+        self.assertNotIn('Lights', page)
+        self.assertNotIn('>2<', page)
+        self.assertFalse('>20<' in page and '>22<' in page)
+        with tempfile.TemporaryDirectory() as folder:
+            mapping = pathlib.Path(folder, 'safeguard-year.txt')
+            mapping.write_text('publish Lights near the park = yes\n', encoding='utf-8')
+            report = AREA.report([record, mapping], '2026-27')
+            page = report.to_html()
+            report.to_docx(pathlib.Path(folder, 'report.docx'))
+            report.to_workbook(pathlib.Path(folder, 'report.xlsx'))
+        self.assertEqual((page.count('near the park'), page.count('near the shop')), (1, 0))
+
+    def test_a_follow_up_after_the_year_ends_counts_for_its_course(self):
+        course = process('training')
+        course.add('training-held', at='2026-03-10', attended=20)
+        course.add('training-followed-up', at='2026-06-10', surveyed=20, responded=9)
+        self.assertEqual(AREA.report([course], '2025-26').table('training_later')[0]['answered'], 9)
+        year = AREA.year([course])
+        for day in '2026-03-31', '2026-03-20':
+            self.assertEqual([(row['came'], row['answered']) for row in year.table('training', on=day)], [(20, None)])
+
+    def test_a_familys_actions_are_not_the_partnerships(self):
+        records = [process('early-help'), process('scrutiny')]
+        for record, what in zip(records, ('See the dentist', 'Update the leaflet')):
+            record.add('action-agreed', action='A1', what=what, priority='Neglect')
+        self.assertEqual([row['action'] for row in AREA.year(records).table('work-plan')], ['Update the leaflet'])
 
 
 if __name__ == '__main__':

@@ -416,6 +416,8 @@ partnership:
     warning: >-
       The same person is recorded as the chair and the independent scrutineer. National guidance says that the
       scrutineer should not chair the partnership.
+  # The year counts an incident as a local review once it has one of these events.
+  local-reviews: {decided-by: local-review-decided serious-case-review-decided}
   duty-done: {name: "{duty}", do: 'Complete "{duty}".'}
   # A step with a duty's id gives its instruction. `do-again` is used each time after the first.
   yearly-report: {do: Publish the yearly report., do-again: Publish the next yearly report.}
@@ -456,6 +458,7 @@ process:
   # `counts-as` lists the process among the year's audits.
   audit-conducted: {do: Carry out the audit., counts-as: audit-done}
   findings-reported: {do: Report the findings., counts-as: audit-reported}
+  section-11-moderation-held: {do: Moderate the plans., counts-as: audit-done}
   case-learning-disseminated: {do: Share the learning from each case with the agencies that work with the child.}
   actions-identified: {do: Identify the actions.}
   audit-report-shared: {counts-as: audit-reported, do: Share the audit report.}

@@ -193,7 +193,7 @@ governance:
           to-do: Report the findings, and agree the actions.
           stage: [findings]
           enters: impact
-          table: Audit findings
+          table: Audit reports
           report-section: audits
           counts-children: false
           fields:
@@ -319,6 +319,7 @@ governance:
     training:
       name: A training course
       also: [course, training-course]
+      about: partnership
       cite: *training
       stages:
         - id: work
@@ -388,6 +389,7 @@ governance:
     training-needs:
       name: A training needs analysis
       also: [training-needs-analysis]
+      about: partnership
       cite: *training-needs
       stages:
         - id: work
@@ -430,6 +432,7 @@ governance:
     feedback:
       name: Feedback from children and families
       also: [listening-loop]
+      about: partnership
       cite: *feedback
       stages:
         - id: work
@@ -479,6 +482,7 @@ governance:
     front-line-visit:
       name: A visit to front-line staff
       also: [frontline-visit]
+      about: partnership
       cite: *front-line-visit
       stages:
         - id: work
@@ -523,6 +527,7 @@ governance:
     scrutiny:
       name: Independent scrutiny
       also: [independent-scrutiny]
+      about: partnership
       cite: *scrutiny
       stages:
         - id: work
@@ -565,6 +570,7 @@ governance:
     peer-review:
       name: A peer review
       also: [peer-challenge]
+      about: partnership
       cite: *peer-review
       stages:
         - id: work
@@ -607,6 +613,7 @@ governance:
     seven-minute-briefing:
       name: A seven-minute briefing
       also: [briefing]
+      about: partnership
       cite: *seven-minute-briefing
       stages:
         - id: work
@@ -655,6 +662,7 @@ governance:
     early-help:
       name: An early help assessment and plan
       also: [early-help-assessment, early-help-plan]
+      about: child
       cite: *early-help
       stages:
         - id: work
@@ -731,6 +739,7 @@ governance:
     channel:
       name: A Prevent referral and Channel support
       also: [prevent]
+      about: child
       cite: *channel
       stages:
         - id: work
@@ -800,6 +809,7 @@ governance:
     marac:
       name: A multi-agency risk assessment conference (MARAC)
       also: [high-risk-domestic-abuse]
+      about: child
       cite: *marac
       stages:
         - id: work
@@ -852,6 +862,7 @@ governance:
     encompass:
       name: An Operation Encompass notification
       also: [operation-encompass]
+      about: child
       cite: *encompass
       stages:
         - id: work
@@ -895,6 +906,7 @@ governance:
     complex-safeguarding:
       name: Complex safeguarding risk reviews
       also: [exploitation-review]
+      about: child
       cite: *complex-safeguarding
       stages:
         - id: work
@@ -964,6 +976,7 @@ governance:
     transition:
       name: Transition to adulthood
       also: [transitions]
+      about: child
       cite: *transition
       stages:
         - id: work
@@ -1018,6 +1031,7 @@ governance:
     home-education:
       name: Elective home education
       also: [elective-home-education]
+      about: child
       cite: *home-education
       stages:
         - id: work
@@ -1073,6 +1087,7 @@ governance:
     missing-education:
       name: Tracing a child who is missing education
       also: [children-missing-education]
+      about: child
       cite: *missing-education
       stages:
         - id: work
@@ -1213,6 +1228,7 @@ governance:
     board-agreement:
       name: An agreement between boards
       also: [memorandum-of-understanding, inter-board-protocol]
+      about: partnership
       cite: *board-agreement
       stages:
         - id: work

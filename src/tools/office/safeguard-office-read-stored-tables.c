@@ -5,6 +5,7 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-audit-private.h"
 #include "safeguard-fund-ruling-private.h"
+#include "safeguard-office-typed-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-texts-private.h"
 #include "safeguard-worded-item-private.h"
@@ -149,7 +150,11 @@ add_action (const Reader *self)
   const char **owners = g_new0 (const char *, g_strv_length (names) + 1);
   SafeguardDayNumber ended = find_end (self), dropped = get_day (self, "dropped");
   /* These words may be about a child, and the year's tables go to many people. */
-  gboolean is_private = g_str_equal (self->kind, "dispute") || g_str_equal (self->kind, "process");
+  gboolean is_private
+      = g_str_equal (self->kind, "dispute")
+        || (g_str_equal (self->kind, "process")
+            && !safeguard_stored_process_is_about (self->stored->result, "partnership"));
+  const char *priority = get_text (self, "priority");
 
   for (guint i = 0; names[i] != NULL; i++)
     owners[i] = g_string_chunk_insert_const (self->records->texts, names[i]);
@@ -165,7 +170,7 @@ add_action (const Reader *self)
                 : g_str_equal (self->kind, "meeting") ? "Meeting"
                 : g_str_equal (self->kind, "audit")   ? "Audit"
                                                       : "Other",
-      .priority = action->priority,
+      .priority = priority != NULL ? priority : action->priority,
       .owners = owners,
       .raised = get_day (self, "agreed"),
       .due = get_day (self, "due"),
@@ -316,6 +321,7 @@ add_case_audit (const Reader *self)
   row->done = work->done != 0 ? work->done : reported;
   row->report_due = report == NULL || report->suggested ? 0 : report->due;
   row->reported = reported;
+  safeguard_year_audit_read_typed (row, self->stored->result);
 }
 
 static SafeguardYearAgency *
@@ -383,7 +389,8 @@ add_result (Reader *self, guint fund_year)
   SafeguardFundRuling *fund = safeguard_result_get_fund (result);
 
   g_hash_table_insert (self->records->results, self->stored->record, (gpointer)self->stored);
-  add_rows (self, "actions", "actions", add_action);
+  if (!safeguard_stored_process_is_about (result, "child"))
+    add_rows (self, "actions", "actions", add_action);
   add_rows (self, "risk", "risks", add_risk);
   add_rows (self, "decisions", "decisions", add_decision);
   if (audit != NULL && !safeguard_year_records_withholds (self->records, "audits", NULL))
@@ -429,4 +436,5 @@ safeguard_year_records_add_results (SafeguardYearRecords *self,
             1);
     }
   safeguard_year_records_follow_up (self);
+  safeguard_year_records_match_priorities (self);
 }

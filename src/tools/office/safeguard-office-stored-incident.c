@@ -6,6 +6,7 @@
 #include "safeguard-event-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-rapid-review-private.h"
+#include "safeguard-step-wording-private.h"
 
 static SafeguardDayNumber
 find_date (const SafeguardRapidReview *review, const char *type)
@@ -13,6 +14,21 @@ find_date (const SafeguardRapidReview *review, const char *type)
   SafeguardEvent *event = safeguard_rapid_review_find (review, type);
 
   return event != NULL ? safeguard_event_peek_moment (event)->day : 0;
+}
+
+static SafeguardDayNumber
+find_decision_to_review (SafeguardResult *result, const SafeguardRapidReview *review)
+{
+  g_auto (GStrv) types
+      = g_strsplit (safeguard_step_wording_peek (SAFEGUARD_RULING (result)->layers, "partnership",
+                                                 "local-reviews", "decided-by"),
+                    " ", -1);
+  SafeguardDayNumber day = 0;
+
+  for (guint i = 0; day == 0 && types[i] != NULL; i++)
+    day = find_date (review, types[i]);
+
+  return day;
 }
 
 /* Whether the checklist has the step that @act completes, and says each time that it is not needed.
@@ -51,7 +67,7 @@ safeguard_office_describe_incident (SafeguardYearIncident *incident, GError **er
   incident->notified = find_date (review, "notification-sent");
   incident->meeting = find_date (review, SAFEGUARD_EVENT_PANEL_CONVENED);
   incident->rapid_review = find_date (review, "rapid-review-sent");
-  incident->decided = find_date (review, "local-review-decided");
+  incident->decided = find_decision_to_review (result, review);
   incident->commissioned = find_date (review, "local-review-commissioned");
   incident->published = find_date (review, "local-review-published");
   incident->has_local_review = incident->decided != 0;

@@ -7,6 +7,7 @@
 #include "safeguard-area-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-office-stored-readers-private.h"
+#include "safeguard-office-typed-private.h"
 #include "safeguard-record-text-private.h"
 #include "safeguard-input-private.h"
 #include "safeguard-area-partnership-private.h"
@@ -281,6 +282,8 @@ safeguard_office_count_stored (SafeguardOffice *self,
       SafeguardEvent *event = safeguard_record_peek_event (record, i);
 
       learn_owners (self, actors, safeguard_event_peek_particular (event, "owner"));
+      if (safeguard_stored_has_typed_fields (result))
+        learn_name (self, actors, safeguard_event_peek_particular (event, "agency"));
       stored.first = MIN (stored.first, safeguard_event_peek_moment (event)->day);
       stored.last = MAX (stored.last, safeguard_event_peek_moment (event)->day);
     }

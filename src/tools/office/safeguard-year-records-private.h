@@ -378,6 +378,7 @@ typedef struct
   SafeguardDayNumber last;  /* the date of its last event */
   const char *parties[2];   /* to a dispute */
   gboolean is_confirmed;    /* later meetings confirmed all its inquorate decisions */
+  SafeguardResult *later;   /* from safeguard_year_records_add_typed(); or NULL. Owned */
 } SafeguardYearStored;
 
 /* Each list has the struct that it is named after, in file order. The first group is the one that

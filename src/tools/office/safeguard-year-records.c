@@ -25,6 +25,7 @@ static void
 clear_stored (gpointer stored)
 {
   g_clear_object (&((SafeguardYearStored *)stored)->result);
+  g_clear_object (&((SafeguardYearStored *)stored)->later);
 }
 
 SafeguardYearRecords *
@@ -86,14 +87,27 @@ safeguard_year_records_copy (const SafeguardYearRecords *self)
   COPY (audits);
   COPY (decisions);
   COPY (remarks);
+  if (self->counted->len == 0)
+    {
+      SHARE (g_array, feedback);
+      SHARE (g_array, courses);
+      SHARE (g_array, indicators);
+    }
+  else
+    {
+      COPY (feedback);
+      COPY (courses);
+      COPY (indicators);
+      SAFEGUARD_OFFICE_FOREACH (SafeguardYearCourse, course, copy->courses)
+        course->learners = course->learners != NULL ? g_array_ref (course->learners) : NULL;
+      SAFEGUARD_OFFICE_FOREACH (SafeguardYearIndicator, one, copy->indicators)
+        one->figures = one->figures != NULL ? g_array_copy (one->figures) : NULL;
+    }
   SHARE (g_array, groups);
   SHARE (g_array, meetings);
-  SHARE (g_array, indicators);
-  SHARE (g_array, courses);
   SHARE (g_array, disputes);
   SHARE (g_array, incidents);
   SHARE (g_array, policies);
-  SHARE (g_array, feedback);
   SHARE (g_array, items);
   SHARE (g_array, entries);
   SHARE (g_array, budgets);

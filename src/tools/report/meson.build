@@ -3,6 +3,7 @@ safeguard_sources += files(
   'safeguard-report-actions.c',
   'safeguard-report-asked.c',
   'safeguard-report-figures.c',
+  'safeguard-report-findings.c',
   'safeguard-report-guesses.c',
   'safeguard-report-labels.c',
   'safeguard-report-last-year.c',

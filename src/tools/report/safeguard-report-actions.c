@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* What became of the year's actions: by priority, and by where they came from. */
 #include "safeguard-report-making-private.h"
+#include "safeguard-office-typed-private.h"
 
 #include <string.h>
 
@@ -249,6 +250,31 @@ note_undated (const SafeguardReportMaking *self)
             n == 1 ? "date" : "dates"));
 }
 
+static void
+list_priorities (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"priority", "Priority"}, {"aim", "Aim"}, {NULL}};
+  g_autoptr (GArray) priorities
+      = safeguard_year_records_list_priorities (self->records, self->first);
+  gboolean has_aims = FALSE;
+
+  if (priorities->len == 0)
+    return;
+
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "priorities", "Our priorities", columns, SAFEGUARD_REPORT_NO_SUMMARY);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearPriority, priority, priorities)
+    {
+      safeguard_listing_put_text (listing, priority->name);
+      safeguard_listing_put_text (listing, priority->aim);
+      has_aims |= priority->aim != NULL;
+    }
+  if (!has_aims)
+    safeguard_listing_leave_out (listing, "aim");
+}
+
 void
 safeguard_report_add_priorities (const SafeguardReportMaking *self)
 {
@@ -263,6 +289,7 @@ safeguard_report_add_priorities (const SafeguardReportMaking *self)
   g_autoptr (GTree) flows = count_flows (self, get_priority);
 
   safeguard_report_begin_section (self->report, "priorities", "Progress on our priorities");
+  list_priorities (self);
   g_tree_foreach (flows, put_flow,
                   safeguard_report_begin_table (self->report, "actions_by_priority",
                                                 "Actions by priority", columns,

@@ -359,7 +359,7 @@ list_later_effect (const SafeguardReportMaking *self, const GPtrArray *courses)
     {
       const SafeguardYearCourse *one = courses->pdata[i];
 
-      if (one->is_cancelled || one->asked_later < 0)
+      if (one->is_cancelled || (one->asked_later < 0 && one->answered < 0))
         continue;
       safeguard_listing_put_text (listing, safeguard_year_name (one->title, one->ref));
       safeguard_listing_put_day (listing, one->day);

@@ -23,6 +23,7 @@ typedef enum
   SAFEGUARD_REPORT_PUBLIC = 0,
   SAFEGUARD_REPORT_INTERNAL = 1 << 0,
   SAFEGUARD_REPORT_CHILDREN = 1 << 1,
+  SAFEGUARD_REPORT_NO_SUMMARY = 1 << 2,
 } SafeguardReportTableFlags;
 
 #define SAFEGUARD_REPORT_TOTAL "Total"
@@ -110,6 +111,8 @@ void safeguard_report_add_oversight (const SafeguardReportMaking *self);
 /* Adds its tables to that section. */
 void safeguard_report_add_ended_disputes (const SafeguardReportMaking *self);
 void safeguard_report_add_agencies (const SafeguardReportMaking *self);
+/* Adds the totals and lists of the packs' own fields to the sections that the packs name. */
+void safeguard_report_add_findings (const SafeguardReportMaking *self);
 /* Records who requires each section, adds missing required sections, and finds the due date. */
 void safeguard_report_add_asked (const SafeguardReportMaking *self);
 

@@ -57,7 +57,8 @@ safeguard_report_begin_table (SafeguardYearlyReport *self,
 {
   SafeguardReportTable table = {.listing = safeguard_listing_new (id, title, columns),
                                 .is_internal = (flags & SAFEGUARD_REPORT_INTERNAL) != 0,
-                                .counts_children = (flags & SAFEGUARD_REPORT_CHILDREN) != 0};
+                                .counts_children = (flags & SAFEGUARD_REPORT_CHILDREN) != 0,
+                                .has_no_summary = (flags & SAFEGUARD_REPORT_NO_SUMMARY) != 0};
 
   g_array_append_val (get_last_section (self)->tables, table);
 

@@ -224,6 +224,13 @@ belongs_in_appendix (const Table *table)
          || (g_strv_contains (breakdowns, listing->id) && !survey_cells (table).has_positive);
 }
 
+static gboolean
+has_summary (const Builder *self, const Table *table)
+{
+  return !safeguard_report_find_table (self->report, table->public.listing->id)->has_no_summary;
+}
+
+/* Returns NULL if the table needs no introduction. */
 static const char *
 join_sentences (Builder *self, const Table *table)
 {
@@ -236,6 +243,8 @@ join_sentences (Builder *self, const Table *table)
                                   text, *text != '\0' ? " " : "",
                                   table->is_suppressed ? "The" : "Some",
                                   table->public.listing->title);
+  if (!has_summary (self, table))
+    return NULL;
 
   return *text != '\0' ? g_string_chunk_insert (self->texts, text)
                        : "The records do not have enough figures to summarise this table.";
@@ -273,7 +282,8 @@ add_table_to_section (Builder *self, Table *table)
   if (table->is_suppressed)
     safeguard_paper_add_paragraph (self->paper, join_sentences (self, table));
   /* A chart replaces its table, unless it shows something else, as the chart of changes does. */
-  if (has_rows && (belongs_in_appendix (table) || (chart != NULL && table->public.has_total)))
+  if (has_rows && has_summary (self, table)
+      && (belongs_in_appendix (table) || (chart != NULL && table->public.has_total)))
     {
       g_ptr_array_add (self->appendix, table);
       if (table->sentences[0] != NULL)

@@ -16,6 +16,7 @@ typedef struct
   gboolean counts_children; /* small numbers in it are suppressed for the public */
   gboolean ends_in_total;   /* its last row adds up the others */
   GHashTable *safe_rows;    /* from a label to whether it is exempt from suppression; or NULL */
+  gboolean has_no_summary;  /* no sentences are written about it */
 } SafeguardReportTable;
 
 typedef struct

@@ -7,6 +7,7 @@
 #include "safeguard-office-beside-private.h"
 #include "safeguard-office-files-private.h"
 #include "safeguard-office-stored-private.h"
+#include "safeguard-office-typed-private.h"
 #include "safeguard-report-labels-private.h"
 #include "safeguard-report-proof-private.h"
 #include "safeguard-issue-private.h"
@@ -101,6 +102,7 @@ add_sections (const SafeguardReportMaking *making)
   safeguard_report_add_feedback (making);
   safeguard_report_add_written (making->report, "scrutineer", "The independent scrutineer's view",
                                 "The independent scrutineer");
+  safeguard_report_add_findings (making);
   safeguard_report_add_asked (making);
   safeguard_report_add_agencies (making);
 }
@@ -250,6 +252,7 @@ safeguard_yearly_report_read (const GPtrArray *files,
   if (!safeguard_year_asked_settle (&making.asked, error))
     return NULL;
   safeguard_year_records_add_results (records, last, self->year);
+  safeguard_year_records_add_typed (records, self->today);
 
   g_autoptr (SafeguardCaseload) returns = NULL;
 

@@ -47,5 +47,7 @@ safeguard_sources += files(
 # What programs hold of a year.
 safeguard_sources += files(
   'safeguard-year-tasks.c',
+  'safeguard-year-totals.c',
+  'safeguard-year-work-plan.c',
   'safeguard-year.c',
 )

@@ -8,6 +8,7 @@
 #include "safeguard-names-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-office-stored-private.h"
+#include "safeguard-office-typed-private.h"
 
 /* Matches a typed owner or group to a name in the records. */
 
@@ -174,6 +175,7 @@ safeguard_year_ask_records (SafeguardYearAsked *self, SafeguardYearRecords *reco
     return FALSE;
   self->records = records;
   safeguard_year_records_add_results (records, self->on, safeguard_year_find_fund_year (self));
+  safeguard_year_records_add_typed (records, self->on);
 
   return safeguard_year_asked_settle (self, error);
 }

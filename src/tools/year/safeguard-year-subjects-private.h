@@ -152,6 +152,8 @@ void safeguard_year_write_attendance (const SafeguardYearAsked *asked, Safeguard
 
 SafeguardListing *safeguard_year_list_training (const SafeguardYearAsked *asked);
 SafeguardListing *safeguard_year_list_audits (const SafeguardYearAsked *asked);
+SafeguardListing *safeguard_year_list_totals (const SafeguardYearAsked *asked);
+SafeguardListing *safeguard_year_list_work_plan (const SafeguardYearAsked *asked);
 
 SafeguardListing *safeguard_year_list_agenda (const SafeguardYearAsked *asked);
 void safeguard_year_write_agenda (const SafeguardYearAsked *asked, SafeguardJson *builder);

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Links the year's actions to the priorities in the partnership's record. */
+#include "safeguard-office-typed-private.h"
+
+#include "safeguard-name-key-private.h"
+#include "safeguard-office-stored-private.h"
+
+GArray *
+safeguard_year_records_list_priorities (const SafeguardYearRecords *self, SafeguardDayNumber from)
+{
+  GArray *priorities = g_array_new (FALSE, FALSE, sizeof (SafeguardYearPriority));
+  g_autoptr (GHashTable) seen = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, NULL, NULL);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
+    {
+      SafeguardTable *table = stored->result != NULL
+                                  ? safeguard_result_find_table (stored->result, "priorities")
+                                  : NULL;
+
+      for (guint row = 0; row < safeguard_stored_count_rows (table); row++)
+        {
+          SafeguardDayNumber until = safeguard_stored_get_day (table, row, "until");
+          SafeguardYearPriority one
+              = {stored->at, safeguard_stored_get_text (table, row, "priority"),
+                 safeguard_stored_get_text (table, row, "aim"),
+                 safeguard_stored_get_text (table, row, "lead")};
+
+          if (one.name != NULL && (until == 0 || until >= from)
+              && g_hash_table_add (seen, (gpointer)one.name))
+            g_array_append_val (priorities, one);
+        }
+    }
+
+  return priorities;
+}
+
+void
+safeguard_year_records_match_priorities (SafeguardYearRecords *self)
+{
+  g_autoptr (GArray) priorities = safeguard_year_records_list_priorities (self, 0);
+  g_autoptr (GHashTable) names = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, NULL, NULL);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearPriority, priority, priorities)
+    g_hash_table_add (names, (gpointer)priority->name);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearAction, action, self->actions)
+    {
+      if (action->priority == NULL)
+        continue;
+      if (!g_hash_table_contains (names, action->priority))
+        g_hash_table_add (names, (gpointer)action->priority);
+      action->priority = g_hash_table_lookup (names, action->priority);
+    }
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-year-records-private.h"
+
+/* What the year takes from the fields and processes that packs declare. */
+
+/* Adds the courses, feedback and figures of every stored record that has a result. It includes
+ * entries up to @today, because the last quarter's figures and a course's follow-up arrive after
+ * the year ends. */
+void safeguard_year_records_add_typed (SafeguardYearRecords *self, SafeguardDayNumber today);
+/* @result may be NULL. */
+gboolean safeguard_stored_has_typed_fields (SafeguardResult *result);
+/* Sets the numbers of cases that @result gives. */
+void safeguard_year_audit_read_typed (SafeguardYearAudit *audit, SafeguardResult *result);
+/* Whether @result is a process whose pack says `about: @subject`. */
+gboolean safeguard_stored_process_is_about (SafeguardResult *result, const char *subject);
+
+typedef struct
+{
+  SafeguardCellPlace at;
+  const char *name, *aim, *lead;
+} SafeguardYearPriority;
+
+/* The recorded priorities that applied at any time since @from. (transfer full) */
+GArray *safeguard_year_records_list_priorities (const SafeguardYearRecords *self,
+                                                SafeguardDayNumber from);
+/* Gives each priority one spelling in all actions, preferring that of the partnership's record. */
+void safeguard_year_records_match_priorities (SafeguardYearRecords *self);
