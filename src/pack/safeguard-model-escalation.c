@@ -383,7 +383,10 @@ fit_elsewhere (SafeguardModelFit *self)
     {
       const SafeguardRule *ladder = &g_array_index (ladders, SafeguardRule, i);
 
-      if (safeguard_layers_is_regional_default (self->layers, ladder->node))
+      /* Our short packs have only the ordinary stages. */
+      if (safeguard_layers_is_regional_default (self->layers, ladder->node)
+          || (safeguard_pack_is_published (ladder->pack)
+              && safeguard_pack_get_in_part (ladder->pack) != NULL))
         continue;
       if (safeguard_node_get (ladder->node, "covers") != NULL
           || (safeguard_node_get (ladder->node, "stages") != NULL

@@ -29,7 +29,7 @@ SUBJECTS = {
 }
 
 
-def make(area, kind, events=None, **common):
+def make(area, kind, events=None, /, **common):
     record = area.create(kind)
     for name, fields in events or SUBJECTS[kind]:
         record.add(name, **fields, **common)
@@ -84,7 +84,9 @@ class EveryCouncilTest(unittest.TestCase):
                 self.assertEqual((level.duty, level.basis), (duty, 'model'), fact)
 
     def check_escalation(self, area):
-        """Every stage has a suggested date, and the last can be decided."""
+        """Every stage has a suggested date, and the last can be decided. The model's other routes remain."""
+        other = make(area, 'dispute', kind='conference-decision').evaluate()
+        self.assertIn('other-route', [item.id for item in other.checklist])
         record = make(area, 'dispute', at='2026-10-01')
         for _ in range(8):
             result = record.evaluate()
