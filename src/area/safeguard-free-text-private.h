@@ -4,9 +4,12 @@
 #include "safeguard-result-private.h"
 
 /* Looks for danger in a plain note, or in a text field that a pack declares. A record about a child
- * then asks for a check, as it does for its own fields. Any other record gets a warning. */
+ * then asks for a check, as it does for its own fields. Any other record gets a warning, until its
+ * step is done. */
 void safeguard_result_check_free_text (SafeguardResult *result,
                                        SafeguardEvent *event,
                                        const char *field);
+/* Adds those steps. */
+void safeguard_free_text_propose (SafeguardPlan *plan);
 /* The field of @event in which that check found danger, or NULL. */
 const char *safeguard_event_peek_danger_field (SafeguardEvent *event);

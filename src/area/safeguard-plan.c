@@ -5,6 +5,7 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-agreed-date-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-free-text-private.h"
 #include "safeguard-step-wording-private.h"
 
 /* A deadline that is further away than this gives up the headline to work that can start now. */
@@ -292,6 +293,7 @@ make_plan (SafeguardResult *result)
   safeguard_summary_parts_init (&self->answer);
   self->answer.is_past = SAFEGUARD_RULING (result)->is_past;
   result->kind->propose (&result->context, result, self);
+  safeguard_free_text_propose (self);
   safeguard_actions_propose (self, result->actions, result->context.action_events);
   if (!self->answer.danger)
     safeguard_actions_add_row (self, result->actions);

@@ -219,7 +219,7 @@ safeguard_typed_entries_check_text (SafeguardResult *result,
                                     SafeguardEvent *event)
 {
   for (guint i = 0; i < type->n_fields; i++)
-    if (type->fields[i].type == SAFEGUARD_TYPED_TEXT)
+    if (type->fields[i].type == SAFEGUARD_TYPED_TEXT && !type->fields[i].is_topic)
       safeguard_result_check_free_text (result, event, type->fields[i].id);
 }
 

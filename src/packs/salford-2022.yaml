@@ -2067,7 +2067,7 @@ governance:
           report-section: training
           counts-children: false
           fields:
-            topic: {name: Topic, type: text, in-year: list, required: true}
+            topic: {name: Topic, type: text, topic: true, in-year: list, required: true}
             agency: {name: Agency, type: text}
             staff: {name: Places needed, type: count, in-year: sum}
           cite: *training-needs
@@ -2320,7 +2320,7 @@ governance:
       name: A scorecard figure is reported
       table: Scorecard
       fields:
-        measure: {name: Measure, type: text, in-year: figure-name, required: true}
+        measure: {name: Measure, type: text, topic: true, in-year: figure-name, required: true}
         agency: {name: Agency, type: text, in-year: figure-agency}
         quarter: {name: Any date in the quarter, type: date, in-year: figure-date, required: true}
         total:
@@ -2353,7 +2353,7 @@ governance:
       fields:
         trainer: {name: Trainer, type: text, required: true}
         agency: {name: Agency, type: text}
-        topics: {name: Topics, type: text}
+        topics: {name: Topics, type: text, topic: true}
       cite: {document: arrangements, section: section 5.1 (the second)}
     trainer-left:
       name: A trainer leaves the pool

@@ -2306,7 +2306,7 @@ governance:
           report-section: training
           counts-children: false
           fields:
-            topic: {name: Topic, type: text, in-year: list, required: true}
+            topic: {name: Topic, type: text, topic: true, in-year: list, required: true}
             agency: {name: Agency, type: text}
             staff: {name: Places needed, type: count, in-year: sum}
           cite: *training-needs
@@ -2456,7 +2456,7 @@ governance:
       counts-children: false
       fields:
         agency: {name: Agency, type: text, required: true}
-        course: {name: Course, type: text}
+        course: {name: Course, type: text, topic: true}
         attended: {name: Attendances, type: count, in-year: sum}
         impact: {name: Impact, type: text}
       cite: {document: commitment, section: Appendix 7}
@@ -2464,7 +2464,7 @@ governance:
       name: A scorecard figure is reported
       table: Scorecard
       fields:
-        measure: {name: Measure, type: text, in-year: figure-name, required: true}
+        measure: {name: Measure, type: text, topic: true, in-year: figure-name, required: true}
         agency: {name: Agency, type: text, in-year: figure-agency}
         quarter: {name: Any date in the quarter, type: date, in-year: figure-date, required: true}
         total:

@@ -3517,7 +3517,7 @@ governance:
       name: A scorecard figure is reported
       table: Scorecard
       fields:
-        measure: {name: Measure, type: text, in-year: figure-name, required: true}
+        measure: {name: Measure, type: text, topic: true, in-year: figure-name, required: true}
         agency: {name: Agency, type: text, in-year: figure-agency}
         quarter: {name: Any date in the quarter, type: date, in-year: figure-date, required: true}
         total:
@@ -3549,7 +3549,7 @@ governance:
       counts-children: false
       fields:
         agency: {name: Agency, type: text, required: true}
-        course: {name: Course, type: text}
+        course: {name: Course, type: text, topic: true}
         attended: {name: Attendances, type: count, in-year: sum}
         impact: {name: Impact, type: text}
       cite: {document: report, section: Appendix B}

@@ -35,6 +35,7 @@ typedef struct
   SafeguardTypedType type;
   SafeguardYearUse use;
   gboolean is_required;
+  gboolean is_topic; /* its text names a subject, and does not say what happened */
   gint64 min, max;
   const char *due_for;            /* the act whose due date it gives; or NULL */
   const SafeguardNode *choices;   /* a map from id to name, if it is a choice */

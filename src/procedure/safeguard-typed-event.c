@@ -109,6 +109,7 @@ read_field (SafeguardTypedField *self, const SafeguardNode *node, SafeguardIssue
   self->type = (SafeguardTypedType)type;
   self->use = (SafeguardYearUse)(use + 1);
   safeguard_node_as_boolean (safeguard_node_get (node, "required"), log, &self->is_required);
+  safeguard_node_as_boolean (safeguard_node_get (node, "topic"), log, &self->is_topic);
   read_choices (self, node, log);
   read_range (self, node, log);
   self->due_for = safeguard_node_as_id (safeguard_node_get (node, "due-for"), log);

@@ -36,6 +36,7 @@ static const SafeguardSearchKind kinds[] = {
     {"governance/information/*", "information sharing", NULL, SECTION, 1, "information"},
     {"governance/leads/*", "lead", NULL, WHO, 0.9, "lead delegate"},
     {"governance/multi-agency-meetings/*", "meeting", NULL, WHO, 1, "meeting"},
+    {"governance/events/*", "event", NULL, SECTION, 0.85, ""},
     {"governance/procedures/*/acts/*", "event", NULL, SECTION, 0.85, ""},
     {"governance/procedures/*", "procedure", NULL, SECTION, 0.95, "procedure"},
     {"governance/quorum/*", "quorum", NULL, SECTION, 1, "", "quorum"},

@@ -191,6 +191,17 @@ class NoteTest(unittest.TestCase):
                 record.erase(note, 'Wrong record')
                 self.assertNotIn(b'breathing', record.document('record', 'html'))
 
+    def test_a_check_covers_only_the_words_that_were_there(self):
+        record = AREA.create('partnership')
+        record.add('trainer-joined', trainer='Trainer A', topics='Suicide, overdose and strangulation')
+        quiet = record.evaluate().summary
+        self.assertNotEqual(quiet.urgency, 'now')
+        note = record.add('note', text=DANGER)
+        record.add('step-done', step=record.evaluate().summary.steps[0].checklist_id)
+        self.assertEqual(record.evaluate().summary.notices, quiet.notices)
+        record.correct(note, 'More was said', text='Her brother is unconscious.')
+        self.assertEqual(record.evaluate().summary.urgency, 'now')
+
 
 class DocumentTest(unittest.TestCase):
     def test_every_kind_has_a_record_and_an_action_plan(self):

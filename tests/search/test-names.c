@@ -47,8 +47,10 @@ find_names_below (Index *index, const SafeguardNode *node)
 
   if (name != NULL && safeguard_node_get (node, "off") == NULL)
     assert_found (index, node, name);
+  /* The labels in a form are not rules. */
   SAFEGUARD_NODE_FOREACH (child, node)
-    find_names_below (index, child);
+    if (g_strcmp0 (child->key, "fields") != 0)
+      find_names_below (index, child);
 }
 
 static void

@@ -412,7 +412,7 @@ governance:
           report-section: training
           counts-children: false
           fields:
-            topic: {name: Topic, type: text, in-year: list, required: true}
+            topic: {name: Topic, type: text, topic: true, in-year: list, required: true}
             agency: {name: Agency, type: text}
             staff: {name: Places needed, type: count, in-year: sum}
           cite: *training-needs
@@ -1280,7 +1280,7 @@ governance:
       name: A scorecard figure is reported
       table: Scorecard
       fields:
-        measure: {name: Measure, type: text, in-year: figure-name, required: true}
+        measure: {name: Measure, type: text, topic: true, in-year: figure-name, required: true}
         agency: {name: Agency, type: text, in-year: figure-agency}
         quarter: {name: Any date in the quarter, type: date, in-year: figure-date, required: true}
         total:
@@ -1313,7 +1313,7 @@ governance:
       fields:
         trainer: {name: Trainer, type: text, required: true}
         agency: {name: Agency, type: text}
-        topics: {name: Topics, type: text}
+        topics: {name: Topics, type: text, topic: true}
       cite: *training
     trainer-left:
       name: A trainer leaves the pool
@@ -1330,7 +1330,7 @@ governance:
       counts-children: false
       fields:
         agency: {name: Agency, type: text, required: true}
-        course: {name: Course, type: text}
+        course: {name: Course, type: text, topic: true}
         attended: {name: Attendances, type: count, in-year: sum}
         impact: {name: Impact, type: text}
       cite: *training
