@@ -117,6 +117,11 @@ static const SafeguardColumn undated_duties[] = {
 static void
 print_omissions (JsonObject *answer, SafeguardPage *page)
 {
+  gboolean is_empty = safeguard_json_length (answer, "entries")
+                          + safeguard_json_length (answer, "undated")
+                          + safeguard_json_length (answer, "matters")
+                      == 0;
+
   for (guint i = 0; i < safeguard_json_length (answer, "unreadable"); i++)
     {
       JsonObject *row = safeguard_json_element (answer, "unreadable", i);
@@ -130,10 +135,12 @@ print_omissions (JsonObject *answer, SafeguardPage *page)
     {
       JsonObject *row = safeguard_json_element (answer, "not_listed", i);
 
-      safeguard_page_line (page,
-                           safeguard_json_boolean (row, "overdue") ? SAFEGUARD_TONE_STRONG
-                                                                   : SAFEGUARD_TONE_PLAIN,
-                           safeguard_json_text (row, "message"));
+      /* The heading of an empty list already has the total. */
+      if (!is_empty || safeguard_json_boolean (row, "overdue"))
+        safeguard_page_line (page,
+                             safeguard_json_boolean (row, "overdue") ? SAFEGUARD_TONE_STRONG
+                                                                     : SAFEGUARD_TONE_PLAIN,
+                             safeguard_json_text (row, "message"));
     }
 }
 
@@ -439,6 +446,14 @@ take_urgent (GPtrArray *rows, GPtrArray *urgent)
     g_ptr_array_add (is_urgent (all[i]) ? urgent : rows, all[i]);
 }
 
+/* The count of overdue actions comes first. */
+static gboolean
+has_earlier_overdue (JsonObject *answer)
+{
+  return safeguard_json_length (answer, "not_listed") > 0
+         && safeguard_json_boolean (safeguard_json_element (answer, "not_listed", 0), "overdue");
+}
+
 static void
 print_first (JsonObject *answer, gboolean of_records, const char *nothing, SafeguardPage *page)
 {
@@ -470,8 +485,9 @@ print_first (JsonObject *answer, gboolean of_records, const char *nothing, Safeg
                       : g_strdup (n_suggested);
   g_autofree char *today
       = urgent->len > 0 ? g_strdup_printf ("%u for today, ", urgent->len) : g_strdup ("");
-  g_autofree char *heading = g_strdup_printf ("%u overdue, %s%u due later%s, as at %s", n_overdue,
-                                              today, n_next, undated, at);
+  const char *scope = of_records && has_earlier_overdue (answer) ? " in this period" : "";
+  g_autofree char *heading = g_strdup_printf ("%u overdue%s, %s%u due later%s, as at %s", n_overdue,
+                                              scope, today, n_next, undated, at);
   /* Without a moment nobody can say what is overdue. */
   g_autofree char *plain = g_strdup_printf ("%s%u due%s", today, n_next, undated);
 

@@ -4,6 +4,7 @@
 
 #include "safeguard-area-transfer-private.h"
 #include "safeguard-area-record-private.h"
+#include "safeguard-incident-review-private.h"
 #include "safeguard-layers-region-private.h"
 #include "safeguard-plan-private.h"
 
@@ -44,7 +45,8 @@ find_endings (SafeguardResult *result)
 }
 
 /* A correction, a retraction or an event that is entered out of order can change which event
- * started an item, and so its id. A new due date can merge two calendar events. */
+ * started an item, and so its id. A new due date can merge two calendar events. Naming a dispute's
+ * kind, or sending a report before publication, changes which timescale applies. */
 static GArray *
 find_lengths (SafeguardResult *result)
 {
@@ -63,6 +65,8 @@ find_lengths (SafeguardResult *result)
         g_array_append_val (corrected, i);
       else if (is_late || safeguard_event_is_of_type (event, SAFEGUARD_EVENT_TRANSFERRED)
                || safeguard_event_peek_particular (event, "due") != NULL
+               || (i > 0 && safeguard_event_peek_particular (event, "kind") != NULL)
+               || safeguard_event_is_of_type (event, SAFEGUARD_EVENT_REPORT_SENT)
                || g_hash_table_contains (endings, safeguard_event_get_id (event)))
         g_array_append_val (lengths, i);
       if (!is_late && at->day <= result->context.at.day)

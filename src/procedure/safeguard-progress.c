@@ -546,6 +546,27 @@ begin (Replay *replay)
     enter (replay, (guint)first);
 }
 
+/* A stage that an area adds is listed last, but comes before any national stage that it leads to.
+ */
+static gboolean
+is_behind (const Replay *replay, guint stage)
+{
+  const GArray *visits = replay->progress->visits;
+  const SafeguardStageRule *rule = safeguard_procedure_get_stage (replay->procedure, stage);
+  gboolean is_review
+      = g_str_has_prefix (safeguard_procedure_get_place (replay->procedure), "reviews/");
+
+  for (guint i = 0; is_review && i < visits->len; i++)
+    {
+      guint reached = g_array_index (visits, SafeguardVisit, i).stage;
+
+      if (reached > 0 && reached < stage && safeguard_stage_rule_leads_to (rule, reached))
+        return TRUE;
+    }
+
+  return (int)stage < replay->progress->stage;
+}
+
 /* What belongs to a stage that the matter has left may still be done; it does not go back for it,
  * unless the procedure leads back there. */
 static void
@@ -554,7 +575,7 @@ enter_by_act (Replay *replay, guint to)
   const SafeguardProgress *progress = replay->progress;
   gboolean led = is_led_to (replay, to);
 
-  if (!led && (int)to < progress->stage)
+  if (!led && is_behind (replay, to))
     return;
   if (!led && (int)to > progress->stage)
     remark (replay, SAFEGUARD_REMARK_PASSED_OVER, (int)to, NULL);

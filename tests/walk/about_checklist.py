@@ -21,7 +21,8 @@ def a_step_without_its_own_source_is_a_suggestion(history: History) -> Faults:
     for item in history.result.checklist:
         source = item.citations[0].source if item.citations else None
         # An action, a promise or a date in the record is the partnership's own decision.
-        is_recorded = source is None and item.basis == 'local' and (item.due or item.subject)
+        is_recorded = source is None and item.basis == 'local' and (item.due or item.subject
+                                                                    or item.id == 'publication-planned')
         if source in (None, 'common-practice') and item.basis != 'model' and not is_recorded:
             yield without_numbers(item.id), f'"{item.name}" has no source, but its basis is {item.basis}'
         is_procedure = history.kind in ('dispute', 'meeting') and not item.id.startswith('notify-panel')
@@ -218,7 +219,10 @@ def a_precaution_leaves_the_headline_to_urgent_work(history: History) -> Faults:
 
 @invariant()
 def an_item_ends_for_a_reason(history: History) -> Faults:
-    if len(history.entries) < 2 or history.entries[-1].act in ('correct', 'retract'):
+    # Like a correction, naming the kind of a dispute that was never raised replaces the process that was assumed.
+    replaces = history.kind == 'dispute' and 'kind' in history.entries[-1].fields \
+        and all(event['type'] != 'raised' for event in history.events[:-1])
+    if len(history.entries) < 2 or history.entries[-1].act in ('correct', 'retract') or replaces:
         yield SKIPPED
         return
     after = {item.id: item for item in history.result.checklist}

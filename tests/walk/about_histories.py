@@ -16,7 +16,9 @@ def a_notifiable_incident_is_notified_or_due(history: History) -> Faults:
     acts = {event['type'] for event in history.events}
     if 'imported' in acts:  # The stage that a notification begins counts as that event.
         acts |= {item.act for item in history.result.checklist if item.state == 'done'}
-    if 'notification-sent' in acts or 'authority-aware' not in acts:
+    # An import covers a death that came before it.
+    is_covered = 'imported' in acts and any(event.get('child-died') == 'yes' for event in history.events)
+    if 'notification-sent' in acts or 'authority-aware' not in acts or is_covered:
         yield SKIPPED
         return
     after = (history.try_add('criteria-not-met', {}) or history).later(1).add('facts',
@@ -55,7 +57,7 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
         # A report that is withheld must still be sent, but has no date to count back from.
         explained |= {item.id for item in after.result.checklist
                       if item.state == 'due' and after.entries[-1].act == 'publication-withheld'}
-        for clock in (clock for clock in owed if clock.checklist_id not in explained):
+        for clock in (clock for clock in owed if explained.isdisjoint((clock.checklist_id, clock.id))):
             is_ruled_out = history.kind == 'incident' and not NOTIFIABLE.items() <= facts.items()
             if not is_ruled_out and all(new.id != clock.id or new.state in ('not-applicable', 'not-started')
                                         for new in (*after.result.clocks, *after.result.due)):

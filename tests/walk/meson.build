@@ -11,6 +11,8 @@ if has_node and get_option('introspection')
 endif
 test('walk-long-records', python, args: files('test_long_records.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
+test('walk-found', python, args: files('test_found.py'), depends: libsafeguard, env: language_env,
+  suite: ['languages', 'walk'], timeout: 300)
 test('walk-rewording', python, args: files('test_rewording.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
 test('walk-summaries', python, args: files('test_summaries.py'), depends: libsafeguard, env: language_env,

@@ -19,6 +19,7 @@ WORDS: dict[str, tuple[str, ...]] = {
     'owner': AGENCIES, 'child': ('A', 'B', 'C'), 'council': ('Leeds', 'kent', 'Cardiff Council'),
     'agency': AGENCIES, 'agencies': AGENCIES, 'parties': PARTNERS, 'action': ('A1', 'A2', 'A3', 'A4'),
     'agency-name': ('Oak Primary School',),  # Documents keep a name as it was typed, so a sentence is unfair here.
+    'seat': ('Lay member',),
     'item': ('Budget', 'Training plan'), 'review': ('Review A', 'Review B'), 'name': ('Autumn round',),
     'what': ('Update the guidance',)}
 USUALLY_GIVEN = ('agency', 'agencies', 'action', 'due', 'owner', 'pence', 'parties', 'agree-rest', *PARTNERS)

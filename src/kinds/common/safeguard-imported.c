@@ -120,6 +120,15 @@ make_key (SafeguardEvent *event, const char *type)
   return g_strdup_printf ("%s %u", type, safeguard_event_peek_moment (event)->day);
 }
 
+/* Whether an escalation on the date of an import is known to begin its stage, which has @id. */
+static gboolean
+reaches (Import import, const char *id)
+{
+  const char *to = safeguard_event_peek_particular (import.start, "to");
+
+  return to != NULL ? g_str_equal (to, id) : import.stage == 1;
+}
+
 /* Only the latest import at each stage matters. */
 static void
 add_import (GArray *imports, Import import)
@@ -172,11 +181,12 @@ safeguard_imported_read (SafeguardResult *result, const SafeguardProcedure *proc
         }
 
       g_autofree char *key = make_key (event, type);
+      gboolean is_escalation = g_str_equal (type, "escalated");
 
-      if ((import.start = g_hash_table_lookup (recorded, key)) == NULL)
+      import.start = g_hash_table_lookup (recorded, key);
+      if (import.start == NULL || (is_escalation && !reaches (import, id)))
         {
-          import.start
-              = safeguard_event_retype (event, type, g_str_equal (type, "escalated") ? id : NULL);
+          import.start = safeguard_event_retype (event, type, is_escalation ? id : NULL);
           g_hash_table_insert (recorded, g_steal_pointer (&key), import.start);
           safeguard_history_replace (result->context.history, i, import.start);
         }
@@ -388,18 +398,27 @@ safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part)
   g_autoptr (GHashTable) later = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) sections = g_hash_table_new (g_str_hash, g_str_equal);
   gboolean has_news = FALSE;
+  const GArray *visits = ruling->progress->visits;
+  gboolean has_moved_since = visits->len > 0
+                             && g_array_index (visits, SafeguardVisit, visits->len - 1).entered.day
+                                    >= safeguard_entry_get_day (&start);
 
   /* A record that has gone back to a stage needs its steps again. */
-  for (guint i = 0; i < import.stage && (int)i != ruling->progress->stage; i++)
+  for (guint i = 0; i < import.stage && !(has_moved_since && (int)i == ruling->progress->stage);
+       i++)
     g_hash_table_add (sections, safeguard_procedure_get_stage (ruling->procedure, i)->name);
   for (guint i = 0; i < events->len; i++)
     {
       SafeguardEntry entry = safeguard_entry_order_find (order, events->pdata[i], NULL);
+      gboolean is_report = safeguard_is_case_event (safeguard_event_get_event_type (entry.event));
 
-      if (entry.number > start.number || safeguard_entry_is_dated_before (&start, &entry))
+      /* Filling in an earlier step afterwards is not news. */
+      if ((entry.number > start.number
+           && (is_report || !safeguard_entry_is_dated_before (&entry, &start)))
+          || safeguard_entry_is_dated_before (&start, &entry))
         {
           g_hash_table_add (later, (gpointer)safeguard_event_get_id (entry.event));
-          has_news |= safeguard_is_case_event (safeguard_event_get_event_type (entry.event));
+          has_news |= is_report;
         }
     }
   safeguard_entry_order_free (order);

@@ -515,6 +515,20 @@ is_listed (const SafeguardPlan *plan, SafeguardClock *clock, gboolean is_unmet)
   return FALSE;
 }
 
+/* A closed dispute needs no response, even one that was overdue. */
+static gboolean
+end_at_closure (SafeguardItemParts *parts, GPtrArray *out, gpointer unused)
+{
+  if (parts->state == SAFEGUARD_ITEM_STATE_OVERDUE
+      || parts->state == SAFEGUARD_ITEM_STATE_NOT_RECORDED)
+    {
+      parts->state = SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+      parts->ended_because = SAFEGUARD_DISPUTE_IS_CLOSED;
+    }
+
+  return TRUE;
+}
+
 /* Such as an area's own timescale for acknowledging a challenge. */
 static void
 add_other_timescales (const SafeguardDisputeLog *log, SafeguardPlan *plan)
@@ -530,8 +544,9 @@ add_other_timescales (const SafeguardDisputeLog *log, SafeguardPlan *plan)
            || (clock->started.day != 0 && clock->dates.due.day != 0
                && clock->state != SAFEGUARD_CLOCK_STATE_NOT_STARTED))
           && !is_undated_outcome (clock) && !is_listed (plan, clock, is_unmet))
-        safeguard_checklist_add_clock (log->result, clock, "Other timescales", NULL, NULL,
-                                       plan->items);
+        safeguard_checklist_add_clock (log->result, clock, "Other timescales",
+                                       log->outcome != NULL && !is_unmet ? end_at_closure : NULL,
+                                       NULL, plan->items);
     }
   /* A shared limit has its own item only while the dispute is back at an earlier stage. */
   for (guint i = 0; i + 1 < log->stages->len; i++)

@@ -35,7 +35,10 @@ static gboolean
 was_replaced (const SafeguardIncidentPlan *self, const char **acts)
 {
   for (const char **act = acts; act != NULL && *act != NULL; act++)
-    if (safeguard_incident_find_replaced (self, *act) != NULL)
+    if (safeguard_incident_find_replaced (self, *act) != NULL
+        /* Commissioning a review implies the decision to hold it. */
+        || (g_str_equal (*act, "local-review-decided")
+            && safeguard_incident_find_replaced (self, "local-review-commissioned") != NULL))
       return TRUE;
 
   return FALSE;

@@ -67,7 +67,8 @@ safeguard_review_accept_repeats (SafeguardResult *result, SafeguardReviewRuling 
           const SafeguardClock *clock = process->clocks.clocks->pdata[j];
 
           was_owed |= !clock->rule->proposed && clock->dates.due.day != 0
-                      && clock->dates.met.day == remark->when.day
+                      && (clock->dates.met.day == remark->when.day
+                          || g_str_equal (clock->rule->id, "notify-panel"))
                       && g_strv_contains ((const char *const *)clock->rule->met_by, act);
         }
       if ((was_owed && !is_repeat)

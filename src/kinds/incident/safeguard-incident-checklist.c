@@ -11,6 +11,7 @@
 #include "safeguard-local-review-private.h"
 #include "safeguard-review-changes-private.h"
 #include "safeguard-review-checklist-private.h"
+#include "safeguard-review-returns-private.h"
 #include "safeguard-stage-private.h"
 
 #define CLOSED "review-closed"
@@ -37,6 +38,14 @@ static gboolean
 word_as_act (SafeguardItemParts *parts, GPtrArray *out, gpointer plan)
 {
   const SafeguardIncidentPlan *self = plan;
+
+  /* The advice asks for the last of the acts that can meet the rapid review's timescale. */
+  if (self->process != NULL && parts->clock != NULL
+      && g_str_equal (parts->clock->rule->id, SAFEGUARD_CLOCK_RAPID_REVIEW))
+    for (char **act = parts->clock->rule->met_by; *act != NULL; act++)
+      if (safeguard_acts_find (self->rapid->reviews->procedure, *act) != NULL)
+        parts->act = *act;
+
   const char *to_do
       = parts->act != NULL ? safeguard_review_step_find (self->changes, parts->act)->to_do : NULL;
   g_autofree char *copy = NULL;

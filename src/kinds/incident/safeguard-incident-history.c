@@ -555,17 +555,21 @@ add_further_deaths (const SafeguardIncidentPlan *plan, guint row, const Safeguar
   guint n = self->facts->children->len;
   g_autofree SafeguardReportTime *times = g_new (SafeguardReportTime, n);
   SafeguardReportTime first = {.position = G_MAXUINT};
+  SafeguardDayNumber earliest = G_MAXUINT32;
 
   for (guint i = 0; i < n; i++)
-    if ((times[i] = get_met_time (self, i, row)).at.day != 0 && times[i].position < first.position)
-      first = times[i];
+    if ((times[i] = get_met_time (self, i, row)).at.day != 0)
+      {
+        first = times[i].position < first.position ? times[i] : first;
+        earliest = MIN (earliest, times[i].at.day);
+      }
   for (guint i = 0; i < n; i++)
     {
       SafeguardEvent *told = find_covering (self, acts, times[i]);
       SafeguardMoment start = safeguard_moment_from_day (MAX (times[i].at.day, clock->started.day));
 
       if (times[i].at.day == 0
-          || (start.day <= MAX (first.at.day, clock->started.day)
+          || (start.day <= MAX (earliest, clock->started.day)
               && told == find_covering (self, acts, first)))
         continue;
 

@@ -397,6 +397,12 @@ settle_state (const SafeguardIncidentPlan *self, SafeguardItemParts *parts)
   if (is_unmet && clock->state == SAFEGUARD_CLOCK_STATE_NOT_STARTED && parts->done == 0
       && find_stage (self, parts) == 0 && !self->is_closed)
     parts->state = SAFEGUARD_ITEM_STATE_DUE;
+  /* The notification does not wait for a stage that the area has added. */
+  else if (is_unmet && parts->state == SAFEGUARD_ITEM_STATE_LATER && act != NULL
+           && act->enters == rapid_stage && rapid_stage != SAFEGUARD_NO_STAGE
+           && self->process->progress->stage > rapid_stage
+           && self->phase == SAFEGUARD_ITEM_STATE_LATER)
+    parts->state = SAFEGUARD_ITEM_STATE_DUE;
   else if (is_ruled_out && !is_unmet && !is_further_review
            && safeguard_incident_item_is_pending (parts) && (act == NULL || act->enters != 0)
            && (find_stage (self, parts) <= MAX (rapid_stage, 0)

@@ -219,7 +219,19 @@ typedef struct
   const char *escalate_to; /* or NULL if no escalation is due */
   SafeguardEvent *escalate_since, *review_since;
   SafeguardDayNumber review_on, reviewed;
+  GHashTable *positions; /* from each event to its place in the order of entry */
 } Risk;
+
+/* An item is named after an event, so one that is entered late must not take its place. */
+static SafeguardEvent *
+pick_first_entered (const Risk *self, SafeguardEvent *one, SafeguardEvent *other)
+{
+  return one != NULL
+                 && GPOINTER_TO_UINT (g_hash_table_lookup (self->positions, one))
+                        < GPOINTER_TO_UINT (g_hash_table_lookup (self->positions, other))
+             ? one
+             : other;
+}
 
 static const char *
 name_body (const Risk *self, const char *id)
@@ -400,8 +412,11 @@ apply (Risk *self, const Entry *entry)
       self->reviewed = entry->day;
     }
   update_escalation (self, entry->event);
+  if (entry->score != 0)
+    self->escalate_since = pick_first_entered (self, self->escalate_since, entry->event);
   self->owner = get_field (entry, "owner") != NULL ? get_field (entry, "owner") : self->owner;
-  self->review_since = self->review_since != NULL ? self->review_since : entry->event;
+  if (self->review_since == NULL || self->reviewed == 0)
+    self->review_since = pick_first_entered (self, self->review_since, entry->event);
   self->review_on = entry->review_on != 0 ? entry->review_on : self->review_on;
 }
 
@@ -422,7 +437,11 @@ static void
 follow (Risk *self, SafeguardResult *result)
 {
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  const GPtrArray *entered = safeguard_history_get_events (result->context.history);
 
+  self->positions = g_hash_table_new (NULL, NULL);
+  for (guint i = 0; i < entered->len; i++)
+    g_hash_table_insert (self->positions, entered->pdata[i], GUINT_TO_POINTER (i));
   self->governance = safeguard_policy_get_governance (result->context.policy, NULL);
   for (guint i = 0; i < events->len; i++)
     {
@@ -449,6 +468,7 @@ follow (Risk *self, SafeguardResult *result)
           safeguard_listing_put_count (self->scores, entry.score);
         }
     }
+  g_clear_pointer (&self->positions, g_hash_table_unref);
 }
 
 static gboolean

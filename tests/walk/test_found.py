@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Short histories that once broke an invariant. The usual seeds do not reach them."""
+import importlib
+import unittest
+from datetime import date
+
+from history import History, Setting
+from invariants import INVARIANTS
+
+CHESHIRE, SALFORD, RUTLAND = Setting('cheshire-west-and-chester'), Setting('salford'), Setting('rutland')
+LIMITS, ADOPTED = Setting('rutland', overlay='limits.yaml'), Setting('rutland', overlay='adopted.yaml')
+REFERRED = 'referred-to-practice-review-sub-group'
+FOUND = {
+    'a process can reach its end': [
+        (SALFORD, 'incident', f'authority-aware 2026-12-04, notification-sent 2026-12-11, {REFERRED} 2026-12-17'),
+        (SALFORD, 'incident', f'{REFERRED} 2026-11-25')],
+    'what the headline asks for is a next step': [
+        (CHESHIRE, 'incident', 'authority-aware 2020-01-25, local-review-published 2020-01-29, '
+         'report-sent-before-publication 2020-01-30, notification-sent 2020-01-31')],
+    'an offered step is not a breach': [
+        (RUTLAND, 'incident', 'authority-aware 2026-11-13, facts 2026-11-20 child-seriously-harmed=yes, '
+         'notification-sent 2026-12-08, facts 2027-01-06 child=B, review-closed 2027-01-19')],
+    'entry order does not matter': [
+        (RUTLAND, 'incident', 'authority-aware 2026-12-31, imported 2027-01-10 stage=with-the-panel')],
+    'a late entry never lowers the response': [
+        (RUTLAND, 'incident', 'authority-aware 2026-10-24, facts 2026-10-26 child-died=yes looked-after=yes, '
+         'facts 2026-12-08 child=B child-died=yes, facts 2026-12-20 child=B looked-after=yes')],
+    'a calendar event is cancelled when it ends': [
+        (RUTLAND, 'incident', 'authority-aware 2027-02-18, local-review-decided 2027-03-05, '
+         'report-sent-before-publication 2027-03-23'),
+        (Setting('norfolk'), 'dispute', 'at-risk 2026-12-07, raised 2026-12-08 kind=conference-decision')],
+    'repeating an event never clears an overdue duty': [
+        (LIMITS, 'dispute', 'raised 2026-10-25, escalated 2026-10-24, decided 2026-11-11')],
+    'an item ends for a reason': [
+        (SALFORD, 'incident', 'authority-aware 2026-12-04, imported 2026-12-10 stage=local-review, '
+         'learning-review-decided 2026-12-18'),
+        (LIMITS, 'dispute', 'raised 2026-12-30, imported 2027-01-10 stage=partners, escalated 2027-01-10'),
+        (ADOPTED, 'dispute', 'raised 2027-01-27, escalated 2027-01-29, decided 2027-02-03'),
+        (SALFORD, 'process', 'opened 2022-08-01 process=review-of-practice, outcomes-reviewed 2022-08-05, '
+         'difference-determined 2022-08-06'),
+        (RUTLAND, 'risk', 'raised 2027-01-30, escalated 2027-01-28'),
+        (RUTLAND, 'risk', 'raised 2027-01-07 likelihood=5 impact=5, scored 2027-01-04 likelihood=5 impact=5')],
+}
+
+
+def make_history(setting, kind, text):
+    events = [event.split() for event in text.split(', ')]
+    history = History(setting, kind, date.fromisoformat(max(event[1] for event in events))).later(1)
+    for act, day, *fields in events:
+        history = history.add(act, {'at': day, **dict(field.split('=') for field in fields)})
+    return history
+
+
+class FoundTest(unittest.TestCase):
+    def test_each_history(self):
+        for subject in ('checklist', 'forms', 'histories', 'views'):
+            importlib.import_module(f'about_{subject}')
+        rules = {rule.name: rule for rule in INVARIANTS}
+        for name, cases in FOUND.items():
+            for setting, kind, text in cases:
+                with self.subTest(text):
+                    self.assertEqual(rules[name].faults(make_history(setting, kind, text)), {})
+
+
+if __name__ == '__main__':
+    unittest.main()
