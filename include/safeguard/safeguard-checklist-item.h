@@ -20,6 +20,8 @@ G_BEGIN_DECLS
  * @SAFEGUARD_ITEM_STATE_LATER: it waits for an earlier step
  * @SAFEGUARD_ITEM_STATE_NOT_NEEDED: it does not apply to this record
  * @SAFEGUARD_ITEM_STATE_NOT_RECORDED: a later step has happened, but no event records this one
+ * @SAFEGUARD_ITEM_STATE_ADVICE: it is advice that goes with a task, and nobody has to record it.
+ *   Since: 1.5
  *
  * The state of a [class@ChecklistItem].
  *
@@ -33,6 +35,7 @@ typedef enum
   SAFEGUARD_ITEM_STATE_LATER = 3,
   SAFEGUARD_ITEM_STATE_NOT_NEEDED = 4,
   SAFEGUARD_ITEM_STATE_NOT_RECORDED = 5,
+  SAFEGUARD_ITEM_STATE_ADVICE = 6,
 } SafeguardItemState;
 
 #define SAFEGUARD_TYPE_ITEM_STATE (safeguard_item_state_get_type ())

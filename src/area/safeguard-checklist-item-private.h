@@ -40,6 +40,8 @@ typedef struct
    * response as a whole, such as early help, is not urgent. */
   SafeguardUrgency stated_urgency;
   const char *contact;
+  const char *worker;      /* who takes the step, if @who is the body that answers for it */
+  const char *task;        /* for advice: the group of the task that it follows, or NULL */
   gboolean anywhere;       /* it applies outside England too */
   gboolean is_minor;       /* left out, unless it is overdue or for today */
   gboolean is_forecast;    /* shown although it waits for an earlier step */
@@ -52,6 +54,8 @@ typedef struct
   const char *headline; /* the default comes from @to_do_label and the due date */
   const char *brief;
   const char *why;
+  gboolean is_own_advice; /* unless it has citations */
+  const char *family;     /* unless the answer has its own advice about the family */
   SafeguardAction action;
 
   /* Only in an incident. */

@@ -13,7 +13,8 @@ G_DEFINE_ENUM_TYPE (SafeguardItemState,
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_ITEM_STATE_OVERDUE, "overdue"),
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_ITEM_STATE_LATER, "later"),
                     G_DEFINE_ENUM_VALUE (SAFEGUARD_ITEM_STATE_NOT_NEEDED, "not-needed"),
-                    G_DEFINE_ENUM_VALUE (SAFEGUARD_ITEM_STATE_NOT_RECORDED, "not-recorded"))
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_ITEM_STATE_NOT_RECORDED, "not-recorded"),
+                    G_DEFINE_ENUM_VALUE (SAFEGUARD_ITEM_STATE_ADVICE, "advice"))
 
 /**
  * SafeguardChecklistItem:
@@ -78,11 +79,12 @@ dup_date (SafeguardDayNumber day)
 #define TEXT(member) G_STRUCT_OFFSET (SafeguardItemParts, member)
 
 static const glong texts[]
-    = {TEXT (id),         TEXT (name),     TEXT (section),       TEXT (who),
-       TEXT (act),        TEXT (subject),  TEXT (to_do_label),   TEXT (done_label),
-       TEXT (started_by), TEXT (ended_by), TEXT (ended_because), TEXT (by),
-       TEXT (contact),    TEXT (headline), TEXT (brief),         TEXT (why),
-       TEXT (detail),     TEXT (group),    TEXT (group_label),   TEXT (rule)};
+    = {TEXT (id),         TEXT (name),        TEXT (section),       TEXT (who),
+       TEXT (act),        TEXT (subject),     TEXT (to_do_label),   TEXT (done_label),
+       TEXT (started_by), TEXT (ended_by),    TEXT (ended_because), TEXT (by),
+       TEXT (contact),    TEXT (headline),    TEXT (brief),         TEXT (why),
+       TEXT (worker),     TEXT (task),        TEXT (family),        TEXT (detail),
+       TEXT (group),      TEXT (group_label), TEXT (rule)};
 
 static void
 safeguard_checklist_item_finalize (GObject *object)

@@ -237,7 +237,16 @@ write_field (const SafeguardField *field, const Stored *stored, SafeguardJson *j
     safeguard_json_add_text (json, "x-label", field->label);
   if (field->description != NULL)
     safeguard_json_add_text (json, "description", field->description);
-  if (field->preset != NULL)
+  if (field->preset != NULL && field->type == SAFEGUARD_FIELD_CHOICES)
+    {
+      g_auto (GStrv) values = g_strsplit (field->preset, "\n", -1);
+
+      safeguard_json_begin_list (json, "default");
+      for (char **value = values; *value != NULL; value++)
+        safeguard_json_put_text (json, *value);
+      safeguard_json_end_array (json);
+    }
+  else if (field->preset != NULL)
     safeguard_json_add_text (json, "default", field->preset);
   if (field->type == SAFEGUARD_FIELD_INTEGER || field->type == SAFEGUARD_FIELD_DECIMAL
       || field->type == SAFEGUARD_FIELD_POUNDS)

@@ -98,6 +98,10 @@ typedef struct
   char *(*describe_repeats) (SafeguardResult *result);
   /* The kind follows the events about actions itself, so they stay in its history. */
   gboolean has_own_actions;
+  gboolean has_own_ticks; /* it applies the "step-done" events itself */
+  /* If this is set, time changes a result only on its due dates and at the instants that this adds.
+   */
+  void (*add_times) (SafeguardResult *result, GArray *times);
   gboolean has_agenda; /* so an action can name its agenda item */
 } SafeguardKind;
 

@@ -46,7 +46,10 @@ make_step (SafeguardChecklistItem *item, SafeguardDayNumber today)
   SafeguardSummaryStep *step = safeguard_summary_step_new (
       parts->group_label != NULL ? parts->group_label
                                  : safeguard_checklist_item_get_to_do_label (item),
-      is_named ? NULL : parts->who, when, parts->due, parts->contact);
+      is_named                ? NULL
+      : parts->worker != NULL ? parts->worker
+                              : parts->who,
+      when, parts->due, parts->contact);
 
   step->anywhere = parts->anywhere;
   step->urgency = MAX (parts->urgency, parts->stated_urgency);
@@ -74,7 +77,8 @@ use_advised_person (const SafeguardPlan *plan, SafeguardSummaryStep *step)
 static gboolean
 is_in_summary (const SafeguardPlan *plan, const SafeguardItemParts *item)
 {
-  if (!safeguard_item_parts_is_open (item) && !item->is_forecast)
+  if (!safeguard_item_parts_is_open (item) && !item->is_forecast
+      && item->state != SAFEGUARD_ITEM_STATE_ADVICE)
     return FALSE;
   if (plan->answer.danger)
     return item->advice_place != 0 || item->urgency == SAFEGUARD_URGENCY_NOW;
@@ -115,6 +119,8 @@ lead_with (const SafeguardPlan *plan,
   take_text (&summary->headline, item->headline != NULL ? g_strdup (item->headline)
                                                         : make_headline (summary->steps->pdata[0]));
   take_text (&summary->brief, g_strdup (item->brief));
+  if (summary->family == NULL)
+    summary->family = g_strdup (item->family);
   /* A later step of the same advice has the same reason, and is as uncertain. */
   if (item->advice_place != 0 && item->why == NULL)
     return;
@@ -128,6 +134,11 @@ lead_with (const SafeguardPlan *plan,
   else if (source != NULL)
     {
       take_text (&summary->rule, g_strdup (source));
+      summary->basis = SAFEGUARD_BASIS_MODEL;
+    }
+  else if (item->is_own_advice)
+    {
+      take_text (&summary->rule, g_strdup ("Suggestion: this step is libsafeguard's own advice."));
       summary->basis = SAFEGUARD_BASIS_MODEL;
     }
   /* National rules must not get the credit for a date that people agreed. */
@@ -216,9 +227,11 @@ safeguard_plan_summarise (const SafeguardPlan *self, SafeguardSummaryParts *summ
       g_ptr_array_add (summary->steps,
                        make_step (self->ranked->pdata[i], self->result->context.at.day));
       use_advised_person (self, summary->steps->pdata[summary->steps->len - 1]);
-      if (!safeguard_item_parts_is_open (item))
+      if (!safeguard_item_parts_is_open (item)
+          && !(item->state == SAFEGUARD_ITEM_STATE_ADVICE && item->advice_place == 1))
         continue;
-      summary->urgency = first != NULL ? MAX (summary->urgency, item->urgency) : item->urgency;
+      summary->urgency = first != NULL ? MAX (summary->urgency, item->urgency)
+                                       : MAX (item->urgency, SAFEGUARD_URGENCY_NEXT);
       first = first != NULL ? first : item;
       summary->action = MAX (summary->action, item->action);
     }

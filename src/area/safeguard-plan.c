@@ -207,6 +207,13 @@ start_clock (const SafeguardContext *context, const SafeguardItemParts *item)
       &date, safeguard_policy_peek_timescales (context->policy), context->at.instant);
 }
 
+/* Other advice follows its task. */
+static gboolean
+is_ranked_advice (const SafeguardItemParts *parts)
+{
+  return parts->task == NULL || is_for_today (parts);
+}
+
 static void
 rank (SafeguardPlan *self)
 {
@@ -216,6 +223,12 @@ rank (SafeguardPlan *self)
       SafeguardItemParts *parts
           = (SafeguardItemParts *)safeguard_checklist_item_peek_parts (self->items->pdata[i]);
 
+      if (parts->state == SAFEGUARD_ITEM_STATE_ADVICE)
+        {
+          if (is_ranked_advice (parts))
+            g_ptr_array_add (self->ranked, self->items->pdata[i]);
+          continue;
+        }
       parts->urgency = find_urgency (parts, self->result->context.at.day);
       if (!safeguard_item_parts_is_open (parts))
         parts->stated_urgency = SAFEGUARD_URGENCY_UNKNOWN;
@@ -248,7 +261,7 @@ put_own_steps_first (SafeguardPlan *self, guint start, guint end)
     {
       const SafeguardItemParts *parts = get_ranked (self, i);
 
-      if (!safeguard_item_parts_is_open (parts))
+      if (parts->state == SAFEGUARD_ITEM_STATE_LATER)
         break;
       if (g_strcmp0 (parts->subject_field, "action") == 0)
         g_ptr_array_add (actions, self->ranked->pdata[i]);
@@ -282,6 +295,38 @@ fit_actions (SafeguardPlan *self)
   put_own_steps_first (self, n_today, self->ranked->len);
 }
 
+/* A task comes first, unless the answer's headline is itself advice. The advice under that task,
+ * and under those for today, follows the work for today. */
+static void
+place_advice (SafeguardPlan *self)
+{
+  guint first = 0, place = 1;
+
+  while (first < self->ranked->len && get_ranked (self, first)->state == SAFEGUARD_ITEM_STATE_ADVICE
+         && get_ranked (self, first)->advice_place != 1)
+    first++;
+  if (first > 0 && first < self->ranked->len
+      && safeguard_item_parts_is_open (get_ranked (self, first)))
+    g_ptr_array_insert (self->ranked, 0, g_ptr_array_steal_index (self->ranked, first));
+  while (place < self->ranked->len && is_for_today (get_ranked (self, place)))
+    place++;
+  for (guint i = 0, n_advised = place; i < self->items->len; i++)
+    {
+      SafeguardItemParts *parts
+          = (SafeguardItemParts *)safeguard_checklist_item_peek_parts (self->items->pdata[i]);
+
+      if (parts->state != SAFEGUARD_ITEM_STATE_ADVICE)
+        continue;
+      for (guint j = 0; !is_ranked_advice (parts) && j < MIN (n_advised, self->ranked->len); j++)
+        if (g_strcmp0 (parts->task, get_ranked (self, j)->group) == 0)
+          {
+            g_ptr_array_insert (self->ranked, (int)place++, self->items->pdata[i]);
+            break;
+          }
+      parts->urgency = SAFEGUARD_URGENCY_UNKNOWN;
+    }
+}
+
 static SafeguardPlan *
 make_plan (SafeguardResult *result)
 {
@@ -297,9 +342,11 @@ make_plan (SafeguardResult *result)
   safeguard_actions_propose (self, result->actions, result->context.action_events);
   if (!self->answer.danger)
     safeguard_actions_add_row (self, result->actions);
-  safeguard_step_done_apply (self);
+  if (!result->kind->has_own_ticks)
+    safeguard_step_done_apply (self);
   rank (self);
   fit_actions (self);
+  place_advice (self);
   safeguard_plan_fit_setting (self);
   if (self->closes_when_done
       && (self->ranked->len == 0 || !safeguard_item_parts_is_open (get_ranked (self, 0))))

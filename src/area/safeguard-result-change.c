@@ -161,6 +161,7 @@ get_label (const char *value)
                                           {"due", "To do"},
                                           {"overdue", "Overdue"},
                                           {"later", "To do later"},
+                                          {"advice", "Advice"},
                                           {"not-needed", "Not needed"},
                                           {"not-recorded", "Not recorded"},
                                           {"now", "Act now"},

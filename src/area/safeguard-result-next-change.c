@@ -85,7 +85,11 @@ list_times (SafeguardResult *result, GArray *times)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
 
-      add_day (times, item->due);
+      /* A suggested date matters only once it has passed. */
+      if (item->suggested && result->kind->add_times != NULL)
+        add_time (times, safeguard_day_number_to_instant (item->due + 1));
+      else
+        add_day (times, item->due);
       if (item->clock != NULL && item->clock->dates.due.has_time)
         add_time (times, item->clock->dates.due.instant + 1);
     }
@@ -93,6 +97,16 @@ list_times (SafeguardResult *result, GArray *times)
     {
       add_packs (times, safeguard_editions_get_of (editions, areas[i]));
       add_packs (times, safeguard_editions_get_overlays (editions, areas[i]));
+    }
+  if (result->kind->add_times != NULL)
+    {
+      g_autoptr (GArray) own = g_array_new (FALSE, FALSE, sizeof (gint64));
+
+      result->kind->add_times (result, own);
+      for (guint i = 0; i < own->len; i++)
+        add_time (times, g_array_index (own, gint64, i));
+      g_array_sort (times, compare_times);
+      return;
     }
   safeguard_day_number_to_ymd (context->at.day, &year, &month, &day);
   if (safeguard_day_number_from_ymd (month > 3 ? year + 1 : year, 3, 31, &year_end))
@@ -137,6 +151,13 @@ search (const Search *self, const GArray *times, gint64 same, gint64 limit)
 
       if (time <= same)
         continue;
+      /* Such a kind lists every time at which it can change, so nothing changes just before one. */
+      if (self->record->kind->add_times != NULL && i + 1 < times->len
+          && g_array_index (times, gint64, i + 1) <= time + 1)
+        {
+          same = g_array_index (times, gint64, i + 1) - 1;
+          continue;
+        }
       if (has_changed (self, time))
         {
           time = bisect (self, same, time);

@@ -5,3 +5,5 @@
 
 /* From an item's id to the earliest "step-done" event that names it. (transfer container) */
 GHashTable *safeguard_step_done_index (const SafeguardResult *result);
+/* The notice for an @event that completes nothing. (transfer full) */
+char *safeguard_step_done_say_unused (SafeguardEvent *event);

@@ -67,11 +67,7 @@ warn_of_unused (SafeguardPlan *plan, GHashTable *unused)
 
       if (id != NULL && !g_hash_table_contains (unused, id))
         continue;
-      g_ptr_array_add (
-          plan->answer.notices,
-          g_strdup_printf ("Entry %s marks a step as done, but has no effect. That step is not on "
-                           "the checklist, or needs its own type of entry.",
-                           safeguard_event_get_id (events->pdata[i])));
+      g_ptr_array_add (plan->answer.notices, safeguard_step_done_say_unused (events->pdata[i]));
       return;
     }
 }
@@ -103,4 +99,12 @@ safeguard_step_done_apply (SafeguardPlan *plan)
       safeguard_checklist_item_set_parts (plan->items->pdata[i], &item);
     }
   warn_of_unused (plan, events);
+}
+
+char *
+safeguard_step_done_say_unused (SafeguardEvent *event)
+{
+  return g_strdup_printf ("Entry %s marks a step as done, but has no effect. That step is not on "
+                          "the checklist, or needs its own type of entry.",
+                          safeguard_event_get_id (event));
 }

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A referral about a child, with the gaps marked. */
+#include "safeguard-concern-events-private.h"
+#include "safeguard-concern-file-private.h"
 #include "safeguard-composer-private.h"
 
-#include "safeguard-concern-chronology-private.h"
 #include "safeguard-concern-observed-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-stored-note-private.h"

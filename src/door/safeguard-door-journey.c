@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-ruling-findings-private.h"
+#include "safeguard-concern-events-private.h"
+#include "safeguard-concern-file-private.h"
 #include "safeguard-journey-private.h"
 #include "safeguard-case-file-private.h"
-#include "safeguard-concern-case-private.h"
 #include "safeguard-concern-private.h"
-#include "safeguard-concern-course-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-request-record-private.h"
 #include "safeguard-result-details-private.h"
@@ -414,7 +415,7 @@ find_type (SafeguardThresholds *thresholds, SafeguardEvent *event)
 
   if (entry == NULL || safeguard_timescales_check_event (thresholds->timescales, type, NULL, NULL))
     return type;
-  if (safeguard_concern_case_owns_event (thresholds, entry->id)
+  if (safeguard_concern_owns_event (thresholds, entry->id)
       || safeguard_thresholds_is_sign (thresholds, entry->id)
       || safeguard_timescales_check_event (thresholds->timescales, entry->id, NULL, NULL))
     return entry->id;
@@ -466,16 +467,27 @@ evaluate_as_concern (const SafeguardSubject *subject, SafeguardJourney *journey,
         ok = safeguard_area_record_import_event (record, event, find_type (thresholds, event),
                                                  error);
       }
-  safeguard_concern_case_set_coverage (record->area, journey);
 
   return ok ? safeguard_subject_evaluate (subject, record, G_TYPE_NONE, error) : NULL;
+}
+
+/* Returns NULL if the journey has no finding with @code. */
+static SafeguardFinding *
+find_finding (SafeguardJourneyRuling *journey, const char *code)
+{
+  const GPtrArray *findings = safeguard_ruling_peek_own_findings (SAFEGUARD_RULING (journey));
+
+  for (guint i = 0; i < findings->len; i++)
+    if (g_strcmp0 (safeguard_finding_get_code (findings->pdata[i]), code) == 0)
+      return findings->pdata[i];
+  return NULL;
 }
 
 /* The member "suggested" is the journey's too. */
 static void
 show_details (SafeguardResult *result, SafeguardJourneyRuling *details)
 {
-  SafeguardFinding *undated = safeguard_concern_find_finding (details, "sign-without-date");
+  SafeguardFinding *undated = find_finding (details, "sign-without-date");
 
   safeguard_result_show_only (result, SAFEGUARD_RULING (details));
   SAFEGUARD_RULING (result)->lead = SAFEGUARD_RULING (details);
@@ -559,7 +571,7 @@ safeguard_judge_journey (const SafeguardSubject *subject, GError **error)
     {
       concern = evaluate_as_concern (subject, journey, error);
       if (concern == NULL
-          || safeguard_concern_case_peek_journey (SAFEGUARD_RESULT (concern)) != NULL)
+          || safeguard_history_get_events (SAFEGUARD_RESULT (concern)->context.history)->len > 0)
         return g_steal_pointer (&concern);
     }
 

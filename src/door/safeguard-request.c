@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-concern-events-private.h"
+#include "safeguard-concern-file-private.h"
 #include "safeguard-request-private.h"
 
 #include "safeguard-issue-hiding-private.h"
@@ -8,7 +10,6 @@
 #include <string.h>
 
 #include "safeguard-case-file-private.h"
-#include "safeguard-concern-case-private.h"
 #include "safeguard-concern-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-request-inputs-private.h"
@@ -641,7 +642,7 @@ needs_conversion (SafeguardRecord *record, const char *type)
     return g_str_equal (type, "immediate-risk") || g_str_equal (type, "immediate-risk-ended");
 
   return SAFEGUARD_IS_CONCERN (record)
-         && safeguard_concern_case_owns_event (SAFEGUARD_CONCERN (record)->thresholds, type);
+         && safeguard_concern_owns_event (SAFEGUARD_CONCERN (record)->thresholds, type);
 }
 
 gboolean

@@ -87,6 +87,7 @@
     <file alias="population.csv" compressed="true">published/population.csv</file>
   </gresource>
   <gresource prefix="/org/safeguard/defaults">
+    <file alias="england-casework.yaml">defaults/england-casework.yaml</file>
     <file alias="form-groups.yaml">defaults/form-groups.yaml</file>
     <file alias="import-stages.yaml">defaults/import-stages.yaml</file>
     <file alias="record-documents.yaml">defaults/record-documents.yaml</file>

@@ -8,7 +8,7 @@
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-pack-check-private.h"
-#include "safeguard-patterns-private.h"
+#include "safeguard-policy-casework-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-policy-diff-private.h"
 #include "safeguard-policy-processes-private.h"
@@ -145,8 +145,7 @@ thresholds_compile (SafeguardPolicy *self, SafeguardIssueLog *log)
   SafeguardThresholds *thresholds
       = safeguard_thresholds_compile (self->layers, self->vocabulary, self->timescales, log);
 
-  if (thresholds != NULL
-      && !safeguard_patterns_check_names (thresholds, safeguard_step_get_ids (), log))
+  if (thresholds != NULL && !safeguard_thresholds_check_casework (thresholds, log))
     g_clear_object (&thresholds);
 
   return (GObject *)thresholds;

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-first-answer.c',
   'safeguard-at-once.c',
   'safeguard-check-ruling.c',
   'safeguard-check-test.c',

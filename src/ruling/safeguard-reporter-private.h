@@ -25,3 +25,5 @@ const char *safeguard_reporter_understand (const char *role);
 gboolean safeguard_reporter_is_known (const char *role);
 /* The audience that a pack's @step is not for, or SAFEGUARD_AUDIENCE_ANYONE if it is for all. */
 SafeguardAudience safeguard_step_read_not_for (const SafeguardNode *step, SafeguardIssueLog *log);
+/* Whether @reporter, which may be NULL, is the safeguarding lead for their own setting. */
+gboolean safeguard_reporter_is_own_lead (const char *reporter);

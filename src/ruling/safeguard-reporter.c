@@ -98,3 +98,9 @@ safeguard_step_read_not_for (const SafeguardNode *step, SafeguardIssueLog *log)
 
   return safeguard_reporter_get_audience (choice >= 0 ? names[choice] : NULL);
 }
+
+gboolean
+safeguard_reporter_is_own_lead (const char *reporter)
+{
+  return g_strcmp0 (reporter, "childminder") == 0 || g_strcmp0 (reporter, "safeguarding-lead") == 0;
+}

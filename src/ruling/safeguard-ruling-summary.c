@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-ruling-sources-private.h"
 #include "safeguard-ruling-private.h"
 
 #include <string.h>
@@ -478,4 +479,17 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
   return self->lead != NULL ? safeguard_summary_new_deferred (&parts, self)
                             : safeguard_summary_new_take (
                                 &parts, safeguard_ruling_list_first_questions (self, parts.danger));
+}
+
+void
+safeguard_ruling_fill_sources (SafeguardRuling *self, SafeguardSummaryParts *parts)
+{
+  safeguard_summary_add_layer_caveats (parts, self->layers);
+  parts->basis = SAFEGUARD_BASIS_GUIDANCE;
+  parts->rule = g_strdup ("National guidance: Working Together to Safeguard Children.");
+  add_sooner (self, parts);
+  add_ranges (self, parts);
+  add_own_limit (self, parts);
+  safeguard_summary_add_edition_caveat (parts, self->layers);
+  g_clear_object (&parts->limits);
 }

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-report-answer.c',
   'safeguard-concern.c',
   'safeguard-duties.c',
   'safeguard-duty-read.c',

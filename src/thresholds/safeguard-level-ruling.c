@@ -434,7 +434,7 @@ gboolean
 safeguard_level_ruling_has_no_lead (SafeguardLevelRuling *self)
 {
   return safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_PUBLIC
-         || g_strcmp0 (find_reporter (self), "childminder") == 0;
+         || safeguard_reporter_is_own_lead (find_reporter (self));
 }
 
 SafeguardWhomToRing *

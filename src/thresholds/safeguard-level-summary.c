@@ -8,6 +8,7 @@
 #include "safeguard-duty-step-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-own-steps-private.h"
+#include "safeguard-report-answer-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
@@ -692,4 +693,12 @@ safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
   out->officer = NULL;
   if (safeguard_level_ruling_has_no_lead (SAFEGUARD_LEVEL_RULING (ruling)))
     reassign_steps_of_lead (ruling->layers, out->steps);
+}
+
+char *
+safeguard_level_ruling_dup_contact (SafeguardLevelRuling *self)
+{
+  g_autoptr (SafeguardWhomToRing) ring = safeguard_level_ruling_find_ring (self);
+
+  return find_contact (safeguard_level_ruling_peek_advice (self), ring);
 }

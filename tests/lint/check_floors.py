@@ -16,14 +16,14 @@ import house
 FLOORS = {
     'base': 1, 'pack': 2, 'sheet': 2, 'output': 2, 'disclosure': 2, 'record': 2, 'words': 2,
     'calendar': 3, 'condition': 3, 'wording': 3, 'ruling': 4, 'procedure': 4,
-    'thresholds': 5, 'governance': 5, 'reviews': 5, 'escalation': 5, 'funding': 5, 'journey': 5,
+    'thresholds': 5, 'governance': 5, 'reviews': 5, 'escalation': 5, 'funding': 5, 'journey': 5, 'casework': 5,
     'policy': 6, 'search': 6, 'notes': 6, 'diary': 6, 'arrangements': 6, 'area': 6, 'kinds': 6, 'documents': 6,
     'picture': 6,
     # These are in src/tools. Everything below them is the core.
     'authoring': 7, 'caseload': 7, 'office': 7, 'year': 7, 'report': 7,
     'door': 8, 'cli': 9,
 }
-MISSION = {'thresholds', 'governance', 'reviews', 'escalation', 'funding', 'journey'}
+MISSION = {'thresholds', 'governance', 'reviews', 'escalation', 'funding', 'journey', 'casework'}
 # The command reaches these through a request, as every other program does.
 CLOSED_TO_THE_COMMAND = {'sheet', 'output', 'disclosure', 'notes', 'authoring', 'office', 'year', 'report', 'caseload'}
 # The command resolves "yesterday" in its options itself, so that it can say what it guessed.

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-combined-notes.c',
   'safeguard-acts.c',
   'safeguard-case-convert.c',
   'safeguard-case-events.c',

@@ -82,7 +82,7 @@ safeguard_case_events_check (const SafeguardContext *context,
   const char *type = event != NULL ? safeguard_event_get_event_type (event) : "";
 
   if (strcmp (type, SAFEGUARD_EVENT_FACTS) == 0)
-    return safeguard_facts_event_check (context->policy, event, error);
+    return safeguard_event_check_role (context->policy, event, SAFEGUARD_FACT_REPORTER, error);
 
   return strcmp (type, SAFEGUARD_EVENT_NOTE_REVIEWED) != 0
          || safeguard_note_review_check (context, event, error);

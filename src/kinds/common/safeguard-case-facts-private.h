@@ -7,17 +7,19 @@
 
 /* A table with every fact of @policy. (transfer full) */
 SafeguardFields *safeguard_facts_event_describe (SafeguardPolicy *policy);
-gboolean
-safeguard_facts_event_check (SafeguardPolicy *policy, SafeguardEvent *event, GError **error);
+void safeguard_fields_add_facts (SafeguardFields *fields, SafeguardPolicy *policy);
+/* Fails if @field has a role that is not known. */
+gboolean safeguard_event_check_role (SafeguardPolicy *policy,
+                                     SafeguardEvent *event,
+                                     const char *field,
+                                     GError **error);
+/* Warns that the field @name is left out, and returns how to refer to it. (transfer full) */
+char *
+safeguard_facts_warn_of_unread (SafeguardResult *result, SafeguardEvent *event, const char *name);
 /* A table with the open questions of @result. (transfer full) */
 SafeguardFields *safeguard_facts_event_describe_step (SafeguardResult *result);
 /* The question that asks for @fact, or its name if it has none. (transfer full) */
 char *safeguard_fact_make_title (const SafeguardVocabulary *vocabulary, guint fact);
-
-/* Whether @event is a strategy discussion, or the start of a section 47 enquiry. */
-gboolean safeguard_event_begins_enquiry (SafeguardEvent *event);
-/* Whether it is one of those, or a judgement. */
-gboolean safeguard_event_is_decision (SafeguardEvent *event);
 
 /* Fills in a case from events, which it must be given in the order in which they happened. */
 typedef struct

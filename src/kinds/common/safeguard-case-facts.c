@@ -4,16 +4,12 @@
 #include <string.h>
 
 #include "safeguard-case-parts-private.h"
-#include "safeguard-concern-observed-private.h"
-#include "safeguard-concern-private.h"
-#include "safeguard-journey-steps-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-reporter-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-whole-number-private.h"
-#include "safeguard-concern-moves-private.h"
 
 #define TITLE "Record what is known"
 #define KEPT_AS "case/facts"
@@ -93,13 +89,11 @@ add_again (SafeguardFields *fields)
                                SAFEGUARD_FIELD_ANSWER);
 }
 
-SafeguardFields *
-safeguard_facts_event_make_fields (SafeguardPolicy *policy)
+void
+safeguard_fields_add_facts (SafeguardFields *fields, SafeguardPolicy *policy)
 {
   const SafeguardVocabulary *vocabulary = safeguard_policy_peek_vocabulary (policy);
-  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_FACTS, TITLE);
 
-  fields->unknown_field = SAFEGUARD_ERROR_UNKNOWN_FACT;
   for (guint i = 0; i < safeguard_vocabulary_get_n_facts (vocabulary); i++)
     add_field (fields, vocabulary, i);
   safeguard_fields_add (fields, SAFEGUARD_FACT_REPORTER, "Who is reporting the concern?",
@@ -113,7 +107,15 @@ safeguard_facts_event_make_fields (SafeguardPolicy *policy)
         if (safeguard_vocabulary_find (vocabulary, *also) == (int)i)
           safeguard_fields_add_alias (fields, *also, safeguard_fields_find (fields, declared->id));
     }
+}
 
+SafeguardFields *
+safeguard_facts_event_make_fields (SafeguardPolicy *policy)
+{
+  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_FACTS, TITLE);
+
+  fields->unknown_field = SAFEGUARD_ERROR_UNKNOWN_FACT;
+  safeguard_fields_add_facts (fields, policy);
   return fields;
 }
 
@@ -186,9 +188,12 @@ find_role (const SafeguardVocabulary *vocabulary, int fact, const char *role)
 }
 
 gboolean
-safeguard_facts_event_check (SafeguardPolicy *policy, SafeguardEvent *event, GError **error)
+safeguard_event_check_role (SafeguardPolicy *policy,
+                            SafeguardEvent *event,
+                            const char *field,
+                            GError **error)
 {
-  const char *role = safeguard_event_peek_particular (event, SAFEGUARD_FACT_REPORTER);
+  const char *role = safeguard_event_peek_particular (event, field);
   const SafeguardVocabulary *vocabulary = safeguard_policy_peek_vocabulary (policy);
 
   return role == NULL || strcmp (role, UNKNOWN) == 0 || safeguard_reporter_is_known (role)
@@ -196,19 +201,12 @@ safeguard_facts_event_check (SafeguardPolicy *policy, SafeguardEvent *event, GEr
                        role)
                 >= 0
          || safeguard_field_error_with_remedy (
-             error, SAFEGUARD_ERROR_WRONG_VALUE, SAFEGUARD_FACT_REPORTER,
+             error, SAFEGUARD_ERROR_WRONG_VALUE, field,
              "Use a role from the event's schema, such as teacher, professional or public.",
              "the role is not recognised");
 }
 
 /* --- filling in a case */
-
-/* NULL if the case is not a concern. */
-static SafeguardThresholds *
-get_thresholds (const SafeguardFactsFill *self)
-{
-  return SAFEGUARD_IS_CONCERN (self->record) ? SAFEGUARD_CONCERN (self->record)->thresholds : NULL;
-}
 
 static gboolean
 set_flag (SafeguardFactsFill *self,
@@ -258,7 +256,6 @@ safeguard_facts_fill_doubt (SafeguardFactsFill *self,
     safeguard_episodes_add (self->episodes, event, field, SAFEGUARD_SAYS_DOUBTED, fact);
 }
 
-/* Older packs do not have every role, so a concern can keep one apart from its facts. */
 static gboolean
 set_reporter (SafeguardCase *record, int fact, const char *role)
 {
@@ -267,9 +264,6 @@ set_reporter (SafeguardCase *record, int fact, const char *role)
 
   if (fact != SAFEGUARD_NO_FACT)
     safeguard_facts_clear (record->facts, (guint)fact);
-  if (SAFEGUARD_IS_CONCERN (record))
-    SAFEGUARD_CONCERN (record)->reporter
-        = value < 0 && is_known ? safeguard_reporter_understand (role) : NULL;
 
   return value >= 0 ? safeguard_facts_set_choice (record->facts, (guint)fact, (guint)value, NULL)
                     : is_known || strcmp (role, UNKNOWN) == 0;
@@ -287,7 +281,7 @@ set_value (SafeguardFactsFill *self,
   int fact = safeguard_vocabulary_understand (vocabulary, name);
   gint64 number;
 
-  if (strcmp (name, SAFEGUARD_FIELD_CHILD) == 0 && get_thresholds (self) == NULL
+  if (strcmp (name, SAFEGUARD_FIELD_CHILD) == 0
       && safeguard_vocabulary_find (vocabulary, name) == SAFEGUARD_NO_FACT)
     return TRUE;
   if (strcmp (name, SAFEGUARD_FACT_REPORTER) == 0)
@@ -307,12 +301,6 @@ set_value (SafeguardFactsFill *self,
                         ? safeguard_facts_set_named (facts, (guint)fact, value, NULL)
                         : safeguard_whole_number_parse (value, G_MININT64, G_MAXINT64, &number)
                               && safeguard_facts_set_number (facts, (guint)fact, number, NULL);
-  SafeguardThresholds *thresholds = get_thresholds (self);
-
-  if (thresholds != NULL
-      && safeguard_signs_has_value (safeguard_duties_peek_signs (thresholds->duties), facts,
-                                    (guint)fact))
-    safeguard_facts_fill_doubt (self, event, name, SAFEGUARD_FACT_ANY_SIGN);
 
   return is_set || strcmp (value, UNKNOWN) == 0;
 }
@@ -324,77 +312,23 @@ safeguard_facts_fill_value (SafeguardFactsFill *self,
                             const char *value,
                             SafeguardSays yes)
 {
-  if (value != NULL && set_value (self, event, name, value, yes))
-    return;
+  if (value == NULL || !set_value (self, event, name, value, yes))
+    g_free (safeguard_facts_warn_of_unread (self->result, event, name));
+}
 
-  /* An earlier council's own fact counts through safeguard_moves_fill(). */
-  SafeguardThresholds *old = safeguard_moves_find_rules (self->result, event);
-
-  if (old != NULL && old != get_thresholds (self)
-      && safeguard_vocabulary_find (old->vocabulary, name) != SAFEGUARD_NO_FACT)
-    return;
-
+char *
+safeguard_facts_warn_of_unread (SafeguardResult *result, SafeguardEvent *event, const char *name)
+{
   const char *shown = safeguard_field_name_safely (name);
   g_autofree char *field = shown != NULL ? g_strdup_printf ("'%s'", shown) : g_strdup ("a field");
   g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
 
   safeguard_result_take_warning (
-      self->result,
+      result,
       g_strdup_printf ("This result leaves out %s in the event '%s' on %s, because the rules in "
                        "use do not have this fact or value. Correct the entry.",
                        field, safeguard_event_get_event_type (event), date));
-  /* It may be a sign of harm under a name that these rules do not know. */
-  if (SAFEGUARD_IS_CONCERN (self->record)
-      && (value == NULL || safeguard_word_to_answer (value) != 0))
-    {
-      safeguard_concern_add_not_understood (SAFEGUARD_CONCERN (self->record), field);
-      safeguard_facts_fill_doubt (self, event, name, SAFEGUARD_FACT_ANY_SIGN);
-    }
-}
-
-gboolean
-safeguard_event_begins_enquiry (SafeguardEvent *event)
-{
-  const SafeguardStepEntry *entry = safeguard_step_find_id (safeguard_event_get_event_type (event));
-
-  return entry != NULL && entry->step == SAFEGUARD_STEP_ENQUIRY;
-}
-
-gboolean
-safeguard_event_is_decision (SafeguardEvent *event)
-{
-  return g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_JUDGEMENT)
-         || safeguard_event_begins_enquiry (event)
-         || g_str_equal (safeguard_event_get_event_type (event), "signs-of-harm-decided");
-}
-
-/* Such as `neglect`, `taken-into-police-protection` or `child-found-or-returned`. */
-static void
-fill_named_event (SafeguardFactsFill *self, SafeguardThresholds *thresholds, SafeguardEvent *event)
-{
-  const char *type = safeguard_event_get_event_type (event);
-  gboolean is_over = g_str_equal (type, "immediate-danger-ended");
-  gboolean is_danger = is_over || g_str_equal (type, SAFEGUARD_FACT_DANGER);
-  int fact = safeguard_vocabulary_understand (thresholds->vocabulary,
-                                              is_danger ? SAFEGUARD_FACT_DANGER
-                                              : g_str_equal (type, "went-missing") ? "goes-missing"
-                                                                                   : type);
-  int any_sign = safeguard_vocabulary_find (thresholds->vocabulary, SAFEGUARD_FACT_ANY_SIGN);
-
-  /* Once the danger is over, someone still has to find out why it happened. */
-  if (is_danger && !is_over && any_sign != SAFEGUARD_NO_FACT)
-    safeguard_episodes_add (self->episodes, event, NULL, SAFEGUARD_SAYS_OCCURRED, any_sign);
-  if (fact != SAFEGUARD_NO_FACT && is_danger)
-    safeguard_episodes_add (self->episodes, event, NULL,
-                            is_over ? SAFEGUARD_SAYS_NO : SAFEGUARD_SAYS_OCCURRED, fact);
-  else if (fact != SAFEGUARD_NO_FACT
-           && (safeguard_duties_is_grave (thresholds->duties, (guint)fact)
-               || safeguard_thresholds_is_sign (thresholds, type)
-               || safeguard_signs_is_outcome (safeguard_duties_peek_signs (thresholds->duties),
-                                              fact, SAFEGUARD_NO_FACT)))
-    safeguard_episodes_add (self->episodes, event, NULL, SAFEGUARD_SAYS_OCCURRED, fact);
-  else if (safeguard_event_is_decision (event))
-    safeguard_episodes_add (self->episodes, event, NULL, SAFEGUARD_SAYS_DECIDED, SAFEGUARD_NO_FACT);
+  return g_steal_pointer (&field);
 }
 
 void
@@ -403,11 +337,7 @@ safeguard_facts_fill_event (SafeguardFactsFill *self, SafeguardEvent *event)
   gboolean is_empty = TRUE;
 
   if (strcmp (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_FACTS) != 0)
-    {
-      if (get_thresholds (self) != NULL)
-        fill_named_event (self, get_thresholds (self), event);
-      return;
-    }
+    return;
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
     if (!g_str_has_prefix (value->key, "x-")
         && strcmp (value->key, SAFEGUARD_FIELD_RECORDED_BY) != 0
@@ -453,7 +383,6 @@ warn_of_ignored (const SafeguardFactEntry *statement, SafeguardIgnored why, gpoi
 void
 safeguard_facts_fill_finish (SafeguardFactsFill *self)
 {
-  if (get_thresholds (self) != NULL)
-    safeguard_observed_fill (self, get_thresholds (self));
+
   safeguard_episodes_resolve (self->episodes, self->record->facts, warn_of_ignored, self);
 }

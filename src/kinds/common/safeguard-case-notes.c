@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Combines the notes of a record with their reviews. A rejection applies only to the note that was
  * reviewed, so it can never hide what another note says. */
+#include "safeguard-combined-notes-private.h"
 #include "safeguard-case-notes-private.h"
 
 #include <string.h>
@@ -75,17 +76,6 @@ add_note (Notes *self, SafeguardEvent *event)
   note->confirmations = g_hash_table_new (g_str_hash, g_str_equal);
   g_ptr_array_add (self->notes, note);
   g_hash_table_insert (self->by_id, (gpointer)safeguard_event_get_id (event), note);
-  if (SAFEGUARD_IS_CONCERN (self->fill->record)
-      && safeguard_stored_note_is_unclear (self->vocabulary,
-                                           safeguard_event_peek_payload (event, NULL)))
-    {
-      g_autofree char *date = safeguard_moment_to_text (safeguard_event_peek_moment (event));
-      g_autofree char *told = g_strdup_printf ("the note of %s", date);
-
-      safeguard_concern_add_not_understood (SAFEGUARD_CONCERN (self->fill->record), told);
-      safeguard_facts_fill_doubt (self->fill, event, SAFEGUARD_FIELD_NOTE_TEXT,
-                                  SAFEGUARD_FACT_ANY_SIGN);
-    }
 }
 
 /* --- reviews */
@@ -99,27 +89,20 @@ find_reviewed (const Notes *self, SafeguardEvent *review)
 }
 
 static gboolean
-says (const SafeguardNode *value, const char *answer)
-{
-  return value->kind == SAFEGUARD_NODE_SCALAR && strcmp (value->text, answer) == 0
-         && !g_str_has_prefix (value->key, "x-") && strcmp (value->key, SAFEGUARD_FIELD_NOTE) != 0
-         && strcmp (value->key, SAFEGUARD_FIELD_RECORDED_BY) != 0;
-}
-
-static gboolean
 is_rejected (const Note *note, const char *fact)
 {
   const SafeguardNode *value = g_hash_table_lookup (note->answers, fact);
 
-  return value != NULL && says (value, SAFEGUARD_REVIEW_REJECTED);
+  return value != NULL && safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED);
 }
 
 static gboolean
 is_empty (SafeguardEvent *review)
 {
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
-    if (says (value, SAFEGUARD_REVIEW_CONFIRMED) || says (value, SAFEGUARD_REVIEW_REJECTED)
-        || says (value, SAFEGUARD_REVIEW_UNSURE))
+    if (safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED)
+        || safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED)
+        || safeguard_note_review_says (value, SAFEGUARD_REVIEW_UNSURE))
       return FALSE;
 
   return TRUE;
@@ -139,10 +122,10 @@ collect_answers (Notes *self, SafeguardEvent *review)
   gboolean is_current = checksum == NULL || strcmp (checksum, note->checksum) == 0;
 
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
-    if (says (value, SAFEGUARD_REVIEW_CONFIRMED)
-        || (is_current && says (value, SAFEGUARD_REVIEW_REJECTED)))
+    if (safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED)
+        || (is_current && safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED)))
       {
-        if (says (value, SAFEGUARD_REVIEW_CONFIRMED)
+        if (safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED)
             && !g_hash_table_contains (note->confirmations, value->key))
           g_hash_table_insert (note->confirmations, (gpointer)value->key, (gpointer)value);
         g_hash_table_insert (note->answers, (gpointer)value->key, (gpointer)value);
@@ -151,7 +134,8 @@ collect_answers (Notes *self, SafeguardEvent *review)
         else
           g_hash_table_add (note->outdated, (gpointer)value->key);
       }
-    else if (says (value, SAFEGUARD_REVIEW_UNSURE) || says (value, SAFEGUARD_REVIEW_REJECTED))
+    else if (safeguard_note_review_says (value, SAFEGUARD_REVIEW_UNSURE)
+             || safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED))
       g_hash_table_remove (note->answers, value->key);
 }
 
@@ -177,23 +161,15 @@ confirm (Notes *self, SafeguardEvent *review)
   gboolean confirms = FALSE;
 
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
-    if (says (value, SAFEGUARD_REVIEW_CONFIRMED)
+    if (safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED)
         && (note == NULL || g_hash_table_lookup (note->answers, value->key) == value))
       {
         safeguard_facts_fill_value (self->fill, review, value->key, "yes",
                                     classify_confirmation (note, value));
         confirms = TRUE;
       }
-  if (note != NULL || !confirms)
-    return;
-
-  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (review)->day);
-
-  safeguard_result_take_warning (
-      self->fill->result,
-      g_strdup_printf ("The review on %s confirms facts from a note that was retracted or has a "
-                       "later date. The facts still count. If they are wrong, retract the review.",
-                       date));
+  if (note == NULL && confirms)
+    safeguard_note_review_warn_of_missing_note (self->fill->result, review);
 }
 
 /* A confirmed fact that has changed since is not assumed again from the same words. A
@@ -298,32 +274,6 @@ remove_resent (Notes *self, Note *note)
       g_ptr_array_remove_index (read->suggestions, i);
 }
 
-/* A "no" to danger may come from someone who has not read the note, but @end says that there was
- * danger and it is over. What happened is still a sign of harm. An overdose has its own outcome. */
-static void
-end_danger (Notes *self, Note *note, SafeguardEvent *end)
-{
-  const SafeguardEpisodes *episodes = self->fill->episodes;
-  SafeguardNotes *read = note->read;
-
-  if (end == NULL || !SAFEGUARD_IS_CONCERN (self->fill->record)
-      || is_rejected (note, SAFEGUARD_FACT_DANGER)
-      || !safeguard_episodes_follows_note (episodes, end, note->event))
-    return;
-  if (read->hint == SAFEGUARD_LEADS_TO_DANGER)
-    read->hint = SAFEGUARD_LEADS_TO_SIGN;
-  for (guint i = read->suggestions->len; i-- > 0;)
-    {
-      const SafeguardSuggestion *one = read->suggestions->pdata[i];
-
-      if (one->said != SAFEGUARD_MENTION_DENIED && g_str_equal (one->fact, SAFEGUARD_FACT_DANGER))
-        {
-          read->hint = MAX (read->hint, SAFEGUARD_LEADS_TO_SIGN);
-          g_ptr_array_remove_index (read->suggestions, i);
-        }
-    }
-}
-
 /* An earlier "yes" does not say who is behind the abuse in a new note. */
 static void
 keep_caution (Notes *self, Note *note)
@@ -361,102 +311,6 @@ remove_earlier_services (Notes *self)
     }
 }
 
-static void
-ask_about (const Notes *self, const Note *note, const char *fact, GPtrArray *open)
-{
-  if (fact != NULL && safeguard_vocabulary_find (self->vocabulary, fact) != SAFEGUARD_NO_FACT
-      && !is_present (self, fact) && !g_hash_table_contains (note->answers, fact))
-    g_ptr_array_add (open, (gpointer)fact);
-}
-
-/* The facts that a person still has to confirm or reject. A hint is asked about only if no
- * suggestion accounts for it. (transfer container) */
-static GPtrArray *
-list_open (const Notes *self, const Note *note)
-{
-  const SafeguardNotes *settled = note->settled;
-  GPtrArray *open = g_ptr_array_new ();
-  SafeguardLeadsTo named = SAFEGUARD_LEADS_TO_NONE;
-
-  if (settled->hint == SAFEGUARD_LEADS_TO_DANGER)
-    ask_about (self, note, SAFEGUARD_FACT_DANGER, open);
-  for (guint i = 0; i < settled->suggestions->len; i++)
-    {
-      const SafeguardSuggestion *one = settled->suggestions->pdata[i];
-
-      if (safeguard_suggestion_is_pending (one))
-        g_ptr_array_add (open, one->fact);
-      if (safeguard_suggestion_is_assumed (one)
-          || one->state == SAFEGUARD_SUGGESTION_STATE_CONFIRMED)
-        named = MAX (named, one->leads_to);
-    }
-  if (named >= SAFEGUARD_LEADS_TO_SIGN)
-    return open;
-  if (settled->doubts_harm || settled->hint >= SAFEGUARD_LEADS_TO_SIGN)
-    ask_about (self, note, SAFEGUARD_FACT_ANY_SIGN, open);
-  if (settled->hint > named && settled->hint < SAFEGUARD_LEADS_TO_SIGN)
-    ask_about (self, note, safeguard_hint_get_fact (settled->hint), open);
-
-  return open;
-}
-
-/* --- several notes */
-
-/* Removes the rejected suggestions. Unless @only_in is NULL, it removes only those that it has. */
-static void
-remove_rejected (SafeguardNotes *note, const SafeguardNotes *only_in)
-{
-  for (guint i = note->suggestions->len; i > 0; i--)
-    {
-      const SafeguardSuggestion *one = note->suggestions->pdata[i - 1];
-
-      if (one->state == SAFEGUARD_SUGGESTION_STATE_REJECTED
-          && (only_in == NULL || safeguard_notes_find (only_in, one->fact) != NULL))
-        g_ptr_array_remove_index (note->suggestions, i - 1);
-    }
-}
-
-/* The rules apply a rejection to all the notes at once. So the notes are first combined without the
- * rejected suggestions, which are added only if that changes nothing else. (transfer full) */
-static SafeguardNotes *
-combine (Notes *self)
-{
-  g_autoptr (SafeguardNotes) live = safeguard_notes_new ();
-
-  for (guint i = 0; i < self->notes->len; i++)
-    {
-      const Note *note = self->notes->pdata[i];
-      g_autoptr (SafeguardNotes) rest = safeguard_notes_copy (note->settled);
-
-      remove_rejected (rest, NULL);
-      if (safeguard_notes_is_rejected (rest, SAFEGUARD_FACT_DANGER))
-        rest->traits = (SafeguardNoteTraits){.implicates_family = rest->traits.implicates_family};
-      safeguard_stored_note_merge (live, self->vocabulary, rest, rest);
-      if (rest->age >= 0)
-        live->age = rest->age;
-    }
-
-  g_autoptr (SafeguardNotes) all = safeguard_notes_copy (live);
-
-  for (guint i = 0; i < self->notes->len; i++)
-    {
-      const Note *note = self->notes->pdata[i];
-      g_autoptr (SafeguardNotes) rest = safeguard_notes_copy (note->settled);
-
-      remove_rejected (rest, live);
-      safeguard_stored_note_merge (all, self->vocabulary, rest, live);
-      for (guint j = 0; j < rest->rejected->len; j++)
-        if (safeguard_notes_find (live, rest->rejected->pdata[j]) == NULL)
-          safeguard_notes_reject (all, rest->rejected->pdata[j]);
-    }
-
-  g_autoptr (SafeguardNotes) settled = safeguard_notes_settle (all, self->fill->record->facts);
-
-  return settled->hint == live->hint && settled->doubts_harm == live->doubts_harm
-             ? g_steal_pointer (&all)
-             : g_steal_pointer (&live);
-}
-
 GPtrArray *
 safeguard_case_notes_fill (SafeguardFactsFill *fill, const GPtrArray *events)
 {
@@ -464,13 +318,12 @@ safeguard_case_notes_fill (SafeguardFactsFill *fill, const GPtrArray *events)
   g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
   Notes self = {fill, safeguard_facts_get_vocabulary (fill->record->facts), notes, by_id};
   GPtrArray *reviews = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_fields_unref);
-  SafeguardEvent *end = NULL;
+  g_autoptr (GPtrArray) settled = g_ptr_array_new ();
 
   for (guint i = 0; i < events->len; i++)
     if (is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE))
       add_note (&self, events->pdata[i]);
-    else if (is_type (events->pdata[i], "immediate-danger-ended"))
-      end = events->pdata[i];
+
   for (guint i = 0; i < events->len; i++)
     if (is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE_REVIEWED))
       collect_answers (&self, events->pdata[i]);
@@ -487,11 +340,12 @@ safeguard_case_notes_fill (SafeguardFactsFill *fill, const GPtrArray *events)
 
       remove_expired (&self, note);
       remove_resent (&self, note);
-      end_danger (&self, note, end);
       keep_caution (&self, note);
       settle (&self, note);
 
-      g_autoptr (GPtrArray) open = list_open (&self, note);
+      g_autoptr (GPtrArray) open = safeguard_note_list_open (note->settled, fill->record->facts);
+
+      g_ptr_array_add (settled, note->settled);
 
       if (open->len > 0)
         g_ptr_array_add (reviews,
@@ -499,7 +353,7 @@ safeguard_case_notes_fill (SafeguardFactsFill *fill, const GPtrArray *events)
     }
   if (notes->len > 0)
     fill->record->notes = notes->len == 1 ? safeguard_notes_copy (((Note *)notes->pdata[0])->read)
-                                          : combine (&self);
+                                          : safeguard_notes_combine (settled, fill->record->facts);
 
   return reviews;
 }

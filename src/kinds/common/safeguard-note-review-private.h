@@ -30,3 +30,6 @@ SafeguardFields *safeguard_note_event_describe (gboolean in_concern);
 const char *safeguard_hint_get_fact (SafeguardLeadsTo hint);
 /* Whether a review of @note can confirm or reject @fact. */
 gboolean safeguard_note_can_review (const SafeguardNotes *note, const char *fact);
+/* Whether the field @value of a review gives @answer about a fact. */
+gboolean safeguard_note_review_says (const SafeguardNode *value, const char *answer);
+void safeguard_note_review_warn_of_missing_note (SafeguardResult *result, SafeguardEvent *review);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-result-private.h"
 #include "safeguard-note-review-private.h"
 
 #include <string.h>
@@ -206,4 +207,24 @@ safeguard_note_review_check (const SafeguardContext *context, SafeguardEvent *ev
                                                 "the note does not suggest this fact");
 
   return TRUE;
+}
+
+gboolean
+safeguard_note_review_says (const SafeguardNode *value, const char *answer)
+{
+  return value->kind == SAFEGUARD_NODE_SCALAR && strcmp (value->text, answer) == 0
+         && !g_str_has_prefix (value->key, "x-") && strcmp (value->key, SAFEGUARD_FIELD_NOTE) != 0
+         && strcmp (value->key, SAFEGUARD_FIELD_RECORDED_BY) != 0;
+}
+
+void
+safeguard_note_review_warn_of_missing_note (SafeguardResult *result, SafeguardEvent *review)
+{
+  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (review)->day);
+
+  safeguard_result_take_warning (
+      result,
+      g_strdup_printf ("The review on %s confirms facts from a note that was retracted or has a "
+                       "later date. The facts still count. If they are wrong, retract the review.",
+                       date));
 }

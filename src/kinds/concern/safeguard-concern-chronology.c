@@ -1,34 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The table "chronology": a concern's events in the order in which they happened. */
-#include "safeguard-concern-course-private.h"
 
+#include "safeguard-concern-file-private.h"
 #include "safeguard-actions-private.h"
-#include "safeguard-concern-chronology-private.h"
 #include "safeguard-concern-events-private.h"
 #include "safeguard-concern-observed-private.h"
 #include "safeguard-stored-note-private.h"
 #include "safeguard-concern-moves-private.h"
-
-/* From an event to the name of its episode. (transfer container) */
-static GHashTable *
-index_episodes (const SafeguardJourneyRuling *journey)
-{
-  GHashTable *names = g_hash_table_new (NULL, NULL);
-
-  for (guint i = 0; journey != NULL && i < journey->way->events->len; i++)
-    {
-      guint place = g_array_index (journey->way->events, SafeguardPathwayEvent, i).strand;
-      const SafeguardStrand *strand = place != SAFEGUARD_NO_STRAND
-                                          ? safeguard_pathway_get_strand (journey->way, place)
-                                          : NULL;
-
-      if (strand != NULL && !strand->dropped)
-        g_hash_table_insert (names, journey->way->kept->pdata[i],
-                             (gpointer)safeguard_strand_kind_get_name (strand->kind));
-    }
-
-  return names;
-}
 
 /* From an item's id to its label. (transfer container) */
 static GHashTable *
@@ -133,7 +111,7 @@ safeguard_concern_make_chronology (SafeguardResult *result)
       {NULL},
   };
   SafeguardListing *table = safeguard_listing_new ("chronology", "Chronology", columns);
-  g_autoptr (GHashTable) episodes = index_episodes (safeguard_concern_case_peek_journey (result));
+
   g_autoptr (GHashTable) steps = index_steps (result);
   g_autoptr (GPtrArray) events = g_ptr_array_new ();
 
@@ -150,11 +128,14 @@ safeguard_concern_make_chronology (SafeguardResult *result)
       SafeguardEvent *event = events->pdata[order[i]];
       g_autofree char *name
           = safeguard_concern_name_event (result, safeguard_event_get_event_type (event));
+      const SafeguardCaseEntry *entry = g_hash_table_lookup (
+          safeguard_concern_peek_file (result)->by_id, safeguard_event_get_id (event));
       g_autofree char *details = describe (result, event, steps);
 
       safeguard_listing_put_day (table, safeguard_event_peek_moment (event)->day);
       safeguard_listing_put_text (table, name);
-      safeguard_listing_put_text (table, g_hash_table_lookup (episodes, event));
+      safeguard_listing_put_text (
+          table, entry != NULL ? safeguard_casework_rule_get_text (entry->stage, "name") : NULL);
       safeguard_listing_put_text (table, safeguard_event_get_by (event));
       safeguard_listing_put_text (table, details);
       safeguard_listing_put_text (table, safeguard_event_get_event_type (event));

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds the steps of a concern whose dates may be typos. A case can go through the same steps more
  * than once, so an early date is reported only if it was entered after the timescale's start. */
+#include "safeguard-concern-file-private.h"
 #include "safeguard-concern-events-private.h"
 
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-concern-course-private.h"
 #include "safeguard-result-private.h"
 
 /* For each event, the earliest date of that event and those entered after it. (transfer full) */
@@ -73,7 +73,6 @@ safeguard_concern_add_date_findings (const SafeguardContext *context,
   const GPtrArray *events = safeguard_history_get_events (context->history);
   const GPtrArray *due
       = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result))->clocks.clocks;
-  const SafeguardJourneyRuling *journey = safeguard_concern_case_peek_journey (result);
   g_autofree SafeguardDayNumber *earliest = list_earliest (events);
   SafeguardMoment start;
 
@@ -81,13 +80,4 @@ safeguard_concern_add_date_findings (const SafeguardContext *context,
   for (guint i = 0; i < due->len; i++)
     if (safeguard_clock_find_early (due->pdata[i], &start) == NULL)
       check_clock (result, events, earliest, due->pdata[i], out);
-
-  /* A conference with a mistyped date looks like an earlier plan, which ends its timescale. */
-  for (guint i = 0; journey != NULL && i < journey->owed->len; i++)
-    {
-      const SafeguardJourneyDuty *owed = &g_array_index (journey->owed, SafeguardJourneyDuty, i);
-
-      if (safeguard_concern_is_replaced_by_plan (result, owed))
-        check_clock (result, events, earliest, owed->clock, out);
-    }
 }

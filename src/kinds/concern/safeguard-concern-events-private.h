@@ -15,33 +15,29 @@ safeguard_judgement_event_apply (SafeguardEvent *event, SafeguardConcern *concer
 void safeguard_judgement_event_add_steps (SafeguardResult *result,
                                           SafeguardLevelRuling *ruling,
                                           GPtrArray *out);
-/* Whether @event is a judgement that calls for a new strategy discussion. */
-gboolean safeguard_judgement_event_reports_harm (SafeguardEvent *event, SafeguardConcern *concern);
 
-/* Whether @event is `signs-of-harm-decided`, by children's social care or with nobody named. */
-gboolean safeguard_event_decides_signs (SafeguardEvent *event, SafeguardThresholds *thresholds);
+/* --- safeguard-concern-events.c */
 
-/* --- safeguard-concern-timescales.c */
-
-#define SAFEGUARD_EVENT_REFERRAL "referral-received"
-
-/* Whether children's social care has had a referral since the last report. */
-gboolean safeguard_concern_is_referred (SafeguardResult *result);
-/* An event that starts or meets a timescale, or that dates a sign of harm. Fails with
- * UNKNOWN_EVENT. (transfer full) */
+/* Whether this is a journey's event that the thresholds do not accept. */
+gboolean safeguard_concern_owns_event (SafeguardThresholds *thresholds, const char *type);
+/* These two fail with UNKNOWN_EVENT unless @type is a step of the case, or dates a sign of harm. */
+gboolean
+safeguard_concern_check_type (SafeguardThresholds *thresholds, const char *type, GError **error);
 SafeguardFields *safeguard_timescale_event_describe (SafeguardThresholds *thresholds,
                                                      const char *type,
                                                      GError **error);
-/* Adds the events that would meet a due date, then those that would start a timescale. */
-void safeguard_timescale_event_add_steps (SafeguardResult *result,
-                                          SafeguardLevelRuling *ruling,
-                                          GPtrArray *out);
-
-/* --- safeguard-concern-unused.c */
-
-void safeguard_concern_warn_of_unused (SafeguardResult *result,
-                                       SafeguardConcern *concern,
-                                       SafeguardJourneyRuling *journey);
+/* Adds the fields that the casework rules give the event, and returns @fields. */
+SafeguardFields *safeguard_concern_add_pack_fields (SafeguardThresholds *thresholds,
+                                                    SafeguardFields *fields);
+/* Marks a decision as one that could name reports and record an approval. */
+void safeguard_concern_complete_decision (const SafeguardFields *fields, SafeguardJson *json);
+gboolean safeguard_concern_check_covers (const SafeguardContext *context,
+                                         SafeguardEvent *event,
+                                         GError **error);
+/* "Referral received". (transfer full) */
+char *safeguard_concern_name_event (SafeguardResult *result, const char *type);
+void safeguard_concern_add_event_types (SafeguardThresholds *thresholds, GStrvBuilder *out);
+void safeguard_concern_add_event_steps (SafeguardResult *result, GPtrArray *out);
 
 /* --- safeguard-concern-convert.c */
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* What a screen needs, apart from the step schemas, to show a concern as one form. */
+#include "safeguard-concern-file-private.h"
 #include "safeguard-concern-form-private.h"
 
 #include <string.h>
@@ -150,7 +151,8 @@ write_contradicted (const Form *self, SafeguardResult *result, SafeguardJson *js
     {
       const char *id = safeguard_vocabulary_get_ids (self->vocabulary)[i];
 
-      if (!safeguard_episodes_was_denied (safeguard_case_events_peek_episodes (result), i))
+      if (safeguard_concern_get_truth (safeguard_concern_peek_file (result)->latest, (int)i)
+          != SAFEGUARD_TRUTH_ABSENT)
         continue;
       if ((notes != NULL && self->is_reviewable[i] && notes_point_to (notes, id))
           || (strcmp (id, SAFEGUARD_FACT_DANGER) == 0
@@ -320,8 +322,8 @@ safeguard_concern_form_write (SafeguardResult *result, SafeguardJson *json)
     else
       self.is_started = TRUE;
   for (guint i = 0; i < n_facts; i++)
-    is_entered[i]
-        &= !safeguard_episodes_has_expired (safeguard_case_events_peek_episodes (result), i);
+    is_entered[i] &= safeguard_facts_is_known (ruling->facts, i)
+                     || !safeguard_facts_is_known (safeguard_concern_peek_file (result)->latest, i);
   if (self.reporter != NULL)
     self.reporter = safeguard_reporter_understand (self.reporter);
 

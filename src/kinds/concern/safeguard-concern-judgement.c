@@ -151,7 +151,7 @@ safeguard_judgement_event_recall (SafeguardEvent *event,
   const SafeguardNode *fields = safeguard_event_peek_payload (event, NULL);
   const char *named = safeguard_node_say (fields, "level");
   SafeguardEntry entry
-      = safeguard_episodes_find_entry (safeguard_case_events_peek_episodes (result), event);
+      = safeguard_entry_order_find (safeguard_entry_order_peek (result), event, NULL);
 
   if (named == NULL || safeguard_node_get (fields, "level-id") != NULL
       || entry.recorded == G_MININT64)
@@ -304,6 +304,7 @@ safeguard_judgement_event_find_grade (SafeguardEvent *event,
       || safeguard_signs_get_decider (signs, safeguard_event_get_by (event))
              == SAFEGUARD_DECIDER_FAMILY)
     return highest;
+  g_set_object (out, alone->judgements->pdata[0]);
   for (guint i = 0; i < alone->judgements->len; i++)
     {
       SafeguardJudgement *judgement = alone->judgements->pdata[i];
@@ -321,66 +322,4 @@ safeguard_judgement_event_find_grade (SafeguardEvent *event,
     }
 
   return highest;
-}
-
-/* About the 15 working days from a strategy discussion to the conference. */
-#define DAYS_OF_ENQUIRY 21
-
-/* Whether a strategy discussion was held shortly before @day, and its work had not ended. */
-static gboolean
-is_during_enquiry (SafeguardRecord *record, SafeguardDayNumber day)
-{
-  static const char *const ends[]
-      = {"section-47-enquiry-completed", "conference-not-required", NULL};
-  SafeguardDayNumber held = 0, ended = 0;
-
-  for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
-    {
-      SafeguardEvent *event = safeguard_record_peek_event (record, i);
-      SafeguardDayNumber on = safeguard_event_peek_moment (event)->day;
-
-      if (on <= day && strcmp (safeguard_event_get_event_type (event), "strategy-discussion") == 0)
-        held = MAX (held, on);
-      else if (on <= day && g_strv_contains (ends, safeguard_event_get_event_type (event)))
-        ended = MAX (ended, on);
-    }
-
-  return held > ended && day - held <= DAYS_OF_ENQUIRY;
-}
-
-gboolean
-safeguard_judgement_event_reports_harm (SafeguardEvent *event, SafeguardConcern *concern)
-{
-  const SafeguardDuties *duties = concern->thresholds->duties;
-  g_autoptr (SafeguardConcern) alone = read_alone (event, concern);
-
-  for (guint i = 0; alone != NULL && i < alone->judgements->len; i++)
-    {
-      SafeguardDuty *duty
-          = safeguard_judgement_find_duty (alone->judgements->pdata[i], concern->thresholds);
-      SafeguardDecider who = safeguard_signs_get_decider (safeguard_duties_peek_signs (duties),
-                                                          safeguard_event_get_by (event));
-
-      if (duty == NULL || who == SAFEGUARD_DECIDER_FAMILY
-          || safeguard_duties_get_action (duties, duty) < SAFEGUARD_ACTION_REFER_TODAY)
-        continue;
-
-      /* During the enquiry, social care's judgement is the outcome of the discussion. */
-      return who != SAFEGUARD_DECIDER_SOCIAL_CARE
-             || !is_during_enquiry (SAFEGUARD_RECORD (concern),
-                                    safeguard_event_peek_moment (event)->day);
-    }
-
-  return FALSE;
-}
-
-gboolean
-safeguard_event_decides_signs (SafeguardEvent *event, SafeguardThresholds *thresholds)
-{
-  const char *by = safeguard_event_get_by (event);
-
-  return g_str_equal (safeguard_event_get_event_type (event), "signs-of-harm-decided")
-         && (by == NULL
-             || safeguard_signs_get_decider (safeguard_duties_peek_signs (thresholds->duties), by)
-                    == SAFEGUARD_DECIDER_SOCIAL_CARE);
 }

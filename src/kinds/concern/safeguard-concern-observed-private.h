@@ -25,23 +25,19 @@ safeguard_observed_check (SafeguardEvent *event, SafeguardThresholds *thresholds
 /* The indicators in the order of entry, then the patterns. @result owns it. Never NULL.
  * (element-type SafeguardObservation) */
 GArray *safeguard_observed_peek (SafeguardResult *result);
-/* (transfer full) (nullable) */
+/* The level that the observations in @sorted suggest. It sorts them. (transfer full) (nullable) */
 SafeguardLevel *safeguard_observed_suggest (SafeguardResult *result,
-                                            SafeguardThresholds *thresholds);
+                                            SafeguardThresholds *thresholds,
+                                            GArray *sorted,
+                                            gboolean nothing_fits);
+/* Whether the event has a concern that no description fitted. */
+gboolean safeguard_observed_is_unmatched (SafeguardEvent *event);
 /* The latest event for which no description fitted, or NULL. */
 SafeguardEvent *safeguard_observed_find_unmatched (SafeguardResult *result);
-/* Reports the facts that the indicators imply. */
-void safeguard_observed_fill (SafeguardFactsFill *fill, SafeguardThresholds *thresholds);
-void safeguard_observed_add_items (SafeguardPlan *plan);
-
-/* --- safeguard-concern-patterns.c */
-
-/* Appends to safeguard_observed_peek(). The facts of @concern are filled in. */
-void safeguard_concern_find_patterns (SafeguardResult *result, SafeguardConcern *concern);
-
-/* --- safeguard-concern-reviews.c */
-
-void safeguard_concern_add_review_items (SafeguardPlan *plan);
+/* Adds the facts that an indicator implies. */
+void safeguard_observation_imply (const SafeguardObservation *seen,
+                                  SafeguardThresholds *thresholds,
+                                  SafeguardFacts *facts);
 
 /* --- safeguard-concern-questions.c */
 

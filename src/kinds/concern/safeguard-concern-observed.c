@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The event `observed`: the indicators that someone has seen. */
+#include "safeguard-concern-events-private.h"
+#include "safeguard-concern-file-private.h"
 #include "safeguard-concern-observed-private.h"
 
 #include "safeguard-choice-topics-private.h"
-#include "safeguard-concern-case-private.h"
-#include "safeguard-concern-course-private.h"
 #include "safeguard-whole-number-private.h"
 #include "safeguard-worded-item-private.h"
 #include "safeguard-concern-moves-private.h"
@@ -72,28 +72,6 @@ list_ids (SafeguardEvent *event, const char *field)
   return ids;
 }
 
-/* The child's age on @day, from the @events that give one, or G_MAXINT. A later birthday does not
- * change it. */
-static gint64
-find_age (const GPtrArray *events, SafeguardDayNumber day)
-{
-  gint64 before = G_MAXINT, after = G_MAXINT, age;
-
-  for (guint i = 0; i < events->len; i++)
-    {
-      const char *text = safeguard_event_peek_particular (events->pdata[i], "age");
-
-      if (!safeguard_whole_number_parse (text, 0, G_MAXINT, &age))
-        continue;
-      if (safeguard_event_peek_moment (events->pdata[i])->day <= day)
-        before = age;
-      else
-        after = MIN (after, age);
-    }
-
-  return MIN (before, after);
-}
-
 /* Returns FALSE if the event already has @row. */
 static gboolean
 add_row (GArray *seen, SafeguardEntry entry, const SafeguardTopicRow *row)
@@ -129,11 +107,7 @@ safeguard_observed_peek (SafeguardResult *result)
     return seen;
 
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
-  g_autoptr (GPtrArray) ages = g_ptr_array_new ();
 
-  for (guint i = 0; i < events->len; i++)
-    if (safeguard_event_peek_particular (events->pdata[i], "age") != NULL)
-      g_ptr_array_add (ages, events->pdata[i]);
   seen = g_array_new (FALSE, FALSE, sizeof (SafeguardObservation));
   for (guint i = 0; i < events->len; i++)
     {
@@ -144,13 +118,15 @@ safeguard_observed_peek (SafeguardResult *result)
       SafeguardThresholds *thresholds = find_rules (result, events->pdata[i]);
       SafeguardEntry entry = safeguard_entry_order_find (safeguard_entry_order_peek (result),
                                                          events->pdata[i], INDICATORS);
+      int age = safeguard_concern_find_age (safeguard_entry_get_day (&entry),
+                                            safeguard_concern_peek_file (result));
 
       for (guint j = 0; j < ids->len; j++)
         {
           const SafeguardTopicRow *row = safeguard_topics_find_row (thresholds, ids->pdata[j]);
 
-          while (row != NULL && add_row (seen, entry, row) && row->if_younger != NULL
-                 && find_age (ages, safeguard_entry_get_day (&entry)) < row->youngest)
+          while (row != NULL && add_row (seen, entry, row) && row->if_younger != NULL && age >= 0
+                 && age < row->youngest)
             row = safeguard_topics_find_row (thresholds, row->if_younger);
         }
     }
@@ -188,8 +164,8 @@ is_in_topic (gconstpointer id, gconstpointer topic)
   return g_str_has_prefix (id, topic) && ((const char *)id)[strlen (topic)] == '/';
 }
 
-static gboolean
-is_unmatched (SafeguardEvent *event)
+gboolean
+safeguard_observed_is_unmatched (SafeguardEvent *event)
 {
   g_autoptr (GPtrArray) ids = list_ids (event, INDICATORS);
   g_autoptr (GPtrArray) topics = list_ids (event, TOPICS);
@@ -208,7 +184,8 @@ safeguard_observed_find_unmatched (SafeguardResult *result)
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
 
   for (guint i = events->len; i-- > 0;)
-    if (is_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED) && is_unmatched (events->pdata[i]))
+    if (is_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED)
+        && safeguard_observed_is_unmatched (events->pdata[i]))
       return events->pdata[i];
 
   return NULL;
@@ -250,48 +227,26 @@ leads_to_referral (SafeguardThresholds *thresholds, guint fact)
          || (row != NULL && safeguard_duties_is_statutory (row->duty));
 }
 
-static void
-imply (SafeguardFactsFill *fill,
-       SafeguardThresholds *thresholds,
-       const SafeguardObservation *seen,
-       const char *id)
+void
+safeguard_observation_imply (const SafeguardObservation *seen,
+                             SafeguardThresholds *thresholds,
+                             SafeguardFacts *facts)
 {
-  int fact = find_flag (thresholds, id);
+  if (seen->row == NULL)
+    return;
+
+  int fact = find_flag (thresholds, seen->row->fact);
 
   if (fact != SAFEGUARD_NO_FACT
       && (seen->grade >= SAFEGUARD_GRADE_CHILD_IN_NEED
           || !leads_to_referral (thresholds, (guint)fact)))
-    safeguard_episodes_add (fill->episodes, seen->entry.event, INDICATORS, SAFEGUARD_SAYS_OCCURRED,
-                            fact);
-}
-
-void
-safeguard_observed_fill (SafeguardFactsFill *fill, SafeguardThresholds *thresholds)
-{
-  const GPtrArray *events = safeguard_history_get_events (fill->result->context.history);
-  const GArray *all = safeguard_observed_peek (fill->result);
-
-  for (guint i = 0; i < all->len; i++)
-    {
-      const SafeguardObservation *seen = &g_array_index (all, SafeguardObservation, i);
-
-      if (seen->row == NULL)
-        continue;
-      imply (fill, thresholds, seen, seen->row->fact);
-      if (seen->grade >= SAFEGUARD_GRADE_CHILD_IN_NEED && seen->row->oldest == SAFEGUARD_AGE_UNBORN)
-        imply (fill, thresholds, seen, "unborn-child");
-      /* Each is a new report, which no earlier answer or decision covers. */
-      if (seen->grade == SAFEGUARD_GRADE_CHILD_PROTECTION)
-        imply (fill, thresholds, seen, SAFEGUARD_FACT_ANY_SIGN);
-      else if (seen->grade == SAFEGUARD_GRADE_CHILD_IN_NEED)
-        safeguard_episodes_add (fill->episodes, seen->entry.event, INDICATORS,
-                                SAFEGUARD_SAYS_IN_NEED, SAFEGUARD_NO_FACT);
-    }
-  for (guint i = 0; i < events->len; i++)
-    if (is_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED)
-        && has_unknown_id (events->pdata[i], find_rules (fill->result, events->pdata[i])))
-      safeguard_facts_fill_value (fill, events->pdata[i], INDICATORS, NULL, SAFEGUARD_SAYS_YES);
-  safeguard_moves_fill (fill);
+    safeguard_concern_set_truth (facts, fact, SAFEGUARD_TRUTH_PRESENT);
+  if (seen->grade >= SAFEGUARD_GRADE_CHILD_IN_NEED && seen->row->oldest == SAFEGUARD_AGE_UNBORN)
+    safeguard_concern_set_truth (facts, find_flag (thresholds, "unborn-child"),
+                                 SAFEGUARD_TRUTH_PRESENT);
+  if (seen->grade == SAFEGUARD_GRADE_CHILD_PROTECTION)
+    safeguard_concern_set_truth (facts, find_flag (thresholds, SAFEGUARD_FACT_ANY_SIGN),
+                                 SAFEGUARD_TRUTH_PRESENT);
 }
 
 /* --- the suggestion */
@@ -319,20 +274,20 @@ compare_seen (gconstpointer one, gconstpointer other)
 }
 
 SafeguardLevel *
-safeguard_observed_suggest (SafeguardResult *result, SafeguardThresholds *thresholds)
+safeguard_observed_suggest (SafeguardResult *result,
+                            SafeguardThresholds *thresholds,
+                            GArray *sorted,
+                            gboolean nothing_fits)
 {
-  if (safeguard_observed_peek (result)->len == 0)
+  if (sorted->len == 0)
     return NULL;
-
-  g_autoptr (GArray) sorted = g_array_copy (safeguard_observed_peek (result));
 
   g_array_sort (sorted, compare_seen);
 
   const SafeguardObservation *seen = &g_array_index (sorted, SafeguardObservation, 0);
 
   if (seen->grade == SAFEGUARD_GRADE_NONE
-      || (seen->grade == SAFEGUARD_GRADE_UNIVERSAL
-          && safeguard_observed_find_unmatched (result) != NULL))
+      || (seen->grade == SAFEGUARD_GRADE_UNIVERSAL && nothing_fits))
     return NULL;
 
   g_autoptr (GHashTable) listed = g_hash_table_new (g_str_hash, g_str_equal);
@@ -370,130 +325,4 @@ safeguard_observed_suggest (SafeguardResult *result, SafeguardThresholds *thresh
   safeguard_level_peek_texts (level)->reasons = (char **)g_ptr_array_free (reasons, FALSE);
 
   return level;
-}
-
-/* --- the checklist */
-
-/* Adds a step for @entry. A later closure makes it unnecessary. */
-static void
-add_item (SafeguardPlan *plan,
-          const char *rule,
-          const char *subject,
-          const SafeguardEntry *entry,
-          SafeguardItemParts item)
-{
-  SafeguardResult *result = plan->result;
-  SafeguardEvent *closure = safeguard_concern_case_find_closure (result);
-  g_autofree char *id
-      = safeguard_item_make_id (rule, subject, safeguard_event_get_id (entry->event));
-  g_autofree char *because = NULL;
-
-  item.id = id;
-  item.started_by = safeguard_event_get_id (entry->event);
-  item.state = item.done != 0 ? SAFEGUARD_ITEM_STATE_DONE : SAFEGUARD_ITEM_STATE_DUE;
-  if (item.done == 0 && closure != NULL)
-    {
-      SafeguardEntry end
-          = safeguard_episodes_find_entry (safeguard_case_events_peek_episodes (result), closure);
-
-      if (safeguard_entry_covers (&end, entry))
-        {
-          item.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
-          item.ended_by = safeguard_event_get_id (closure);
-          item.ended_because = because = safeguard_concern_say_ended (result, closure);
-        }
-    }
-  safeguard_plan_add_worded (plan, rule, NULL, item);
-}
-
-/* One note describes everything that was seen before it, and a form saves its note first. */
-static void
-ask_for_notes (SafeguardPlan *plan)
-{
-  const GPtrArray *events = safeguard_history_get_events (plan->result->context.history);
-  const SafeguardEpisodes *episodes = safeguard_case_events_peek_episodes (plan->result);
-  /* A referral must not wait for the note. */
-  gboolean refers = plan->answer.action >= SAFEGUARD_ACTION_CHILD_IN_NEED;
-  guint end = events->len;
-
-  while (end > 0 && !is_type (events->pdata[end - 1], SAFEGUARD_EVENT_NOTE))
-    end--;
-  for (guint i = 0, next = 0; i < events->len; i++)
-    {
-      if (!is_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED) || !is_unmatched (events->pdata[i]))
-        continue;
-
-      SafeguardEntry seen = safeguard_episodes_find_entry (episodes, events->pdata[i]);
-      SafeguardItemParts item
-          = {.act = SAFEGUARD_EVENT_NOTE,
-             .by = "today",
-             .urgency = refers ? SAFEGUARD_URGENCY_NEXT : SAFEGUARD_URGENCY_TODAY,
-             .stated_urgency = SAFEGUARD_URGENCY_TODAY,
-             .action
-             = CLAMP (plan->answer.action, SAFEGUARD_ACTION_RECORD, SAFEGUARD_ACTION_EARLY_HELP),
-             .group = "describe-concern",
-             .why = "No description fits what was seen",
-             .anywhere = TRUE};
-
-      for (guint j = next; item.done == 0 && j < end; j++)
-        {
-          if (!is_type (events->pdata[j], SAFEGUARD_EVENT_NOTE))
-            continue;
-
-          SafeguardEntry note = safeguard_episodes_find_entry (episodes, events->pdata[j]);
-
-          if (!safeguard_entry_covers (&note, &seen) && !safeguard_entry_is_close_to (&note, &seen))
-            continue;
-          item.done = safeguard_entry_get_day (&note);
-          item.ended_by = safeguard_event_get_id (note.event);
-          next = MIN (i, j);
-        }
-      add_item (plan, "describe-concern", NULL, &seen, item);
-    }
-}
-
-void
-safeguard_observed_add_items (SafeguardPlan *plan)
-{
-  const GArray *all = safeguard_observed_peek (plan->result);
-  SafeguardLevelRuling *advice
-      = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (plan->result));
-  g_autoptr (SafeguardFacts) facts = NULL;
-
-  ask_for_notes (plan);
-  for (guint i = 0; i < all->len; i++)
-    {
-      const SafeguardObservation *seen = &g_array_index (all, SafeguardObservation, i);
-      int fact = find_flag (advice->thresholds, seen->row != NULL ? seen->row->fact : NULL);
-
-      if (seen->row != NULL && seen->row->step != NULL)
-        {
-          g_autofree char *subject = g_strdelimit (g_strdup (seen->id), "/", '-');
-
-          add_item (plan, "act-on-indicator", subject, &seen->entry,
-                    (SafeguardItemParts){.name = seen->row->step,
-                                         .to_do_label = seen->row->step,
-                                         .citations = seen->citations,
-                                         .group = seen->row->step,
-                                         .by = "today",
-                                         .urgency = seen->grade == SAFEGUARD_GRADE_CHILD_PROTECTION
-                                                        ? SAFEGUARD_URGENCY_TODAY
-                                                        : SAFEGUARD_URGENCY_NEXT,
-                                         .stated_urgency = SAFEGUARD_URGENCY_TODAY});
-        }
-      if (fact == SAFEGUARD_NO_FACT || seen->grade >= SAFEGUARD_GRADE_CHILD_IN_NEED)
-        continue;
-      if (facts == NULL)
-        facts = safeguard_facts_copy (advice->facts);
-      safeguard_facts_clear (facts, (guint)fact);
-      safeguard_facts_set_flag (facts, (guint)fact, TRUE, NULL);
-    }
-
-  /* A mild indicator reports no harm, but its fact still decides who it is safe to talk to. */
-  g_autoptr (SafeguardFacts) in_law
-      = facts != NULL ? safeguard_duties_project (advice->thresholds->duties, facts) : NULL;
-
-  if (in_law != NULL)
-    safeguard_duties_advise (advice->thresholds->duties, in_law, NULL, NULL, NULL, FALSE,
-                             &plan->answer);
 }

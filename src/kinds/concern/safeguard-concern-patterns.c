@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds patterns in a child's record. */
+#include "safeguard-concern-events-private.h"
+#include "safeguard-concern-file-private.h"
 #include "safeguard-concern-observed-private.h"
 
 #include <string.h>
@@ -19,10 +21,8 @@ typedef struct
 
 typedef struct
 {
-  SafeguardConcern *concern;
-  const SafeguardEpisodes *episodes;
-  const GPtrArray *events;
-  GPtrArray *statements; /* of SafeguardFactEntry */
+  SafeguardConcernFile *file;
+  SafeguardFacts *facts; /* the last answer to each question */
   GArray *observations;
   guint n_indicators;
   const SafeguardHistoryPattern *pattern;
@@ -36,11 +36,39 @@ add_hit (Finder *self, SafeguardEntry entry, guint group)
 }
 
 static void
+add_entry (Finder *self, const SafeguardConcernEntry *entry, guint group)
+{
+  add_hit (self, (SafeguardEntry){entry->entry.event, entry->reported}, group);
+}
+
+/* A note counts only if it sounds like a concern, or its writer says that it is one. */
+static gboolean
+is_worrying (const SafeguardConcernEntry *entry)
+{
+  const char *said = safeguard_event_peek_particular (entry->entry.event, "new-concern");
+  const GPtrArray *suggestions = entry->note->suggestions;
+
+  if (said != NULL)
+    return safeguard_word_to_answer (said) == 1;
+  for (guint i = 0; i < suggestions->len; i++)
+    if (((SafeguardSuggestion *)suggestions->pdata[i])->said == SAFEGUARD_MENTION_STATED
+        && ((SafeguardSuggestion *)suggestions->pdata[i])->leads_to != SAFEGUARD_LEADS_TO_NONE)
+      return TRUE;
+  return entry->note->hint != SAFEGUARD_LEADS_TO_NONE;
+}
+
+static void
 add_events (Finder *self, const char *type, guint group)
 {
-  for (guint i = 0; i < self->events->len; i++)
-    if (g_str_equal (safeguard_event_get_event_type (self->events->pdata[i]), type))
-      add_hit (self, safeguard_episodes_find_entry (self->episodes, self->events->pdata[i]), group);
+  gconstpointer rule
+      = safeguard_casework_rules_find (self->file->rules, SAFEGUARD_CASEWORK_EVENTS, type);
+
+  for (const SafeguardConcernEntry *entry = self->file->entries;
+       entry < self->file->entries + self->file->n_entries; entry++)
+    if (entry->entry.event != NULL
+        && (rule != NULL ? entry->entry.rule == rule : g_str_equal (entry->entry.type, type))
+        && (entry->note == NULL || is_worrying (entry)))
+      add_entry (self, entry, group);
 }
 
 static void
@@ -56,36 +84,48 @@ add_indicators (Finder *self, const char *glob, guint group)
     }
 }
 
+static gboolean
+has_sign (const SafeguardConcernFile *file, const SafeguardFacts *facts)
+{
+  SAFEGUARD_FACTS_FOREACH (fact, facts)
+    if (safeguard_concern_get_truth (facts, (int)fact) == SAFEGUARD_TRUTH_PRESENT
+        && safeguard_signs_has (safeguard_duties_peek_signs (file->thresholds->duties), fact))
+      return TRUE;
+  return FALSE;
+}
+
 /* The facts that an indicator implies are left out, or they would get round `from`. */
 static void
 add_reports (Finder *self, const SafeguardCountTerm *term)
 {
-  const SafeguardSigns *signs = safeguard_duties_peek_signs (self->concern->thresholds->duties);
-  gboolean is_any_sign = g_str_equal (term->text, "signs-of-harm"), was_yes = FALSE;
-  gboolean counts_repeats = self->pattern->months > 0 || self->pattern->after != NULL
-                            || (self->pattern->at_least > 1 && !self->pattern->counts_groups);
+  const SafeguardConcernFile *file = self->file;
+  gboolean was_yes = FALSE;
+  gboolean counts_repeats
+      = self->pattern->months > 0 || self->pattern->after != NULL
+        || (self->pattern->at_least > 1 && !self->pattern->counts_groups)
+        || safeguard_signs_has (safeguard_duties_peek_signs (file->thresholds->duties),
+                                (guint)term->fact);
 
-  for (guint i = 0; i < self->statements->len; i++)
+  for (const SafeguardConcernEntry *entry = file->entries; entry < file->entries + file->n_entries;
+       entry++)
     {
-      const SafeguardFactEntry *said = self->statements->pdata[i];
-      gboolean is_sign = safeguard_signs_has (signs, (guint)said->fact);
-      gboolean is_yes = said->says >= SAFEGUARD_SAYS_YES && said->says <= SAFEGUARD_SAYS_CONFIRMED;
-
-      if ((said->fact != term->fact && !(is_any_sign && is_sign))
-          || g_str_equal (safeguard_event_get_event_type (said->entry.event),
-                          SAFEGUARD_EVENT_OBSERVED))
+      if (entry->facts == NULL || entry->seen != NULL)
         continue;
+
+      SafeguardTruth truth = term->fact == file->any_sign && has_sign (file, entry->facts)
+                                 ? SAFEGUARD_TRUTH_PRESENT
+                                 : safeguard_concern_get_truth (entry->facts, term->fact);
+
       /* A form that sends the same answer again is not news. */
-      if (is_yes && (!was_yes || is_sign || counts_repeats)
-          && safeguard_facts_get_flag (SAFEGUARD_CASE (self->concern)->facts, (guint)said->fact)
-                 == SAFEGUARD_TRUTH_PRESENT)
-        add_hit (self, said->entry, term->group);
-      was_yes = is_yes;
+      if (truth == SAFEGUARD_TRUTH_PRESENT && (!was_yes || counts_repeats)
+          && !safeguard_concern_entry_denies_repeat (entry))
+        add_entry (self, entry, term->group);
+      was_yes = truth != SAFEGUARD_TRUTH_UNKNOWN ? truth == SAFEGUARD_TRUTH_PRESENT : was_yes;
     }
 }
 
 static gboolean
-meets_condition (const Finder *self)
+meets_condition (const Finder *self, SafeguardDayNumber day)
 {
   const SafeguardHistoryPattern *pattern = self->pattern;
 
@@ -95,8 +135,15 @@ meets_condition (const Finder *self)
             g_array_index (self->observations, SafeguardObservation, i).row->topic->id))
       return TRUE;
 
-  return pattern->when == NULL
-         || safeguard_table_is_met (pattern->when, SAFEGUARD_CASE (self->concern)->facts);
+  if (pattern->when == NULL)
+    return TRUE;
+
+  g_autoptr (SafeguardConcern) concern = safeguard_concern_new (self->file->thresholds);
+
+  SAFEGUARD_FACTS_FOREACH (fact, self->facts)
+    safeguard_concern_copy_fact (SAFEGUARD_CASE (concern)->facts, self->facts, fact);
+  safeguard_concern_set_people (concern, safeguard_concern_find_age (day, self->file), NULL);
+  return safeguard_table_is_met (pattern->when, SAFEGUARD_CASE (concern)->facts);
 }
 
 /* A period starts at the end of its day, because a step up ends one kind of help on the day of the
@@ -119,7 +166,7 @@ is_within (const SafeguardHistoryPattern *pattern, SafeguardDayNumber from, Safe
 {
   return from != 0
          && (pattern->months == 0
-             || day <= safeguard_case_add_months (from, (guint)pattern->months));
+             || day <= safeguard_casework_add_months (from, (guint)pattern->months));
 }
 
 /* The hits that complete the pattern, using only the entries up to number @known. Each period ends
@@ -205,7 +252,8 @@ add_matches (Finder *self)
                                     .needs_review = pattern->needs_review};
 
       match.entry.number = MAX (match.entry.number, known);
-      if (i == 0 || match.entry.event != first.event)
+      if ((i == 0 || match.entry.event != first.event)
+          && meets_condition (self, safeguard_entry_get_day (&match.entry)))
         g_array_append_val (self->observations, match);
     }
 }
@@ -236,24 +284,25 @@ find_pattern (Finder *self)
 }
 
 void
-safeguard_concern_find_patterns (SafeguardResult *result, SafeguardConcern *concern)
+safeguard_concern_find_patterns (SafeguardConcernFile *file)
 {
-  const SafeguardThresholds *thresholds = concern->thresholds;
-  const SafeguardEpisodes *episodes = safeguard_case_events_peek_episodes (result);
-  GArray *observations = safeguard_observed_peek (result);
-  g_autoptr (GPtrArray) statements = safeguard_episodes_list_entries (episodes);
+  const SafeguardThresholds *thresholds = file->thresholds;
+  GArray *observations = safeguard_observed_peek (file->result);
   g_autoptr (GArray) hits = g_array_new (FALSE, FALSE, sizeof (Hit));
-  Finder finder = {concern,    episodes,     safeguard_history_get_events (result->context.history),
-                   statements, observations, observations->len,
-                   NULL,       hits};
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (thresholds->vocabulary);
+  Finder finder = {file, facts, observations, observations->len, NULL, hits};
   gboolean wants_model
       = !safeguard_layers_are_outside_england (thresholds->layers)
         && (observations->len > 0 || safeguard_layers_wants_model (thresholds->layers));
 
+  for (guint i = 0; i < file->n_entries; i++)
+    if (file->entries[i].facts != NULL)
+      SAFEGUARD_FACTS_FOREACH (fact, file->entries[i].facts)
+        safeguard_concern_copy_fact (facts, file->entries[i].facts, fact);
   for (guint i = 0; i < thresholds->patterns->len; i++)
     {
       finder.pattern = thresholds->patterns->pdata[i];
-      if ((wants_model || !finder.pattern->is_model) && meets_condition (&finder))
+      if (wants_model || !finder.pattern->is_model)
         find_pattern (&finder);
     }
 }

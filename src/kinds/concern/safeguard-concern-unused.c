@@ -1,123 +1,120 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Warns about the steps of a concern that change nothing. They are usually mistakes. */
+/* Warns about the entries of a concern that change nothing. They are usually mistakes. */
+#include "safeguard-concern-file-private.h"
+#include "safeguard-case-events-private.h"
+#include "safeguard-step-done-private.h"
 #include "safeguard-concern-events-private.h"
-
-#include "safeguard-case-facts-private.h"
-#include "safeguard-clock-private.h"
-#include "safeguard-concern-course-private.h"
-#include "safeguard-duty-step-private.h"
-#include "safeguard-journey-private.h"
-#include "safeguard-list-private.h"
-#include "safeguard-result-private.h"
-#include "safeguard-timescale-events-private.h"
+#include "safeguard-concern-steps-private.h"
 #include "safeguard-unused-events-private.h"
 
-static void
-add_events (SafeguardLevelRuling *advice, const char *timescale, GPtrArray *types)
+gboolean
+safeguard_concern_is_advice (const SafeguardConcernFile *file, const char *step)
 {
-  const SafeguardTimescaleRule *rule
-      = safeguard_timescales_find (advice->thresholds->timescales, timescale, NULL);
+  g_auto (GStrv) names = g_strsplit (step, "/", 2);
+  const SafeguardCaseworkStep *rule
+      = safeguard_casework_rules_find (file->rules, SAFEGUARD_CASEWORK_STEPS, names[0]);
 
-  if (rule != NULL)
-    safeguard_timescale_rule_add_events (rule, types);
+  if (rule != NULL && names[1] != NULL)
+    return rule->timescale != NULL
+           || safeguard_node_get (safeguard_casework_rule_get (rule, "advice"), names[1]) != NULL;
+  return safeguard_casework_rules_find (file->rules, SAFEGUARD_CASEWORK_ADVICE, step) != NULL
+         || (rule == NULL
+             && safeguard_concern_step_get (file->thresholds->layers, step, "done") != NULL);
 }
 
-/* A fact, such as FGM found, calls for a step even if no event starts its timescale. */
-static void
-add_used_by_facts (SafeguardLevelRuling *advice, GPtrArray *types)
+/* A step can be ticked after it has ended. */
+static gboolean
+is_known_tick (const SafeguardConcernFile *file, const char *tick)
 {
-  g_autoptr (GPtrArray) beside
-      = safeguard_duties_list_clocks_beside (advice->thresholds->duties, advice->in_law);
-  const GPtrArray *steps = advice->duty != NULL ? safeguard_duty_peek_steps (advice->duty) : NULL;
+  g_autofree char *step = safeguard_case_tick_dup_step (tick);
+  const SafeguardCaseworkStep *rule
+      = safeguard_casework_rules_find (file->rules, SAFEGUARD_CASEWORK_STEPS, step);
 
-  for (guint i = 0; steps != NULL && i < steps->len; i++)
-    if (((const SafeguardDutyStep *)steps->pdata[i])->done_by != NULL)
-      g_ptr_array_add (types, ((const SafeguardDutyStep *)steps->pdata[i])->done_by);
-  for (guint i = 0; i < beside->len; i++)
-    add_events (advice, beside->pdata[i], types);
-  for (guint i = 0; i < g_list_model_get_n_items (advice->also_owed); i++)
-    for (const char *const *id
-         = safeguard_duty_peek_clocks (safeguard_list_peek (advice->also_owed, i));
-         id != NULL && *id != NULL; id++)
-      add_events (advice, *id, types);
-}
-
-/* The types of event that matter to a timescale that has started, or to the course of the case.
- * (transfer container) */
-static GHashTable *
-list_used (SafeguardResult *result, SafeguardJourneyRuling *journey)
-{
-  const GPtrArray *own
-      = safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result))->clocks.clocks;
-  const guint64 always_used = SAFEGUARD_STEP_BIT (CLOSED) | SAFEGUARD_STEP_BIT (NO_FURTHER_ACTION)
-                              | SAFEGUARD_STEP_BIT (MOVED_OUT) | SAFEGUARD_STEP_BIT (TOLD_ELSEWHERE)
-                              | SAFEGUARD_STEP_BIT (TAKEN_OVER_ELSEWHERE)
-                              | SAFEGUARD_STEP_BIT (NO_PLAN)
-                              | SAFEGUARD_STEP_BIT (ASSESSMENT_STARTED);
-  g_autoptr (GPtrArray) types = g_ptr_array_new ();
-  GHashTable *used = g_hash_table_new (g_str_hash, g_str_equal);
-
-  add_used_by_facts (safeguard_level_ruling_peek_advice (safeguard_result_get_concern (result)),
-                     types);
-  for (guint i = 0; i < own->len; i++)
-    if (SAFEGUARD_CLOCK (own->pdata[i])->started.day != 0)
-      safeguard_timescale_rule_add_events (SAFEGUARD_CLOCK (own->pdata[i])->rule, types);
-  for (guint i = 0; i < journey->owed->len; i++)
-    safeguard_timescale_rule_add_events (
-        g_array_index (journey->owed, SafeguardJourneyDuty, i).clock->rule, types);
-  for (guint i = 0; i < journey->way->events->len; i++)
+  for (guint i = 0; i < file->casework->queues->len; i++)
     {
-      const SafeguardPathwayEvent *event
-          = &g_array_index (journey->way->events, SafeguardPathwayEvent, i);
+      const SafeguardCaseQueue *queue = file->casework->queues->pdata[i];
 
-      if (event->strand != SAFEGUARD_NO_STRAND || (always_used >> event->step & 1) != 0)
-        g_hash_table_add (used, (gpointer)event->said);
+      if (g_str_equal (queue->item, step))
+        return queue->tasks.length == 0
+               || (queue->step->takes_tick
+                   && (queue->step->act != NULL || queue->last->act == NULL));
     }
-  for (guint i = 0; i < types->len; i++)
-    g_hash_table_add (used, types->pdata[i]);
+  return safeguard_concern_is_advice (file, step) || (rule != NULL && rule->takes_tick);
+}
 
-  return used;
+static void
+warn_of_ticks (SafeguardConcernFile *file)
+{
+  for (guint i = file->n_entries; i-- > 0 && file->entries[i].entry.tick != NULL;)
+    if (!file->entries[i].entry.has_effect && !is_known_tick (file, file->entries[i].entry.tick))
+      {
+        safeguard_result_take_warning (
+            file->result, safeguard_step_done_say_unused (file->entries[i].entry.event));
+        return;
+      }
+}
+
+/* Returns NULL if the entry counts. */
+static const char *
+explain (const SafeguardConcernFile *file, const SafeguardCaseEntry *entry)
+{
+  const GPtrArray *entries = file->casework->entries;
+  const SafeguardCaseEntry *before
+      = entry->position > 0 ? entries->pdata[entry->position - 1] : NULL;
+  const char *own = safeguard_casework_rule_get_text (entry->rule, "if-unused");
+
+  if (own != NULL)
+    return own;
+  if (before != NULL && before->rule == entry->rule
+      && safeguard_moment_compare (&before->at, &entry->at) == 0)
+    return "it is already recorded. Correct its date, or retract it";
+
+  /* Only an event that meets a timescale needs an earlier step. */
+  const GPtrArray *steps = file->rules->parts[SAFEGUARD_CASEWORK_STEPS];
+  gboolean meets_timescale = FALSE;
+
+  for (guint i = 0; i < steps->len; i++)
+    {
+      const SafeguardCaseworkStep *step = steps->pdata[i];
+
+      if (step->timescale == NULL
+          || !g_strv_contains ((const char *const *)step->timescale->met_by, entry->type))
+        continue;
+      if (file->casework->step_queues[i] != NULL)
+        return NULL;
+      meets_timescale = TRUE;
+    }
+  return meets_timescale
+             ? "no timescale in this record uses it. Check whether an earlier step is missing"
+             : NULL;
 }
 
 void
-safeguard_concern_warn_of_unused (SafeguardResult *result,
-                                  SafeguardConcern *concern,
-                                  SafeguardJourneyRuling *journey)
+safeguard_concern_warn_of_unused (SafeguardConcernFile *file)
 {
-  const GPtrArray *events = journey->way->kept;
-  g_autoptr (GHashTable) used = list_used (result, journey);
-  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-
-  for (guint i = 0; i < events->len; i++)
+  for (guint i = 0; i < file->casework->entries->len; i++)
     {
-      const char *type = safeguard_event_get_event_type (events->pdata[i]);
+      const SafeguardConcernEntry *own = file->casework->entries->pdata[i];
+      const SafeguardCaseEntry *entry = &own->entry;
 
-      /* These also change the advice. */
-      if (safeguard_event_begins_enquiry (events->pdata[i])
-          || safeguard_event_decides_signs (events->pdata[i], concern->thresholds)
-          || g_str_equal (type, SAFEGUARD_EVENT_REFERRAL)
-          || safeguard_vocabulary_find (concern->thresholds->vocabulary, type) != SAFEGUARD_NO_FACT)
+      if (entry->event == NULL || entry->tick != NULL || own->facts != NULL
+          || safeguard_is_case_event (entry->type)
+          || g_str_equal (entry->type, SAFEGUARD_EVENT_REFERRAL_DETAILS))
         continue;
 
-      g_autofree char *date
-          = safeguard_moment_to_text (safeguard_event_peek_moment (events->pdata[i]));
-      guint strand = g_array_index (journey->way->events, SafeguardPathwayEvent, i).strand;
-      const char *reason = NULL;
+      g_autoptr (GError) failure = NULL;
 
-      if (!g_hash_table_add (seen, g_strdup_printf ("%s %s %u", type, date, strand)))
-        reason = "it is already recorded. Correct its date, or retract it";
-      else if (g_array_index (journey->way->events, SafeguardPathwayEvent, i).step
-               == SAFEGUARD_STEP_SIGNS_DECIDED)
-        reason
-            = "only children's social care can decide this. Give their role, or record a judgement";
-      else if (!g_hash_table_contains (used, type))
-        reason = "no timescale in this record uses it. Check whether an earlier step is missing";
+      if (entry->rule == NULL && !safeguard_concern_check_type (own->rules, entry->type, &failure))
+        safeguard_result_skip_event (file->result, entry->event, &failure);
+
+      const char *reason = entry->rule != NULL && !entry->has_effect ? explain (file, entry) : NULL;
+
       if (reason == NULL)
         continue;
 
-      g_autofree char *name = safeguard_concern_name_event (result, type);
+      g_autofree char *name = safeguard_concern_name_event (file->result, entry->type);
 
-      safeguard_unused_events_add_type (result, name,
-                                        safeguard_event_peek_moment (events->pdata[i]), reason);
+      safeguard_unused_events_add_type (file->result, name, &entry->at, reason);
     }
+  warn_of_ticks (file);
 }

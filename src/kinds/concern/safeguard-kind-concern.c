@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A concern about a child. */
+#include "safeguard-imported-private.h"
+#include "safeguard-concern-events-private.h"
+#include "safeguard-concern-file-private.h"
 #include "safeguard-kind-private.h"
 
 #include <string.h>
 
 #include "safeguard-clock-private.h"
-#include "safeguard-concern-advice-private.h"
-#include "safeguard-concern-case-private.h"
 #include "safeguard-concern-judgement-private.h"
 #include "safeguard-concern-observed-private.h"
 #include "safeguard-layers-place-private.h"
@@ -22,20 +23,80 @@ is_judgement (const char *type)
   return strcmp (type, SAFEGUARD_EVENT_JUDGEMENT) == 0;
 }
 
+static void
+add_role (SafeguardFields *fields, const char *name, const char *question)
+{
+  SafeguardField *field = safeguard_fields_add (fields, name, question, SAFEGUARD_FIELD_CHOICE);
+  const char *role, *title;
+
+  field->is_open = TRUE;
+  for (guint i = 0; (role = safeguard_reporter_get_nth (i, &title)) != NULL; i++)
+    safeguard_field_add_choice (field, role, title);
+}
+
+static void
+add_facts (SafeguardFields *fields, SafeguardPolicy *policy)
+{
+  static const char hint[] = "Write it as YYYY-MM-DD. A month, as YYYY-MM, is enough.";
+
+  safeguard_fields_add_facts (fields, policy);
+  add_role (fields, SAFEGUARD_FIELD_KEEPER, "Who keeps this record?");
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_BIRTH, "When was the child born?",
+                        SAFEGUARD_FIELD_TEXT)
+      ->description
+      = g_strdup (hint);
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_EXPECTED_BIRTH, "When is the baby due?",
+                        SAFEGUARD_FIELD_TEXT)
+      ->description
+      = g_strdup (hint);
+}
+
+/* A whole form can be saved as one `observed` event, so that accepts any fact too. */
+static SafeguardFields *
+describe_report (SafeguardPolicy *policy, SafeguardThresholds *thresholds, const char *type)
+{
+  gboolean is_note = g_str_equal (type, SAFEGUARD_EVENT_NOTE),
+           is_observed = g_str_equal (type, SAFEGUARD_EVENT_OBSERVED);
+  const char *key = is_note ? "concern/note" : is_observed ? "concern/observed" : "concern/facts";
+  SafeguardFields *fields = safeguard_fields_find_kept (policy, key);
+
+  if (fields != NULL)
+    return fields;
+  if (is_note)
+    {
+      fields = safeguard_note_event_describe (TRUE);
+      add_role (fields, SAFEGUARD_FACT_REPORTER, "Who is reporting the concern?");
+    }
+  else
+    {
+      fields = is_observed ? safeguard_observed_describe (thresholds)
+                           : safeguard_fields_new (type, "Record what is known");
+
+      guint n_shown = is_observed ? fields->fields->len : G_MAXUINT;
+
+      add_facts (fields, policy);
+      for (guint i = n_shown; i < fields->fields->len; i++)
+        ((SafeguardField *)fields->fields->pdata[i])->is_hidden
+            = fields->fields->pdata[i] != safeguard_fields_find (fields, SAFEGUARD_FACT_REPORTER);
+      if (!is_observed)
+        fields->unknown_field = SAFEGUARD_ERROR_UNKNOWN_FACT;
+    }
+  return safeguard_fields_keep (policy, key,
+                                safeguard_concern_add_pack_fields (thresholds, fields));
+}
+
 static SafeguardFields *
 describe (const SafeguardContext *context, const char *type, GError **error)
 {
-  if (g_str_equal (type, SAFEGUARD_EVENT_NOTE))
-    return safeguard_note_event_describe (TRUE);
-  if (safeguard_is_case_event (type))
+  if (g_str_equal (type, SAFEGUARD_EVENT_NOTE_REVIEWED))
     return safeguard_case_events_describe (context, type);
 
   SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (context->policy, error);
 
   if (thresholds == NULL)
     return NULL;
-  if (g_str_equal (type, SAFEGUARD_EVENT_OBSERVED))
-    return safeguard_observed_describe (thresholds);
+  if (safeguard_is_case_event (type) || g_str_equal (type, SAFEGUARD_EVENT_OBSERVED))
+    return describe_report (context->policy, thresholds, type);
   if (g_str_equal (type, SAFEGUARD_EVENT_REFERRAL_DETAILS))
     return safeguard_referral_details_describe ();
 
@@ -44,7 +105,8 @@ describe (const SafeguardContext *context, const char *type, GError **error)
   if (g_str_equal (type, SAFEGUARD_EVENT_TRANSFERRED))
     return safeguard_transfer_describe ();
   if (is_judgement (type))
-    return safeguard_judgement_event_describe (thresholds);
+    return safeguard_concern_add_pack_fields (thresholds,
+                                              safeguard_judgement_event_describe (thresholds));
 
   SafeguardFields *fields = safeguard_timescale_event_describe (thresholds, type, error);
 
@@ -65,6 +127,7 @@ complete (const SafeguardContext *context,
     safeguard_judgement_event_complete (safeguard_policy_get_thresholds (context->policy, NULL),
                                         given, json);
 
+  safeguard_concern_complete_decision (fields, json);
   return safeguard_case_events_complete (context, fields, given, json, error);
 }
 
@@ -76,6 +139,12 @@ check (const SafeguardContext *context,
 {
   if (safeguard_event_is_of_type (event != NULL ? event : replaced, SAFEGUARD_EVENT_TRANSFERRED))
     return safeguard_transfer_check (context, event, replaced, error);
+  if (event != NULL
+      && !(safeguard_concern_check_covers (context, event, error)
+           && safeguard_concern_check_birth (event, context->at.day, error)
+           && safeguard_event_check_role (context->policy, event, SAFEGUARD_FACT_REPORTER, error)
+           && safeguard_event_check_role (context->policy, event, SAFEGUARD_FIELD_KEEPER, error)))
+    return FALSE;
   if (event != NULL
       && g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_OBSERVED))
     return safeguard_observed_check (event, safeguard_policy_get_thresholds (context->policy, NULL),
@@ -90,103 +159,6 @@ check (const SafeguardContext *context,
   return safeguard_judgement_event_apply (event, trial, error);
 }
 
-static void
-apply (SafeguardResult *result, SafeguardConcern *concern, SafeguardEvent *event)
-{
-  const char *type = safeguard_event_get_event_type (event);
-
-  if (safeguard_is_case_event (type) || g_str_equal (type, SAFEGUARD_EVENT_OBSERVED)
-      || g_str_equal (type, SAFEGUARD_EVENT_REFERRAL_DETAILS)
-      || g_str_equal (type, SAFEGUARD_EVENT_TRANSFERRED)
-      || safeguard_concern_case_owns_event (concern->thresholds, type))
-    return;
-
-  g_autoptr (SafeguardEvent) plain = safeguard_event_for_rules (event);
-  g_autoptr (GError) failure = NULL;
-
-  if (is_judgement (type))
-    safeguard_judgement_event_recall (event, concern, result);
-  if (is_judgement (type) ? safeguard_judgement_event_apply (event, concern, &failure)
-                          : safeguard_record_append (SAFEGUARD_RECORD (concern), plain, &failure))
-    return;
-
-  SafeguardThresholds *old = safeguard_moves_find_rules (result, event);
-
-  if (!safeguard_moves_have_type (result, type)
-      && (old == NULL || !safeguard_thresholds_is_sign (old, type)))
-    safeguard_result_skip_event (result, event, &failure);
-}
-
-typedef struct
-{
-  const SafeguardEpisodes *episodes;
-  GHashTable *events; /* from a SafeguardJudgement to its event */
-} Decisions;
-
-static gboolean
-covers (SafeguardJudgement *judgement, int sign, gpointer data)
-{
-  const Decisions *decisions = data;
-
-  return safeguard_episodes_are_covered (
-      decisions->episodes, safeguard_lazy_table_lookup (decisions->events, judgement), sign);
-}
-
-static gboolean
-is_answered (SafeguardJudgement *judgement, gpointer data)
-{
-  const Decisions *decisions = data;
-
-  return safeguard_episodes_is_danger_answered (
-      decisions->episodes, safeguard_lazy_table_lookup (decisions->events, judgement));
-}
-
-void
-safeguard_concern_assess (SafeguardResult *result, SafeguardThresholds *thresholds)
-{
-  const SafeguardContext *context = &result->context;
-  const GPtrArray *events = safeguard_history_get_events (context->history);
-  g_autoptr (SafeguardConcern) concern = safeguard_concern_new (thresholds);
-  g_autoptr (GHashTable) judgements = NULL;
-
-  safeguard_case_events_fill (result, SAFEGUARD_CASE (concern));
-  for (guint i = 0, n = 0; i < events->len; i++)
-    {
-      apply (result, concern, events->pdata[i]);
-      for (; n < concern->judgements->len; n++)
-        g_hash_table_insert (safeguard_lazy_table_by_pointer (&judgements),
-                             concern->judgements->pdata[n], events->pdata[i]);
-    }
-  safeguard_concern_case_follow (result, concern);
-  safeguard_concern_find_patterns (result, concern);
-
-  g_autoptr (SafeguardLevel) suggested = safeguard_moves_suggest (result, thresholds);
-  Decisions decisions = {safeguard_case_events_peek_episodes (result), judgements};
-  SafeguardConcernHistory history = {covers,
-                                     is_answered,
-                                     &decisions,
-                                     safeguard_concern_is_referred (result),
-                                     safeguard_episodes_get_last_day (decisions.episodes),
-                                     safeguard_episodes_has_unexplained_report (decisions.episodes),
-                                     suggested,
-                                     safeguard_observed_find_unmatched (result) != NULL};
-
-  concern->history = &history;
-  safeguard_result_take_part (
-      result, safeguard_level_ruling_new (thresholds, concern,
-                                          safeguard_facts_copy (SAFEGUARD_CASE (concern)->facts),
-                                          SAFEGUARD_RULING (result)->at));
-  concern->history = NULL;
-  safeguard_result_attach (result, SAFEGUARD_ATTACHED_CONCERN, g_steal_pointer (&concern),
-                           g_object_unref);
-}
-
-SafeguardConcern *
-safeguard_concern_peek_assessed (SafeguardResult *result)
-{
-  return result->attached[SAFEGUARD_ATTACHED_CONCERN];
-}
-
 static gboolean
 evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
 {
@@ -194,83 +166,23 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
   if (thresholds == NULL)
     return FALSE;
-  safeguard_imported_read (result, NULL);
   safeguard_moves_read (result);
-  safeguard_concern_assess (result, thresholds);
-  safeguard_concern_case_add_clocks (result, safeguard_concern_peek_assessed (result));
+  safeguard_concern_file_read (result, thresholds);
 
   return TRUE;
-}
-
-/* One item can answer several reports, so every report must come before the imported stage. */
-static gboolean
-follows_all_reports (SafeguardResult *result, SafeguardEvent *event)
-{
-  const SafeguardEpisodes *episodes = safeguard_case_events_peek_episodes (result);
-  g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (episodes);
-  SafeguardEntry start = safeguard_episodes_find_entry (episodes, event);
-
-  for (guint i = 0; i < entries->len; i++)
-    {
-      const SafeguardEntry *entry = &((const SafeguardFactEntry *)entries->pdata[i])->entry;
-
-      if (entry->number > start.number && !safeguard_entry_is_dated_before (&start, entry))
-        return FALSE;
-    }
-
-  return safeguard_episodes_are_covered (episodes, event, SAFEGUARD_NO_FACT);
-}
-
-static void
-end_imported_advice (SafeguardPlan *plan)
-{
-  if (plan->answer.danger || safeguard_imported_find (plan->result, NULL) == NULL)
-    return;
-  for (guint i = 0; i < plan->items->len; i++)
-    {
-      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
-      g_autofree char *rule = g_strndup (item->id, strcspn (item->id, "@"));
-      SafeguardEvent *start = safeguard_item_parts_is_open (item) && item->due == 0
-                                  ? safeguard_imported_find (plan->result, rule)
-                                  : NULL;
-
-      if (start != NULL && (item->clock == NULL || item->clock->started.day == 0)
-          && follows_all_reports (plan->result, start))
-        safeguard_imported_end_item (plan->items->pdata[i], start);
-    }
-}
-
-static void
-propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan *plan)
-{
-  gboolean is_in_england
-      = !safeguard_layers_are_outside_england (SAFEGUARD_RULING (result)->layers);
-  gboolean has_advice = !is_in_england || !safeguard_concern_case_is_only_steps (result);
-
-  if (has_advice)
-    safeguard_ruling_fill_summary (SAFEGUARD_RULING (safeguard_result_get_concern (result)),
-                                   &plan->answer);
-  else
-    safeguard_concern_case_fill_answer (plan);
-  safeguard_concern_case_add_items (plan);
-  if (has_advice)
-    safeguard_concern_advice_add_items (plan);
-  end_imported_advice (plan);
-  safeguard_moves_add_items (plan);
-  safeguard_observed_add_items (plan);
-  safeguard_concern_add_review_items (plan);
-  safeguard_text_danger_propose (context, plan, SAFEGUARD_EVENT_FACTS);
-  safeguard_concern_case_set_status (plan);
 }
 
 static void
 add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
 {
-  SafeguardLevelRuling *ruling = safeguard_result_get_concern (result);
+  g_autoptr (SafeguardFields) facts = safeguard_facts_event_describe_step (result);
+  g_autoptr (SafeguardFields) note = describe (context, SAFEGUARD_EVENT_NOTE, NULL);
 
-  safeguard_case_events_add_steps (result, out);
-  safeguard_judgement_event_add_steps (result, ruling, out);
-  safeguard_timescale_event_add_steps (result, ruling, out);
+  safeguard_concern_add_review_steps (result, out);
+  safeguard_result_add_step (result, out, facts, NULL);
+  safeguard_result_add_step (result, out, note, NULL);
+  safeguard_judgement_event_add_steps (result, safeguard_result_get_concern (result), out);
+  safeguard_concern_add_event_steps (result, out);
 }
 
 static void
@@ -284,25 +196,22 @@ add_types (const SafeguardContext *context, GStrvBuilder *out)
   g_strv_builder_add (out, SAFEGUARD_EVENT_JUDGEMENT);
   g_strv_builder_add (out, SAFEGUARD_EVENT_OBSERVED);
   g_strv_builder_add (out, SAFEGUARD_EVENT_REFERRAL_DETAILS);
-  safeguard_concern_case_add_types (thresholds, out);
-  for (const char *const *id = safeguard_vocabulary_get_ids (thresholds->vocabulary); *id != NULL;
-       id++)
-    if (safeguard_thresholds_is_sign (thresholds, *id))
-      g_strv_builder_add (out, *id);
+  safeguard_concern_add_event_types (thresholds, out);
 }
 
 const SafeguardKind safeguard_kind_concern = {
     .name = "concern",
     .is_about_child = TRUE,
-    .needs_review = safeguard_case_events_need_review,
-    .describe_repeats = safeguard_case_events_describe_repeats,
+    .needs_review = safeguard_concern_needs_review,
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
     .add_types = add_types,
     .describe = describe,
     .complete = complete,
     .check = check,
     .evaluate = evaluate,
-    .propose = propose,
+    .propose = safeguard_concern_propose,
+    .has_own_ticks = TRUE,
+    .add_times = safeguard_concern_add_times,
     .add_findings = safeguard_concern_add_date_findings,
     .add_steps = add_steps,
     .add_tables = safeguard_concern_add_tables,

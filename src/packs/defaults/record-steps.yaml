@@ -276,12 +276,13 @@ concern:
       private-fostering-visit-later missing-from-school initial-assessment core-assessment
       police-protection emergency-protection-order emergency-protection-order-extension enquiries-in-protection
       find-child handover-in handover-out share-enquiry apply-for-order make-safe stop-bullying ask-who-supplies
-      ask-about-absence assess-parent-carer
+      ask-about-absence assess-parent-carer assessment/prepare see-in-enquiry plan-visit need-plan-review early-help-review
       accommodate-unaccompanied-child agree-help ask-about-education ask-housing ask-what-happened ask-who-cares
       assess-disabled-child begin-early-help find-carer find-trusted-adult get-medical-help identify-carer
       keep-child-with-you listen-and-treat offer-help-again place-after-order place-after-police-protection
       refer-eating-disorder refer-if-declined refer-young-carer report-missing rule-out-harm safe-bed see-child
       see-paediatrician stay-with-child treat-as-child treat-eating-disorder visit-private-foster-home
+  lasting-warning: {family: Tell the family only what children's social care has agreed is safe to share.}
   enquiry-on-plan:
     not-needed: The child already has a child protection plan.
     notice: The child already has a protection plan. Ask the conference chair whether to bring the review conference forward.

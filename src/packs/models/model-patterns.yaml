@@ -18,8 +18,13 @@ x-citations:
 thresholds:
   patterns:
     repeated-contacts:
-      name: 3 or more contacts in 12 months
-      count: {of: [contact-received], at-least: 3, months: 12}
+      name: 3 or more contacts or referrals in 12 months
+      count: {of: [contact-received, referral-received], at-least: 3, months: 12}
+      review: true
+      cite: *model
+    repeated-missing:
+      name: Missing on 3 or more days in 3 months
+      count: {of: [goes-missing], at-least: 3, months: 3}
       review: true
       cite: *model
     repeated-concerns:

@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+safeguard_sources += files(
+  'safeguard-casework-clocks.c',
+  'safeguard-casework-conditions.c',
+  'safeguard-casework-holds.c',
+  'safeguard-casework-reports.c',
+  'safeguard-casework-rules.c',
+  'safeguard-casework-steps.c',
+  'safeguard-casework-tasks.c',
+  'safeguard-casework.c',
+)

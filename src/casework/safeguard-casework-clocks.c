@@ -1,0 +1,173 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out a task's due date from its timescale. */
+#include "safeguard-casework-private.h"
+#include "safeguard-clock-holiday-end-private.h"
+#include "safeguard-reckoning-private.h"
+
+/* An order can run on past a holiday. A date much later than that is taken to be a typo. */
+#define MARGIN_DAYS 7
+
+SafeguardDayNumber
+safeguard_casework_add_months (SafeguardDayNumber day, guint months)
+{
+  return safeguard_reckon_add_calendar (day, &(SafeguardLimit){SAFEGUARD_UNIT_MONTHS, months}, 1);
+}
+
+/* The due date that the task's entry gives, or 0. */
+static SafeguardDayNumber
+find_written_day (const SafeguardCaseTask *task)
+{
+  const char *field = safeguard_casework_rule_get_text (task->step, "date-from");
+  const char *text = field != NULL && task->entry->event != NULL
+                         ? safeguard_event_peek_particular (task->entry->event, field)
+                         : NULL;
+  const SafeguardTimescaleRule *rule = task->timescale;
+  SafeguardMoment written;
+
+  if (text == NULL || !safeguard_moment_parse (text, NULL, &written, NULL)
+      || written.day < task->from.day)
+    return 0;
+  /* An extension is counted from the next day, and can be made on any day of the order. */
+  return rule->kind != SAFEGUARD_TIMESCALE_KIND_EXPIRY
+                 || written.day <= task->from.day + rule->limit.count * (rule->day_one_same ? 1 : 2)
+                                       + MARGIN_DAYS
+             ? written.day
+             : 0;
+}
+
+/* The rule for this task alone. (transfer full) */
+static SafeguardTimescaleRule *
+fit_rule (SafeguardTimescaleRule *rule, const SafeguardCaseTask *task)
+{
+  SafeguardDayNumber written = find_written_day (task);
+
+  if (rule->repeats.kind != SAFEGUARD_REPEATS_EVERY && written == 0 && task->limit == NULL)
+    return safeguard_timescale_rule_ref (rule);
+
+  SafeguardTimescaleRule *own = safeguard_timescale_rule_dup (rule);
+
+  g_clear_pointer (&own->national, safeguard_timescale_rule_unref);
+  if (rule->national != NULL)
+    own->national = fit_rule (rule->national, task);
+  if (rule->repeats.kind == SAFEGUARD_REPEATS_EVERY)
+    {
+      own->repeats.kind = SAFEGUARD_REPEATS_NEVER;
+      if (task->is_repeat)
+        {
+          own->limit = own->stated = rule->repeats.every;
+          own->at_latest.unit = SAFEGUARD_UNIT_NONE;
+        }
+    }
+  /* An area's own limit stays as the area wrote it. */
+  if (task->limit != NULL && safeguard_timescale_rule_get_basis (rule) <= SAFEGUARD_BASIS_GUIDANCE
+      && safeguard_limit_parse (task->limit, &own->limit))
+    own->stated = own->limit;
+  if (written != 0)
+    own->limit = own->stated = (SafeguardLimit){SAFEGUARD_UNIT_DAY, written};
+  safeguard_timescale_rule_retell (own);
+  return own;
+}
+
+static void
+add_event (GPtrArray *events, const SafeguardCaseEntry *entry, const char *type)
+{
+  if (type == NULL)
+    return;
+
+  SafeguardEventParts parts = {.type = type, .when = entry->at};
+  SafeguardEvent *event
+      = entry->event != NULL && entry->type != NULL
+                && g_str_equal (safeguard_event_get_event_type (entry->event), type)
+            ? g_object_ref (entry->event)
+            : safeguard_event_make (&parts, NULL);
+
+  g_assert (event != NULL);
+  g_ptr_array_add (events, event);
+}
+
+/* Most timescales need only their start and end. The others pause, have a second start, count back
+ * or count from another timescale. */
+static void
+add_other_events (const SafeguardCasework *self, const SafeguardCaseTask *task, GPtrArray *events)
+{
+  const SafeguardTimescaleRule *rule = task->timescale;
+  gboolean needs_earlier = rule->before || rule->repeats.kind > SAFEGUARD_REPEATS_EVERY;
+  guint start = task->entry->position,
+        end = task->ended_by != NULL ? task->ended_by->position : self->entries->len;
+
+  if (!needs_earlier && rule->start.due_of == NULL && rule->paused_by == NULL
+      && rule->latest_starts == NULL)
+    return;
+  for (guint i = start; rule->latest_starts != NULL && i-- > 0;)
+    if (g_str_equal (((SafeguardCaseEntry *)self->entries->pdata[i])->type, rule->latest_starts))
+      {
+        add_event (events, self->entries->pdata[i], rule->latest_starts);
+        break;
+      }
+  for (guint i = needs_earlier ? 0 : start; i < end; i++)
+    {
+      const SafeguardCaseEntry *entry = self->entries->pdata[i];
+
+      if (entry->event != NULL
+          && (needs_earlier || !g_strv_contains ((const char *const *)rule->met_by, entry->type)))
+        g_ptr_array_add (events, g_object_ref (entry->event));
+    }
+}
+
+SafeguardClock *
+safeguard_casework_make_clock (const SafeguardCasework *self,
+                               const SafeguardCaseTask *task,
+                               gboolean can_be_late)
+{
+  g_autoptr (SafeguardTimescaleRule) rule = fit_rule (task->timescale, task);
+  gboolean has_start = rule->start.due_of == NULL && rule->repeats.kind <= SAFEGUARD_REPEATS_EVERY;
+  g_autoptr (SafeguardCircumstances) known = safeguard_circumstances_new (
+      task->entry->timescales, NULL, has_start ? rule : NULL, has_start ? &task->from : NULL,
+      can_be_late ? self->at.instant : G_MININT64);
+
+  add_other_events (self, task, known->events);
+  if (task->is_done)
+    {
+      add_event (known->events, task->ended_by, rule->met_by[0]);
+      if (rule->national != NULL && g_strcmp0 (rule->national->met_by[0], rule->met_by[0]) != 0)
+        add_event (known->events, task->ended_by, rule->national->met_by[0]);
+    }
+
+  /* If the calendar lacks the year, the task stays on the checklist, and its clock says that the
+   * date could not be worked out. */
+  SafeguardClock *clock = safeguard_clock_new (known, rule, rule, NULL);
+
+  return clock != NULL ? clock : safeguard_clock_new_unreckoned (known, rule, rule);
+}
+
+gint64
+safeguard_casework_find_end (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  g_autoptr (SafeguardClock) clock = safeguard_casework_make_clock (self, task, FALSE);
+  const SafeguardDue *due = &clock->dates.due;
+  SafeguardMoment later;
+
+  if (due->day == 0)
+    return 0;
+  if (safeguard_clock_find_holiday_end (clock, &later))
+    return later.instant + 1;
+  return due->has_time ? due->instant + due->range + 1
+                       : safeguard_day_number_to_instant (due->day + 1);
+}
+
+SafeguardDayNumber
+safeguard_case_task_suggest_day (const SafeguardCaseTask *task)
+{
+  if (task->suggests == NULL)
+    return 0;
+
+  SafeguardTimescaleRule rule = {.after_hours = -1, .excludes = SAFEGUARD_EXCLUDES_STATUTORY};
+  SafeguardCalendar *calendar = safeguard_timescales_peek_calendar (task->entry->timescales);
+  SafeguardDue due;
+
+  return calendar != NULL && safeguard_limit_parse (task->suggests, &rule.limit)
+                 && safeguard_reckon_due (&rule, calendar, &task->from, 0, &SAFEGUARD_MOMENT_NONE,
+                                          G_MININT64, &due, NULL)
+             ? due.day
+             : 0;
+}

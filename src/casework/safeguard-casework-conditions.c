@@ -1,0 +1,444 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads the conditions of the casework rules. */
+#include "safeguard-casework-rules-private.h"
+
+#include <string.h>
+
+/* These keep a condition quick to test, however its terms refer to each other. */
+#define MAX_SIZE 5000
+#define MAX_DEPTH 100
+#define MAX_WORD_LENGTH 200
+#define MAX_REMEMBERED 64
+
+const char *const safeguard_severity_ids[]
+    = {"none", "early-help", "need", "possible-harm", "suspected-harm", "significant-harm", NULL};
+
+static const struct
+{
+  const char *name;
+  SafeguardWhenType type;
+  guint value;
+} built_in[] = {
+    {"always", SAFEGUARD_WHEN_ALL},
+    {"answered", SAFEGUARD_WHEN_ANSWERED},
+    {"asked", SAFEGUARD_WHEN_ASKED},
+    {"by-family", SAFEGUARD_WHEN_WORD},
+    {"by-social-care", SAFEGUARD_WHEN_WORD},
+    {"confirmed", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_CONFIRMED},
+    {"considered", SAFEGUARD_WHEN_CONSIDERED},
+    {"emergency", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_EMERGENCY},
+    {"first-entry", SAFEGUARD_WHEN_WORD},
+    {"followed", SAFEGUARD_WHEN_FOLLOWED},
+    {"for-now", SAFEGUARD_WHEN_URGENCY, SAFEGUARD_URGENCY_NOW},
+    {"for-today", SAFEGUARD_WHEN_URGENCY, SAFEGUARD_URGENCY_TODAY},
+    {"from-judgement", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_FROM_JUDGEMENT},
+    {"from-note", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_FROM_NOTE},
+    {"from-public", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_FROM_PUBLIC},
+    {"from-record", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_FROM_RECORD},
+    {"has-no-lead", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_HAS_NO_LEAD},
+    {"is-closed", SAFEGUARD_WHEN_CLOSED},
+    {"known", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_KNOWN},
+    {"named", SAFEGUARD_WHEN_NAMED},
+    {"outlasts-closure", SAFEGUARD_WHEN_OUTLASTS_CLOSURE},
+    {"overtaken", SAFEGUARD_WHEN_OVERTAKEN},
+    {"part-of-response", SAFEGUARD_WHEN_PART_OF_RESPONSE},
+    {"passed-on", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_PASSED_ON},
+    {"repeat", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_REPEAT},
+    {"revised", SAFEGUARD_WHEN_REVISED},
+    {"set-aside", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_SET_ASIDE},
+    {"stage-closed", SAFEGUARD_WHEN_STAGE_CLOSED},
+    {"unchecked", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_UNCHECKED},
+    {"unclear", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_UNCLEAR},
+    {"urgent", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_URGENT},
+    {"warned", SAFEGUARD_WHEN_WARNED},
+    {"with-social-care", SAFEGUARD_WHEN_FLAG, SAFEGUARD_REPORT_WITH_SOCIAL_CARE},
+    {"withdrawn", SAFEGUARD_WHEN_WITHDRAWN},
+};
+
+/* The keys whose value is the id of a rule. */
+static const struct
+{
+  const char *key;
+  SafeguardCaseworkPart part;
+  SafeguardWhenType type;
+} references[] = {
+    {"in", SAFEGUARD_CASEWORK_STAGES, SAFEGUARD_WHEN_IN},
+    {"opened", SAFEGUARD_CASEWORK_STAGES, SAFEGUARD_WHEN_WORD},
+    {"closed", SAFEGUARD_CASEWORK_STAGES, SAFEGUARD_WHEN_WORD},
+    {"lapsed", SAFEGUARD_CASEWORK_STAGES, SAFEGUARD_WHEN_WORD},
+    {"open", SAFEGUARD_CASEWORK_STEPS, SAFEGUARD_WHEN_OPEN},
+    {"asks", SAFEGUARD_CASEWORK_STEPS, SAFEGUARD_WHEN_ASKS},
+    {"started", SAFEGUARD_CASEWORK_STEPS, SAFEGUARD_WHEN_WORD},
+    {"done", SAFEGUARD_CASEWORK_STEPS, SAFEGUARD_WHEN_WORD},
+    {"ended", SAFEGUARD_CASEWORK_STEPS, SAFEGUARD_WHEN_WORD},
+    {"missed", SAFEGUARD_CASEWORK_STEPS, SAFEGUARD_WHEN_WORD},
+    {"is", SAFEGUARD_CASEWORK_STATES, SAFEGUARD_WHEN_IS},
+    {"kind", SAFEGUARD_CASEWORK_KINDS, SAFEGUARD_WHEN_KIND},
+    {"only", SAFEGUARD_CASEWORK_KINDS, SAFEGUARD_WHEN_ONLY},
+    {"type", SAFEGUARD_CASEWORK_EVENTS, SAFEGUARD_WHEN_WORD},
+};
+
+/* --- words */
+
+static const char *
+spell (char buffer[MAX_WORD_LENGTH], const char *key, const char *name)
+{
+  if (key == NULL)
+    return name;
+  if (strlen (key) + strlen (name) + 2 > MAX_WORD_LENGTH)
+    return "";
+  strcpy (g_stpcpy (g_stpcpy (buffer, key), " "), name);
+  return buffer;
+}
+
+guint
+safeguard_casework_rules_find_word (const SafeguardCaseworkRules *self,
+                                    const char *key,
+                                    const char *name)
+{
+  char buffer[MAX_WORD_LENGTH];
+
+  return GPOINTER_TO_UINT (g_hash_table_lookup (self->words, spell (buffer, key, name)));
+}
+
+/* The compiler reports it if there are too many. */
+guint
+safeguard_casework_rules_add_word (SafeguardCaseworkRules *self, const char *key, const char *name)
+{
+  char buffer[MAX_WORD_LENGTH];
+  guint word = safeguard_casework_rules_find_word (self, key, name);
+
+  if (word != SAFEGUARD_NO_WORD || ++self->n_words >= SAFEGUARD_MAX_WORDS)
+    return word;
+  g_hash_table_insert (self->words, g_strdup (spell (buffer, key, name)),
+                       GUINT_TO_POINTER (self->n_words));
+  return self->n_words;
+}
+
+gpointer
+safeguard_casework_rules_allocate (SafeguardCaseworkRules *self, gsize size)
+{
+  gpointer block = g_malloc0 (size);
+
+  g_ptr_array_add (self->blocks, block);
+  return block;
+}
+
+/* --- conditions */
+
+static SafeguardWhen *
+new_when (SafeguardCaseworkRules *rules, SafeguardWhenType type, guint value)
+{
+  SafeguardWhen *self = safeguard_casework_rules_allocate (rules, sizeof (SafeguardWhen));
+
+  *self = (SafeguardWhen){.type = type, .value = value, .size = 1};
+  return self;
+}
+
+static SafeguardWhen *
+new_word (SafeguardCaseworkRules *rules, const char *key, const char *name)
+{
+  return new_when (rules, SAFEGUARD_WHEN_WORD,
+                   safeguard_casework_rules_add_word (rules, key, name));
+}
+
+static void
+append (SafeguardWhen *self, SafeguardWhen *part)
+{
+  SafeguardWhen **last = &self->first;
+
+  self->size = MIN (self->size + part->size, MAX_SIZE + 1);
+  self->depth = MAX (self->depth, part->depth + 1);
+  if (self->size > MAX_SIZE)
+    return;
+  while (*last != NULL)
+    last = &(*last)->next;
+  *last = part;
+}
+
+/* The default rules also serve older packs, which lack some facts and events. */
+static SafeguardWhen *
+reject (SafeguardCaseworkRules *rules,
+        const SafeguardNode *node,
+        const char *name,
+        SafeguardIssueLog *log)
+{
+  if (node->document != rules->defaults->document)
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "the casework rules do not define '%.60s' for use here", name);
+  return new_when (rules, SAFEGUARD_WHEN_ANY, 0);
+}
+
+static gboolean
+is_field (const SafeguardCaseworkRules *rules, const char *name)
+{
+  int fact = safeguard_vocabulary_find (rules->vocabulary, name);
+
+  return safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_FIELDS, name) != NULL
+         || (fact != SAFEGUARD_NO_FACT
+             && g_str_equal (safeguard_vocabulary_get_ids (rules->vocabulary)[fact], name));
+}
+
+static gboolean
+is_choice (const SafeguardCaseworkRules *rules, const char *name, const char *value)
+{
+  gconstpointer field = safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_FIELDS, name);
+  int fact = safeguard_vocabulary_find (rules->vocabulary, name);
+
+  if (field != NULL)
+    return safeguard_casework_rule_get (field, "type") == NULL
+           || safeguard_node_get (safeguard_casework_rule_get (field, "choices"), value) != NULL;
+  return fact != SAFEGUARD_NO_FACT
+         && safeguard_vocabulary_get_fact (rules->vocabulary, (guint)fact)->type
+                == SAFEGUARD_FACT_CHOICE
+         && safeguard_vocabulary_find_value (rules->vocabulary, (guint)fact, value) >= 0;
+}
+
+static SafeguardWhen *
+read_name (SafeguardCaseworkRules *rules, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  SafeguardCaseworkRule *term
+      = safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_TERMS, node->text);
+
+  for (guint i = 0; i < G_N_ELEMENTS (built_in); i++)
+    if (g_str_equal (built_in[i].name, node->text))
+      return built_in[i].type == SAFEGUARD_WHEN_WORD
+                 ? new_word (rules, NULL, node->text)
+                 : new_when (rules, built_in[i].type, built_in[i].value);
+  if (term == NULL)
+    return is_field (rules, node->text)
+                   || safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_EVENTS, node->text)
+                          != NULL
+               ? new_word (rules, NULL, node->text)
+               : reject (rules, node, node->text, log);
+
+  SafeguardWhen *self = new_when (rules, SAFEGUARD_WHEN_ANY, 0);
+
+  if (term->is_compiling)
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_RULE_CIRCLE, NULL,
+                             "the term '%.60s' depends on itself", term->id);
+  else if (safeguard_when_read_term (rules, term, log) != NULL)
+    *self = *term->when;
+  return self;
+}
+
+static SafeguardWhen *
+read_condition (SafeguardCaseworkRules *rules, const SafeguardNode *node, SafeguardIssueLog *log);
+
+static SafeguardWhen *
+read_list (SafeguardCaseworkRules *rules,
+           SafeguardWhenType type,
+           const SafeguardNode *node,
+           SafeguardIssueLog *log)
+{
+  SafeguardWhen *self = new_when (rules, type, 0);
+
+  if (node->kind != SAFEGUARD_NODE_LIST)
+    append (self, read_condition (rules, node, log));
+  else
+    SAFEGUARD_NODE_FOREACH (child, node)
+      append (self, read_condition (rules, child, log));
+  return self;
+}
+
+static SafeguardWhen *
+read_age (SafeguardCaseworkRules *rules, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  static const char *const keys[] = {"at-least", "under", NULL};
+  SafeguardWhen *self = new_when (rules, SAFEGUARD_WHEN_ALL, 0);
+  gint64 years;
+
+  if (safeguard_node_refuse_keys (node, keys, log))
+    SAFEGUARD_NODE_FOREACH (bound, node)
+      if (safeguard_node_as_integer (bound, 0, 25, log, &years))
+        append (self, new_when (rules,
+                                g_str_equal (bound->key, keys[0]) ? SAFEGUARD_WHEN_AGE_FROM
+                                                                  : SAFEGUARD_WHEN_AGE_UNDER,
+                                (guint)years));
+  return self;
+}
+
+static SafeguardWhen *
+read_started_with (SafeguardCaseworkRules *rules, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  SafeguardWhen *then = read_name (rules, node, log);
+
+  for (guint i = 0; i < rules->remembered->len; i++)
+    if (g_str_equal (((SafeguardWhen *)rules->remembered->pdata[i])->id, node->text))
+      return new_when (rules, SAFEGUARD_WHEN_STARTED_WITH, i);
+  then->id = node->text;
+  if (rules->remembered->len < MAX_REMEMBERED)
+    g_ptr_array_add (rules->remembered, then);
+  else
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
+                             "the rules can use at most %d words under 'started-with'",
+                             MAX_REMEMBERED);
+  return new_when (rules, SAFEGUARD_WHEN_STARTED_WITH, rules->remembered->len - 1);
+}
+
+/* Reads `{key: name}`. */
+static SafeguardWhen *
+read_pair (SafeguardCaseworkRules *rules, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  const char *key = node->key, *name = node->text;
+
+  for (guint i = 0; i < G_N_ELEMENTS (references); i++)
+    if (g_str_equal (references[i].key, key))
+      {
+        const SafeguardCaseworkRule *rule
+            = safeguard_casework_rules_find (rules, references[i].part, name);
+
+        if (rule == NULL)
+          return reject (rules, node, name, log);
+
+        SafeguardWhen *self = references[i].type == SAFEGUARD_WHEN_WORD
+                                  ? new_word (rules, key, name)
+                                  : new_when (rules, references[i].type, rule->index);
+
+        self->id = rule->id;
+        return self;
+      }
+  if (g_str_equal (key, "started-with"))
+    return read_started_with (rules, node, log);
+  if (g_str_equal (key, "level") || g_str_equal (key, "unanswered") || g_str_equal (key, "reports"))
+    {
+      guint severity = (guint)safeguard_node_as_choice (node, safeguard_severity_ids, log);
+
+      return g_str_equal (key, "reports")
+                 ? new_word (rules, key, name)
+                 : new_when (rules,
+                             g_str_equal (key, "level") ? SAFEGUARD_WHEN_SEVERITY
+                                                        : SAFEGUARD_WHEN_UNANSWERED,
+                             severity);
+    }
+  if (g_str_equal (key, "gives") || g_str_equal (key, "denied"))
+    return is_field (rules, name) ? new_word (rules, key, name) : reject (rules, node, name, log);
+  return is_choice (rules, key, name)
+             ? new_word (rules, key, name)
+             : reject (rules, node, is_field (rules, key) ? name : key, log);
+}
+
+static SafeguardWhen *
+read_member (SafeguardCaseworkRules *rules, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  static const char *const lists[] = {
+      [SAFEGUARD_WHEN_ALL] = "all", [SAFEGUARD_WHEN_ANY] = "any", [SAFEGUARD_WHEN_NONE] = "none"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
+    if (g_str_equal (node->key, lists[i]))
+      return read_list (rules, i, node, log);
+  if (g_str_equal (node->key, "not"))
+    {
+      SafeguardWhen *self = new_when (rules, SAFEGUARD_WHEN_NONE, 0);
+
+      append (self, read_condition (rules, node, log));
+      return self;
+    }
+  if (g_str_equal (node->key, "age"))
+    return read_age (rules, node, log);
+  return safeguard_node_as_id (node, log) != NULL ? read_pair (rules, node, log)
+                                                  : new_when (rules, SAFEGUARD_WHEN_ANY, 0);
+}
+
+static SafeguardWhen *
+read_condition (SafeguardCaseworkRules *rules, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  if (node->kind == SAFEGUARD_NODE_SCALAR)
+    return read_name (rules, node, log);
+  if (node->kind == SAFEGUARD_NODE_LIST)
+    return read_list (rules, SAFEGUARD_WHEN_ALL, node, log);
+  if (node->n_children == 1)
+    return read_member (rules, node->first, log);
+
+  SafeguardWhen *self = new_when (rules, SAFEGUARD_WHEN_ALL, 0);
+
+  SAFEGUARD_NODE_FOREACH (member, node)
+    append (self, read_member (rules, member, log));
+  return self;
+}
+
+/* Adds words of which an entry needs one, or returns FALSE if it needs none. */
+static gboolean
+collect_needs (const SafeguardWhen *self, SafeguardWordSet *words)
+{
+  switch (self->type)
+    {
+    case SAFEGUARD_WHEN_WORD:
+      safeguard_word_set_add (words, self->value);
+      return TRUE;
+    /* The engine goes straight to the tasks that these can be true of. */
+    case SAFEGUARD_WHEN_NAMED:
+    case SAFEGUARD_WHEN_REVISED:
+    case SAFEGUARD_WHEN_WITHDRAWN:
+    case SAFEGUARD_WHEN_OVERTAKEN:
+    case SAFEGUARD_WHEN_STAGE_CLOSED:
+      return TRUE;
+    case SAFEGUARD_WHEN_ANY:
+      for (const SafeguardWhen *part = self->first; part != NULL; part = part->next)
+        if (!collect_needs (part, words))
+          return FALSE;
+      return TRUE;
+    case SAFEGUARD_WHEN_ALL:
+      for (const SafeguardWhen *part = self->first; part != NULL; part = part->next)
+        if (collect_needs (part, words))
+          return TRUE;
+      return FALSE;
+    default:
+      return FALSE;
+    }
+}
+
+SafeguardWhen *
+safeguard_when_read (SafeguardCaseworkRules *rules,
+                     const SafeguardNode *node,
+                     SafeguardIssueLog *log)
+{
+  SafeguardWhen *self = node != NULL ? read_list (rules, SAFEGUARD_WHEN_ANY, node, log) : NULL;
+
+  if (self != NULL && (self->size > MAX_SIZE || self->depth > MAX_DEPTH))
+    {
+      safeguard_node_complain (
+          node, log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
+          "with its terms written out, a condition can have at most %d parts, nested %d deep",
+          MAX_SIZE, MAX_DEPTH);
+      return new_when (rules, SAFEGUARD_WHEN_ANY, 0);
+    }
+  if (self == NULL || self->first == NULL)
+    return NULL;
+  self->needs = safeguard_casework_rules_allocate (rules, sizeof (SafeguardWordSet));
+  if (!collect_needs (self, self->needs))
+    self->needs = NULL;
+  return self;
+}
+
+SafeguardWhen *
+safeguard_when_read_term (SafeguardCaseworkRules *rules,
+                          SafeguardCaseworkRule *term,
+                          SafeguardIssueLog *log)
+{
+  if (term->when == NULL && !term->is_off)
+    {
+      term->is_compiling = TRUE;
+      term->when = safeguard_when_read (rules, term->nodes->pdata[term->nodes->len - 1], log);
+      term->is_compiling = FALSE;
+    }
+  return term->when;
+}
+
+void
+safeguard_when_add_word (SafeguardCaseworkRules *rules,
+                         SafeguardWhen **when,
+                         const char *key,
+                         const char *name)
+{
+  SafeguardWhen *word = new_word (rules, key, name);
+
+  if (*when == NULL)
+    {
+      *when = new_when (rules, SAFEGUARD_WHEN_ANY, 0);
+      (*when)->needs = safeguard_casework_rules_allocate (rules, sizeof (SafeguardWordSet));
+    }
+  append (*when, word);
+  if ((*when)->needs != NULL)
+    safeguard_word_set_add ((*when)->needs, word->value);
+}

@@ -1,0 +1,216 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Tests a condition against the case as it stands. */
+#include "safeguard-casework-private.h"
+
+gboolean
+safeguard_casework_said_event (const SafeguardCasework *self, const char *type)
+{
+  return type != NULL
+         && (safeguard_word_set_has (&self->said,
+                                     safeguard_casework_rules_find_word (self->rules, NULL, type))
+             || (self->entry != NULL && g_strcmp0 (self->entry->type, type) == 0));
+}
+
+gboolean
+safeguard_casework_has_state (const SafeguardCasework *self, const SafeguardCaseworkState *state)
+{
+  const SafeguardCaseStateValue *value = &self->states[state->rule.index];
+
+  return value->n > 0 && value->n >= state->at_least
+         && (state->months == 0
+             || self->at.day < safeguard_casework_add_months (
+                    value->days[value->n % state->at_least], state->months));
+}
+
+/* An entry knows nothing of a report that was entered after it. */
+static gboolean
+has_open_task (const SafeguardCasework *self,
+               const SafeguardCaseQueue *queue,
+               SafeguardSeverity severity)
+{
+  for (const GList *link = queue->tasks.head; link != NULL; link = link->next)
+    {
+      const SafeguardCaseReport *report = ((const SafeguardCaseTask *)link->data)->report;
+
+      if (report == NULL
+              ? severity == SAFEGUARD_SEVERITY_NONE
+              : report->meaning.severity >= severity
+                    && (self->entry == NULL || safeguard_case_entry_covers (self->entry, report)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Only the signs of harm count for `only`. */
+static gboolean
+has_kind (const SafeguardCaseReport *report, guint kind, gboolean only)
+{
+  gboolean is_found = FALSE;
+
+  for (guint i = 0; report->signs != NULL && i < report->signs->len; i++)
+    {
+      const SafeguardCaseSign *sign = &g_array_index (report->signs, SafeguardCaseSign, i);
+
+      if (sign->kind != NULL && sign->kind->index == kind)
+        is_found = TRUE;
+      else if (only && sign->severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM)
+        return FALSE;
+    }
+  return is_found;
+}
+
+static gboolean
+asks (const SafeguardReportMeaning *meaning, const SafeguardAskedStep *asked)
+{
+  return asked != NULL
+         && safeguard_first_answer_find (meaning->answer,
+                                         asked->like != NULL ? asked->like : asked->step->rule)
+                != NULL;
+}
+
+static gboolean
+holds_of_report (const SafeguardCasework *self,
+                 const SafeguardWhen *when,
+                 const SafeguardWhenSubject *subject)
+{
+  const SafeguardCaseReport *report = subject->report;
+  const SafeguardReportMeaning *meaning = subject->meaning;
+  const SafeguardAskedStep *asked = subject->asked;
+  gboolean is_revised = self->entry != NULL && report->revised_by == self->entry;
+
+  switch (when->type)
+    {
+    case SAFEGUARD_WHEN_FLAG:
+      return (meaning->flags & when->value) != 0;
+    case SAFEGUARD_WHEN_SEVERITY:
+      return meaning->severity >= when->value;
+    case SAFEGUARD_WHEN_KIND:
+    case SAFEGUARD_WHEN_ONLY:
+      return has_kind (report, when->value, when->type == SAFEGUARD_WHEN_ONLY);
+    case SAFEGUARD_WHEN_ASKS:
+      return safeguard_first_answer_find (meaning->answer, when->id) != NULL;
+    case SAFEGUARD_WHEN_ANSWERED:
+      return report->n_responses == 0;
+    case SAFEGUARD_WHEN_NAMED:
+      return self->entry != NULL && report->named_by == self->entry;
+    case SAFEGUARD_WHEN_REVISED:
+      return is_revised;
+    case SAFEGUARD_WHEN_WITHDRAWN:
+      return is_revised && asked != NULL && !asks (meaning, asked)
+             && (asks (&report->already[0], asked)
+                 || meaning->severity < report->already[0].severity);
+    case SAFEGUARD_WHEN_ASKED:
+      return asks (meaning, asked);
+    case SAFEGUARD_WHEN_URGENCY:
+      return asked != NULL && asked->step->urgency >= when->value;
+    case SAFEGUARD_WHEN_PART_OF_RESPONSE:
+      return asked != NULL && asked->is_part_of_response;
+    case SAFEGUARD_WHEN_OUTLASTS_CLOSURE:
+      return asked != NULL && asked->step->source.step != NULL
+             && (asked->step->source.step->outlasts_closure
+                 || asked->step->source.step->counts_from != NULL);
+    case SAFEGUARD_WHEN_OVERTAKEN:
+      for (char **type = asked != NULL ? asked->ended_by : NULL; type != NULL && *type != NULL;
+           type++)
+        if (safeguard_casework_said_event (self, *type))
+          return TRUE;
+      return FALSE;
+    default:
+      g_return_val_if_reached (FALSE);
+    }
+}
+
+static gboolean
+holds (const SafeguardCasework *self,
+       const SafeguardWhen *when,
+       const SafeguardWhenSubject *subject)
+{
+  switch (when->type)
+    {
+    case SAFEGUARD_WHEN_ALL:
+    case SAFEGUARD_WHEN_ANY:
+    case SAFEGUARD_WHEN_NONE:
+      for (const SafeguardWhen *part = when->first; part != NULL; part = part->next)
+        if (holds (self, part, subject) != (when->type == SAFEGUARD_WHEN_ALL))
+          return when->type == SAFEGUARD_WHEN_ANY;
+      return when->type != SAFEGUARD_WHEN_ANY;
+    case SAFEGUARD_WHEN_WORD:
+      return safeguard_word_set_has (&self->said, when->value);
+    case SAFEGUARD_WHEN_IN:
+      return self->periods[when->value].length > 0;
+    case SAFEGUARD_WHEN_IS:
+      return safeguard_casework_has_state (
+          self, self->rules->parts[SAFEGUARD_CASEWORK_STATES]->pdata[when->value]);
+    case SAFEGUARD_WHEN_OPEN:
+      for (const SafeguardCaseQueue *queue = self->step_queues[when->value]; queue != NULL;
+           queue = queue->next)
+        if (has_open_task (self, queue, SAFEGUARD_SEVERITY_NONE))
+          return TRUE;
+      return FALSE;
+    case SAFEGUARD_WHEN_UNANSWERED:
+      for (guint i = 0; i < self->queues->len; i++)
+        if (((SafeguardCaseQueue *)self->queues->pdata[i])->step->is_response
+            && has_open_task (self, self->queues->pdata[i], when->value))
+          return TRUE;
+      return FALSE;
+    case SAFEGUARD_WHEN_AGE_FROM:
+      return self->age >= (int)when->value;
+    case SAFEGUARD_WHEN_AGE_UNDER:
+      return self->age >= 0 && self->age < (int)when->value;
+    case SAFEGUARD_WHEN_CLOSED:
+      return self->closure != NULL;
+    case SAFEGUARD_WHEN_WARNED:
+      return self->warning != NULL;
+    case SAFEGUARD_WHEN_STARTED_WITH:
+      return (subject->remembered >> when->value & 1) != 0;
+    case SAFEGUARD_WHEN_STAGE_CLOSED:
+      return subject->task != NULL && subject->task->period != NULL
+             && subject->task->period->closed_by != NULL;
+    case SAFEGUARD_WHEN_FOLLOWED:
+      return subject->task != NULL && subject->task->clock != NULL
+             && self->last_step > subject->task->clock->dates.due.day;
+    case SAFEGUARD_WHEN_CONSIDERED:
+      return subject->report == NULL || subject->report->left_out_by != self->entry;
+    default:
+      return subject->report != NULL && holds_of_report (self, when, subject);
+    }
+}
+
+gboolean
+safeguard_casework_holds (const SafeguardCasework *self,
+                          const SafeguardWhen *when,
+                          const SafeguardWhenSubject *subject)
+{
+  static const SafeguardWhenSubject nothing;
+
+  return when != NULL && holds (self, when, subject != NULL ? subject : &nothing);
+}
+
+gboolean
+safeguard_casework_holds_for (const SafeguardCasework *self,
+                              const SafeguardWhen *when,
+                              const SafeguardCaseTask *task)
+{
+  SafeguardWhenSubject subject
+      = {task->report, task->report != NULL ? &task->report->meaning : NULL, task->asked, task,
+         task->remembered};
+
+  return safeguard_casework_holds (self, when, &subject);
+}
+
+gboolean
+safeguard_casework_is (const SafeguardCasework *self, SafeguardCaseworkTerm term)
+{
+  return safeguard_casework_meets (self, self->rules->terms[term]);
+}
+
+guint64
+safeguard_casework_remember (const SafeguardCasework *self, const SafeguardWhenSubject *subject)
+{
+  guint64 bits = 0;
+
+  for (guint i = 0; i < self->rules->remembered->len; i++)
+    bits |= (guint64)safeguard_casework_holds (self, self->rules->remembered->pdata[i], subject)
+            << i;
+  return bits;
+}

@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What the engine knows about reports: which are repeats, which are history, and which warn against
+ * telling the family. */
+#include "safeguard-casework-private.h"
+
+gboolean
+safeguard_case_entry_covers (const SafeguardCaseEntry *entry, const SafeguardCaseReport *report)
+{
+  return entry->entered > report->entered
+         && safeguard_moment_compare (&entry->at, &report->entry->at) >= 0;
+}
+
+gboolean
+safeguard_case_report_is_history (const SafeguardCaseReport *self)
+{
+  return self->n_responses == 0
+         && (self->is_decided
+             || (self->had_response && self->meaning.severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM));
+}
+
+gboolean
+safeguard_casework_has_work (const SafeguardCasework *self, const SafeguardCaseReport *report)
+{
+  for (const SafeguardCaseTask *task = report->tasks; task != NULL; task = task->next_of_report)
+    if (task->ended_by == NULL && !safeguard_casework_holds_for (self, task->step->quiet, task))
+      return TRUE;
+  return FALSE;
+}
+
+static const SafeguardCaseworkRule *
+find_kind (const SafeguardCaseworkRules *rules, const char *sign)
+{
+  const GPtrArray *kinds = rules->parts[SAFEGUARD_CASEWORK_KINDS];
+
+  for (guint i = 0; i < kinds->len; i++)
+    SAFEGUARD_CASEWORK_FOREACH (pattern, safeguard_casework_rule_get (kinds->pdata[i], "signs"))
+      {
+        const char *text = pattern->text;
+        gsize fixed = strcspn (text, "*?");
+
+        if (strncmp (text, sign, fixed) == 0 && g_pattern_match_simple (text + fixed, sign + fixed))
+          return kinds->pdata[i];
+      }
+  return NULL;
+}
+
+/* Whether an earlier entry reported the same thing, at least as seriously. */
+static gboolean
+remember_sign (SafeguardCasework *self,
+               const SafeguardCaseReport *report,
+               const SafeguardCaseSign *sign,
+               const char *name)
+{
+  guint *first = g_hash_table_lookup (self->known, name);
+
+  if (first == NULL)
+    {
+      first = safeguard_casework_allocate (self, SAFEGUARD_N_SEVERITIES * sizeof (guint));
+      g_hash_table_insert (self->known, (gpointer)name, first);
+    }
+  for (guint i = 0; i <= sign->severity; i++)
+    if (first[i] == 0 || first[i] > report->entered)
+      first[i] = report->entered;
+  return first[sign->severity] < report->entered;
+}
+
+/* A report is a repeat if all its harm is known, is of a kind that continues, and is no worse. */
+static void
+compare_with_earlier (SafeguardCasework *self, SafeguardCaseReport *report)
+{
+  SafeguardReportFlags flags = SAFEGUARD_REPORT_KNOWN | SAFEGUARD_REPORT_REPEAT;
+  SafeguardSeverity highest = SAFEGUARD_SEVERITY_NONE;
+
+  for (guint i = 0; i < report->signs->len; i++)
+    {
+      SafeguardCaseSign *sign = &g_array_index (report->signs, SafeguardCaseSign, i);
+
+      sign->kind = find_kind (self->rules, sign->id);
+
+      gboolean continues
+          = sign->kind != NULL && safeguard_casework_rule_is_set (sign->kind, "continues");
+      gboolean is_known = remember_sign (self, report, sign, continues ? sign->kind->id : sign->id);
+
+      highest = MAX (highest, sign->severity);
+      if (sign->severity >= MIN (report->meaning.severity, SAFEGUARD_SEVERITY_POSSIBLE_HARM)
+          && !(is_known && continues))
+        flags &= is_known ? SAFEGUARD_REPORT_KNOWN : 0;
+    }
+  if (highest >= report->meaning.severity)
+    report->meaning.flags |= flags;
+}
+
+void
+safeguard_casework_add_report (SafeguardCasework *self, SafeguardCaseReport *report)
+{
+  if (report->signs != NULL)
+    compare_with_earlier (self, report);
+  for (guint i = 0; i <= report->meaning.severity; i++)
+    safeguard_casework_say (self, self->rules->reports[i]);
+  self->entry->has_effect = TRUE;
+  g_ptr_array_add (self->reports, report);
+  g_ptr_array_add (self->undecided, report);
+  g_ptr_array_add (self->unclosed, report);
+  g_ptr_array_add (self->changed, report);
+}
+
+static void
+touch (SafeguardCasework *self, SafeguardCaseReport *report)
+{
+  for (SafeguardCaseTask *task = report->tasks; task != NULL; task = task->next_of_report)
+    g_ptr_array_add (self->touched, task);
+}
+
+void
+safeguard_casework_revise_report (SafeguardCasework *self,
+                                  SafeguardCaseReport *report,
+                                  SafeguardReportMeaning meaning,
+                                  gboolean is_news)
+{
+  if (meaning.severity <= report->meaning.severity)
+    meaning.flags |= report->meaning.flags & (SAFEGUARD_REPORT_KNOWN | SAFEGUARD_REPORT_REPEAT);
+  /* An answer about old history must not start work again, unless it is worse news. */
+  if (!safeguard_case_report_is_history (report) || meaning.severity >= report->meaning.severity)
+    g_ptr_array_add (self->changed, report);
+  report->already[0] = report->meaning;
+  report->already[1].answer = NULL;
+  report->meaning = meaning;
+  if (!is_news)
+    return;
+  report->revised_by = self->entry;
+  touch (self, report);
+}
+
+void
+safeguard_casework_name_report (SafeguardCasework *self, SafeguardCaseReport *report)
+{
+  if (!safeguard_case_entry_covers (self->entry, report))
+    return;
+  report->named_by = self->entry;
+  report->is_decided = TRUE;
+  touch (self, report);
+}
+
+/* Moves each report that the entry covers out of @reports. */
+static void
+settle (SafeguardCasework *self, GPtrArray *reports, gboolean closes)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < reports->len; i++)
+    {
+      SafeguardCaseReport *report = reports->pdata[i];
+
+      if (!safeguard_case_entry_covers (self->entry, report))
+        reports->pdata[n++] = report;
+      else
+        {
+          report->is_decided = TRUE;
+          if (closes)
+            report->closed_by = self->entry;
+        }
+    }
+  g_ptr_array_set_size (reports, (int)n);
+}
+
+void
+safeguard_casework_settle_reports (SafeguardCasework *self)
+{
+  gboolean closes = safeguard_casework_is (self, SAFEGUARD_TERM_EPISODE_ENDS);
+
+  if (safeguard_casework_is (self, SAFEGUARD_TERM_DECIDED))
+    settle (self, self->undecided, FALSE);
+  if (closes)
+    {
+      settle (self, self->unclosed, TRUE);
+      self->closure = self->entry;
+      self->entry->has_effect = TRUE;
+    }
+  if (closes || safeguard_casework_is (self, SAFEGUARD_TERM_CARERS_CHANGE))
+    g_hash_table_remove_all (self->known);
+  if (safeguard_casework_is (self, SAFEGUARD_TERM_WARNING_ENDS))
+    for (guint i = 0; i < self->unclosed->len; i++)
+      ((SafeguardCaseReport *)self->unclosed->pdata[i])->is_lifted
+          |= safeguard_case_entry_covers (self->entry, self->unclosed->pdata[i]);
+}
+
+/* Caution about a note or a judgement that names no kind of harm ends when it is answered. */
+static gboolean
+warns (const SafeguardCasework *self, const SafeguardCaseReport *report)
+{
+  const SafeguardReportMeaning *meaning = &report->meaning;
+
+  if (meaning->answer->tell_family <= SAFEGUARD_TELL_FAMILY_YES)
+    return FALSE;
+  if (report->n_responses > 0)
+    return TRUE;
+  return !report->is_lifted && report->closed_by == NULL
+         && (meaning->answer->names_warning
+             || safeguard_casework_holds (self, self->rules->terms[SAFEGUARD_TERM_WARNING_LASTS],
+                                          &(SafeguardWhenSubject){report, meaning}))
+         && ((meaning->flags & SAFEGUARD_REPORT_CONFIRMED) != 0
+             || (meaning->severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM
+                 && report->named_by == NULL));
+}
+
+void
+safeguard_casework_find_warning (SafeguardCasework *self)
+{
+  const SafeguardCaseReport *found = NULL;
+
+  for (guint i = 0; i < self->reports->len; i++)
+    {
+      const SafeguardCaseReport *report = self->reports->pdata[i];
+
+      if (warns (self, report)
+          && (found == NULL
+              || report->meaning.answer->tell_family > found->meaning.answer->tell_family))
+        found = report;
+    }
+  self->warning = found;
+}

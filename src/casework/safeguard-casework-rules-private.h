@@ -1,0 +1,296 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-first-answer-private.h"
+#include "safeguard-layers-private.h"
+#include "safeguard-timescales-private.h"
+#include "safeguard-vocabulary-private.h"
+
+/* The packs' section `casework`, compiled. It is immutable, and borrows from the packs. */
+
+/* A word is something that one entry can say or cause, such as an event or the close of a stage.
+ * Each word that a rule uses has a number. */
+#define SAFEGUARD_NO_WORD 0
+#define SAFEGUARD_MAX_WORDS 2048
+
+typedef struct
+{
+  guint64 bits[SAFEGUARD_MAX_WORDS / 64];
+} SafeguardWordSet;
+
+static inline gboolean
+safeguard_word_set_has (const SafeguardWordSet *self, guint word)
+{
+  return (self->bits[word / 64] >> (word % 64) & 1) != 0;
+}
+
+static inline void
+safeguard_word_set_add (SafeguardWordSet *self, guint word)
+{
+  self->bits[word / 64] |= G_GUINT64_CONSTANT (1) << (word % 64);
+}
+
+/* What can be true of a report. */
+typedef enum
+{
+  SAFEGUARD_REPORT_CONFIRMED = 1 << 0,
+  SAFEGUARD_REPORT_UNCHECKED = 1 << 1,
+  SAFEGUARD_REPORT_SET_ASIDE = 1 << 2,
+  SAFEGUARD_REPORT_UNCLEAR = 1 << 3,
+  SAFEGUARD_REPORT_FROM_NOTE = 1 << 4,
+  SAFEGUARD_REPORT_FROM_RECORD = 1 << 5,
+  SAFEGUARD_REPORT_FROM_JUDGEMENT = 1 << 6,
+  SAFEGUARD_REPORT_FROM_PUBLIC = 1 << 7,
+  SAFEGUARD_REPORT_HAS_NO_LEAD = 1 << 8,
+  SAFEGUARD_REPORT_WITH_SOCIAL_CARE = 1 << 9,
+  SAFEGUARD_REPORT_PASSED_ON = 1 << 10,
+  SAFEGUARD_REPORT_URGENT = 1 << 11,
+  SAFEGUARD_REPORT_EMERGENCY = 1 << 12,
+  /* The engine sets these. */
+  SAFEGUARD_REPORT_KNOWN = 1 << 13,
+  SAFEGUARD_REPORT_REPEAT = 1 << 14,
+} SafeguardReportFlags;
+
+/* doc/casework-format.md says what each one means. */
+typedef enum
+{
+  SAFEGUARD_WHEN_ALL,
+  SAFEGUARD_WHEN_ANY,
+  SAFEGUARD_WHEN_NONE,
+  SAFEGUARD_WHEN_WORD,
+  /* About the case. */
+  SAFEGUARD_WHEN_IN,
+  SAFEGUARD_WHEN_IS,
+  SAFEGUARD_WHEN_OPEN,
+  SAFEGUARD_WHEN_UNANSWERED,
+  SAFEGUARD_WHEN_AGE_FROM,
+  SAFEGUARD_WHEN_AGE_UNDER,
+  SAFEGUARD_WHEN_CLOSED,
+  SAFEGUARD_WHEN_WARNED,
+  /* About a task or a stage. */
+  SAFEGUARD_WHEN_STARTED_WITH,
+  SAFEGUARD_WHEN_STAGE_CLOSED,
+  SAFEGUARD_WHEN_FOLLOWED,
+  SAFEGUARD_WHEN_ASKED,
+  SAFEGUARD_WHEN_URGENCY,
+  SAFEGUARD_WHEN_PART_OF_RESPONSE,
+  SAFEGUARD_WHEN_OUTLASTS_CLOSURE,
+  SAFEGUARD_WHEN_OVERTAKEN,
+  /* About a report. */
+  SAFEGUARD_WHEN_CONSIDERED,
+  SAFEGUARD_WHEN_FLAG,
+  SAFEGUARD_WHEN_SEVERITY,
+  SAFEGUARD_WHEN_KIND,
+  SAFEGUARD_WHEN_ONLY,
+  SAFEGUARD_WHEN_ASKS,
+  SAFEGUARD_WHEN_ANSWERED,
+  SAFEGUARD_WHEN_NAMED,
+  SAFEGUARD_WHEN_REVISED,
+  SAFEGUARD_WHEN_WITHDRAWN,
+} SafeguardWhenType;
+
+/* A condition. NULL never holds. */
+typedef struct _SafeguardWhen SafeguardWhen;
+
+struct _SafeguardWhen
+{
+  SafeguardWhenType type;
+  guint value;
+  const char *id;
+  SafeguardWhen *first, *next;
+  guint size, depth; /* with its terms written out */
+  /* An entry needs one of these words to meet a whole rule. If it is NULL, any entry might. */
+  SafeguardWordSet *needs;
+};
+
+/* One of a key's values. The first that holds is used, and one with no condition always holds. */
+typedef struct _SafeguardWhenValue SafeguardWhenValue;
+
+struct _SafeguardWhenValue
+{
+  SafeguardWhen *when;
+  const char *text;
+  SafeguardWhenValue *next;
+};
+
+/* The start of every rule. */
+typedef struct
+{
+  const char *id;
+  guint index;
+  GPtrArray *nodes; /* its definition in each layer, lowest first */
+  gboolean is_off;
+  GListModel *citations; /* or NULL */
+  SafeguardWhen *when;   /* the condition of a term, notice, offer or piece of advice */
+  gboolean is_compiling;
+} SafeguardCaseworkRule;
+
+typedef struct
+{
+  SafeguardCaseworkRule rule; /* `when` makes another entry count as this event */
+  guint word;
+  SafeguardWhen *waits_for, *unless;
+} SafeguardCaseworkEvent;
+
+typedef struct
+{
+  SafeguardCaseworkRule rule;
+  SafeguardWhen *from, *until;
+  guint at_least, months;
+} SafeguardCaseworkState;
+
+typedef struct
+{
+  SafeguardCaseworkRule rule;
+  SafeguardWhen *opens, *unless, *closes, *closes_latest, *lapses;
+  gboolean is_several;
+  SafeguardAction action;
+  guint opened, closed, lapsed;
+} SafeguardCaseworkStage;
+
+typedef struct _SafeguardCaseworkAdvice SafeguardCaseworkAdvice;
+
+struct _SafeguardCaseworkAdvice
+{
+  const SafeguardNode *node;
+  SafeguardWhen *when;
+  GListModel *citations;
+  SafeguardCaseworkAdvice *next;
+};
+
+typedef struct
+{
+  SafeguardCaseworkRule rule;
+  const char *item; /* the start of its items' ids */
+  const SafeguardCaseworkStage *stage;
+  SafeguardTimescaleRule *timescale;
+  SafeguardWhen *starts, *for_report, *unless, *done_by, *ended_by, *quiet, *unsure;
+  SafeguardWhen *timescale_starts;
+  SafeguardWhen *local_starts; /* the events that an area has added to a national timescale */
+  SafeguardWhenValue *text, *act, *urgency, *limit, *suggests;
+  SafeguardCaseworkAdvice *advice;
+  gboolean is_response, is_once, is_single, is_for_each_report, is_social_cares, is_implied,
+      is_chased;
+  gboolean takes_tick, answers_reports, warns;
+  guint started, done, ended, missed;
+} SafeguardCaseworkStep;
+
+typedef enum
+{
+  SAFEGUARD_CASEWORK_FIELDS,
+  SAFEGUARD_CASEWORK_EVENTS,
+  SAFEGUARD_CASEWORK_STATES,
+  SAFEGUARD_CASEWORK_KINDS,
+  SAFEGUARD_CASEWORK_TERMS,
+  SAFEGUARD_CASEWORK_STAGES,
+  SAFEGUARD_CASEWORK_OFFERS,
+  SAFEGUARD_CASEWORK_NOTICES,
+  SAFEGUARD_CASEWORK_ADVICE,
+  SAFEGUARD_CASEWORK_STEPS,
+  SAFEGUARD_CASEWORK_N_PARTS,
+} SafeguardCaseworkPart;
+
+/* The terms that the library asks about. */
+typedef enum
+{
+  SAFEGUARD_TERM_DECIDED,
+  SAFEGUARD_TERM_EPISODE_ENDS,
+  SAFEGUARD_TERM_ENDS_EVERYTHING,
+  SAFEGUARD_TERM_STOPPED,
+  SAFEGUARD_TERM_WAITS,
+  SAFEGUARD_TERM_WAIT_ENDS,
+  SAFEGUARD_TERM_CARERS_CHANGE,
+  SAFEGUARD_TERM_WARNING_LASTS,
+  SAFEGUARD_TERM_WARNING_ENDS,
+  SAFEGUARD_TERM_IS_PAUSED,
+  SAFEGUARD_TERM_SOCIAL_CARE_KNOWS,
+  SAFEGUARD_TERM_FOR_SOCIAL_WORKER,
+  SAFEGUARD_TERM_HANDS_OVER,
+  SAFEGUARD_TERM_HELD,
+  SAFEGUARD_TERM_HELPED,
+  SAFEGUARD_N_TERMS,
+} SafeguardCaseworkTerm;
+
+typedef struct
+{
+  SafeguardLayers *layers;
+  SafeguardVocabulary *vocabulary;
+  SafeguardPack *pack;
+  const SafeguardNode *defaults; /* its section `casework` */
+  GPtrArray *parts[SAFEGUARD_CASEWORK_N_PARTS];
+  GHashTable *by_id[SAFEGUARD_CASEWORK_N_PARTS]; /* an event is also under its other names */
+  GHashTable *words;
+  guint n_words;
+  GHashTable *stopped; /* the ids of the steps that the term `stopped` ends */
+  SafeguardWhen *terms[SAFEGUARD_N_TERMS];
+  GPtrArray *remembered;              /* of SafeguardWhen: the conditions under `started-with` */
+  const SafeguardCaseworkStep *other; /* for a step of a first answer that has no rule */
+  guint reports[SAFEGUARD_N_SEVERITIES];
+  GPtrArray *blocks, *objects, *timescales; /* what the rules own */
+} SafeguardCaseworkRules;
+
+/* --- safeguard-casework-rules.c */
+
+/* Loads a file of default rules once, into the static variable @cache. */
+SafeguardPack *safeguard_casework_load_defaults (const char *path, SafeguardPack **cache);
+/* Lays each layer's @section over the `casework` of @defaults. Each SafeguardTimescaleRule in
+ * @timescales becomes a step. Errors go in @log, and the rules must not be used if there are any.
+ */
+SafeguardCaseworkRules *safeguard_casework_rules_compile (SafeguardPack *defaults,
+                                                          SafeguardLayers *layers,
+                                                          const char *section,
+                                                          SafeguardVocabulary *vocabulary,
+                                                          const GPtrArray *timescales,
+                                                          SafeguardIssueLog *log);
+void safeguard_casework_rules_free (SafeguardCaseworkRules *self);
+
+/* Returns NULL if there is no such rule. */
+gpointer safeguard_casework_rules_find (const SafeguardCaseworkRules *self,
+                                        SafeguardCaseworkPart part,
+                                        const char *id);
+/* A key of any rule, from the highest layer that has it. @rule may be NULL. */
+const SafeguardNode *safeguard_casework_rule_get (gconstpointer rule, const char *key);
+const char *safeguard_casework_rule_get_text (gconstpointer rule, const char *key);
+gboolean safeguard_casework_rule_is_set (gconstpointer rule, const char *key);
+/* Whether @list, which may be NULL, has @text. */
+gboolean safeguard_casework_list_has (const SafeguardNode *list, const char *text);
+
+#define SAFEGUARD_CASEWORK_FOREACH(child, node)                                                    \
+  for (const SafeguardNode *child = (node) != NULL ? (node)->first : NULL; child != NULL;          \
+       child = child->next)
+
+/* --- safeguard-casework-conditions.c */
+
+/* The number of the word @name, or of the word `{key: name}` if @key is not NULL. */
+guint safeguard_casework_rules_find_word (const SafeguardCaseworkRules *self,
+                                          const char *key,
+                                          const char *name);
+
+/* Only for compiling. The rules own what these return. */
+gpointer safeguard_casework_rules_allocate (SafeguardCaseworkRules *self, gsize size);
+guint
+safeguard_casework_rules_add_word (SafeguardCaseworkRules *self, const char *key, const char *name);
+/* Reads a list of alternatives. @node may be NULL. */
+SafeguardWhen *safeguard_when_read (SafeguardCaseworkRules *rules,
+                                    const SafeguardNode *node,
+                                    SafeguardIssueLog *log);
+SafeguardWhen *safeguard_when_read_term (SafeguardCaseworkRules *rules,
+                                         SafeguardCaseworkRule *term,
+                                         SafeguardIssueLog *log);
+/* Adds the word @name to the alternatives in *@when, which may be NULL. */
+void safeguard_when_add_word (SafeguardCaseworkRules *rules,
+                              SafeguardWhen **when,
+                              const char *key,
+                              const char *name);
+
+extern const char *const safeguard_severity_ids[];
+
+/* --- safeguard-casework-steps.c */
+
+void safeguard_casework_step_compile (SafeguardCaseworkRules *rules,
+                                      SafeguardCaseworkStep *step,
+                                      SafeguardIssueLog *log);
+/* The citations of a rule's @node, or NULL. The rules own them. */
+GListModel *safeguard_casework_rules_cite (SafeguardCaseworkRules *self,
+                                           const SafeguardNode *node,
+                                           SafeguardIssueLog *log);

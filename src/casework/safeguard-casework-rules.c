@@ -1,0 +1,517 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Puts the layers of the casework rules together, and compiles them. */
+#include "safeguard-casework-rules-private.h"
+#include "safeguard-pack-private.h"
+#include "safeguard-step-wording-private.h"
+#include "safeguard-timescale-events-private.h"
+
+#include "safeguard-keys-private.h"
+
+#define MAX_RULES 500
+#define MAX_COUNT 100
+#define MAX_MONTHS 300
+
+static const struct
+{
+  const char *name;
+  gsize size;
+  const char *const *keys; /* NULL if each rule is only a condition */
+} parts[SAFEGUARD_CASEWORK_N_PARTS] = {
+    {"fields", sizeof (SafeguardCaseworkRule), safeguard_pack_casework_field_keys},
+    {"events", sizeof (SafeguardCaseworkEvent), safeguard_pack_casework_event_keys},
+    {"states", sizeof (SafeguardCaseworkState), safeguard_pack_casework_state_keys},
+    {"kinds", sizeof (SafeguardCaseworkRule), safeguard_pack_casework_kind_keys},
+    {"terms", sizeof (SafeguardCaseworkRule)},
+    {"stages", sizeof (SafeguardCaseworkStage), safeguard_pack_casework_stage_keys},
+    {"offers", sizeof (SafeguardCaseworkRule)},
+    {"notices", sizeof (SafeguardCaseworkRule), safeguard_pack_casework_notice_keys},
+    {"advice", sizeof (SafeguardCaseworkRule)},
+    {"steps", sizeof (SafeguardCaseworkStep), safeguard_pack_casework_step_keys},
+};
+
+static const char *const term_ids[SAFEGUARD_N_TERMS]
+    = {"decided",           "episode-ends",      "ends-everything", "stopped",      "waits",
+       "wait-ends",         "carers-change",     "warning-lasts",   "warning-ends", "is-paused",
+       "social-care-knows", "for-social-worker", "hands-over",      "held",         "helped"};
+
+gpointer
+safeguard_casework_rules_find (const SafeguardCaseworkRules *self,
+                               SafeguardCaseworkPart part,
+                               const char *id)
+{
+  return id != NULL ? g_hash_table_lookup (self->by_id[part], id) : NULL;
+}
+
+const SafeguardNode *
+safeguard_casework_rule_get (gconstpointer rule, const char *key)
+{
+  const SafeguardCaseworkRule *self = rule;
+  const SafeguardNode *found = NULL;
+
+  for (guint i = self != NULL ? self->nodes->len : 0; found == NULL && i-- > 0;)
+    found = safeguard_node_get (self->nodes->pdata[i], key);
+  return found;
+}
+
+const char *
+safeguard_casework_rule_get_text (gconstpointer rule, const char *key)
+{
+  const SafeguardNode *node = safeguard_casework_rule_get (rule, key);
+
+  return node != NULL && node->kind == SAFEGUARD_NODE_SCALAR ? node->text : NULL;
+}
+
+gboolean
+safeguard_casework_rule_is_set (gconstpointer rule, const char *key)
+{
+  gboolean is_set = FALSE;
+
+  return safeguard_node_as_boolean (safeguard_casework_rule_get (rule, key), NULL, &is_set)
+         && is_set;
+}
+
+gboolean
+safeguard_casework_list_has (const SafeguardNode *list, const char *text)
+{
+  SAFEGUARD_CASEWORK_FOREACH (child, list)
+    if (g_strcmp0 (child->text, text) == 0)
+      return TRUE;
+  return FALSE;
+}
+
+/* --- the layers */
+
+static gpointer
+add_rule (SafeguardCaseworkRules *self, SafeguardCaseworkPart part, const char *id)
+{
+  SafeguardCaseworkRule *rule = safeguard_casework_rules_find (self, part, id);
+
+  if (rule != NULL)
+    return rule;
+  rule = safeguard_casework_rules_allocate (self, parts[part].size);
+  *rule = (SafeguardCaseworkRule){id, self->parts[part]->len, g_ptr_array_new ()};
+  g_ptr_array_add (self->parts[part], rule);
+  g_hash_table_insert (self->by_id[part], (gpointer)id, rule);
+  if (part == SAFEGUARD_CASEWORK_EVENTS)
+    ((SafeguardCaseworkEvent *)rule)->word = safeguard_casework_rules_add_word (self, NULL, id);
+  return rule;
+}
+
+/* A key has the same type in every kind of rule. Conditions are checked as they are read. */
+static gboolean
+check_types (const SafeguardNode *rule, SafeguardIssueLog *log)
+{
+  static const char *const lists[]
+      = {"also", "fields", "requires", "reports", "signs", "offers", "formerly", "waits-for", NULL};
+  static const char *const flags[] = {"offered", "continues", "several",     "safety",  "response",
+                                      "once",    "single",    "each-report", "implied", "chased",
+                                      "tick",    "answers",   "warns",       "contact", NULL};
+  static const char *const texts[]
+      = {"name", "ask",   "says",     "ends", "item",      "in",        "done", "who",
+         "by",   "short", "headline", "why",  "if-warned", "date-from", "off",  NULL};
+  guint errors = safeguard_issue_log_get_n_errors (log);
+  gboolean flag;
+
+  safeguard_node_check_texts (rule, texts, log);
+  SAFEGUARD_NODE_FOREACH (value, rule)
+    if (g_strv_contains (flags, value->key))
+      safeguard_node_as_boolean (value, log, &flag);
+    else if (g_strv_contains (lists, value->key)
+                 ? safeguard_node_is_list (value, log)
+                 : g_str_equal (value->key, "choices") && safeguard_node_is_map (value, log))
+      SAFEGUARD_NODE_FOREACH (child, value)
+        safeguard_node_as_text (child, log);
+  return errors == safeguard_issue_log_get_n_errors (log);
+}
+
+static gboolean
+changes_fixed_rule (const SafeguardCaseworkRules *self,
+                    SafeguardCaseworkPart part,
+                    const SafeguardNode *node)
+{
+  static const char *const wording[]
+      = {"name", "do", "done", "who", "short", "headline", "why", "advice", "cite", NULL};
+  const SafeguardNode *usual
+      = safeguard_node_get (safeguard_node_get (self->defaults, parts[part].name), node->key);
+
+  if (!safeguard_casework_list_has (safeguard_node_get (self->defaults, "fixed"), node->key))
+    return FALSE;
+  if (part == SAFEGUARD_CASEWORK_TERMS || part == SAFEGUARD_CASEWORK_ADVICE)
+    return !safeguard_node_equal (node, usual);
+  if (part == SAFEGUARD_CASEWORK_STEPS)
+    SAFEGUARD_NODE_FOREACH (value, node)
+      if (!g_strv_contains (wording, value->key)
+          && !safeguard_node_equal (value, safeguard_node_get (usual, value->key)))
+        return TRUE;
+  return FALSE;
+}
+
+static gboolean
+check_rule (const SafeguardCaseworkRules *self,
+            SafeguardCaseworkPart part,
+            const SafeguardNode *node,
+            SafeguardIssueLog *log)
+{
+  if (parts[part].keys != NULL
+      && !(safeguard_node_check_keys (node, parts[part].keys, log) && check_types (node, log)))
+    return FALSE;
+  if (self->parts[part]->len >= MAX_RULES)
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
+                             "the casework rules can have at most %d %s", MAX_RULES,
+                             parts[part].name);
+  else if (changes_fixed_rule (self, part, node))
+    safeguard_node_complain (
+        node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+        "'%.60s' protects a child from harm, so a pack cannot change when it applies", node->key);
+  else
+    return TRUE;
+  return FALSE;
+}
+
+static void
+add_other_names (SafeguardCaseworkRules *self,
+                 SafeguardCaseworkEvent *event,
+                 const SafeguardNode *names,
+                 SafeguardIssueLog *log)
+{
+  SAFEGUARD_CASEWORK_FOREACH (name, names)
+    {
+      gpointer other = safeguard_casework_rules_find (self, SAFEGUARD_CASEWORK_EVENTS, name->text);
+
+      if (other != NULL && other != event)
+        safeguard_node_complain (
+            name, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+            "'%.60s' is already an event. To make it count as this one too, list it under 'when'",
+            name->text);
+      g_hash_table_insert (self->by_id[SAFEGUARD_CASEWORK_EVENTS], (gpointer)name->text, event);
+      g_hash_table_insert (self->words, g_strdup (name->text), GUINT_TO_POINTER (event->word));
+    }
+}
+
+static void
+add_layer (SafeguardCaseworkRules *self, const SafeguardNode *section, SafeguardIssueLog *log)
+{
+  for (guint part = 0; part < SAFEGUARD_CASEWORK_N_PARTS; part++)
+    {
+      const SafeguardNode *nodes = safeguard_node_get (section, parts[part].name);
+
+      if (nodes == NULL || !safeguard_node_is_map (nodes, log))
+        continue;
+      SAFEGUARD_NODE_FOREACH (node, nodes)
+        {
+          if (section != self->defaults && !check_rule (self, part, node, log))
+            continue;
+
+          SafeguardCaseworkRule *rule = add_rule (self, part, node->key);
+
+          g_ptr_array_add (rule->nodes, (gpointer)node);
+          rule->is_off = safeguard_node_get (node, "off") != NULL;
+          if (safeguard_node_get (node, "cite") != NULL)
+            rule->citations = safeguard_casework_rules_cite (self, node, log);
+          if (part == SAFEGUARD_CASEWORK_EVENTS)
+            add_other_names (self, (SafeguardCaseworkEvent *)rule,
+                             safeguard_node_get (node, "also"), log);
+        }
+    }
+}
+
+static void
+add_timescale (SafeguardCaseworkRules *self, SafeguardTimescaleRule *timescale)
+{
+  SafeguardCaseworkStep *step = add_rule (self, SAFEGUARD_CASEWORK_STEPS, timescale->id);
+  g_autoptr (GPtrArray) events = g_ptr_array_new ();
+
+  g_ptr_array_add (self->timescales, safeguard_timescale_rule_ref (timescale));
+  step->timescale = timescale;
+  safeguard_timescale_rule_add_events (timescale, events);
+  for (guint i = 0; i < events->len; i++)
+    add_rule (self, SAFEGUARD_CASEWORK_EVENTS, events->pdata[i]);
+}
+
+/* --- each kind of rule */
+
+static void
+check_names (const SafeguardCaseworkRules *self,
+             const SafeguardNode *list,
+             SafeguardCaseworkPart part,
+             SafeguardIssueLog *log)
+{
+  SAFEGUARD_CASEWORK_FOREACH (name, list)
+    if (safeguard_casework_rules_find (self, part, name->text) == NULL)
+      safeguard_node_complain (name, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                               "there is no '%.60s' under '%s'", name->text, parts[part].name);
+}
+
+static void
+check_fact (const SafeguardCaseworkRules *self, const SafeguardNode *name, SafeguardIssueLog *log)
+{
+  if (name != NULL && name->document != self->defaults->document
+      && safeguard_vocabulary_find (self->vocabulary, name->text) == SAFEGUARD_NO_FACT)
+    safeguard_node_complain (name, log, SAFEGUARD_ERROR_UNKNOWN_FACT, NULL,
+                             "there is no fact '%.60s'", name->text);
+}
+
+static SafeguardWhen *
+read_key (SafeguardCaseworkRules *self, gconstpointer rule, const char *key, SafeguardIssueLog *log)
+{
+  return safeguard_when_read (self, safeguard_casework_rule_get (rule, key), log);
+}
+
+static void
+check_field (const SafeguardCaseworkRule *field, SafeguardIssueLog *log)
+{
+  static const char *const types[] = {"choice", "text", "yes-or-no", "date", "entries", NULL};
+  const SafeguardNode *type = safeguard_casework_rule_get (field, "type"),
+                      *choices = safeguard_casework_rule_get (field, "choices");
+
+  if (type != NULL && safeguard_node_as_choice (type, types, log) == 0
+      && (choices == NULL || choices->first == NULL))
+    safeguard_node_complain (type, log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
+                             "a choice needs 'choices'");
+}
+
+static void
+compile_event (SafeguardCaseworkRules *self, SafeguardCaseworkEvent *event, SafeguardIssueLog *log)
+{
+  event->rule.when = read_key (self, event, "when", log);
+  event->waits_for = read_key (self, event, "waits-for", log);
+  event->unless = read_key (self, event, "unless", log);
+  check_names (self, safeguard_casework_rule_get (event, "waits-for"), SAFEGUARD_CASEWORK_EVENTS,
+               log);
+  check_names (self, safeguard_casework_rule_get (event, "fields"), SAFEGUARD_CASEWORK_FIELDS, log);
+  check_names (self, safeguard_casework_rule_get (event, "requires"), SAFEGUARD_CASEWORK_FIELDS,
+               log);
+  check_fact (self, safeguard_casework_rule_get (event, "ends"), log);
+  SAFEGUARD_CASEWORK_FOREACH (fact, safeguard_casework_rule_get (event, "reports"))
+    check_fact (self, fact, log);
+}
+
+static void
+compile_state (SafeguardCaseworkRules *self, SafeguardCaseworkState *state, SafeguardIssueLog *log)
+{
+  const SafeguardNode *node = state->rule.nodes->pdata[0];
+  gint64 at_least = 1, months = 0;
+
+  state->from = read_key (self, state, "from", log);
+  state->until = read_key (self, state, "until", log);
+  safeguard_node_as_integer (safeguard_casework_rule_get (state, "at-least"), 1, MAX_COUNT, log,
+                             &at_least);
+  safeguard_node_as_integer (safeguard_casework_rule_get (state, "months"), 1, MAX_MONTHS, log,
+                             &months);
+  state->at_least = (guint)at_least;
+  state->months = (guint)months;
+  if (safeguard_casework_rule_get (state, "from") != NULL)
+    return;
+  if (node->document != self->defaults->document
+      && safeguard_vocabulary_find (self->vocabulary, node->key) == SAFEGUARD_NO_FACT)
+    safeguard_node_require (node, "from", log);
+  safeguard_when_add_word (self, &state->from, NULL, node->key);
+  safeguard_when_add_word (self, &state->until, "denied", node->key);
+}
+
+static void
+compile_stage (SafeguardCaseworkRules *self, SafeguardCaseworkStage *stage, SafeguardIssueLog *log)
+{
+  static const char *const actions[] = {"early-help", "child-in-need", NULL};
+  const SafeguardNode *action = safeguard_casework_rule_get (stage, "action");
+
+  stage->opens = read_key (self, stage, "opens", log);
+  stage->unless = read_key (self, stage, "unless", log);
+  stage->closes = read_key (self, stage, "closes", log);
+  stage->closes_latest = read_key (self, stage, "closes-latest", log);
+  stage->lapses = read_key (self, stage, "lapses", log);
+  stage->is_several = safeguard_casework_rule_is_set (stage, "several");
+  stage->opened = safeguard_casework_rules_add_word (self, "opened", stage->rule.id);
+  stage->closed = safeguard_casework_rules_add_word (self, "closed", stage->rule.id);
+  stage->lapsed = safeguard_casework_rules_add_word (self, "lapsed", stage->rule.id);
+  if (action != NULL)
+    stage->action = safeguard_node_as_choice (action, actions, log) == 0
+                        ? SAFEGUARD_ACTION_EARLY_HELP
+                        : SAFEGUARD_ACTION_CHILD_IN_NEED;
+  check_names (self, safeguard_casework_rule_get (stage, "offers"), SAFEGUARD_CASEWORK_EVENTS, log);
+  if (stage->opens == NULL || (stage->closes == NULL && stage->closes_latest == NULL)
+      || safeguard_casework_rule_get (stage, "name") == NULL)
+    safeguard_node_complain (stage->rule.nodes->pdata[stage->rule.nodes->len - 1], log,
+                             SAFEGUARD_ERROR_MISSING_KEY, NULL,
+                             "a stage needs 'name', 'opens' and 'closes'");
+}
+
+static void
+compile_rule (SafeguardCaseworkRules *self,
+              SafeguardCaseworkPart part,
+              SafeguardCaseworkRule *rule,
+              SafeguardIssueLog *log)
+{
+  const SafeguardNode *first = rule->nodes->len > 0 ? rule->nodes->pdata[0] : NULL;
+  gboolean is_new = first != NULL && first->document != self->defaults->document;
+
+  if (rule->is_off)
+    {
+      if (is_new && rule->nodes->len == 1
+          && (part != SAFEGUARD_CASEWORK_STEPS
+              || ((SafeguardCaseworkStep *)rule)->timescale == NULL))
+        safeguard_node_complain (first, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                 "there is no '%.60s' to switch off", rule->id);
+      return;
+    }
+  switch (part)
+    {
+    case SAFEGUARD_CASEWORK_FIELDS:
+      check_field (rule, log);
+      break;
+    case SAFEGUARD_CASEWORK_EVENTS:
+      compile_event (self, (SafeguardCaseworkEvent *)rule, log);
+      break;
+    case SAFEGUARD_CASEWORK_STATES:
+      compile_state (self, (SafeguardCaseworkState *)rule, log);
+      break;
+    case SAFEGUARD_CASEWORK_KINDS:
+      safeguard_node_require (first, "signs", log);
+      break;
+    case SAFEGUARD_CASEWORK_STAGES:
+      compile_stage (self, (SafeguardCaseworkStage *)rule, log);
+      break;
+    case SAFEGUARD_CASEWORK_NOTICES:
+      rule->when = safeguard_node_require (first, "when", log) != NULL
+                       ? read_key (self, rule, "when", log)
+                       : NULL;
+      if (is_new)
+        safeguard_node_require (first, "says", log);
+      break;
+    case SAFEGUARD_CASEWORK_STEPS:
+      safeguard_casework_step_compile (self, (SafeguardCaseworkStep *)rule, log);
+      break;
+    default:
+      safeguard_when_read_term (self, rule, log);
+    }
+
+  gboolean is_event
+      = safeguard_casework_rules_find (self, SAFEGUARD_CASEWORK_EVENTS, rule->id) != NULL;
+
+  if (is_new && part == SAFEGUARD_CASEWORK_OFFERS && !is_event)
+    safeguard_node_complain (first, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "there is no '%.60s' under 'events'", rule->id);
+  if (is_new && part == SAFEGUARD_CASEWORK_TERMS
+      && (is_event || safeguard_vocabulary_find (self->vocabulary, rule->id) != SAFEGUARD_NO_FACT))
+    safeguard_node_complain (first, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "'%.60s' is already an event or a fact. Give the term another name",
+                             rule->id);
+}
+
+/* Call it once every condition has been read. */
+static void
+link_rules (SafeguardCaseworkRules *self)
+{
+  const GPtrArray *steps = self->parts[SAFEGUARD_CASEWORK_STEPS];
+
+  for (guint i = 0; i < steps->len; i++)
+    {
+      SafeguardCaseworkStep *step = steps->pdata[i];
+
+      step->started = safeguard_casework_rules_find_word (self, "started", step->rule.id);
+      step->done = safeguard_casework_rules_find_word (self, "done", step->rule.id);
+      step->ended = safeguard_casework_rules_find_word (self, "ended", step->rule.id);
+      step->missed = safeguard_casework_rules_find_word (self, "missed", step->rule.id);
+    }
+  for (guint i = 0; i < SAFEGUARD_N_SEVERITIES; i++)
+    self->reports[i]
+        = safeguard_casework_rules_find_word (self, "reports", safeguard_severity_ids[i]);
+  for (guint i = 0; i < SAFEGUARD_N_TERMS; i++)
+    {
+      const SafeguardCaseworkRule *term
+          = safeguard_casework_rules_find (self, SAFEGUARD_CASEWORK_TERMS, term_ids[i]);
+
+      self->terms[i] = term != NULL ? term->when : NULL;
+    }
+  self->other = safeguard_casework_rules_find (self, SAFEGUARD_CASEWORK_STEPS, "other");
+}
+
+SafeguardCaseworkRules *
+safeguard_casework_rules_compile (SafeguardPack *defaults,
+                                  SafeguardLayers *layers,
+                                  const char *section,
+                                  SafeguardVocabulary *vocabulary,
+                                  const GPtrArray *timescales,
+                                  SafeguardIssueLog *log)
+{
+  SafeguardCaseworkRules *self = g_new0 (SafeguardCaseworkRules, 1);
+  const SafeguardNode *top = self->defaults = safeguard_pack_find (defaults, "casework");
+
+  self->pack = defaults;
+  self->layers = safeguard_layers_ref (layers);
+  self->vocabulary = safeguard_vocabulary_ref (vocabulary);
+  self->words = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->stopped = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->remembered = g_ptr_array_new ();
+  self->blocks = g_ptr_array_new_with_free_func (g_free);
+  self->objects = g_ptr_array_new_with_free_func (g_object_unref);
+  self->timescales
+      = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_timescale_rule_unref);
+  for (guint part = 0; part < SAFEGUARD_CASEWORK_N_PARTS; part++)
+    {
+      self->parts[part] = g_ptr_array_new ();
+      self->by_id[part] = g_hash_table_new (g_str_hash, g_str_equal);
+    }
+
+  add_layer (self, self->defaults, log);
+  for (guint i = 0; section != NULL && i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardNode *node
+          = safeguard_pack_find (safeguard_layers_get_pack (layers, i), section);
+
+      if (node != NULL && safeguard_node_check_keys (node, safeguard_pack_casework_keys, log))
+        add_layer (self, top = node, log);
+    }
+  for (guint i = 0; i < timescales->len; i++)
+    add_timescale (self, timescales->pdata[i]);
+  for (guint part = 0; part < SAFEGUARD_CASEWORK_N_PARTS; part++)
+    for (guint i = 0; i < self->parts[part]->len; i++)
+      compile_rule (self, part, self->parts[part]->pdata[i], log);
+  link_rules (self);
+  if (self->n_words >= SAFEGUARD_MAX_WORDS)
+    safeguard_node_complain (top, log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
+                             "the casework rules can use at most %d different words",
+                             SAFEGUARD_MAX_WORDS - 1);
+  return self;
+}
+
+void
+safeguard_casework_rules_free (SafeguardCaseworkRules *self)
+{
+  for (guint part = 0; part < SAFEGUARD_CASEWORK_N_PARTS; part++)
+    {
+      for (guint i = 0; i < self->parts[part]->len; i++)
+        g_ptr_array_unref (((SafeguardCaseworkRule *)self->parts[part]->pdata[i])->nodes);
+      g_ptr_array_unref (self->parts[part]);
+      g_hash_table_unref (self->by_id[part]);
+    }
+  g_hash_table_unref (self->words);
+  g_hash_table_unref (self->stopped);
+  g_ptr_array_unref (self->remembered);
+  g_ptr_array_unref (self->blocks);
+  g_ptr_array_unref (self->objects);
+  g_ptr_array_unref (self->timescales);
+  safeguard_vocabulary_unref (self->vocabulary);
+  safeguard_layers_unref (self->layers);
+  g_free (self);
+}
+
+SafeguardPack *
+safeguard_casework_load_defaults (const char *path, SafeguardPack **cache)
+{
+  if (g_once_init_enter (cache))
+    {
+      g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+      g_autoptr (SafeguardDocument) document = NULL;
+
+      safeguard_step_defaults_load (path, &document);
+
+      SafeguardPack *pack = safeguard_pack_read_document (document, log);
+
+      g_assert (pack != NULL);
+      safeguard_pack_set_origin (pack, TRUE, NULL);
+      safeguard_pack_set_basis (pack, SAFEGUARD_BASIS_GUIDANCE);
+      g_once_init_leave (cache, pack);
+    }
+  return *cache;
+}

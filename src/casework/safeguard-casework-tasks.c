@@ -1,0 +1,476 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Starts and ends tasks. */
+#include "safeguard-casework-private.h"
+
+#include <string.h>
+
+/* --- ending */
+
+const char *
+safeguard_case_tick_get_start (const char *tick)
+{
+  const char *mark = strchr (tick, '@');
+
+  return mark != NULL ? mark + 1 : NULL;
+}
+
+char *
+safeguard_case_tick_dup_step (const char *tick)
+{
+  return g_strndup (tick, strcspn (tick, "@"));
+}
+
+/* Whether @tick, such as "step@entry", is for @item. */
+static gboolean
+is_tick_for (const char *tick, const char *item)
+{
+  if (!g_str_has_prefix (tick, item))
+    return FALSE;
+  tick += strlen (item);
+  return *tick == '\0' || *tick == '@' || g_str_has_prefix (tick, "/correction-");
+}
+
+/* One line of a summary stands for every open task of its step, so one tick completes them all. A
+ * tick that is sent again completes nothing newer. */
+static gboolean
+is_ticked (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  const char *tick = self->entry->tick;
+
+  if (tick == NULL)
+    return FALSE;
+
+  const char *start = safeguard_case_tick_get_start (tick);
+  gboolean is_exact = start != NULL && task->entry->event != NULL
+                      && g_str_equal (start, safeguard_event_get_id (task->entry->event));
+
+  if (!is_exact
+      && (task->step->answers_reports || task->step->is_for_each_report
+          || g_hash_table_contains (self->ticks, tick)))
+    return FALSE;
+  SAFEGUARD_CASEWORK_FOREACH (item, safeguard_casework_rule_get (task->step, "formerly"))
+    if (is_tick_for (tick, item->text) && (is_exact || !task->step->is_response))
+      return TRUE;
+  return task->step->takes_tick && (task->step->act != NULL || task->act == NULL)
+         && is_tick_for (tick, task->queue->item);
+}
+
+static gboolean
+can_end (const SafeguardCaseEntry *entry, const SafeguardCaseTask *task)
+{
+  if (task->ended_by != NULL || task->entry == entry)
+    return FALSE;
+  if (task->report != NULL)
+    return task->report->revised_by == entry || safeguard_case_entry_covers (entry, task->report);
+  if (task->period != NULL && task->period->closed_by != NULL)
+    return TRUE;
+  /* An event that is entered twice does not complete the work that it started. */
+  if (task->timescale != NULL && entry->rule != NULL && entry->rule == task->entry->rule
+      && entry->at.day == task->entry->at.day)
+    return FALSE;
+  return safeguard_moment_compare (&entry->at, &task->entry->at) >= 0
+         && (task->period == NULL || safeguard_case_entry_is_about (entry, task->period));
+}
+
+static gboolean
+is_stopped (const SafeguardCasework *self, const char *item)
+{
+  return safeguard_casework_is (self, SAFEGUARD_TERM_STOPPED)
+         && g_hash_table_contains (self->rules->stopped, item);
+}
+
+static gboolean
+is_over (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  return (task->period != NULL && task->period->closed_by != NULL)
+         || (task->runs_out != 0 && task->timescale->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY
+             && self->entry->type == NULL && self->at.instant >= task->runs_out)
+         || (task->step->is_social_cares && safeguard_casework_is (self, SAFEGUARD_TERM_WAIT_ENDS))
+         || (safeguard_casework_is (self, SAFEGUARD_TERM_ENDS_EVERYTHING)
+             && is_stopped (self, task->queue->item))
+         || safeguard_casework_holds_for (self, task->step->ended_by, task);
+}
+
+/* The only place where a task ends. */
+static gboolean
+try_to_end (SafeguardCasework *self, SafeguardCaseTask *task)
+{
+  const SafeguardCaseworkStep *step = task->step;
+
+  if (!can_end (self->entry, task))
+    return FALSE;
+  task->is_done = is_ticked (self, task) || safeguard_casework_holds_for (self, step->done_by, task)
+                  || (step->act == NULL && safeguard_casework_said_event (self, task->act));
+  if (!task->is_done && !is_over (self, task))
+    return FALSE;
+
+  task->ended_by = self->entry;
+  self->entry->has_effect = TRUE;
+  g_queue_unlink (&task->queue->tasks, &task->link);
+  safeguard_casework_say (self, step->ended);
+  if (task->is_done)
+    safeguard_casework_say (self, step->done);
+  if (task->is_done && task->timescale != NULL)
+    self->last_step = self->at.day;
+  if (task->report != NULL && step->is_response)
+    task->report->n_responses--;
+  for (guint i = 0; task->is_done && step->answers_reports && i < self->reports->len; i++)
+    if (safeguard_case_entry_covers (task->entry, self->reports->pdata[i]))
+      safeguard_casework_name_report (self, self->reports->pdata[i]);
+  return TRUE;
+}
+
+static gboolean
+may_end (const SafeguardCasework *self, const SafeguardCaseQueue *queue)
+{
+  const SafeguardCaseEntry *entry = self->entry;
+
+  if (entry->tick != NULL
+      && (is_tick_for (entry->tick, queue->item)
+          || safeguard_casework_rule_get (queue->step, "formerly") != NULL))
+    return TRUE;
+  return safeguard_casework_may_hold (self, queue->step->done_by)
+         || safeguard_casework_may_hold (self, queue->step->ended_by)
+         || safeguard_casework_said_any (self, &queue->asked_endings)
+         || (entry->rule == NULL
+             && safeguard_word_set_has (&queue->asked_endings, SAFEGUARD_NO_WORD));
+}
+
+/* The end of one task can end another, so this repeats until nothing changes. */
+void
+safeguard_casework_end_tasks (SafeguardCasework *self)
+{
+  gboolean tries_all = safeguard_casework_is (self, SAFEGUARD_TERM_ENDS_EVERYTHING)
+                       || safeguard_casework_is (self, SAFEGUARD_TERM_WAIT_ENDS);
+
+  for (gboolean has_ended = TRUE; has_ended;)
+    {
+      has_ended = FALSE;
+      for (guint i = 0; i < self->touched->len; i++)
+        has_ended |= try_to_end (self, self->touched->pdata[i]);
+      for (guint i = 0; i < self->queues->len; i++)
+        {
+          const SafeguardCaseQueue *queue = self->queues->pdata[i];
+
+          if (queue->tasks.length == 0 || !(tries_all || may_end (self, queue)))
+            continue;
+          for (GList *link = queue->tasks.head, *next; link != NULL; link = next)
+            {
+              next = link->next;
+              has_ended |= try_to_end (self, link->data);
+            }
+        }
+    }
+  if (self->entry->tick != NULL)
+    g_hash_table_add (self->ticks, (gpointer)self->entry->tick);
+}
+
+/* --- starting */
+
+static SafeguardCaseQueue *
+find_queue (SafeguardCasework *self,
+            const SafeguardCaseworkStep *step,
+            const SafeguardAskedStep *asked)
+{
+  const char *name = asked != NULL && step->item == step->rule.id ? asked->step->rule : step->item;
+  g_autofree char *item = asked != NULL && asked->subject != NULL
+                              ? g_strconcat (name, "/", asked->subject, NULL)
+                              : g_strdup (name);
+  SafeguardCaseQueue **place = &self->step_queues[step->rule.index];
+
+  while (*place != NULL && !g_str_equal ((*place)->item, item))
+    place = &(*place)->next;
+  if (*place == NULL)
+    {
+      *place = safeguard_casework_allocate (self, sizeof (SafeguardCaseQueue));
+      (*place)->step = step;
+      (*place)->item = item;
+      g_ptr_array_add (self->blocks, g_steal_pointer (&item));
+      g_ptr_array_add (self->queues, *place);
+    }
+  return *place;
+}
+
+static const char *
+choose (const SafeguardCasework *self,
+        const SafeguardWhenValue *value,
+        const SafeguardWhenSubject *subject)
+{
+  while (value != NULL && value->when != NULL
+         && !safeguard_casework_holds (self, value->when, subject))
+    value = value->next;
+  return value != NULL ? value->text : NULL;
+}
+
+static SafeguardUrgency
+choose_urgency (const SafeguardCasework *self,
+                const SafeguardCaseworkStep *step,
+                const SafeguardWhenSubject *subject)
+{
+  const char *urgency = choose (self, step->urgency, subject);
+
+  if (urgency == NULL)
+    return subject->asked != NULL ? subject->asked->urgency : SAFEGUARD_URGENCY_UNKNOWN;
+  return g_str_equal (urgency, "now")     ? SAFEGUARD_URGENCY_NOW
+         : g_str_equal (urgency, "today") ? SAFEGUARD_URGENCY_TODAY
+                                          : SAFEGUARD_URGENCY_NEXT;
+}
+
+static void
+use_asked_step (const SafeguardCasework *self, SafeguardCaseTask *task)
+{
+  const SafeguardAskedStep *asked = task->asked;
+  SafeguardWordSet *endings = &task->queue->asked_endings;
+
+  if (task->act == NULL && (task->act = asked->step->event) != NULL)
+    safeguard_word_set_add (endings,
+                            safeguard_casework_rules_find_word (self->rules, NULL, task->act));
+  for (char **type = asked->ended_by; type != NULL && *type != NULL; type++)
+    safeguard_word_set_add (endings, safeguard_casework_rules_find_word (self->rules, NULL, *type));
+}
+
+static SafeguardCaseTask *
+start (SafeguardCasework *self,
+       const SafeguardCaseworkStep *step,
+       const SafeguardWhenSubject *subject,
+       SafeguardTimescaleRule *timescale)
+{
+  SafeguardCaseTask *task = safeguard_casework_allocate (self, sizeof (SafeguardCaseTask));
+
+  *task = (SafeguardCaseTask){
+      .step = step,
+      .queue = find_queue (self, step, subject->asked),
+      .entry = self->entry,
+      .asked = subject->asked,
+      .period
+      = step->stage != NULL ? g_queue_peek_tail (&self->periods[step->stage->rule.index]) : NULL,
+      .text = choose (self, step->text, subject),
+      .act = choose (self, step->act, subject),
+      .limit = choose (self, step->limit, subject),
+      .suggests = choose (self, step->suggests, subject),
+      .urgency = choose_urgency (self, step, subject),
+      .timescale = timescale,
+      .from = subject->report != NULL ? subject->report->entry->at : self->at,
+      .is_repeat = safeguard_word_set_has (&self->said, step->done),
+      .remembered = safeguard_casework_remember (self, subject),
+      .link.data = task};
+  if (task->asked != NULL)
+    use_asked_step (self, task);
+  if (task->act == NULL && timescale != NULL)
+    task->act = timescale->met_by[0];
+  if (task->period != NULL)
+    {
+      task->next_of_period = task->period->tasks;
+      task->period->tasks = task;
+    }
+  if (timescale != NULL
+      && (timescale->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY || step->missed != SAFEGUARD_NO_WORD)
+      && (task->runs_out = safeguard_casework_find_end (self, task)) != 0)
+    {
+      g_ptr_array_add (self->timers, task);
+      self->next_timer = MIN (self->next_timer, task->runs_out);
+    }
+  task->queue->last = task;
+  self->entry->has_effect = TRUE;
+  g_queue_push_tail_link (&task->queue->tasks, &task->link);
+  g_ptr_array_add (self->tasks, task);
+  safeguard_casework_say (self, step->started);
+  return task;
+}
+
+static gboolean
+allows (const SafeguardCasework *self,
+        const SafeguardCaseworkStep *step,
+        const SafeguardWhenSubject *subject)
+{
+  const SafeguardCaseQueue *queue = self->step_queues[step->rule.index];
+
+  return (step->stage == NULL || self->periods[step->stage->rule.index].length > 0)
+         && !(step->is_once && queue != NULL && queue->tasks.length > 0)
+         && !safeguard_casework_holds (self, step->unless, subject);
+}
+
+static SafeguardTimescaleRule *
+find_timescale (const SafeguardCasework *self, const SafeguardCaseworkStep *step)
+{
+  return step->timescale != NULL
+             ? safeguard_timescales_find (self->entry->timescales, step->rule.id, NULL)
+             : NULL;
+}
+
+static gboolean
+said_any_event (const SafeguardCasework *self, char **types)
+{
+  while (*types != NULL && !safeguard_casework_said_event (self, *types))
+    types++;
+  return *types != NULL;
+}
+
+static gboolean
+has_happened (const SafeguardCasework *self, char **types)
+{
+  for (; *types != NULL; types++)
+    {
+      gconstpointer event
+          = safeguard_casework_rules_find (self->rules, SAFEGUARD_CASEWORK_EVENTS, *types);
+      guint i = 0;
+
+      while (i <= self->entry->position
+             && ((SafeguardCaseEntry *)self->entries->pdata[i])->rule != event)
+        i++;
+      if (i > self->entry->position)
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* A duty that fell away comes back with its original due date. */
+static gboolean
+restore (SafeguardCasework *self, const SafeguardCaseTask *last)
+{
+  if (last == NULL || last->ended_by == NULL || last->is_done || last->timescale == NULL
+      || !said_any_event (self, last->timescale->stands_again))
+    return FALSE;
+  start (self, last->step, &(SafeguardWhenSubject){NULL}, last->timescale)->from = last->from;
+  return TRUE;
+}
+
+static void
+start_for_entry (SafeguardCasework *self, const SafeguardCaseworkStep *step)
+{
+  const SafeguardCaseQueue *queue = self->step_queues[step->rule.index];
+  const SafeguardCaseTask *last = queue != NULL ? queue->last : NULL;
+  gboolean is_open = queue != NULL && queue->tasks.length > 0;
+  gboolean is_local
+      = safeguard_casework_meets (self, step->local_starts) && !(is_open && step->is_once);
+
+  if (last != NULL && last->entry == self->entry)
+    return;
+  if (!is_local && !(safeguard_casework_meets (self, step->starts) && allows (self, step, NULL)))
+    {
+      restore (self, last);
+      return;
+    }
+
+  SafeguardTimescaleRule *timescale = find_timescale (self, step);
+
+  if (is_stopped (self, step->item)
+      || (step->timescale != NULL && timescale == NULL && step->text == NULL))
+    return;
+  if (timescale != NULL && step->local_starts != NULL && timescale->national != NULL
+      && !said_any_event (self, timescale->start.events)
+      && !safeguard_word_set_has (&self->said, step->done))
+    timescale = timescale->national;
+  /* Such a timescale has one task for all its starting events. */
+  if (timescale != NULL && is_open && step->stage == NULL
+      && (timescale->start.kind != SAFEGUARD_START_EVENT
+          || timescale->repeats.kind != SAFEGUARD_REPEATS_NEVER
+          || safeguard_moment_compare (&last->entry->at, &self->at) == 0))
+    return;
+  if (timescale == NULL || timescale->start.kind != SAFEGUARD_START_LATER_OF
+      || has_happened (self, timescale->start.events))
+    start (self, step, &(SafeguardWhenSubject){NULL}, timescale);
+}
+
+static gboolean
+calls_for (const SafeguardCasework *self,
+           const SafeguardCaseworkStep *step,
+           const SafeguardCaseReport *report,
+           const SafeguardReportMeaning *meaning,
+           const SafeguardAskedStep *asked)
+{
+  return meaning->answer != NULL
+         && safeguard_casework_holds (self, step->for_report,
+                                      &(SafeguardWhenSubject){report, meaning, asked});
+}
+
+static void
+start_for_report (SafeguardCasework *self,
+                  const SafeguardCaseworkStep *step,
+                  SafeguardCaseReport *report,
+                  const SafeguardAskedStep *asked)
+{
+  SafeguardWhenSubject subject = {report, &report->meaning, asked};
+
+  if (!calls_for (self, step, report, &report->meaning, asked))
+    return;
+  for (SafeguardCaseTask *task = report->tasks; task != NULL; task = task->next_of_report)
+    if (task->ended_by == NULL && task->step == step
+        && (asked == NULL || task->queue == find_queue (self, step, asked)))
+      {
+        /* The task stays, but follows the report's new meaning. */
+        task->asked = asked != NULL ? asked : task->asked;
+        subject.asked = task->asked;
+        task->urgency = choose_urgency (self, step, &subject);
+        return;
+      }
+  if (!allows (self, step, &subject) || calls_for (self, step, report, &report->already[0], asked)
+      || calls_for (self, step, report, &report->already[1], asked)
+      || (safeguard_casework_is (self, SAFEGUARD_TERM_ENDS_EVERYTHING)
+          && is_stopped (self, asked != NULL ? asked->step->rule : step->item)))
+    return;
+
+  const SafeguardDutyStep *own = asked != NULL ? asked->step->source.step : NULL;
+  SafeguardCaseTask *task
+      = start (self, step, &subject,
+               own != NULL && own->clock != NULL && own->counts_from != NULL
+                   ? safeguard_timescales_find (self->entry->timescales, own->clock, NULL)
+                   : find_timescale (self, step));
+
+  task->report = report;
+  task->next_of_report = report->tasks;
+  report->tasks = task;
+  report->n_responses += step->is_response;
+  report->had_response |= step->is_response;
+}
+
+/* Returns NULL if the step is only advice. */
+static const SafeguardCaseworkStep *
+find_step (const SafeguardCaseworkRules *rules, const SafeguardAskedStep *asked)
+{
+  const char *const ids[] = {asked->step->rule, asked->like};
+
+  for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
+    {
+      const SafeguardCaseworkRule *advice
+          = safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_ADVICE, ids[i]);
+      const SafeguardCaseworkStep *step
+          = safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_STEPS, ids[i]);
+
+      if (advice != NULL && !advice->is_off)
+        return NULL;
+      if (step != NULL && (step->rule.is_off || safeguard_casework_rule_get (step, "for") != NULL))
+        return step;
+    }
+  return rules->other;
+}
+
+void
+safeguard_casework_start_tasks (SafeguardCasework *self)
+{
+  const GPtrArray *steps = self->rules->parts[SAFEGUARD_CASEWORK_STEPS];
+
+  for (guint i = 0; i < self->changed->len; i++)
+    {
+      SafeguardCaseReport *report = self->changed->pdata[i];
+      const GArray *all = report->meaning.answer->steps;
+
+      for (guint j = 0; j < all->len; j++)
+        {
+          const SafeguardAskedStep *asked = &g_array_index (all, SafeguardAskedStep, j);
+          const SafeguardCaseworkStep *step = find_step (self->rules, asked);
+
+          if (step != NULL)
+            start_for_report (self, step, report, asked);
+        }
+      for (guint j = 0; j < steps->len; j++)
+        if (((SafeguardCaseworkStep *)steps->pdata[j])->for_report != NULL)
+          start_for_report (self, steps->pdata[j], report, NULL);
+    }
+  for (guint n_seen = G_MAXUINT; n_seen != self->n_words;)
+    {
+      n_seen = self->n_words;
+      for (guint i = 0; i < steps->len; i++)
+        start_for_entry (self, steps->pdata[i]);
+    }
+}

@@ -1,0 +1,443 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The pass over a record. Each entry closes stages, opens stages, ends tasks and starts tasks, in
+ * that order. */
+#include "safeguard-casework-private.h"
+
+#include <string.h>
+
+/* These bound the work of putting one day's entries in order. */
+#define MAX_LOOK_AHEAD 50
+#define MAX_WAITS 8
+
+gpointer
+safeguard_casework_allocate (SafeguardCasework *self, gsize size)
+{
+  gpointer block = g_malloc0 (size);
+
+  g_ptr_array_add (self->blocks, block);
+  return block;
+}
+
+SafeguardCasework *
+safeguard_casework_new (const SafeguardCaseworkRules *rules,
+                        const SafeguardCaseworkReader *reader,
+                        gpointer data)
+{
+  SafeguardCasework *self = g_new0 (SafeguardCasework, 1);
+
+  self->rules = rules;
+  self->reader = reader;
+  self->data = data;
+  self->blocks = g_ptr_array_new_with_free_func (g_free);
+  self->reports = g_ptr_array_new ();
+  self->tasks = g_ptr_array_new ();
+  self->queues = g_ptr_array_new ();
+  self->changed = g_ptr_array_new ();
+  self->touched = g_ptr_array_new ();
+  self->undecided = g_ptr_array_new ();
+  self->unclosed = g_ptr_array_new ();
+  self->timers = g_ptr_array_new ();
+  self->known = g_hash_table_new (g_str_hash, g_str_equal);
+  self->ticks = g_hash_table_new (g_str_hash, g_str_equal);
+  self->periods = safeguard_casework_allocate (self, rules->parts[SAFEGUARD_CASEWORK_STAGES]->len
+                                                         * sizeof (GQueue));
+  self->step_queues = safeguard_casework_allocate (self, rules->parts[SAFEGUARD_CASEWORK_STEPS]->len
+                                                             * sizeof (gpointer));
+  self->states = safeguard_casework_allocate (self, rules->parts[SAFEGUARD_CASEWORK_STATES]->len
+                                                        * sizeof (SafeguardCaseStateValue));
+  return self;
+}
+
+void
+safeguard_casework_free (SafeguardCasework *self)
+{
+  for (guint i = 0; i < self->tasks->len; i++)
+    g_clear_object (&((SafeguardCaseTask *)self->tasks->pdata[i])->clock);
+  g_clear_pointer (&self->entries, g_ptr_array_unref);
+  g_ptr_array_unref (self->reports);
+  g_ptr_array_unref (self->tasks);
+  g_ptr_array_unref (self->queues);
+  g_ptr_array_unref (self->changed);
+  g_ptr_array_unref (self->touched);
+  g_ptr_array_unref (self->undecided);
+  g_ptr_array_unref (self->unclosed);
+  g_ptr_array_unref (self->timers);
+  g_ptr_array_unref (self->blocks);
+  g_hash_table_unref (self->known);
+  g_hash_table_unref (self->ticks);
+  g_free (self);
+}
+
+void
+safeguard_casework_say (SafeguardCasework *self, guint word)
+{
+  if (word == SAFEGUARD_NO_WORD || safeguard_word_set_has (&self->said, word))
+    return;
+  safeguard_word_set_add (&self->said, word);
+  self->words[self->n_words++] = (guint16)word;
+}
+
+/* --- stages */
+
+const SafeguardCaseworkStage *
+safeguard_casework_find_stage (const SafeguardCasework *self)
+{
+  const GPtrArray *stages = self->rules->parts[SAFEGUARD_CASEWORK_STAGES];
+
+  for (guint i = stages->len; i-- > 0;)
+    if (self->periods[i].length > 0)
+      return stages->pdata[i];
+  return NULL;
+}
+
+static void
+close_period (SafeguardCasework *self, SafeguardCasePeriod *period, guint word)
+{
+  period->closed_by = self->entry;
+  self->entry->has_effect = TRUE;
+  g_queue_unlink (&self->periods[period->rule->rule.index], &period->link);
+  safeguard_casework_say (self, word);
+  for (SafeguardCaseTask *task = period->tasks; task != NULL; task = task->next_of_period)
+    g_ptr_array_add (self->touched, task);
+}
+
+gboolean
+safeguard_case_entry_is_about (const SafeguardCaseEntry *entry, const SafeguardCasePeriod *period)
+{
+  return safeguard_moment_compare (&entry->at, &period->entry->at) >= 0
+         && (!period->rule->is_several || entry->strand == NULL
+             || g_strcmp0 (entry->strand, period->entry->strand) == 0);
+}
+
+/* The entry that opened the latest of the stages that `closes-latest` could close, or NULL. */
+static const SafeguardCaseEntry *
+find_latest (const SafeguardCasework *self)
+{
+  const GPtrArray *stages = self->rules->parts[SAFEGUARD_CASEWORK_STAGES];
+  const SafeguardCaseEntry *latest = NULL;
+
+  for (guint i = 0; i < stages->len; i++)
+    {
+      const GList *link = self->periods[i].tail;
+
+      if (link == NULL
+          || !safeguard_casework_meets (
+              self, ((SafeguardCaseworkStage *)stages->pdata[i])->closes_latest))
+        continue;
+      while (link != NULL && !safeguard_case_entry_is_about (self->entry, link->data))
+        link = link->prev;
+      if (link != NULL
+          && (latest == NULL
+              || ((SafeguardCasePeriod *)link->data)->entry->position > latest->position))
+        latest = ((SafeguardCasePeriod *)link->data)->entry;
+    }
+  return latest;
+}
+
+/* Every stage is judged as the case stood before the entry. */
+static void
+close_stages (SafeguardCasework *self)
+{
+  const GPtrArray *stages = self->rules->parts[SAFEGUARD_CASEWORK_STAGES];
+  const SafeguardCaseEntry *latest = find_latest (self);
+  gboolean ends_all = safeguard_casework_is (self, SAFEGUARD_TERM_ENDS_EVERYTHING);
+  g_autoptr (GSList) closing = NULL;
+
+  for (guint i = 0; i < stages->len; i++)
+    {
+      const SafeguardCaseworkStage *stage = stages->pdata[i];
+
+      if (self->periods[i].length == 0
+          || (!ends_all && latest == NULL && !safeguard_casework_may_hold (self, stage->closes)))
+        continue;
+      for (const GList *link = self->periods[i].head; link != NULL; link = link->next)
+        {
+          SafeguardCasePeriod *period = link->data;
+
+          if (ends_all
+              || (period->entry == latest && safeguard_casework_meets (self, stage->closes_latest))
+              || (safeguard_case_entry_is_about (self->entry, period)
+                  && safeguard_casework_holds (
+                      self, stage->closes,
+                      &(SafeguardWhenSubject){.remembered = period->remembered})))
+            closing = g_slist_prepend (closing, period);
+        }
+    }
+  for (const GSList *link = closing; link != NULL; link = link->next)
+    close_period (self, link->data, ((SafeguardCasePeriod *)link->data)->rule->closed);
+}
+
+static void
+open_stages (SafeguardCasework *self)
+{
+  const GPtrArray *stages = self->rules->parts[SAFEGUARD_CASEWORK_STAGES];
+
+  for (guint i = 0; i < stages->len; i++)
+    {
+      const SafeguardCaseworkStage *stage = stages->pdata[i];
+
+      if (!safeguard_casework_meets (self, stage->opens))
+        continue;
+      self->entry->has_effect = TRUE;
+      if ((self->periods[i].length > 0 && !stage->is_several)
+          || safeguard_casework_meets (self, stage->unless))
+        continue;
+
+      SafeguardCasePeriod *period
+          = safeguard_casework_allocate (self, sizeof (SafeguardCasePeriod));
+
+      *period = (SafeguardCasePeriod){stage, self->entry,
+                                      .remembered = safeguard_casework_remember (self, NULL),
+                                      .link.data = period};
+      g_queue_push_tail_link (&self->periods[i], &period->link);
+      safeguard_casework_say (self, stage->opened);
+      self->closure = NULL;
+      self->last_step = self->at.day;
+    }
+}
+
+/* --- one entry */
+
+/* @n_seen is how many of the entry's words the states have seen. */
+static void
+update_states (SafeguardCasework *self, guint *n_seen)
+{
+  const GPtrArray *states = self->rules->parts[SAFEGUARD_CASEWORK_STATES];
+
+  for (guint i = 0; *n_seen < self->n_words && i < states->len; i++)
+    {
+      const SafeguardCaseworkState *state = states->pdata[i];
+      SafeguardCaseStateValue *value = &self->states[i];
+
+      if (value->set_by == self->entry)
+        continue;
+      if (value->n > 0 && safeguard_casework_meets (self, state->until))
+        value->n = 0;
+      if (!safeguard_casework_meets (self, state->from))
+        continue;
+      if (value->days == NULL)
+        value->days
+            = safeguard_casework_allocate (self, state->at_least * sizeof (SafeguardDayNumber));
+      value->entered
+          = value->n > 0 ? MIN (value->entered, self->entry->entered) : self->entry->entered;
+      if (value->n == 0 || value->set_by->at.day != self->at.day)
+        value->days[value->n++ % state->at_least] = self->at.day;
+      value->set_by = self->entry;
+    }
+  *n_seen = self->n_words;
+}
+
+static void
+add_implied_events (SafeguardCasework *self)
+{
+  const GPtrArray *events = self->rules->parts[SAFEGUARD_CASEWORK_EVENTS];
+
+  for (guint n_seen = 0; n_seen < self->n_words;)
+    {
+      n_seen = self->n_words;
+      for (guint i = 0; i < events->len; i++)
+        if (safeguard_casework_meets (self, ((SafeguardCaseworkRule *)events->pdata[i])->when))
+          safeguard_casework_say (self, ((SafeguardCaseworkEvent *)events->pdata[i])->word);
+    }
+}
+
+static void
+set_time (SafeguardCasework *self, SafeguardMoment at)
+{
+  if (at.day != self->at.day)
+    self->age = self->reader->find_age (at.day, self->data);
+  self->at = at;
+}
+
+/* Applies the words of the entry being read. */
+static void
+apply (SafeguardCasework *self)
+{
+  SafeguardCaseEntry *entry = self->entry;
+  const SafeguardCaseworkStage *before = safeguard_casework_find_stage (self);
+  guint n_seen = 0;
+
+  add_implied_events (self);
+  update_states (self, &n_seen);
+  close_stages (self);
+  open_stages (self);
+  update_states (self, &n_seen);
+  entry->stage = safeguard_casework_find_stage (self);
+  if (entry->stage == NULL)
+    entry->stage = before;
+  if (entry->type != NULL)
+    self->reader->report (self, entry, self->data);
+  safeguard_casework_end_tasks (self);
+  update_states (self, &n_seen);
+  safeguard_casework_start_tasks (self);
+  if (n_seen < self->n_words)
+    safeguard_casework_end_tasks (self);
+  update_states (self, &n_seen);
+  safeguard_casework_settle_reports (self);
+
+  self->said = (SafeguardWordSet){{0}};
+  self->n_words = 0;
+  self->entry = NULL;
+  g_ptr_array_set_size (self->changed, 0);
+  g_ptr_array_set_size (self->touched, 0);
+}
+
+/* --- time */
+
+/* What follows from time alone is named after the entry that started the wait. */
+static void
+begin_lapse (SafeguardCasework *self, const SafeguardCaseEntry *start)
+{
+  self->entry = safeguard_casework_allocate (self, sizeof (SafeguardCaseEntry));
+  *self->entry = (SafeguardCaseEntry){.event = start->event,
+                                      .at = self->at,
+                                      .entered = start->entered,
+                                      .timescales = start->timescales,
+                                      .position = start->position};
+}
+
+static void
+run_timers (SafeguardCasework *self, gint64 now)
+{
+  g_autoptr (GPtrArray) timers = g_steal_pointer (&self->timers);
+
+  self->timers = g_ptr_array_new ();
+  self->next_timer = G_MAXINT64;
+  for (guint i = 0; i < timers->len; i++)
+    {
+      SafeguardCaseTask *task = timers->pdata[i];
+
+      if (task->ended_by != NULL)
+        continue;
+      if (task->runs_out > now)
+        {
+          g_ptr_array_add (self->timers, task);
+          self->next_timer = MIN (self->next_timer, task->runs_out);
+          continue;
+        }
+      set_time (self, safeguard_moment_from_instant (task->runs_out));
+      begin_lapse (self, task->entry);
+      safeguard_casework_say (self, task->step->missed);
+      g_ptr_array_add (self->touched, task);
+      if (task->timescale->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY && task->period != NULL)
+        close_period (self, task->period, task->period->rule->lapsed);
+      apply (self);
+    }
+}
+
+static void
+pass_time (SafeguardCasework *self, SafeguardMoment at)
+{
+  const GPtrArray *stages = self->rules->parts[SAFEGUARD_CASEWORK_STAGES];
+
+  if (self->timers->len > 0)
+    {
+      gint64 now = at.has_time ? at.instant : safeguard_day_number_to_instant (at.day);
+
+      if (now >= self->next_timer)
+        run_timers (self, now);
+    }
+  set_time (self, at);
+  for (guint i = 0; i < stages->len; i++)
+    for (guint n = self->periods[i].length; n > 0 && self->periods[i].length > 0; n--)
+      {
+        SafeguardCasePeriod *period = self->periods[i].head->data;
+
+        if (!safeguard_casework_meets (self, period->rule->lapses))
+          break;
+        begin_lapse (self, period->entry);
+        close_period (self, period, period->rule->lapsed);
+        apply (self);
+      }
+}
+
+/* --- the order of the entries */
+
+static int
+compare_entries (gconstpointer a, gconstpointer b)
+{
+  const SafeguardCaseEntry *one = *(gpointer const *)a, *other = *(gpointer const *)b;
+
+  return one->at.day != other->at.day ? (int)one->at.day - (int)other->at.day
+                                      : (int)one->entered - (int)other->entered;
+}
+
+/* One day's events are often entered backwards, such as a decision before its referral. This moves
+ * such an entry behind the one that it follows. */
+static gboolean
+postpone (SafeguardCasework *self, guint position)
+{
+  gpointer *entries = self->entries->pdata;
+  SafeguardCaseEntry *entry = entries[position];
+
+  if (entry->rule == NULL || entry->rule->waits_for == NULL || entry->rule->waits_for->needs == NULL
+      || entry->n_waits == MAX_WAITS || safeguard_casework_meets (self, entry->rule->unless))
+    return FALSE;
+  for (guint i = position + 1; i < MIN (self->entries->len, position + MAX_LOOK_AHEAD); i++)
+    {
+      const SafeguardCaseEntry *other = entries[i];
+
+      if (other->at.day != entry->at.day)
+        break;
+      if (other->rule == NULL
+          || !safeguard_word_set_has (entry->rule->waits_for->needs, other->rule->word)
+          || safeguard_moment_compare (&entry->at, &other->at) < 0)
+        continue;
+      memmove (entries + position, entries + position + 1, (i - position) * sizeof (gpointer));
+      entries[i] = entry;
+      entry->n_waits++;
+      return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+make_clocks (SafeguardCasework *self)
+{
+  for (guint i = 0; i < self->tasks->len; i++)
+    {
+      SafeguardCaseTask *task = self->tasks->pdata[i];
+
+      if (task->timescale == NULL)
+        continue;
+      task->clock = safeguard_casework_make_clock (self, task, TRUE);
+      if (task->clock->state != SAFEGUARD_CLOCK_STATE_OVERDUE
+          || !safeguard_casework_holds_for (self, task->step->unsure, task))
+        continue;
+      g_object_unref (task->clock);
+      task->clock = safeguard_casework_make_clock (self, task, FALSE);
+    }
+}
+
+void
+safeguard_casework_follow (SafeguardCasework *self, GPtrArray *entries, SafeguardMoment at)
+{
+  self->entries = entries;
+  g_ptr_array_sort (entries, compare_entries);
+  for (guint i = 0; i < entries->len; i++)
+    {
+      SafeguardCaseEntry *entry = entries->pdata[i];
+
+      entry->rule
+          = safeguard_casework_rules_find (self->rules, SAFEGUARD_CASEWORK_EVENTS, entry->type);
+    }
+  for (guint i = 0; i < entries->len;)
+    {
+      SafeguardCaseEntry *entry = entries->pdata[i];
+
+      if (postpone (self, i))
+        continue;
+      pass_time (self, entry->at);
+      entry->position = i++;
+      self->entry = entry;
+      safeguard_casework_say (self,
+                              safeguard_casework_rules_find_word (self->rules, NULL, entry->type));
+      safeguard_casework_say (
+          self, safeguard_casework_rules_find_word (self->rules, "type", entry->type));
+      self->reader->describe (self, entry, self->data);
+      apply (self);
+    }
+  pass_time (self, at);
+  safeguard_casework_find_warning (self);
+  make_clocks (self);
+}

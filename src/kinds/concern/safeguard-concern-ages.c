@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out the child's age on any date. */
+#include "safeguard-concern-file-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-unused-events-private.h"
+#include "safeguard-whole-number-private.h"
+
+#include <string.h>
+
+#define MAX_AGE 150
+#define MAX_PREGNANCY_MONTHS 11
+
+/* A month alone means its last day, which makes the child as young as they can be. Returns 0 if the
+ * field is missing or is not a date. */
+static SafeguardDayNumber
+read_date (SafeguardEvent *event, const char *field, SafeguardDayNumber *earliest)
+{
+  const char *text = safeguard_event_peek_particular (event, field);
+  SafeguardMoment moment;
+
+  if (text == NULL)
+    return 0;
+
+  gboolean is_month = strlen (text) == strlen ("2026-12") && text[4] == '-';
+  g_autofree char *whole = g_strconcat (text, is_month ? "-01" : "", NULL);
+
+  if (!safeguard_moment_parse (whole, NULL, &moment, NULL))
+    return 0;
+  *earliest = moment.day;
+  return is_month ? safeguard_casework_add_months (moment.day, 1) - 1 : moment.day;
+}
+
+gboolean
+safeguard_concern_check_birth (SafeguardEvent *event, SafeguardDayNumber today, GError **error)
+{
+  static const char *const fields[] = {SAFEGUARD_FIELD_BIRTH, SAFEGUARD_FIELD_EXPECTED_BIRTH};
+  SafeguardDayNumber day;
+
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    if (safeguard_event_peek_particular (event, fields[i]) == NULL)
+      continue;
+    else if (read_date (event, fields[i], &day) == 0)
+      return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, fields[i],
+                                                "Write it as YYYY-MM-DD, or YYYY-MM.",
+                                                "the value is not a date or a month");
+    else if (day > (i == 0 ? today : safeguard_casework_add_months (today, MAX_PREGNANCY_MONTHS)))
+      return safeguard_field_error_with_remedy (
+          error, SAFEGUARD_ERROR_OUT_OF_RANGE, fields[i],
+          "Check the year. For an unborn baby, use 'expected-birth'.",
+          "the date is too far in the future");
+  return TRUE;
+}
+
+/* The latest date of birth for someone who is @age on @day. */
+static SafeguardDayNumber
+count_back (SafeguardDayNumber day, guint age)
+{
+  GDate date;
+
+  g_date_clear (&date, 1);
+  g_date_set_julian (&date, day);
+  g_date_subtract_years (&date, age);
+  return g_date_get_julian (&date);
+}
+
+static int
+compare_births (gconstpointer a, gconstpointer b)
+{
+  return (int)((const SafeguardBirth *)a)->given - (int)((const SafeguardBirth *)b)->given;
+}
+
+/* A later entry can show that the child was younger all along, but never makes an earlier report
+ * less serious. An age that is given again does not put off the next birthday. */
+static void
+reconcile (GArray *all)
+{
+  SafeguardBirth *births = (SafeguardBirth *)all->data;
+  SafeguardDayNumber latest = 0;
+
+  for (guint i = 1; i < all->len; i++)
+    if (births[i].born < births[i - 1].born + 365)
+      births[i].born = MIN (births[i].born, births[i - 1].born);
+  for (guint i = all->len; i-- > 0;)
+    births[i].born = latest = MAX (latest, births[i].born);
+}
+
+GArray *
+safeguard_concern_list_births (SafeguardResult *result)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  GArray *births = g_array_new (FALSE, FALSE, sizeof (SafeguardBirth));
+  SafeguardBirth exact = {0}, expected = {0};
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      const char *text = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_AGE);
+      SafeguardDayNumber given = safeguard_event_peek_moment (event)->day, day, earliest;
+      gint64 age;
+
+      if (text != NULL && safeguard_whole_number_parse (text, 0, MAX_AGE, &age))
+        g_array_append_vals (births, &(SafeguardBirth){given, count_back (given, (guint)age)}, 1);
+      if ((day = read_date (event, SAFEGUARD_FIELD_EXPECTED_BIRTH, &earliest)) != 0)
+        expected.born = day + 1;
+      if ((day = read_date (event, SAFEGUARD_FIELD_BIRTH, &earliest)) != 0)
+        exact.born = CLAMP (given, earliest, day);
+      else if (safeguard_event_peek_particular (event, SAFEGUARD_FIELD_BIRTH) != NULL)
+        safeguard_result_take_warning (
+            result,
+            g_strdup_printf ("The date of birth in entry %s could not be read. Correct the entry.",
+                             safeguard_event_get_id (event)));
+    }
+  if (exact.born != 0 || expected.born != 0)
+    return g_array_append_vals (g_array_set_size (births, 0), exact.born != 0 ? &exact : &expected,
+                                1);
+  g_array_sort (births, compare_births);
+  reconcile (births);
+  return births;
+}
+
+static SafeguardDayNumber
+find_birth (const GArray *births, SafeguardDayNumber day)
+{
+  guint low = 0;
+
+  for (guint high = births->len; high - low > 1;)
+    {
+      guint middle = (low + high) / 2;
+
+      *(g_array_index (births, SafeguardBirth, middle).given <= day ? &low : &high) = middle;
+    }
+  return births->len > 0 ? g_array_index (births, SafeguardBirth, low).born : 0;
+}
+
+int
+safeguard_concern_find_age (SafeguardDayNumber day, gpointer file)
+{
+  const GArray *births = ((SafeguardConcernFile *)file)->births;
+  SafeguardDayNumber born = find_birth (births, day);
+  guint now[3], then[3];
+
+  /* A child whose age is given as 0 may have been born before that entry. */
+  if (born == 0 || born > day)
+    return born != 0 && g_array_index (births, SafeguardBirth, 0).given != 0 ? 0 : -1;
+  safeguard_day_number_to_ymd (day, &now[0], &now[1], &now[2]);
+  safeguard_day_number_to_ymd (born, &then[0], &then[1], &then[2]);
+  return (int)(now[0] - then[0]) - (now[1] * 32 + now[2] < then[1] * 32 + then[2]);
+}
+
+/* No birthday matters after 25. */
+void
+safeguard_concern_add_birthdays (SafeguardResult *result, GArray *times)
+{
+  SafeguardDayNumber born
+      = find_birth (safeguard_concern_peek_file (result)->births, result->context.at.day);
+
+  for (guint age = 0; born != 0 && age <= 25; age++)
+    {
+      GDate date;
+
+      g_date_clear (&date, 1);
+      g_date_set_julian (&date, born);
+      g_date_add_years (&date, age);
+
+      SafeguardDayNumber day = g_date_get_julian (&date);
+
+      day += safeguard_concern_find_age (day, safeguard_concern_peek_file (result)) < (int)age;
+      if (day > result->context.at.day)
+        g_array_append_vals (times, &(gint64){safeguard_day_number_to_instant (day)}, 1);
+    }
+}

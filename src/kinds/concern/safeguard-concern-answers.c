@@ -1,0 +1,336 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Applies what an entry says about earlier reports: answers to their questions, who has them now,
+ * and which of them it decides. */
+#include "safeguard-concern-file-private.h"
+#include "safeguard-unused-events-private.h"
+
+gboolean
+safeguard_worry_awaits (const SafeguardConcernFile *file,
+                        const SafeguardWorry *worry,
+                        guint outcome)
+{
+  const SafeguardSigns *signs = safeguard_duties_peek_signs (file->thresholds->duties);
+  const SafeguardNotes *notes = worry->details.notes;
+
+  SAFEGUARD_FACTS_FOREACH (fact, worry->details.facts)
+    if (safeguard_concern_get_truth (worry->details.facts, (int)fact) == SAFEGUARD_TRUTH_PRESENT
+        && safeguard_signs_is_outcome (signs, (int)outcome, (int)fact))
+      return TRUE;
+  for (guint i = 0; notes != NULL && i < notes->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = notes->suggestions->pdata[i];
+
+      if (one->said == SAFEGUARD_MENTION_STATED
+          && safeguard_signs_is_outcome (
+              signs, (int)outcome,
+              safeguard_vocabulary_find (file->thresholds->vocabulary, one->fact)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+mark_changed (SafeguardWorry *worry, GPtrArray *changed)
+{
+  if (!worry->is_changed)
+    g_ptr_array_add (changed, worry);
+  worry->is_changed = TRUE;
+}
+
+/* A need can pass, and an emergency can end. But only a decision answers a report of harm. */
+static gboolean
+take_back (SafeguardConcernFile *file, SafeguardWorry *worry, int fact, SafeguardTruth truth)
+{
+  const SafeguardFirstAnswer *alone
+      = safeguard_concern_answer_fact (file, (guint)fact, worry->details.age);
+
+  if (alone->action != SAFEGUARD_ACTION_EMERGENCY)
+    return alone->severity < SAFEGUARD_SEVERITY_POSSIBLE_HARM
+           || safeguard_case_report_is_history (&worry->report)
+           || (fact == file->any_sign && worry->has_implied_sign);
+  if (truth == SAFEGUARD_TRUTH_UNKNOWN)
+    return FALSE;
+
+  /* Once the danger is over, someone still has to find out why it happened. */
+  if (safeguard_concern_get_truth (worry->details.facts, file->any_sign) == SAFEGUARD_TRUTH_UNKNOWN)
+    {
+      safeguard_concern_set_truth (worry->details.facts, file->any_sign, SAFEGUARD_TRUTH_PRESENT);
+      worry->has_implied_sign = TRUE;
+    }
+  return TRUE;
+}
+
+static void
+warn_of_denial (SafeguardConcernFile *file, const SafeguardConcernEntry *entry, guint fact)
+{
+  g_autofree char *name = safeguard_vocabulary_name_fact (file->thresholds->vocabulary, fact);
+  g_autofree char *date = safeguard_day_number_to_text (entry->entry.at.day);
+
+  safeguard_result_take_warning (
+      file->result, g_strdup_printf ("The answer about '%s' dated %s does not withdraw the report "
+                                     "of it. If that report was a mistake, correct or retract it.",
+                                     name, date));
+}
+
+static void
+apply_answer (SafeguardConcernFile *file,
+              SafeguardConcernEntry *entry,
+              guint fact,
+              SafeguardTruth truth,
+              GPtrArray *changed)
+{
+  gboolean is_outcome = safeguard_concern_is_outcome (file, fact), is_refused = FALSE;
+  gboolean is_end = safeguard_casework_rule_get (entry->entry.rule, "ends") != NULL;
+  guint *n_answered = &file->n_answered[fact];
+
+  if (truth == SAFEGUARD_TRUTH_UNKNOWN || is_end
+      || (is_outcome && safeguard_concern_get_truth (file->latest, (int)fact) != truth))
+    *n_answered = 0;
+  for (guint i = *n_answered; i < file->worries->len; i++)
+    {
+      SafeguardWorry *worry = file->worries->pdata[i];
+      SafeguardTruth old = safeguard_concern_get_truth (worry->details.facts, (int)fact);
+      gboolean is_reported = old == SAFEGUARD_TRUTH_PRESENT && !is_outcome;
+
+      /* Late news does not undo a hospital visit or a return on a later day. */
+      if (!safeguard_case_entry_covers (&entry->entry, &worry->report)
+          && !(is_outcome && entry->entry.at.day > worry->entry->entry.at.day))
+        continue;
+      if (is_reported && !take_back (file, worry, (int)fact, truth))
+        {
+          is_refused = TRUE;
+          continue;
+        }
+      *n_answered += *n_answered == i && truth != SAFEGUARD_TRUTH_UNKNOWN;
+      if (worry->details.facts == NULL
+          || (old == truth && !(is_end && safeguard_worry_is (worry, SAFEGUARD_REPORT_EMERGENCY))))
+        continue;
+      if (is_reported || is_end)
+        safeguard_worry_end_noted_fact (file, worry, (int)fact);
+      if ((int)fact == file->danger && truth == SAFEGUARD_TRUTH_ABSENT
+          && g_strcmp0 (worry->details.duty, SAFEGUARD_DUTY_PROTECTION) == 0)
+        worry->details.duty = SAFEGUARD_DUTY_ENQUIRIES;
+      safeguard_concern_set_truth (worry->details.facts, (int)fact, truth);
+      mark_changed (worry, changed);
+    }
+  if (is_refused)
+    warn_of_denial (file, entry, fact);
+}
+
+/* --- answers that are sent again */
+
+gboolean
+safeguard_concern_entry_denies_repeat (const SafeguardConcernEntry *entry)
+{
+  const char *again
+      = entry->entry.event != NULL
+            ? safeguard_event_peek_particular (entry->entry.event, SAFEGUARD_FIELD_AGAIN)
+            : NULL;
+
+  return again != NULL && safeguard_word_to_answer (again) == 0;
+}
+
+/* Returns whether there were any. */
+static gboolean
+remove_signs (SafeguardFacts *facts, const SafeguardFacts *signs)
+{
+  gboolean is_found = FALSE;
+
+  SAFEGUARD_FACTS_FOREACH (fact, signs)
+    if (safeguard_concern_get_truth (facts, (int)fact) == SAFEGUARD_TRUTH_PRESENT)
+      {
+        safeguard_facts_clear (facts, fact);
+        is_found = TRUE;
+      }
+  return is_found;
+}
+
+void
+safeguard_worry_remove_resent (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  if (safeguard_concern_entry_denies_repeat (worry->entry))
+    remove_signs (worry->details.facts, file->reported);
+}
+
+void
+safeguard_worry_note_repeat (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_copy (worry->details.facts);
+
+  if (remove_signs (facts, file->reported))
+    {
+      /* An event that is named after a sign is never a copy of a form. */
+      file->repeat = g_str_equal (worry->entry->entry.type, SAFEGUARD_EVENT_FACTS) ? worry : NULL;
+      g_clear_pointer (&file->before_repeat, safeguard_facts_free);
+      file->before_repeat = safeguard_facts_copy (file->reported);
+    }
+  safeguard_concern_add_signs (file, file->reported, facts);
+}
+
+/* --- who has the reports */
+
+/* Takes the worries that @entry covers out of @worries, and returns those that are not history.
+ * (transfer container) */
+static GPtrArray *
+take_covered (GPtrArray *worries, const SafeguardConcernEntry *entry)
+{
+  GPtrArray *covered = g_ptr_array_new ();
+  guint n = 0;
+
+  for (guint i = 0; i < worries->len; i++)
+    if (!safeguard_case_entry_covers (&entry->entry, worries->pdata[i]))
+      worries->pdata[n++] = worries->pdata[i];
+    else if (!safeguard_case_report_is_history (worries->pdata[i]))
+      g_ptr_array_add (covered, worries->pdata[i]);
+  g_ptr_array_set_size (worries, (int)n);
+  return covered;
+}
+
+static void
+hand_over (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
+{
+  g_autoptr (GPtrArray) worries = take_covered (file->unsent, entry);
+
+  file->empty_referral = file->first_report == 0 || file->first_report > entry->entry.entered
+                             ? entry->entry.at.day
+                             : 0;
+  for (guint i = 0; i < worries->len; i++)
+    {
+      SafeguardWorry *worry = worries->pdata[i];
+
+      worry->details.is_referred = TRUE;
+      safeguard_worry_revise (
+          file, worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE | SAFEGUARD_REPORT_PASSED_ON, FALSE);
+    }
+}
+
+/* A form can ask who is reporting after it has saved the report. */
+static void
+attribute (SafeguardConcernFile *file, SafeguardConcernEntry *entry, GPtrArray *changed)
+{
+  g_autoptr (GPtrArray) worries = take_covered (file->unattributed, entry);
+
+  for (guint i = 0; i < worries->len; i++)
+    {
+      SafeguardWorry *worry = worries->pdata[i];
+
+      worry->details.reporter = file->keeper != NULL ? file->keeper : file->reporter;
+      worry->details.is_referred
+          |= g_str_equal (worry->details.reporter, SAFEGUARD_ROLE_SOCIAL_WORKER);
+      mark_changed (worry, changed);
+    }
+}
+
+/* --- decisions */
+
+static void
+name_reports (SafeguardConcernFile *file, const SafeguardNode *ids)
+{
+  SAFEGUARD_CASEWORK_FOREACH (id, ids)
+    {
+      SafeguardEvent *event = id->kind == SAFEGUARD_NODE_SCALAR
+                                  ? safeguard_history_find (file->result->context.history, id->text)
+                                  : NULL;
+      const SafeguardConcernEntry *named
+          = event != NULL ? g_hash_table_lookup (file->by_id, safeguard_event_get_id (event))
+                          : NULL;
+
+      for (SafeguardWorry *worry = named != NULL ? named->worries : NULL; worry != NULL;
+           worry = worry->next)
+        safeguard_casework_name_report (file->casework, &worry->report);
+    }
+}
+
+/* Whether decisions have now named each sign of harm in the report. */
+static gboolean
+consider (SafeguardConcernFile *file, SafeguardWorry *worry, const char *const *names)
+{
+  SafeguardVocabulary *vocabulary = file->thresholds->vocabulary;
+  gboolean has_sign = FALSE;
+
+  if (worry->considered == NULL)
+    worry->considered = safeguard_facts_new (vocabulary);
+  for (; *names != NULL; names++)
+    safeguard_concern_set_truth (worry->considered,
+                                 safeguard_vocabulary_understand (vocabulary, *names),
+                                 SAFEGUARD_TRUTH_PRESENT);
+  SAFEGUARD_FACTS_FOREACH (fact, worry->details.facts)
+    if (safeguard_facts_is_known (worry->considered, fact))
+      has_sign |= safeguard_concern_get_truth (worry->details.facts, (int)fact)
+                  == SAFEGUARD_TRUTH_PRESENT;
+    else if (safeguard_concern_get_truth (worry->details.facts, (int)fact)
+                 == SAFEGUARD_TRUTH_PRESENT
+             && (int)fact != file->any_sign
+             && safeguard_duties_is_about_harm (file->thresholds->duties, fact))
+      return FALSE;
+  return has_sign;
+}
+
+/* A decision that names entries or signs is about those alone. */
+static void
+limit_decision (SafeguardConcernFile *file,
+                SafeguardConcernEntry *entry,
+                const SafeguardNode *fields)
+{
+  const SafeguardNode *signs = safeguard_node_get (fields, "signs"),
+                      *ids = safeguard_node_get (fields, SAFEGUARD_FIELD_COVERS);
+  g_autofree const char **names = safeguard_node_as_texts (
+      signs != NULL ? signs : safeguard_node_get (fields, "about"), NULL);
+  gboolean has_names = names != NULL && names[0] != NULL;
+
+  name_reports (file, ids);
+  if (!has_names && (ids == NULL || !g_str_equal (entry->entry.type, SAFEGUARD_EVENT_JUDGEMENT)))
+    return;
+  for (guint i = 0; i < file->worries->len; i++)
+    {
+      SafeguardWorry *worry = file->worries->pdata[i];
+
+      if (worry->details.facts != NULL && worry->report.named_by != &entry->entry
+          && !safeguard_case_report_is_history (&worry->report)
+          && !(has_names && consider (file, worry, names)))
+        worry->report.left_out_by = &entry->entry;
+    }
+}
+
+void
+safeguard_concern_apply_answers (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
+{
+  g_autoptr (GPtrArray) changed = g_ptr_array_new ();
+
+  for (guint i = 0; entry->unknown != NULL && i < entry->unknown->len; i++)
+    {
+      apply_answer (file, entry, g_array_index (entry->unknown, guint, i), SAFEGUARD_TRUTH_UNKNOWN,
+                    changed);
+      safeguard_facts_clear (file->latest, g_array_index (entry->unknown, guint, i));
+    }
+  if (entry->facts != NULL)
+    SAFEGUARD_FACTS_FOREACH (fact, entry->facts)
+      {
+        SafeguardTruth truth = safeguard_concern_get_truth (entry->facts, (int)fact);
+
+        if (truth == SAFEGUARD_TRUTH_ABSENT || safeguard_concern_is_outcome (file, fact))
+          apply_answer (file, entry, fact, truth, changed);
+        safeguard_concern_copy_fact (file->latest, entry->facts, fact);
+      }
+  if (file->repeat != NULL && safeguard_concern_entry_denies_repeat (entry)
+      && (entry->facts == NULL || safeguard_facts_fold_present (entry->facts) == 0)
+      && safeguard_case_entry_covers (&entry->entry, &file->repeat->report)
+      && remove_signs (file->repeat->details.facts, file->before_repeat))
+    mark_changed (file->repeat, changed);
+  if (file->unattributed->len > 0
+      && (safeguard_concern_read_role (file, entry->entry.event, SAFEGUARD_FIELD_KEEPER) != NULL
+          || safeguard_concern_read_role (file, entry->entry.event, SAFEGUARD_FACT_REPORTER)
+                 != NULL))
+    attribute (file, entry, changed);
+  for (guint i = 0; i < changed->len; i++)
+    {
+      SafeguardWorry *worry = changed->pdata[i];
+
+      worry->is_changed = FALSE;
+      safeguard_worry_revise (
+          file, worry, worry->details.is_referred ? SAFEGUARD_REPORT_WITH_SOCIAL_CARE : 0, TRUE);
+    }
+  if (safeguard_casework_is (file->casework, SAFEGUARD_TERM_HANDS_OVER))
+    hand_over (file, entry);
+  limit_decision (file, entry, safeguard_event_peek_payload (entry->entry.event, NULL));
+}

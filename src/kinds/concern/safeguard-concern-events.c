@@ -1,0 +1,336 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The events of a concern that the packs define: their forms, and when they are offered. */
+#include "safeguard-concern-events-private.h"
+#include "safeguard-acts-private.h"
+#include "safeguard-case-events-private.h"
+#include "safeguard-concern-file-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-journey-steps-private.h"
+#include "safeguard-nearest-private.h"
+
+#define APPROVAL_OFFERED "approval-offered"
+
+static gconstpointer
+find_event (SafeguardThresholds *thresholds, const char *type)
+{
+  return safeguard_casework_rules_find (safeguard_thresholds_peek_casework (thresholds),
+                                        SAFEGUARD_CASEWORK_EVENTS, type);
+}
+
+gboolean
+safeguard_concern_owns_event (SafeguardThresholds *thresholds, const char *type)
+{
+  const SafeguardStepEntry *entry = safeguard_step_find_id (type);
+
+  /* If older packs lack a sign of harm, it must be rejected and not ignored. */
+  return entry != NULL && (!safeguard_step_is_harm (entry) || find_event (thresholds, type) != NULL)
+         && !safeguard_thresholds_is_sign (thresholds, type)
+         && !safeguard_timescales_check_event (thresholds->timescales, type, NULL, NULL);
+}
+
+gboolean
+safeguard_concern_check_type (SafeguardThresholds *thresholds, const char *type, GError **error)
+{
+  static const char *const others[] = {SAFEGUARD_EVENT_FACTS,
+                                       SAFEGUARD_EVENT_NOTE,
+                                       SAFEGUARD_EVENT_NOTE_REVIEWED,
+                                       SAFEGUARD_EVENT_JUDGEMENT,
+                                       SAFEGUARD_EVENT_OBSERVED,
+                                       SAFEGUARD_EVENT_REFERRAL_DETAILS,
+                                       NULL};
+
+  if (find_event (thresholds, type) != NULL || safeguard_thresholds_is_sign (thresholds, type)
+      || safeguard_concern_owns_event (thresholds, type)
+      || safeguard_timescales_check_event (thresholds->timescales, type, NULL, NULL))
+    return TRUE;
+  if (error == NULL)
+    return FALSE;
+
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+
+  safeguard_concern_add_event_types (thresholds, builder);
+
+  g_auto (GStrv) types = g_strv_builder_end (builder);
+  const char *nearest = safeguard_nearest (type, others);
+
+  return safeguard_field_error (
+      error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type",
+      nearest != NULL ? nearest : safeguard_nearest (type, (const char *const *)types),
+      "a concern does not have that type of event. The types are facts, note, note-reviewed, "
+      "judgement, and timescale events such as referral-received");
+}
+
+/* (transfer full) */
+static char *
+make_title (SafeguardThresholds *thresholds, const char *type)
+{
+  const SafeguardCaseworkRule *event = find_event (thresholds, type);
+  const char *name = event != NULL && g_str_equal (event->id, type)
+                         ? safeguard_casework_rule_get_text (event, "name")
+                         : NULL;
+
+  if (name == NULL && (name = safeguard_thresholds_name (thresholds, type)) == type)
+    name = NULL;
+  for (guint i = safeguard_layers_get_n_packs (thresholds->layers); name == NULL && i-- > 0;)
+    name = safeguard_node_say (
+        safeguard_pack_find (safeguard_layers_get_pack (thresholds->layers, i), "event-names"),
+        type);
+  return name != NULL ? safeguard_summary_make_sentence (name)
+                      : g_strdelimit (safeguard_summary_make_sentence (type), "-", ' ');
+}
+
+char *
+safeguard_concern_name_event (SafeguardResult *result, const char *type)
+{
+  return make_title (safeguard_concern_peek_file (result)->thresholds, type);
+}
+
+/* An event's other names are accepted, but not offered. */
+static void
+add_type (SafeguardThresholds *thresholds, const char *type, GStrvBuilder *out)
+{
+  const SafeguardCaseworkRule *event = find_event (thresholds, type);
+
+  if (event == NULL
+      || (g_str_equal (event->id, type)
+          && (safeguard_casework_rule_get (event, "offered") == NULL
+              || safeguard_casework_rule_is_set (event, "offered"))))
+    g_strv_builder_add (out, type);
+}
+
+void
+safeguard_concern_add_event_types (SafeguardThresholds *thresholds, GStrvBuilder *out)
+{
+  const GPtrArray *events
+      = safeguard_thresholds_peek_casework (thresholds)->parts[SAFEGUARD_CASEWORK_EVENTS];
+
+  for (guint i = 0; i < events->len; i++)
+    add_type (thresholds, ((SafeguardCaseworkRule *)events->pdata[i])->id, out);
+  for (const char *const *id = safeguard_step_get_ids (); *id != NULL; id++)
+    add_type (thresholds, *id, out);
+  for (const char *const *id = safeguard_vocabulary_get_ids (thresholds->vocabulary); *id != NULL;
+       id++)
+    if (safeguard_thresholds_is_sign (thresholds, *id))
+      add_type (thresholds, *id, out);
+}
+
+/* --- fields */
+
+static void
+add_field (SafeguardFields *fields, const SafeguardCaseworkRule *rule)
+{
+  static const char *const names[] = {"text", "choice", "yes-or-no", "date", "entries", NULL};
+  static const SafeguardFieldType types[]
+      = {SAFEGUARD_FIELD_TEXT, SAFEGUARD_FIELD_CHOICE, SAFEGUARD_FIELD_BOOLEAN,
+         SAFEGUARD_FIELD_DATE, SAFEGUARD_FIELD_TEXTS};
+  int type = safeguard_node_as_choice (safeguard_casework_rule_get (rule, "type"), names, NULL);
+  const char *ask = safeguard_casework_rule_get_text (rule, "ask");
+
+  if (safeguard_fields_find (fields, rule->id) != NULL)
+    return;
+
+  SafeguardField *field
+      = safeguard_fields_add (fields, rule->id, ask != NULL ? ask : rule->id, types[MAX (type, 0)]);
+
+  SAFEGUARD_CASEWORK_FOREACH (choice, safeguard_casework_rule_get (rule, "choices"))
+    safeguard_field_add_choice (field, choice->key, choice->text);
+}
+
+SafeguardFields *
+safeguard_concern_add_pack_fields (SafeguardThresholds *thresholds, SafeguardFields *fields)
+{
+  const SafeguardCaseworkRules *rules = safeguard_thresholds_peek_casework (thresholds);
+  gconstpointer event = find_event (thresholds, fields->type);
+
+  SAFEGUARD_CASEWORK_FOREACH (name, safeguard_casework_rule_get (event, "fields"))
+    add_field (fields,
+               safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_FIELDS, name->text));
+  SAFEGUARD_CASEWORK_FOREACH (name, safeguard_casework_rule_get (event, "requires"))
+    {
+      add_field (fields,
+                 safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_FIELDS, name->text));
+      safeguard_fields_find (fields, name->text)->is_required = TRUE;
+    }
+  if (safeguard_fields_find (fields, SAFEGUARD_FIELD_COVERS) != NULL)
+    safeguard_fields_add (fields, APPROVAL_OFFERED, "Whether an approval could be recorded",
+                          SAFEGUARD_FIELD_ANY)
+        ->is_derived
+        = TRUE;
+  return fields;
+}
+
+void
+safeguard_concern_complete_decision (const SafeguardFields *fields, SafeguardJson *json)
+{
+  if (safeguard_fields_find (fields, APPROVAL_OFFERED) != NULL)
+    safeguard_json_add_boolean (json, APPROVAL_OFFERED, TRUE);
+}
+
+gboolean
+safeguard_concern_check_covers (const SafeguardContext *context,
+                                SafeguardEvent *event,
+                                GError **error)
+{
+  SAFEGUARD_CASEWORK_FOREACH (
+      id, safeguard_node_get (safeguard_event_peek_payload (event, NULL), SAFEGUARD_FIELD_COVERS))
+    if (id->kind != SAFEGUARD_NODE_SCALAR
+        || safeguard_history_find (context->history, id->text) == NULL)
+      return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE,
+                                                SAFEGUARD_FIELD_COVERS,
+                                                "Give the id of each entry that made a report.",
+                                                "a value is not the id of an entry in this record");
+  return TRUE;
+}
+
+static gboolean
+is_started_by (const SafeguardTimescaleRule *rule, const char *type)
+{
+  return rule != NULL && !rule->before
+         && g_strv_contains ((const char *const *)rule->start.events, type);
+}
+
+static void
+list_started (SafeguardTimescales *timescales, SafeguardFields *fields)
+{
+  for (guint i = 0; i < safeguard_timescales_get_n (timescales); i++)
+    {
+      const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
+
+      if (!is_started_by (rule, fields->type) && !is_started_by (rule->national, fields->type))
+        continue;
+      if (fields->starts == NULL)
+        fields->starts = g_ptr_array_new_with_free_func (g_free);
+      g_ptr_array_add (fields->starts, g_strdup (rule->id));
+    }
+}
+
+/* Journeys have these, and councils' systems send them. */
+static void
+add_hidden_fields (SafeguardFields *fields, SafeguardStep step)
+{
+  if (step == SAFEGUARD_STEP_SIGNS_DECIDED)
+    safeguard_fields_add (fields, "about", "Sign of harm", SAFEGUARD_FIELD_TEXT)->is_hidden = TRUE;
+  if (step == SAFEGUARD_STEP_REFERRAL)
+    safeguard_fields_add (fields, "in-need", "Already a child in need", SAFEGUARD_FIELD_BOOLEAN)
+        ->is_hidden
+        = TRUE;
+  safeguard_fields_add (fields, "strand", "Episode", SAFEGUARD_FIELD_TEXT)->is_hidden = TRUE;
+  safeguard_fields_add (fields, "under", "Referral", SAFEGUARD_FIELD_TEXT)->is_hidden = TRUE;
+  safeguard_fields_add (fields, "latest", "Earlier ones are not recorded", SAFEGUARD_FIELD_BOOLEAN)
+      ->is_hidden
+      = TRUE;
+}
+
+SafeguardFields *
+safeguard_timescale_event_describe (SafeguardThresholds *thresholds,
+                                    const char *type,
+                                    GError **error)
+{
+  if (!safeguard_concern_check_type (thresholds, type, error))
+    return NULL;
+
+  g_autofree char *title = make_title (thresholds, type);
+  SafeguardFields *fields
+      = safeguard_concern_add_pack_fields (thresholds, safeguard_fields_new (type, title));
+  guint place = 0;
+
+  SAFEGUARD_CASEWORK_FOREACH (
+      usual, safeguard_node_get (safeguard_thresholds_peek_casework (thresholds)->defaults,
+                                 "usual-events"))
+    {
+      place++;
+      if (g_str_equal (usual->text, type))
+        fields->usual = place;
+    }
+  if (!safeguard_event_type_belongs_elsewhere (type))
+    list_started (thresholds->timescales, fields);
+  if (safeguard_step_find_id (type) != NULL)
+    add_hidden_fields (fields, safeguard_step_find_id (type)->step);
+  safeguard_fields_add (fields, "by", "Who did this?", SAFEGUARD_FIELD_TEXT);
+  safeguard_fields_add (fields, "reason", "Reason", SAFEGUARD_FIELD_TEXT);
+  return fields;
+}
+
+/* --- next steps */
+
+/* Offers the unanswered reports as choices. Those whose task is completed by this event start
+ * ticked. */
+static void
+offer_reports (const SafeguardConcernFile *file,
+               const SafeguardFields *fields,
+               SafeguardField *field)
+{
+  g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
+  GString *preset = g_string_new (NULL);
+
+  for (int is_own = TRUE; is_own >= FALSE; is_own--)
+    for (guint i = 0; i < file->casework->tasks->len; i++)
+      {
+        const SafeguardCaseTask *task = file->casework->tasks->pdata[i];
+        const char *id
+            = task->report != NULL ? safeguard_case_entry_get_id (task->report->entry) : NULL;
+
+        if (task->ended_by != NULL || id == NULL || !task->step->is_response
+            || (g_strcmp0 (task->act, fields->type) == 0) != is_own
+            || !g_hash_table_add (listed, (gpointer)id))
+          continue;
+
+        g_autofree char *date = safeguard_day_number_to_text (task->from.day);
+        g_autofree char *what = safeguard_worry_describe ((const SafeguardWorry *)task->report);
+        g_autofree char *title = g_strdup_printf ("%s: %s", date, what);
+
+        safeguard_field_add_choice (field, id, title);
+        if (is_own && field->is_required)
+          g_string_append_printf (preset, "%s%s", preset->len > 0 ? "\n" : "", id);
+      }
+  field->type = field->choices != NULL ? SAFEGUARD_FIELD_CHOICES : field->type;
+  field->is_hidden = field->choices == NULL;
+  field->preset = g_string_free (preset, preset->len == 0);
+}
+
+static void
+offer (const SafeguardConcernFile *file, const char *type, GHashTable *offered, GPtrArray *out)
+{
+  gpointer event = safeguard_casework_rules_find (file->rules, SAFEGUARD_CASEWORK_EVENTS, type);
+
+  if (event == NULL || safeguard_is_case_event (type) || g_hash_table_contains (offered, type))
+    return;
+  g_hash_table_add (offered, (gpointer)type);
+  g_hash_table_add (offered, (gpointer)((SafeguardCaseworkRule *)event)->id);
+
+  g_autoptr (SafeguardFields) fields
+      = safeguard_timescale_event_describe (file->thresholds, type, NULL);
+
+  if (fields == NULL)
+    return;
+  if (safeguard_fields_find (fields, SAFEGUARD_FIELD_COVERS) != NULL)
+    offer_reports (file, fields, safeguard_fields_find (fields, SAFEGUARD_FIELD_COVERS));
+  safeguard_result_add_step (file->result, out, fields, NULL);
+}
+
+void
+safeguard_concern_add_event_steps (SafeguardResult *result, GPtrArray *out)
+{
+  const SafeguardConcernFile *file = safeguard_concern_peek_file (result);
+  const GPtrArray *ranked = safeguard_result_peek_plan (result)->ranked;
+  const GPtrArray *stages = file->rules->parts[SAFEGUARD_CASEWORK_STAGES],
+                  *offers = file->rules->parts[SAFEGUARD_CASEWORK_OFFERS];
+  g_autoptr (GHashTable) offered = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < ranked->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (ranked->pdata[i]);
+
+      /* A step that waits for a referral cannot be recorded yet. */
+      if (item->state != SAFEGUARD_ITEM_STATE_LATER || item->rank_day == 0)
+        offer (file, item->act, offered, out);
+    }
+  for (guint i = 0; i < stages->len; i++)
+    if (file->casework->periods[i].length > 0)
+      SAFEGUARD_CASEWORK_FOREACH (type, safeguard_casework_rule_get (stages->pdata[i], "offers"))
+        offer (file, type->text, offered, out);
+  for (guint i = 0; i < offers->len; i++)
+    if (safeguard_casework_meets (file->casework,
+                                  ((SafeguardCaseworkRule *)offers->pdata[i])->when))
+      offer (file, ((SafeguardCaseworkRule *)offers->pdata[i])->id, offered, out);
+}

@@ -1,0 +1,238 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-area-transfer-private.h"
+#include "safeguard-casework-private.h"
+#include "safeguard-listing-private.h"
+#include "safeguard-concern-observed-private.h"
+#include "safeguard-level-ruling-private.h"
+#include "safeguard-plan-private.h"
+#include "safeguard-policy-casework-private.h"
+#include "safeguard-report-answer-private.h"
+#include "safeguard-result-private.h"
+
+/* A concern's events as the casework engine reads them, and what it made of them. */
+
+#define SAFEGUARD_FIELD_KEEPER "record-keeper"
+#define SAFEGUARD_FIELD_BIRTH "date-of-birth"
+#define SAFEGUARD_FIELD_EXPECTED_BIRTH "expected-birth"
+#define SAFEGUARD_FIELD_COVERS "covers"
+#define SAFEGUARD_FIELD_AGE "age"
+#define SAFEGUARD_ROLE_SOCIAL_WORKER "social-worker"
+
+typedef struct _SafeguardConcernEntry SafeguardConcernEntry;
+typedef struct _SafeguardWorry SafeguardWorry;
+
+struct _SafeguardConcernEntry
+{
+  SafeguardCaseEntry entry;
+  SafeguardThresholds *rules; /* of the council that entered it */
+  guint reported;             /* when its latest sign was entered */
+  SafeguardFacts *facts;      /* its answers, or NULL */
+  GArray *unknown;            /* of guint: the facts that it says are not known; or NULL */
+  SafeguardNotes *note;       /* or NULL */
+  char *not_understood;       /* or NULL */
+  GArray *seen; /* of SafeguardObservation: its indicators, and the patterns that it completes; or
+                   NULL */
+  SafeguardConcernEntry *reviews; /* the note that it reviews, or NULL */
+  SafeguardWorry *worries, *of_note;
+  gboolean is_first, follows_note;
+};
+
+/* A report, with the details that give it its meaning. */
+struct _SafeguardWorry
+{
+  SafeguardCaseReport report;
+  SafeguardReportDetails details; /* it has no facts if it only prompts a step */
+  GArray *seen;                   /* of SafeguardObservation, or NULL */
+  SafeguardFacts *considered;     /* the signs that decisions have named, or NULL */
+  SafeguardConcernEntry *entry;
+  SafeguardWorry *next;         /* of the same entry */
+  SafeguardWorry *confirmation; /* the next report that came from reviewing the same note */
+  gboolean is_combined, is_during_help, is_reviewed, has_implied_sign, is_changed;
+};
+
+typedef struct
+{
+  SafeguardDayNumber given; /* the date of the entry */
+  SafeguardDayNumber born;  /* the latest date that it allows */
+} SafeguardBirth;
+
+typedef struct
+{
+  SafeguardResult *result; /* which owns the file */
+  SafeguardThresholds *thresholds;
+  const SafeguardCaseworkRules *rules;
+  SafeguardCaseworkRules *own_rules; /* only after a transfer */
+  SafeguardCasework *casework;
+  SafeguardConcernEntry *entries; /* in the order of entry */
+  guint n_entries;
+  GHashTable *by_id;
+  GArray *births; /* of SafeguardBirth, by date */
+  GPtrArray *worries, *answers;
+  int danger, any_sign; /* facts */
+
+  /* These change as the entries are read. */
+  SafeguardFacts *latest; /* the last answer to each question */
+  guint *n_answered;      /* for each fact, how many of the worries have had that answer */
+  GPtrArray *pool;        /* the unanswered worries that a new one is read with */
+  GPtrArray *unsent, *unattributed, *indicated, *challenges; /* of worries */
+  GHashTable *judgements;   /* from a role to the worry for its last judgement */
+  SafeguardFacts *reported; /* every sign so far */
+  SafeguardWorry *repeat;   /* the last one that repeated a sign, or NULL */
+  SafeguardFacts *before_repeat;
+  const char *keeper, *reporter;
+  guint first_report;                /* when a need or harm was first entered, or 0 */
+  SafeguardDayNumber empty_referral; /* the date of a referral that came with no report, or 0 */
+
+  SafeguardLevelRuling *current; /* of the reports that are not history yet, or NULL */
+  gboolean is_helped;
+  gboolean is_referred; /* so its advice is for children's social care */
+} SafeguardConcernFile;
+
+static inline SafeguardConcernFile *
+safeguard_concern_peek_file (SafeguardResult *result)
+{
+  return result->attached[SAFEGUARD_ATTACHED_CONCERN];
+}
+
+static inline gboolean
+safeguard_worry_is (const SafeguardWorry *self, SafeguardReportFlags flags)
+{
+  return (self->report.meaning.flags & flags) != 0;
+}
+
+static inline const char *
+safeguard_case_entry_get_id (const SafeguardCaseEntry *entry)
+{
+  return entry != NULL && entry->event != NULL ? safeguard_event_get_id (entry->event) : NULL;
+}
+
+#define SAFEGUARD_FACTS_FOREACH(fact, facts)                                                       \
+  for (guint fact = safeguard_facts_find_known (facts, 0);                                         \
+       fact < safeguard_vocabulary_get_n_facts (safeguard_facts_get_vocabulary (facts));           \
+       fact = safeguard_facts_find_known (facts, fact + 1))
+
+/* --- safeguard-concern-file.c */
+
+/* Follows the result's history, and attaches the file to it. */
+void safeguard_concern_file_read (SafeguardResult *result, SafeguardThresholds *thresholds);
+
+/* --- safeguard-concern-facts.c. A fact may be SAFEGUARD_NO_FACT, and @facts may be NULL. */
+
+SafeguardTruth safeguard_concern_get_truth (const SafeguardFacts *facts, int fact);
+void safeguard_concern_set_truth (SafeguardFacts *facts, int fact, SafeguardTruth truth);
+void safeguard_concern_copy_fact (SafeguardFacts *to, const SafeguardFacts *from, guint fact);
+/* Copies everything but the answers "no", and how a sign ended. */
+void safeguard_concern_add_signs (const SafeguardConcernFile *file,
+                                  SafeguardFacts *to,
+                                  const SafeguardFacts *from);
+/* Whether @fact says how a sign ended, as a hospital visit does. */
+gboolean safeguard_concern_is_outcome (const SafeguardConcernFile *file, guint fact);
+void safeguard_concern_read_facts (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
+/* What the entry meant to the council that entered it. (transfer full) */
+SafeguardFacts *safeguard_concern_read_old_facts (SafeguardConcernFile *file,
+                                                  SafeguardConcernEntry *entry);
+/* The role in a field of @event, or NULL. */
+const char *safeguard_concern_read_role (const SafeguardConcernFile *file,
+                                         SafeguardEvent *event,
+                                         const char *field);
+
+/* --- safeguard-concern-ages.c */
+
+/* (transfer full) (element-type SafeguardBirth) */
+GArray *safeguard_concern_list_births (SafeguardResult *result);
+/* The youngest that the child can be on @day, or -1. */
+int safeguard_concern_find_age (SafeguardDayNumber day, gpointer file);
+void safeguard_concern_add_birthdays (SafeguardResult *result, GArray *times);
+gboolean
+safeguard_concern_check_birth (SafeguardEvent *event, SafeguardDayNumber today, GError **error);
+
+/* --- safeguard-concern-reports.c */
+
+void
+safeguard_concern_report (SafeguardCasework *casework, SafeguardCaseEntry *entry, gpointer file);
+/* The caller fills in its details, and then adds it to the file or frees it. */
+SafeguardWorry *safeguard_worry_new (SafeguardConcernFile *file,
+                                     SafeguardConcernEntry *entry,
+                                     SafeguardReportFlags flags);
+void safeguard_worry_add (SafeguardConcernFile *file, SafeguardWorry *worry);
+void safeguard_worry_revise (SafeguardConcernFile *file,
+                             SafeguardWorry *worry,
+                             SafeguardReportFlags add,
+                             gboolean is_news);
+void safeguard_worry_add_observation (SafeguardWorry *worry, const SafeguardObservation *seen);
+void safeguard_worry_free (gpointer worry);
+/* The first answer to one fact alone. The file owns it. */
+const SafeguardFirstAnswer *
+safeguard_concern_answer_fact (SafeguardConcernFile *file, guint fact, int age);
+/* Adds the lasting facts that were entered by @entered. */
+void safeguard_concern_add_lasting (const SafeguardConcernFile *file,
+                                    SafeguardFacts *facts,
+                                    guint entered);
+
+/* --- safeguard-concern-answers.c */
+
+/* Applies what @entry says about the earlier reports. */
+void safeguard_concern_apply_answers (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
+/* Whether it says that nothing has happened again. */
+gboolean safeguard_concern_entry_denies_repeat (const SafeguardConcernEntry *entry);
+/* Takes out of a new worry what its entry only sends again. */
+void safeguard_worry_remove_resent (SafeguardConcernFile *file, SafeguardWorry *worry);
+/* Remembers a new worry, in case a later entry says that it had not happened again. */
+void safeguard_worry_note_repeat (SafeguardConcernFile *file, SafeguardWorry *worry);
+/* Whether the worry, or its note, has the sign that the outcome @fact is about. */
+gboolean
+safeguard_worry_awaits (const SafeguardConcernFile *file, const SafeguardWorry *worry, guint fact);
+
+/* --- safeguard-concern-notes.c */
+
+void safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
+gboolean safeguard_worry_is_unchecked (const SafeguardWorry *worry);
+void safeguard_worry_end_noted_fact (SafeguardConcernFile *file, SafeguardWorry *worry, int fact);
+gboolean safeguard_concern_needs_review (SafeguardResult *result);
+void safeguard_concern_add_review_steps (SafeguardResult *result, GPtrArray *out);
+
+/* --- safeguard-concern-prompts.c */
+
+/* Adds the steps that the entry's indicators and patterns ask for. */
+void safeguard_concern_add_prompts (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
+void safeguard_concern_challenge_judgement (SafeguardConcernFile *file,
+                                            SafeguardConcernEntry *entry,
+                                            SafeguardGrade grade,
+                                            SafeguardJudgement *judgement);
+
+/* --- safeguard-concern-patterns.c */
+
+/* Appends to safeguard_observed_peek(). */
+void safeguard_concern_find_patterns (SafeguardConcernFile *file);
+
+/* --- safeguard-concern-assess.c */
+
+/* Gives the result its part, and sets the file's `current`. */
+void safeguard_concern_assess (SafeguardConcernFile *file);
+gboolean safeguard_concern_shows_clock (const SafeguardCaseTask *task);
+gboolean safeguard_worry_is_current (const SafeguardConcernFile *file, const SafeguardWorry *worry);
+
+/* --- safeguard-concern-wording.c */
+
+/* What was reported, in a few words. (transfer full) */
+char *safeguard_worry_describe (const SafeguardWorry *worry);
+
+/* --- safeguard-concern-unused.c */
+
+/* Whether @step is advice, or was a step in an earlier version. */
+gboolean safeguard_concern_is_advice (const SafeguardConcernFile *file, const char *step);
+void safeguard_concern_warn_of_unused (SafeguardConcernFile *file);
+
+/* --- the kind's functions */
+
+void safeguard_concern_propose (const SafeguardContext *context,
+                                SafeguardResult *result,
+                                SafeguardPlan *plan);
+void safeguard_concern_add_tables (const SafeguardContext *context,
+                                   SafeguardResult *result,
+                                   GPtrArray *out);
+/* (transfer full) */
+SafeguardListing *safeguard_concern_make_chronology (SafeguardResult *result);
+void safeguard_concern_add_times (SafeguardResult *result, GArray *times);

@@ -1,0 +1,314 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Turns a concern's events into entries, and passes them to the casework engine. */
+#include "safeguard-concern-file-private.h"
+#include "safeguard-concern-moves-private.h"
+#include "safeguard-note-review-private.h"
+
+#include <string.h>
+
+static void
+free_file (gpointer data)
+{
+  SafeguardConcernFile *self = data;
+
+  safeguard_casework_free (self->casework);
+  for (SafeguardConcernEntry *entry = self->entries; entry < self->entries + self->n_entries;
+       entry++)
+    {
+      g_clear_pointer (&entry->facts, safeguard_facts_free);
+      g_clear_pointer (&entry->note, safeguard_notes_free);
+      g_clear_pointer (&entry->unknown, g_array_unref);
+      g_clear_pointer (&entry->seen, g_array_unref);
+      g_free (entry->not_understood);
+    }
+  g_free (self->entries);
+  g_free (self->n_answered);
+  g_ptr_array_unref (self->worries);
+  g_ptr_array_unref (self->answers);
+  g_ptr_array_unref (self->pool);
+  g_ptr_array_unref (self->unsent);
+  g_ptr_array_unref (self->unattributed);
+  g_ptr_array_unref (self->indicated);
+  g_ptr_array_unref (self->challenges);
+  g_hash_table_unref (self->by_id);
+  g_clear_pointer (&self->judgements, g_hash_table_unref);
+  g_array_unref (self->births);
+  safeguard_facts_free (self->latest);
+  safeguard_facts_free (self->reported);
+  g_clear_pointer (&self->before_repeat, safeguard_facts_free);
+  g_clear_pointer (&self->own_rules, safeguard_casework_rules_free);
+  g_clear_object (&self->current);
+  g_free (self);
+}
+
+static SafeguardConcernFile *
+new_file (SafeguardResult *result, SafeguardThresholds *thresholds)
+{
+  SafeguardConcernFile *self = g_new0 (SafeguardConcernFile, 1);
+
+  self->result = result;
+  self->thresholds = thresholds;
+  self->own_rules = safeguard_moves_extend_rules (result, thresholds);
+  self->rules
+      = self->own_rules != NULL ? self->own_rules : safeguard_thresholds_peek_casework (thresholds);
+  self->by_id = g_hash_table_new (g_str_hash, g_str_equal);
+  self->births = safeguard_concern_list_births (result);
+  self->worries = g_ptr_array_new_with_free_func (safeguard_worry_free);
+  self->answers = g_ptr_array_new_with_free_func (safeguard_first_answer_unref);
+  self->pool = g_ptr_array_new ();
+  self->unsent = g_ptr_array_new ();
+  self->unattributed = g_ptr_array_new ();
+  self->indicated = g_ptr_array_new ();
+  self->challenges = g_ptr_array_new ();
+  self->danger = safeguard_vocabulary_find (thresholds->vocabulary, SAFEGUARD_FACT_DANGER);
+  self->any_sign = safeguard_vocabulary_find (thresholds->vocabulary, SAFEGUARD_FACT_ANY_SIGN);
+  self->latest = safeguard_facts_new (thresholds->vocabulary);
+  self->reported = safeguard_facts_new (thresholds->vocabulary);
+  self->n_answered = g_new0 (guint, safeguard_vocabulary_get_n_facts (thresholds->vocabulary));
+  return self;
+}
+
+/* --- the entries */
+
+static SafeguardConcernEntry *
+add_entry (SafeguardConcernFile *self, SafeguardEvent *event)
+{
+  SafeguardConcernEntry *entry = &self->entries[self->n_entries++];
+  SafeguardThresholds *old = safeguard_moves_find_rules (self->result, event);
+
+  entry->rules = old != NULL ? old : self->thresholds;
+  entry->reported
+      = safeguard_entry_order_find (safeguard_entry_order_peek (self->result), event, NULL).number;
+  entry->entry = (SafeguardCaseEntry){event, safeguard_event_get_event_type (event),
+                                      *safeguard_event_peek_moment (event), entry->reported,
+                                      .timescales = entry->rules->timescales};
+  entry->entry.rule
+      = safeguard_casework_rules_find (self->rules, SAFEGUARD_CASEWORK_EVENTS, entry->entry.type);
+  g_hash_table_insert (self->by_id, (gpointer)safeguard_event_get_id (event), entry);
+  return entry;
+}
+
+/* An entry that names another is read after it, whatever its date. */
+static SafeguardConcernEntry *
+follow (SafeguardConcernFile *self, SafeguardCaseEntry *entry, const char *id)
+{
+  SafeguardConcernEntry *named = id != NULL ? g_hash_table_lookup (self->by_id, id) : NULL;
+
+  if (named != NULL && safeguard_moment_compare (&entry->at, &named->entry.at) < 0)
+    entry->at = named->entry.at;
+  return named;
+}
+
+static void
+add_tick (SafeguardConcernFile *self, SafeguardEvent *event)
+{
+  SafeguardCaseEntry *entry = &add_entry (self, event)->entry;
+  const char *tick = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_STEP);
+  const char *start = tick != NULL ? safeguard_case_tick_get_start (tick) : NULL;
+
+  entry->tick = tick != NULL && (start == NULL || follow (self, entry, start) != NULL) ? tick : "";
+}
+
+static int
+compare_dates (gconstpointer a, gconstpointer b)
+{
+  return safeguard_moment_compare (&(*(SafeguardCaseEntry *const *)a)->at,
+                                   &(*(SafeguardCaseEntry *const *)b)->at);
+}
+
+/* A converted file does not say when its events were entered, so they are taken in order of date.
+ */
+static void
+number_converted_entries (SafeguardConcernFile *self)
+{
+  guint n = 0;
+
+  while (n < self->n_entries
+         && safeguard_event_peek_recorded (self->entries[n].entry.event) == G_MININT64)
+    n++;
+  if (n < 2)
+    return;
+
+  g_autoptr (GPtrArray) sorted = g_ptr_array_sized_new (n);
+
+  for (guint i = 0; i < n; i++)
+    g_ptr_array_add (sorted, &self->entries[i]);
+  g_ptr_array_sort (sorted, compare_dates);
+  for (guint i = 0; i < n; i++)
+    ((SafeguardCaseEntry *)sorted->pdata[i])->entered = self->entries[i].reported;
+  for (guint i = 0; i < n; i++)
+    self->entries[i].reported = self->entries[i].entry.entered;
+}
+
+static void
+add_entries (SafeguardConcernFile *self)
+{
+  const GPtrArray *events = safeguard_history_get_events (self->result->context.history),
+                  *ticks = self->result->steps_done;
+
+  self->entries = g_new0 (SafeguardConcernEntry, events->len + ticks->len + 1);
+  for (guint i = 0; i < events->len; i++)
+    add_entry (self, events->pdata[i]);
+  number_converted_entries (self);
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardConcernEntry *entry = &self->entries[i];
+      SafeguardEvent *event = entry->entry.event;
+
+      if (safeguard_event_is_of_type (event, SAFEGUARD_EVENT_NOTE_REVIEWED))
+        entry->reviews = follow (self, &entry->entry,
+                                 safeguard_event_peek_particular (event, SAFEGUARD_FIELD_NOTE));
+      if ((entry->entry.strand = safeguard_event_peek_particular (event, "under")) == NULL)
+        entry->entry.strand = safeguard_event_peek_particular (event, "strand");
+      entry->follows_note
+          = i > 0 && entry[-1].entry.at.day == entry->entry.at.day
+            && (entry[-1].follows_note
+                || safeguard_event_is_of_type (entry[-1].entry.event, SAFEGUARD_EVENT_NOTE));
+    }
+  if (events->len == 0)
+    self->entries[self->n_entries++]
+        = (SafeguardConcernEntry){{NULL, SAFEGUARD_EVENT_FACTS, self->result->context.at,
+                                   .timescales = self->thresholds->timescales},
+                                  self->thresholds};
+  for (guint i = 0; i < ticks->len; i++)
+    add_tick (self, ticks->pdata[i]);
+  self->entries[0].is_first = TRUE;
+}
+
+/* Gives each entry its observations, from number @first on. */
+static void
+share_observations (SafeguardConcernFile *self, guint first)
+{
+  const GArray *all = safeguard_observed_peek (self->result);
+
+  for (guint i = first; i < all->len; i++)
+    {
+      const SafeguardObservation *seen = &g_array_index (all, SafeguardObservation, i);
+      SafeguardConcernEntry *entry
+          = g_hash_table_lookup (self->by_id, safeguard_event_get_id (seen->entry.event));
+
+      if (entry->seen == NULL)
+        entry->seen = g_array_new (FALSE, FALSE, sizeof (SafeguardObservation));
+      g_array_append_vals (entry->seen, seen, 1);
+    }
+}
+
+/* --- their words */
+
+static void
+say (SafeguardCasework *casework, const char *key, const char *name)
+{
+  safeguard_casework_say (casework,
+                          safeguard_casework_rules_find_word (casework->rules, key, name));
+}
+
+static void
+say_field (SafeguardConcernFile *self, const char *name, const char *value)
+{
+  int answer = value != NULL ? safeguard_word_to_answer (value) : -1;
+
+  if (value == NULL || value[strspn (value, " \t\r\n")] == '\0')
+    return;
+  say (self->casework, "gives", name);
+  say (self->casework, name, value);
+  if (answer >= 0)
+    say (self->casework, answer == 1 ? NULL : "denied", name);
+}
+
+static void
+say_facts (SafeguardConcernFile *self, const SafeguardFacts *facts)
+{
+  SAFEGUARD_FACTS_FOREACH (fact, facts)
+    {
+      SafeguardTruth truth = safeguard_concern_get_truth (facts, (int)fact);
+      g_autofree char *text
+          = truth == SAFEGUARD_TRUTH_UNKNOWN ? safeguard_facts_get_text (facts, fact) : NULL;
+
+      say_field (self, safeguard_vocabulary_get_ids (self->thresholds->vocabulary)[fact],
+                 text != NULL                       ? text
+                 : truth == SAFEGUARD_TRUTH_PRESENT ? "yes"
+                                                    : "no");
+    }
+}
+
+static void
+say_role (SafeguardConcernFile *self, SafeguardEvent *event, const char *field, const char **latest)
+{
+  const char *role = safeguard_concern_read_role (self, event, field);
+
+  if (role != NULL)
+    *latest = role;
+  say_field (self, field, role);
+}
+
+static void
+describe (SafeguardCasework *casework, SafeguardCaseEntry *base, gpointer file)
+{
+  SafeguardConcernFile *self = file;
+  SafeguardConcernEntry *entry = (SafeguardConcernEntry *)base;
+
+  if (entry->is_first)
+    say (casework, NULL, "first-entry");
+  if (base->event == NULL)
+    return;
+
+  const char *by = safeguard_event_get_by (base->event);
+  SafeguardDecider decider = by != NULL ? safeguard_signs_get_decider (
+                                 safeguard_duties_peek_signs (self->thresholds->duties), by)
+                                        : SAFEGUARD_DECIDER_OTHER;
+
+  if (decider != SAFEGUARD_DECIDER_OTHER)
+    say (casework, NULL, decider == SAFEGUARD_DECIDER_FAMILY ? "by-family" : "by-social-care");
+  say_field (self, "by", by);
+
+  /* The keeper also kept the record when a report with an earlier date was entered. */
+  for (guint i = 0; base->position == 0 && self->keeper == NULL && i < self->n_entries
+                    && self->entries[i].entry.entered < base->entered;
+       i++)
+    {
+      say_role (self, self->entries[i].entry.event, SAFEGUARD_FIELD_KEEPER, &self->keeper);
+      if (self->reporter == NULL
+          && safeguard_concern_read_role (self, base->event, SAFEGUARD_FACT_REPORTER) == NULL)
+        say_role (self, self->entries[i].entry.event, SAFEGUARD_FACT_REPORTER, &self->reporter);
+    }
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (base->event, NULL))
+    if (g_str_equal (value->key, SAFEGUARD_FACT_REPORTER))
+      say_role (self, base->event, value->key, &self->reporter);
+    else if (g_str_equal (value->key, SAFEGUARD_FIELD_KEEPER))
+      say_role (self, base->event, value->key, &self->keeper);
+    else if (safeguard_casework_rules_find (self->rules, SAFEGUARD_CASEWORK_FIELDS, value->key)
+                 != NULL
+             && !safeguard_value_is_empty (value))
+      say_field (self, value->key, value->kind == SAFEGUARD_NODE_SCALAR ? value->text : "a list");
+  if (entry->facts != NULL)
+    say_facts (self, entry->facts);
+}
+
+void
+safeguard_concern_file_read (SafeguardResult *result, SafeguardThresholds *thresholds)
+{
+  static const SafeguardCaseworkReader reader
+      = {describe, safeguard_concern_report, safeguard_concern_find_age};
+  SafeguardConcernFile *self = new_file (result, thresholds);
+  GPtrArray *entries = g_ptr_array_new ();
+
+  self->casework = safeguard_casework_new (self->rules, &reader, self);
+  safeguard_result_attach (result, SAFEGUARD_ATTACHED_CONCERN, self, free_file);
+  add_entries (self);
+  share_observations (self, 0);
+  for (guint i = 0; i < self->n_entries; i++)
+    {
+      if (self->entries[i].entry.event != NULL)
+        safeguard_concern_read_facts (self, &self->entries[i]);
+      g_ptr_array_add (entries, &self->entries[i]);
+    }
+
+  guint n_indicators = safeguard_observed_peek (result)->len;
+
+  safeguard_concern_find_patterns (self);
+  share_observations (self, n_indicators);
+  safeguard_moves_join_departures (result, self->rules, entries);
+  safeguard_casework_follow (self->casework, entries, result->context.at);
+  safeguard_concern_assess (self);
+  safeguard_concern_warn_of_unused (self);
+}

@@ -1,0 +1,301 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The items that need no tick: the advice that goes with the tasks, and what will follow a
+ * referral. */
+#include "safeguard-concern-items-private.h"
+#include "safeguard-concern-steps-private.h"
+
+#define KEEP(text) safeguard_concern_items_keep (self, text)
+
+/* From a step to the last entry that ticked it. A tick that completed no task becomes an item of
+ * its own, so that it still shows. (transfer container) */
+static GHashTable *
+read_ticks (SafeguardConcernItems *self)
+{
+  GHashTable *ticks = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = self->file->n_entries - self->file->result->steps_done->len;
+       i < self->file->n_entries; i++)
+    {
+      SafeguardCaseEntry *entry = &self->file->entries[i].entry;
+      const char *step = KEEP (safeguard_case_tick_dup_step (entry->tick));
+      const char *label = safeguard_concern_step_get (self->layers, step, "done");
+
+      g_hash_table_insert (ticks, (gpointer)step, entry);
+      if (safeguard_concern_is_advice (self->file, step))
+        safeguard_concern_items_add (
+            self,
+            (SafeguardItemParts){.id = entry->tick,
+                                 .name = label != NULL ? label : "Advice followed",
+                                 .state = SAFEGUARD_ITEM_STATE_DONE,
+                                 .act = SAFEGUARD_EVENT_STEP_DONE,
+                                 .done = safeguard_event_peek_moment (entry->event)->day,
+                                 .started_by = safeguard_case_tick_get_start (entry->tick),
+                                 .ended_by = safeguard_case_entry_get_id (entry)},
+            NULL);
+    }
+  return ticks;
+}
+
+static gboolean
+is_covered (SafeguardConcernItems *self, const char *step)
+{
+  g_auto (GStrv) others = safeguard_concern_step_list (self->layers, step, "covered-by");
+
+  for (char **id = others; *id != NULL; id++)
+    if (g_hash_table_contains (self->open, *id))
+      return TRUE;
+  return g_hash_table_contains (self->open, step);
+}
+
+/* --- the first answer */
+
+/* The first current report that asks for @step and came after any @tick. If only the reports
+ * together ask for it, that is the last one. */
+static const SafeguardWorry *
+find_asker (const SafeguardConcernFile *file, const char *step, const SafeguardCaseEntry *tick)
+{
+  const SafeguardWorry *last = NULL;
+
+  for (guint i = 0; i < file->worries->len; i++)
+    {
+      const SafeguardWorry *worry = file->worries->pdata[i];
+
+      if (!safeguard_worry_is_current (file, worry)
+          || (tick != NULL && safeguard_case_entry_covers (tick, &worry->report)))
+        continue;
+      if (safeguard_first_answer_find (worry->report.meaning.answer, step) != NULL)
+        return worry;
+      last = worry;
+    }
+  return tick == NULL ? last : NULL;
+}
+
+static SafeguardItemParts
+begin_item (SafeguardConcernItems *self,
+            const SafeguardSummaryStep *step,
+            const SafeguardWorry *worry,
+            SafeguardItemState state)
+{
+  const char *start = safeguard_case_entry_get_id (worry->report.entry);
+
+  return (SafeguardItemParts){.id = KEEP (safeguard_item_make_id (step->rule, NULL, start)),
+                              .name = step->act,
+                              .state = state,
+                              .who = step->who,
+                              .act = step->event != NULL ? step->event : SAFEGUARD_EVENT_STEP_DONE,
+                              .done_label = step->source.done,
+                              .started_by = start,
+                              .by = step->by,
+                              .stated_urgency = step->urgency,
+                              .contact = step->contact,
+                              .anywhere = step->anywhere,
+                              .group = step->rule};
+}
+
+/* Its date assumes a referral on the day of the report, so it is shown only on that day. */
+static SafeguardDraftItem *
+add_forecast (SafeguardConcernItems *self, const SafeguardSummaryStep *step)
+{
+  const SafeguardWorry *worry = find_asker (self->file, step->rule, NULL);
+  SafeguardItemParts parts = begin_item (self, step, worry, SAFEGUARD_ITEM_STATE_LATER);
+  SafeguardDayNumber today = self->file->casework->at.day;
+
+  if (!g_hash_table_contains (self->by_id, step->source.step->clock))
+    parts.id = step->source.step->clock;
+  parts.is_forecast = TRUE;
+  parts.rank_day = step->due;
+  parts.citations = step->clock != NULL ? step->clock->rule->citations : NULL;
+  if (worry->report.entry->at.day == today && step->due >= today)
+    parts.due = step->due;
+  else
+    parts.by = step->due != 0 ? KEEP (g_strconcat (
+                   "within ", safeguard_clock_get_limit (step->clock), " of the referral", NULL))
+                              : "after the referral";
+  return safeguard_concern_items_add (self, parts, NULL);
+}
+
+static SafeguardDraftItem *
+add_advice (SafeguardConcernItems *self, const SafeguardSummaryStep *step, GHashTable *ticks)
+{
+  const SafeguardCaseworkRule *rule
+      = safeguard_casework_rules_find (self->file->rules, SAFEGUARD_CASEWORK_ADVICE, step->rule);
+
+  if (rule == NULL && step->source.step != NULL && step->source.step->counts_from != NULL)
+    rule = safeguard_casework_rules_find (self->file->rules, SAFEGUARD_CASEWORK_ADVICE,
+                                          step->source.step->clock);
+
+  const SafeguardWorry *worry
+      = rule != NULL ? find_asker (self->file, step->rule, g_hash_table_lookup (ticks, step->rule))
+                     : NULL;
+
+  if (worry == NULL
+      || !safeguard_casework_holds (self->file->casework, rule->when,
+                                    &(SafeguardWhenSubject){&worry->report, &worry->report.meaning})
+      || is_covered (self, step->rule))
+    return NULL;
+
+  SafeguardDraftItem *item = safeguard_concern_items_add (
+      self, begin_item (self, step, worry, SAFEGUARD_ITEM_STATE_ADVICE), NULL);
+
+  if (item != NULL)
+    g_hash_table_insert (self->open, step->rule, item);
+  return item;
+}
+
+/* The open task for a step of the answer. Reports that are read together can word it differently.
+ */
+static SafeguardDraftItem *
+find_task (SafeguardConcernItems *self, const SafeguardSummaryStep *step, gboolean is_emergency)
+{
+  const SafeguardDutyStep *rule = step->source.step;
+  SafeguardDraftItem *item = g_hash_table_lookup (self->open, step->rule);
+
+  if (item == NULL && rule != NULL && rule->clock != NULL)
+    item = g_hash_table_lookup (self->open, rule->clock);
+  for (guint i = 0; item == NULL && (is_emergency || step->event != NULL) && i < self->items->len;
+       i++)
+    {
+      SafeguardDraftItem *other = self->items->pdata[i];
+      const SafeguardCaseTask *task = other->task;
+
+      if (task != NULL && task->ended_by == NULL && task->asked != NULL
+          && other->parts.advice_place == 0
+          && (is_emergency ? task->asked->is_emergency
+                           : g_strcmp0 (task->asked->step->event, step->event) == 0))
+        item = other;
+    }
+  return item != NULL && item->task != NULL ? item : NULL;
+}
+
+static gboolean
+place_first_answer (SafeguardConcernItems *self, GHashTable *ticks)
+{
+  const SafeguardSummaryParts *answer = &self->plan->answer;
+  gboolean leads = FALSE,
+           is_held = safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_HELD);
+
+  for (guint i = 0; i < answer->steps->len; i++)
+    {
+      SafeguardSummaryStep *step = answer->steps->pdata[i];
+      SafeguardDraftItem *item = find_task (self, step, answer->danger && i == 0);
+
+      if (item == NULL && !safeguard_summary_step_waits (step))
+        item = add_advice (self, step, ticks);
+      else if (item == NULL && !is_held && (leads || self->file->is_referred))
+        item = add_forecast (self, step);
+      if (item == NULL || item->parts.advice_place != 0)
+        continue;
+
+      SafeguardItemParts *parts = &item->parts;
+      const SafeguardCaseTask *task = item->task;
+
+      if (parts->state == SAFEGUARD_ITEM_STATE_LATER || parts->is_minor)
+        {
+          parts->advice_place = i + 2;
+          continue;
+        }
+      parts->advice_place = i + 1;
+      parts->contact = step->contact;
+      parts->worker = step->who;
+      if (task == NULL || task->step->urgency == NULL || i == 0)
+        parts->urgency
+            = MAX (parts->urgency, i == 0 ? answer->urgency : MIN (step->urgency, answer->urgency));
+      leads |= i == 0;
+      if (task == NULL
+          || (task->asked != NULL ? parts->to_do_label != task->asked->step->act
+                                  : task->text != NULL))
+        continue;
+      parts->to_do_label = step->act;
+      if (parts->clock == NULL)
+        {
+          parts->by = step->by;
+          parts->stated_urgency = step->urgency;
+        }
+    }
+  return leads;
+}
+
+/* --- advice under a task */
+
+static void
+add_under (SafeguardConcernItems *self,
+           const SafeguardDraftItem *item,
+           const char *name,
+           SafeguardItemParts parts)
+{
+  parts.group = KEEP (safeguard_item_make_id (item->task->queue->item, name, NULL));
+  if (is_covered (self, parts.group))
+    return;
+  parts.id = KEEP (safeguard_item_make_id (parts.group, NULL, item->parts.started_by));
+  parts.state = SAFEGUARD_ITEM_STATE_ADVICE;
+  parts.act = SAFEGUARD_EVENT_STEP_DONE;
+  parts.started_by = item->parts.started_by;
+  parts.task = item->parts.group;
+  safeguard_concern_items_add (self, parts, NULL);
+}
+
+/* The steps that a timescale's wording lists beside its own. */
+static void
+add_timescale_advice (SafeguardConcernItems *self, const SafeguardDraftItem *item)
+{
+  SafeguardClock *clock = item->parts.clock;
+  guint n = 0;
+
+  SAFEGUARD_CASEWORK_FOREACH (node, safeguard_timescale_rule_find_screen (clock->rule, "steps"))
+    {
+      if (node == safeguard_limit_find_act (clock->rule)
+          || safeguard_node_get (node, "clock") != NULL)
+        continue;
+
+      g_auto (SafeguardSummaryParts) words = {0};
+      SafeguardLimitScreen screen = safeguard_concern_make_screen (self, item->task, &words);
+
+      safeguard_limit_screen_add_timed_step (&screen, node, clock);
+
+      const SafeguardSummaryStep *step = words.steps->pdata[0];
+
+      add_under (self, item, ++n > 1 ? KEEP (g_strdup_printf ("prepare-%u", n)) : "prepare",
+                 (SafeguardItemParts){.name = KEEP (g_strdup (step->act)),
+                                      .who = KEEP (g_strdup (step->who)),
+                                      .contact = KEEP (g_strdup (step->contact)),
+                                      .by = step->urgency >= SAFEGUARD_URGENCY_TODAY
+                                                ? KEEP (g_strdup (step->by))
+                                                : NULL,
+                                      .stated_urgency = step->urgency});
+    }
+}
+
+static void
+add_task_advice (SafeguardConcernItems *self, const SafeguardDraftItem *item)
+{
+  const SafeguardCaseTask *task = item->task;
+
+  if (item->parts.clock != NULL && task->report == NULL
+      && safeguard_casework_rule_get (task->step, "advice") == NULL)
+    add_timescale_advice (self, item);
+  for (const SafeguardCaseworkAdvice *advice = task->step->advice; advice != NULL;
+       advice = advice->next)
+    if (advice->when == NULL
+        || safeguard_casework_holds_for (self->file->casework, advice->when, task))
+      add_under (self, item, advice->node->key,
+                 (SafeguardItemParts){.name = safeguard_node_say (advice->node, "do"),
+                                      .citations = advice->citations});
+}
+
+gboolean
+safeguard_concern_items_add_guidance (SafeguardConcernItems *self)
+{
+  guint n_tasks = self->items->len;
+  g_autoptr (GHashTable) ticks = read_ticks (self);
+  gboolean leads = place_first_answer (self, ticks);
+
+  for (guint i = 0; i < n_tasks; i++)
+    {
+      const SafeguardDraftItem *item = self->items->pdata[i];
+
+      if (safeguard_item_parts_is_open (&item->parts)
+          && g_hash_table_lookup (self->open, item->task->queue->item) == item)
+        add_task_advice (self, item);
+    }
+  return leads;
+}

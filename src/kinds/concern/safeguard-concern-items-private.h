@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-concern-file-private.h"
+#include "safeguard-limit-screen-private.h"
+
+/* An item before it goes on the checklist. */
+typedef struct
+{
+  SafeguardItemParts parts;
+  const SafeguardCaseTask *task; /* NULL for advice and forecasts */
+} SafeguardDraftItem;
+
+typedef struct
+{
+  SafeguardConcernFile *file;
+  SafeguardPlan *plan;
+  const SafeguardLayers *layers;
+  GPtrArray *items;          /* of SafeguardDraftItem */
+  GHashTable *by_id;         /* those items */
+  GHashTable *open;          /* from a step's id to its first open item */
+  GPtrArray *strings;        /* which the items borrow */
+  SafeguardWhomToRing *ring; /* NULL until it is needed */
+  const char *warning;       /* the advice about the family from a task that warns, or NULL */
+} SafeguardConcernItems;
+
+/* --- safeguard-concern-items.c */
+
+/* Takes @text, which may be NULL, and returns it. */
+const char *safeguard_concern_items_keep (SafeguardConcernItems *self, char *text);
+/* Returns NULL if there is already an item with that id. */
+SafeguardDraftItem *safeguard_concern_items_add (SafeguardConcernItems *self,
+                                                 SafeguardItemParts parts,
+                                                 const SafeguardCaseTask *task);
+void safeguard_concern_items_add_tasks (SafeguardConcernItems *self);
+
+/* --- safeguard-concern-wording.c */
+
+/* Fills in everything but the id. */
+void safeguard_concern_word_task (SafeguardConcernItems *self,
+                                  const SafeguardCaseTask *task,
+                                  SafeguardItemParts *parts);
+SafeguardLimitScreen safeguard_concern_make_screen (SafeguardConcernItems *self,
+                                                    const SafeguardCaseTask *task,
+                                                    SafeguardSummaryParts *out);
+
+/* --- safeguard-concern-guidance.c */
+
+/* Gives the tasks their places in the plan's answer, and adds the advice. Returns whether the
+ * answer's first step is still to do. */
+gboolean safeguard_concern_items_add_guidance (SafeguardConcernItems *self);

@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gives a concern's tasks their items and ids. Tasks that ask for the same thing share an item. */
+#include "safeguard-concern-items-private.h"
+#include "safeguard-concern-steps-private.h"
+
+const char *
+safeguard_concern_items_keep (SafeguardConcernItems *self, char *text)
+{
+  if (text != NULL)
+    g_ptr_array_add (self->strings, text);
+  return text;
+}
+
+SafeguardDraftItem *
+safeguard_concern_items_add (SafeguardConcernItems *self,
+                             SafeguardItemParts parts,
+                             const SafeguardCaseTask *task)
+{
+  if (g_hash_table_contains (self->by_id, parts.id))
+    return NULL;
+
+  SafeguardDraftItem *item = g_new (SafeguardDraftItem, 1);
+
+  *item = (SafeguardDraftItem){parts, task};
+  g_ptr_array_add (self->items, item);
+  g_hash_table_insert (self->by_id, (gpointer)parts.id, item);
+  return item;
+}
+
+/* --- ids */
+
+static gboolean
+can_start (const SafeguardCaseworkRules *rules, const SafeguardCaseworkStep *step, const char *name)
+{
+  guint word = safeguard_casework_rules_find_word (rules, NULL, name);
+
+  return word != SAFEGUARD_NO_WORD
+         && (safeguard_word_set_has (step->timescale_starts->needs, word)
+             || safeguard_casework_list_has (safeguard_casework_rule_get (step, "first-started-by"),
+                                             name));
+}
+
+/* The id of the first stored event that can start the step's timescale. Retracted events count, so
+ * that no later entry changes it. */
+static const char *
+find_first_start (const SafeguardConcernFile *file, const SafeguardCaseworkStep *step)
+{
+  const GPtrArray *versions = safeguard_history_get_versions (file->result->context.history);
+
+  for (guint i = 0; step->timescale_starts != NULL && i < versions->len; i++)
+    {
+      SafeguardEvent *event = versions->pdata[i];
+
+      if (can_start (file->rules, step, safeguard_event_get_event_type (event)))
+        return safeguard_event_get_id (event);
+      if (step->for_report == NULL && safeguard_event_is_of_type (event, SAFEGUARD_EVENT_FACTS))
+        SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
+          if (g_strcmp0 (value->text, "yes") == 0 && can_start (file->rules, step, value->key))
+            return safeguard_event_get_id (event);
+    }
+  return "";
+}
+
+/* A timescale's first item has the timescale's own id, which calendars have used since version 1.3.
+ */
+static const char *
+make_id (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char **first_starts)
+{
+  const SafeguardCaseworkStep *step = task->step;
+  const char *start = safeguard_case_entry_get_id (task->entry),
+             **first = &first_starts[step->rule.index];
+
+  if (step->timescale != NULL && *first == NULL)
+    *first = find_first_start (self->file, step);
+  if (step->is_single || g_strcmp0 (*first, start) == 0
+      || (step->timescale != NULL && task->report == NULL
+          && step->timescale->start.kind != SAFEGUARD_START_EVENT && step->rule.nodes->len == 0
+          && !g_hash_table_contains (self->by_id, step->item)))
+    return step->item;
+  return safeguard_concern_items_keep (self,
+                                       safeguard_item_make_id (task->queue->item, NULL, start));
+}
+
+/* --- tasks that share an item */
+
+static guint
+hash_task (gconstpointer task)
+{
+  const SafeguardCaseTask *self = task;
+
+  return g_direct_hash (self->queue) ^ (self->step->is_single ? 0 : g_direct_hash (self->ended_by));
+}
+
+static gboolean
+share_item (gconstpointer a, gconstpointer b)
+{
+  const SafeguardCaseTask *one = a, *other = b;
+
+  return one->queue == other->queue && (one->step->is_single || one->ended_by == other->ended_by);
+}
+
+static gboolean
+can_share (const SafeguardCaseTask *task)
+{
+  return task->step->is_single
+         || (task->report != NULL && task->clock == NULL && !task->step->is_response
+             && !task->step->is_for_each_report);
+}
+
+static guint
+get_entered (const SafeguardCaseTask *task)
+{
+  return MAX (task->entry->entered, task->report != NULL ? task->report->entered : 0);
+}
+
+/* The task that was entered first gives its id to the item. (transfer container) */
+static GHashTable *
+index_shared (const GPtrArray *tasks)
+{
+  GHashTable *firsts = g_hash_table_new (hash_task, share_item);
+
+  for (guint i = 0; i < tasks->len; i++)
+    {
+      SafeguardCaseTask *task = tasks->pdata[i];
+      const SafeguardCaseTask *first = can_share (task) ? g_hash_table_lookup (firsts, task) : task;
+
+      if (first == NULL
+          || (first->ended_by != task->ended_by ? first->ended_by != NULL
+                                                : get_entered (task) < get_entered (first)))
+        g_hash_table_add (firsts, task);
+    }
+  return firsts;
+}
+
+static void
+add_task (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char *id)
+{
+  SafeguardDraftItem *item = g_hash_table_lookup (self->by_id, id);
+  SafeguardItemParts parts = {.id = id};
+
+  if (item != NULL
+      && (task->ended_by != NULL
+          || (item->task->ended_by == NULL && item->task->urgency >= task->urgency)))
+    return;
+  safeguard_concern_word_task (self, task, &parts);
+  if (item != NULL)
+    *item = (SafeguardDraftItem){parts, task};
+  else
+    item = safeguard_concern_items_add (self, parts, task);
+  if (task->ended_by != NULL)
+    return;
+
+  /* The most urgent item speaks for its step, and then the latest report. */
+  const SafeguardDraftItem *other = g_hash_table_lookup (self->open, task->queue->item);
+
+  if (other == NULL
+      || (task->report != NULL && parts.due == 0 && parts.urgency >= other->parts.urgency))
+    g_hash_table_insert (self->open, task->queue->item, item);
+}
+
+/* A step that another covers is left out of the summary. */
+static void
+hide_covered (SafeguardConcernItems *self, SafeguardDraftItem *item)
+{
+  const char *step = item->task->queue->item;
+
+  if (safeguard_concern_step_get (self->layers, step, "covered-by") == NULL)
+    return;
+
+  g_auto (GStrv) others = safeguard_concern_step_list (self->layers, step, "covered-by");
+
+  for (char **id = others; *id != NULL; id++)
+    {
+      const SafeguardDraftItem *other = g_hash_table_lookup (self->open, *id);
+
+      if (other == NULL)
+        continue;
+      item->parts.is_minor = TRUE;
+      item->parts.urgency = item->parts.stated_urgency = SAFEGUARD_URGENCY_NEXT;
+    }
+}
+
+void
+safeguard_concern_items_add_tasks (SafeguardConcernItems *self)
+{
+  const GPtrArray *tasks = self->file->casework->tasks;
+  g_autoptr (GHashTable) firsts = index_shared (tasks);
+  g_autofree const char **first_starts
+      = g_new0 (const char *, self->file->rules->parts[SAFEGUARD_CASEWORK_STEPS]->len);
+
+  for (guint i = 0; i < tasks->len; i++)
+    {
+      const SafeguardCaseTask *task = tasks->pdata[i];
+
+      if ((task->timescale == NULL || task->timescale->kind != SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE)
+          && (!can_share (task) || g_hash_table_lookup (firsts, task) == task))
+        add_task (self, task, make_id (self, task, first_starts));
+    }
+  for (guint i = 0; i < tasks->len; i++)
+    {
+      const SafeguardCaseTask *task = tasks->pdata[i];
+      SafeguardDraftItem *item = task->ended_by == NULL && can_share (task)
+                                     ? g_hash_table_lookup (self->open, task->queue->item)
+                                     : NULL;
+
+      if (item != NULL && !item->parts.is_minor)
+        item->parts.urgency = MAX (item->parts.urgency, task->urgency);
+    }
+  for (guint i = 0; i < self->items->len; i++)
+    if (safeguard_item_parts_is_open (self->items->pdata[i]))
+      hide_covered (self, self->items->pdata[i]);
+}

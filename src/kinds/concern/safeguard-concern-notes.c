@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The reviews of a concern's notes. */
+#include "safeguard-concern-file-private.h"
+#include "safeguard-case-events-private.h"
+#include "safeguard-combined-notes-private.h"
+#include "safeguard-note-review-private.h"
+
+/* A long list of forms helps nobody. The others are offered once these are done. */
+#define MAX_REVIEW_STEPS 10
+
+/* (transfer full) */
+static GPtrArray *
+list_open (const SafeguardWorry *worry, const SafeguardFacts *facts)
+{
+  g_autoptr (SafeguardNotes) settled = safeguard_notes_settle (worry->details.notes, facts);
+  GPtrArray *open
+      = settled != NULL ? safeguard_note_list_open (settled, facts) : g_ptr_array_new ();
+
+  for (guint i = 0; i < open->len; i++)
+    open->pdata[i] = g_strdup (open->pdata[i]);
+  g_ptr_array_set_free_func (open, g_free);
+  return open;
+}
+
+static gboolean
+has_open_facts (const SafeguardWorry *worry, const SafeguardFacts *facts)
+{
+  g_autoptr (GPtrArray) open = list_open (worry, facts);
+
+  return open->len > 0;
+}
+
+gboolean
+safeguard_worry_is_unchecked (const SafeguardWorry *worry)
+{
+  return worry->details.notes != NULL
+         && (!worry->is_reviewed || has_open_facts (worry, worry->details.facts));
+}
+
+/* Danger that is over is still a sign of harm. */
+void
+safeguard_worry_end_noted_fact (SafeguardConcernFile *file, SafeguardWorry *worry, int fact)
+{
+  SafeguardNotes *note = worry->details.notes;
+  const char *id = safeguard_vocabulary_get_ids (file->thresholds->vocabulary)[fact];
+
+  if (note == NULL || safeguard_notes_is_rejected (note, id))
+    return;
+
+  SafeguardSuggestion *one = safeguard_notes_find (note, id);
+
+  if (fact == file->danger
+      && (note->hint == SAFEGUARD_LEADS_TO_DANGER
+          || (one != NULL && one->said != SAFEGUARD_MENTION_DENIED)))
+    note->hint = SAFEGUARD_LEADS_TO_SIGN;
+  g_ptr_array_remove (note->suggestions, one);
+}
+
+static void
+set_answer (SafeguardConcernFile *file, SafeguardWorry *worry, const SafeguardNode *value)
+{
+  SafeguardNotes *note = worry->details.notes;
+  int fact = safeguard_vocabulary_find (file->thresholds->vocabulary, value->key);
+  gboolean is_confirmed = safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED);
+  guint place;
+
+  if (g_ptr_array_find_with_equal_func (note->rejected, value->key, g_str_equal, &place))
+    g_ptr_array_remove_index (note->rejected, place);
+  if (safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED)
+      && safeguard_note_can_review (note, value->key))
+    safeguard_notes_reject (note, value->key);
+  if (note->hint < SAFEGUARD_LEADS_TO_SIGN && safeguard_hint_get_fact (note->hint) != NULL
+      && safeguard_notes_is_rejected (note, safeguard_hint_get_fact (note->hint)))
+    note->hint = SAFEGUARD_LEADS_TO_NONE;
+  if (is_confirmed)
+    {
+      safeguard_concern_set_truth (worry->details.facts, fact, SAFEGUARD_TRUTH_PRESENT);
+      if (fact != SAFEGUARD_NO_FACT)
+        file->n_answered[fact] = 0;
+    }
+  /* The last review of a note counts, so it takes back what an earlier one confirmed. */
+  for (SafeguardWorry *one = worry; !is_confirmed && one != NULL; one = one->confirmation)
+    if (safeguard_concern_get_truth (one->details.facts, fact) == SAFEGUARD_TRUTH_PRESENT)
+      {
+        safeguard_concern_set_truth (one->details.facts, fact, SAFEGUARD_TRUTH_UNKNOWN);
+        one->is_changed = TRUE;
+      }
+}
+
+void
+safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
+{
+  SafeguardEvent *review = entry->entry.event;
+  SafeguardWorry *worry = entry->reviews != NULL ? entry->reviews->of_note : NULL;
+
+  if (worry == NULL)
+    {
+      if (entry->facts != NULL)
+        safeguard_note_review_warn_of_missing_note (file->result, review);
+      return;
+    }
+
+  const char *read = safeguard_event_peek_particular (review, SAFEGUARD_FIELD_NOTE_CHECKSUM);
+  g_autofree char *checksum = safeguard_note_get_checksum (worry->entry->entry.event);
+  gboolean is_empty = TRUE;
+
+  /* A review says nothing about words that a correction has added since. */
+  if (read != NULL && !g_str_equal (read, checksum))
+    return;
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
+    if (safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED)
+        || safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED)
+        || safeguard_note_review_says (value, SAFEGUARD_REVIEW_UNSURE))
+      {
+        set_answer (file, worry, value);
+        is_empty = FALSE;
+      }
+  worry->is_reviewed = worry->is_changed = TRUE;
+  if (is_empty && safeguard_worry_is_unchecked (worry))
+    safeguard_case_events_warn_of_empty (file->result, review);
+  for (; worry != NULL; worry = worry->confirmation)
+    if (worry->is_changed)
+      {
+        worry->is_changed = FALSE;
+        safeguard_worry_revise (file, worry, 0, TRUE);
+      }
+}
+
+static gboolean
+awaits_review (const SafeguardWorry *worry)
+{
+  const SafeguardCaseTask *task
+      = safeguard_worry_is (worry, SAFEGUARD_REPORT_UNCHECKED) ? worry->report.tasks : NULL;
+
+  while (task != NULL && task->ended_by != NULL)
+    task = task->next_of_report;
+  return task != NULL;
+}
+
+gboolean
+safeguard_concern_needs_review (SafeguardResult *result)
+{
+  const SafeguardConcernFile *file = safeguard_concern_peek_file (result);
+
+  for (guint i = file->worries->len; file->current != NULL && i-- > 0;)
+    if (awaits_review (file->worries->pdata[i])
+        && safeguard_worry_is_current (file, file->worries->pdata[i])
+        && has_open_facts (file->worries->pdata[i], file->current->facts))
+      return TRUE;
+  return FALSE;
+}
+
+static int
+compare_urgency (gconstpointer a, gconstpointer b)
+{
+  return (int)(*(SafeguardCaseReport *const *)b)->meaning.answer->action
+         - (int)(*(SafeguardCaseReport *const *)a)->meaning.answer->action;
+}
+
+void
+safeguard_concern_add_review_steps (SafeguardResult *result, GPtrArray *out)
+{
+  const SafeguardConcernFile *file = safeguard_concern_peek_file (result);
+  g_autoptr (GPtrArray) worries = g_ptr_array_new ();
+
+  for (guint i = 0; i < file->worries->len; i++)
+    if (awaits_review (file->worries->pdata[i]))
+      g_ptr_array_add (worries, file->worries->pdata[i]);
+  if (worries->len > MAX_REVIEW_STEPS)
+    g_ptr_array_sort (worries, compare_urgency);
+  for (guint i = 0; i < MIN (worries->len, MAX_REVIEW_STEPS); i++)
+    {
+      const SafeguardWorry *worry = worries->pdata[i];
+      g_autoptr (GPtrArray) open = list_open (worry, worry->details.facts);
+      g_autoptr (SafeguardFields) fields = safeguard_note_review_describe_step (
+          file->thresholds->vocabulary, worry->entry->entry.event, open);
+
+      safeguard_result_add_step (result, out, fields, NULL);
+    }
+}

@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Proposes a concern's checklist, with the answer that its summary starts from. */
+#include "safeguard-ruling-sources-private.h"
+#include "safeguard-concern-items-private.h"
+#include "safeguard-concern-steps-private.h"
+#include "safeguard-layers-place-private.h"
+#include "safeguard-summary-questions-private.h"
+#include "safeguard-text-danger-private.h"
+#include "safeguard-worded-item-private.h"
+#include "safeguard-actions-private.h"
+
+/* What is left when the answer's own first step is over. */
+static void
+use_stage (SafeguardConcernItems *self)
+{
+  const SafeguardCaseworkStage *stage = safeguard_casework_find_stage (self->file->casework);
+  SafeguardSummaryParts *answer = &self->plan->answer;
+
+  g_clear_pointer (&answer->headline, g_free);
+  g_clear_pointer (&answer->brief, g_free);
+  answer->conditional = FALSE;
+  answer->urgency = SAFEGUARD_URGENCY_NEXT;
+  if (stage != NULL || self->file->current == NULL)
+    answer->action = stage != NULL ? stage->action : SAFEGUARD_ACTION_NONE;
+  if (self->file->current != safeguard_result_get_concern (self->file->result))
+    safeguard_summary_remove_rows (answer);
+}
+
+/* The strictest warning wins. */
+static void
+advise_on_family (SafeguardConcernItems *self)
+{
+  const SafeguardCaseReport *warning = self->file->casework->warning;
+  SafeguardSummaryParts *answer = &self->plan->answer;
+
+  if (warning != NULL && warning->meaning.answer->tell_family > answer->tell_family)
+    safeguard_summary_set_family (answer, warning->meaning.answer->family,
+                                  warning->meaning.answer->tell_family);
+  if (warning != NULL && warning->is_decided && warning->n_responses == 0
+      && self->file->current == NULL && answer->tell_family == SAFEGUARD_TELL_FAMILY_NOT_FIRST)
+    safeguard_summary_set_family (
+        answer, safeguard_concern_step_get (self->layers, "lasting-warning", "family"),
+        SAFEGUARD_TELL_FAMILY_NOT_FIRST);
+  if (self->warning != NULL && answer->tell_family < SAFEGUARD_TELL_FAMILY_NOT_FIRST
+      && !answer->danger)
+    safeguard_summary_set_family (answer, self->warning, SAFEGUARD_TELL_FAMILY_NOT_FIRST);
+}
+
+static void
+add_notices (SafeguardConcernItems *self)
+{
+  const GPtrArray *notices = self->file->rules->parts[SAFEGUARD_CASEWORK_NOTICES];
+
+  for (guint i = 0; i < notices->len; i++)
+    {
+      const SafeguardCaseworkRule *notice = notices->pdata[i];
+
+      if (!safeguard_casework_meets (self->file->casework, notice->when))
+        continue;
+
+      const char *text = safeguard_casework_rule_get_text (notice, "says");
+
+      if (text == NULL)
+        text = safeguard_concern_step_get (self->layers, notice->id, "notice");
+      if (safeguard_casework_rule_is_set (notice, "safety"))
+        safeguard_summary_add_safety_notice (&self->plan->answer, text);
+      else if (!self->plan->answer.danger)
+        safeguard_summary_add_notice (&self->plan->answer, text);
+    }
+}
+
+/* A social worker does not call their own front door. Anyone else may still need its number. */
+static void
+move_contacts (SafeguardConcernItems *self)
+{
+  g_autofree char *notice = NULL;
+  gboolean has_contact = FALSE;
+
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      SafeguardItemParts *item = self->items->pdata[i];
+
+      if (item->contact == NULL)
+        continue;
+      if (g_strcmp0 (safeguard_concern_step_get (self->layers, item->group, "contact"), "none")
+          != 0)
+        {
+          has_contact = TRUE;
+          continue;
+        }
+      if (notice == NULL)
+        notice = safeguard_plan_word_step (self->plan, item->group, "notice",
+                                           (const char *const[]){"{contact}", item->contact, NULL});
+      item->contact = NULL;
+    }
+  if (!has_contact
+      && safeguard_level_ruling_get_audience (safeguard_result_get_concern (self->file->result))
+             != SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
+    safeguard_summary_add_notice (&self->plan->answer, notice);
+}
+
+/* A step that protects the child goes in the headline, in front of the strategy discussion. */
+static void
+lead_with_protection (SafeguardConcernItems *self)
+{
+  SafeguardSummaryParts *answer = &self->plan->answer;
+  const SafeguardSummaryStep *first = answer->steps->pdata[0];
+  const char *headline = safeguard_concern_step_get (self->layers, first->rule, "headline-enquiry");
+  SafeguardDuty *duty = safeguard_level_ruling_get_duty (self->file->current);
+
+  if (headline == NULL || !self->file->is_referred || answer->danger || duty == NULL
+      || !g_str_equal (safeguard_duty_get_id (duty), SAFEGUARD_DUTY_ENQUIRIES)
+      || answer->provisional)
+    return;
+  g_free (answer->headline);
+  g_clear_pointer (&answer->brief, g_free);
+  answer->headline = g_strdup (headline);
+}
+
+static gboolean
+has_work (const SafeguardConcernItems *self)
+{
+  for (guint i = 0; i < self->items->len; i++)
+    if (safeguard_item_parts_is_open (self->items->pdata[i])
+        && !((SafeguardItemParts *)self->items->pdata[i])->is_minor)
+      return TRUE;
+  return safeguard_text_danger_is_unchecked (&self->file->result->context);
+}
+
+/* The answer when no task is open. */
+static void
+say_nothing_is_due (SafeguardConcernItems *self, const SafeguardCaseEntry *closure)
+{
+  const SafeguardActionPlan *actions = self->file->result->actions;
+  gboolean has_action
+      = actions != NULL && safeguard_action_plan_count (actions, SAFEGUARD_PLAN_OPEN) > 0;
+  g_autofree char *day = closure != NULL ? safeguard_day_number_to_text (closure->at.day) : NULL;
+  SafeguardSummaryParts *answer = &self->plan->answer;
+
+  if (closure == NULL
+      && (has_action || safeguard_casework_find_stage (self->file->casework) == NULL))
+    return;
+  if (closure != NULL)
+    answer->headline = g_strdup_printf ("The case was closed on %s. %s.", day,
+                                        has_action ? "Complete or drop each open action"
+                                                   : "Nothing more is due");
+  else if (safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_WAITS))
+    answer->headline = g_strdup ("Children's social care has the case. Pass on any new concern.");
+  else
+    answer->headline = g_strdup (
+        "Nothing is due. Record the next step, or close the case if the work has ended.");
+  answer->brief = g_strdup (closure != NULL ? "The case is closed" : "Nothing is due");
+  self->plan->is_verdict = TRUE;
+}
+
+static void
+write_answer (SafeguardConcernItems *self)
+{
+  SafeguardConcernFile *file = self->file;
+  SafeguardPlan *plan = self->plan;
+
+  if (file->current != NULL)
+    {
+      safeguard_ruling_fill_summary (SAFEGUARD_RULING (file->current), &plan->answer);
+      safeguard_level_ruling_complete_steps (file->current, file->is_referred, &plan->answer);
+    }
+  safeguard_concern_items_add_tasks (self);
+
+  gboolean is_busy = has_work (self) || plan->answer.danger;
+  gboolean is_closed = !is_busy && file->casework->closure != NULL && !file->is_helped;
+
+  /* A clerical entry reopens nothing. */
+  if (is_closed && file->current != NULL)
+    {
+      safeguard_summary_parts_clear (&plan->answer);
+      plan->answer = (SafeguardSummaryParts){0};
+      safeguard_summary_parts_init (&plan->answer);
+    }
+  if (is_closed || file->current == NULL)
+    safeguard_ruling_fill_sources (SAFEGUARD_RULING (safeguard_result_get_concern (file->result)),
+                                   &plan->answer);
+  if (safeguard_concern_items_add_guidance (self))
+    lead_with_protection (self);
+  else if (!plan->answer.danger)
+    use_stage (self);
+  if (!is_busy && plan->answer.headline == NULL)
+    say_nothing_is_due (self, is_closed ? file->casework->closure : NULL);
+  if (is_closed || file->current == NULL)
+    safeguard_ruling_omit_first_questions (SAFEGUARD_RULING (file->result));
+  if (is_closed)
+    plan->status = SAFEGUARD_RECORD_STATUS_CLOSED;
+  else if (safeguard_casework_is (file->casework, SAFEGUARD_TERM_IS_PAUSED))
+    plan->status = SAFEGUARD_RECORD_STATUS_ON_HOLD;
+  advise_on_family (self);
+  add_notices (self);
+  move_contacts (self);
+}
+
+void
+safeguard_concern_propose (const SafeguardContext *context,
+                           SafeguardResult *result,
+                           SafeguardPlan *plan)
+{
+  g_autoptr (GPtrArray) items = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) strings = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) open = g_hash_table_new (g_str_hash, g_str_equal);
+  SafeguardConcernItems self = {safeguard_concern_peek_file (result),
+                                plan,
+                                SAFEGUARD_RULING (result)->layers,
+                                items,
+                                by_id,
+                                open,
+                                strings};
+
+  write_answer (&self);
+  for (guint i = 0; i < items->len; i++)
+    safeguard_plan_add (plan, items->pdata[i]);
+  g_clear_pointer (&self.ring, safeguard_whom_to_ring_free);
+  safeguard_text_danger_propose (context, plan, SAFEGUARD_EVENT_FACTS);
+}

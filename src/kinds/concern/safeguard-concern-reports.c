@@ -1,0 +1,484 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the reports in each entry, and gets their first answers from the thresholds. */
+#include "safeguard-concern-file-private.h"
+#include "safeguard-area-request-private.h"
+#include "safeguard-concern-events-private.h"
+#include "safeguard-concern-judgement-private.h"
+#include "safeguard-concern-steps-private.h"
+#include "safeguard-stored-note-private.h"
+
+static SafeguardFirstAnswer *
+answer (SafeguardConcernFile *file,
+        SafeguardThresholds *rules,
+        const SafeguardReportDetails *details)
+{
+  SafeguardFirstAnswer *found = safeguard_thresholds_answer_report (rules, details);
+
+  g_ptr_array_add (file->answers, found);
+  return found;
+}
+
+const SafeguardFirstAnswer *
+safeguard_concern_answer_fact (SafeguardConcernFile *file, guint fact, int age)
+{
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (file->thresholds->vocabulary);
+
+  safeguard_concern_set_truth (facts, (int)fact, SAFEGUARD_TRUTH_PRESENT);
+  return answer (file, file->thresholds, &(SafeguardReportDetails){.facts = facts, .age = age});
+}
+
+static SafeguardReportMeaning
+find_meaning (SafeguardConcernFile *file,
+              const SafeguardReportDetails *details,
+              SafeguardReportFlags flags)
+{
+  SafeguardReportMeaning meaning = {answer (file, file->thresholds, details)};
+  SafeguardAudience audience = safeguard_reporter_get_audience (details->reporter);
+  SafeguardUrgency urgency = meaning.answer->urgency;
+
+  meaning.severity = meaning.answer->severity;
+  /* Having a social worker does not make a child's need less urgent. */
+  if (details->is_referred && urgency < SAFEGUARD_URGENCY_NOW
+      && meaning.severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM)
+    {
+      SafeguardReportDetails alone = *details;
+
+      alone.is_referred = FALSE;
+      alone.reporter = NULL;
+      urgency = answer (file, file->thresholds, &alone)->urgency;
+    }
+  meaning.flags
+      = (flags
+         & (SAFEGUARD_REPORT_CONFIRMED | SAFEGUARD_REPORT_FROM_NOTE | SAFEGUARD_REPORT_FROM_RECORD
+            | SAFEGUARD_REPORT_FROM_JUDGEMENT | SAFEGUARD_REPORT_WITH_SOCIAL_CARE
+            | SAFEGUARD_REPORT_PASSED_ON))
+        | (urgency == SAFEGUARD_URGENCY_NOW ? SAFEGUARD_REPORT_URGENT : 0)
+        | (meaning.answer->action == SAFEGUARD_ACTION_EMERGENCY ? SAFEGUARD_REPORT_EMERGENCY : 0)
+        | (meaning.answer->is_set_aside ? SAFEGUARD_REPORT_SET_ASIDE : 0)
+        | (details->is_unclear
+                   && safeguard_concern_get_truth (details->facts, file->any_sign)
+                          != SAFEGUARD_TRUTH_ABSENT
+               ? SAFEGUARD_REPORT_UNCLEAR
+               : 0)
+        | (audience == SAFEGUARD_AUDIENCE_PUBLIC ? SAFEGUARD_REPORT_FROM_PUBLIC : 0)
+        | (safeguard_reporter_is_own_lead (details->reporter) ? SAFEGUARD_REPORT_HAS_NO_LEAD : 0);
+  return meaning;
+}
+
+static SafeguardReportMeaning
+read_worry (SafeguardConcernFile *file, const SafeguardWorry *worry, SafeguardReportFlags flags)
+{
+  SafeguardReportMeaning meaning = find_meaning (file, &worry->details, flags);
+
+  /* An emergency does not hide the signs that came with it. */
+  for (guint i = 0; meaning.answer->urgency == SAFEGUARD_URGENCY_NOW && worry->report.signs != NULL
+                    && i < worry->report.signs->len;
+       i++)
+    meaning.severity = MAX (meaning.severity,
+                            g_array_index (worry->report.signs, SafeguardCaseSign, i).severity);
+  if (safeguard_worry_is_unchecked (worry))
+    meaning.flags |= SAFEGUARD_REPORT_UNCHECKED;
+  return meaning;
+}
+
+SafeguardWorry *
+safeguard_worry_new (SafeguardConcernFile *file,
+                     SafeguardConcernEntry *entry,
+                     SafeguardReportFlags flags)
+{
+  SafeguardWorry *self = g_new0 (SafeguardWorry, 1);
+  gboolean is_in_referral = file->empty_referral == entry->entry.at.day;
+
+  self->entry = entry;
+  self->report.entry = &entry->entry;
+  self->report.entered = entry->reported;
+  self->report.meaning.flags
+      = flags
+        | (safeguard_casework_is (file->casework, SAFEGUARD_TERM_SOCIAL_CARE_KNOWS)
+               ? SAFEGUARD_REPORT_WITH_SOCIAL_CARE
+               : 0)
+        | (is_in_referral ? SAFEGUARD_REPORT_PASSED_ON : 0);
+  self->is_during_help
+      = !is_in_referral && safeguard_casework_is (file->casework, SAFEGUARD_TERM_HELPED);
+  self->details.age = file->casework->age;
+  self->details.reporter = file->keeper != NULL ? file->keeper : file->reporter;
+  self->details.is_referred
+      = is_in_referral || safeguard_casework_is (file->casework, SAFEGUARD_TERM_FOR_SOCIAL_WORKER);
+  return self;
+}
+
+void
+safeguard_worry_free (gpointer worry)
+{
+  SafeguardWorry *self = worry;
+
+  g_clear_pointer (&self->details.facts, safeguard_facts_free);
+  g_clear_pointer (&self->considered, safeguard_facts_free);
+  g_clear_pointer (&self->report.signs, g_array_unref);
+  g_clear_pointer (&self->seen, g_array_unref);
+  g_free (self);
+}
+
+void
+safeguard_worry_add (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  if (worry->report.meaning.answer == NULL)
+    worry->report.meaning = read_worry (file, worry, worry->report.meaning.flags);
+  if (worry->report.meaning.severity > SAFEGUARD_SEVERITY_NONE
+      && (file->first_report == 0 || file->first_report > worry->report.entered))
+    file->first_report = worry->report.entered;
+  worry->next = worry->entry->worries;
+  worry->entry->worries = worry;
+  g_ptr_array_add (file->worries, worry);
+  if (worry->details.facts != NULL && !worry->details.is_referred)
+    g_ptr_array_add (file->unsent, worry);
+  if (worry->details.facts != NULL && worry->details.reporter == NULL)
+    g_ptr_array_add (file->unattributed, worry);
+  if (worry->seen != NULL)
+    g_ptr_array_add (file->indicated, worry);
+  safeguard_casework_add_report (file->casework, &worry->report);
+}
+
+void
+safeguard_worry_revise (SafeguardConcernFile *file,
+                        SafeguardWorry *worry,
+                        SafeguardReportFlags add,
+                        gboolean is_news)
+{
+  safeguard_casework_revise_report (file->casework, &worry->report,
+                                    read_worry (file, worry, worry->report.meaning.flags | add),
+                                    is_news);
+}
+
+/* --- reading a report with the others */
+
+void
+safeguard_concern_add_lasting (const SafeguardConcernFile *file,
+                               SafeguardFacts *facts,
+                               guint entered)
+{
+  const GPtrArray *states = file->rules->parts[SAFEGUARD_CASEWORK_STATES];
+
+  for (guint i = 0; i < states->len; i++)
+    if (safeguard_casework_has_state (file->casework, states->pdata[i])
+        && file->casework->states[i].entered <= entered)
+      safeguard_concern_set_truth (
+          facts,
+          safeguard_vocabulary_find (file->thresholds->vocabulary,
+                                     ((SafeguardCaseworkRule *)states->pdata[i])->id),
+          SAFEGUARD_TRUTH_PRESENT);
+}
+
+static gboolean
+adds_something (const SafeguardCaseReport *report)
+{
+  const SafeguardReportMeaning *whole = &report->meaning, *one = &report->already[0],
+                               *other = &report->already[1];
+
+  for (guint i = 0; i < whole->answer->steps->len; i++)
+    {
+      const SafeguardAskedStep *asked
+          = &g_array_index (whole->answer->steps, SafeguardAskedStep, i);
+      const char *id = asked->like != NULL ? asked->like : asked->step->rule;
+
+      if (safeguard_first_answer_find (one->answer, id) == NULL
+          && safeguard_first_answer_find (other->answer, id) == NULL)
+        return TRUE;
+    }
+  return whole->severity > MAX (one->severity, other->severity);
+}
+
+/* Adds a further report if @worry means more with the lasting facts and the unanswered worries that
+ * were entered by @entered. Returns whether they already have all its signs. */
+static gboolean
+combine (SafeguardConcernFile *file, SafeguardWorry *worry, guint entered)
+{
+  g_autoptr (SafeguardFacts) others = safeguard_facts_new (file->thresholds->vocabulary);
+  SafeguardReportDetails details = worry->details;
+
+  /* An earlier "no" says nothing about new harm, but does narrow down a need. */
+  if (worry->report.meaning.severity < SAFEGUARD_SEVERITY_POSSIBLE_HARM)
+    SAFEGUARD_FACTS_FOREACH (fact, file->latest)
+      if (safeguard_concern_get_truth (file->latest, (int)fact) != SAFEGUARD_TRUTH_PRESENT
+          && !safeguard_facts_is_known (details.facts, fact))
+        safeguard_concern_copy_fact (others, file->latest, fact);
+  safeguard_concern_add_lasting (file, others, entered);
+  for (guint i = 0; i < file->pool->len; i++)
+    if (((SafeguardCaseReport *)file->pool->pdata[i])->entered <= entered)
+      safeguard_concern_add_signs (file, others,
+                                   ((SafeguardWorry *)file->pool->pdata[i])->details.facts);
+  if (safeguard_facts_get_n_known (others) == 0)
+    return FALSE;
+
+  SafeguardWorry *whole = safeguard_worry_new (file, worry->entry, SAFEGUARD_REPORT_CONFIRMED);
+  SafeguardFacts *facts = whole->details.facts = safeguard_facts_copy (others);
+
+  safeguard_concern_add_signs (file, facts, details.facts);
+
+  gboolean is_known = safeguard_facts_equal (facts, others);
+
+  SAFEGUARD_FACTS_FOREACH (fact, details.facts)
+    if (!safeguard_facts_is_known (facts, fact))
+      safeguard_concern_copy_fact (facts, details.facts, fact);
+  details.facts = others;
+  whole->is_combined = TRUE;
+  whole->details.grade = details.grade;
+  whole->report.entered = entered;
+  whole->report.meaning = read_worry (file, whole, whole->report.meaning.flags);
+  whole->report.already[0] = worry->report.meaning;
+  whole->report.already[1] = find_meaning (file, &details, whole->report.meaning.flags);
+  if (adds_something (&whole->report))
+    safeguard_worry_add (file, whole);
+  else
+    safeguard_worry_free (whole);
+  return is_known;
+}
+
+static void
+read_with_others (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  guint latest = worry->report.entered;
+
+  for (guint i = file->pool->len; i-- > 0;)
+    if (safeguard_case_report_is_history (file->pool->pdata[i]))
+      g_ptr_array_remove_index (file->pool, i);
+    else
+      latest = MAX (latest, ((SafeguardCaseReport *)file->pool->pdata[i])->entered);
+
+  /* A report that was entered late adds to what this one meant at the time, and takes nothing away.
+   */
+  gboolean is_known = combine (file, worry, worry->report.entered);
+
+  if (latest > worry->report.entered)
+    combine (file, worry, latest);
+  if (!is_known)
+    g_ptr_array_add (file->pool, worry);
+}
+
+/* --- each kind of entry */
+
+static SafeguardSeverity
+rate_indicator (SafeguardConcernFile *file,
+                const SafeguardObservation *seen,
+                SafeguardFacts *implied)
+{
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (file->thresholds->vocabulary);
+
+  safeguard_observation_imply (seen, file->thresholds, facts);
+  safeguard_concern_add_signs (file, implied, facts);
+  return answer (file, file->thresholds,
+                 &(SafeguardReportDetails){
+                     .facts = facts, .age = file->casework->age, .grade = seen->grade})
+      ->severity;
+}
+
+static void
+list_signs (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  const GArray *all = worry->entry->seen;
+  g_autoptr (SafeguardFacts) implied
+      = all != NULL ? safeguard_facts_new (file->thresholds->vocabulary) : NULL;
+  GArray *signs = worry->report.signs = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseSign));
+
+  for (guint i = 0; all != NULL && i < all->len; i++)
+    {
+      const SafeguardObservation *seen = &g_array_index (all, SafeguardObservation, i);
+
+      if (seen->row == NULL)
+        continue;
+      safeguard_worry_add_observation (worry, seen);
+      g_array_append_vals (signs,
+                           &(SafeguardCaseSign){seen->id, rate_indicator (file, seen, implied)}, 1);
+    }
+  SAFEGUARD_FACTS_FOREACH (fact, worry->details.facts)
+    if (safeguard_concern_get_truth (worry->details.facts, (int)fact) != SAFEGUARD_TRUTH_ABSENT
+        && !safeguard_concern_is_outcome (file, fact)
+        && safeguard_concern_get_truth (implied, (int)fact) != SAFEGUARD_TRUTH_PRESENT)
+      g_array_append_vals (
+          signs,
+          &(SafeguardCaseSign){
+              safeguard_vocabulary_get_ids (file->thresholds->vocabulary)[fact],
+              safeguard_concern_answer_fact (file, fact, worry->details.age)->severity},
+          1);
+}
+
+void
+safeguard_worry_add_observation (SafeguardWorry *worry, const SafeguardObservation *seen)
+{
+  if (worry->seen == NULL)
+    worry->seen = g_array_new (FALSE, FALSE, sizeof (SafeguardObservation));
+  g_array_append_vals (worry->seen, seen, 1);
+  worry->details.grade = MAX (worry->details.grade, seen->grade);
+}
+
+/* A move never lowers the response that the previous council's rules called for. */
+static void
+keep_previous_response (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  g_autoptr (SafeguardFacts) facts = safeguard_concern_read_old_facts (file, worry->entry);
+  SafeguardReportDetails details = worry->details;
+
+  details.facts = facts;
+
+  const SafeguardFirstAnswer *old = answer (file, worry->entry->rules, &details);
+
+  if (old->action
+      <= MAX (answer (file, file->thresholds, &worry->details)->action, SAFEGUARD_ACTION_RECORD))
+    return;
+
+  SafeguardObservation seen
+      = {.entry = {worry->entry->entry.event, worry->report.entered},
+         .id = "previous-response",
+         .citations = old->citations,
+         .says = safeguard_concern_step_get (file->thresholds->layers, "previous-response", "why"),
+         .grade = old->action >= SAFEGUARD_ACTION_REFER_TODAY     ? SAFEGUARD_GRADE_CHILD_PROTECTION
+                  : old->action == SAFEGUARD_ACTION_CHILD_IN_NEED ? SAFEGUARD_GRADE_CHILD_IN_NEED
+                                                                  : SAFEGUARD_GRADE_TARGETED_HELP};
+
+  safeguard_worry_add_observation (worry, &seen);
+  worry->details.needs_enquiry = old->severity == SAFEGUARD_SEVERITY_SIGNIFICANT_HARM;
+  if (old->action >= SAFEGUARD_ACTION_REFER_TODAY)
+    safeguard_concern_set_truth (worry->details.facts,
+                                 old->action == SAFEGUARD_ACTION_EMERGENCY ? file->danger
+                                                                           : file->any_sign,
+                                 SAFEGUARD_TRUTH_PRESENT);
+}
+
+/* A request has already said what it could not read. */
+static gboolean
+is_unclear (const SafeguardConcernFile *file, const SafeguardConcernEntry *entry)
+{
+  const GPtrArray *texts = safeguard_area_peek_not_understood (file->result->context.area);
+
+  return texts != NULL ? texts->len > 0 && entry->is_first : entry->not_understood != NULL;
+}
+
+static void
+report_facts (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
+{
+  gboolean is_observed = g_str_equal (entry->entry.type, SAFEGUARD_EVENT_OBSERVED);
+  gboolean is_start
+      = entry->is_first
+        && (entry->entry.rule == NULL || g_str_equal (entry->entry.type, SAFEGUARD_EVENT_FACTS));
+  gboolean has_moved = entry->rules != file->thresholds;
+
+  if (entry->facts == NULL && !is_observed && !is_start && !has_moved && !is_unclear (file, entry))
+    return;
+
+  SafeguardWorry *worry = safeguard_worry_new (
+      file, entry, SAFEGUARD_REPORT_CONFIRMED | SAFEGUARD_REPORT_FROM_RECORD);
+
+  worry->details.facts = entry->facts != NULL ? safeguard_facts_copy (entry->facts)
+                                              : safeguard_facts_new (file->thresholds->vocabulary);
+  worry->details.is_unclear = is_unclear (file, entry);
+  worry->details.nothing_fits = is_observed && safeguard_observed_is_unmatched (entry->entry.event);
+  safeguard_worry_remove_resent (file, worry);
+  list_signs (file, worry);
+  if (has_moved)
+    keep_previous_response (file, worry);
+  if (worry->report.signs->len == 0 && worry->seen == NULL && !is_observed && !is_start
+      && !worry->details.is_unclear)
+    {
+      safeguard_worry_free (worry);
+      return;
+    }
+  safeguard_worry_add (file, worry);
+  safeguard_worry_note_repeat (file, worry);
+  if (entry->reviews != NULL && entry->reviews->of_note != NULL)
+    {
+      worry->confirmation = entry->reviews->of_note->confirmation;
+      entry->reviews->of_note->confirmation = worry;
+    }
+  if (!safeguard_worry_is (worry, SAFEGUARD_REPORT_EMERGENCY))
+    read_with_others (file, worry);
+}
+
+static void
+report_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
+{
+  SafeguardWorry *worry = entry->of_note
+      = safeguard_worry_new (file, entry, SAFEGUARD_REPORT_FROM_NOTE);
+
+  worry->details.facts = safeguard_facts_new (file->thresholds->vocabulary);
+  if (worry->is_during_help && safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE))
+    safeguard_stored_note_apply_news (entry->note, file->thresholds->vocabulary,
+                                      safeguard_event_peek_payload (entry->entry.event, NULL));
+  worry->details.notes = entry->note;
+  worry->details.is_unclear = is_unclear (file, entry);
+  safeguard_worry_add (file, worry);
+}
+
+/* A later judgement replaces one by the same role, unless either is about particular signs. */
+static void
+replace_judgement (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  SafeguardEvent *event = worry->entry->entry.event;
+
+  if (safeguard_node_get (safeguard_event_peek_payload (event, NULL), "signs") != NULL)
+    return;
+  if (file->judgements == NULL)
+    file->judgements = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  char *role = g_utf8_casefold (safeguard_event_get_by (event), -1);
+  SafeguardWorry *earlier = g_hash_table_lookup (file->judgements, role);
+
+  if (earlier != NULL && safeguard_case_entry_covers (&worry->entry->entry, &earlier->report)
+      && earlier->report.meaning.answer->action > worry->report.meaning.answer->action)
+    {
+      earlier->details.duty = NULL;
+      safeguard_worry_revise (file, earlier, 0, TRUE);
+    }
+  g_hash_table_insert (file->judgements, role, worry);
+}
+
+static void
+report_judgement (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
+{
+  SafeguardEvent *event = entry->entry.event;
+  g_autoptr (SafeguardConcern) concern = safeguard_concern_new (file->thresholds);
+  g_autoptr (SafeguardJudgement) judgement = NULL;
+  g_autoptr (GError) failure = NULL;
+
+  safeguard_judgement_event_recall (event, concern, file->result);
+  if (!safeguard_judgement_event_apply (event, concern, &failure))
+    {
+      safeguard_result_skip_event (file->result, event, &failure);
+      return;
+    }
+
+  SafeguardGrade grade = safeguard_judgement_event_find_grade (event, concern, &judgement);
+  SafeguardDuty *duty
+      = judgement != NULL ? safeguard_judgement_find_duty (judgement, file->thresholds) : NULL;
+  SafeguardWorry *worry = safeguard_worry_new (
+      file, entry, SAFEGUARD_REPORT_CONFIRMED | SAFEGUARD_REPORT_FROM_JUDGEMENT);
+
+  worry->details.facts = safeguard_facts_new (file->thresholds->vocabulary);
+  worry->details.duty = duty != NULL ? safeguard_duty_get_id (duty) : NULL;
+  if (worry->details.is_referred && grade >= SAFEGUARD_GRADE_CHILD_IN_NEED)
+    worry->details.reporter = SAFEGUARD_ROLE_SOCIAL_WORKER;
+  safeguard_worry_add (file, worry);
+  if (grade == SAFEGUARD_GRADE_NONE)
+    return;
+  replace_judgement (file, worry);
+  safeguard_concern_challenge_judgement (file, entry, grade, judgement);
+}
+
+void
+safeguard_concern_report (SafeguardCasework *casework, SafeguardCaseEntry *base, gpointer file)
+{
+  SafeguardConcernEntry *entry = (SafeguardConcernEntry *)base;
+
+  if (base->tick != NULL)
+    return;
+  if (base->event != NULL)
+    safeguard_concern_apply_answers (file, entry);
+  if (g_str_equal (base->type, SAFEGUARD_EVENT_NOTE_REVIEWED))
+    safeguard_concern_review_note (file, entry);
+  if (entry->note != NULL)
+    report_note (file, entry);
+  else if (g_str_equal (base->type, SAFEGUARD_EVENT_JUDGEMENT))
+    report_judgement (file, entry);
+  else
+    report_facts (file, entry);
+  safeguard_concern_add_prompts (file, entry);
+}

@@ -1,0 +1,387 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Puts one task into words. Its step's own wording comes first, then that of the first answer that
+ * asked for it or of its timescale, and then `record-steps`. */
+#include "safeguard-concern-items-private.h"
+#include "safeguard-area-transfer-private.h"
+#include "safeguard-at-once-private.h"
+#include "safeguard-journey-steps-private.h"
+#include "safeguard-worded-item-private.h"
+#include "safeguard-concern-events-private.h"
+#include "safeguard-concern-steps-private.h"
+#include "safeguard-phrase-private.h"
+#include "safeguard-step-wording-private.h"
+
+#include <string.h>
+
+#define KEEP(text) safeguard_concern_items_keep (self, text)
+
+static const char *
+fill (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char *text)
+{
+  if (text == NULL || strchr (text, '{') == NULL)
+    return text;
+
+  g_autofree char *date = safeguard_day_number_to_text (task->from.day);
+  g_autofree char *count = g_strdup_printf ("%u", task->queue->tasks.length);
+  GString *filled = g_string_new (text);
+
+  g_string_replace (filled, "{date}", date, 0);
+  g_string_replace (filled, "{count}", count, 0);
+  g_string_replace (filled, "{by}", "soon", 0);
+  return KEEP (g_string_free (filled, FALSE));
+}
+
+/* @otherwise, which may be NULL, is from the first answer. Only an overlay replaces that. */
+static const char *
+word (SafeguardConcernItems *self,
+      const SafeguardCaseTask *task,
+      const char *key,
+      const char *otherwise)
+{
+  const char *own = safeguard_casework_rule_get_text (task->step, key);
+  const char *id = task->asked != NULL && task->step->item == task->step->rule.id
+                       ? task->asked->step->rule
+                       : task->step->item;
+
+  if (otherwise != NULL
+      && (own == NULL
+          || safeguard_casework_rule_get (task->step, key)->document
+                 == self->file->rules->defaults->document))
+    return otherwise;
+  return fill (self, task, own != NULL ? own : safeguard_concern_step_get (self->layers, id, key));
+}
+
+static const char *
+say_entry (SafeguardConcernItems *self, const char *start, const SafeguardCaseEntry *entry)
+{
+  g_autofree char *name = safeguard_concern_name_event (
+      self->file->result, safeguard_event_get_event_type (entry->event));
+  g_autofree char *day
+      = safeguard_day_number_to_text (safeguard_event_peek_moment (entry->event)->day);
+
+  return KEEP (g_strconcat (start, name, ", ", day, ".", NULL));
+}
+
+/* Names the report that caused the task, with its date. */
+static const char *
+say_why (SafeguardConcernItems *self, const SafeguardCaseTask *task, GListModel *citations)
+{
+  const SafeguardWorry *worry = (const SafeguardWorry *)task->report;
+
+  if (worry == NULL || worry->details.facts == NULL
+      || safeguard_worry_is (worry, SAFEGUARD_REPORT_FROM_JUDGEMENT)
+      || worry->report.meaning.severity == SAFEGUARD_SEVERITY_NONE)
+    return task->entry->event != NULL ? say_entry (self, "", task->entry) : NULL;
+
+  g_autofree char *date = safeguard_day_number_to_text (task->from.day);
+  g_autofree char *what = safeguard_worry_describe (worry);
+  g_autofree char *text = g_strdup_printf (
+      worry->details.notes != NULL ? "The note of %s suggests %s" : "Reported on %s: %s", date,
+      what);
+
+  return KEEP (safeguard_summary_cite (text, citations));
+}
+
+char *
+safeguard_worry_describe (const SafeguardWorry *worry)
+{
+  const SafeguardFacts *facts = worry->details.facts;
+  g_autoptr (SafeguardNotes) notes = safeguard_notes_settle (worry->details.notes, facts);
+  char *text = notes != NULL ? safeguard_notes_describe (notes) : NULL;
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+
+  for (guint i = 0; text == NULL && worry->seen != NULL && i < worry->seen->len; i++)
+    if (g_array_index (worry->seen, SafeguardObservation, i).grade == worry->details.grade)
+      text = g_strdup (g_array_index (worry->seen, SafeguardObservation, i).says);
+  if (text != NULL)
+    return text;
+  SAFEGUARD_FACTS_FOREACH (fact, facts)
+    if (safeguard_concern_get_truth (facts, (int)fact) == SAFEGUARD_TRUTH_PRESENT)
+      g_ptr_array_add (ids, (gpointer)safeguard_vocabulary_get_ids (
+                                safeguard_facts_get_vocabulary (facts))[fact]);
+  g_ptr_array_add (ids, NULL);
+  return ids->len > 1 ? safeguard_vocabulary_name_facts (safeguard_facts_get_vocabulary (facts),
+                                                         (const char *const *)ids->pdata)
+                      : g_strdup ("a concern");
+}
+
+/* --- timescales */
+
+SafeguardLimitScreen
+safeguard_concern_make_screen (SafeguardConcernItems *self,
+                               const SafeguardCaseTask *task,
+                               SafeguardSummaryParts *out)
+{
+  SafeguardTimescales *timescales = self->file->thresholds->timescales;
+  SafeguardCalendar *calendar = safeguard_timescales_peek_calendar (timescales);
+  const SafeguardMoment *at = &self->file->result->context.at;
+
+  if (self->ring == NULL)
+    self->ring = safeguard_whom_to_ring (self->layers, calendar, at);
+  safeguard_summary_parts_init (out);
+  return (SafeguardLimitScreen){out,
+                                self->layers,
+                                calendar,
+                                at,
+                                self->ring,
+                                safeguard_at_once_say_when (at, self->plan->answer.is_past),
+                                safeguard_step_name_event,
+                                timescales,
+                                task->entry->type};
+}
+
+static void
+word_timescale (SafeguardConcernItems *self,
+                const SafeguardCaseTask *task,
+                SafeguardItemParts *parts)
+{
+  g_auto (SafeguardSummaryParts) words = {0};
+  SafeguardLimitScreen screen = safeguard_concern_make_screen (self, task, &words);
+  SafeguardClock *clock = task->clock;
+  gboolean has_limit = clock->dates.due.day != 0
+                       || clock->rule->limit.unit == SAFEGUARD_UNIT_AT_ONCE
+                       || task->urgency == SAFEGUARD_URGENCY_NOW;
+  g_autofree char *by = has_limit ? safeguard_limit_screen_say_by (&screen, clock)
+                                  : g_strdup ("as soon as you can");
+
+  if (clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY && clock->dates.due.day != 0)
+    safeguard_limit_screen_tell_end (&screen, clock, FALSE);
+  else
+    {
+      words.urgency
+          = has_limit ? safeguard_limit_screen_rate (&screen, clock) : SAFEGUARD_URGENCY_NEXT;
+      safeguard_limit_screen_tell (&screen, clock->rule, clock, by);
+    }
+  safeguard_limit_screen_add_act (&screen, clock);
+  if (task->step->warns && !self->plan->answer.danger)
+    safeguard_summary_merge_notices (&self->plan->answer, &words);
+
+  const SafeguardSummaryStep *step
+      = words.steps->len > 0 ? words.steps->pdata[words.steps->len - 1] : NULL;
+
+  parts->urgency = MAX (parts->urgency, words.urgency);
+  parts->family = KEEP (g_steal_pointer (&words.family));
+  parts->why = KEEP (g_steal_pointer (&words.why));
+  if (task->text != NULL || step == NULL)
+    return;
+  parts->by = KEEP (g_strdup (has_limit ? step->by : by));
+  parts->stated_urgency = clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY || !has_limit
+                              ? words.urgency
+                              : step->urgency;
+  parts->contact = KEEP (g_strdup (step->contact));
+
+  /* The packs' words for an overdue duty would state a guess as a fact. */
+  if (clock->state == SAFEGUARD_CLOCK_STATE_NOT_ASKED)
+    {
+      g_autofree char *day = safeguard_day_number_to_text (parts->due);
+
+      parts->by = KEEP (g_strdup_printf ("today if not already done, as it was due on %s", day));
+      safeguard_limit_tell_headline (&words, clock->rule, NULL, parts->by);
+      g_clear_pointer (&words.brief, g_free);
+    }
+  parts->headline = KEEP (g_steal_pointer (&words.headline));
+  parts->brief = KEEP (g_steal_pointer (&words.brief));
+}
+
+static void
+use_clock (SafeguardConcernItems *self, const SafeguardCaseTask *task, SafeguardItemParts *parts)
+{
+  const SafeguardNode *act = safeguard_limit_find_act (task->clock->rule);
+
+  if (task->report == NULL)
+    {
+      parts->name = safeguard_clock_get_name (task->clock);
+      parts->to_do_label = task->text != NULL ? parts->to_do_label : safeguard_node_say (act, "do");
+      parts->who = parts->who != NULL ? parts->who : safeguard_node_say (act, "who");
+      if (task->act != NULL)
+        parts->done_label = KEEP (safeguard_concern_name_event (self->file->result, task->act));
+    }
+  parts->worker = parts->who;
+  parts->citations = NULL;
+  safeguard_item_parts_use_clock (parts, task->clock);
+  if (parts->state != SAFEGUARD_ITEM_STATE_OVERDUE && parts->state != SAFEGUARD_ITEM_STATE_DONE)
+    parts->state = SAFEGUARD_ITEM_STATE_DUE;
+}
+
+/* --- open and ended tasks */
+
+static void
+word_ended (SafeguardConcernItems *self, const SafeguardCaseTask *task, SafeguardItemParts *parts)
+{
+  const SafeguardCaseEntry *end = task->ended_by;
+  gboolean is_import = g_strcmp0 (end->type, SAFEGUARD_EVENT_IMPORTED) == 0;
+
+  parts->ended_by = end->type != NULL ? safeguard_case_entry_get_id (end) : NULL;
+  if (task->is_done)
+    {
+      parts->state = SAFEGUARD_ITEM_STATE_DONE;
+      parts->done = end->type != NULL ? safeguard_event_peek_moment (end->event)->day : 0;
+      return;
+    }
+
+  gboolean was_late = parts->due != 0 && !parts->suggested && parts->due < end->at.day
+                      && task->timescale->kind == SAFEGUARD_TIMESCALE_KIND_DUTY
+                      && end->type != NULL;
+
+  parts->state = was_late || is_import || task->step->is_implied ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
+                                                                 : SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  if (parts->state == SAFEGUARD_ITEM_STATE_NOT_NEEDED)
+    parts->due = 0;
+  if (end->type == NULL)
+    parts->ended_because = task->runs_out != 0 ? "The time allowed has ended."
+                                               : "It no longer applies at the child's age.";
+  else
+    parts->ended_because = is_import ? "The record was imported at a later stage."
+                                     : say_entry (self, "Ended by: ", end);
+}
+
+static const char *
+find_contact (SafeguardConcernItems *self, const SafeguardCaseTask *task)
+{
+  const SafeguardStepSource *source = task->asked != NULL ? &task->asked->step->source : NULL;
+
+  if (source != NULL && source->step != NULL && source->step->to_officer)
+    return safeguard_has_designated_officer (self->layers) ? KEEP (
+               safeguard_tell_designated_officer (self->layers, &self->file->result->context.at))
+                                                           : NULL;
+  if (source != NULL ? !source->calls_social_care
+                     : !safeguard_casework_rule_is_set (task->step, "contact"))
+    return NULL;
+  /* The plan's answer has already found it. */
+  if (source != NULL
+      && safeguard_summary_find_step (&self->plan->answer, task->asked->step->rule) != NULL)
+    return KEEP (g_strdup (
+        safeguard_summary_find_step (&self->plan->answer, task->asked->step->rule)->contact));
+  return KEEP (
+      safeguard_level_ruling_dup_contact (safeguard_result_get_concern (self->file->result)));
+}
+
+static void
+word_open (SafeguardConcernItems *self, const SafeguardCaseTask *task, SafeguardItemParts *parts)
+{
+  const SafeguardCasework *casework = self->file->casework;
+  const SafeguardSummaryStep *asked = task->asked != NULL ? task->asked->step : NULL;
+  gboolean is_past = self->plan->answer.is_past;
+
+  parts->urgency = task->urgency;
+  parts->is_own_advice = TRUE;
+  /* A referral can wait until later today, but once it is made, making the child safe cannot. */
+  if (asked != NULL && asked->urgency == SAFEGUARD_URGENCY_NOW
+      && safeguard_casework_is (casework, SAFEGUARD_TERM_HELD)
+      && g_strcmp0 (word (self, task, "rank", NULL), "precaution") != 0)
+    parts->urgency = SAFEGUARD_URGENCY_NOW;
+  parts->by = parts->due == 0 ? word (self, task, "by", asked != NULL ? asked->by : NULL) : NULL;
+  parts->stated_urgency = asked != NULL && asked->by != NULL ? asked->urgency
+                          : parts->by != NULL ? MAX (task->urgency, SAFEGUARD_URGENCY_NEXT)
+                                              : task->urgency;
+  if (g_strcmp0 (safeguard_casework_rule_get_text (task->step, "by"), "today") == 0)
+    parts->stated_urgency = SAFEGUARD_URGENCY_TODAY;
+  parts->anywhere = asked != NULL && asked->anywhere;
+  parts->contact = find_contact (self, task);
+  parts->headline = is_past ? word (self, task, "past-headline", NULL) : NULL;
+  if (parts->headline == NULL
+      && (task->text == NULL || safeguard_casework_rule_get (task->step, "headline") != NULL))
+    parts->headline = word (self, task, "headline", NULL);
+  if (parts->headline == NULL && task->act != NULL && asked != NULL)
+    parts->headline = safeguard_concern_step_get (
+        self->layers, task->act,
+        task->urgency == SAFEGUARD_URGENCY_NOW ? "headline-now" : "headline");
+  parts->brief = word (self, task, "short", NULL);
+  parts->family = word (self, task, "family", NULL);
+  parts->why = word (self, task, "why", task->asked != NULL ? task->asked->why : NULL);
+  if (parts->clock != NULL && task->report == NULL)
+    word_timescale (self, task, parts);
+  else if (parts->why == NULL)
+    parts->why = say_why (self, task, parts->citations);
+  if (is_past && asked != NULL)
+    {
+      parts->to_do_label = KEEP (safeguard_advice_word_as_past (parts->to_do_label));
+      parts->by = KEEP (safeguard_advice_word_as_past (parts->by));
+    }
+
+  /* A reader may not notice that a date is today's. */
+  if (parts->clock != NULL && parts->due == casework->at.day && !parts->clock->dates.due.has_time
+      && !parts->suggested && !is_past && task->timescale->kind == SAFEGUARD_TIMESCALE_KIND_DUTY
+      && parts->stated_urgency < SAFEGUARD_URGENCY_NOW)
+    parts->by = safeguard_plan_peek_due_today (self->plan);
+  if (task->step->is_chased && parts->due != 0 && parts->due < casework->at.day)
+    parts->urgency = SAFEGUARD_URGENCY_TODAY;
+  if (casework->warning != NULL && safeguard_casework_rule_get (task->step, "if-warned") != NULL)
+    parts->to_do_label = word (self, task, "if-warned", NULL);
+  if (task->step->is_response && task->report != NULL)
+    parts->action = MIN (task->report->meaning.answer->action, SAFEGUARD_ACTION_REFER_NOW);
+  if (task->step->warns)
+    {
+      self->warning = parts->family;
+      parts->action = parts->clock != NULL ? SAFEGUARD_ACTION_REFER_NOW : parts->action;
+    }
+  if (safeguard_casework_holds_for (casework, task->step->quiet, task))
+    {
+      parts->is_minor = TRUE;
+      parts->urgency = parts->stated_urgency = SAFEGUARD_URGENCY_NEXT;
+    }
+  /* If a later period of the same stage is open, the event has to name this one. */
+  if (task->period != NULL && task->period->link.next != NULL && task->period->entry->strand != NULL
+      && task->act != NULL)
+    {
+      parts->subject = task->period->entry->strand;
+      parts->subject_field = "strand";
+    }
+}
+
+/* Social care's work is not another agency's to do, or to be late with. */
+static void
+word_as_awaited (SafeguardConcernItems *self,
+                 const SafeguardCaseTask *task,
+                 SafeguardItemParts *parts)
+{
+  parts->state = SAFEGUARD_ITEM_STATE_LATER;
+  parts->is_forecast = task->step->is_response || parts->due >= self->file->casework->at.day;
+  parts->group_label
+      = KEEP (g_strconcat ("Waiting for children's social care: ",
+                           parts->to_do_label != NULL ? parts->to_do_label : parts->name, NULL));
+  parts->citations = parts->clock != NULL ? parts->clock->rule->citations : parts->citations;
+  parts->clock = NULL;
+}
+
+void
+safeguard_concern_word_task (SafeguardConcernItems *self,
+                             const SafeguardCaseTask *task,
+                             SafeguardItemParts *parts)
+{
+  const SafeguardSummaryStep *asked = task->asked != NULL ? task->asked->step : NULL;
+  gboolean is_chosen
+      = task->text != NULL && safeguard_casework_rule_get_text (task->step, "do") == NULL;
+  const char *alone
+      = safeguard_level_ruling_has_no_lead (safeguard_result_get_concern (self->file->result))
+            ? safeguard_concern_step_get (self->layers, "without-lead", task->step->item)
+            : NULL;
+
+  parts->state = SAFEGUARD_ITEM_STATE_DUE;
+  parts->act = task->act != NULL ? task->act : SAFEGUARD_EVENT_STEP_DONE;
+  parts->started_by = safeguard_case_entry_get_id (task->entry);
+  parts->group = task->queue->item;
+  parts->subject = task->asked != NULL && task->asked->name != NULL ? task->asked->subject : NULL;
+  parts->to_do_label = is_chosen ? fill (self, task, task->text)
+                                 : word (self, task, "do", asked != NULL ? asked->act : NULL);
+  parts->name = word (self, task, "name", task->asked != NULL ? task->asked->name : NULL);
+  parts->done_label = word (self, task, "done", asked != NULL ? asked->source.done : NULL);
+  parts->who = word (self, task, "who", asked != NULL && asked->who != NULL ? asked->who : alone);
+  parts->citations = task->step->rule.citations != NULL || asked == NULL
+                         ? task->step->rule.citations
+                         : asked->citations;
+  if (parts->name == NULL)
+    parts->name = parts->to_do_label != NULL ? parts->to_do_label : task->step->item;
+  if (safeguard_concern_shows_clock (task))
+    use_clock (self, task, parts);
+  else
+    parts->suggested = (parts->due = safeguard_case_task_suggest_day (task)) != 0;
+
+  if (task->ended_by != NULL)
+    word_ended (self, task, parts);
+  else if (task->step->is_social_cares
+           && safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_WAITS))
+    word_as_awaited (self, task, parts);
+  else
+    word_open (self, task, parts);
+}

@@ -1,0 +1,932 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# How a child's case runs. These rules apply under every edition, including pinned ones, and an overlay can change them.
+# doc/cases.md explains the rules, and doc/casework-format.md the keys. A step with no citation is our own suggestion.
+safeguard-pack: 1
+needs-library: "1.5"
+id: england-casework
+area: england-casework
+title: England, the stages and steps of a child's case
+in-force: {from: 1991-10-14}
+sources:
+  working-together: {title: Working Together 2023, published: 2023-12-15, by: HM Government}
+status:
+  reading: libsafeguard's own reading, which no practitioner has reviewed
+
+x-citations:
+  - &referrals {document: working-together, paragraph: "151"}
+  - &seeing {document: working-together, paragraph: "153"}
+  - &managers {document: working-together, paragraph: "173"}
+  - &plans {document: working-together, paragraph: "174"}
+  - &outcomes {document: working-together, page: 74}
+  - &emergencies {document: working-together, page: 85}
+  - &discussions {document: working-together, page: 86}
+  - &enquiries {document: working-together, page: 88}
+
+casework:
+  # An overlay can reword these, but cannot change when they apply.
+  fixed: [call-999, get-medical-help, see-paediatrician, report-missing, strategy-discussion, new-harm, expected, outcome]
+
+  fields:
+    covers: {ask: "Which reports does this decision cover?", type: entries}
+    outcome:
+      ask: What was decided?
+      type: choice
+      choices: {already-known: It was already known, within-plan: The current plan covers it, no-harm: It shows no harm}
+    reason: {ask: Reason, type: text}
+    approved-by: {ask: "Which manager approved this? Give their role", type: text}
+    alone: {ask: "Was the child seen alone?", type: yes-or-no}
+    enquiry: {ask: "Does a section 47 enquiry follow?", type: yes-or-no}
+    plan: {ask: "Did the conference make a child protection plan?", type: yes-or-no}
+    warning-lifted: {ask: "Has children's social care agreed that it is now safe to tell the family?", type: yes-or-no}
+    new-concern: {ask: "Is this a new concern about the child?", type: yes-or-no}
+    until: {ask: "When does the order say that it ends?", type: date}
+    # The library reads or writes these itself.
+    by: {}
+    stage: {}
+    latest: {}
+    reporter: {}
+    record-keeper: {}
+    date-of-birth: {}
+    expected-birth: {}
+    approval-offered: {}  # Before version 1.5, a decision could not record an approval, or that the child was seen.
+
+  # The events for which people most often want due dates.
+  usual-events: [referral-received, strategy-discussion, initial-conference-held, became-looked-after, authority-aware, allegation-known]
+
+  # The events of the policy's timescales need no entry here.
+  events:
+    facts: {}
+    note: {fields: [new-concern]}
+    note-reviewed: {}
+    observed: {}
+    imported: {offered: false}
+    transferred: {offered: false}
+    judgement: {fields: &review [covers, approved-by, warning-lifted]}
+    report-decided:
+      name: Decision on a report
+      fields: [covers, outcome, approved-by, warning-lifted]
+      requires: [covers, outcome, reason]
+      if-unused: >-
+        it answers no open report. Only children's social care can decide on harm, and significant harm needs a strategy
+        discussion or a manager's approval
+    signs-of-harm-decided: {if-unused: "it answers no open report. Only children's social care can decide this, so give their role"}
+    paused: {}
+    resumed: {}
+
+    # Signs that are recorded as events.
+    immediate-danger: {reports: [immediate-danger, signs-of-harm]}
+    immediate-danger-ended: {ends: immediate-danger}
+    went-missing: {also: [goes-missing], reports: [goes-missing]}
+    child-found-or-returned: {also: [child-back], reports: [child-back]}
+    authority-aware: {name: The council became aware of a serious incident}
+    allegation-known:
+      {name: Allegation made against someone who works with children, also: [allegation-against-staff], reports: [allegation-against-staff]}
+    child-death-known: {also: [child-died], reports: [child-died]}
+    return-home-interview-held: {waits-for: [child-found-or-returned], unless: [{open: return-home-interview}]}
+
+    contact-received: {}
+    referral-sent: {name: Referral sent}
+    referral-received: {name: Referral received, when: [{stage: assessment}]}
+    referral-decided: &after-referral {waits-for: [referral-received], unless: [{in: referral}]}
+    assessment-started: *after-referral
+    assessment-completed: {fields: *review, waits-for: [referral-received], unless: [{in: assessment}]}
+    no-further-action: {fields: &closing [covers, approved-by], waits-for: [referral-received, contact-received], unless: [helped, {in: contact}]}
+    case-closed: {fields: *closing}
+    early-help-began: {fields: *closing, when: [{stage: early-help}]}
+    early-help-reviewed: {name: Early help reviewed}
+    early-help-ended: {}
+    child-in-need-plan-began: {fields: *review, when: [{stage: child-in-need-plan}]}
+    child-in-need-review-held: {name: Child in need plan reviewed, fields: *review}
+    child-in-need-plan-ended: {fields: *closing}
+    child-seen: {name: Child seen, fields: [alone], when: [looked-after-child-visited, private-fostering-visited]}
+
+    strategy-discussion:
+      name: Strategy discussion held
+      fields: [enquiry, approved-by, warning-lifted]
+      when: [{stage: section-47-enquiry}]
+      waits-for: [referral-received]
+      unless: [held]
+    section-47-enquiry-started: {fields: [approved-by], waits-for: [strategy-discussion], unless: [{in: enquiry}]}
+    section-47-enquiry-completed: {fields: *review, waits-for: [strategy-discussion, section-47-enquiry-started], unless: [{in: enquiry}]}
+    conference-not-required: {waits-for: [strategy-discussion], unless: [investigating]}
+    conference-held: {fields: [plan], offered: false}
+    initial-conference-held:
+      name: Initial child protection conference held
+      fields: [plan, covers, approved-by, warning-lifted]
+      when: [[conference-held, {any: [{not: {in: protection-plan}}, {open: transfer-in-conference}]}]]
+      waits-for: [strategy-discussion, transferred-in]
+      unless: [protected, {open: transfer-in-conference}]
+    no-child-protection-plan: &after-conference {waits-for: [initial-conference-held], unless: [{in: protection-plan}]}
+    child-protection-plan-began:
+      fields: *review
+      when: [[initial-conference-held, {not: {denied: plan}}], {stage: child-protection-plan}]
+      waits-for: [initial-conference-held]
+    core-group-held: *after-conference
+    review-conference-held:
+      also: [first-review-conference-held]
+      fields: *review
+      when: [[conference-held, {not: initial-conference-held}]]
+    child-protection-plan-ended: {fields: *closing}
+
+    taken-into-police-protection: {}
+    police-protection-ended: {}
+    emergency-protection-order-made: {fields: [until]}
+    emergency-protection-order-extended: {fields: [until]}
+    emergency-protection-order-ended: {}
+
+    care-order-made: {}
+    became-looked-after: {name: Child became looked after, also: [first-day-in-care], when: [care-order-made, {stage: looked-after}]}
+    placement-made: {when: [[became-looked-after, {not: {in: care}}]], waits-for: [became-looked-after], unless: [{in: care}]}
+    lasting-placement-a-year-old: {}
+    looked-after-child-visited:
+      {also: [looked-after-first-visit-held], fields: [alone], waits-for: [became-looked-after, placement-made]}
+    looked-after-review-held:
+      also: [looked-after-first-review-held, looked-after-second-review-held, looked-after-later-review-held]
+      fields: *review
+    initial-health-assessment-completed: {waits-for: [became-looked-after], unless: [{in: care}]}
+    review-health-assessment-completed: {}
+    ceased-to-be-looked-after: {fields: *closing}
+    private-fostering-notified: {also: [private-fostering-known]}
+    private-fostering-visited: {fields: [alone], waits-for: [private-fostering-notified], unless: [{in: private-fostering}]}
+    private-fostering-a-year-old: {}
+    private-fostering-ended: {name: Private fostering ended}
+
+    moved: {offered: false}
+    transferred-in: {when: [[transferred, on-plan], [moved, {not: helped}]]}
+    transferred-out: {when: [[moved, helped]]}
+    other-area-told: {}
+    conference-held-elsewhere: {}
+    taken-over-elsewhere: {}
+
+  # A transferred record may already show the same move as the previous council saw it.
+  transfer:
+    departures: [transferred-out, other-area-told, taken-over-elsewhere]
+    since: [transferred, transferred-in, referral-received, case-closed]
+    becomes: {conference-held-elsewhere: initial-conference-held}
+
+  # A state that is named after a fact lasts beyond closure, and is used to read later reports.
+  states:
+    disabled: {}
+    lives-in-another-area: {}
+    unborn-child: {from: [unborn-child, {gives: expected-birth}], until: [born, {lapsed: pregnancy}]}
+    child-protection-plan:
+      {from: [child-protection-plan], until: [{denied: child-protection-plan}, child-protection-plan-ended, case-closed]}
+    dead: {from: [child-death-known], until: [{denied: child-died}]}
+    kept-by-social-care: {from: [{record-keeper: social-worker}], until: [{gives: record-keeper}]}
+    kept-outside: {from: [[{gives: record-keeper}, {not: {record-keeper: social-worker}}]], until: [{gives: record-keeper}]}
+    last-reported-by-social-care: {from: [{reporter: social-worker}], until: [{gives: reporter}]}
+    last-reported-outside: {from: [[{gives: reporter}, {not: {reporter: social-worker}}]], until: [{gives: reporter}]}
+    noted: {from: [note]}
+    visited: {from: [child-seen]}
+    reviewed-in-care: {from: [looked-after-review-held]}
+    core-group-met: {from: [core-group-held]}
+    harm-reported: {from: [{reports: possible-harm}, {opened: emergency-order}], until: [episode-ends]}
+    harm-denied: {from: [{denied: significant-harm}], until: [episode-ends]}
+    discussed: {from: [strategy-discussion], until: [episode-ends]}
+    referred-repeatedly: {from: [contact-received, referral-received], at-least: 3, months: 12}
+    newly-fostered: {from: [{opened: private-fostering}], until: [private-fostering-a-year-old], months: 12}
+    settled: {from: [lasting-placement-a-year-old], until: [placement-made, {closed: care}]}
+    away: {from: [transferred-out], until: [moved-in, referral-received]}
+    handed-over: {from: [taken-over-elsewhere], until: [moved-in, {closed: protection-plan}]}
+    left-without-plan: {from: [{closed: protection-plan}, [initial-conference-held, {denied: plan}]], until: [plan-began, closure]}
+    closed-unanswered: {from: [[closure, {unanswered: possible-harm}]], until: [closure]}
+    active-after-death: {from: [[{any: [plan-began, child-seen, early-help-began, {reports: early-help}]}, stopped, {not: child-death-known}]]}
+    newly-in-care: {from: [{opened: care}], months: 3}
+    imported-in-care: {from: [{stage: looked-after}], until: [{closed: care}]}
+    on-hold: {from: [paused], until: [resumed, {reports: need}, approach, decided]}
+
+  # A plan is made for a kind of harm that continues, so a repeat is expected. Any other sign is a new incident.
+  kinds:
+    incident:
+      signs: ["*worse", "*high-risk*", "*hurt*", "*/crisis", "*/child-caught-up", "*/child-exposed", "*/child-in-delusions",
+              supervision/young-child-alone, supervision/left-*, exploitation/gang-violence, exploitation/trafficked]
+    sexual-exploitation: {continues: true, signs: ["*sexual-exploitation"]}
+    exploitation: {continues: true, signs: ["*exploitation", exploitation/*]}
+    neglect:
+      {continues: true, signs: [neglect, basic-care/*, supervision/*, health-care/condition-untreated, housing/dangerous, new-baby/needs-missed]}
+    domestic-abuse: {continues: true, signs: [domestic-abuse, domestic-abuse/*]}
+    adult-substance-use: {continues: true, signs: [substance-misuse-in-the-family, adult-substance-use/*, pregnancy/*-substance-use]}
+    adult-mental-health: {continues: true, signs: [mental-health-problems-in-the-family, adult-mental-health/*]}
+    adult-disability: {continues: true, signs: [learning-disability-in-the-family, adult-disability/*]}
+    family-history: {continues: true, signs: [family-history/*]}
+    emotional-harm: {continues: true, signs: [warmth/*]}
+    threshold: {continues: true, signs: [significant-harm, likely-significant-harm]}
+    injury:
+      signs: ["*-injury", non-mobile-baby-with-bruise, injuries/*, discipline/leaves-a-mark, discipline/object-or-blow, discipline/baby-hit]
+    sexual-abuse: {signs: [sexual-abuse, sexual-abuse/*]}
+    emergency-protection: {signs: [in-police-protection, emergency-protection-order]}
+
+  terms:
+    # Who holds the case.
+    investigating: [{in: enquiry}, {in: conference}]
+    protected: [investigating, {in: protection-plan}, {in: care}]
+    planned: [{in: need-plan}, {in: protection-plan}, {in: care}]
+    held: [planned, investigating, {in: referral}, {in: assessment}, {in: next-step}, {in: police-protection},
+           {in: emergency-order}, {in: private-fostering}]
+    helped: [held, {in: early-help}]
+    on-plan: [{in: protection-plan}, {is: child-protection-plan}]
+    under-way: [[held, {not: {in: referral}}]]
+    adult: [{age: {at-least: 18}}]
+    born: [{denied: unborn-child}, {gives: date-of-birth}]
+
+    # Who keeps the record. If it does not say, its last named reporter is taken to keep it.
+    outsider: [{is: kept-outside}, [{is: last-reported-outside}, {not: {is: kept-by-social-care}}]]
+    insider: [{is: kept-by-social-care}, [{is: last-reported-by-social-care}, {not: {is: kept-outside}}]]
+    social-care-knows:
+      - insider
+      - [{not: {is: kept-outside}}, {any: [held, [judgement, by-social-care], [{in: contact}, {not: outsider}]]}]
+    for-social-worker: [[social-care-knows, {any: [{not: outsider}, by-social-care]}]]
+    social-care-decides:
+      - by-social-care
+      - [{any: [social-care-knows, with-social-care]}, {any: [{not: {gives: by}}, [insider, {not: by-family}]]}]
+    records-visits: [{is: visited}, {is: kept-by-social-care}]
+
+    # Decisions.
+    approach: [contact-received, referral-received]
+    hands-over: [[approach, {not: {is: kept-outside}}]]
+    moved-in: [transferred, transferred-in]
+    investigated: [strategy-discussion, section-47-enquiry-started]
+    plan-began: [child-in-need-plan-began, child-protection-plan-began, became-looked-after]
+    reviewed: [assessment-completed, section-47-enquiry-completed, initial-conference-held, review-conference-held,
+               looked-after-review-held, child-in-need-review-held]
+    closure: [case-closed, no-further-action]
+    taken-up: [referral-decided, assessment-started, investigated, plan-began, initial-conference-held]
+    decided: [investigated, reviewed, plan-began, closure, early-help-began, early-help-reviewed]
+    judged: [[judgement, by-social-care, considered], [signs-of-harm-decided, social-care-decides, considered]]
+    judged-lower: [[judged, {not: {reports: possible-harm}}]]
+    approved: [[{gives: approved-by}, {gives: reason}]]
+    left-social-care: [{closed: contact}, {closed: referral}, {closed: assessment}, {closed: next-step}, {closed: need-plan},
+                       {closed: conference}, {closed: private-fostering}]
+    let-go:
+      - [closure, {not: held}, {any: [left-social-care, insider]}]
+      - [left-social-care, {in: early-help}, {not: held}]
+    episode-ends: [[closure, {not: held}], {ended: finish-closing}]
+    closed-down: [episode-ends, [{done: manager-review}, {not: held}]]
+    ends-everything: [child-death-known, [case-closed, {is: kept-outside}]]
+    stopped: [{is: dead}]
+    waits: [{is: kept-outside}]
+    wait-ends: [[closure, waits]]
+    is-paused: [{is: on-hold}]
+
+    # What answers a report.
+    manager-agreed: [[named, {any: [{done: manager-review}, [approved, social-care-decided]]}]]
+    social-care-decided: [social-care-decides, [left-social-care, {not: waits}]]
+    decided-by-name: [manager-agreed, [named, social-care-decides, {not: closure}, {not: let-go}]]
+    referral-answered: [[{closed: contact}, referral-decided], [{closed: referral}, {any: [taken-up, assessment-completed]}]]
+    imported-later: [[imported, {any: [investigated, plan-began]}]]
+    ruled-out: [[revised, {not: {level: possible-harm}}]]
+
+    # Reports.
+    expected: [[repeat, held, with-social-care], [{only: threshold}, investigating]]
+    outcome: [[from-judgement, {any: [by-social-care, insider]}, investigating, {not: emergency}], [{only: emergency-protection}, investigating]]
+    new-harm: [[confirmed, {level: suspected-harm}, {none: [expected, outcome, adult]}]]
+    usable: [confirmed, {not: held}]
+    carers-change: [placement-made, {closed: care}]
+    warning-lasts: [[from-record, {level: possible-harm}]]
+    warning-ends: [[warning-lifted, {any: [social-care-decides, investigated, [reviewed, held]]}]]
+
+    # What makes a decision doubtful.
+    harm-left: [{open: strategy-discussion}, {open: decide-on-harm}, {open: check-note}]
+    child-unseen: [[{ended: see-in-assessment}, {not: {done: see-in-assessment}}, {any: [{closed: next-step}, {closed: need-plan}]}]]
+    later-care-review: [{type: looked-after-second-review-held}, {type: looked-after-later-review-held},
+                        [looked-after-review-held, {any: [latest, {is: imported-in-care}]}, {not: {is: newly-in-care}},
+                         {not: {type: looked-after-first-review-held}}]]
+    health-assessed: [initial-health-assessment-completed, review-health-assessment-completed]
+
+  # Later stages are more serious, and the last open one describes the case.
+  stages:
+    pregnancy: {name: Pregnancy, opens: [{gives: expected-birth}], closes: [born, case-closed], lapses: [{age: {at-least: 0}}]}
+    contact:
+      name: Contact
+      several: true
+      opens: [contact-received]
+      closes: [referral-received, taken-up, early-help-began, case-closed, transferred-out, taken-into-police-protection]
+      closes-latest: [no-further-action]
+      offers: [referral-received, early-help-began, no-further-action]
+    early-help:
+      name: Early help
+      action: early-help
+      opens: [early-help-began]
+      closes: [early-help-ended, case-closed, plan-began, transferred-out]
+      offers: [early-help-ended]
+    referral:
+      name: Referral
+      action: child-in-need
+      several: true
+      cite: *referrals
+      opens: [[referral-received, {not: imported}]]
+      closes: [referral-decided, assessment-started, investigated, case-closed, transferred-out, imported,
+               [{any: [taken-up, assessment-completed, early-help-began]}, {not: {started-with: held}}]]
+      closes-latest: [no-further-action]
+      offers: [no-further-action]
+    assessment:
+      name: Assessment
+      action: child-in-need
+      several: true
+      cite: *seeing
+      opens: [[referral-received, {not: planned}], [assessment-started, {not: {in: assessment}}]]
+      closes: [assessment-completed, case-closed, transferred-out, [imported, plan-began]]
+      closes-latest: [no-further-action]
+      offers: [child-in-need-plan-began, early-help-began, no-further-action]
+    private-fostering:
+      name: Private fostering
+      opens: [private-fostering-notified, private-fostering-visited, private-fostering-a-year-old, [privately-fostered, for-social-worker]]
+      closes: [private-fostering-ended, {denied: privately-fostered}, case-closed, became-looked-after, transferred-out]
+      lapses: [[{age: {at-least: 16}}, {not: {is: disabled}}], adult]
+      offers: [private-fostering-ended]
+    need-plan:
+      name: Child in need plan
+      action: child-in-need
+      cite: *plans
+      opens: [child-in-need-plan-began]
+      closes: [child-in-need-plan-ended, case-closed, child-protection-plan-began, became-looked-after, transferred-out]
+      lapses: [adult]
+      offers: [child-in-need-plan-ended]
+    care:
+      name: Looked after
+      action: child-in-need
+      opens: [became-looked-after]
+      closes: [ceased-to-be-looked-after]
+      lapses: [adult]
+      offers: [placement-made, ceased-to-be-looked-after]
+    protection-plan:
+      name: Child protection plan
+      action: child-in-need
+      opens: [child-protection-plan-began]
+      closes: [child-protection-plan-ended, [no-child-protection-plan, {open: core-group}], conference-held-elsewhere,
+               [initial-conference-held, {denied: plan}, {open: transfer-in-conference}]]
+      lapses: [adult]
+      offers: [core-group-held, child-protection-plan-ended]
+    enquiry:
+      name: Section 47 enquiry
+      action: child-in-need
+      cite: *enquiries
+      opens: [[investigated, {not: {denied: enquiry}}]]
+      closes: [section-47-enquiry-completed, conference-not-required, initial-conference-held, child-protection-plan-began,
+               taken-over-elsewhere, conference-held-elsewhere, {stage: looked-after}]
+      offers: [conference-not-required]
+    conference:
+      name: Before the conference
+      action: child-in-need
+      opens: [[{opened: enquiry}, {none: [on-plan, {in: care}, stopped]}]]
+      closes: [initial-conference-held, conference-not-required, child-protection-plan-began, taken-over-elsewhere,
+               conference-held-elsewhere, {stage: looked-after},
+               [closure, {none: [{in: enquiry}, [no-further-action, {any: [{in: referral}, {in: contact}]}]]}]]
+      offers: [conference-not-required]
+    police-protection:
+      name: Police protection
+      cite: *emergencies
+      opens: [taken-into-police-protection]
+      closes: [police-protection-ended, emergency-protection-order-made, care-order-made]
+      offers: [emergency-protection-order-made, became-looked-after]
+    emergency-order:
+      name: Emergency protection order
+      cite: *emergencies
+      opens: [emergency-protection-order-made, emergency-protection-order-extended]
+      closes: [emergency-protection-order-ended, emergency-protection-order-extended, care-order-made]
+      offers: [emergency-protection-order-extended, care-order-made]
+    next-step:  # Social care still holds the case, but no work is under way.
+      name: Deciding what follows
+      action: child-in-need
+      cite: *outcomes
+      opens: [[{closed: assessment}, assessment-completed], [{closed: need-plan}, child-in-need-plan-ended, {not: {in: early-help}}],
+              [{closed: protection-plan}, {none: [conference-held-elsewhere, {in: early-help}]}], {closed: care},
+              [{closed: conference}, {any: [conference-not-required, initial-conference-held]}]]
+      unless: [held, {open: finish-closing}, closure]
+      closes: [plan-began, early-help-began, case-closed, transferred-out, [investigated, {not: {denied: enquiry}}], assessment-started,
+               referral-received]
+      closes-latest: [no-further-action]
+      offers: [child-in-need-plan-began, early-help-began, no-further-action]
+
+  # Further events to offer as next steps.
+  offers:
+    resumed: [is-paused]
+    contact-received: [{none: [helped, waits, {in: contact}]}]
+    referral-sent: [[outsider, {not: held}]]
+    referral-received: [{not: held}]
+    referral-decided: [[waits, {in: referral}]]
+    strategy-discussion: [[held, {not: {in: enquiry}}]]
+    child-seen: [held]
+    became-looked-after: [[held, {not: {in: care}}]]
+    child-protection-plan-began: [[{open: transfer-in-conference}, {not: {in: protection-plan}}]]
+    conference-not-required: [{open: transfer-in-conference}]
+    early-help-began: [{none: [helped, {open: call-999}]}]
+    transferred-in: [{none: [helped, waits]}]
+    transferred-out: [[held, {not: {is: away}}]]
+    other-area-told: [[held, {is: away}]]
+    taken-over-elsewhere: [[held, {is: away}]]
+    case-closed: [{none: [[protected, {not: waits}], {open: call-999}, is-closed]}]
+
+  notices:
+    enquiry-on-plan: {when: [[{in: enquiry}, on-plan]]}
+    early-handover: {when: [[{is: handed-over}, {in: protection-plan}]]}
+    without-plan: {when: [[{in: next-step}, {is: left-without-plan}]]}
+    earlier-plan:
+      when: [[{in: protection-plan}, {is: left-without-plan}]]
+      says: A conference made no plan, but the earlier child protection plan is still open. If it has ended, record that.
+    unanswered-report: {when: [[is-closed, {is: closed-unanswered}, {unanswered: possible-harm}]]}
+    review-after-death: {when: [[stopped, {is: active-after-death}]]}
+    harm-in-another-area:
+      when: [[{is: away}, {unanswered: possible-harm}]]
+      says: The child has moved. Tell the council for the area where they are now about this report.
+      safety: true
+
+  # These steps of a first answer need no tick. Each is shown while its condition holds.
+  advice:
+    tell-lead: [{not: under-way}, outsider]
+    write-down: [{not: held}]
+    check-history: [{not: under-way}]
+    helpline: [{not: held}]
+    call-if-worried: [{not: held}]
+    watch: [always]
+    rule-out-harm: [{not: helped}]
+    check-parents-illness: [always]
+    ask-who-cares: [always]
+    ask-who-supplies: [always]
+    ask-what-happened: [always]
+    find-trusted-adult: [always]
+    assess-parent-carer: [always]
+    begin-enquiries: [[{open: strategy-discussion}, {not: {in: enquiry}}]]
+    consider-new-discussion: [{not: harm-left}]
+    return-home-interview: [{not: {open: return-home-interview}}]
+
+  steps:
+    # Any step of a first answer that is not listed below.
+    other:
+      for: [[asked, {any: [usable, for-now]}]]
+      ended-by: &no-longer-needed
+        - withdrawn
+        - [overtaken, {not: [reviewed, for-today, {started-with: under-way}]}]
+        - [{any: [investigated, judged, imported-later]}, part-of-response]
+        - [decided-by-name, {any: [part-of-response, from-note]}]
+        - [closed-down, answered, {not: outlasts-closure}]
+
+    # Emergencies. No decision ends them.
+    call-999: {for: [asked], act: facts, done-by: [withdrawn], each-report: true}
+    get-medical-help: {for: [asked], ended-by: [withdrawn, [decided-by-name, from-note]], done-by: [seen-at-hospital]}
+    see-paediatrician: {for: [asked], done-by: [seen-by-childrens-doctor], ended-by: [withdrawn, [decided-by-name, from-note]]}
+    report-missing: {for: [asked], ended-by: [withdrawn, return-home-interview-held, [decided-by-name, from-note]]}
+    report-online-abuse: {for: [asked], ended-by: *no-longer-needed}
+    make-safe: {for: [[asked, usable, {none: [expected, outcome]}]], ended-by: *no-longer-needed}
+    keep-child-with-you:
+      for: [asked]
+      ended-by: [withdrawn, referral-received, investigated, judged, decided-by-name, [closed-down, answered]]
+
+    # Responses. A report is unanswered while one of these is open.
+    refer:
+      response: true
+      for: [asked]
+      formerly: [backdated-report]
+      unless: [with-social-care, held]
+      act: [{when: [waits], then: referral-sent}, {then: referral-received}]
+      done-by: [approach, referral-sent]
+      ended-by:
+        - [{any: [taken-up, judged, imported-later]}, {any: [{not: waits}, investigated, by-social-care]}]
+        - [withdrawn, {any: [{not: {level: possible-harm}}, {asks: weigh-harm}]}]
+        - [revised, {any: [with-social-care, [ruled-out, {not: asked}]]}]
+        - [closure, {not: {level: possible-harm}}]
+        - [named, by-social-care]
+    update-social-worker:
+      response: true
+      for:
+        - [outsider, held, {not: passed-on}, {not: by-social-care},
+           {any: [{level: possible-harm}, [confirmed, {level: need}, {any: [waits, {gives: reporter}]}], new-concern]}]
+        - [outsider, confirmed, on-plan, {level: early-help}, {not: passed-on}, {any: [held, {not: {asks: refer}}]}]
+        - [{not: with-social-care}, {is: child-protection-plan}, confirmed, {level: early-help}, {not: {asks: refer}}]
+        - [asked, {not: with-social-care}]
+      urgency: &prompt [{when: [urgent], then: now}, {then: today}]
+      do: Update the child's social worker. If there is no answer, ask for the duty social worker.
+      done: Social worker updated
+      short: Update the child's social worker
+      who: the person with the concern
+      contact: true
+      done-by: [approach, referral-sent]
+      ended-by: [[revised, from-note, {not: {level: possible-harm}}], [revised, {not: {level: early-help}}], investigated, judged,
+                 [named, by-social-care], [{any: [referral-answered, [decided-by-name, {not: {done: manager-review}}]]}, {not: waits}]]
+    call-social-care:
+      response: true
+      for: [asked]
+      unless: [with-social-care, held]
+      ended-by: [approach, referral-sent, taken-up, judged, imported-later, withdrawn, [closure, {not: {level: possible-harm}}]]
+    weigh-harm:
+      response: true
+      for: [asked]
+      formerly: [backdated-report]
+      unless: [with-social-care, held]
+      ended-by: [approach, referral-sent, taken-up, judged, imported-later, withdrawn, [named, {not: by-family}, {not: closure}],
+                 [judgement, considered, {not: by-family}]]
+    strategy-discussion:
+      response: true
+      whose: social-care
+      cite: *discussions
+      for: [[new-harm, {any: [{not: from-public}, with-social-care]}]]
+      starts: []
+      urgency: [{when: [[urgent, with-social-care, {none: [emergency, {asks: get-medical-help}]}]], then: now}, {then: today}]
+      do: Hold a strategy discussion with the police and health to agree how to keep the child safe.
+      done: Strategy discussion held
+      short: Hold a strategy discussion
+      who: children's social care
+      act: strategy-discussion
+      formerly: [backdated-report]
+      done-by: [[strategy-discussion, {not: imported}]]
+      ended-by: [investigated, {stage: child-protection-plan}, manager-agreed, [revised, {not: {level: suspected-harm}}],
+                 [{any: [judged-lower, decided-by-name]}, {not: {level: significant-harm}}],
+                 [initial-conference-held, {not: {started-with: under-way}}]]
+      advice:
+        pass-on: &pass-on
+          when: [[held, {none: [insider, outsider, passed-on]}]]
+          do: If the child's social worker does not know yet, tell children's social care today.
+    decide-on-harm:
+      response: true
+      whose: social-care
+      cite: *managers
+      for: [[confirmed, with-social-care, {level: possible-harm}, {none: [new-harm, outcome]}]]
+      urgency: today
+      do:
+        - {when: [[repeat, planned]], then: "The report of {date} repeats known harm. Decide whether the plan covers it, or it needs a strategy discussion."}
+        - {when: [under-way, {not: asked}], then: "Decide whether the report of {date} needs a strategy discussion."}
+      done: Report considered
+      formerly: [backdated-report, consider-new-discussion]
+      short: Decide on the new report
+      who: social worker
+      act: report-decided
+      tick: true
+      done-by: [decided-by-name, judged]
+      ended-by: [investigated, referral-answered, imported-later, ruled-out]
+      advice: {pass-on: *pass-on}
+    check-note:
+      response: true
+      for: [[unchecked, with-social-care, {level: possible-harm}, {any: [{not: {denied: new-concern}}, urgent, {level: suspected-harm}]}],
+            [from-note, with-social-care, new-concern]]
+      urgency: [{when: [[urgent, held, {not: emergency}]], then: now}, {then: today}]
+      do: Check whether the note of {date} reports new harm. If it does, confirm it. Otherwise, record your decision.
+      headline: Check whether the note of {date} reports new harm
+      done: Note checked
+      short: Check the note for new harm
+      who: social worker
+      act: report-decided
+      tick: true
+      done-by: [[revised, {not: unchecked}], decided-by-name]
+      ended-by: [investigated, [signs-of-harm-decided, judged], [judged, passed-on], referral-answered, imported-later, ruled-out]
+      advice: {pass-on: *pass-on}
+    second-opinion:
+      for: [[{any: [[set-aside, {not: helped}], [from-note, new-concern, {not: with-social-care}], [unclear, {not: helped}]]},
+             {none: [held, {level: possible-harm}]}]]
+      urgency: today
+      do:
+        - {when: [from-public], then: "Talk to the helpline or children's social care about the entry of {date}."}
+        - {when: [has-no-lead], then: "Decide how to respond to the entry of {date}. If you are not sure, ask children's social care."}
+        - {when: [with-social-care], then: "Decide how to respond to the entry of {date}."}
+        - {then: "Talk to your safeguarding lead about the entry of {date}."}
+      done: Entry discussed
+      formerly: [write-down, tell-lead, decide-response, review-after-closure]
+      short: Get a second opinion today
+      who: the person who made the entry
+      ended-by: [approach, referral-sent, decided, judgement, named, [revised, {none: [set-aside, unclear, {started-with: new-concern}]}]]
+    decide-response:
+      response: true
+      for: [[with-social-care, {not: {level: possible-harm}}, {none: [held, {in: contact}, from-judgement]},
+             {any: [{level: need}, [{level: early-help}, {not: helped}], [asked, confirmed, {not: helped}, first-entry]]}]]
+      ended-by: [referral-received, taken-up, assessment-completed, early-help-began, closure, decided-by-name, [revised, from-note, {not: {level: early-help}}]]
+    begin-early-help:
+      response: true
+      for: [asked]
+      unless: [helped]
+      quiet: [{unanswered: need}]
+      formerly: [review-after-closure]
+      if-warned: Agree who will lead the early help assessment, and who it is safe to involve.
+      ended-by: [withdrawn, referral-received, referral-sent, taken-up, closure, decided-by-name]
+    ask-about-help: &offer
+      for: [asked]
+      unless: [helped]
+      quiet: [{unanswered: need}]
+      ended-by: [withdrawn, overtaken, taken-up, closure]
+    offer-help-again: *offer
+    refer-if-declined: *offer
+    agree-help: {for: [[asked, {not: helped}]], quiet: [{unanswered: early-help}], ended-by: [withdrawn, overtaken, taken-up, closure]}
+    find-out:
+      for: [[asked, confirmed, {any: [first-entry, unclear]}, {any: [{not: helped}, unclear]}]]
+      quiet: [[{any: [{is: noted}, {unanswered: early-help}]}, {not: unclear}]]
+      act: facts
+      done-by: [withdrawn, [{any: [{reports: early-help}, {started: agree-help}]}, {not: unclear}]]
+      ended-by: [[{any: [approach, taken-up, decided, {opened: private-fostering}]}, {not: unclear}]]
+    describe-concern:
+      for: [asked]
+      urgency: [{when: [{reports: need}], then: next}, {then: today}]
+      by: today
+      why: No description fits what was seen
+      act: note
+      ended-by: [closure]
+    act-on-indicator: {for: [asked], by: today, ended-by: [investigated, [reviewed, {not: {started-with: under-way}}], named, closure]}
+    consider-need:
+      for: [[confirmed, from-record, helped, {level: early-help}, {none: [{level: possible-harm}, known, {in: referral}]}]]
+      quiet: [always]
+      do: Take the need reported on {date} into the assessment or plan.
+      done: New need considered
+      who: social worker or lead practitioner
+      ended-by: [decided, core-group-held, early-help-ended, named, [revised, {not: {level: early-help}}]]
+    note-reviewed:
+      for: [[unchecked, {not: [with-social-care, {level: possible-harm}]}, {any: [{not: {gives: new-concern}}, {level: possible-harm}]}]]
+      quiet: [always]
+      single: true
+      act: note-reviewed
+      done-by: [[revised, {not: unchecked}], named]
+      ended-by: [[decided, answered], [core-group-held, answered], [closed-down, answered]]
+
+    # Checks on decisions.
+    manager-review:
+      cite: *managers
+      starts:
+        - [let-go, harm-left]
+        - [let-go, approval-offered, {not: approved}, {any: [child-unseen, {is: referred-repeatedly}]}]
+        - [{ended: finish-closing}, harm-left]
+        - [{ended: strategy-discussion}, approval-offered, {none: [investigated, approved, initial-conference-held]}, {not: judgement}]
+      unless: [waits, stopped]
+      answers: true
+      urgency: today
+      do:
+        - {when: [harm-left], then: "Review the decision of {date}, because a report of possible harm has not been answered."}
+        - {when: [{ended: strategy-discussion}], then: "Review the decision of {date} not to hold a strategy discussion."}
+        - {when: [child-unseen], then: "Review the decision of {date}, because the record does not show that the child was seen."}
+        - {then: "Review the decision of {date} against the earlier contacts and referrals."}
+      name: Manager's review of the decision
+      headline: A manager should review the decision of {date} today
+      short: A manager should review the decision
+      done: Decision reviewed by a manager
+      why: A doubtful decision needs a manager's approval and a reason
+      ended-by: [investigated, [approved, {not: harm-left}]]
+      advice:
+        referrer: {do: "Tell the referrer why, and how to escalate if they disagree.", cite: *referrals}
+    check-grounds:
+      item: manager-review/grounds
+      cite: *discussions
+      starts: [[{opened: enquiry}, {any: [{not: {is: discussed}}, [{is: harm-denied}, {not: {is: harm-reported}}]]}]]
+      unless: [approved, imported, waits]
+      urgency: today
+      do: Check the grounds for this enquiry. It needs suspected significant harm and a strategy discussion.
+      short: A manager should check the grounds
+      done: Grounds checked by a manager
+      who: a manager
+      ended-by: [strategy-discussion, approved, initial-conference-held, closed-down]
+    low-judgement: {item: manager-review, for: [asked], unless: [approved], each-report: true, ended-by: [withdrawn]}
+    review-pattern: {for: [asked], ended-by: [reviewed, case-closed, [closure, {not: held}], child-death-known]}
+    finish-closing:
+      starts: [[case-closed, protected]]
+      once: true
+      urgency: today
+      do: The case cannot close yet. Record how the enquiry, protection plan or care ended.
+      short: Record how the open work ended
+      done: Open work checked
+      who: social worker
+      ended-by: [[{any: [{closed: enquiry}, {closed: conference}, {closed: protection-plan}, {closed: care}]}, {not: protected}]]
+
+    # Duties that a sign brings with it.
+    medical-assessment:
+      whose: social-care
+      cite: *enquiries
+      for: [[new-harm, with-social-care, {any: [{kind: injury}, {kind: sexual-abuse}]}, {not: {asks: see-paediatrician}}]]
+      unless: [seen-by-childrens-doctor]
+      do: Ask a paediatrician whether the child needs a medical assessment.
+      done: Medical assessment considered
+      who: social worker
+      by: as soon as you can
+      done-by: [seen-by-childrens-doctor]
+      ended-by: [{closed: enquiry}, {denied: enquiry}, imported-later, child-death-known, [closed-down, answered],
+                 [revised, {not: {level: suspected-harm}}], [{any: [judged-lower, decided-by-name]}, answered]]
+    lado-informed: &report {whose: keeper, for: [asked], starts: [], ended-by: [withdrawn, [decided-by-name, from-note]]}
+    fgm-report: *report
+    missing-from-school: {whose: keeper}
+    private-fostering-notice: {whose: keeper}
+    return-home-interview: {ended-by: [[case-closed, {not: held}]]}
+    child-death-response: {once: true, urgency: now}
+    child-death-notified: {once: true, whose: keeper}
+    review-after-death: {starts: [child-death-known], once: true, urgency: today, warns: true}
+    report-private-fostering: {for: [[asked, usable, {not: {in: private-fostering}}]], ended-by: *no-longer-needed}
+    see-child: {for: [[asked, usable, {any: [for-today, {not: held}]}]], done-by: [child-seen], ended-by: *no-longer-needed}
+
+    # Emergency protection.
+    place-after-police-protection: {for: [[asked, usable, {not: {in: police-protection}}]], ended-by: [withdrawn, overtaken, {opened: police-protection}, police-protection-ended, closed-down]}
+    place-after-order: {for: [[asked, usable, {not: {in: emergency-order}}]], ended-by: [withdrawn, overtaken, {opened: emergency-order}, emergency-protection-order-ended, closed-down]}
+    police-protection:
+      in: police-protection
+      starts: [{opened: police-protection}]
+      warns: true
+      advice:
+        legal: {do: Take legal advice. A court should decide on any longer separation., cite: *emergencies}
+    emergency-protection-order: &order {in: emergency-order, once: true, date-from: until, warns: true}
+    emergency-protection-order-extension: *order
+    enquiries-in-protection: {once: true, unless: [{in: enquiry}], urgency: now, warns: true, ended-by: [initial-conference-held]}
+    consider-other-children:
+      whose: social-care
+      cite: *emergencies
+      for: [[asked, confirmed]]
+      starts: [emergency-protection-order-made]
+      urgency: today
+      do: Consider other children in this household, and in any suspect's household.
+      done: Other children considered
+      who: children's social care
+      ended-by: [withdrawn, {closed: enquiry}, initial-conference-held, closed-down]
+    find-child:
+      whose: social-care
+      starts: [{lapsed: police-protection}, {lapsed: emergency-order},
+               [{closed: police-protection}, police-protection-ended], [{closed: emergency-order}, emergency-protection-order-ended]]
+      unless: [{in: care}, {in: emergency-order}, {is: away}]
+      urgency: now
+      do: Emergency protection has ended. Find out where the child is, and whether they are safe.
+      headline: Find out now where the child is
+      ended-by: [child-seen, placement-made, {closed: enquiry}, initial-conference-held, conference-not-required, core-group-held,
+                 review-conference-held, {opened: emergency-order}, {opened: police-protection}, transferred-out, moved-in]
+
+    # Moves.
+    tell-other-council:
+      whose: social-care
+      starts: [[{any: [{opened: police-protection}, {opened: emergency-order}]}, {is: away}]]
+      urgency: now
+      ended-by: [{closed: enquiry}, moved-in, plan-began, other-area-told]
+    share-enquiry: {whose: social-care, in: enquiry, starts: [transferred-in, transferred-out], once: true, urgency: now}
+    take-over: {starts: [[transferred, helped, {not: transferred-in}]], urgency: today, ended-by: [transferred, episode-ends]}
+    handover-in:
+      whose: social-care
+      starts: [transferred-in]
+      urgency: today
+      ended-by: [initial-conference-held, conference-not-required, transferred-out, transferred-in, closure, child-protection-plan-ended]
+    handover-out:
+      whose: social-care
+      starts: [[transferred-out, {any: [held, left-social-care]}]]
+      urgency: today
+      ended-by: [initial-conference-held, conference-not-required, moved-in, transferred-out, closure, conference-held-elsewhere,
+                 taken-over-elsewhere, {closed: protection-plan}]
+    transfer-in-conference: {once: true, ended-by: [episode-ends, transferred]}
+    conference-elsewhere: {in: protection-plan, once: true, starts: [transferred-out, {ended: conference-elsewhere}], unless: [{none: [transferred-out, other-area-told]}], ended-by: [[other-area-told, {not: {started-with: other-area-told}}]]}
+
+    # The referrer.
+    chase-referral:
+      cite: *referrals
+      starts: [referral-sent, [referral-received, outsider, {not: imported}]]
+      once: true
+      suggests: 1 working day
+      chased: true
+      do: If you have not heard what children's social care decided, ask them. Record the outcome.
+      short: Ask what was decided
+      done: Outcome of the referral recorded
+      who: the person who made the referral
+      act: referral-decided
+      done-by: [referral-decided, no-further-action]
+      ended-by: [taken-up, {closed: referral}, assessment-completed, child-death-known]
+    challenge-decision:
+      cite: *referrals
+      starts: [[no-further-action, waits, {any: [{done: chase-referral}, left-social-care]}]]
+      do: Ask why no action is being taken. If you are still concerned, challenge the decision under the local escalation process.
+      short: Accept or challenge the decision
+      done: Decision accepted or challenged
+      who: the person who made the referral
+      by: as soon as you can
+      ended-by: [referral-sent, referral-received, taken-up, early-help-began, case-closed]
+
+    # Referral, assessment and enquiry.
+    contact-decision: {whose: social-care, in: contact, starts: [{opened: contact}], urgency: today, done-by: [stage-closed]}
+    referral-decision: {in: referral, starts: [{opened: referral}], done-by: [[no-further-action, stage-closed]], implied: true}
+    see-in-assessment:
+      item: assessment/prepare
+      formerly: [see-child]
+      whose: social-care
+      cite: *seeing
+      starts: [[{opened: assessment}, {not: imported}]]
+      once: true
+      do:
+        - {when: [{is: unborn-child}], then: "Meet the parents, and see the baby after the birth."}
+        - {then: "See the child, alone if possible."}
+      headline: See the child, alone if possible
+      who: social worker or lead practitioner
+      by: as soon as you can
+      act: child-seen
+      tick: true
+      ended-by: [let-go, episode-ends, transferred-out, imported, child-death-known, [reviewed, {not: approval-offered}]]
+    assessment:
+      in: assessment
+      starts: [{opened: assessment}]
+      advice:
+        adults: {when: [{not: warned}], do: "Involve both parents, and check the history of every adult in the home."}
+    initial-assessment: {in: assessment}
+    core-assessment: {ended-by: [assessment-completed, episode-ends]}
+    assessment-overrun:
+      item: assessment/overrun
+      whose: social-care
+      cite: {document: working-together, paragraph: "155"}
+      starts: [{missed: assessment}]
+      done-by: [[assessment-completed, {gives: reason}]]
+      ended-by: [closure, transferred-out, imported, child-death-known]
+    see-in-enquiry:
+      whose: social-care
+      cite: *enquiries
+      in: enquiry
+      starts: [[{opened: enquiry}, {none: [imported, {is: unborn-child}]}]]
+      urgency: today
+      do: See the child, alone if possible, and check that they are safe.
+      headline: See the child today, and continue the section 47 enquiry
+      short: See the child today
+      done: Child seen
+      who: social worker
+      act: child-seen
+      tick: true
+    section-47-enquiry:
+      in: enquiry
+      starts: [{opened: enquiry}]
+      first-started-by: [section-47-enquiry-started]
+      implied: true
+      do: Complete the section 47 enquiry, and record its outcome.
+      by: as soon as you can
+    initial-conference: {in: conference, first-started-by: [section-47-enquiry-started], starts: [{opened: conference}]}
+    pre-birth-assessment: {once: true, ended-by: [assessment-completed, born, episode-ends]}
+    young-carers-assessment: {once: true, ended-by: [episode-ends]}
+    record-birth:
+      starts: [{lapsed: pregnancy}]
+      do: The baby was due by now. Record the date of birth.
+      done: Birth recorded
+      who: whoever keeps this record
+      ended-by: [born, closure, child-death-known]
+    decide-next-step:
+      whose: social-care
+      cite: *outcomes
+      in: next-step
+      starts: [{opened: next-step}]
+      do: Decide on a plan, early help or closure, and tell the family and the other agencies in writing.
+      if-warned: Decide on a plan, early help or closure, and agree who it is safe to tell.
+      short: Decide on a plan, early help or closure
+      done: Next step decided
+      who: social worker and manager
+      done-by: [stage-closed]
+
+    # Plans.
+    core-group:
+      in: protection-plan
+      starts: &new-plan [{opened: protection-plan}, {done: transfer-in-conference}]
+      ended-by: [review-conference-held, {done: transfer-in-conference}]
+      unsure: [[followed, {not: {is: core-group-met}}]]
+    first-review-conference: {in: protection-plan, starts: *new-plan, ended-by: [{done: transfer-in-conference}]}
+    review-conference: {in: protection-plan, once: true, ended-by: [{done: transfer-in-conference}]}
+    plan-visit:
+      whose: social-care
+      in: protection-plan
+      starts: [{opened: protection-plan}, child-seen]
+      once: true
+      suggests: [{when: [records-visits], then: 10 working days}]
+      do: Visit the child as often as the protection plan says.
+      done: Child seen
+      who: lead social worker
+      act: child-seen
+    need-plan-review:
+      whose: social-care
+      cite: *plans
+      in: need-plan
+      starts: [{opened: need-plan}, child-in-need-review-held]
+      once: true
+      suggests: [{when: [records-visits], then: 3 months}]
+      do: Review the child in need plan with the family.
+      if-warned: Review the child in need plan, and agree who it is safe to involve.
+      done: Child in need plan reviewed
+      who: social worker or lead practitioner
+      act: child-in-need-review-held
+    early-help-review:
+      in: early-help
+      starts: [{opened: early-help}, early-help-reviewed]
+      once: true
+      do: Review the early help with the family.
+      if-warned: Review the early help, and agree who it is safe to involve.
+      done: Early help reviewed
+      who: lead practitioner
+      act: early-help-reviewed
+
+    # Care and private fostering.
+    looked-after-first-visit: {in: care, first-started-by: [became-looked-after, first-day-in-care], once: true, unsure: [[followed, {not: {is: visited}}]]}
+    looked-after-visit: {in: care, once: true, unless: [{is: settled}], ended-by: [placement-made]}
+    looked-after-visit-in-a-lasting-placement: {in: care, once: true, ended-by: [placement-made]}
+    looked-after-first-review: {in: care, starts: [{opened: care}], unsure: [[followed, {not: {is: reviewed-in-care}}]]}
+    looked-after-second-review: {in: care, starts: [[{done: looked-after-first-review}, {not: later-care-review}]]}
+    looked-after-later-review: {in: care, once: true, starts: [{done: looked-after-second-review}, [later-care-review, {not: {open: looked-after-second-review}}]]}
+    initial-health-assessment:
+      in: care
+      starts: [{opened: care}]
+      ended-by: [health-assessed]
+      unsure: [followed, {started-with: imported}]
+    review-health-assessment:
+      in: care
+      once: true
+      starts: [health-assessed]
+      done-by: [health-assessed]
+      limit: [{when: [{age: {at-least: 5}}], then: 12 months}]
+    turned-eighteen:
+      whose: social-care
+      starts: [{lapsed: care}, {lapsed: protection-plan}, {lapsed: need-plan}]
+      once: true
+      do: The young person is 18. Record what support follows.
+      done: Support after 18 recorded
+      who: social worker
+      done-by: [ceased-to-be-looked-after, child-protection-plan-ended, child-in-need-plan-ended, case-closed]
+    private-fostering-visit:
+      in: private-fostering
+      starts: [[{opened: private-fostering}, {none: [private-fostering-visited, private-fostering-a-year-old]}]]
+    private-fostering-visit-in-the-first-year:
+      {in: private-fostering, once: true, starts: [private-fostering-visited], unless: [{not: {is: newly-fostered}}]}
+    private-fostering-visit-later:
+      {in: private-fostering, once: true, starts: [private-fostering-visited, private-fostering-a-year-old], unless: [{is: newly-fostered}]}

@@ -1,0 +1,322 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gives the duty and steps of one report as values. Most reports are alike, so the answers are
+ * kept. They hold none of a report's own words. */
+#include "safeguard-report-answer-private.h"
+#include "safeguard-concern-steps-private.h"
+#include "safeguard-level-ruling-private.h"
+#include "safeguard-own-steps-private.h"
+#include "safeguard-topics-private.h"
+
+#include <string.h>
+
+#define MAX_KEPT 4096
+#define REFERRAL "referral-received"
+
+static GQuark answers_quark (void);
+G_DEFINE_QUARK (safeguard_first_answers, answers)
+
+void
+safeguard_concern_set_people (SafeguardConcern *concern, int age, const char *reporter)
+{
+  const SafeguardVocabulary *vocabulary = concern->thresholds->vocabulary;
+  SafeguardFacts *facts = SAFEGUARD_CASE (concern)->facts;
+  int fact = safeguard_vocabulary_find (vocabulary, "age");
+  const SafeguardFactDeclaration *declared
+      = fact != SAFEGUARD_NO_FACT ? safeguard_vocabulary_get_fact (vocabulary, (guint)fact) : NULL;
+
+  if (age >= 0 && declared != NULL && declared->type == SAFEGUARD_FACT_NUMBER)
+    safeguard_facts_set_number (facts, (guint)fact, MIN (age, declared->most), NULL);
+
+  /* Older packs do not have every role. */
+  fact = safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_REPORTER);
+  if (reporter != NULL
+      && (fact == SAFEGUARD_NO_FACT
+          || !safeguard_facts_set_named (facts, (guint)fact, reporter, NULL))
+      && safeguard_reporter_is_known (reporter))
+    concern->reporter = safeguard_reporter_understand (reporter);
+}
+
+/* The event that completes a step whose pack names none, or NULL. */
+static const char *
+find_default_event (SafeguardLevelRuling *self,
+                    gboolean is_referred,
+                    const SafeguardSummaryParts *summary,
+                    guint place)
+{
+  const SafeguardStepSource *source
+      = &SAFEGUARD_SUMMARY_STEP (summary->steps->pdata[place])->source;
+
+  if (source->step != NULL && source->step->clock != NULL)
+    {
+      const SafeguardTimescaleRule *rule
+          = safeguard_timescales_find (self->thresholds->timescales, source->step->clock, NULL);
+
+      return rule != NULL && rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY ? rule->met_by[0] : NULL;
+    }
+  return (summary->danger ? place > 0 : place == 0 && !is_referred)
+                 && (source->step == NULL || source->step->has_default_id)
+                 && source->calls_social_care && summary->action >= SAFEGUARD_ACTION_CHILD_IN_NEED
+             ? REFERRAL
+             : NULL;
+}
+
+void
+safeguard_level_ruling_complete_steps (SafeguardLevelRuling *self,
+                                       gboolean is_referred,
+                                       SafeguardSummaryParts *summary)
+{
+  SafeguardLevelRuling *advice = safeguard_level_ruling_peek_advice (self);
+
+  for (guint i = summary->steps->len; i-- > 0;)
+    {
+      SafeguardSummaryStep *step = summary->steps->pdata[i];
+
+      /* Such a step only names a timescale, which has its own task. */
+      if (step->rule == NULL)
+        g_ptr_array_remove_index (summary->steps, i);
+      else if (step->event == NULL)
+        step->event = g_strdup (find_default_event (self, is_referred, summary, i));
+    }
+  if (advice->duty == NULL && !summary->danger
+      && (advice->assumed == NULL || advice->action != SAFEGUARD_ACTION_RECORD))
+    safeguard_own_step_insert (summary, self->thresholds->layers, 0, "find-out", NULL);
+}
+
+static gboolean
+has_duty (const SafeguardLevelRuling *advice, const char *id)
+{
+  return advice->duty != NULL && g_str_equal (safeguard_duty_get_id (advice->duty), id);
+}
+
+/* An emergency or medical help comes first, but does not hide the harm behind it. */
+static SafeguardSeverity
+find_severity (const SafeguardLevelRuling *advice, const SafeguardReportDetails *details)
+{
+  if (has_duty (advice, SAFEGUARD_DUTY_ENQUIRIES) || advice->harm.answer == SAFEGUARD_ANSWER_YES
+      || g_strcmp0 (details->duty, SAFEGUARD_DUTY_PROTECTION) == 0)
+    return SAFEGUARD_SEVERITY_SIGNIFICANT_HARM;
+  if (has_duty (advice, SAFEGUARD_DUTY_SUSPECTED_HARM) || advice->harm.stands)
+    return SAFEGUARD_SEVERITY_SUSPECTED_HARM;
+  if (advice->action >= SAFEGUARD_ACTION_REFER_TODAY
+      && !has_duty (advice, SAFEGUARD_DUTY_CHILD_IN_NEED))
+    return SAFEGUARD_SEVERITY_POSSIBLE_HARM;
+  return advice->action >= SAFEGUARD_ACTION_CHILD_IN_NEED ? SAFEGUARD_SEVERITY_NEED
+         : advice->action == SAFEGUARD_ACTION_EARLY_HELP  ? SAFEGUARD_SEVERITY_EARLY_HELP
+                                                          : SAFEGUARD_SEVERITY_NONE;
+}
+
+/* (transfer full) (nullable) */
+static char **
+list_endings (const SafeguardLayers *layers, const SafeguardSummaryStep *step)
+{
+  const SafeguardDutyStep *rule = step->source.step;
+
+  if (rule != NULL
+      && (rule->ended_by != NULL || !rule->has_default_id || rule->outlasts_closure
+          || rule->clock != NULL || step->event != NULL))
+    return g_strdupv (rule->ended_by);
+  return safeguard_concern_step_list (layers, rule != NULL ? "unnamed" : step->rule, "ended-by");
+}
+
+static void
+add_steps (SafeguardFirstAnswer *answer,
+           SafeguardLevelRuling *advice,
+           const SafeguardSummaryParts *summary)
+{
+  int refused = safeguard_vocabulary_find (advice->thresholds->vocabulary, "access-refused");
+  /* A strategy discussion does not get anyone in to see the child. */
+  gboolean is_met_by_discussion
+      = answer->severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM
+        && (refused == SAFEGUARD_NO_FACT
+            || safeguard_facts_get_flag (advice->facts, (guint)refused) != SAFEGUARD_TRUTH_PRESENT);
+
+  for (guint i = 0; i < summary->steps->len; i++)
+    {
+      SafeguardSummaryStep *step = summary->steps->pdata[i];
+      const SafeguardDutyStep *rule = step->source.step;
+
+      if (safeguard_summary_step_waits (step))
+        continue;
+
+      SafeguardAskedStep asked
+          = {.step = g_object_ref (step),
+             .ended_by = list_endings (advice->thresholds->layers, step),
+             .urgency = i == 0 ? summary->urgency : MIN (step->urgency, summary->urgency),
+             .is_emergency = summary->danger && i == 0,
+             .is_part_of_response = is_met_by_discussion && step->source.facts == NULL
+                                    && (rule == NULL || !rule->outlasts_closure)};
+
+      /* Older packs and overlays give their own ids to the same work. */
+      if (asked.is_emergency)
+        asked.like = "call-999";
+      else if (g_strcmp0 (step->event, REFERRAL) == 0)
+        asked.like = "refer";
+      else if (rule != NULL && rule->counts_from != NULL)
+        asked.like = rule->clock;
+      g_array_append_val (answer->steps, asked);
+    }
+}
+
+static gboolean
+is_true (SafeguardJudgement *judgement, int sign, gpointer data)
+{
+  return TRUE;
+}
+
+static gboolean
+is_false (SafeguardJudgement *judgement, gpointer data)
+{
+  return FALSE;
+}
+
+static SafeguardLevelRuling *
+assess (SafeguardThresholds *self, const SafeguardReportDetails *details)
+{
+  g_autoptr (SafeguardConcern) concern = safeguard_concern_new (self);
+  g_autoptr (SafeguardLevel) level
+      = details->grade != SAFEGUARD_GRADE_NONE
+            ? safeguard_grade_make_level (self, details->grade, NULL, NULL)
+            : NULL;
+  SafeguardConcernHistory history
+      = {is_true, is_false, .is_referred = details->is_referred, .suggested_level = level,
+         .nothing_fits = details->nothing_fits};
+  SafeguardMoment when = safeguard_moment_from_day (safeguard_layers_get_on (self->layers));
+  SafeguardCase *record = SAFEGUARD_CASE (concern);
+
+  safeguard_facts_free (record->facts);
+  record->facts = safeguard_facts_copy (details->facts);
+  record->notes = details->notes != NULL ? safeguard_notes_copy (details->notes) : NULL;
+  safeguard_concern_set_people (concern, details->age, details->reporter);
+  if (level != NULL)
+    {
+      safeguard_level_peek_texts (level)->reasons = g_strsplit ("an indicator", ",", 1);
+      g_object_set_data (G_OBJECT (level), SAFEGUARD_LEVEL_NEEDS_ENQUIRY,
+                         GINT_TO_POINTER (details->needs_enquiry));
+    }
+  if (details->is_unclear)
+    safeguard_concern_add_not_understood (concern, "an entry");
+  if (details->duty != NULL)
+    g_ptr_array_add (
+        concern->judgements,
+        safeguard_judgement_new (0, details->duty, NULL, "professional", &when, "a judgement"));
+  concern->history = &history;
+  return safeguard_level_ruling_new (self, concern, safeguard_facts_copy (record->facts),
+                                     SAFEGUARD_MOMENT_NONE);
+}
+
+static SafeguardFirstAnswer *
+make_answer (SafeguardThresholds *self, const SafeguardReportDetails *details)
+{
+  g_autoptr (SafeguardLevelRuling) ruling = assess (self, details);
+  SafeguardLevelRuling *advice = safeguard_level_ruling_peek_advice (ruling);
+  SafeguardFirstAnswer *answer = safeguard_first_answer_new ();
+  g_auto (SafeguardSummaryParts) summary = {0};
+  g_auto (SafeguardSummaryParts) of_signs = {0};
+
+  safeguard_summary_parts_init (&summary);
+  safeguard_summary_parts_init (&of_signs);
+  safeguard_level_ruling_summarise (SAFEGUARD_RULING (ruling), &summary);
+  safeguard_level_ruling_complete_steps (ruling, details->is_referred, &summary);
+  safeguard_duties_advise (self->duties, advice->in_law, NULL, NULL, NULL, FALSE, &of_signs);
+
+  answer->severity = find_severity (advice, details);
+  answer->action = summary.action;
+  answer->urgency = summary.urgency;
+  answer->names_warning = of_signs.tell_family > SAFEGUARD_TELL_FAMILY_YES;
+  answer->family = g_strdup (summary.family);
+  answer->tell_family = summary.tell_family;
+  answer->is_set_aside = advice->assumed != NULL && advice->assumed->is_set_aside;
+  if (advice->duty != NULL)
+    g_set_object (&answer->citations, safeguard_duty_get_citations (advice->duty));
+  add_steps (answer, advice, &summary);
+  return answer;
+}
+
+static void
+append_text (GString *key, const char *text)
+{
+  g_string_append (key, text != NULL ? text : "");
+  g_string_append_c (key, '\0');
+}
+
+static void
+append_notes (GString *key, const SafeguardNotes *notes)
+{
+  const int values[] = {notes->has_text,
+                        notes->is_understood,
+                        (int)notes->hint,
+                        notes->hints_at_abuse,
+                        notes->doubts_harm,
+                        notes->age,
+                        notes->traits.is_plain_danger,
+                        (int)notes->traits.service,
+                        notes->traits.implicates_family,
+                        (int)notes->suggestions->len};
+
+  g_string_append_len (key, (const char *)values, sizeof values);
+  for (guint i = 0; i < notes->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = notes->suggestions->pdata[i];
+
+      append_text (key, one->fact);
+      g_string_append_len (
+          key, (const char[]){(char)one->said, (char)one->leads_to, (char)one->is_abuse}, 3);
+    }
+  for (guint i = 0; i < notes->rejected->len; i++)
+    append_text (key, notes->rejected->pdata[i]);
+}
+
+/* Everything that the answer depends on. (transfer full) */
+static GString *
+make_key (SafeguardThresholds *self, const SafeguardReportDetails *details)
+{
+  const char values[] = {(char)MIN (details->age, G_MAXINT8), (char)details->grade,
+                         (char)details->needs_enquiry,        (char)details->nothing_fits,
+                         (char)details->is_unclear,           (char)details->is_referred};
+  GString *key = g_string_sized_new (250);
+
+  g_string_append_len (key, values, sizeof values);
+  g_string_append_len (key, (const char *)safeguard_facts_peek_words (details->facts),
+                       safeguard_vocabulary_get_n_words (self->vocabulary) * sizeof (guint64));
+  append_text (key, details->duty);
+  append_text (key, details->reporter);
+  if (details->notes != NULL)
+    append_notes (key, details->notes);
+  return key;
+}
+
+static void
+free_key (gpointer key)
+{
+  g_string_free (key, TRUE);
+}
+
+SafeguardFirstAnswer *
+safeguard_thresholds_answer_report (SafeguardThresholds *self,
+                                    const SafeguardReportDetails *details)
+{
+  SafeguardThresholds *owner = self->whole != NULL ? self->whole : self;
+  g_autoptr (GString) key = make_key (self, details);
+  static GMutex lock;
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
+  GHashTable *answers = g_object_get_qdata (G_OBJECT (owner), answers_quark ());
+
+  if (answers == NULL)
+    {
+      answers = g_hash_table_new_full ((GHashFunc)g_string_hash, (GEqualFunc)g_string_equal,
+                                       free_key, safeguard_first_answer_unref);
+      g_object_set_qdata_full (G_OBJECT (owner), answers_quark (), answers,
+                               (GDestroyNotify)g_hash_table_unref);
+    }
+
+  SafeguardFirstAnswer *answer = g_hash_table_lookup (answers, key);
+
+  if (answer == NULL)
+    {
+      if (g_hash_table_size (answers) == MAX_KEPT)
+        g_hash_table_remove_all (answers);
+      answer = make_answer (owner, details);
+      g_hash_table_insert (answers, g_steal_pointer (&key), answer);
+    }
+  return safeguard_first_answer_ref (answer);
+}
