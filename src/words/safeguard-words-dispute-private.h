@@ -36,6 +36,9 @@ gboolean safeguard_words_suggest_danger (const char *text);
 /* Whether @text plainly says that a child is in danger now. If @is_history, as in an agency's
  * return, words with no tense or date are about the past. */
 gboolean safeguard_words_state_present_danger (const char *text, gboolean is_history);
+/* Whether all the danger in @text, which was written on @written, had happened by @known. */
+gboolean
+safeguard_words_recount_danger (const char *text, const GDate *known, const GDate *written);
 /* Returns the words that say that a child is at risk, or NULL. (transfer full) */
 char *safeguard_words_find_at_risk (const char *text);
 /* Returns @text with spaces in place of "no" wherever "no response" means that an agency has not

@@ -391,6 +391,111 @@ safeguard_words_state_present_danger (const char *text, gboolean is_history)
   return is_plain_danger (present->str);
 }
 
+/* The number or the month in the group @name, or 0. */
+static guint
+fetch_number (const GMatchInfo *match, const char *name)
+{
+  static const char *const months[]
+      = {"jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"};
+  g_autofree char *text = g_match_info_fetch_named (match, name);
+
+  if (text == NULL)
+    return 0;
+  for (guint i = 0; i < G_N_ELEMENTS (months); i++)
+    if (g_str_has_prefix (text, months[i]))
+      return i + 1;
+
+  return (guint)g_ascii_strtoull (text, NULL, 10);
+}
+
+/* The latest Julian day that the date in @match can mean. An unreadable date is never past. */
+static guint32
+read_date (const GMatchInfo *match, const GDate *written)
+{
+  GDateDay day = (GDateDay)fetch_number (match, "day");
+  guint month = fetch_number (match, "month");
+  GDateYear year = (GDateYear)fetch_number (match, "year");
+  GDate date;
+
+  if (month == 0 && year != 0)
+    month = G_DATE_DECEMBER;
+  /* Next month is more likely to be a plan than to be 11 months ago. */
+  if (year == 0)
+    year = g_date_get_year (written) - (month > g_date_get_month (written) + 1u);
+  else if (year < 100)
+    year += 2000;
+  if (day == 0 && g_date_valid_month (month))
+    day = g_date_get_days_in_month (month, year);
+  if (!g_date_valid_dmy (day, month, year))
+    return G_MAXUINT32;
+  g_date_clear (&date, 1);
+  g_date_set_dmy (&date, day, month, year);
+
+  return g_date_get_julian (&date);
+}
+
+static gboolean
+is_recounted (const char *sentence, const GDate *known, const GDate *written)
+{
+  SafeguardPattern *const dates[] = {&PATTERN_DATE, &PATTERN_DATE_IN_FIGURES, &PATTERN_YEAR};
+  g_autofree char *plain = normalise (sentence);
+  guint32 latest = 0;
+
+  if (has (plain, &PATTERN_JUST_NOW) || has (plain, &PATTERN_STILL_NEWS)
+      || has (plain, &PATTERN_WEEKDAY) || has (plain, &PATTERN_OTHER_CHILD))
+    return FALSE;
+  for (guint i = 0; i < G_N_ELEMENTS (dates); i++)
+    {
+      g_autoptr (GMatchInfo) match = NULL;
+
+      g_regex_match (safeguard_pattern_compile (dates[i]), plain, 0, &match);
+      for (; g_match_info_matches (match); g_match_info_next (match, NULL))
+        latest = MAX (latest, read_date (match, written));
+    }
+
+  return latest != 0 ? latest <= g_date_get_julian (known) && has (plain, &PATTERN_PAST_TENSE)
+                     : has (plain, &PATTERN_HARM_DONE);
+}
+
+gboolean
+safeguard_words_recount_danger (const char *text, const GDate *known, const GDate *written)
+{
+  if (g_date_compare (written, known) < 0 || safeguard_words_state_present_danger (text, TRUE))
+    return FALSE;
+
+  g_autofree char *whole = g_strdup (text);
+
+  /* A full stop inside a date or a time does not end the sentence. */
+  for (char *c = whole; *c != '\0'; c++)
+    if (g_ascii_isdigit (c[0]) && c[1] == '.' && g_ascii_isdigit (c[2]))
+      c[1] = '/';
+
+  g_auto (GStrv) sentences = g_strsplit_set (whole, ".;!?\n", -1);
+  g_autoptr (GString) rest = g_string_new (NULL);
+  gboolean has_history = FALSE, is_all_past = is_recounted (whole, known, written);
+
+  for (guint i = 0; sentences[i] != NULL; i++)
+    {
+      /* A sentence with no date can take its time, or its child, from another. */
+      if (!is_recounted (sentences[i], known, written)
+          || (!says (sentences[i], &PATTERN_PAST) && !is_all_past))
+        {
+          g_string_append_printf (rest, "%s. ", sentences[i]);
+          continue;
+        }
+
+      g_autofree char *plain = blank_out (normalise (sentences[i]), &PATTERN_CONJUNCTION);
+      g_auto (GStrv) clauses = g_strsplit (plain, ",", -1);
+
+      has_history = TRUE;
+      for (guint j = 0; clauses[j] != NULL; j++)
+        if (has (clauses[j], &PATTERN_PRESENT_TENSE))
+          g_string_append_printf (rest, "%s. ", clauses[j]);
+    }
+
+  return has_history && !safeguard_words_suggest_danger (rest->str);
+}
+
 /* @text without the ordinary words of a disagreement. (transfer full) */
 static char *
 remove_business (const char *text)

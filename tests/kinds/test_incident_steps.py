@@ -31,6 +31,59 @@ def done(day, action='strategy-discussion'):
     return 'immediate-action-done', day, {'action': action}
 
 
+PROTECTED = *START, done('2026-05-13'), done('2026-05-13', 'other-children'), NOTIFIED[-1]
+
+
+class HarmUnderReview(unittest.TestCase):
+    NOTE = 'note', '2026-05-20', {'text': 'The chronology ends with the non-accidental injury.'}
+
+    def receive(self, text, events=PROTECTED):
+        return evaluate('2026-05-20', *events,
+                        ('information-received', '2026-05-20', {'by': 'police', 'summary': text}))
+
+    def test_an_account_of_it_raises_no_alarm(self):
+        for text in ('She was found unconscious on 12 May. She is now on a ward.', 'He was stabbed on 11/05/2026.',
+                     'The baby was not breathing when the crew arrived.'):
+            with self.subTest(text):
+                result = self.receive(text)
+                self.assertEqual(find(result, 'check-for-danger@e6').state, 'not-needed')
+                self.assertNotEqual(result.summary.urgency, 'now')
+
+    def test_later_or_continuing_danger_does(self):
+        for text in ('He was stabbed on 18 May.', 'He was stabbed on 18.05.26.', 'He was stabbed on 18/5.',
+                     'He was stabbed on 2026-05-18.', 'He was stabbed again.',
+                     'Her brother was found unconscious.',
+                     'We visited this morning. The baby was not breathing.',
+                     'He was stabbed on 12 May and is in immediate danger.',
+                     'He was stabbed on 12 May. His sister is not breathing.'):
+            with self.subTest(text):
+                self.assertEqual(self.receive(text).summary.urgency, 'now')
+
+    def test_an_account_is_checked_if_no_harm_is_recorded(self):
+        self.assertEqual(self.receive('He was stabbed on 12 May.', START[:1]).summary.urgency, 'now')
+
+    def test_a_note_asks_for_a_check_and_not_a_strategy_discussion(self):
+        result = evaluate('2026-05-20', *PROTECTED, self.NOTE)
+        self.assertEqual(find(result, STRATEGY).state, 'done')
+        self.assertEqual(find(result, 'note-reviewed').urgency, 'today')
+        self.assertEqual(result.summary.urgency, 'today')
+
+    def test_the_answer_decides_whether_to_act_again(self):
+        for answer, state in ('confirmed', 'due'), ('rejected', 'done'):
+            review = 'note-reviewed', '2026-05-20', {'note': 'e6', 'non-accidental-injury': answer}
+            for later in (), (self.NOTE,):
+                result = evaluate('2026-05-20', *PROTECTED, self.NOTE, review, *later)
+                self.assertEqual(find(result, STRATEGY).state, state)
+
+    def test_a_note_that_repeats_a_recorded_sign_asks_whether_it_happened_again(self):
+        events = START[0], ('facts', '2026-05-13', {**HARM, 'non-accidental-injury': True}), *PROTECTED[2:], self.NOTE
+        result = evaluate('2026-05-20', *events)
+        self.assertEqual([find(result, id).state for id in (STRATEGY, 'note-reviewed')], ['done', 'due'])
+        for again, state in (True, 'due'), (False, 'done'):
+            result = evaluate('2026-05-20', *events, ('facts', '2026-05-20', {'happened-again': again}))
+            self.assertEqual(find(result, STRATEGY).state, state)
+
+
 class Protection(unittest.TestCase):
     def test_the_family_is_not_told_first_before_or_after_notification(self):
         for events in START, NOTIFIED:

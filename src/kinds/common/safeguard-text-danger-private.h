@@ -18,6 +18,12 @@ GHashTable *safeguard_text_danger_find_unanswered (const SafeguardContext *conte
 void safeguard_text_danger_propose (const SafeguardContext *context,
                                     SafeguardPlan *plan,
                                     const char *act);
+/* The same for a review of harm that was @known on that date, so an account of it needs no check.
+ */
+void safeguard_text_danger_propose_since (const SafeguardContext *context,
+                                          SafeguardPlan *plan,
+                                          const char *act,
+                                          SafeguardDayNumber known);
 /* Only warns, for a record that has no event to rule out danger. */
 void safeguard_text_danger_add_notice (const SafeguardContext *context,
                                        SafeguardSummaryParts *parts);

@@ -12,14 +12,15 @@
 #include "safeguard-safety-notice-private.h"
 #include "safeguard-words-dispute-private.h"
 
+static const char *const fields[]
+    = {"challenge", "wanted", "response", "outcome", "summary",  "comment",
+       "about",     "reason", "what",     "action",  "strengths"};
+
 /* The name of the first field of @event that describes danger, or NULL. It skips text that is the
  * same in @earlier, which may be NULL. */
 static const char *
 find_field (SafeguardEvent *event, SafeguardEvent *earlier)
 {
-  static const char *const fields[]
-      = {"challenge", "wanted", "response", "outcome", "summary",  "comment",
-         "about",     "reason", "what",     "action",  "strengths"};
 
   /* This event confirms the danger, and a later one ends it. */
   if (g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_IMMEDIATE_RISK))
@@ -333,10 +334,46 @@ put_first (SafeguardPlan *plan, SafeguardItemParts *parts)
   plan->status = SAFEGUARD_RECORD_STATUS_OPEN;
 }
 
+/* Whether @event describes only danger that had happened by @known, which may be 0. */
+static gboolean
+is_about_known_harm (SafeguardEvent *event, SafeguardDayNumber known)
+{
+  const char *type = safeguard_event_get_event_type (event);
+
+  /* These events respond to something new. */
+  if (known == 0 || safeguard_event_peek_danger_field (event) != NULL
+      || read_answer (event) != ANSWER_NONE || g_str_equal (type, "reopened"))
+    return FALSE;
+
+  g_autoptr (GDate) until = safeguard_day_number_to_date (known);
+  g_autoptr (GDate) written
+      = safeguard_day_number_to_date (safeguard_event_peek_moment (event)->day);
+
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    {
+      const char *text = safeguard_event_peek_particular (event, fields[i]);
+
+      if (text != NULL && safeguard_words_suggest_danger (text)
+          && !safeguard_words_recount_danger (text, until, written))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
 void
 safeguard_text_danger_propose (const SafeguardContext *context,
                                SafeguardPlan *plan,
                                const char *act)
+{
+  safeguard_text_danger_propose_since (context, plan, act, 0);
+}
+
+void
+safeguard_text_danger_propose_since (const SafeguardContext *context,
+                                     SafeguardPlan *plan,
+                                     const char *act,
+                                     SafeguardDayNumber known)
 {
   if (!safeguard_text_danger_is_described (context))
     return;
@@ -375,6 +412,12 @@ safeguard_text_danger_propose (const SafeguardContext *context,
           parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
           parts.ended_because = is_asked ? "The check for an earlier entry covers this one too."
                                          : "The record already shows immediate danger.";
+        }
+      else if (is_about_known_harm (events->pdata[i], known))
+        {
+          parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+          parts.ended_because
+              = "The entry appears to describe the harm under review, or earlier events.";
         }
       else
         {

@@ -495,8 +495,10 @@ explain (const SafeguardIncidentPlan *self, const Advice *advice, gboolean is_of
   const char *after = safeguard_review_step_say (self->changes,
                                                  is_action ? item->subject : item->id, "why-after");
 
-  if (is_action && item->subject != NULL && g_hash_table_contains (self->rapid->done, item->subject)
-      && safeguard_case_events_need_review (self->result))
+  if (g_str_equal (safeguard_incident_item_get_rule (advice->asked), "note-after-action")
+      || (is_action && item->subject != NULL
+          && g_hash_table_contains (self->rapid->done, item->subject)
+          && safeguard_incident_history_has_later_note (self->result)))
     why = safeguard_review_step_say (self->changes, "note-after-action", "why");
   else if (is_action && self->is_past_first_steps)
     why = safeguard_review_step_say (self->changes, "report-after-review", "why");
@@ -781,7 +783,8 @@ safeguard_incident_propose_advice (const SafeguardIncidentPlan *self)
   if (!self->is_past_first_steps || family->tell_family == SAFEGUARD_TELL_FAMILY_NOT_FIRST)
     safeguard_summary_set_family (&plan->answer, family->family, family->tell_family);
 
-  gboolean is_unsafe_to_tell = has_open_action (self, "before-family");
+  gboolean is_unsafe_to_tell = has_open_action (self, "before-family")
+                               || safeguard_incident_history_has_later_note (self->result);
 
   if (is_unsafe_to_tell ? plan->answer.tell_family != SAFEGUARD_TELL_FAMILY_NOT_FIRST
                         : plan->answer.tell_family <= SAFEGUARD_TELL_FAMILY_YES

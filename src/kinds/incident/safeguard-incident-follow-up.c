@@ -101,7 +101,16 @@ add_new_reports (const SafeguardIncidentPlan *self)
   else if (safeguard_incident_history_had_later_death (result))
     add_item (self, "later-death", "notification-sent", SAFEGUARD_URGENCY_TODAY, NULL,
               "The recorded facts no longer call for this.");
-  if (safeguard_rapid_review_find (self->rapid, SAFEGUARD_EVENT_NOTE) != NULL)
+  if (safeguard_incident_history_has_later_note (result))
+    safeguard_incident_add_immediate_step (
+        self, "note-after-action",
+        (SafeguardItemParts){SAFEGUARD_EVENT_NOTE_REVIEWED, .section = SAFEGUARD_SECTION_IMMEDIATE,
+                             .state = SAFEGUARD_ITEM_STATE_DUE,
+                             .act = safeguard_case_events_need_review (result)
+                                        ? SAFEGUARD_EVENT_NOTE_REVIEWED
+                                        : SAFEGUARD_EVENT_FACTS,
+                             .urgency = SAFEGUARD_URGENCY_TODAY});
+  else if (safeguard_rapid_review_find (self->rapid, SAFEGUARD_EVENT_NOTE) != NULL)
     {
       gboolean is_open = safeguard_case_events_need_review (result);
 

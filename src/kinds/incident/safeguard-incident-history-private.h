@@ -49,3 +49,8 @@ gboolean *safeguard_incident_history_list_once_needed (SafeguardResult *result);
 /* The events that each reported a death or serious harm as news. @is_reviewed gets whether the
  * review covers the last one. (transfer container) */
 GPtrArray *safeguard_incident_history_list_harm (SafeguardResult *result, gboolean *is_reviewed);
+
+/* The date by which the death or serious harm was known, or 0 if neither is recorded. */
+SafeguardDayNumber safeguard_incident_history_get_harm_day (SafeguardResult *result);
+/* Whether a note that nobody has checked came after a completed action. */
+gboolean safeguard_incident_history_has_later_note (SafeguardResult *result);

@@ -33,6 +33,8 @@ typedef struct
   SafeguardReviews *reviews;
   SafeguardIncidentRuling *facts; /* the result without any events or clocks */
   SafeguardIncidentReports *reports;
+  SafeguardIncidentReports *checked; /* the same without unchecked notes, if there are any */
+  gboolean has_later_note;
   GPtrArray *events;        /* in the order in which they happened */
   SafeguardEvent *ending;   /* the first event that ends the immediate actions, or NULL */
   SafeguardEvent *progress; /* reports that it does not cover are new; or NULL */
@@ -59,6 +61,7 @@ free_history (gpointer data)
 
   g_object_unref (self->facts);
   safeguard_incident_reports_free (self->reports);
+  g_clear_pointer (&self->checked, safeguard_incident_reports_free);
   g_ptr_array_unref (self->events);
   g_hash_table_unref (self->outdated);
   g_ptr_array_unref (self->new_acts);
@@ -624,13 +627,22 @@ safeguard_incident_history_is_done (SafeguardResult *result,
 {
   const History *self = get_history (result);
 
-  SafeguardReportTime time = get_act_time (self, act);
+  History checked = *self;
+
+  if (self->checked != NULL)
+    checked.reports = self->checked;
+
+  SafeguardReportTime time = get_act_time (&checked, act);
   SafeguardEvent *aware
       = time.position <= self->reports->first_position ? find_first (self, TYPES (AWARE)) : NULL;
 
   /* The first facts describe the incident itself, however late they were entered. */
   if (aware != NULL && get_day (aware) <= time.at.day)
     time.at = safeguard_moment_from_day (get_day (aware));
+
+  /* A note cannot call for another strategy discussion until someone confirms it. */
+  if (self->checked != NULL && !g_str_equal (act->id, "strategy-discussion"))
+    safeguard_report_time_add (&time, self->checked->worrying);
 
   return covers (self, done, time);
 }
@@ -711,7 +723,7 @@ explain_early_actions (const History *self)
       SafeguardEvent *done = g_hash_table_lookup (rapid->done, act->id);
 
       if (done == NULL || !safeguard_incident_ruling_calls_for (self->facts, act)
-          || safeguard_incident_history_is_done (self->result, act, done))
+          || safeguard_incident_history_is_done (self->result, act, done) || self->has_later_note)
         continue;
 
       SafeguardReportTime entered = {.position = get_act_time (self, act).position};
@@ -723,6 +735,43 @@ explain_early_actions (const History *self)
         safeguard_unused_events_add (self->result, done,
                                      "it was entered before the facts that call for it");
     }
+}
+
+static gboolean
+has_later_note (const History *self)
+{
+  if (self->checked == NULL)
+    return FALSE;
+
+  g_autoptr (SafeguardRapidReview) rapid = safeguard_rapid_review_new (self->result);
+
+  for (guint i = 0; i < self->reviews->acts->len; i++)
+    {
+      SafeguardEvent *done = g_hash_table_lookup (
+          rapid->done, ((SafeguardIncidentAct *)self->reviews->acts->pdata[i])->id);
+
+      if (done != NULL && !covers (self, done, self->checked->unchecked))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+gboolean
+safeguard_incident_history_has_later_note (SafeguardResult *result)
+{
+  return get_history (result)->has_later_note;
+}
+
+SafeguardDayNumber
+safeguard_incident_history_get_harm_day (SafeguardResult *result)
+{
+  const History *self = get_history (result);
+  SafeguardDayNumber harmed = get_reports (self, HARMED).since;
+  SafeguardDayNumber day = harmed != 0 ? harmed : get_reports (self, DIED).since;
+  SafeguardEvent *aware = find_first (self, TYPES (AWARE));
+
+  return aware != NULL ? MIN (day, get_day (aware)) : day;
 }
 
 /* Leaves only the new actions for @incident to list. */
@@ -758,8 +807,11 @@ is_sign_of_harm (SafeguardResult *result, guint fact)
 gboolean
 safeguard_incident_history_has_new_sign (SafeguardResult *result, SafeguardEvent **response)
 {
-  const History *self = get_history (result);
+  History own = *get_history (result), *self = &own;
   SafeguardReportTime time = {0};
+
+  if (own.has_later_note)
+    own.reports = own.checked;
 
   for (guint i = 0; i < count_facts (self); i++)
     if (is_reported (self, i) && is_new (self, get_time (self, i)) && is_sign_of_harm (result, i))
@@ -889,6 +941,9 @@ safeguard_incident_history_explain_old_sign (SafeguardResult *result, SafeguardE
   if (latest.at.day == 0)
     return NULL;
   *response = find_covering (self, TYPES (RESPONDED), latest);
+
+  if (still_applies && self->has_later_note)
+    return "Checking the note comes first.";
 
   return still_applies ? "A later decision or step of the review covers this report."
                        : "The recorded facts no longer call for this.";
@@ -1021,6 +1076,7 @@ safeguard_incident_history_read (SafeguardResult *result,
   self->facts = facts;
   self->reports = safeguard_incident_reports_new (
       result->context.history, safeguard_case_events_peek_episodes (result), facts->facts);
+  self->checked = safeguard_incident_reports_new_checked (result, facts->facts);
   self->events = safeguard_history_sort_events (result->context.history);
 
   g_autoptr (GPtrArray) undone = remove_reopened (self);
@@ -1043,6 +1099,7 @@ safeguard_incident_history_read (SafeguardResult *result,
 
   self->progress = end != NULL ? end : find_first (self, TYPES (DECIDED));
   find_new_acts (self, result);
+  self->has_later_note = has_later_note (self);
   explain_early_actions (self);
   if (self->new_acts->len == 0)
     return TRUE;

@@ -3,6 +3,9 @@
 #include "safeguard-incident-reports-private.h"
 
 #include "safeguard-case-events-private.h"
+#include "safeguard-fields-private.h"
+#include "safeguard-note-review-private.h"
+#include "safeguard-stored-note-private.h"
 
 static gboolean
 is_type (SafeguardEvent *event, const char *type)
@@ -84,14 +87,15 @@ compare_days (gconstpointer a, gconstpointer b)
          - (int)safeguard_entry_get_day (&(*(const SafeguardFactEntry *const *)b)->entry);
 }
 
-SafeguardIncidentReports *
-safeguard_incident_reports_new (SafeguardHistory *history,
-                                const SafeguardEpisodes *episodes,
-                                const SafeguardFacts *facts)
+/* Sorts @entries. */
+static SafeguardIncidentReports *
+read_entries (SafeguardHistory *history,
+              const SafeguardEpisodes *episodes,
+              GPtrArray *entries,
+              const SafeguardFacts *facts)
 {
   SafeguardIncidentReports *self = g_new0 (SafeguardIncidentReports, 1);
   const GPtrArray *versions = safeguard_history_get_versions (history);
-  g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (episodes);
   guint first = 0;
 
   self->facts = g_new0 (SafeguardFactReports,
@@ -122,6 +126,113 @@ safeguard_incident_reports_new (SafeguardHistory *history,
                && safeguard_facts_get_flag (facts, (guint)said->fact) == SAFEGUARD_TRUTH_PRESENT)
         read_report (reports, said, position == first ? self->first_position : position);
     }
+
+  return self;
+}
+
+SafeguardIncidentReports *
+safeguard_incident_reports_new (SafeguardHistory *history,
+                                const SafeguardEpisodes *episodes,
+                                const SafeguardFacts *facts)
+{
+  g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (episodes);
+
+  return read_entries (history, episodes, entries, facts);
+}
+
+static SafeguardReportTime
+get_time (SafeguardEntry entry)
+{
+  return (SafeguardReportTime){*safeguard_event_peek_moment (entry.event), entry.number - 1};
+}
+
+/* The number of the last entry to say that harm has happened again, or 0. */
+static guint
+find_again (SafeguardHistory *history, const SafeguardEpisodes *episodes)
+{
+  const GPtrArray *events = safeguard_history_get_events (history);
+  guint last = 0;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *answer
+          = safeguard_event_peek_particular (events->pdata[i], SAFEGUARD_FIELD_AGAIN);
+
+      if (answer != NULL && safeguard_word_to_answer (answer) == 1)
+        last = MAX (last, safeguard_episodes_find_entry (episodes, events->pdata[i]).number);
+    }
+
+  return last;
+}
+
+/* The set of notes that still have a question to answer. (transfer full) */
+static GHashTable *
+find_unchecked (SafeguardResult *result, const SafeguardEpisodes *episodes)
+{
+  const GPtrArray *reviews = result->attached[SAFEGUARD_ATTACHED_NOTE_REVIEWS];
+  g_autoptr (GPtrArray) repeats = safeguard_episodes_list_repeats (episodes);
+  const SafeguardFactEntry *repeat = repeats->len > 0 ? repeats->pdata[0] : NULL;
+  GHashTable *notes = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; reviews != NULL && i < reviews->len; i++)
+    {
+      const char *id = safeguard_fields_find (reviews->pdata[i], SAFEGUARD_FIELD_NOTE)->preset;
+
+      g_hash_table_add (notes, safeguard_history_find (result->context.history, id));
+    }
+  if (repeat != NULL && is_type (repeat->entry.event, SAFEGUARD_EVENT_NOTE))
+    g_hash_table_add (notes, repeat->entry.event);
+
+  return notes;
+}
+
+static void
+add_unchecked (gpointer note, gpointer value, gpointer data)
+{
+  SafeguardIncidentReports *self = data;
+  SafeguardReportTime time = get_time (safeguard_entry_order_find (
+      safeguard_episodes_peek_order (self->episodes), note, SAFEGUARD_FIELD_NOTE_TEXT));
+
+  safeguard_report_time_add (&self->unchecked, time);
+  if (safeguard_stored_note_get_news (safeguard_event_peek_payload (note, NULL))
+      != SAFEGUARD_NEWS_ROUTINE)
+    safeguard_report_time_add (&self->worrying, time);
+}
+
+SafeguardIncidentReports *
+safeguard_incident_reports_new_checked (SafeguardResult *result, const SafeguardFacts *facts)
+{
+  const SafeguardEpisodes *episodes = safeguard_case_events_peek_episodes (result);
+  g_autoptr (GHashTable) notes = find_unchecked (result, episodes);
+
+  if (g_hash_table_size (notes) == 0)
+    return NULL;
+
+  g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (episodes);
+  g_autoptr (GPtrArray) checked = g_ptr_array_new ();
+  g_autofree guint *confirmed
+      = g_new0 (guint, safeguard_vocabulary_get_n_facts (safeguard_facts_get_vocabulary (facts)));
+  guint again = find_again (result->context.history, episodes);
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const SafeguardFactEntry *said = entries->pdata[i];
+
+      if (said->says == SAFEGUARD_SAYS_CONFIRMED || said->says == SAFEGUARD_SAYS_YES)
+        confirmed[said->fact] = said->entry.number;
+    }
+  for (guint i = 0; i < entries->len; i++)
+    {
+      SafeguardFactEntry *said = entries->pdata[i];
+
+      if (!g_hash_table_contains (notes, said->entry.event)
+          || MAX (again, confirmed[said->fact]) > said->entry.number)
+        g_ptr_array_add (checked, said);
+    }
+
+  SafeguardIncidentReports *self = read_entries (result->context.history, episodes, checked, facts);
+
+  g_hash_table_foreach (notes, add_unchecked, self);
 
   return self;
 }

@@ -520,7 +520,8 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   warn_of_unused_events (result, plan);
   explain_danger (result, parts);
   explain_questions (result, parts);
-  safeguard_text_danger_propose (context, plan, SAFEGUARD_EVENT_FACTS);
+  safeguard_text_danger_propose_since (context, plan, SAFEGUARD_EVENT_FACTS,
+                                       safeguard_incident_history_get_harm_day (result));
 }
 
 /* --- steps */
@@ -572,6 +573,7 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
     safeguard_acts_add_step (result, out, AWARE, NULL);
   if (is_open || safeguard_case_events_need_review (result)
       || safeguard_incident_history_is_new (result, NULL)
+      || safeguard_incident_history_has_later_note (result)
       || safeguard_incident_ruling_get_danger (safeguard_result_get_incident (result))
              == SAFEGUARD_TRUTH_PRESENT
       || safeguard_text_danger_is_unchecked (context))

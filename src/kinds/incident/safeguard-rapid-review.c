@@ -208,25 +208,13 @@ safeguard_rapid_review_meets_again (const SafeguardRapidReview *self, SafeguardE
 
 /* --- immediate actions */
 
-/* The event that says that @act is done, or NULL. New harm needs the action again, and a note may
- * describe new harm until someone has reviewed it. */
+/* The event that says that @act is done, or NULL. New harm needs the action again. */
 static SafeguardEvent *
 find_done (const SafeguardRapidReview *self, const SafeguardIncidentAct *act)
 {
   SafeguardEvent *done = g_hash_table_lookup (self->done, act->id);
-  const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
 
-  if (done == NULL || !safeguard_incident_history_is_done (self->result, act, done))
-    return NULL;
-  if (!safeguard_case_events_need_review (self->result))
-    return done;
-  /* Even a note that suggests only a small need counts, because the reader misses many facts. */
-  for (guint i = events->len; i-- > 0 && events->pdata[i] != done;)
-    if (g_str_equal (safeguard_event_get_event_type (events->pdata[i]), SAFEGUARD_EVENT_NOTE)
-        && get_day (events->pdata[i]) >= get_day (done))
-      return NULL;
-
-  return done;
+  return done != NULL && safeguard_incident_history_is_done (self->result, act, done) ? done : NULL;
 }
 
 static SafeguardEvent *

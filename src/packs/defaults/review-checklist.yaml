@@ -115,7 +115,16 @@ support-other-children:
 
 # The reason for any of those actions once the review has been sent or closed.
 report-after-review: {why: The earlier review does not cover a new report.}
-note-after-action: {why: "This was done before, but a note that nobody has checked may describe new harm."}
+note-after-action:
+  order: 25
+  comes-first: before-deadlines
+  name: Check whether the note describes new harm
+  do: >-
+    Check whether the note describes new harm to any child. If it does, confirm it and tell children's social care today.
+  who: anyone involved
+  headline: Check today whether the note describes new harm to a child.
+  short: "Today: check whether the note describes new harm"
+  why: Earlier actions do not cover new harm, and nobody has checked this note.
 
 # The immediate actions that people agree.
 agreed-action-today:
