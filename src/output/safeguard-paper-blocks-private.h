@@ -29,7 +29,7 @@ typedef struct
   guint size;        /* a level, or the lines in an answer box */
   SafeguardListing *table;
   const guint *per_cents; /* the widths of its columns, or NULL to fit the text */
-  gboolean has_total;
+  gboolean has_total, is_diagram;
   SafeguardChart *chart;
   gboolean is_bold, is_note;
   guint list;       /* of a numbered item, from 1 */

@@ -392,6 +392,68 @@ add_box (GString *xml, guint n_lines)
   g_string_append (xml, "</w:tr></w:tbl>");
 }
 
+/* --- diagrams. They are laid out as tables, so that people can edit them and screen readers can
+ * read them. */
+
+#define SOURCE_WIDTH 1500u
+#define ARROW_WIDTH 440u
+#define MAX_TARGETS 7
+
+static void
+add_arrow (GString *xml)
+{
+  g_string_append_printf (
+      xml,
+      "<w:tc><w:tcPr><w:tcW w:w='%u' w:type='dxa'/><w:tcBorders><w:top w:val='nil'/>"
+      "<w:bottom w:val='nil'/></w:tcBorders><w:vAlign w:val='center'/></w:tcPr>",
+      ARROW_WIDTH);
+  add_paragraph (xml, "TableHeading", 0, "→");
+  g_string_append (xml, "</w:tc>");
+}
+
+static void
+add_diagram_row (GString *xml, const char *source, char **targets, Layout keep)
+{
+  guint n = g_strv_length (targets), n_columns = n > 0 ? n + 2 : 1;
+  g_autofree guint *widths = g_new (guint, n + 2);
+
+  widths[0] = SOURCE_WIDTH;
+  widths[1] = ARROW_WIDTH;
+  for (guint i = 0; i < n; i++)
+    widths[i + 2]
+        = MIN (SOURCE_WIDTH, (SAFEGUARD_DOCX_TEXT_WIDTH - SOURCE_WIDTH - ARROW_WIDTH) / n);
+  g_string_append (xml,
+                   "<w:tbl><w:tblPr><w:tblStyle w:val='TableGrid'/><w:tblW w:w='0' w:type='auto'/>"
+                   "<w:tblLayout w:type='fixed'/></w:tblPr><w:tblGrid>");
+  for (guint i = 0; i < n_columns; i++)
+    g_string_append_printf (xml, "<w:gridCol w:w='%u'/>", widths[i]);
+  g_string_append (xml, "</w:tblGrid>");
+  begin_row (xml, FALSE, 0, FALSE);
+  add_cell (xml, SOURCE_WIDTH, "SmallTableHeading", SHADED | keep, source);
+  if (n > 0)
+    add_arrow (xml);
+  for (guint i = 0; i < n; i++)
+    add_cell (xml, widths[i + 2], "SmallTableText", keep, targets[i]);
+  g_string_append (xml, "</w:tr></w:tbl>");
+}
+
+static void
+add_diagram (GString *xml, const SafeguardListing *table)
+{
+  guint n_rows = safeguard_listing_get_n_rows (table);
+
+  for (guint row = 0; row < n_rows; row++)
+    {
+      g_autofree char *source = safeguard_paper_format_cell (table, row, 0);
+      g_autofree char *lines = safeguard_paper_format_cell (table, row, 1);
+      g_auto (GStrv) targets = g_strsplit (lines, "\n", MAX_TARGETS);
+
+      if (row > 0)
+        add_paragraph (xml, "TableGap", KEEP_WITH_NEXT, "");
+      add_diagram_row (xml, source, targets, row + 1 < n_rows ? KEEP_WITH_NEXT : 0);
+    }
+}
+
 /* --- the document */
 
 static gboolean
@@ -458,7 +520,10 @@ add_block (GString *xml, const SafeguardPaper *paper, guint position)
       add_box (xml, block->size);
       break;
     case SAFEGUARD_PAPER_TABLE:
-      add_table (xml, block);
+      if (block->is_diagram)
+        add_diagram (xml, block->table);
+      else
+        add_table (xml, block);
       break;
     case SAFEGUARD_PAPER_NUMBERED:
       add_numbered (xml, block, layout | keep_item_together (paper, position));

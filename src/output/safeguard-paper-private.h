@@ -73,6 +73,9 @@ void safeguard_paper_take_captioned_table (SafeguardPaper *self,
 void safeguard_paper_take_small_table (SafeguardPaper *self,
                                        SafeguardListing *listing,
                                        const guint *per_cents);
+/* Takes @listing, which has two columns. Word shows each row as a box, with an arrow to a box for
+ * each line of its second cell. A web page shows the table. */
+void safeguard_paper_take_diagram (SafeguardPaper *self, SafeguardListing *listing);
 /* Takes @chart, and adds it unless all its values are missing. It cannot contain prompts. */
 void safeguard_paper_take_chart (SafeguardPaper *self, SafeguardChart *chart);
 /* What comes next starts a new page. */

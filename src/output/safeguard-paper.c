@@ -232,6 +232,16 @@ safeguard_paper_take_small_table (SafeguardPaper *self,
 }
 
 void
+safeguard_paper_take_diagram (SafeguardPaper *self, SafeguardListing *listing)
+{
+  guint position = self->blocks->len;
+
+  safeguard_paper_take_table (self, listing);
+  if (position < self->blocks->len)
+    g_array_index (self->blocks, SafeguardPaperBlock, position).is_diagram = TRUE;
+}
+
+void
 safeguard_paper_take_chart (SafeguardPaper *self, SafeguardChart *chart)
 {
   double low, high;

@@ -70,6 +70,16 @@ class AdviceReviewTest(unittest.TestCase):
                               'fund/promised', 'risks-around-baby'}, self.rows.keys())
         self.assertEqual([name for name, row in self.rows.items() if 'There is no answer' in row[1]], [])
 
+    def test_every_stage_is_drawn_and_has_an_example(self):
+        stages = read_pack(PACKS / 'defaults/england-casework.yaml')['casework']['stages']
+        drawn = {row[0]: row[2:] for row in list_rows(self.document) if row[1:2] in ([], ['→']) and row[0]}
+        self.assertEqual(drawn.keys(), {stage['name'] for stage in stages.values()})
+        self.assertIn('Child protection plan', drawn[stages['conference']['name']])
+        self.assertNotIn('Child protection plan', drawn['Contact'])
+        self.assertLessEqual({f'concern/{name}' for name in stages}, self.rows.keys())
+        for stage, limit in (('assessment', 45), ('enquiry', 15), ('protection-plan', 10), ('care', 20)):
+            self.assertIn(f'{limit} working days', self.rows[f'concern/{stage}'][1])
+
     def test_an_overlay_changes_the_answers(self):
         path = self.folder / 'ours.yaml'
         path.write_text('safeguard-pack: 1\nid: ours\noverlays: rutland\nin-force: {from: 2026-01-01}\n'
@@ -89,7 +99,7 @@ class AdviceReviewTest(unittest.TestCase):
         moved = expected['health-care/not-registered']
         moved['response'] = 'targeted-help'
         document = write('rutland', explain=True)
-        cells, = (table.rows[1].cells for table in document.tables if len(table.columns) == 6)
+        cells, = (table.rows[1].cells for table in document.tables if table.cell(0, 0).text == 'Topic')
         cells[2].text = cells[2].text.replace('• ' + moved['says'], '')
         cells[3].add_paragraph(moved['says'])
         document.save(self.folder / 'rules.docx')

@@ -44,16 +44,68 @@ patterns:
   heading: Patterns in a child's history
   text: [No national guidance gives these numbers.]
 
-cases:
+stages:
   heading: How a case works
   text:
-    - Children's social care keeps this record. Each row lists only the tasks that are new at that point.
+    - >-
+      Each shaded box is a stage, and its arrow points to the stages that usually follow it if the case stays open.
+      A child can be in several stages at once. A new referral, an enquiry, emergency action or care can start at any point.
+cases:
+  heading: The tasks at each stage
+  text:
+    - >-
+      Children's social care keeps the record, except in the school's rows. Each row lists only the tasks that are new
+      at that point, with who does each, how soon and whose rule it is. Any date counts from the date of this document.
   kind: concern
-  show: [tasks, later-tasks]
+  show: [tasks]
+  # Each stage has an example with the same id.
   examples:
-    referral:
-      says: A referral is received
-      events: [referral-received]
+    school-refers:
+      says: A school refers a child with signs of neglect
+      events: [facts: {record-keeper: teacher, age: 9, neglect: true, immediate-danger: false}, referral-sent]
+    school-is-refused:
+      says: The school hears that there will be no further action
+      after: school-refers
+      events: [no-further-action]
+    contact:
+      says: Someone contacts children's social care about a child of 9
+      events: [&child {facts: {record-keeper: social-worker, age: 9, immediate-danger: false}}, contact-received]
+    early-help: {says: The contact leads to early help, after: contact, events: [early-help-began]}
+    referral: {says: A referral is received, events: [*child, referral-received]}
+    assessment: {says: The referral is accepted for assessment, events: [*child, referral-received, referral-decided]}
+    next-step: {says: The assessment is completed, after: assessment, events: [child-seen, assessment-completed]}
+    need-plan: {says: A child in need plan begins, after: next-step, events: [child-in-need-plan-began]}
+    harm:
+      says: An injury that may not be accidental is seen during the assessment
+      after: assessment
+      events: [facts: {non-accidental-injury: true}]
+    enquiry: {says: A strategy discussion starts a section 47 enquiry, after: harm, events: [strategy-discussion]}
+    conference: {says: The enquiry is completed, after: enquiry, events: [child-seen, section-47-enquiry-completed]}
+    protection-plan:
+      says: The conference makes a child protection plan
+      after: conference
+      events: [assessment-completed, initial-conference-held]
+    plan-reviewed:
+      says: The core group meets, and the plan is reviewed
+      after: protection-plan
+      events: [core-group-held, review-conference-held]
+    police-protection: {says: The police take a child into protection, events: [*child, taken-into-police-protection]}
+    emergency-order:
+      says: A court then makes an emergency protection order
+      after: police-protection
+      events: [emergency-protection-order-made]
+    care: {says: A child becomes looked after, events: [*child, became-looked-after]}
+    care-continues:
+      says: The first visit, review and health assessment take place
+      after: care
+      events: [looked-after-child-visited, looked-after-review-held, initial-health-assessment-completed]
+    private-fostering: {says: The council is notified of private fostering, events: [*child, private-fostering-notified]}
+    pregnancy:
+      says: A risk to an unborn baby is referred
+      events:
+        - facts: {record-keeper: social-worker, unborn-child: true, immediate-danger: false}
+        - referral-received
+        - risk-to-unborn-child-known
 
 rapid-reviews:
   heading: Serious incidents and rapid reviews

@@ -2,6 +2,7 @@
 safeguard_sources += files(
   'safeguard-advice-review-examples.c',
   'safeguard-advice-review-signs.c',
+  'safeguard-advice-review-stages.c',
   'safeguard-advice-review.c',
   'safeguard-decision-words.c',
   'safeguard-indicator-overlay.c',

@@ -74,7 +74,7 @@ shows (const Examples *self, const char *part)
   return FALSE;
 }
 
-/* The open tasks that are not yet in @seen, which gets their ids. (transfer full) */
+/* The open tasks and advice that are not yet in @seen, which gets their ids. (transfer full) */
 static char *
 list_new_tasks (const Examples *self, SafeguardResult *result, GHashTable *seen)
 {
@@ -84,16 +84,17 @@ list_new_tasks (const Examples *self, SafeguardResult *result, GHashTable *seen)
   for (guint i = 0; i < items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+      gboolean is_advice = item->state == SAFEGUARD_ITEM_STATE_ADVICE;
       gboolean is_coming = shows (self, "later-tasks") && item->state == SAFEGUARD_ITEM_STATE_LATER
                            && item->due != 0;
 
-      if ((!safeguard_item_parts_is_open (item) && !is_coming)
+      if ((!safeguard_item_parts_is_open (item) && !is_coming && !is_advice)
           || !g_hash_table_add (seen, g_strdup (item->id)))
         continue;
 
       g_autofree char *task = safeguard_advice_review_describe_task (self->review, items->pdata[i]);
 
-      g_string_append_printf (text, "\n• %s", task);
+      g_string_append_printf (text, "\n• %s%s", is_advice ? "Advice: " : "", task);
     }
 
   return g_string_free (text, FALSE);

@@ -32,6 +32,7 @@ char *safeguard_advice_review_describe_task (SafeguardAdviceReview *self,
                                              SafeguardChecklistItem *item);
 
 gboolean safeguard_advice_review_add_signs (SafeguardAdviceReview *self, GError **error);
+void safeguard_advice_review_add_diagram (SafeguardAdviceReview *self);
 /* Adds a table with a row for each of the examples in @section. */
 void safeguard_advice_review_add_examples (SafeguardAdviceReview *self,
                                            const SafeguardNode *section);

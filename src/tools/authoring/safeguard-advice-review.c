@@ -86,9 +86,11 @@ safeguard_advice_review_describe_task (SafeguardAdviceReview *self, SafeguardChe
 
   g_string_append (text, " (");
   if (parts->who != NULL)
-    g_string_append_printf (text, "%s; ", parts->who);
+    g_string_append_printf (text, "%s; ", parts->worker != NULL ? parts->worker : parts->who);
   if (time != NULL)
-    g_string_append_printf (text, "%s; ", time);
+    g_string_append_printf (
+        text, "%s%s; ",
+        parts->suggested && parts->basis != SAFEGUARD_BASIS_MODEL ? "we suggest " : "", time);
   g_string_append_printf (text, "%s)", bases[parts->basis]);
 
   return g_string_free (text, FALSE);
@@ -218,7 +220,10 @@ add_answers (SafeguardAdviceReview *self, GError **error)
   if (!safeguard_advice_review_add_signs (self, error))
     return FALSE;
   add_patterns (self);
-  safeguard_advice_review_add_examples (self, safeguard_advice_review_begin (self, 1, "cases"));
+  safeguard_paper_add_page_break (self->paper);
+  safeguard_advice_review_begin (self, 1, "stages");
+  safeguard_advice_review_add_diagram (self);
+  safeguard_advice_review_add_examples (self, safeguard_advice_review_begin (self, 2, "cases"));
   for (guint i = 0; i < G_N_ELEMENTS (subjects); i++)
     safeguard_advice_review_add_examples (self,
                                           safeguard_advice_review_begin (self, 1, subjects[i]));
