@@ -88,6 +88,7 @@
   </gresource>
   <gresource prefix="/org/safeguard/defaults">
     <file alias="england-casework.yaml">defaults/england-casework.yaml</file>
+    <file alias="incident-casework.yaml">defaults/incident-casework.yaml</file>
     <file alias="form-groups.yaml">defaults/form-groups.yaml</file>
     <file alias="import-stages.yaml">defaults/import-stages.yaml</file>
     <file alias="record-documents.yaml">defaults/record-documents.yaml</file>

@@ -4,8 +4,8 @@
 #include "safeguard-entry-order-private.h"
 #include "safeguard-thresholds-private.h"
 
-/* Works out which of a record's yes-or-no answers still count. Each report of harm or danger starts
- * an episode, and a reassuring answer from an earlier episode expires. */
+/* Works out which of an incident's yes-or-no answers still count. Each report of harm or danger
+ * starts an episode, and a reassuring answer from an earlier episode expires. */
 typedef struct _SafeguardEpisodes SafeguardEpisodes;
 
 typedef enum
@@ -23,8 +23,6 @@ typedef enum
   /* These give the fact no value. */
   SAFEGUARD_SAYS_SUGGESTED, /* a note states it */
   SAFEGUARD_SAYS_DOUBTED,   /* a note or an unreadable value may mean it */
-  SAFEGUARD_SAYS_DECIDED,   /* a judgement or a strategy discussion */
-  SAFEGUARD_SAYS_IN_NEED,   /* an indicator of a child in need, with no fact */
   SAFEGUARD_SAYS_REJECTED,  /* a note suggested it, until a person rejected that */
 } SafeguardSays;
 
@@ -70,28 +68,14 @@ void safeguard_episodes_resolve (SafeguardEpisodes *self,
 GPtrArray *safeguard_episodes_list_entries (const SafeguardEpisodes *self);
 /* The same with the rejected suggestions, which explain why an item was once listed. */
 GPtrArray *safeguard_episodes_list_with_rejected (const SafeguardEpisodes *self);
-/* The reports of harm or danger, and the first news of anything else that brings a statutory duty.
- * (transfer container): a set of SafeguardFactEntry */
-GHashTable *safeguard_episodes_collect_serious (const SafeguardEpisodes *self);
 /* The entry that first added @event, which is in the history. */
 SafeguardEntry safeguard_episodes_find_entry (const SafeguardEpisodes *self, SafeguardEvent *event);
-/* Whether the last answer about @fact was "no", even if that has expired. */
-gboolean safeguard_episodes_was_denied (const SafeguardEpisodes *self, guint fact);
-/* Whether the last answer about @fact belongs to an earlier episode. */
-gboolean safeguard_episodes_has_expired (const SafeguardEpisodes *self, guint fact);
-/* Whether it would, if @event had given the answer @says. */
+/* Whether the answer @says about @fact would have expired, if @event had given it. */
 gboolean safeguard_episodes_would_expire (const SafeguardEpisodes *self,
                                           SafeguardEvent *event,
                                           SafeguardSays says,
                                           guint fact);
-/* Whether the decision in @event covers every report of @fact. With SAFEGUARD_NO_FACT, it has to
- * cover all reports, and the first news of anything else that brings a statutory duty. */
-gboolean
-safeguard_episodes_are_covered (const SafeguardEpisodes *self, SafeguardEvent *event, int fact);
-/* Whether the last answer about danger covers @event. */
-gboolean safeguard_episodes_is_danger_answered (const SafeguardEpisodes *self,
-                                                SafeguardEvent *event);
-/* The same for any @fact. */
+/* Whether the last answer about @fact covers @event. */
 gboolean
 safeguard_episodes_is_answered (const SafeguardEpisodes *self, SafeguardEvent *event, int fact);
 /* Whether the note in @event only repeats signs that have not happened again. */
@@ -101,16 +85,6 @@ gboolean safeguard_episodes_is_resent_note (const SafeguardEpisodes *self, Safeg
 gboolean safeguard_episodes_is_earlier_emergency (const SafeguardEpisodes *self,
                                                   SafeguardEvent *event,
                                                   SafeguardEvent *last_note);
-/* Whether harm or danger of an unknown kind has been reported since the last named sign. */
-gboolean safeguard_episodes_has_unexplained_report (const SafeguardEpisodes *self);
-/* The date of the last report, or 0. */
-SafeguardDayNumber safeguard_episodes_get_last_day (const SafeguardEpisodes *self);
-/* Whether a report is new since the referral in @event. */
-gboolean safeguard_episodes_need_referral (const SafeguardEpisodes *self, SafeguardEvent *event);
 /* The repeated reports that "Has it happened again?" is about. They are all from one entry.
  * (transfer container) (element-type SafeguardFactEntry) */
 GPtrArray *safeguard_episodes_list_repeats (const SafeguardEpisodes *self);
-/* Whether @event certainly came after the current text of @note. */
-gboolean safeguard_episodes_follows_note (const SafeguardEpisodes *self,
-                                          SafeguardEvent *event,
-                                          SafeguardEvent *note);

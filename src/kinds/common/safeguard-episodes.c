@@ -30,19 +30,17 @@ struct _SafeguardEpisodes
 {
   SafeguardThresholds *thresholds;
   const SafeguardSigns *signs; /* NULL if @thresholds is */
-  gboolean is_concern;
   int danger, death, any_sign, no_carer;
   const SafeguardEntryOrder *order;
   GArray *items;
   GArray *rejected; /* items that count for nothing */
   State **states;   /* in pages, which are NULL until an entry mentions one of their facts */
   guint n_pages;
-  guint decided; /* the number of the last entry that was a decision or ruled out harm */
+  guint decided;                /* the number of the last entry that ruled out harm */
   gboolean has_several_dangers; /* the last danger was reported before an earlier one had ended */
 
   /* These point into @items, in the order of entry. */
   GPtrArray *reports;
-  GPtrArray *needs;         /* the first news of a lasting fact that brings a statutory duty */
   GPtrArray *repeats;       /* those that nobody has said are new or resent */
   GPtrArray *resent;        /* those that the last "not again" was about */
   GHashTable *resent_notes; /* the events of the notes that report nothing new */
@@ -80,7 +78,6 @@ safeguard_episodes_new (SafeguardThresholds *thresholds,
   SafeguardEpisodes *self = g_new0 (SafeguardEpisodes, 1);
   const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (record->facts);
 
-  self->is_concern = SAFEGUARD_IS_CONCERN (record);
   self->thresholds = thresholds;
   self->signs = thresholds != NULL ? safeguard_duties_peek_signs (thresholds->duties) : NULL;
   self->danger = safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_DANGER);
@@ -93,7 +90,6 @@ safeguard_episodes_new (SafeguardThresholds *thresholds,
   self->n_pages = safeguard_vocabulary_get_n_facts (vocabulary) / STATES_PER_PAGE + 1;
   self->states = g_new0 (State *, self->n_pages);
   self->reports = g_ptr_array_new ();
-  self->needs = g_ptr_array_new ();
   self->repeats = g_ptr_array_new ();
   self->resent = g_ptr_array_new ();
 
@@ -109,7 +105,6 @@ safeguard_episodes_free (SafeguardEpisodes *self)
     g_clear_pointer (&self->states[i], g_free);
   g_free (self->states);
   g_ptr_array_unref (self->reports);
-  g_ptr_array_unref (self->needs);
   g_ptr_array_unref (self->repeats);
   g_ptr_array_unref (self->resent);
   g_clear_pointer (&self->resent_notes, g_hash_table_unref);
@@ -254,8 +249,7 @@ is_part_of_report (const SafeguardEpisodes *self,
     return !safeguard_entry_is_dated_before (&answer->entry, entry);
 
   return !report->is_repeat && !is_yes (answer) && answer->fact != report->said.fact
-         && !can_rule_out_harm (self, answer->fact)
-         && (self->is_concern || is_danger (self, answer->fact))
+         && !can_rule_out_harm (self, answer->fact) && is_danger (self, answer->fact)
          && safeguard_entry_is_close_to (&answer->entry, entry);
 }
 
@@ -430,8 +424,8 @@ read_report (SafeguardEpisodes *self, Item *item, const Item *again)
 
   if (!is_episodic (self, fact))
     {
-      if (!was_present && is_serious (self, fact))
-        g_ptr_array_add (fact == self->death ? self->reports : self->needs, item);
+      if (!was_present && fact == self->death)
+        g_ptr_array_add (self->reports, item);
       return;
     }
   g_ptr_array_add (self->reports, item);
@@ -504,10 +498,6 @@ read_entry (SafeguardEpisodes *self, Item *items, guint n, guint n_facts)
   for (guint i = 0; i < n; i++)
     if (is_answer (&items[i].said))
       read_answer (self, &items[i], n_facts);
-    else if (items[i].said.says == SAFEGUARD_SAYS_DECIDED)
-      self->decided = items[i].said.entry.number;
-    else if (items[i].said.says == SAFEGUARD_SAYS_IN_NEED)
-      g_ptr_array_add (self->needs, &items[i]);
 }
 
 static int
@@ -661,37 +651,10 @@ safeguard_episodes_peek_order (const SafeguardEpisodes *self)
   return self->order;
 }
 
-GHashTable *
-safeguard_episodes_collect_serious (const SafeguardEpisodes *self)
-{
-  GHashTable *serious = g_hash_table_new (NULL, NULL);
-
-  for (guint i = 0; i < self->reports->len; i++)
-    g_hash_table_add (serious, &((Item *)self->reports->pdata[i])->said);
-  for (guint i = 0; i < self->needs->len; i++)
-    g_hash_table_add (serious, &((Item *)self->needs->pdata[i])->said);
-
-  return serious;
-}
-
 SafeguardEntry
 safeguard_episodes_find_entry (const SafeguardEpisodes *self, SafeguardEvent *event)
 {
   return safeguard_entry_order_find (self->order, event, NULL);
-}
-
-gboolean
-safeguard_episodes_was_denied (const SafeguardEpisodes *self, guint fact)
-{
-  const Item *answer = get_state (self, fact)->answer;
-
-  return answer != NULL && answer->said.says == SAFEGUARD_SAYS_NO;
-}
-
-gboolean
-safeguard_episodes_has_expired (const SafeguardEpisodes *self, guint fact)
-{
-  return get_state (self, fact)->has_expired;
 }
 
 gboolean
@@ -705,35 +668,6 @@ safeguard_episodes_would_expire (const SafeguardEpisodes *self,
   return has_expired (self, &answer);
 }
 
-static gboolean
-covers_all (const SafeguardEntry *decision, const GPtrArray *reports, int fact)
-{
-  for (guint i = reports->len; i-- > 0;)
-    {
-      const Item *report = reports->pdata[i];
-
-      if ((fact == SAFEGUARD_NO_FACT || fact == report->said.fact) && !report->is_resent
-          && !safeguard_entry_covers (decision, &report->said.entry))
-        return FALSE;
-    }
-
-  return TRUE;
-}
-
-gboolean
-safeguard_episodes_are_covered (const SafeguardEpisodes *self, SafeguardEvent *event, int fact)
-{
-  SafeguardEntry decision = safeguard_episodes_find_entry (self, event);
-
-  return covers_all (&decision, self->reports, fact) && covers_all (&decision, self->needs, fact);
-}
-
-gboolean
-safeguard_episodes_is_danger_answered (const SafeguardEpisodes *self, SafeguardEvent *event)
-{
-  return safeguard_episodes_is_answered (self, event, self->danger);
-}
-
 gboolean
 safeguard_episodes_is_answered (const SafeguardEpisodes *self, SafeguardEvent *event, int fact)
 {
@@ -741,18 +675,6 @@ safeguard_episodes_is_answered (const SafeguardEpisodes *self, SafeguardEvent *e
   SafeguardEntry entry = safeguard_episodes_find_entry (self, event);
 
   return answer != NULL && covers (self, &answer->said, &entry);
-}
-
-gboolean
-safeguard_episodes_follows_note (const SafeguardEpisodes *self,
-                                 SafeguardEvent *event,
-                                 SafeguardEvent *note)
-{
-  SafeguardEntry text = safeguard_entry_order_find (self->order, note, SAFEGUARD_FIELD_NOTE_TEXT);
-  SafeguardEntry entry = safeguard_episodes_find_entry (self, event);
-
-  return entry.number > text.number && safeguard_entry_covers (&entry, &text)
-         && !is_order_unknown (self, &text, &entry);
 }
 
 gboolean
@@ -774,102 +696,4 @@ safeguard_episodes_is_earlier_emergency (const SafeguardEpisodes *self,
   return last.number > entry.number && !safeguard_entry_is_dated_before (&last, &entry)
          && (safeguard_entry_get_day (&last) > safeguard_entry_get_day (&entry) + 1
              || (entry.number < state->settled && state->settled < last.number));
-}
-
-/* How long after a sign "yes" to significant harm is taken to be about that sign. */
-#define MAX_DAYS_TO_ANSWER 7
-
-static gboolean
-explains (const SafeguardEpisodes *self,
-          const SafeguardEntry *sign,
-          const SafeguardFactEntry *report)
-{
-  return is_same_form (sign, &report->entry) || report->entry.recorded == G_MININT64
-         || (can_rule_out_harm (self, report->fact)
-             && safeguard_entry_get_day (&report->entry)
-                    <= safeguard_entry_get_day (sign) + MAX_DAYS_TO_ANSWER);
-}
-
-gboolean
-safeguard_episodes_has_unexplained_report (const SafeguardEpisodes *self)
-{
-  const SafeguardFactEntry *sign = NULL;
-  gboolean is_unexplained = FALSE;
-
-  for (guint i = 0; self->signs != NULL && i < self->reports->len; i++)
-    {
-      const Item *report = self->reports->pdata[i];
-      const SafeguardFactEntry *said = &report->said;
-      const Item *answer = get_state (self, said->fact)->answer;
-
-      if (report->is_resent
-          || (answer != NULL && answer->said.says == SAFEGUARD_SAYS_NO
-              && safeguard_entry_covers (&answer->said.entry, &said->entry)))
-        continue;
-      if (said->fact != self->any_sign && said->says != SAFEGUARD_SAYS_DOUBTED
-          && safeguard_signs_has (self->signs, (guint)said->fact))
-        {
-          sign = said;
-          is_unexplained = FALSE;
-        }
-      else if (sign != NULL && said->fact != self->no_carer && !explains (self, &sign->entry, said))
-        is_unexplained = TRUE;
-    }
-
-  return is_unexplained;
-}
-
-SafeguardDayNumber
-safeguard_episodes_get_last_day (const SafeguardEpisodes *self)
-{
-  SafeguardDayNumber last = 0;
-
-  for (guint i = 0; i < self->reports->len; i++)
-    {
-      const Item *report = self->reports->pdata[i];
-
-      if (!report->is_resent && report->said.entry.recorded != G_MININT64)
-        last = MAX (last, safeguard_entry_get_day (&report->said.entry));
-    }
-
-  return last;
-}
-
-/* Social care often records a referral first and its details afterwards. So a report of the same
- * date is part of the referral, unless the referral already had its reason. The facts in a
- * converted file have no dates of their own. */
-gboolean
-safeguard_episodes_need_referral (const SafeguardEpisodes *self, SafeguardEvent *event)
-{
-  SafeguardEntry referral = safeguard_episodes_find_entry (self, event);
-  gboolean has_reason = FALSE, has_details = FALSE;
-
-  for (guint i = 0; i < self->needs->len; i++)
-    {
-      const SafeguardFactEntry *need = &((const Item *)self->needs->pdata[i])->said;
-
-      has_reason |= need->says == SAFEGUARD_SAYS_IN_NEED
-                    && safeguard_entry_covers (&referral, &need->entry);
-    }
-
-  for (guint i = 0; i < self->reports->len; i++)
-    {
-      const Item *report = self->reports->pdata[i];
-      const SafeguardEntry *entry = &report->said.entry;
-
-      /* An older report was the reason, even if it was entered last. */
-      if (has_details && !report->is_resent
-          && safeguard_entry_get_day (entry) < safeguard_entry_get_day (&referral))
-        return TRUE;
-      if (safeguard_entry_covers (&referral, entry) || entry->recorded == G_MININT64)
-        has_reason = TRUE;
-      else if (!report->is_resent
-               && (has_reason
-                   || safeguard_entry_get_day (entry) > safeguard_entry_get_day (&referral)))
-        return TRUE;
-      else if (!report->is_resent)
-        has_details |= safeguard_entry_get_day (entry) == safeguard_entry_get_day (&referral);
-    }
-
-  return FALSE;
 }

@@ -15,6 +15,7 @@ safeguard_sources += files(
   'safeguard-local-checklist.c',
   'safeguard-local-dates.c',
   'safeguard-local-events.c',
+  'safeguard-protective-steps.c',
   'safeguard-rapid-review-checklist.c',
   'safeguard-rapid-review-clocks.c',
   'safeguard-rapid-review-events.c',

@@ -16,10 +16,8 @@ gboolean safeguard_incident_history_is_outdated (SafeguardResult *result, Safegu
 SafeguardDayNumber safeguard_incident_history_get_outdated (SafeguardResult *result);
 /* Counts restored timescales from the facts that restored them. Call it before @clocks are used. */
 void safeguard_incident_history_restart (SafeguardResult *result, SafeguardStartedClocks *clocks);
-/* Whether @done covers every report that calls for @act. */
-gboolean safeguard_incident_history_is_done (SafeguardResult *result,
-                                             const SafeguardIncidentAct *act,
-                                             SafeguardEvent *done);
+/* Whether a report calls for the protective @step, and no later entry has ended it. */
+gboolean safeguard_incident_history_is_open (SafeguardResult *result, const char *step);
 /* Whether a report that came after the review's progress calls for @act, and it is not done. With
  * an @act of NULL, this asks about every action. */
 gboolean safeguard_incident_history_is_new (SafeguardResult *result,
@@ -36,8 +34,6 @@ gboolean safeguard_incident_history_has_new_sign (SafeguardResult *result,
  * covers the death, or NULL. */
 gboolean safeguard_incident_history_has_later_death (SafeguardResult *result,
                                                      SafeguardEvent **told);
-/* Whether an overdose was reported, and nothing shows that anyone has responded. */
-gboolean safeguard_incident_history_has_open_overdose (SafeguardResult *result);
 /* Whether an event such as sending the rapid review has ended the first immediate actions. */
 gboolean safeguard_incident_history_is_reviewed (SafeguardResult *result);
 /* Whether any entry reported the fact @id, even if a later one denied it. */

@@ -10,11 +10,14 @@
 #include "safeguard-incident-reports-private.h"
 #include "safeguard-thresholds-private.h"
 #include "safeguard-unused-events-private.h"
+#include "safeguard-protective-steps-private.h"
 
 #define AWARE "authority-aware"
 #define NOTIFIED "notification-sent"
 #define NOT_MET "criteria-not-met"
 #define CLOSED "review-closed"
+#define NEW_CONCERN "new-concern"
+#define OVERDOSE "overdose"
 #define DIED "child-died"
 #define HARMED "child-seriously-harmed"
 #define IMPORTED_REVIEW SAFEGUARD_EVENT_IMPORTED
@@ -35,6 +38,7 @@ typedef struct
   SafeguardIncidentReports *reports;
   SafeguardIncidentReports *checked; /* the same without unchecked notes, if there are any */
   gboolean has_later_note;
+  SafeguardProtectiveSteps *protection;
   GPtrArray *events;        /* in the order in which they happened */
   SafeguardEvent *ending;   /* the first event that ends the immediate actions, or NULL */
   SafeguardEvent *progress; /* reports that it does not cover are new; or NULL */
@@ -65,6 +69,7 @@ free_history (gpointer data)
   g_ptr_array_unref (self->events);
   g_hash_table_unref (self->outdated);
   g_ptr_array_unref (self->new_acts);
+  safeguard_protective_steps_free (self->protection);
   g_clear_object (&self->first_answer);
   g_free (self);
 }
@@ -621,30 +626,9 @@ safeguard_incident_propose_further_deaths (const SafeguardIncidentPlan *self)
 /* --- immediate actions */
 
 gboolean
-safeguard_incident_history_is_done (SafeguardResult *result,
-                                    const SafeguardIncidentAct *act,
-                                    SafeguardEvent *done)
+safeguard_incident_history_is_open (SafeguardResult *result, const char *step)
 {
-  const History *self = get_history (result);
-
-  History checked = *self;
-
-  if (self->checked != NULL)
-    checked.reports = self->checked;
-
-  SafeguardReportTime time = get_act_time (&checked, act);
-  SafeguardEvent *aware
-      = time.position <= self->reports->first_position ? find_first (self, TYPES (AWARE)) : NULL;
-
-  /* The first facts describe the incident itself, however late they were entered. */
-  if (aware != NULL && get_day (aware) <= time.at.day)
-    time.at = safeguard_moment_from_day (get_day (aware));
-
-  /* A note cannot call for another strategy discussion until someone confirms it. */
-  if (self->checked != NULL && !g_str_equal (act->id, "strategy-discussion"))
-    safeguard_report_time_add (&time, self->checked->worrying);
-
-  return covers (self, done, time);
+  return safeguard_protective_steps_is_open (get_history (result)->protection, step);
 }
 
 gboolean
@@ -703,7 +687,7 @@ find_new_acts (History *self, SafeguardResult *result)
 
       SafeguardEvent *done = g_hash_table_lookup (rapid->done, act->id);
 
-      if (done == NULL || !safeguard_incident_history_is_done (result, act, done))
+      if (done == NULL || safeguard_protective_steps_is_open (self->protection, act->id))
         g_ptr_array_add (self->new_acts, act);
     }
 }
@@ -723,7 +707,8 @@ explain_early_actions (const History *self)
       SafeguardEvent *done = g_hash_table_lookup (rapid->done, act->id);
 
       if (done == NULL || !safeguard_incident_ruling_calls_for (self->facts, act)
-          || safeguard_incident_history_is_done (self->result, act, done) || self->has_later_note)
+          || !safeguard_protective_steps_is_open (self->protection, act->id)
+          || self->has_later_note)
         continue;
 
       SafeguardReportTime entered = {.position = get_act_time (self, act).position};
@@ -807,25 +792,42 @@ is_sign_of_harm (SafeguardResult *result, guint fact)
 gboolean
 safeguard_incident_history_has_new_sign (SafeguardResult *result, SafeguardEvent **response)
 {
-  History own = *get_history (result), *self = &own;
-  SafeguardReportTime time = {0};
+  *response = safeguard_protective_steps_find_end (get_history (result)->protection, NEW_CONCERN);
 
-  if (own.has_later_note)
-    own.reports = own.checked;
-
-  for (guint i = 0; i < count_facts (self); i++)
-    if (is_reported (self, i) && is_new (self, get_time (self, i)) && is_sign_of_harm (result, i))
-      safeguard_report_time_add (&time, get_time (self, i));
-  *response = find_covering (self, TYPES (RESPONDED), time);
-
-  return time.at.day != 0;
+  return *response != NULL || safeguard_incident_history_is_open (result, NEW_CONCERN);
 }
 
-gboolean
-safeguard_incident_history_has_open_overdose (SafeguardResult *result)
+static void
+report_signs (const History *self)
 {
-  const History *self = get_history (result);
-  SafeguardReportTime time = get_reports (self, "overdose").answered;
+  SafeguardReportTime time = {0};
+
+  for (guint i = 0; i < count_facts (self); i++)
+    if (is_reported (self, i) && is_new (self, get_time (self, i))
+        && is_sign_of_harm (self->result, i))
+      safeguard_report_time_add (&time, get_time (self, i));
+  safeguard_protective_steps_add_report (self->protection, NEW_CONCERN, time, 0);
+}
+
+static void
+report_act (const History *self, const SafeguardIncidentAct *act)
+{
+  SafeguardReportTime time = get_act_time (self, act);
+  SafeguardEvent *aware
+      = time.position <= self->reports->first_position ? find_first (self, TYPES (AWARE)) : NULL;
+
+  /* The first facts describe the incident itself, however late they were entered. */
+  if (aware != NULL && get_day (aware) <= time.at.day)
+    time.at = safeguard_moment_from_day (get_day (aware));
+  safeguard_protective_steps_add_report (self->protection, act->id, time, 0);
+  safeguard_protective_steps_add_report (self->protection, act->id, self->reports->worrying,
+                                         SAFEGUARD_REPORT_UNCHECKED);
+}
+
+static void
+report_overdose (const History *self)
+{
+  SafeguardReportTime time = get_reports (self, OVERDOSE).answered;
   SafeguardFactReports death = get_reports (self, DIED);
 
   /* An overdose that is reported after a death may be another child's. */
@@ -834,12 +836,34 @@ safeguard_incident_history_has_open_overdose (SafeguardResult *result)
                               : get_reports (self, "seen-at-hospital").since == 0
                                     && (death.since == 0 || death.changed.position < time.position);
 
-  return time.at.day != 0 && is_untreated
-         && find_covering (self,
-                           TYPES (SAFEGUARD_EVENT_ACTION_AGREED, "immediate-risk-ended", NOTIFIED,
-                                  REVIEWED, CLOSED),
-                           time)
-                == NULL;
+  if (is_untreated)
+    safeguard_protective_steps_add_report (self->protection, OVERDOSE, time, 0);
+}
+
+static void
+follow_protection (History *self)
+{
+  self->protection = safeguard_protective_steps_new (self->reviews);
+
+  History checked = *self;
+
+  if (self->checked != NULL)
+    checked.reports = self->checked;
+  for (guint i = 0; i < self->reviews->acts->len; i++)
+    report_act (&checked, self->reviews->acts->pdata[i]);
+  report_signs (self->has_later_note ? &checked : self);
+  report_overdose (self);
+  for (guint i = 0; i < self->events->len; i++)
+    {
+      SafeguardEvent *event = self->events->pdata[i];
+
+      safeguard_protective_steps_add_event (
+          self->protection, safeguard_episodes_find_entry (self->reports->episodes, event),
+          event == self->imported_review
+              ? "reviewed"
+              : safeguard_rapid_review_get_type_of (self->reviews, event));
+    }
+  safeguard_protective_steps_follow (self->protection, self->result->context.at);
 }
 
 gboolean
@@ -1098,8 +1122,9 @@ safeguard_incident_history_read (SafeguardResult *result,
   SafeguardEvent *end = find_end (self);
 
   self->progress = end != NULL ? end : find_first (self, TYPES (DECIDED));
-  find_new_acts (self, result);
   self->has_later_note = has_later_note (self);
+  follow_protection (self);
+  find_new_acts (self, result);
   explain_early_actions (self);
   if (self->new_acts->len == 0)
     return TRUE;

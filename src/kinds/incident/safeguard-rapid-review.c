@@ -214,7 +214,7 @@ find_done (const SafeguardRapidReview *self, const SafeguardIncidentAct *act)
 {
   SafeguardEvent *done = g_hash_table_lookup (self->done, act->id);
 
-  return done != NULL && safeguard_incident_history_is_done (self->result, act, done) ? done : NULL;
+  return safeguard_incident_history_is_open (self->result, act->id) ? NULL : done;
 }
 
 static SafeguardEvent *
