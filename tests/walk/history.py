@@ -189,10 +189,12 @@ class History:
         """What is open and when it is due, without the wording.
 
         A concern's ended items show what was advised as the entries were made, so its met timescales stand in.
+        A risk's ids come from the event that was entered first.
         """
         summary = self.result.summary
         return ({('urgency', str(summary.urgency), str(summary.action), str(summary.danger))}
-                | {('due', clock.id, str(clock.due), str(clock.state)) for clock in self.result.due}
+                | {('due', clock.name if self.kind == 'risk' else clock.id, str(clock.due), str(clock.state))
+                   for clock in self.result.due}
                 | {('met', clock.id, str(clock.due), str(clock.state)) for clock in self.result.clocks
                    if self.kind == 'concern' and clock.state in ('met', 'met-late')}
                 | {('checklist', str(item.act), str(item.state), str(item.due)) for item in self.result.checklist

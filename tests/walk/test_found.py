@@ -20,9 +20,15 @@ FOUND = {
     'an offered step is not a breach': [
         (RUTLAND, 'incident', 'authority-aware 2026-11-13, facts 2026-11-20 child-seriously-harmed=yes, '
          'notification-sent 2026-12-08, facts 2027-01-06 child=B, review-closed 2027-01-19')],
+    'a national duty never silently disappears': [
+        (SALFORD, 'incident', 'authority-aware 2022-08-11, facts 2022-08-11 child-seriously-harmed=yes in-area=yes '
+         f'abuse-or-neglect-known-or-suspected=yes, action-plan-agreed 2022-08-27, {REFERRED} 2022-09-24, '
+         'local-review-decided 2022-10-16')],
     'entry order does not matter': [
         (RUTLAND, 'incident', 'authority-aware 2026-12-31, imported 2027-01-10 stage=with-the-panel')],
     'a late entry never lowers the response': [
+        (RUTLAND, 'incident', 'authority-aware 2026-12-14, rapid-review-sent 2026-12-26, '
+         'facts 2026-12-26 child-seriously-harmed=yes, notification-sent 2027-01-04'),
         (RUTLAND, 'incident', 'authority-aware 2026-10-24, facts 2026-10-26 child-died=yes looked-after=yes, '
          'facts 2026-12-08 child=B child-died=yes, facts 2026-12-20 child=B looked-after=yes')],
     'a calendar event is cancelled when it ends': [
@@ -35,6 +41,8 @@ FOUND = {
         (SALFORD, 'incident', 'authority-aware 2026-12-04, imported 2026-12-10 stage=local-review, '
          'learning-review-decided 2026-12-18'),
         (LIMITS, 'dispute', 'raised 2026-12-30, imported 2027-01-10 stage=partners, escalated 2027-01-10'),
+        (LIMITS, 'dispute', 'raised 2027-01-09, escalated 2027-01-09, escalated 2027-01-09, '
+         'escalated 2027-01-22 to=mediation, escalated 2027-02-01, escalated 2027-01-31'),
         (ADOPTED, 'dispute', 'raised 2027-01-27, escalated 2027-01-29, decided 2027-02-03'),
         (SALFORD, 'process', 'opened 2022-08-01 process=review-of-practice, outcomes-reviewed 2022-08-05, '
          'difference-determined 2022-08-06'),

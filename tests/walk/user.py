@@ -211,7 +211,7 @@ def finish(history: History) -> History:
                      and (history.kind != 'concern' or item.urgency in ('now', 'today'))), None)
         try:
             if item:
-                tried.add(item.id + item.name)
+                tried |= {item.id + item.name, item.act + item.name}
                 history = do_item(history.later(history.kind == 'concern'), item)
                 continue
             steps = [step for step in history.result.next_steps if step.act not in (*NOT_WORK, 'judgement', *tried)]

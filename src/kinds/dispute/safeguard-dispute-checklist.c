@@ -379,6 +379,35 @@ is_ahead (const GArray *later, guint number)
   return FALSE;
 }
 
+static guint
+find_position (const SafeguardDisputeLog *log, SafeguardEvent *event)
+{
+  SafeguardHistory *history = log->result->context.history;
+  guint position = 0;
+
+  g_ptr_array_find ((GPtrArray *)safeguard_history_get_events (history),
+                    safeguard_history_find (history, get_id (event)), &position);
+
+  return position;
+}
+
+/* If a late entry began the return to a stage, the event that began @next used to name its items.
+ */
+static void
+add_replaced_return (const SafeguardDisputeLog *log,
+                     const SafeguardDisputeStage *stage,
+                     const SafeguardDisputeStage *next,
+                     SafeguardPlan *plan)
+{
+  if (stage->is_return && !stage->is_reopened && next->level > stage->level
+      && stage->began_by != NULL && next->began_by != NULL
+      && find_position (log, next->began_by) < find_position (log, stage->began_by))
+    add_unused_stage (log,
+                      (SafeguardDisputeStage){
+                          .level = stage->level, .is_return = TRUE, .began_by = next->began_by},
+                      "The disagreement went to a later stage.", plan);
+}
+
 /* The stages so far, with any that were skipped, and then those that lie ahead. */
 static void
 add_stages (const SafeguardDisputeLog *log, SafeguardPlan *plan)
@@ -402,6 +431,8 @@ add_stages (const SafeguardDisputeLog *log, SafeguardPlan *plan)
                             "The disagreement went to a later stage.", plan);
       level = MAX (level, stage->level + 1);
       add_stage (log, i, plan);
+      if (i + 1 < log->stages->len)
+        add_replaced_return (log, stage, &stage[1], plan);
     }
   for (; level <= n_stages; level++)
     if (log->outcome != NULL && log->n_after_closure > 0)

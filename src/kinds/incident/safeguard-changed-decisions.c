@@ -169,6 +169,24 @@ add_unmet_duties (const SafeguardIncidentPlan *self, const char *act, const char
     }
 }
 
+/* The report is still listed if the record has reached its action plan, which shares the step. */
+static void
+end_waiting_report (const SafeguardIncidentPlan *self, const char *ended_by)
+{
+  SafeguardChecklistItem *item = safeguard_incident_find_item (self, SAFEGUARD_EVENT_REPORT_SENT);
+
+  if (item == NULL || safeguard_checklist_item_get_state (item) != SAFEGUARD_ITEM_STATE_LATER
+      || safeguard_review_ruling_count (self->review, "local-review-decided") > 0)
+    return;
+
+  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+
+  parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  parts.ended_by = ended_by;
+  parts.ended_because = SAFEGUARD_CALLED_OFF;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
 /* The steps of a review that was called off stay on the checklist, as done or not needed. */
 void
 safeguard_incident_propose_called_off (const SafeguardIncidentPlan *self)
@@ -204,6 +222,7 @@ safeguard_incident_propose_called_off (const SafeguardIncidentPlan *self)
     }
   if (local_end == NULL)
     return;
+  end_waiting_report (self, local_end);
   add_called_off (self, SAFEGUARD_EVENT_REVIEWER_CHECKED, NULL,
                   safeguard_review_step_say (self->changes, "reviewer-independent", "name"),
                   local_end);

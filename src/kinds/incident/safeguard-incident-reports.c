@@ -32,6 +32,11 @@ find_first_position (const GPtrArray *versions, guint position)
   SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
   gint64 recorded = safeguard_event_peek_recorded (event);
 
+  /* The case's first day may be entered after its facts. */
+  for (guint i = position; recorded != G_MININT64 && i < versions->len; i++)
+    if (is_type (versions->pdata[i], "authority-aware")
+        && safeguard_event_peek_moment (versions->pdata[i])->day < day)
+      return position;
   for (guint i = 0; i < position; i++)
     {
       SafeguardDayNumber other = safeguard_event_peek_moment (versions->pdata[i])->day;
