@@ -104,6 +104,10 @@ add_other_events (const SafeguardCasework *self, const SafeguardCaseTask *task, 
         add_event (events, self->entries->pdata[i], rule->latest_starts);
         break;
       }
+  /* The entry may use another name for the starting event. */
+  if (rule->repeats.kind > SAFEGUARD_REPEATS_EVERY && !task->is_repeat && task->entry->type != NULL
+      && !g_strv_contains ((const char *const *)rule->start.events, task->entry->type))
+    add_event (events, task->entry, rule->start.events[0]);
   for (guint i = needs_earlier ? 0 : start; i < end; i++)
     {
       const SafeguardCaseEntry *entry = self->entries->pdata[i];

@@ -484,7 +484,11 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
 void
 safeguard_ruling_fill_sources (SafeguardRuling *self, SafeguardSummaryParts *parts)
 {
+  g_autoptr (GPtrArray) findings = safeguard_ruling_list_summary_findings (self, FALSE);
+
   safeguard_summary_add_layer_caveats (parts, self->layers);
+  safeguard_summary_add_safety_notice (parts, self->by_newest);
+  safeguard_summary_add_finding_caveats (parts, self->layers, findings);
   parts->basis = SAFEGUARD_BASIS_GUIDANCE;
   parts->rule = g_strdup ("National guidance: Working Together to Safeguard Children.");
   add_sooner (self, parts);

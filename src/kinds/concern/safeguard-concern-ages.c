@@ -133,6 +133,32 @@ find_birth (const GArray *births, SafeguardDayNumber day)
 }
 
 int
+safeguard_concern_read_age (const SafeguardConcernFile *file,
+                            SafeguardEvent *event,
+                            SafeguardDayNumber day,
+                            guint *entered)
+{
+  const char *field = SAFEGUARD_FIELD_BIRTH,
+             *text = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_AGE);
+  SafeguardDayNumber earliest, born = read_date (event, field, &earliest);
+  gint64 age;
+
+  if (born == 0)
+    {
+      if (text == NULL || !safeguard_whole_number_parse (text, 0, MAX_AGE, &age))
+        return -1;
+      field = SAFEGUARD_FIELD_AGE;
+      born = count_back (safeguard_event_peek_moment (event)->day, (guint)age);
+    }
+  *entered
+      = safeguard_entry_order_find (safeguard_entry_order_peek (file->result), event, field).number;
+  age = 0;
+  while (age < MAX_AGE && count_back (day, (guint)age + 1) >= born)
+    age++;
+  return (int)age;
+}
+
+int
 safeguard_concern_find_age (SafeguardDayNumber day, gpointer file)
 {
   const GArray *births = ((SafeguardConcernFile *)file)->births;

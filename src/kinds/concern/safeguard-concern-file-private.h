@@ -144,6 +144,11 @@ const char *safeguard_concern_read_role (const SafeguardConcernFile *file,
 GArray *safeguard_concern_list_births (SafeguardResult *result);
 /* The youngest that the child can be on @day, or -1. */
 int safeguard_concern_find_age (SafeguardDayNumber day, gpointer file);
+/* The same, going by @event alone. If that gives an age, @entered is set to when it was entered. */
+int safeguard_concern_read_age (const SafeguardConcernFile *file,
+                                SafeguardEvent *event,
+                                SafeguardDayNumber day,
+                                guint *entered);
 void safeguard_concern_add_birthdays (SafeguardResult *result, GArray *times);
 gboolean
 safeguard_concern_check_birth (SafeguardEvent *event, SafeguardDayNumber today, GError **error);

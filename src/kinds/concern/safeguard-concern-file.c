@@ -282,6 +282,10 @@ describe (SafeguardCasework *casework, SafeguardCaseEntry *base, gpointer file)
       say_field (self, value->key, value->kind == SAFEGUARD_NODE_SCALAR ? value->text : "a list");
   if (entry->facts != NULL)
     say_facts (self, entry->facts);
+  for (guint i = 0; entry->unknown != NULL && i < entry->unknown->len; i++)
+    say (casework, "gives",
+         safeguard_vocabulary_get_ids (
+             self->thresholds->vocabulary)[g_array_index (entry->unknown, guint, i)]);
 }
 
 void

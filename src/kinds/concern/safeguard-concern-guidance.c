@@ -227,10 +227,18 @@ add_under (SafeguardConcernItems *self,
   if (is_covered (self, parts.group))
     return;
   parts.id = KEEP (safeguard_item_make_id (parts.group, NULL, item->parts.started_by));
-  parts.state = SAFEGUARD_ITEM_STATE_ADVICE;
-  parts.act = SAFEGUARD_EVENT_STEP_DONE;
+  parts.state = parts.is_forecast ? SAFEGUARD_ITEM_STATE_LATER : SAFEGUARD_ITEM_STATE_ADVICE;
+  parts.act = parts.is_forecast ? NULL : SAFEGUARD_EVENT_STEP_DONE;
   parts.started_by = item->parts.started_by;
   parts.task = item->parts.group;
+  /* In an emergency, the summary leaves out social care's response, but must say how to get it. */
+  if (self->plan->answer.danger && item->task->step->is_response && item->task->report != NULL
+      && (item->task->report->meaning.flags & SAFEGUARD_REPORT_EMERGENCY) != 0)
+    {
+      parts.advice_place = self->plan->answer.steps->len + 1;
+      parts.contact = KEEP (
+          safeguard_level_ruling_dup_contact (safeguard_result_get_concern (self->file->result)));
+    }
   safeguard_concern_items_add (self, parts, NULL);
 }
 
@@ -243,17 +251,33 @@ add_timescale_advice (SafeguardConcernItems *self, const SafeguardDraftItem *ite
 
   SAFEGUARD_CASEWORK_FOREACH (node, safeguard_timescale_rule_find_screen (clock->rule, "steps"))
     {
-      if (node == safeguard_limit_find_act (clock->rule)
-          || safeguard_node_get (node, "clock") != NULL)
+      if (node == safeguard_limit_find_act (clock->rule))
         continue;
 
       g_auto (SafeguardSummaryParts) words = {0};
       SafeguardLimitScreen screen = safeguard_concern_make_screen (self, item->task, &words);
 
       safeguard_limit_screen_add_timed_step (&screen, node, clock);
+      if (words.steps->len == 0)
+        continue;
 
       const SafeguardSummaryStep *step = words.steps->pdata[0];
+      const char *following = safeguard_node_say (node, "clock");
 
+      if (following != NULL)
+        {
+          add_under (
+              self, item, following,
+              (SafeguardItemParts){
+                  .name = KEEP (g_strdup (step->act)),
+                  .who = KEEP (g_strdup (step->who)),
+                  .by = KEEP (g_strdup (step->by)),
+                  .due = step->due,
+                  .citations
+                  = safeguard_timescales_find (screen.timescales, following, NULL)->citations,
+                  .is_forecast = TRUE});
+          continue;
+        }
       add_under (self, item, ++n > 1 ? KEEP (g_strdup_printf ("prepare-%u", n)) : "prepare",
                  (SafeguardItemParts){.name = KEEP (g_strdup (step->act)),
                                       .who = KEEP (g_strdup (step->who)),

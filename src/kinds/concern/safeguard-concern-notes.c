@@ -78,8 +78,15 @@ set_answer (SafeguardConcernFile *file, SafeguardWorry *worry, const SafeguardNo
       if (fact != SAFEGUARD_NO_FACT)
         file->n_answered[fact] = 0;
     }
-  /* The last review of a note counts, so it takes back what an earlier one confirmed. */
-  for (SafeguardWorry *one = worry; !is_confirmed && one != NULL; one = one->confirmation)
+}
+
+/* The last review of a note counts, so it takes back what an earlier one confirmed. */
+static void
+undo_confirmation (SafeguardConcernFile *file, SafeguardWorry *worry, const char *id)
+{
+  int fact = safeguard_vocabulary_find (file->thresholds->vocabulary, id);
+
+  for (SafeguardWorry *one = worry; one != NULL; one = one->confirmation)
     if (safeguard_concern_get_truth (one->details.facts, fact) == SAFEGUARD_TRUTH_PRESENT)
       {
         safeguard_concern_set_truth (one->details.facts, fact, SAFEGUARD_TRUTH_UNKNOWN);
@@ -105,18 +112,22 @@ safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry
   gboolean is_empty = TRUE;
 
   /* A review says nothing about words that a correction has added since. */
-  if (read != NULL && !g_str_equal (read, checksum))
-    return;
+  gboolean is_current = read == NULL || g_str_equal (read, checksum);
+
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
     if (safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED)
         || safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED)
         || safeguard_note_review_says (value, SAFEGUARD_REVIEW_UNSURE))
       {
-        set_answer (file, worry, value);
+        if (is_current)
+          set_answer (file, worry, value);
+        if (!safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED))
+          undo_confirmation (file, worry, value->key);
         is_empty = FALSE;
       }
-  worry->is_reviewed = worry->is_changed = TRUE;
-  if (is_empty && safeguard_worry_is_unchecked (worry))
+  if (is_current)
+    worry->is_reviewed = worry->is_changed = TRUE;
+  if (is_current && is_empty && safeguard_worry_is_unchecked (worry))
     safeguard_case_events_warn_of_empty (file->result, review);
   for (; worry != NULL; worry = worry->confirmation)
     if (worry->is_changed)

@@ -59,7 +59,12 @@ add_notices (SafeguardConcernItems *self)
         continue;
 
       const char *text = safeguard_casework_rule_get_text (notice, "says");
+      const char *family = safeguard_concern_step_get (self->layers, notice->id, "family");
 
+      /* This replaces an offer of voluntary help, but never a warning. */
+      if (family != NULL && self->plan->answer.tell_family == SAFEGUARD_TELL_FAMILY_YES
+          && self->plan->answer.action <= SAFEGUARD_ACTION_CHILD_IN_NEED)
+        safeguard_summary_set_family (&self->plan->answer, family, SAFEGUARD_TELL_FAMILY_YES);
       if (text == NULL)
         text = safeguard_concern_step_get (self->layers, notice->id, "notice");
       if (safeguard_casework_rule_is_set (notice, "safety"))

@@ -255,6 +255,53 @@ read_with_others (SafeguardConcernFile *file, SafeguardWorry *worry)
     g_ptr_array_add (file->pool, worry);
 }
 
+/* When the record first gave an age that makes @worry as serious as it is, or 0. */
+static guint
+find_age_entry (SafeguardConcernFile *file, const SafeguardWorry *worry)
+{
+  SafeguardReportDetails details = worry->details;
+  guint entered = 0;
+
+  for (guint i = 0; i < file->n_entries; i++)
+    {
+      details.age = safeguard_concern_read_age (file, file->entries[i].entry.event,
+                                                worry->entry->entry.at.day, &entered);
+      if (details.age >= 0
+          && answer (file, file->thresholds, &details)->severity
+                 >= worry->report.meaning.answer->severity)
+        return entered;
+    }
+  return 0;
+}
+
+/* If an age that was entered later makes a report more serious, no decision in between answers
+ * that. */
+static void
+read_with_later_age (SafeguardConcernFile *file, const SafeguardWorry *worry)
+{
+  SafeguardReportDetails details = worry->details;
+
+  if (details.age < 0 || file->n_entries == 1
+      || worry->report.meaning.severity < SAFEGUARD_SEVERITY_POSSIBLE_HARM)
+    return;
+  details.age = -1;
+
+  SafeguardReportMeaning before = find_meaning (file, &details, worry->report.meaning.flags);
+  guint entered
+      = before.severity < worry->report.meaning.answer->severity ? find_age_entry (file, worry) : 0;
+
+  if (entered <= worry->report.entered)
+    return;
+
+  SafeguardWorry *whole = safeguard_worry_new (file, worry->entry, SAFEGUARD_REPORT_CONFIRMED);
+
+  whole->is_combined = TRUE;
+  whole->details.facts = safeguard_facts_copy (details.facts);
+  whole->report.entered = entered;
+  whole->report.already[0] = before;
+  safeguard_worry_add (file, whole);
+}
+
 /* --- each kind of entry */
 
 static SafeguardSeverity
@@ -391,6 +438,7 @@ report_facts (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
     }
   if (!safeguard_worry_is (worry, SAFEGUARD_REPORT_EMERGENCY))
     read_with_others (file, worry);
+  read_with_later_age (file, worry);
 }
 
 static void
@@ -431,6 +479,17 @@ replace_judgement (SafeguardConcernFile *file, SafeguardWorry *worry)
   g_hash_table_insert (file->judgements, role, worry);
 }
 
+/* The answers so far say which part of a level for both need and protection is meant. */
+static void
+narrow_judgement (SafeguardConcernFile *file, SafeguardWorry *worry, SafeguardConcern *concern)
+{
+  g_autoptr (SafeguardLevelRuling) ruling = safeguard_level_ruling_new (
+      file->thresholds, concern, safeguard_facts_copy (file->latest), SAFEGUARD_MOMENT_NONE);
+
+  if (ruling->judged.duty != NULL)
+    worry->details.duty = safeguard_duty_get_id (ruling->judged.duty);
+}
+
 static void
 report_judgement (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
 {
@@ -454,6 +513,8 @@ report_judgement (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
 
   worry->details.facts = safeguard_facts_new (file->thresholds->vocabulary);
   worry->details.duty = duty != NULL ? safeguard_duty_get_id (duty) : NULL;
+  if (g_strcmp0 (worry->details.duty, SAFEGUARD_DUTY_POSSIBLE_HARM) == 0)
+    narrow_judgement (file, worry, concern);
   if (worry->details.is_referred && grade >= SAFEGUARD_GRADE_CHILD_IN_NEED)
     worry->details.reporter = SAFEGUARD_ROLE_SOCIAL_WORKER;
   safeguard_worry_add (file, worry);

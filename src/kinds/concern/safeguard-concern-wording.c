@@ -28,6 +28,7 @@ fill (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char *te
   g_string_replace (filled, "{date}", date, 0);
   g_string_replace (filled, "{count}", count, 0);
   g_string_replace (filled, "{by}", "soon", 0);
+  g_string_replace (filled, "{when}", task->urgency == SAFEGUARD_URGENCY_NOW ? "now" : "today", 0);
   return KEEP (g_string_free (filled, FALSE));
 }
 
@@ -49,6 +50,38 @@ word (SafeguardConcernItems *self,
                  == self->file->rules->defaults->document))
     return otherwise;
   return fill (self, task, own != NULL ? own : safeguard_concern_step_get (self->layers, id, key));
+}
+
+/* A pack's own wording under `record-steps`, or NULL if it leaves the default. */
+static const char *
+find_local_wording (SafeguardConcernItems *self, const char *id, const char *key)
+{
+  const char *text = safeguard_concern_step_get (self->layers, id, key);
+  const SafeguardNode *usual = safeguard_node_get (safeguard_step_defaults_peek ("concern"), id);
+
+  return g_strcmp0 (text, safeguard_node_say (usual, key)) != 0 ? text : NULL;
+}
+
+/* A step can deal with findings. The last one gives its alarm a code, and a pack can give a
+ * headline to any of them. */
+static void
+use_record_step (SafeguardConcernItems *self,
+                 const SafeguardCaseTask *task,
+                 SafeguardItemParts *parts)
+{
+  const SafeguardNode *usual
+      = safeguard_node_get (safeguard_step_defaults_peek ("concern"), task->step->item);
+  const char *text = find_local_wording (self, task->step->item, "headline");
+
+  SAFEGUARD_CASEWORK_FOREACH (finding,
+                              safeguard_node_get (safeguard_node_get (usual, "rule"), "findings"))
+    {
+      parts->finding = finding->text;
+      if (text == NULL)
+        text = find_local_wording (self, finding->text, "headline");
+    }
+  if (text != NULL && !self->plan->answer.is_past)
+    parts->headline = fill (self, task, text);
 }
 
 static const char *
@@ -286,6 +319,7 @@ word_open (SafeguardConcernItems *self, const SafeguardCaseTask *task, Safeguard
     parts->headline = safeguard_concern_step_get (
         self->layers, task->act,
         task->urgency == SAFEGUARD_URGENCY_NOW ? "headline-now" : "headline");
+  use_record_step (self, task, parts);
   parts->brief = word (self, task, "short", NULL);
   parts->family = word (self, task, "family", NULL);
   parts->why = word (self, task, "why", task->asked != NULL ? task->asked->why : NULL);
@@ -366,7 +400,10 @@ safeguard_concern_word_task (SafeguardConcernItems *self,
                                  : word (self, task, "do", asked != NULL ? asked->act : NULL);
   parts->name = word (self, task, "name", task->asked != NULL ? task->asked->name : NULL);
   parts->done_label = word (self, task, "done", asked != NULL ? asked->source.done : NULL);
-  parts->who = word (self, task, "who", asked != NULL && asked->who != NULL ? asked->who : alone);
+  parts->who
+      = asked == NULL && alone == NULL ? find_local_wording (self, task->step->item, "who") : NULL;
+  if (parts->who == NULL)
+    parts->who = word (self, task, "who", asked != NULL && asked->who != NULL ? asked->who : alone);
   parts->citations = task->step->rule.citations != NULL || asked == NULL
                          ? task->step->rule.citations
                          : asked->citations;

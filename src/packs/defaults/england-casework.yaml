@@ -44,6 +44,7 @@ casework:
     by: {}
     stage: {}
     latest: {}
+    to: {}
     reporter: {}
     record-keeper: {}
     date-of-birth: {}
@@ -166,11 +167,12 @@ casework:
 
   # A state that is named after a fact lasts beyond closure, and is used to read later reports.
   states:
-    disabled: {}
-    lives-in-another-area: {}
-    unborn-child: {from: [unborn-child, {gives: expected-birth}], until: [born, {lapsed: pregnancy}]}
+    disabled: {from: [disabled], until: [[{gives: disabled}, {not: disabled}]]}
+    lives-in-another-area: {from: [lives-in-another-area], until: [[{gives: lives-in-another-area}, {not: lives-in-another-area}]]}
+    unborn-child: {from: [unborn-child, {gives: expected-birth}], until: [born, [{gives: unborn-child}, {not: unborn-child}], {lapsed: pregnancy}]}
     child-protection-plan:
-      {from: [child-protection-plan], until: [{denied: child-protection-plan}, child-protection-plan-ended, case-closed]}
+      from: [child-protection-plan]
+      until: [[{gives: child-protection-plan}, {not: child-protection-plan}], child-protection-plan-ended, case-closed]
     dead: {from: [child-death-known], until: [{denied: child-died}]}
     kept-by-social-care: {from: [{record-keeper: social-worker}], until: [{gives: record-keeper}]}
     kept-outside: {from: [[{gives: record-keeper}, {not: {record-keeper: social-worker}}]], until: [{gives: record-keeper}]}
@@ -182,6 +184,9 @@ casework:
     core-group-met: {from: [core-group-held]}
     harm-reported: {from: [{reports: possible-harm}, {opened: emergency-order}], until: [episode-ends]}
     harm-denied: {from: [{denied: significant-harm}], until: [episode-ends]}
+    ruled-out-informally:
+      from: [[{denied: likely-significant-harm}, {any: [signs-of-harm, {is: harm-reported}]}, {not: social-care-knows}]]
+      until: [approach, referral-sent, taken-up, judgement, signs-of-harm-decided, report-decided]
     discussed: {from: [strategy-discussion], until: [episode-ends]}
     referred-repeatedly: {from: [contact-received, referral-received], at-least: 3, months: 12}
     newly-fostered: {from: [{opened: private-fostering}], until: [private-fostering-a-year-old], months: 12}
@@ -190,7 +195,7 @@ casework:
     handed-over: {from: [taken-over-elsewhere], until: [moved-in, {closed: protection-plan}]}
     left-without-plan: {from: [{closed: protection-plan}, [initial-conference-held, {denied: plan}]], until: [plan-began, closure]}
     closed-unanswered: {from: [[closure, {unanswered: possible-harm}]], until: [closure]}
-    active-after-death: {from: [[{any: [plan-began, child-seen, early-help-began, {reports: early-help}]}, stopped, {not: child-death-known}]]}
+    active-after-death: {from: [[{any: [plan-began, child-seen, early-help-began, transferred-in, {reports: early-help}]}, stopped, {not: child-death-known}]]}
     newly-in-care: {from: [{opened: care}], months: 3}
     imported-in-care: {from: [{stage: looked-after}], until: [{closed: care}]}
     on-hold: {from: [paused], until: [resumed, {reports: need}, approach, decided]}
@@ -235,6 +240,7 @@ casework:
     social-care-knows:
       - insider
       - [{not: {is: kept-outside}}, {any: [held, [judgement, by-social-care], [{in: contact}, {not: outsider}]]}]
+      - [child-death-known, {not: outsider}, {any: [left-social-care, {closed: enquiry}, {closed: protection-plan}, {closed: care}]}]
     for-social-worker: [[social-care-knows, {any: [{not: outsider}, by-social-care]}]]
     social-care-decides:
       - by-social-care
@@ -272,7 +278,9 @@ casework:
     manager-agreed: [[named, {any: [{done: manager-review}, [approved, social-care-decided]]}]]
     social-care-decided: [social-care-decides, [left-social-care, {not: waits}]]
     decided-by-name: [manager-agreed, [named, social-care-decides, {not: closure}, {not: let-go}]]
-    referral-answered: [[{closed: contact}, referral-decided], [{closed: referral}, {any: [taken-up, assessment-completed]}]]
+    referral-answered:
+      - [{closed: contact}, referral-decided]
+      - [{closed: referral}, {any: [taken-up, [assessment-completed, {any: [passed-on, {not: {started-with: held}}]}]]}]
     imported-later: [[imported, {any: [investigated, plan-began]}]]
     ruled-out: [[revised, {not: {level: possible-harm}}]]
 
@@ -368,7 +376,7 @@ casework:
     conference:
       name: Before the conference
       action: child-in-need
-      opens: [[{opened: enquiry}, {none: [on-plan, {in: care}, stopped]}]]
+      opens: [[{any: [{opened: enquiry}, [child-protection-plan-ended, {in: enquiry}]]}, {none: [on-plan, {in: care}, stopped]}]]
       closes: [initial-conference-held, conference-not-required, child-protection-plan-began, taken-over-elsewhere,
                conference-held-elsewhere, {stage: looked-after},
                [closure, {none: [{in: enquiry}, [no-further-action, {any: [{in: referral}, {in: contact}]}]]}]]
@@ -391,8 +399,8 @@ casework:
       cite: *outcomes
       opens: [[{closed: assessment}, assessment-completed], [{closed: need-plan}, child-in-need-plan-ended, {not: {in: early-help}}],
               [{closed: protection-plan}, {none: [conference-held-elsewhere, {in: early-help}]}], {closed: care},
-              [{closed: conference}, {any: [conference-not-required, initial-conference-held]}]]
-      unless: [held, {open: finish-closing}, closure]
+              [{closed: conference}, {any: [conference-not-required, initial-conference-held]}], [initial-conference-held, {denied: plan}]]
+      unless: [held, {open: finish-closing}, closure, stopped]
       closes: [plan-began, early-help-began, case-closed, transferred-out, [investigated, {not: {denied: enquiry}}], assessment-started,
                referral-received]
       closes-latest: [no-further-action]
@@ -420,7 +428,14 @@ casework:
   notices:
     enquiry-on-plan: {when: [[{in: enquiry}, on-plan]]}
     early-handover: {when: [[{is: handed-over}, {in: protection-plan}]]}
-    without-plan: {when: [[{in: next-step}, {is: left-without-plan}]]}
+    without-plan: {when: [[{any: [{in: next-step}, {in: assessment}]}, {is: left-without-plan}, {not: planned}]]}
+    under-protection: {when: [investigating, on-plan]}
+    early-help-on-plan:
+      when: [[{in: early-help}, on-plan]]
+      says: The child protection plan continues alongside early help. If the plan has ended, record that.
+    harm-ruled-out:
+      when: [[is-closed, {is: ruled-out-informally}, {not: {unanswered: possible-harm}}]]
+      says: A sign of harm was reported. Record who ruled out harm, and why.
     earlier-plan:
       when: [[{in: protection-plan}, {is: left-without-plan}]]
       says: A conference made no plan, but the earlier child protection plan is still open. If it has ended, record that.
@@ -756,7 +771,8 @@ casework:
       urgency: today
       ended-by: [initial-conference-held, conference-not-required, moved-in, transferred-out, closure, conference-held-elsewhere,
                  taken-over-elsewhere, {closed: protection-plan}]
-    transfer-in-conference: {once: true, ended-by: [episode-ends, transferred]}
+    # A further transfer keeps the due date, unless the last council recorded a departure, which has no `to`.
+    transfer-in-conference: {once: true, ended-by: [episode-ends, [transferred, {not: {gives: to}}]]}
     conference-elsewhere: {in: protection-plan, once: true, starts: [transferred-out, {ended: conference-elsewhere}], unless: [{none: [transferred-out, other-area-told]}], ended-by: [[other-area-told, {not: {started-with: other-area-told}}]]}
 
     # The referrer.
@@ -836,7 +852,19 @@ casework:
       implied: true
       do: Complete the section 47 enquiry, and record its outcome.
       by: as soon as you can
-    initial-conference: {in: conference, first-started-by: [section-47-enquiry-started], starts: [{opened: conference}]}
+    initial-conference: {in: conference, first-started-by: [section-47-enquiry-started], starts: [[{opened: conference}, {opened: enquiry}]]}
+    conference-after-plan:
+      item: initial-conference
+      whose: social-care
+      cite: *enquiries
+      in: conference
+      starts: [[{opened: conference}, {not: {opened: enquiry}}]]
+      urgency: today
+      do: The plan ended during an enquiry. Decide whether to hold a new conference. Its timescale runs from the strategy discussion.
+      short: Decide on a new conference
+      done: Initial child protection conference held
+      who: social worker and manager
+      act: initial-conference-held
     pre-birth-assessment: {once: true, ended-by: [assessment-completed, born, episode-ends]}
     young-carers-assessment: {once: true, ended-by: [episode-ends]}
     record-birth:
@@ -861,6 +889,7 @@ casework:
     core-group:
       in: protection-plan
       starts: &new-plan [{opened: protection-plan}, {done: transfer-in-conference}]
+      unless: [{open: transfer-in-conference}]
       ended-by: [review-conference-held, {done: transfer-in-conference}]
       unsure: [[followed, {not: {is: core-group-met}}]]
     first-review-conference: {in: protection-plan, starts: *new-plan, ended-by: [{done: transfer-in-conference}]}

@@ -132,7 +132,7 @@ concern:
     {headline: Agree today which council will visit the child, done: Visits agreed, covered-by: plan-from-elsewhere}
   conference-elsewhere/prepare:
     {headline: Keep visiting the child until the other council holds its conference, done: Visits arranged,
-     covered-by: moved-out-with-a-plan}
+     covered-by: handover-out}
   strategy-discussion/prepare:
     {done: Need for a section 47 enquiry decided, covered-by: begin-enquiries enquiries-in-protection section-47-enquiry}
   return-home-interview/prepare: {done: Child asked what happened, covered-by: ask-what-happened}
@@ -282,6 +282,7 @@ concern:
       keep-child-with-you listen-and-treat offer-help-again place-after-order place-after-police-protection
       refer-eating-disorder refer-if-declined refer-young-carer report-missing rule-out-harm safe-bed see-child
       see-paediatrician stay-with-child treat-as-child treat-eating-disorder visit-private-foster-home
+  under-protection: {family: Agree with the child's social worker what to tell the family.}
   lasting-warning: {family: Tell the family only what children's social care has agreed is safe to share.}
   enquiry-on-plan:
     not-needed: The child already has a child protection plan.
