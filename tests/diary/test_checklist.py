@@ -166,8 +166,9 @@ class Alarms(unittest.TestCase):
     def test_a_closed_case_is_not_an_alarm_until_there_is_a_new_report(self):
         record = concern()
         record.add('facts', at='2026-12-14', significant_harm=True, immediate_danger=False)
-        for day, name in enumerate(('referral-received', 'strategy-discussion', 'section-47-enquiry-completed',
-                                    'conference-not-required', 'assessment-completed', 'case-closed'), 15):
+        for day, name in enumerate(('referral-received', 'strategy-discussion', 'child-seen',
+                                    'section-47-enquiry-completed', 'conference-not-required', 'assessment-completed',
+                                    'case-closed'), 14):
             record.add(name, at=f'2026-12-{day}')
         answer = diary(record)
         self.assertEqual(answer['alarms'] + answer['entries'] + answer['undated'], [])

@@ -31,13 +31,17 @@ def early(kind, *events):
 class StepFormTest(unittest.TestCase):
     def test_a_step_before_its_timescale(self):
         for kind, start, step in [('concern', 'referral-received', 'referral-decided'),
-                                  ('concern', 'strategy-discussion', 'initial-conference-held'),
                                   ('concern', 'initial-conference-held', 'first-review-conference-held'),
                                   ('incident', 'authority-aware', 'notification-sent')]:
             with self.subTest(step):
                 self.assertEqual(early(kind, (start, '2026-12-14'), (step, '2026-12-11')),
                                  {('Fri 11 Dec 2026', 'Mon 14 Dec 2026')})
                 self.assertEqual(early(kind, (start, '2026-12-14T15:00'), (step, '2026-12-14')), set())
+
+    def test_an_earlier_conference_is_early_only_if_it_made_no_plan(self):
+        for plan, expected in ('no', {('Fri 11 Dec 2026', 'Mon 14 Dec 2026')}), ('yes', set()):
+            self.assertEqual(early('concern', ('strategy-discussion', '2026-12-14'),
+                                   ('initial-conference-held', '2026-12-11', {'plan': plan})), expected)
 
     def test_an_earlier_review_is_not_early(self):
         self.assertEqual(early('concern', ('initial-conference-held', '2026-04-01'),

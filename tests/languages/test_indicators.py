@@ -191,7 +191,8 @@ class Histories(unittest.TestCase):
         for *earlier, row in (('referral-received', 'case-closed', IN_NEED), ('referral-received', 'housing/worse'),
                               ('referral-received', SAFE, 'case-closed', 'housing/worse')):
             self.assertNotIn('referral-received', open_acts(make([IN_NEED], *earlier)))
-            self.assertIn('referral-received', open_acts(make([IN_NEED], *earlier, [row])))
+            self.assertIn('referral-received' if 'case-closed' in earlier else 'strategy-discussion',
+                          open_acts(make([IN_NEED], *earlier, [row])))
 
     def test_an_age_that_is_given_after_closure(self):
         self.assertIn('referral-received', open_acts(make(['discipline/smacks'], 'case-closed', {'age': 1})))

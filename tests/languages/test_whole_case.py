@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A concern as the child's whole case, including repeated, late and retracted events."""
+import json
 import random
 import unittest
 from datetime import date, timedelta
@@ -18,6 +19,7 @@ STEPS = '''contact-received referral-received referral-decided no-further-action
     case-closed transferred-in transferred-out other-area-told conference-held-elsewhere taken-over-elsewhere
     taken-into-police-protection police-protection-ended emergency-protection-order-made
     emergency-protection-order-extended emergency-protection-order-ended care-order-made'''.split()
+REPORTS = ('significant-harm-suspected', 'taken-into-police-protection', 'emergency-protection-order-made')
 HARM = '''immediate-danger immediate-danger-ended abuse neglect domestic-abuse exploitation went-missing self-harm
     unexplained-injury signs-of-harm signs-of-harm-decided'''.split()
 
@@ -34,8 +36,8 @@ def due(script):
     return [(clock.id, str(clock.due_day)) for clock in make(script).evaluate().due if clock.due_day]
 
 
-def items(record):
-    return {item.id: item for item in record.evaluate().checklist}
+def items(record, at=None):
+    return {item.id: item for item in record.evaluate(at).checklist}
 
 
 def random_events(seed):
@@ -81,7 +83,8 @@ class Closure(unittest.TestCase):
         for status, script in (
                 ('closed', 'no-further-action 09-08'),
                 ('closed', 'referral-received 09-10,case-closed 09-11'),
-                ('closed', 'facts 09-07 neglect=yes,case-closed 10-01'),
+                ('open', 'facts 09-07 neglect=yes,case-closed 10-01'),
+                ('closed', 'facts 09-07 neglect=yes,referral-decided 09-08,case-closed 10-01'),
                 ('closed', 'private-fostering-known 09-08,case-closed 10-01'),
                 ('on-hold', 'paused 09-08'),
                 ('open', 'paused 09-08,resumed 09-09'),
@@ -106,10 +109,11 @@ class Closure(unittest.TestCase):
             for status, script in (('open', '{}'), ('open', '{},contact-received 12-02'),
                                    ('open', 'referral-received 12-01T09:00,{}'),
                                    ('open', 'contact-received 12-01T09:00,{},no-further-action 12-02'),
-                                   ('closed', '{},contact-received 12-02,no-further-action 12-02'),
-                                   ('closed', 'referral-received 12-01T14:55,{}'),
-                                   ('closed', '{},became-looked-after 12-02,ceased-to-be-looked-after 12-03'),
-                                   ('closed', '{},referral-received 12-02')):
+                                   ('open', '{},contact-received 12-02,no-further-action 12-02'),
+                                   ('open', '{},referral-received 12-02'),
+                                   ('closed', '{},contact-received 12-02,'
+                                              'no-further-action 12-02 covers=e1 approved-by=manager reason=Checked'),
+                                   ('closed', '{},referral-received 12-02,strategy-discussion 12-02 enquiry=no')):
                 script = script.format(report.format('12-01T15:00')) + ',case-closed 12-03'
                 with self.subTest(script):
                     result = make(script).evaluate()
@@ -134,17 +138,21 @@ class Closure(unittest.TestCase):
             self.assertEqual(due(script + ',conference-not-required 12-02'), [])
 
     def test_no_action_on_a_contact_leaves_the_referral_alone(self):
-        for between in ('', 'no-further-action 12-22', 'private-fostering-known 12-21'):
+        for between in ('', 'private-fostering-known 12-21'):
             found = items(make(f'referral-received 12-21,contact-received 12-21,{between},no-further-action 12-22'))
             self.assertEqual([found[key].state for key in ('contact-decision@e2', 'referral-decision', 'assessment')],
                              ['done', 'due', 'due'], between)
+        twice = make('referral-received 12-21,contact-received 12-21,no-further-action 12-22,no-further-action 12-22')
+        self.assertEqual([items(twice)[key].ended_by for key in ('contact-decision@e2', 'assessment')], ['e3', 'e4'])
 
-    def test_the_headline_says_which_help_continues(self):
+    def test_early_help_is_reviewed_until_it_ends(self):
         for script in ('early-help-began 12-02',
                        'facts 12-01 additional-need=yes,early-help-began 12-02,step-done 12-02 step=rule-out-harm@e1',
-                       'referral-received 12-01,early-help-began 12-02,case-closed 12-02'):
-            self.assertIn('Early help continues', make(script).evaluate().summary.headline)
-            self.assertNotIn('continues', make(script + ',early-help-ended 12-10').evaluate().summary.headline)
+                       'referral-received 12-01,early-help-began 12-02,no-further-action 12-02'):
+            step = make(script).evaluate().summary.steps[0].checklist_id
+            self.assertEqual(items(make(script))[step].act, 'early-help-reviewed')
+            for ending in ('early-help-ended', 'case-closed'):
+                self.assertEqual(items(make(f'{script},{ending} 12-10'))[step].state, 'not-needed')
 
 
 class Duties(unittest.TestCase):
@@ -167,7 +175,7 @@ class Duties(unittest.TestCase):
         def steps(script):
             return [step.checklist_id for step in make(script).evaluate().summary.steps]
         self.assertEqual(steps('referral-received 12-22'), ['referral-decision', 'assessment/prepare@e1', 'assessment'])
-        self.assertEqual(steps('authority-aware 12-22')[:2], ['notify-panel/prepare@e1', 'notify-panel'])
+        self.assertEqual(steps('authority-aware 12-22')[:2], ['notify-panel', 'notify-panel/prepare@e1'])
         self.assertIn('notify-panel/rapid-review@e1', steps('authority-aware 12-22'))
 
     def test_ids_survive_a_late_entry_and_a_retraction(self):
@@ -199,7 +207,7 @@ class Duties(unittest.TestCase):
         found = items(make('referral-received 09-07,assessment-started 09-08,referral-received 12-21,'
                            'assessment-completed 12-22'))
         self.assertEqual([found[key].state for key in ('assessment', 'referral-decision@e3', 'assessment@e3')],
-                         ['done', 'due', 'due'])
+                         ['done', 'due', 'done'])
 
     def test_a_discussion_answers_a_suspicion_under_an_earlier_referral(self):
         record = make('referral-received 11-02,significant-harm-suspected 11-02,referral-received 11-03,'
@@ -216,9 +224,10 @@ class Duties(unittest.TestCase):
             steps = [step.act for step in make(f'{act} 12-01,{act} 12-02').evaluate().summary.steps]
             self.assertCountEqual(steps, set(steps))
 
-    def test_an_overdue_conference_is_not_also_a_question(self):
+    def test_an_overdue_conference_comes_first(self):
         self.assertEqual([step.checklist_id for step in make('strategy-discussion 11-03').evaluate().summary.steps],
-                         ['section-47-enquiry', 'initial-conference'])
+                         ['initial-conference', 'see-in-enquiry@e1', 'initial-conference/prepare@e1',
+                          'section-47-enquiry'])
 
     def test_an_open_item_never_disappears(self):
         for seed in range(60):
@@ -226,9 +235,12 @@ class Duties(unittest.TestCase):
             with self.subTest(seed=seed):
                 for event in random_events(seed):
                     record.add(event['type'], at=event['at'])
-                    after = items(record)
+                    after = items(record, event['at'] + 'T00:00')
                     for old in (item for item in before.values() if item.state in OPEN):
-                        new = after.get(old.id)
+                        # A conference takes over the work of a plan that was entered before it on the same date.
+                        same = (item for item in after.values() if event['type'] == 'initial-conference-held'
+                                and item.id not in before and (item.name, item.due) == (old.name, old.due))
+                        new = after.get(old.id) or next(same, None)
                         self.assertTrue(new and (new.state in OPEN or new.ended_by or new.ended_because),
                                         (old.id, [(one['type'], one['at']) for one in record.current_events]))
                     before = after
@@ -239,7 +251,8 @@ class Duties(unittest.TestCase):
             return {(item.act, item.state, item.started_by, item.ended_by) for item in items(record).values()}
 
         for seed in range(20):
-            events = list(enumerate(random_events(seed)))[:5]
+            # Reports are left out, because only a decision that is entered later answers one.
+            events = [(i, event) for i, event in enumerate(random_events(seed)) if event['type'] not in REPORTS][:5]
             self.assertEqual(list_endings(events),
                              list_endings(sorted(events, key=lambda pair: pair[1]['at'], reverse=True)), seed)
 
@@ -252,7 +265,10 @@ class Duties(unittest.TestCase):
         door = safeguard.Door()
         for seed in range(20):
             events = list(random_events(seed))
-            summary = make(','.join(f'{event["type"]} {event["at"][5:]}' for event in events)).evaluate().summary
+            # Like a record from before 1.5, the request is not expected to show that the child was seen.
+            stored = {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'rutland',
+                      'events': [{'id': f'e{n}', **event} for n, event in enumerate(events, 1)]}
+            summary = AREA.load(json.dumps(stored)).evaluate().summary
             answer = door.ask('journey', policy='rutland', model=True, at=NOW,
                               input={'id': 'c-1', 'events': events})['summary']
             with self.subTest(seed=seed):
@@ -270,7 +286,8 @@ class LaterEvents(unittest.TestCase):
     def test_a_death_ends_the_work_with_the_child(self):
         record = make(self.CONFERENCE + 'became-looked-after 11-11,child-death-known 11-12')
         self.assertEqual({key for key, item in items(record).items() if item.state in OPEN},
-                         {'child-death-response', 'child-death-notified', 'review-after-death@e6'})
+                         {'child-death-response', 'child-death-notified', 'review-after-death@e6',
+                          'check-siblings@e6', 'decide-on-harm@e6'})
         self.assertEqual(items(record)['core-group'].ended_by, 'e6')
         record.retract('e6', 'Wrong record')
         self.assertIn(items(record)['core-group'].state, OPEN)
@@ -291,13 +308,13 @@ class LaterEvents(unittest.TestCase):
                     self.assertNotIn(found[step].state, OPEN, step)
                     self.assertEqual(found[step].ended_by, f'e{script.count(",") + 2}', step)
 
-    def test_a_death_does_not_end_later_work(self):
+    def test_an_entry_after_a_death_is_questioned_and_a_report_is_still_answered(self):
         for death in ('child-death-known 12-01', 'facts 12-01 child-died=yes'):
-            for later, step in (('facts 12-01 goes-missing=yes', 'report-missing@e2'),
-                                ('became-looked-after 12-02', 'looked-after-first-visit'),
-                                ('taken-into-police-protection 12-21', 'police-protection'),
-                                ('transferred-in 12-21', 'handover-in@e2')):
-                self.assertIn(step, self.list_open(f'{death},{later}'))
+            for later, step, is_open in (('facts 12-01 goes-missing=yes', 'report-missing@e2', True),
+                                         ('taken-into-police-protection 12-21', 'strategy-discussion@e2', True),
+                                         ('became-looked-after 12-02', 'looked-after-first-visit', False),
+                                         ('transferred-in 12-21', 'handover-in@e2', False)):
+                self.assertEqual(step in self.list_open(f'{death},{later}'), is_open, later)
                 self.assertIn('another child', ' '.join(make(f'{death},{later}').evaluate().summary.notices))
 
     def test_the_end_of_protection_is_stated_once(self):
@@ -339,7 +356,7 @@ class LaterEvents(unittest.TestCase):
         result = make('facts 12-01 signs-of-harm=yes significant-harm=no likely-significant-harm=no,'
                       'case-closed 12-02').evaluate()
         self.assertEqual(result.status, 'closed')
-        self.assertIn('who ruled out harm', result.summary.headline)
+        self.assertIn('who ruled out harm', ' '.join(result.summary.notices))
 
     def test_an_open_assessment_replaces_the_early_help_level(self):
         need = 'facts 12-01 additional-need=yes significant-harm=no likely-significant-harm=no,'
@@ -353,7 +370,8 @@ class LaterEvents(unittest.TestCase):
 
     def test_one_assessment_covers_two_referrals(self):
         both = 'referral-received 12-01,referral-received 12-02,'
-        self.assertEqual(due(both + 'assessment-completed 12-10'), [])
+        self.assertEqual(due(both + 'assessment-completed 12-10'), [('referral-decision', '2026-12-03')])
+        self.assertEqual(due(both + 'referral-decided 12-03,assessment-completed 12-10'), [])
         self.assertIn('assessment', self.list_open(both + 'no-further-action 12-10'))
 
     def test_a_move_does_not_let_an_earlier_closure_end_the_conference(self):
@@ -365,34 +383,35 @@ class LaterEvents(unittest.TestCase):
         for script in ('significant-harm-suspected 12-22', 'taken-into-police-protection 12-22',
                        'authority-aware 12-22', 'facts 12-22 abuse=yes,referral-received 12-22'):
             steps = make(script).evaluate().summary.steps
-            self.assertEqual({step.contact for step in steps if 'social worker' in step.who}, {None}, script)
+            self.assertEqual({step.contact for step in steps if 'social worker' in str(step.who)}, {None}, script)
 
     def test_late_entries(self):
         late = make('referral-received 12-22,significant-harm-suspected 12-22,facts 12-18 likely-significant-harm=yes')
-        self.assertEqual(late.evaluate().next_steps[0].act, 'referral-received')
+        self.assertEqual(late.evaluate().next_steps[0].act, 'strategy-discussion')
+        self.assertIn('refer@e3', [key for key, item in items(late).items() if item.state in OPEN])
         self.assertIn('update-social-worker@e1', self.list_open(
-            'taken-into-police-protection 12-22,facts 11-02 child-protection-plan=yes,'
+            'taken-into-police-protection 12-22,facts 11-02 child-protection-plan=yes reporter=teacher,'
             'step-done 11-02 step=update-social-worker@e2'))
-        self.assertNotIn('strategy-discussion@e2',
-                         self.list_open('strategy-discussion 12-22,taken-into-police-protection 12-21'))
+        self.assertIn('strategy-discussion@e2',
+                      self.list_open('strategy-discussion 12-22,taken-into-police-protection 12-21'))
         result = make('case-closed 12-22,facts 12-01').evaluate()
         self.assertEqual((result.status, list(result.summary.questions)), ('closed', []))
         self.assertEqual(make('case-closed 12-22,facts 12-01 neglect=yes').evaluate().status, 'open')
 
     def test_a_new_report_does_not_end_making_the_child_safe(self):
-        for middle, urgency in (('', 'now'), ('step-done 12-21 step=make-safe@e2', 'today')):
+        for middle, step in (('', 'make-safe@e2'), ('step-done 12-21 step=make-safe@e2', 'make-safe@new')):
             script = f'referral-received 12-21,abuse 12-21,{middle},facts 12-22 sexual-abuse=yes id=new'
-            self.assertEqual(make(script).evaluate().summary.urgency, urgency)
-            self.assertEqual('make-safe@e2' in self.list_open(script), not middle)
-            self.assertIn('refer@new', self.list_open(script))
-            self.assertEqual(make(script + ',referral-received 12-22').evaluate().summary.urgency, 'now')
+            for later in ('', ',referral-received 12-22'):
+                summary = make(script + later).evaluate().summary
+                self.assertEqual((summary.urgency, summary.steps[0].checklist_id), ('now', step))
+                self.assertIn('strategy-discussion@new', self.list_open(script + later))
 
     def test_a_new_report_after_a_conference(self):
         first, heard, new = (make(script).evaluate().summary for script in (
             'facts 12-22 sexual-abuse=yes', self.CONFERENCE, self.CONFERENCE + 'facts 12-22 sexual-abuse=yes'))
         self.assertNotEqual(heard.family, first.family)
-        self.assertEqual((new.family, new.urgency), (first.family, first.urgency))
-        self.assertIn('new information', new.steps[0].act)
+        self.assertEqual((new.family, new.urgency), (first.family, 'now'))
+        self.assertEqual([step.checklist_id for step in new.steps[:2]], ['make-safe@e5', 'strategy-discussion@e5'])
 
     def test_a_referral_overtakes_a_lower_judgement(self):
         plain, judged = (make(f'facts 12-01 disabled=yes,{middle},referral-received 12-22').evaluate().summary
@@ -453,13 +472,14 @@ class WorkingTogether(unittest.TestCase):
     def test_an_assessment_that_overruns_needs_reasons(self):
         step = 'assessment/overrun@e1'
         # 45 working days from Tuesday 1 September end on 3 November.
-        for later, state in (('', 'due'), ('assessment-completed 11-03', 'not-needed'),
+        for later, state in (('', 'due'),
                              ('assessment-completed 11-04', 'due'), (f'step-done 11-04 step={step}', 'done'),
                              ('assessment-completed 11-04 reason=Interpreter', 'done'),
-                             ('assessment-completed 11-04,case-closed 11-05', 'not-recorded'),
-                             ('no-further-action 11-05', 'not-recorded')):
+                             ('assessment-completed 11-04,case-closed 11-05', 'not-needed'),
+                             ('no-further-action 11-05', 'not-needed')):
             self.assertEqual(items(make('referral-received 09-01,' + later))[step].state, state, later)
-        self.assertNotIn(step, items(make('referral-received 12-01')))
+        for script in ('referral-received 12-01', 'referral-received 09-01,assessment-completed 11-03'):
+            self.assertEqual({step, 'assessment'} & set(items(make(script))), {'assessment'})
 
     def test_a_manager_decides_on_a_referral_from_2023(self):
         for now in ('2019-06-03T12:00', NOW):
@@ -472,7 +492,8 @@ class WorkingTogether(unittest.TestCase):
                             ('missing-from-education=yes', 'ask-about-absence'),
                             ('in-police-protection=yes', 'consider-other-children'),
                             ('in-police-protection=yes lives-in-another-area=yes', 'consult-responsible-council')):
-            self.assertEqual(items(make('facts 12-22 ' + facts))[step + '@e1'].state, 'due')
+            self.assertEqual(items(make('facts 12-22 ' + facts))[step + '@e1'].state,
+                             'advice' if step == 'assess-parent-carer' else 'due')
 
     def test_support_is_considered_when_there_is_no_plan(self):
         for plan in ('yes', 'no'):

@@ -5,6 +5,8 @@ import unittest
 import safeguard
 from advice import NO_HARM, NOW, concern, list_signs
 
+APPROVED = {'covers': ['e1'], 'approved-by': 'team manager', 'reason': 'The checks found no harm'}
+
 
 def on(day, act='facts', **fields):
     return act, {'at': f'2026-12-{day:02}', **fields}
@@ -34,22 +36,26 @@ class AdviceItemsTest(unittest.TestCase):
         for options in {}, {'packs_version': '2026.12.27'}:
             for fact in 'talk-of-suicide', 'goes-missing':
                 record = safeguard.Area.open('leeds', now=NOW, **options).create('concern')
-                for event in on(4, **{fact: True}), on(4, 'referral-received'), on(7, 'no-further-action'):
+                for event in on(4, **{fact: True}), on(4, 'referral-received'), on(7, 'no-further-action', **APPROVED):
                     record.add(*event)
                 result = record.evaluate()
                 self.assertEqual(result.status, 'open', fact)
                 self.assertIn(result.summary.urgency, ('now', 'today'))
-                record.add('step-done', step=result.summary.steps[0].checklist_id)
+                # The older packs give medical help one id for the referrer and another for the social worker.
+                self.assertEqual(len(list_open(record)), 2 if options and fact == 'talk-of-suicide' else 1)
+                for step in list_open(record):
+                    record.add('step-done', step=step)
                 self.assertEqual(record.evaluate().status, 'closed', fact)
 
-    def test_a_deadline_counts_from_the_first_report(self):
+    def test_a_deadline_counts_from_its_own_report(self):
         """Both are due after 1 working day, and 4 December is a Friday."""
         for fact, rule, act in (('fgm-found', 'fgm-report', 'fgm-reported'),
                                 ('allegation-against-staff', 'lado-informed', 'designated-officer-informed')):
             for later in ([], [on(8, **{fact: True})], [on(8, immediate_danger=True)], [on(8, 'case-closed')]):
                 record = concern(on(4, **{fact: True}), *later)
+                repeats = [(f'{rule}@e2', '2026-12-09', True) for _, fields in later if fact in fields]
                 self.assertEqual([(one.checklist_id, str(one.due), one.overdue) for one in record.evaluate().due],
-                                 [(f'{rule}@e1', '2026-12-07', True)])
+                                 [(f'{rule}@e1', '2026-12-07', True), *repeats])
                 record.add(*on(9, act))
                 self.assertEqual(items(record)[f'{rule}@e1'].state, 'done')
                 self.assertNotIn('event-not-counted', [one.code for one in record.evaluate().findings])
@@ -77,14 +83,14 @@ class AdviceItemsTest(unittest.TestCase):
         self.assertEqual(items(record)['call-999@e1'].ended_by, 'e4')
 
     def test_a_closure_never_covers_a_later_entry(self):
-        history = [on(1, abuse=True), on(1, 'referral-received'), on(3, 'case-closed')]
+        history = [on(1, abuse=True), on(1, 'referral-received'), on(3, 'case-closed', **APPROVED)]
         self.assertEqual(list_open(concern(*history)), set())
         for sign in list_signs():
-            corrected = concern(*history[:2], on(15, 'case-closed'))
+            corrected = concern(*history[:2], on(15, 'case-closed', **APPROVED))
             corrected.correct('e1', 'Left out', {sign if sign != 'abuse' else 'neglect': True})
             for record in corrected, *(concern(*history, on(day, **{sign: True})) for day in (3, 9)):
                 self.assertIn(record.evaluate().summary.urgency, ('now', 'today'), sign)
-        self.assertEqual(list_open(concern(*history, on(9, additional_need=True))), {'review-after-closure@e4'})
+        self.assertEqual(list_open(concern(*history, on(9, additional_need=True))), {'begin-early-help@e4'})
 
     def test_a_closure_never_covers_a_correction_that_reports_harm(self):
         judgement = on(1, 'judgement', duty='early-help', by='social-worker', reason='Seen at home')
@@ -94,12 +100,15 @@ class AdviceItemsTest(unittest.TestCase):
             self.assertIn(record.evaluate().summary.urgency, ('now', 'today'), change)
 
     def test_a_change_of_age_opens_a_closed_case(self):
-        history = [on(1, sexual_activity=True, age=15), on(1, 'contact-received'), on(2, 'no-further-action')]
+        history = [on(1, sexual_activity=True, age=15), on(1, 'contact-received'),
+                   on(2, 'no-further-action', **APPROVED)]
         self.assertEqual(list_open(concern(*history, on(4, age=15))), set())
-        self.assertIn('refer@e4', list_open(concern(*history, on(4, age=12))))
+        known = on(1, sexual_activity=True, age=12), *history[1:]
+        self.assertEqual(list_open(concern(*known, on(4, date_of_birth='2014-06'))), set())
+        self.assertIn('strategy-discussion@e1', list_open(concern(*history, on(4, age=12))))
         record = concern(*history)
         record.correct('e1', 'Mistake', {'age': 12})
-        self.assertEqual(list_open(record), {'review-after-closure@e1'})
+        self.assertIn('strategy-discussion@e1', list_open(record))
 
     def test_a_child_who_is_no_longer_back_is_reported_again(self):
         record = concern(on(1, goes_missing=True), on(1, 'step-done', step='report-missing@e1'),
@@ -130,23 +139,25 @@ class AdviceItemsTest(unittest.TestCase):
 
     def test_a_conference_overtakes_the_discussion_of_earlier_reports(self):
         record = concern(on(1, significant_harm=True, child_protection_plan=True), on(1, 'referral-received'))
-        steps = {'strategy-discussion@e1', 'begin-enquiries@e2', 'consider-new-discussion@e1'}
-        self.assertEqual(steps - list_open(record), {'consider-new-discussion@e1'})
+        self.assertEqual([items(record)[step].state for step in ('strategy-discussion@e1', 'begin-enquiries@e1')],
+                         ['due', 'advice'])
         record.add(*on(8, 'initial-conference-held'))
-        self.assertEqual({items(record)[step].ended_by for step in steps}, {'e3'})
+        self.assertEqual(items(record)['strategy-discussion@e1'].ended_by, 'e3')
+        self.assertNotIn('begin-enquiries@e1', items(record))
         record.add(*on(9, sexual_abuse=True))
         self.assertIn('strategy-discussion@e4', list_open(record))
-        self.assertIn('refer@e1', list_open(concern(on(1, abuse=True), on(8, 'initial-conference-held'))))
+        self.assertIn('refer@e1', list_open(concern(on(1, abuse=True, record_keeper='teacher'),
+                                                    on(8, 'initial-conference-held'))))
 
     def test_a_routine_question_ends_with_the_referral_while_a_plan_continues(self):
         record = concern(on(1, 'initial-conference-held'), on(2, parent_in_prison=True, disabled=True),
                          on(2, 'referral-received'), on(3, 'no-further-action'))
-        self.assertEqual(items(record)['ask-who-cares@e2'].ended_by, 'e4')
+        self.assertEqual({'ask-who-cares@e2', 'core-group'} & set(items(record)), {'core-group'})
 
-    def test_the_social_worker_hears_of_each_new_report(self):
-        record = concern(on(1, child_protection_plan=True), on(1, 'step-done', step='update-social-worker@e1'),
-                         on(1, 'step-done', step='consider-new-discussion@e1'), on(8, neglect=True))
-        self.assertLessEqual({'update-social-worker@e4', 'consider-new-discussion@e4'}, list_open(record))
+    def test_social_care_hears_of_each_new_report(self):
+        told = on(1, child_protection_plan=True), on(1, 'step-done', step='update-social-worker@e1')
+        self.assertEqual(list_open(concern(*told, on(8, neglect=True))), {'refer@e3'})
+        self.assertIn('update-social-worker@e3', list_open(concern(*told, on(8, bullying=True))))
 
     def test_early_help_has_the_same_contact_on_a_saturday(self):
         for options in {}, {'packs_version': '2026.12.27'}:
@@ -166,18 +177,17 @@ def list_steps(*events):
 class MovingOnTest(unittest.TestCase):
     """The summary keeps up with the case."""
 
-    def test_preparation_comes_first(self):
+    def test_the_child_is_seen_first_and_advice_follows_its_task(self):
         for facts, more in ((on(14, disabled=True), ['assess-parent-carer@e1']), (on(14, neglect=True), []),
                             (on(14, 'contact-received'), [])):
             self.assertEqual(list_steps(facts, on(14, 'referral-received'), on(15, 'referral-decided')),
                              ['assessment/prepare@e2', *more, 'assessment'])
         self.assertEqual(list_steps(on(7, 'strategy-discussion'), on(9, 'section-47-enquiry-completed')),
-                         ['initial-conference/prepare@e1', 'initial-conference'])
+                         ['initial-conference', 'initial-conference/prepare@e1'])
 
     def test_a_later_event_ends_the_first_advice(self):
         for fact, event, step in (('nobody-to-care', 'section-47-enquiry-started', 'stay-with-child@e1'),
                                   ('additional-need', 'referral-received', 'begin-early-help@e1'),
-                                  ('additional-need', 'referral-received', 'rule-out-harm@e1'),
                                   ('homeless-at-16-or-17', 'became-looked-after', 'safe-bed@e1')):
             record = concern(on(1, **{fact: True}), on(2, event))
             self.assertEqual(items(record)[step].ended_by, 'e2')
@@ -194,10 +204,10 @@ class MovingOnTest(unittest.TestCase):
             self.assertEqual(record.evaluate().summary.urgency, 'today')
 
     def test_a_decision_covers_only_the_signs_that_it_could_and_did_consider(self):
-        def decide(**fields):
-            return on(3, 'signs-of-harm-decided', **fields)
+        def decide(by='social worker', **fields):
+            return on(3, 'signs-of-harm-decided', by=by, **fields)
 
-        for events, is_decided in (([decide()], True), ([decide(by='social worker')], True),
+        for events, is_decided in (([decide()], True), ([on(3, 'signs-of-harm-decided')], False),
                                    ([decide(about='neglect'), decide(about='abuse')], True),
                                    ([decide(about='neglect')], False), ([decide(about='xyzzy')], False),
                                    ([decide(by='mother')], False), ([decide(), on(4, 'neglect')], False),
@@ -228,7 +238,7 @@ class MovingOnTest(unittest.TestCase):
     def test_nobody_decides_whether_to_begin_an_enquiry_that_is_under_way(self):
         for first, is_asked in ('contact-received', True), ('strategy-discussion', False):
             record = concern(on(7, first), on(14, 'significant-harm-suspected'))
-            self.assertEqual('strategy-discussion/prepare@e2' in list_open(record), is_asked)
+            self.assertEqual('begin-enquiries@e2' in items(record), is_asked)
 
     def test_siblings_are_checked_once(self):
         steps = list_steps(on(15, sibling_harmed=True, child_seriously_harmed=True))
@@ -240,7 +250,7 @@ class MovingOnTest(unittest.TestCase):
         self.assertIn('safe until', str(record.evaluate().summary))
         record.add('case-closed')
         self.assertNotIn('safe until', str(record.evaluate().summary))
-        self.assertFalse(record.evaluate().summary.rule)
+        self.assertEqual(record.evaluate().status, 'closed')
 
     def test_a_conference_with_no_plan_starts_no_core_group(self):
         for middle in [], [on(3, 'child-protection-plan-ended')]:
@@ -252,15 +262,23 @@ class MovingOnTest(unittest.TestCase):
         for options in {}, {'packs_version': '2026.12.27'}:
             for report in (on(15, immediate_danger=True), on(15, overdose=True), on(15, 'immediate-danger'),
                            ('note', {'text': 'He is not breathing'})):
-                for earlier in [], [on(1, 'referral-received')]:
+                for earlier in [], [on(1, reporter='teacher'), on(1, 'referral-received')]:
                     record = safeguard.Area.open('leeds', now=NOW, **options).create('concern')
                     for event in *earlier, report:
                         record.add(*event)
-                    step = record.evaluate().summary.steps[1].checklist_id
-                    self.assertIn('referral-received', [one.act for one in record.evaluate().next_steps])
+                    steps = [one.checklist_id for one in record.evaluate().summary.steps]
+                    step = 'update-social-worker@e3' if earlier else steps[1]
+                    self.assertIn(step, steps)
+                    self.assertIn('step-done' if earlier else 'referral-received',
+                                  [one.act for one in record.evaluate().next_steps])
                     record.add('referral-received')
                     self.assertEqual(items(record)[step].state, 'done', (options, report, earlier))
                     self.assertTrue(record.evaluate().summary.danger)
+
+    def test_an_emergency_on_an_open_case_says_how_to_reach_social_care(self):
+        steps = concern(on(1, 'referral-received'), on(15, immediate_danger=True)).evaluate().summary.steps
+        self.assertEqual([step.checklist_id for step in steps], ['call-999@e2', 'decide-on-harm/pass-on@e2'])
+        self.assertTrue(steps[1].contact)
 
 
 if __name__ == '__main__':

@@ -65,7 +65,8 @@ class JudgementsTest(unittest.TestCase):
                 ([enquiry, judge('prevent-referral', 11)], 'refer-now'),
                 ([judge(4, by='teacher'), judge(2, 11, 'nurse')], 'refer-now'),
                 ([judge(4, by='teacher'), judge(2, 11, 'Teacher')], 'early-help'),
-                ([judge(4, by='teacher'), judge(2, 11)], 'early-help'),
+                ([judge(4, by='teacher'), judge(2, 11)], 'refer-now'),
+                ([judge(4, by='teacher'), judge(2, 11, covers=['e2'], **{'approved-by': 'manager'})], 'early-help'),
                 ([signs, judge('section-47', signs=['abuse']), judge('early-help', 11, signs=['neglect'])],
                  'refer-now'),
                 ([danger], 'emergency'),
@@ -92,7 +93,7 @@ class JudgementsTest(unittest.TestCase):
     def test_the_strategy_discussion_is_not_asked_for_twice(self):
         for day in (9, 10, 11):
             held = step('strategy-discussion', day)
-            result = concern(NEED, held, judge('section-47')).evaluate()
+            result = concern(NEED, *sorted([held, judge('section-47')], key=lambda event: event[1]['at'])).evaluate()
             expected = concern({**NEED, 'significant-harm': True}, held).evaluate()
             self.assertEqual(outline(result.summary), outline(expected.summary))
             self.assertEqual([one.id for one in result.due], [one.id for one in expected.due])
@@ -112,13 +113,20 @@ class JudgementsTest(unittest.TestCase):
             self.assertIn('10 Dec 2026', after.notices[0])
 
     def test_social_care_is_told_of_a_later_report(self):
-        for history in ([judge('section-47')], [{'reporter': 'teacher'}, step('referral-received', 1)],
-                        [step('referral-received', 1), step('assessment-completed', 2)]):
-            self.assertEqual(outline(summarise(*history, {'significant-harm': True})), outline(REFER), history)
+        report, referral = {'significant-harm': True}, step('referral-received', 1)
+        self.assertEqual(outline(summarise(judge('section-47'), report)), outline(REFER))
+        for history, item in (([{'reporter': 'teacher'}, referral], 'update-social-worker@e3'),
+                              ([referral, step('assessment-completed', 2)], 'strategy-discussion/pass-on@e3')):
+            summary = summarise(*history, report)
+            self.assertEqual((summary.action, summary.urgency), ('refer-now', 'now'))
+            self.assertIn(item, [one.checklist_id for one in summary.steps])
 
     def test_a_contradiction_leads_the_summary(self):
         for choice in ('early-help', 3):
             summary = summarise({**NEED, 'significant-harm': True}, judge(choice))
+            self.assertEqual((summary.action, summary.urgency, summary.steps[0].checklist_id),
+                             ('refer-now', 'today', 'strategy-discussion@e1'))
+            summary = summarise({**NEED, 'significant-harm': True}, judge(choice, by='teacher'))
             self.assertEqual((summary.action, summary.urgency, summary.short), ('refer-now', 'now', REFER.short))
             self.assertRegex(summary.headline, f'10 Dec 2026.*{REFER.headline}')
 
@@ -203,16 +211,17 @@ class ManagerReviewTest(unittest.TestCase):
                 is_lower = judged < seen and levels[judged] != levels[seen]
                 self.assertEqual(list_states(record, 'manager-review'), ['due'] * is_lower, (area, seen, judged))
                 shown = [one.checklist_id.startswith('manager-review') for one in record.evaluate().summary.steps]
-                self.assertEqual((any(shown[:1]), any(shown)), (False, is_lower), (area, seen, judged))
+                # The review is for today, so it leads a child in need referral but not one for protection.
+                self.assertEqual((any(shown[:1]), any(shown)), (is_lower and seen == 3, is_lower), (area, seen, judged))
 
     def test_a_long_summary_still_challenges_it(self):
         facts = {**PatternsTest.BABY, 'young-carer': True, 'at': '2026-12-09'}
         self.assertIn("judgement of 'Universal'", str(summarise(facts, choose(1))))
 
-    def test_a_pattern_does_not_reopen_a_closed_case(self):
+    def test_a_closure_ends_the_review_of_a_pattern_but_not_of_a_low_judgement(self):
         events = [{**PatternsTest.BABY, 'at': '2026-12-09'}, choose(2), step('case-closed', 11)]
-        for rule in ('manager-review', 'review-pattern'):
-            self.assertEqual(list_states(concern(*events), rule), ['not-needed'])
+        for rule, state in (('manager-review', 'due'), ('review-pattern', 'not-needed')):
+            self.assertEqual(list_states(concern(*events), rule), [state])
 
     def test_what_ends_it(self):
         low = [see(SEEN[3]), choose(2, id='j')]

@@ -66,7 +66,8 @@ class SignPairsTest(unittest.TestCase):
                      [('judgement', decision)]]
         for fact, history in itertools.product(('child-died', 'child-seriously-harmed'), histories):
             steps = summarise({fact: True}, *history).steps
-            self.assertEqual([step.by for step in steps if 'other children' in step.act], ['today'], (fact, history))
+            self.assertEqual([step.by for step in steps if step.checklist_id == 'check-siblings@e1'], ['today'],
+                             (fact, history))
 
 
 if __name__ == '__main__':

@@ -8,14 +8,14 @@ from test_summaries import DISCUSSION, REFERRAL, make, to_do, yes
 
 
 class Steps(unittest.TestCase):
-    def test_seeing_a_bruised_baby_comes_before_a_parents_illness(self):
+    def test_seeing_a_bruised_baby_comes_first_in_an_enquiry(self):
         facts = yes('non-mobile-baby-with-bruise', 'mental-health-problems-in-the-family')
         history = make('concern', facts, DISCUSSION)
         self.assertEqual([step.checklist_id for step in history.result.summary.steps[:3]],
-                         ['see-paediatrician@w1', 'section-47-enquiry', 'check-parents-illness@w1'])
+                         ['see-paediatrician@w1', 'see-in-enquiry@w2', 'section-47-enquiry'])
 
     def test_a_closure_that_answers_nothing_keeps_the_steps_for_now(self):
-        for events, is_kept in (((), True), ((REFERRAL,), False)):
+        for events, is_kept in (((), True), ((REFERRAL,), True), ((REFERRAL, (DISCUSSION, {'enquiry': 'no'})), False)):
             history = make('concern', yes('forced-marriage'), *events, 'no-further-action')
             self.assertEqual('prevent-removal' in to_do(history), is_kept)
 
@@ -30,20 +30,22 @@ class Steps(unittest.TestCase):
 
     def test_social_care_is_not_told_to_refer_a_note_to_itself(self):
         note = 'note', {'text': 'He is often hungry and his clothes are dirty.'}
-        for events, must_refer in (((note, REFERRAL), False), ((REFERRAL, note), True)):
-            self.assertEqual('tell social care' in make('concern', *events).result.summary.headline, must_refer)
+        for events, step in (((note,), 'refer'), ((note, REFERRAL), 'check-note'), ((REFERRAL, note), 'check-note')):
+            history = make('concern', *events)
+            self.assertEqual(to_do(history) & {'refer', 'check-note'}, {step})
+            self.assertEqual('tell social care' in history.result.summary.headline, step == 'refer')
 
-    def test_a_step_and_its_timescale_are_one_item_when_harm_is_suspected_again(self):
+    def test_harm_that_is_suspected_again_needs_one_decision(self):
         harm = 'significant-harm-suspected'
         for events, state in ((('went-missing', harm, 'initial-conference-held', harm), 'due'),
-                              (('neglect', harm, DISCUSSION, harm, DISCUSSION, harm), 'done')):
+                              (('neglect', harm, DISCUSSION, harm, DISCUSSION, harm), 'not-needed')):
             record = area_of(SETTINGS[0]).create('concern')
             for n, event in enumerate(events):
                 record.add(event, id=f'e{n}')
             items = list(record.evaluate().checklist)
-            self.assertEqual([item.state for item in items if item.id == 'strategy-discussion@e3'], [state])
+            self.assertEqual([item.state for item in items if item.id == 'decide-on-harm@e3'], [state])
             self.assertEqual(len({item.id for item in items}), len(items))
-            self.assertIn('due', [item.state for item in items if item.act == DISCUSSION])
+            self.assertIn('due', [item.state for item in items if item.act == 'report-decided'])
 
     def test_a_late_report_of_harm_keeps_its_open_step_and_id_when_its_timescale_is_met(self):
         record = safeguard.Area('rutland', now='2026-12-20').create('concern')
@@ -54,7 +56,7 @@ class Steps(unittest.TestCase):
         states = {item.id: item.state for item in items}
         self.assertEqual(len(states), len(items))
         self.assertEqual(states['strategy-discussion@e3'], 'due')
-        self.assertEqual(states['strategy-discussion/timescale@e3'], 'done')
+        self.assertEqual([item.ended_by for item in items if item.id == 'strategy-discussion'], ['e2'])
 
 
 if __name__ == '__main__':

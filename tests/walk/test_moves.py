@@ -208,13 +208,13 @@ class Import(Case):
         self.assertEqual(states(record)['assessment'], 'overdue')
 
     def test_a_plan_answers_the_reports_that_led_to_it(self):
-        steps = {'weigh-harm', 'decide-on-harm', 'begin-enquiries'}
+        steps = {'weigh-harm', 'decide-on-harm', 'strategy-discussion'}
 
         def open_steps(script):
             return {step for step, state in states(make(script, KENT)).items() if state in OPEN} & steps
 
         plan = 'imported 11-02 stage=child-protection-plan'
-        for start, step in (('facts 09-01 significant-harm=yes, referral-received 09-02', 'begin-enquiries'),
+        for start, step in (('facts 09-01 significant-harm=yes, referral-received 09-02', 'strategy-discussion'),
                             ('facts 09-01 neglect=yes, referral-received 09-02', 'decide-on-harm'),
                             ('facts 09-01 domestic-abuse=yes', 'weigh-harm')):
             with self.subTest(start):

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Replacing the wording of every step and stage changes no id, state, date or urgency."""
 import functools
+import shutil
 import tempfile
 import unittest
 from pathlib import Path
@@ -52,26 +53,28 @@ class Rewording(unittest.TestCase):
     maxDiff = None
 
     def test_every_kind(self):
-        with tempfile.TemporaryDirectory() as folder:
+        with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as plain:
             for path in (*PACKS.glob('*.yaml'), *PACKS.glob('areas/*.yaml'), *PACKS.glob('models/model-2*.yaml')):
                 pack = yaml.compose(path.read_text(encoding='utf-8'), yaml.CBaseLoader)
                 reword(pack, ())
+                shutil.copy(path, plain)
                 Path(folder, path.name).write_text(yaml.serialize(pack, Dumper=yaml.CBaseDumper), encoding='utf-8')
-            open_area = functools.cache(lambda council, *packs: MovingArea(council, packs=[folder, *packs]))
+            # A built-in pack gets more from the model than a copy does, so both sides use copies.
+            open_area = functools.cache(lambda council, *packs: MovingArea(council, packs=list(packs)))
             for kind in KINDS:
                 with self.subTest(kind):
-                    self.compare(kind, open_area)
+                    self.compare(kind, open_area, (plain, folder))
 
-    def compare(self, kind, open_area):
+    def compare(self, kind, open_area, folders):
         n_reworded = 0
         histories = list(sample(1, [kind], 8))
         if kind == 'meeting':  # Only this vote has wording in a pack, and a short walk can miss it.
             histories.append(histories[0].add('vote', {'decision': 'notify-serious-incident', 'police': 'yes'}))
         for history in histories:
-            expected = position(history.result)
             MovingArea.today = history.today
-            result = open_area(history.council, *history.setting.packs).load(history.stored).evaluate()
-            self.assertEqual(position(result), expected, str(history))
+            areas = (open_area(history.council, folder, *history.setting.packs) for folder in folders)
+            expected, result = (area.load(history.stored).evaluate() for area in areas)
+            self.assertEqual(position(result), position(expected), str(history))
             n_reworded += MARK in result.to_json()
         if kind not in ('audit', 'risk', 'process', 'partnership'):  # Their steps may have no wording in a pack.
             self.assertGreater(n_reworded, 0)

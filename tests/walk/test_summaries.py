@@ -117,12 +117,12 @@ class Summaries(unittest.TestCase):
         contact = history.result.summary.steps[0].contact
         self.assertEqual([contact.count(part) for part in ('MASSH', '0161 217 6028', 'check it')], [1, 1, 1])
 
-    def test_a_new_report_leads_and_is_as_urgent_as_the_step_left_from_a_discussion(self):
+    def test_a_new_report_leads_after_an_enquiry(self):
         before = make('concern', yes('mental-health-problems-in-the-family'), DISCUSSION, 'conference-not-required')
-        self.assertEqual(before.result.summary.urgency, 'now')
-        for fact in ('neglect', 'sexual-abuse'):
-            result = before.later(1).add(*yes(fact)).result
-            self.assertEqual((result.summary.urgency, result.next_steps[0].act), ('now', REFERRAL))
+        self.assertEqual(to_do(before), {'decide-next-step'})
+        for fact, expected in (('neglect', ('today', 'decide-on-harm@w4')), ('sexual-abuse', ('now', 'make-safe@w4'))):
+            summary = before.later(1).add(*yes(fact)).result.summary
+            self.assertEqual((summary.urgency, summary.steps[0].checklist_id), expected)
 
     def test_a_new_report_does_not_make_an_allegation_less_urgent(self):
         before = make('concern', yes('allegation-against-staff'), REFERRAL, *ENQUIRY).later(1)
@@ -204,7 +204,7 @@ class Summaries(unittest.TestCase):
                              [expected])
 
     def test_a_concern_with_an_open_action_does_not_say_that_nothing_is_due(self):
-        for last in ('assessment-completed', 'case-closed'):
+        for last in ('no-further-action', 'case-closed'):
             history = make('concern', REFERRAL, ACTION, last)
             self.assertNotIn('Nothing', history.result.summary.headline)
             self.assertIn('Nothing', history.add('action-completed', {'action': 'A1'}).result.summary.headline)
@@ -232,15 +232,15 @@ class Summaries(unittest.TestCase):
         acts = [step.act for step in history.result.next_steps]
         self.assertLess(acts.index('report-sent-before-publication'), acts.index('action-moderated'))
 
-    def test_a_protection_plan_in_the_facts_comes_before_early_help(self):
+    def test_a_protection_plan_in_the_facts_continues_during_early_help(self):
         history = make('concern', yes('child-protection-plan'), *ENQUIRY, 'early-help-began')
-        self.assertRegex(history.result.summary.headline, '^The child protection plan continues')
+        self.assertIn('The child protection plan continues', ' '.join(history.result.summary.notices))
 
     def test_one_outcome_answers_two_enquiries(self):
         for outcome in (CONFERENCE, (CONFERENCE, {'plan': 'no'}), 'conference-not-required'):
             history = make('concern', REFERRAL, *ENQUIRY, *ENQUIRY, outcome).later(40)
             self.assertNotIn('initial-conference', to_do(history))
-            self.assertEqual([item.ended_by for item in history.result.checklist if item.act == CONFERENCE], ['w6'] * 2)
+            self.assertEqual([item.ended_by for item in history.result.checklist if item.act == CONFERENCE], ['w6'])
 
     def test_only_a_child_with_no_plan_needs_an_initial_conference(self):
         ended = 'child-protection-plan-ended'
@@ -250,7 +250,7 @@ class Summaries(unittest.TestCase):
                                   ((yes('child-protection-plan'), ended, *ENQUIRY), True)):
             history = make('concern', REFERRAL, *events)
             self.assertEqual('initial-conference' in to_do(history), is_needed, events)
-            self.assertEqual('review conference forward' in history.text, ended not in events, events)
+            self.assertEqual('review conference forward' in history.text, events[-1] == DISCUSSION, events)
 
     def test_a_review_on_the_first_day_of_care_counts(self):
         history = make('concern', 'became-looked-after').add('looked-after-review-held', {})
@@ -275,8 +275,9 @@ class Summaries(unittest.TestCase):
                              ['accommodate-unaccompanied-child@w1'])
 
     def test_the_social_worker_is_told_once(self):
-        history = make('concern', REFERRAL, CONFERENCE, yes('child-protection-plan', 'significant-harm'))
-        self.assertEqual(to_do(history) & {'refer', 'update-social-worker'}, {'refer'})
+        facts = {'child-protection-plan': 'yes', 'significant-harm': 'yes', 'reporter': 'teacher'}
+        history = make('concern', REFERRAL, CONFERENCE, ('facts', facts))
+        self.assertEqual(to_do(history) & {'refer', 'update-social-worker'}, {'update-social-worker'})
 
     def test_changed_decisions_have_at_most_one_note(self):
         history = make('incident', 'authority-aware', 'notification-sent', 'rapid-review-sent', 'no-review-decided',
@@ -493,11 +494,6 @@ class Summaries(unittest.TestCase):
         item, = (item for item in history.result.checklist if item.id == 'report-sent-to-ofsted')
         self.assertIn('now if late', item.to_do_label)
 
-    def test_the_plan_that_replaces_a_conference_is_named(self):
-        history = make('concern', 'child-protection-plan-began', DISCUSSION)
-        item, = (item for item in history.result.checklist if item.id.split('@')[0] == 'initial-conference')
-        self.assertEqual((item.state, item.ended_by), ('not-needed', 'w1'))
-
     def test_the_national_panel_does_not_appoint_a_local_reviewer(self):
         history = History(Setting('salford', date(2022, 10, 1)), 'incident', date(2022, 11, 1))
         for event in ('authority-aware', 'notification-sent', 'rapid-review-sent', 'local-review-decided'):
@@ -546,7 +542,7 @@ class Summaries(unittest.TestCase):
 
     def test_a_backdated_report_after_closure_gets_a_step_for_today(self):
         def warns(history):
-            return 'backdated-report' in to_do(history)
+            return bool({'refer', 'decide-on-harm', 'check-note'} & to_do(history))
 
         start = make('concern').later(18).add('facts', {'at': '2026-11-02', 'neglect': 'no'})
         referred = start.add(REFERRAL, {'at': '2026-11-04'})
@@ -557,15 +553,14 @@ class Summaries(unittest.TestCase):
                 history = referred.add(*closure).add(*report)
                 self.assertTrue(warns(history) and warns(history.later(30)), history.text)
                 self.assertTrue(warns(history.add(REFERRAL, {'at': '2026-11-01'})))
-                self.assertFalse(warns(history.add(REFERRAL, {})))
+                self.assertFalse(warns(history.add(REFERRAL, {}).add('referral-decided', {})))
                 self.assertFalse(warns(history.add(DISCUSSION, {})))
-                self.assertFalse(warns(referred.add(*report).add(*closure)))
-                self.assertFalse(warns(start.add(*report).add(REFERRAL, {'at': '2026-11-04'}).add(*closure)))
-                summary, step = history.result.summary, 'backdated-report@w4'
+                self.assertTrue(warns(referred.add(*report).add(*closure)))
+                self.assertTrue(warns(start.add(*report).add(REFERRAL, {'at': '2026-11-04'}).add(*closure)))
+                summary, step = history.result.summary, 'refer@w4'
                 self.assertEqual((summary.steps[0].checklist_id, summary.urgency), (step, 'today'))
-                self.assertIn('3 Nov 2026', summary.headline)
                 self.assertIn(step, [entry['checklist_id'] for entry in history.diary['undated']])
-                done = history.add('step-done', {'step': step})
+                done = history.add('step-done', {'step': 'backdated-report@w4'})  # Its id in version 1.4.
                 self.assertEqual([item.state for item in done.result.checklist if item.id == step], ['done'])
         closed = referred.add('case-closed', {'at': '2026-11-10'}).add('neglect', {'at': '2026-11-11'})
         self.assertFalse(warns(closed.add('assessment-started', {'at': '2026-11-12'})))
