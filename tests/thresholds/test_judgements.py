@@ -10,6 +10,7 @@ import safeguard
 from advice import NO_HARM, NOW, concern, list_signs, summarise
 
 DOOR = safeguard.Door()
+RULED_OUT = {**NO_HARM, 'at': '2026-12-10'}
 NEED = {'at': '2026-11-02', 'immediate-danger': False, 'additional-need': True}
 
 
@@ -44,7 +45,8 @@ class JudgementsTest(unittest.TestCase):
                 self.assertEqual(summary.tell_family, 'not-first')
 
     def test_a_level_for_both_need_and_protection(self):
-        for events, action in (([judge(4)], 'refer-today'), ([NO_HARM, judge(4)], 'child-in-need'),
+        for events, action in (([judge(4)], 'refer-today'), ([RULED_OUT, judge(4)], 'child-in-need'),
+                               ([judge(4), RULED_OUT], 'child-in-need'),
                                ([judge(4, duty='section-17')], 'child-in-need'),
                                ([judge(4, duty='section-47')], 'refer-now')):
             self.assertEqual(summarise(NEED, *events, area='stockport').action, action, events)
@@ -177,7 +179,7 @@ class StoredLevelTest(unittest.TestCase):
                        'Child in need': 'section-17', 'Child protection': 'section-47'}}
 
     def test_a_level_without_a_number(self):
-        for facts, action in (([], 'refer-today'), ([NO_HARM], 'child-in-need')):
+        for facts, action in (([], 'refer-today'), ([RULED_OUT], 'child-in-need')):
             result = concern(*facts, choose('Specialist Services'), area='leeds').evaluate()
             stored = json.loads(result.to_json())['result']['concern']['result']['judgements'][0]
             self.assertEqual([stored[key] for key in ('level', 'level_id', 'level_name', 'level_duty')],

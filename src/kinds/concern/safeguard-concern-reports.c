@@ -139,12 +139,35 @@ safeguard_worry_add (SafeguardConcernFile *file, SafeguardWorry *worry)
   safeguard_casework_add_report (file->casework, &worry->report);
 }
 
+/* The answers so far say which part of a level for both need and protection is meant. */
+static void
+narrow_judgement (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  if (g_strcmp0 (worry->details.duty, SAFEGUARD_DUTY_POSSIBLE_HARM) != 0)
+    return;
+
+  g_autoptr (SafeguardConcern) concern = safeguard_concern_new (file->thresholds);
+
+  /* It became a report only if it could be read. */
+  safeguard_judgement_event_recall (worry->entry->entry.event, concern, file->result);
+  safeguard_judgement_event_apply (worry->entry->entry.event, concern, NULL);
+
+  g_autoptr (SafeguardLevelRuling) ruling
+      = safeguard_level_ruling_new (file->thresholds, concern, safeguard_facts_copy (file->latest),
+                                    SAFEGUARD_RULING (file->result)->at);
+
+  if (ruling->judged.duty != NULL)
+    worry->details.duty = safeguard_duty_get_id (ruling->judged.duty);
+}
+
 void
 safeguard_worry_revise (SafeguardConcernFile *file,
                         SafeguardWorry *worry,
                         SafeguardReportFlags add,
                         gboolean is_news)
 {
+  if (is_news)
+    narrow_judgement (file, worry);
   safeguard_casework_revise_report (file->casework, &worry->report,
                                     read_worry (file, worry, worry->report.meaning.flags | add),
                                     is_news);
@@ -479,17 +502,6 @@ replace_judgement (SafeguardConcernFile *file, SafeguardWorry *worry)
   g_hash_table_insert (file->judgements, role, worry);
 }
 
-/* The answers so far say which part of a level for both need and protection is meant. */
-static void
-narrow_judgement (SafeguardConcernFile *file, SafeguardWorry *worry, SafeguardConcern *concern)
-{
-  g_autoptr (SafeguardLevelRuling) ruling = safeguard_level_ruling_new (
-      file->thresholds, concern, safeguard_facts_copy (file->latest), SAFEGUARD_MOMENT_NONE);
-
-  if (ruling->judged.duty != NULL)
-    worry->details.duty = safeguard_duty_get_id (ruling->judged.duty);
-}
-
 static void
 report_judgement (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
 {
@@ -513,8 +525,7 @@ report_judgement (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
 
   worry->details.facts = safeguard_facts_new (file->thresholds->vocabulary);
   worry->details.duty = duty != NULL ? safeguard_duty_get_id (duty) : NULL;
-  if (g_strcmp0 (worry->details.duty, SAFEGUARD_DUTY_POSSIBLE_HARM) == 0)
-    narrow_judgement (file, worry, concern);
+  narrow_judgement (file, worry);
   if (worry->details.is_referred && grade >= SAFEGUARD_GRADE_CHILD_IN_NEED)
     worry->details.reporter = SAFEGUARD_ROLE_SOCIAL_WORKER;
   safeguard_worry_add (file, worry);
