@@ -165,6 +165,7 @@ typedef struct
   const SafeguardCaseworkStage *stage;
   SafeguardTimescaleRule *timescale;
   SafeguardWhen *starts, *for_report, *unless, *done_by, *ended_by, *quiet, *unsure;
+  SafeguardWhen *limit_changes;
   SafeguardWhen *timescale_starts;
   SafeguardWhen *local_starts; /* the events that an area has added to a national timescale */
   SafeguardWhenValue *text, *act, *urgency, *limit, *suggests;

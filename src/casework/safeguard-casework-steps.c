@@ -204,6 +204,8 @@ safeguard_casework_step_compile (SafeguardCaseworkRules *rules,
   step->ended_by = safeguard_when_read (rules, safeguard_casework_rule_get (step, "ended-by"), log);
   step->quiet = safeguard_when_read (rules, safeguard_casework_rule_get (step, "quiet"), log);
   step->unsure = safeguard_when_read (rules, safeguard_casework_rule_get (step, "unsure"), log);
+  step->limit_changes
+      = safeguard_when_read (rules, safeguard_casework_rule_get (step, "limit-changes"), log);
   step->text = read_values (rules, step, "do", log);
   step->act = read_values (rules, step, "act", log);
   step->urgency = read_values (rules, step, "urgency", log);

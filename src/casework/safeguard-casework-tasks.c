@@ -335,6 +335,22 @@ restore (SafeguardCasework *self, const SafeguardCaseTask *last)
   return TRUE;
 }
 
+/* An overdue task never gets more time. */
+static void
+change_limit (const SafeguardCasework *self, SafeguardCaseTask *task)
+{
+  if (task->timescale == NULL)
+    return;
+
+  const char *limit = task->limit;
+  gint64 end = safeguard_casework_find_end (self, task);
+
+  task->limit = choose (self, task->step->limit, NULL);
+  if (end <= safeguard_day_number_to_instant (self->at.day)
+      && safeguard_casework_find_end (self, task) > end)
+    task->limit = limit;
+}
+
 static void
 start_for_entry (SafeguardCasework *self, const SafeguardCaseworkStep *step)
 {
@@ -346,6 +362,9 @@ start_for_entry (SafeguardCasework *self, const SafeguardCaseworkStep *step)
 
   if (last != NULL && last->entry == self->entry)
     return;
+  if (is_open && safeguard_casework_meets (self, step->limit_changes))
+    for (const GList *link = queue->tasks.head; link != NULL; link = link->next)
+      change_limit (self, link->data);
   if (!is_local && !(safeguard_casework_meets (self, step->starts) && allows (self, step, NULL)))
     {
       restore (self, last);

@@ -2,7 +2,7 @@
 # What is owed to a child in any area of England, with or without arrangements of its own, and the facts
 # that every area asks for. An area's own facts, levels and words come on top.
 safeguard-pack: 1
-needs-library: "1.4"
+needs-library: "1.5"
 id: england-duties
 area: england-duties
 title: England, duties towards a child in any area
@@ -746,6 +746,7 @@ thresholds:
       - abuser
   steps:
     weigh-harm:
+      cite: {document: working-together, editions: {england-2023: {paragraph: "150"}}}
       do: >-
         Assess the risk of harm. If you cannot rule it out, tell children's social care. If you can, record who decided
         and why.
@@ -756,6 +757,7 @@ thresholds:
       done: Risk of harm assessed
       ended-by: referral-received
     strategy-discussion:
+      cite: {document: working-together, editions: {england-2023: {page: "86"}}}
       do: Hold a strategy discussion with the police and health to agree how to keep the child safe.
       who: social worker
       by: today
@@ -768,12 +770,14 @@ thresholds:
       clock: assessment
       done: Assessment completed
     safe-bed:
+      cite: {document: children-act-1989, section: section 20(1)}
       do: Find them somewhere safe to stay tonight, then assess their needs.
       who: social worker
       by: tonight
       done: Safe place to stay found
       ended-by: became-looked-after
     apply-for-order:
+      cite: {document: children-act-1989, section: section 47(6)}
       do: >-
         Apply to court for an emergency protection, child assessment, care or supervision order, unless satisfied that
         the child can be kept safe without one (section 47(6)).
@@ -897,6 +901,7 @@ thresholds:
           who: the council where the child is now
           by: today
           not-for: public
+          cite: {document: children-act-1989, section: section 47(12)}
           id: consult-home-council
           done: Home council consulted
       cite: {document: children-act-1989, section: section 47(12)}
@@ -930,6 +935,7 @@ thresholds:
     - when: young-carer
       steps:
         - {do: Describe the child's caring role and request a young carer's assessment. The child or a parent can also ask., who: the person with the concern, by: today,
+           cite: &cite-refer-young-carer {document: working-together, editions: {england-2023: {paragraph: "192"}}},
            id: refer-young-carer, done: Young carer's assessment requested, done-by: referral-received}
       cite:
         - {document: children-act-1989, section: section 17ZA}
@@ -968,6 +974,7 @@ thresholds:
     - when: unborn-child
       steps:
         - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: as soon as you have a concern, contact: true, not-for: social-worker,
+           cite: &cite-refer-unborn-baby {document: working-together, editions: {england-2023: {paragraph: "150"}}},
            id: refer-unborn-baby, done: Unborn baby referred, done-by: referral-received}
       cite:
         - {document: working-together, editions: {england-2023: {paragraph: "150"}}}
@@ -978,6 +985,7 @@ thresholds:
            ended-by: [strategy-discussion, section-47-enquiry-started, taken-into-police-protection, became-looked-after, assessment-completed,
                       initial-conference-held]}
         - {do: "Accommodate the child, or find a safe adult to care for them.", who: social worker, by: today,
+           cite: {document: children-act-1989, section: section 20(1)},
            id: find-carer, done: Safe carer found,
            ended-by: [became-looked-after, assessment-completed, initial-conference-held]}
       cite:
@@ -987,6 +995,7 @@ thresholds:
       steps:
         - &accommodate
           {do: Find the child somewhere safe to stay tonight. Look for signs of trafficking., who: social worker, by: tonight,
+           cite: {document: children-act-1989, section: section 20(1)},
            id: accommodate-unaccompanied-child, done: Safe place to stay found, ended-by: [became-looked-after, assessment-completed]}
       cite: {document: children-act-1989, section: section 20(1)}
     - when: age-disputed
@@ -1005,6 +1014,7 @@ thresholds:
           done: Social worker updated
           ended-by: referral-received
         - &new-discussion {do: Decide whether a new strategy discussion is needed., who: the child's social worker, by: today,
+                           cite: {document: working-together, editions: {england-2023: {page: "86"}}},
                            id: consider-new-discussion, done: Need for a new strategy discussion decided,
                            ended-by: [strategy-discussion, section-47-enquiry-started, initial-conference-held]}
       cite:
@@ -1069,6 +1079,7 @@ thresholds:
           who: the employer
           contact: allegations
           clock: lado-informed
+          cite: {document: working-together, editions: {england-2023: {paragraph: "226"}}}
           id: lado-informed
           done: Allegation reported to the designated officer
           counts-from: allegation-against-staff
@@ -1078,6 +1089,7 @@ thresholds:
     - when: harms-others
       steps:
         - {do: Find out what each child needs to be safe., who: social worker, by: today,
+           cite: {document: working-together, editions: {england-2023: {paragraph: "195"}}},
            id: assess-each-child, done: Each child's needs identified}
       cite: {document: working-together, editions: {england-2023: {paragraph: "195"}}}
     - when: modern-slavery
@@ -1087,6 +1099,7 @@ thresholds:
             them. The child's consent is not needed.
           who: the council or the police
           by: as soon as possible
+          cite: {document: working-together, editions: {england-2023: {paragraph: "200 and 201"}}}
           id: national-referral-mechanism
           done: Referred to the National Referral Mechanism
           urgency: next
@@ -1159,6 +1172,7 @@ thresholds:
           by: as soon as you can
           urgency: next
           not-for: public
+          cite: {document: working-together, editions: {england-2023: {paragraph: "190"}}}
           id: assess-parent-carer
           done: Parent carer's needs considered
           ended-by: [assessment-completed, initial-conference-held, no-further-action]
@@ -1181,6 +1195,7 @@ thresholds:
           who: the council where the child is now
           by: today
           not-for: public
+          cite: {document: working-together, editions: {england-2023: {page: "85"}}}
           id: consult-responsible-council
           done: Responsible council consulted
           ended-by: [taken-over-elsewhere, section-47-enquiry-completed, initial-conference-held]
@@ -1203,6 +1218,7 @@ thresholds:
           id: call-999
           done: Immediate danger ended
         - {do: "Tell children's social care too.", who: the caller, by: once help is coming, urgency: now, contact: true, not-for: social-worker,
+           cite: &cite-refer {document: working-together, editions: {england-2023: {paragraph: "150"}}},
            id: refer, done: Referral made, done-by: referral-received}
       family: Tell the child that help is coming. Tell the family once the child is safe.
       tell-family: not-first
@@ -1215,6 +1231,7 @@ thresholds:
             - {do: "Call 999. Say what was taken, how much and when. Stay with the child.", who: anyone present, by: now, urgency: now,
                id: call-999, done: Immediate danger ended}
             - {do: "Tell children's social care too.", who: the caller, by: once help is coming, urgency: now, contact: true, not-for: social-worker,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
           family: Tell the parents where the child is, unless that could put anyone at risk.
           tell-family: "yes"
@@ -1245,6 +1262,7 @@ thresholds:
           by: now
           urgency: now
           contact: true
+          cite: *cite-refer
           id: refer
           done: Referral made
           done-by: referral-received
@@ -1279,6 +1297,7 @@ thresholds:
               by: now
               urgency: now
               contact: true
+              cite: *cite-refer
               id: refer
               done: Referral made
               done-by: referral-received
@@ -1299,6 +1318,7 @@ thresholds:
           once-referred: {why: *order}
       once-referred:
         steps: [strategy-discussion, {do: Begin the section 47 enquiries., who: social worker, by: today,
+                                      cite: {document: children-act-1989, section: section 47(1)},
                                       id: begin-enquiries, done: Section 47 enquiries started, done-by: section-47-enquiry-started}]
         headline: Hold the strategy discussion today, and begin child protection enquiries (section 47)
         short: "Today: strategy discussion"
@@ -1328,6 +1348,7 @@ thresholds:
           outlasts-closure: true
           done: Medical help obtained
         - {do: "Tell children's social care too.", who: the person with the concern, by: now, urgency: now, contact: true, not-for: social-worker,
+           cite: *cite-refer,
            id: refer, done: Referral made, done-by: referral-received}
       family: "Tell the parents, unless that could put anyone at risk."
       tell-family: "yes"
@@ -1367,6 +1388,7 @@ thresholds:
       short: "Today: tell children's social care"
       steps:
         - {do: "Pass on what you know, in the child's own words. You do not need to be sure.", who: the person with the concern, by: today, contact: true,
+           cite: *cite-refer,
            id: refer, done: Referral made, done-by: referral-received}
         - strategy-discussion
       family: open
@@ -1378,12 +1400,14 @@ thresholds:
           short: "Now: call children's social care"
           steps:
             - {do: "Call children's social care, whatever the explanation.", who: the person who saw the injury, by: now, urgency: now, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - strategy-discussion
         - when: {any: [harmful-practice, forced-marriage, honour-based-abuse]}
           headline: Tell children's social care today. Do not warn the family.
           steps:
             - {do: "Explain your concerns, and mention any travel plans.", who: the person with the concern, by: today, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - strategy-discussion
         - when: nobody-to-care
@@ -1392,6 +1416,7 @@ thresholds:
           short: "Now: call social care, stay with the child"
           steps:
             - {do: "Call children's social care, and say what you know.", who: anyone present, by: now, urgency: now, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - strategy-discussion
         - when: harm-of-long-ago
@@ -1402,6 +1427,7 @@ thresholds:
           short: Call social care before the child goes home
           steps:
             - {do: "Pass on the child's own words. Ask if home is safe.", who: the person who was told, by: now, urgency: now, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - do: If no one answers, keep the child with you. Call 999 if home may be unsafe.
               anywhere: true
@@ -1417,6 +1443,7 @@ thresholds:
           short: "Today: tell children's social care"
           steps:
             - {do: "Describe what you have seen, and any explanation given.", who: the person with the concern, by: today, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, urgency: now, anywhere: true,
                id: plan-for-baby, done: Safety plan made for the baby}
@@ -1424,6 +1451,7 @@ thresholds:
           headline: Tell children's social care today. Do not wait for the birth.
           steps:
             - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: today, contact: true,
+               cite: *cite-refer-unborn-baby,
                id: refer-unborn-baby, done: Unborn baby referred, done-by: referral-received}
             - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, urgency: now, anywhere: true,
                id: plan-for-baby, done: Safety plan made for the baby}
@@ -1432,6 +1460,7 @@ thresholds:
           headline: Tell children's social care today. Someone may be exploiting this child.
           steps:
             - {do: "Pass on names, places and what you saw.", who: the person who noticed, by: today, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - strategy-discussion
       do: tell children's social care today, using the child's own words if you have them. You do not need to be sure
@@ -1458,6 +1487,7 @@ thresholds:
       short: "Today: rule out harm, or tell social care"
       steps:
         - {do: Pass on the information you have., who: the person with the concern, by: today, contact: true,
+           cite: *cite-refer,
            id: refer, done: Referral made, done-by: referral-received}
         - weigh-harm
       family: open
@@ -1469,6 +1499,7 @@ thresholds:
           short: "Now: call social care, stay with the child"
           steps:
             - {do: "Call children's social care, and say what you know.", who: anyone present, by: now, urgency: now, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - reply
         - when: {all: [neglect, help-refused]}
@@ -1476,6 +1507,7 @@ thresholds:
           short: "Today: tell children's social care"
           steps:
             - {do: "Say what you have seen, how often, and what help was refused.", who: "safeguarding lead, or anyone concerned", by: today, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - reply
         - when: allegation-against-staff
@@ -1493,6 +1525,7 @@ thresholds:
           short: "Today: tell children's social care"
           steps:
             - {do: "Say what you have seen, how often, and whether the child is safe tonight.", who: the person with the concern, by: today, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - reply
         - when: {any: [homeless-at-16-or-17, privately-fostered]}
@@ -1500,6 +1533,7 @@ thresholds:
           short: "Today: tell children's social care"
           steps:
             - {do: "Say what you know, and where the child will sleep tonight.", who: the person with the concern, by: today, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - reply
         - *born-and-hurt
@@ -1508,6 +1542,7 @@ thresholds:
           short: "Today: tell children's social care"
           steps:
             - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: today, contact: true,
+               cite: *cite-refer-unborn-baby,
                id: refer-unborn-baby, done: Unborn baby referred, done-by: referral-received}
             - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, urgency: now, anywhere: true,
                id: plan-for-baby, done: Safety plan made for the baby}
@@ -1516,6 +1551,7 @@ thresholds:
           short: "Today: tell children's social care"
           steps:
             - {do: "Pass on what you saw, and the exact words of anything you were told.", who: the person with the concern, by: today, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - reply
         - when: self-harm
@@ -1594,6 +1630,7 @@ thresholds:
       headline: Ask social care to assess the child's needs
       steps:
         - {do: Make a referral to children's social care with the information you have., who: the person with the concern, by: today, contact: true,
+           cite: *cite-refer,
            id: refer, done: Referral made, done-by: referral-received}
         - reply
         - {do: Complete the assessment., who: children's social care, clock: assessment,
@@ -1607,6 +1644,7 @@ thresholds:
           short: "Now: call social care, stay with the child"
           steps:
             - {do: Call children's social care., who: anyone present, by: now, urgency: now, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
           family: Tell the parents where the child is, unless that could put anyone at risk.
           once-referred:
@@ -1614,6 +1652,7 @@ thresholds:
             headline: Find a safe adult to care for the child now
             steps:
               - {do: "See the child, and make sure a safe adult is caring for them.", who: social worker, by: now, urgency: now,
+                 cite: &cite-see-child {document: working-together, editions: {england-2023: {page: "74"}}},
                  id: see-child, done: Child seen,
                  ended-by: [section-47-enquiry-completed, assessment-completed, initial-conference-held, became-looked-after]}
               - reply
@@ -1624,6 +1663,7 @@ thresholds:
           short: Find the child a safe place for tonight
           steps:
             - {do: Call children's social care for the area where the child is now., who: anyone present, by: now, urgency: now, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - reply
             - {do: Complete the assessment., who: children's social care, clock: assessment,
@@ -1636,6 +1676,7 @@ thresholds:
             steps:
               - *accommodate
               - {do: "See the child, with an interpreter if they need one.", who: social worker, by: now, urgency: now,
+                 cite: *cite-see-child,
                  id: see-child, done: Child seen,
                  ended-by: [section-47-enquiry-completed, assessment-completed, initial-conference-held, became-looked-after]}
               - reply
@@ -1655,6 +1696,7 @@ thresholds:
           headline: Ask social care for a safe place to stay tonight
           steps:
             - {do: Make the call with the young person. Do not just send them to housing., who: anyone present, by: now, urgency: now, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - safe-bed
           family: Ask the young person first if it is safe to call home.
@@ -1694,12 +1736,14 @@ thresholds:
           short: Ask for both assessments of the child
           steps:
             - {do: Describe the child's caring role and their own needs. Request both assessments. The child or a parent can also ask., who: the person with the concern, by: today, contact: true,
+               cite: *cite-refer-young-carer,
                id: refer-young-carer, done: Referral made, done-by: referral-received}
             - reply
             - assess-disabled-child
         - when: disabled
           steps:
             - {do: Make a referral to children's social care with the information you have., who: the person with the concern, by: today, contact: true,
+               cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - reply
             - assess-disabled-child
@@ -1707,6 +1751,7 @@ thresholds:
             steps:
               - reply
               - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: as soon as you can,
+                 cite: *cite-see-child,
                  id: see-child, done: Child seen, ended-by: assessment-completed, urgency: next}
               - assess-disabled-child
         - when: family-without-a-home
@@ -1715,7 +1760,8 @@ thresholds:
           short: "Today: check they have somewhere to stay tonight"
           steps:
             - {do: "Ask where the family will stay tonight, then make a referral to children's social care. If they have nowhere, call now.",
-               who: the person with the concern, by: today, contact: true, id: refer, done: Referral made, done-by: referral-received}
+               who: the person with the concern, by: today, contact: true, cite: *cite-refer,
+               id: refer, done: Referral made, done-by: referral-received}
             - reply
             - {do: Complete the assessment., who: children's social care, clock: assessment,
                id: complete-assessment, done: Assessment completed}
@@ -1723,6 +1769,7 @@ thresholds:
           headline: Ask the council for a young carer's assessment
           steps:
             - {do: Describe the child's caring role and request a young carer's assessment. The child or a parent can also ask., who: the person with the concern, by: today, contact: true,
+               cite: *cite-refer-young-carer,
                id: refer-young-carer, done: Young carer's assessment requested, done-by: referral-received}
             - reply
       do: refer to children's social care for an assessment of the child's needs
@@ -1734,6 +1781,7 @@ thresholds:
         steps:
           - reply
           - {do: See the child. Bring the due date forward if their needs require it., who: social worker or lead practitioner, by: as soon as you can,
+             cite: *cite-see-child,
              id: see-child, done: Child seen, ended-by: assessment-completed, urgency: next}
           - {do: Complete the assessment., who: children's social care, clock: assessment,
              id: complete-assessment, done: Assessment completed}
@@ -1772,6 +1820,7 @@ thresholds:
           by: today
           contact: true
           not-for: public
+          cite: {document: working-together, editions: {england-2023: {paragraph: "131"}}}
           id: begin-early-help
           done: Early help started
           ended-by: referral-received
@@ -1818,6 +1867,7 @@ thresholds:
       stays: true
       steps:
         - {do: "Report the FGM to the police yourself, on 101.", who: &who-reports "the teacher, nurse, doctor or social worker who found it or was told", clock: fgm-report,
+           cite: {document: fgm-act-2003, section: section 5B},
            id: fgm-report, done: FGM reported to the police, counts-from: fgm-found}
       do: report the FGM to the police yourself, on 101
       who: *who-reports
@@ -1835,6 +1885,7 @@ thresholds:
           who: the council
           clock: return-home-interview
           by: 72 hours after the child is found or returns
+          cite: {document: missing-guidance}
           id: return-home-interview
           done: Return home interview held
           counts-from: child-back

@@ -426,7 +426,7 @@ static void
 find_step_starts (const SafeguardNode *node, GTree *starts, SafeguardIssueLog *log)
 {
   SafeguardDutyStep *step = node != NULL && safeguard_node_get (node, "clock") != NULL
-                                ? safeguard_duty_step_read (node, NULL, log)
+                                ? safeguard_duty_step_read (NULL, node, NULL, log)
                                 : NULL;
 
   if (step != NULL && step->clock != NULL)

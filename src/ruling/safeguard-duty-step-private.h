@@ -24,12 +24,15 @@ typedef struct _SafeguardDutyStep
   gboolean outlasts_closure;
   gboolean anywhere; /* it applies outside England too */
   SafeguardAudience not_for;
+  GListModel *citations; /* NULL if the step is only a suggestion */
 } SafeguardDutyStep;
 
 /* @node is a step, or the id of one of the SafeguardRules in @common. Returns NULL if it is
- * neither, and reports that in @log. */
-SafeguardDutyStep *
-safeguard_duty_step_read (const SafeguardNode *node, const GArray *common, SafeguardIssueLog *log);
+ * neither, and reports that in @log. @pack contains @node, or is NULL to skip its citations. */
+SafeguardDutyStep *safeguard_duty_step_read (SafeguardPack *pack,
+                                             const SafeguardNode *node,
+                                             const GArray *common,
+                                             SafeguardIssueLog *log);
 void safeguard_duty_step_unref (gpointer self);
 /* @by is used if neither the step nor @clock says when. (transfer full) */
 SafeguardSummaryStep *safeguard_duty_step_show (const SafeguardDutyStep *self,

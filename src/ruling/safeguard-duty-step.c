@@ -3,6 +3,7 @@
 #include "safeguard-duty-step-private.h"
 
 #include "safeguard-keys-private.h"
+#include "safeguard-pack-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
 static void
@@ -19,6 +20,7 @@ clear_step (gpointer data)
   g_free (self->counts_from);
   g_free (self->done_by);
   g_strfreev (self->ended_by);
+  g_clear_object (&self->citations);
 }
 
 void
@@ -78,7 +80,7 @@ dup_id (const SafeguardNode *node, const char *key, SafeguardIssueLog *log)
 }
 
 static SafeguardDutyStep *
-read_step (const SafeguardNode *node, const char *id, SafeguardIssueLog *log)
+read_step (SafeguardPack *pack, const SafeguardNode *node, const char *id, SafeguardIssueLog *log)
 {
   if (!safeguard_node_check_keys (node, safeguard_pack_duty_step_keys, log)
       || safeguard_node_require_text (node, "do", log) == NULL)
@@ -105,6 +107,8 @@ read_step (const SafeguardNode *node, const char *id, SafeguardIssueLog *log)
     safeguard_node_as_boolean (safeguard_node_get (node, "contact"), log, &self->contacts);
   safeguard_node_as_boolean (safeguard_node_get (node, "office-hours"), log,
                              &self->in_office_hours);
+  if (pack != NULL && safeguard_node_get (node, "cite") != NULL)
+    self->citations = safeguard_pack_read_citations (pack, node, log);
   add_defaults (self);
   safeguard_node_as_boolean (safeguard_node_get (node, "outlasts-closure"), log,
                              &self->outlasts_closure);
@@ -113,13 +117,17 @@ read_step (const SafeguardNode *node, const char *id, SafeguardIssueLog *log)
 }
 
 SafeguardDutyStep *
-safeguard_duty_step_read (const SafeguardNode *node, const GArray *common, SafeguardIssueLog *log)
+safeguard_duty_step_read (SafeguardPack *pack,
+                          const SafeguardNode *node,
+                          const GArray *common,
+                          SafeguardIssueLog *log)
 {
   if (node->kind != SAFEGUARD_NODE_SCALAR)
-    return read_step (node, NULL, log);
+    return read_step (pack, node, NULL, log);
   for (guint i = 0; i < common->len; i++)
     if (g_strcmp0 (g_array_index (common, SafeguardRule, i).id, node->text) == 0)
-      return read_step (g_array_index (common, SafeguardRule, i).node, node->text, log);
+      return read_step (g_array_index (common, SafeguardRule, i).pack,
+                        g_array_index (common, SafeguardRule, i).node, node->text, log);
   safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                            "there is no step called '%.60s' under thresholds.steps", node->text);
 
@@ -144,6 +152,7 @@ safeguard_duty_step_show (const SafeguardDutyStep *self,
   step->rule = g_strdup (self->id);
   step->event = g_strdup (self->done_by);
   step->urgency = self->urgency;
+  g_set_object (&step->citations, self->citations);
   source->step = g_atomic_rc_box_acquire ((gpointer)self);
   source->done = self->done;
   source->calls_social_care = self->contacts && contact != NULL;

@@ -48,6 +48,7 @@ list_facts (const SafeguardDecisionTable *when, const SafeguardVocabulary *vocab
 
 static void
 read_advice (SafeguardSignAdvice *self,
+             SafeguardPack *pack,
              const SafeguardNode *node,
              SafeguardVocabulary *vocabulary,
              GHashTable *families,
@@ -76,7 +77,7 @@ read_advice (SafeguardSignAdvice *self,
   if (steps != NULL && safeguard_node_is_list (steps, log))
     SAFEGUARD_NODE_FOREACH (child, steps)
       {
-        SafeguardDutyStep *step = safeguard_duty_step_read (child, common, log);
+        SafeguardDutyStep *step = safeguard_duty_step_read (pack, child, common, log);
 
         if (step != NULL)
           g_ptr_array_add (advice.steps, step);
@@ -98,12 +99,12 @@ safeguard_sign_advice_compile (SafeguardLayers *layers,
   g_array_set_clear_func (self->list, clear_advice);
   for (guint i = safeguard_layers_get_n_packs (layers); i > 0; i--)
     {
-      const SafeguardNode *list
-          = safeguard_pack_find (safeguard_layers_get_pack (layers, i - 1), SECTION);
+      SafeguardPack *pack = safeguard_layers_get_pack (layers, i - 1);
+      const SafeguardNode *list = safeguard_pack_find (pack, SECTION);
 
       if (list != NULL && safeguard_node_is_list (list, log))
         SAFEGUARD_NODE_FOREACH (node, list)
-          read_advice (self, node, vocabulary, families, common, log);
+          read_advice (self, pack, node, vocabulary, families, common, log);
     }
 
   return self;

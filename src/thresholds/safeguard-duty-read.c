@@ -126,7 +126,8 @@ read_clocks (const SafeguardDutyReader *self, const SafeguardRule *rule)
 static GPtrArray *
 read_steps (const SafeguardDutyReader *self, const SafeguardRule *rule)
 {
-  const SafeguardNode *list = find_in_layers (rule, "steps", NULL);
+  SafeguardPack *pack = NULL;
+  const SafeguardNode *list = find_in_layers (rule, "steps", &pack);
 
   if (list == NULL || !safeguard_node_is_list (list, self->log))
     return NULL;
@@ -134,7 +135,7 @@ read_steps (const SafeguardDutyReader *self, const SafeguardRule *rule)
   GPtrArray *steps = g_ptr_array_new_with_free_func (safeguard_duty_step_unref);
   SAFEGUARD_NODE_FOREACH (child, list)
     {
-      SafeguardDutyStep *step = safeguard_duty_step_read (child, self->steps, self->log);
+      SafeguardDutyStep *step = safeguard_duty_step_read (pack, child, self->steps, self->log);
 
       if (step == NULL)
         continue;

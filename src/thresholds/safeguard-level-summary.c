@@ -138,7 +138,6 @@ set_source (SafeguardLevelRuling *self, SafeguardDuty *duty, SafeguardSummaryPar
 {
   SafeguardSummaryStep *step = out->steps->pdata[out->steps->len - 1];
 
-  g_set_object (&step->citations, safeguard_duty_get_citations (duty));
   if (safeguard_duty_stays (duty))
     step->source.facts
         = safeguard_duties_list_reasons (self->thresholds->duties, self->in_law, duty);
@@ -188,6 +187,7 @@ add_duty_as_step (SafeguardLevelRuling *self,
   g_ptr_array_add (out->steps, step);
   safeguard_summary_identify_step (out, safeguard_duty_get_id (duty), NULL,
                                    safeguard_duty_peek_urgency (duty));
+  g_set_object (&step->citations, safeguard_duty_get_citations (duty));
   step->source.done = safeguard_duty_get_name (duty);
   step->source.calls_social_care = contact != NULL;
   set_source (self, duty, out);
