@@ -2,7 +2,7 @@
 # Patterns in a child's record. Basis: our own. No guidance gives these numbers.
 # This unit of the model is always a suggestion, even for a partnership that has adopted the rest.
 safeguard-pack: 1
-needs-library: "1.4"
+needs-library: "1.5"
 id: model-patterns
 area: model
 title: Model patterns (a suggestion)
@@ -22,6 +22,21 @@ thresholds:
       count: {of: [contact-received, referral-received], at-least: 3, months: 12}
       review: true
       cite: *model
+    repeated-referrals-sent:
+      name: 3 or more referrals sent in 12 months
+      count: {of: [referral-sent], at-least: 3, months: 12}
+      review: true
+      cite: *model
+    home-education-after-referral:
+      name: Home education reported within 12 months of a referral or plan
+      count:
+        of: [home-educated]
+        after: [referral-sent, referral-received, child-in-need-plan-began, child-in-need-review-held, child-in-need-plan-ended,
+                child-protection-plan-began, review-conference-held, child-protection-plan-ended]
+        at-least: 1
+        months: 12
+      review: true
+      cite: *model
     repeated-missing:
       name: Missing on 3 or more days in 3 months
       count: {of: [goes-missing], at-least: 3, months: 3}
@@ -29,7 +44,7 @@ thresholds:
       cite: *model
     repeated-concerns:
       name: Concerns seen on 3 or more days in 12 months
-      count: {of: [observed], at-least: 3, months: 12}
+      count: {of: [observed, note], at-least: 3, months: 12}
       review: true
       cite: *model
     soon-after-step-down:
