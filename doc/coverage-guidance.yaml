@@ -48,21 +48,19 @@ left-out:
   - because: Each partnership decides how to reflect its local health services.
     paragraphs: [45]
   - because: Planning placements and returns from care is outside libsafeguard.
-    paragraphs: [46, 167, 176, 203, page 77]
+    paragraphs: [46, 167, 176, 203]
   - because: The delegates should meet often enough, but it gives no frequency to check.
     paragraphs: [60]
   - because: It describes good practice that a record cannot confirm.
-    paragraphs: [66, 95, 119, 128, 129, page 84, 340, 357]
+    paragraphs: [66, 95, 128, 129, page 84, 340, 357]
   - because: It refers to separate guidance that libsafeguard does not include.
     paragraphs: [80]
   - because: libsafeguard does not check compliance with data protection law.
     paragraphs: [87]
   - because: libsafeguard does not check the content or delivery of a child's plan.
-    paragraphs: [120, 174, 177, 178, 179, 180, 182, 183, 186]
+    paragraphs: [120, 174, 178, 179, 180, 182, 183]
   - because: libsafeguard does not track family group decision-making.
-    paragraphs: [184, 185]
-  - because: libsafeguard does not check a child in need plan's content, or its handover when the child moves.
-    paragraphs: [page 73]
+    paragraphs: [185]
   - because: Only this chart says that the type of plan is agreed within 45 working days. libsafeguard times the assessment.
     paragraphs: [page 103]
   - because: The chart gives the core group 10 days, but libsafeguard uses the 10 working days on page 97. It does not cover
@@ -75,25 +73,19 @@ left-out:
   - because: libsafeguard does not track section 27 requests between authorities.
     paragraphs: [139]
   - because: How to carry out an assessment is a matter of professional judgement.
-    paragraphs: [143, 148, 161, 162, 163, 164, 165, 166, 168, 169, 171, 172, 175, 188, 196, 197, 198, 214]
-  - because: libsafeguard does not check that a manager reviewed an assessment's decisions, or that the family was told.
-    paragraphs: [173, 199]
+    paragraphs: [143, 148, 163, 164, 165, 166, 168, 169, 171, 172, 175, 188, 197, 198, 214]
+  - because: libsafeguard does not check that the family was told of each decision about harm outside the home.
+    paragraphs: [199]
   - because: libsafeguard does not check how a council publicises its referral process.
     paragraphs: [149]
   - because: The local protocol decides how cases are allocated.
     paragraphs: [156]
-  - because: It sets no interval for reviewing a child in need plan.
-    paragraphs: [181]
   - because: libsafeguard does not decide entitlement to disability services.
     paragraphs: [189]
   - because: libsafeguard does not cover prison or probation procedures, or social care's duties in them.
     paragraphs: [204, 205, 206, 207, 208, 209, 210]
   - because: It lists professional tasks that have no threshold or timescale.
-    paragraphs: [page 75, page 88, page 90, page 99]
-  - because: libsafeguard does not check the conference chair's independence, or the preparation for a conference.
-    paragraphs: [page 94]
-  - because: libsafeguard does not cover preparation for care proceedings.
-    paragraphs: [page 101]
+    paragraphs: [page 75]
   - because: libsafeguard does not check a review's tone, or cover disciplinary action.
     paragraphs: [321]
   - because: It applies to the national panel, not to a local partnership.
@@ -117,7 +109,15 @@ partly-left-out:
   132: Only a parent's learning disability is asked about.
   141: libsafeguard does not check the contents of the council's assessment protocol.
   142: libsafeguard does not check which groups of children the protocol covers.
-  160: There is no step for clarifying the concerns with the referrer.
+  162: How to carry out an assessment is a matter of professional judgement.
+  184: A family group conference is suggested only when a protection plan is not working.
+  186: There is no step for a change of school.
+  page 77: libsafeguard does not track the assessment and approval before a planned return home.
+  page 88: The police's and health practitioners' own tasks have no steps.
+  page 90: The criminal investigation and specialist health assessments have no steps.
+  page 94: libsafeguard does not check the conference chair's independence.
+  page 97: There is no step for informing an embassy, or for core group meetings after the first.
+  page 101: libsafeguard suggests legal advice, but does not track pre-proceedings.
   170: Protective factors are recorded, but weighing them is a matter of professional judgement.
   192: libsafeguard does not check the contents of a young carer's assessment.
   202: There is no step for the host council's support plan for a child in custody.

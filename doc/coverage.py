@@ -110,7 +110,7 @@ class Guidance:
 
     def add_pack(self, pack: dict) -> None:
         for place, citation in citations(pack):
-            cited = citation if pack['id'] == self.pack else citation.get('editions', {}).get(self.pack, {})
+            cited = citation if pack['id'] in (self.pack, 'england-casework') else citation.get('editions', {}).get(self.pack, {})
             if cited.get('document', citation['document']) != self.source:
                 continue
             for name in (*cited.get('paragraph', '').split(' and '), f'page {cited.get("page")}'):
@@ -176,7 +176,7 @@ def read(folder):
 def read_guidance(folder: pathlib.Path) -> Guidance:
     """The national guidance, with the citations from the national packs in the folder."""
     guidance = Guidance(yaml.load(GUIDANCE.read_text(), Loader=LOADER))  # nosec
-    for path in sorted(folder.glob('england-*.yaml')):
+    for path in sorted([*folder.glob('england-*.yaml'), *folder.glob('defaults/england-*.yaml')]):
         guidance.add_pack(yaml.load(path.read_text(), Loader=LOADER))  # nosec
     return guidance
 

@@ -77,19 +77,16 @@ type Common = Record<'at', 'date'> & Record<'id' | 'recorded-by' | 'time' | 'str
 interface Events extends
   Record<'absence-reported' | 'abuse' | 'abuse-linked-to-faith-or-belief' | 'abuse-or-neglect-known-or-suspected' |
     'abuse-suspected' | 'acknowledged' | 'action-plan-agreed' | 'action-plan-required' | 'action-plan-submitted' |
-    'actions-completed' | 'adviser-commissioned' | 'agreement-proposed' | 'agreement-signed' |
-    'allegation-against-staff' | 'allegation-known' | 'analysis-form-sent' | 'analysis-started' | 'assessment-completed'
-    | 'assessment-started' | 'at-risk' | 'at-risk-ended' | 'authority-aware' | 'became-looked-after' | 'brief-produced'
-    | 'briefing-requested' | 'care-order-made' | 'case-closed' | 'ceased-to-be-looked-after' | 'child-death-form-sent' |
-    'child-death-known' | 'child-found-or-returned' | 'child-in-need-plan-began' | 'child-in-need-plan-ended' |
-    'child-not-located' | 'child-protection-plan-began' | 'child-protection-plan-ended' | 'child-seriously-harmed' |
-    'child-sexual-exploitation' | 'child-told' | 'closed' | 'conference-held-elsewhere' | 'conference-not-required' |
-    'contact-received' | 'core-group-held' | 'criminal-exploitation' | 'criteria-met' | 'criteria-not-met' |
-    'database-informed' | 'dbs-referral-made' | 'designated-officer-informed' | 'domestic-abuse' | 'draft-circulated' |
-    'early-help-began' | 'early-help-offered' | 'emergency-protection-order-ended' | 'enforcement-considered' |
-    'exemptions-considered' | 'exploitation' | 'exploitation-suspected' | 'facts-gathered' | 'failing-found' |
-    'family-engaged' | 'family-supported' | 'fgm-found' | 'fgm-reported' | 'first-day-absent' | 'first-day-in-care' |
-    'first-review-conference-held' | 'forced-marriage' | 'goes-missing' | 'gp-informed' | 'group-commissioned' |
+    'actions-completed' | 'adviser-commissioned' | 'agreement-proposed' | 'agreement-signed' | 'allegation-known' |
+    'analysis-form-sent' | 'analysis-started' | 'assessment-started' | 'at-risk' | 'at-risk-ended' | 'authority-aware' |
+    'brief-produced' | 'briefing-requested' | 'care-order-made' | 'child-death-form-sent' | 'child-death-known' |
+    'child-found-or-returned' | 'child-not-located' | 'child-seriously-harmed' | 'child-sexual-exploitation' |
+    'child-told' | 'closed' | 'conference-held-elsewhere' | 'conference-not-required' | 'contact-received' |
+    'core-group-held' | 'criminal-exploitation' | 'criteria-met' | 'criteria-not-met' | 'database-informed' |
+    'dbs-referral-made' | 'designated-officer-informed' | 'domestic-abuse' | 'draft-circulated' | 'early-help-offered' |
+    'emergency-protection-order-ended' | 'enforcement-considered' | 'exemptions-considered' | 'exploitation' |
+    'exploitation-suspected' | 'facts-gathered' | 'failing-found' | 'family-engaged' | 'family-supported' | 'fgm-found'
+    | 'fgm-reported' | 'first-day-absent' | 'forced-marriage' | 'gp-informed' | 'group-commissioned' |
     'handover-started' | 'harm-of-long-ago' | 'harmful-practice' | 'harms-others' | 'high-risk-domestic-abuse' |
     'high-risk-identified' | 'home-education-known' | 'honour-based-abuse' | 'hurt-in-domestic-abuse' |
     'immediate-danger' | 'immediate-danger-ended' | 'immediate-risk' | 'immediate-risk-ended' | 'improvement-confirmed'
@@ -97,33 +94,30 @@ interface Events extends
     'joint-response-begun' | 'joint-response-not-needed' | 'lasting-placement-a-year-old' |
     'learning-review-commissioned' | 'learning-review-completed' | 'learning-review-decided' |
     'local-review-commissioned' | 'local-review-decided' | 'local-review-published' | 'local-review-signed-off' |
-    'looked-after-child-visited' | 'looked-after-first-review-held' | 'looked-after-first-visit-held' |
-    'looked-after-later-review-held' | 'looked-after-review-held' | 'looked-after-second-review-held' |
     'marac-referral-made' | 'missing-from-education' | 'modern-slavery' | 'national-review-decided' |
-    'national-review-suggested' | 'neglect' | 'no-child-protection-plan' | 'no-further-action' | 'no-review-decided' |
-    'non-accidental-injury' | 'non-mobile-baby-with-bruise' | 'notification-sent' | 'online-grooming-or-images' |
-    'other-area-told' | 'overdose' | 'partners-against-notifying' | 'partners-aware' | 'partners-for-notifying' |
-    'partners-informed' | 'partners-split' | 'paused' | 'peer-review-commissioned' | 'person-posing-a-risk' |
-    'person-removed' | 'placement-made' | 'police-protection-ended' | 'policy-approved' | 'policy-published' |
-    'pre-birth-assessment-completed' | 'prevent-referral-made' | 'private-fostering-a-year-old' |
-    'private-fostering-begins' | 'private-fostering-known' | 'private-fostering-notified' | 'private-fostering-visited'
-    | 'progress-monitored' | 'publication-withheld' | 'radicalisation' | 'radicalisation-suspected' |
-    'rapid-review-convened' | 'rapid-review-sent' | 'rapid-review-signed-off' | 're-audited' | 'records-archived' |
-    'redated' | 'referral-decided' | 'referred-to-inspectorate' | 'referred-to-lead-partners' | 'regulator-considered' |
-    'report-sent-before-publication' | 'report-shared-with-family' | 'request-received' | 'request-refused' |
-    'request-sent' | 'response-agreed' | 'response-shared' | 'resumed' | 'return-home-interview-held' |
-    'returns-complete' | 'review-closed' | 'review-conference-held' | 'review-health-assessment-completed' |
-    'review-meeting-held' | 'review-undertaken' | 'review-written' | 'reviews-ended' | 'risk-to-unborn-child-known' |
-    'safety-considered' | 'safety-plan-checked' | 'school-age-ended' | 'scrutiny-commissioned' |
-    'secretary-of-state-and-ofsted-notified' | 'secretary-of-state-and-ofsted-notified-of-care-leaver' |
-    'section-47-enquiry-completed' | 'section-47-enquiry-started' | 'seen-at-hospital' | 'seen-by-childrens-doctor' |
+    'national-review-suggested' | 'neglect' | 'no-child-protection-plan' | 'no-review-decided' | 'non-accidental-injury'
+    | 'non-mobile-baby-with-bruise' | 'notification-sent' | 'online-grooming-or-images' | 'other-area-told' | 'overdose'
+    | 'partners-against-notifying' | 'partners-aware' | 'partners-for-notifying' | 'partners-informed' |
+    'partners-split' | 'paused' | 'peer-review-commissioned' | 'person-posing-a-risk' | 'person-removed' |
+    'police-protection-ended' | 'policy-approved' | 'policy-published' | 'pre-birth-assessment-completed' |
+    'prevent-referral-made' | 'private-fostering-a-year-old' | 'private-fostering-begins' | 'private-fostering-ended' |
+    'private-fostering-notified' | 'progress-monitored' | 'publication-withheld' | 'radicalisation' |
+    'radicalisation-suspected' | 'rapid-review-convened' | 'rapid-review-sent' | 'rapid-review-signed-off' |
+    're-audited' | 'records-archived' | 'redated' | 'referral-decided' | 'referral-sent' | 'referred-to-inspectorate' |
+    'referred-to-lead-partners' | 'regulator-considered' | 'report-sent-before-publication' |
+    'report-shared-with-family' | 'request-received' | 'request-refused' | 'request-sent' | 'response-agreed' |
+    'response-shared' | 'resumed' | 'return-home-interview-held' | 'returns-complete' | 'review-closed' |
+    'review-health-assessment-completed' | 'review-meeting-held' | 'review-undertaken' | 'review-written' |
+    'reviews-ended' | 'risk-to-unborn-child-known' | 'safety-considered' | 'safety-plan-checked' | 'school-age-ended' |
+    'scrutiny-commissioned' | 'secretary-of-state-and-ofsted-notified' |
+    'secretary-of-state-and-ofsted-notified-of-care-leaver' | 'seen-at-hospital' | 'seen-by-childrens-doctor' |
     'self-harm' | 'senior-manager-informed' | 'sexual-abuse' | 'sexual-activity' | 'sibling-harmed' |
-    'significant-harm-suspected' | 'signs-of-harm' | 'social-care-informed' | 'strategy-discussion' |
-    'substance-misuse-in-the-family' | 'suicidal' | 'suspect-released' | 'taken-into-police-protection' |
-    'taken-over-elsewhere' | 'topic-agreed' | 'training-cancelled' | 'training-plan-agreed' | 'training-planned' |
-    'transferred-in' | 'transferred-out' | 'transition-needed' | 'unexplained-injury' | 'views-sought' | 'visit-planned'
-    | 'welfare-considered' | 'went-missing' | 'work-reported' | 'work-signed-off' | 'young-carer-assessed' |
-    'young-carer-known', Record<'by' | 'reason', 'text'>>,
+    'significant-harm-suspected' | 'signs-of-harm' | 'social-care-informed' | 'substance-misuse-in-the-family' |
+    'suicidal' | 'suspect-released' | 'taken-into-police-protection' | 'taken-over-elsewhere' | 'topic-agreed' |
+    'training-cancelled' | 'training-plan-agreed' | 'training-planned' | 'transferred-in' | 'transferred-out' |
+    'transition-needed' | 'unexplained-injury' | 'views-sought' | 'visit-planned' | 'welfare-considered' |
+    'went-missing' | 'work-reported' | 'work-signed-off' | 'young-carer-assessed' | 'young-carer-known', Record<'by' |
+    'reason', 'text'>>,
   Record<'action-agreed', Record<'action' | 'by' | 'item' | 'owner' | 'priority' | 'reason' | 'what', 'text'> &
     Record<'due', 'date'>>,
   Record<'action-changed', Record<'action' | 'by' | 'owner' | 'priority' | 'reason', 'text'> & Record<'due', 'date'>>,
@@ -143,10 +137,16 @@ interface Events extends
     | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' | 'off' | 'on' | 'true' | 'y']> & Record<'person' |
     'post', 'text'> & Record<'seat', 'any'> & Record<'until', 'date'>>,
   Record<'arrived' | 'left', Record<'by', 'text'>>,
+  Record<'assessment-completed' | 'child-in-need-plan-began' | 'child-in-need-review-held' |
+    'child-protection-plan-began' | 'looked-after-review-held' | 'review-conference-held' |
+    'section-47-enquiry-completed', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'covers', 'list'> &
+    Record<'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'attended', Record<'agency' | 'for' | 'person' | 'role', 'text'> & Record<'as', ['member' | 'substitute' |
     'observer' | 'adviser' | 'a-member' | 'a-substitute' | 'an-adviser' | 'an-observer']> & Record<'authority' |
     'nominated', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'audit-conducted', Record<'by' | 'reason', 'text'> & Record<'cases' | 'good' | 'requested', 'integer'>>,
+  Record<'became-looked-after' | 'placement-described' | 'placement-made', Record<'by' | 'placement-type' | 'reason',
+    'text'>>,
   Record<'board-agreed', Record<'board' | 'by' | 'reason', 'text'>>,
   Record<'briefing-shared', Record<'audience' | 'by' | 'reason', 'text'>>,
   Record<'briefing-written', Record<'background' | 'by' | 'findings' | 'good-practice' | 'learning' | 'questions' |
@@ -158,6 +158,9 @@ interface Events extends
   Record<'cancelled', Record<'reason', 'text'>>,
   Record<'carried-forward', Record<'clause' | 'year', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
     'source', 'any'> & Record<'pence', 'integer'>>,
+  Record<'case-closed' | 'ceased-to-be-looked-after' | 'child-in-need-plan-ended' | 'child-protection-plan-ended' |
+    'early-help-began' | 'no-further-action', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'covers',
+    'list'>>,
   Record<'case-refused', Record<'case' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
     'source', 'any'>>,
   Record<'case-submitted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'heading',
@@ -166,6 +169,8 @@ interface Events extends
   Record<'channel-reviewed' | 'transition-reviewed', Record<'by' | 'progress' | 'reason', 'text'> & Record<'review-on',
     'date'>>,
   Record<'channel-support-agreed', Record<'by' | 'reason' | 'support', 'text'> & Record<'review-on', 'date'>>,
+  Record<'child-seen' | 'private-fostering-visited', Record<'alone', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' |
+    'on' | 'true' | 'y']> & Record<'by' | 'reason', 'text'>>,
   Record<'committed', Record<'case' | 'heading', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
     'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'contribution-requested', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
@@ -230,7 +235,8 @@ interface Events extends
     'special-educational-needs' | 'substance-misuse-in-the-family' | 'suicidal' | 'suspect-released' |
     'unaccompanied-asylum-seeker' | 'unattended-stillbirth' | 'unborn-child' | 'unexplained-injury' |
     'viewing-harmful-content' | 'young-carer', ['yes' | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' |
-    'off' | 'on' | 'true' | 'y']> & Record<'age', 'integer'> & Record<'child' | 'reporter', 'text'>>,
+    'off' | 'on' | 'true' | 'y']> & Record<'age', 'integer'> & Record<'child' | 'date-of-birth' | 'expected-birth' |
+    'record-keeper' | 'reporter', 'text'>>,
   Record<'figure-reported', Record<'agency' | 'comment' | 'measure', 'text'> & Record<'percentage', 'any'> &
     Record<'quarter', 'date'> & Record<'snapshot' | 'total', 'integer'>>,
   Record<'findings-reported', Record<'by' | 'improvements' | 'reason' | 'strengths', 'text'>>,
@@ -252,13 +258,16 @@ interface Events extends
   Record<'information-received', Record<'by' | 'reason' | 'summary', 'text'> & Record<'nil', ['yes' | 'no' | '0' | '1' |
     'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'information-requested', Record<'agencies', 'list'> & Record<'by' | 'reason', 'text'> & Record<'due', 'date'>>,
-  Record<'initial-conference-held', Record<'by' | 'reason', 'text'> & Record<'plan', ['yes' | 'no' | '0' | '1' | 'false'
-    | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'initial-conference-held', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'covers', 'list'> &
+    Record<'plan' | 'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'interest-declared', Record<'agency' | 'item' | 'person' | 'what', 'text'> & Record<'stood-aside', ['yes' |
     'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'item', Record<'item', 'text'>>,
-  Record<'judgement', Record<'by' | 'duty' | 'level' | 'reason', 'text'> & Record<'level-duty' | 'level-id' |
-    'level-name' | 'level-response', 'any'> & Record<'signs', 'list'>>,
+  Record<'judgement', Record<'approved-by' | 'by' | 'duty' | 'level' | 'reason', 'text'> & Record<'covers' | 'signs',
+    'list'> & Record<'level-duty' | 'level-id' | 'level-name' | 'level-response', 'any'> & Record<'warning-lifted',
+    ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'looked-after-child-visited', Record<'alone', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true'
+    | 'y']> & Record<'by' | 'placement-type' | 'reason', 'text'>>,
   Record<'marac-held', Record<'advocate' | 'repeat-case', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' |
     'true' | 'y']> & Record<'by' | 'reason', 'text'> & Record<'children', 'integer'>>,
   Record<'moderated', Record<'*', 'any'> & Record<'agency' | 'by' | 'reason' | 's11-allegations' | 's11-joint-work' |
@@ -267,11 +276,11 @@ interface Events extends
     's175-pupils' | 's175-records' | 's175-recruitment' | 's175-training', 'text'> & Record<'agree-rest', ['yes' | 'no'
     | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'need-identified', Record<'agency' | 'by' | 'reason' | 'topic', 'text'> & Record<'staff', 'integer'>>,
-  Record<'note', Record<'by' | 'child' | 'text', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
-    'reading' | 'source' | 'suggested', 'any'> & Record<'from-child', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off'
-    | 'on' | 'true' | 'y']>>,
+  Record<'note', Record<'by' | 'child' | 'reporter' | 'text', 'text'> & Record<'currency' | 'digest' | 'generated' |
+    'outcome' | 'reading' | 'source' | 'suggested', 'any'> & Record<'from-child' | 'new-concern', ['yes' | 'no' | '0' |
+    '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'note-reviewed', Record<'*', 'any'>>,
-  Record<'observed', Record<'indicators', 'list'> & Record<'topics', 'any'>>,
+  Record<'observed', Record<'indicators', 'list'> & Record<'reporter', 'text'> & Record<'topics', 'any'>>,
   Record<'opened', Record<'about' | 'body' | 'lowest-met' | 'name' | 'process', 'text'> & Record<'chair' |
     'nobody-attended' | 'place', 'any'> & Record<'grades' | 'parties' | 'standards', 'list'>>,
   Record<'organisation-joined', Record<'agency' | 'organisation' | 'succeeds', 'text'>>,
@@ -313,6 +322,8 @@ interface Events extends
     'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'reminder-sent', Record<'agencies', 'list'> & Record<'by' | 'reason', 'text'> & Record<'to', 'any'>>,
   Record<'reopened', Record<'agency-name' | 'by' | 'challenge' | 'reason' | 'wanted', 'text'>>,
+  Record<'report-decided', Record<'approved-by' | 'by' | 'outcome' | 'reason', 'text'> & Record<'covers', 'list'> &
+    Record<'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'request-answered', Record<'by' | 'exemptions' | 'outcome' | 'reason', 'text'>>,
   Record<'reservation-posted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
     Record<'pence', 'integer'> & Record<'reservation', 'text'>>,
@@ -341,6 +352,7 @@ interface Events extends
     'date'>>,
   Record<'risk-reviewed', Record<'by' | 'progress' | 'reason' | 'risk', 'text'> & Record<'review-on', 'date'>>,
   Record<'school-notified', Record<'by' | 'reason', 'text'> & Record<'children', 'integer'>>,
+  Record<'section-47-enquiry-started', Record<'approved-by' | 'by' | 'reason', 'text'>>,
   Record<'signed', Record<'by' | 'case', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
     'any'>>,
   Record<'signed-off', Record<'by' | 'reason', 'text'> & Record<'vote', 'any'>>,
@@ -349,6 +361,8 @@ interface Events extends
     | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'step-done', Record<'by' | 'step', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
     'any'>>,
+  Record<'strategy-discussion', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'enquiry' | 'warning-lifted',
+    ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'subgroup-reported', Record<'decisions-needed' | 'group' | 'progress' | 'risks', 'text'> & Record<'meetings',
     'integer'> & Record<'on-track', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'support-offered', Record<'by' | 'reason' | 'support', 'text'>>,

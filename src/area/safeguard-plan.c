@@ -310,7 +310,13 @@ place_advice (SafeguardPlan *self)
     g_ptr_array_insert (self->ranked, 0, g_ptr_array_steal_index (self->ranked, first));
   while (place < self->ranked->len && is_for_today (get_ranked (self, place)))
     place++;
-  for (guint i = 0, n_advised = place; i < self->items->len; i++)
+
+  guint n_advised = place;
+
+  /* Advice must not hide work that is due this week. */
+  while (place < self->ranked->len && find_when (self, get_ranked (self, place)) == WHEN_THIS_WEEK)
+    place++;
+  for (guint i = 0; i < self->items->len; i++)
     {
       SafeguardItemParts *parts
           = (SafeguardItemParts *)safeguard_checklist_item_peek_parts (self->items->pdata[i]);

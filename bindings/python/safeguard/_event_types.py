@@ -31,61 +31,52 @@ EVENTS = [
     ('absence-reported abuse abuse-linked-to-faith-or-belief '
      'abuse-or-neglect-known-or-suspected abuse-suspected acknowledged action-plan-agreed '
      'action-plan-required action-plan-submitted actions-completed adviser-commissioned '
-     'agreement-proposed agreement-signed allegation-against-staff allegation-known '
-     'analysis-form-sent analysis-started assessment-completed assessment-started at-risk '
-     'at-risk-ended authority-aware became-looked-after brief-produced briefing-requested '
-     'care-order-made case-closed ceased-to-be-looked-after child-death-form-sent '
-     'child-death-known child-found-or-returned child-in-need-plan-began '
-     'child-in-need-plan-ended child-not-located child-protection-plan-began '
-     'child-protection-plan-ended child-seriously-harmed child-sexual-exploitation '
-     'child-told closed conference-held-elsewhere conference-not-required contact-received '
-     'core-group-held criminal-exploitation criteria-met criteria-not-met database-informed '
-     'dbs-referral-made designated-officer-informed domestic-abuse draft-circulated '
-     'early-help-began early-help-offered emergency-protection-order-ended '
-     'enforcement-considered exemptions-considered exploitation exploitation-suspected '
-     'facts-gathered failing-found family-engaged family-supported fgm-found fgm-reported '
-     'first-day-absent first-day-in-care first-review-conference-held forced-marriage '
-     'goes-missing gp-informed group-commissioned handover-started harm-of-long-ago '
-     'harmful-practice harms-others high-risk-domestic-abuse high-risk-identified '
-     'home-education-known honour-based-abuse hurt-in-domestic-abuse immediate-danger '
-     'immediate-danger-ended immediate-risk immediate-risk-ended improvement-confirmed '
-     'incident-attended information-needed information-provided '
-     'initial-health-assessment-completed joint-response-begun joint-response-not-needed '
-     'lasting-placement-a-year-old learning-review-commissioned learning-review-completed '
-     'learning-review-decided local-review-commissioned local-review-decided '
-     'local-review-published local-review-signed-off looked-after-child-visited '
-     'looked-after-first-review-held looked-after-first-visit-held '
-     'looked-after-later-review-held looked-after-review-held '
-     'looked-after-second-review-held marac-referral-made missing-from-education '
-     'modern-slavery national-review-decided national-review-suggested neglect '
-     'no-child-protection-plan no-further-action no-review-decided non-accidental-injury '
-     'non-mobile-baby-with-bruise notification-sent online-grooming-or-images '
-     'other-area-told overdose partners-against-notifying partners-aware '
-     'partners-for-notifying partners-informed partners-split paused '
-     'peer-review-commissioned person-posing-a-risk person-removed placement-made '
-     'police-protection-ended policy-approved policy-published '
-     'pre-birth-assessment-completed prevent-referral-made private-fostering-a-year-old '
-     'private-fostering-begins private-fostering-known private-fostering-notified '
-     'private-fostering-visited progress-monitored publication-withheld radicalisation '
+     'agreement-proposed agreement-signed allegation-known analysis-form-sent '
+     'analysis-started assessment-started at-risk at-risk-ended authority-aware '
+     'brief-produced briefing-requested care-order-made child-death-form-sent '
+     'child-death-known child-found-or-returned child-not-located child-seriously-harmed '
+     'child-sexual-exploitation child-told closed conference-held-elsewhere '
+     'conference-not-required contact-received core-group-held criminal-exploitation '
+     'criteria-met criteria-not-met database-informed dbs-referral-made '
+     'designated-officer-informed domestic-abuse draft-circulated early-help-offered '
+     'emergency-protection-order-ended enforcement-considered exemptions-considered '
+     'exploitation exploitation-suspected facts-gathered failing-found family-engaged '
+     'family-supported fgm-found fgm-reported first-day-absent forced-marriage gp-informed '
+     'group-commissioned handover-started harm-of-long-ago harmful-practice harms-others '
+     'high-risk-domestic-abuse high-risk-identified home-education-known honour-based-abuse '
+     'hurt-in-domestic-abuse immediate-danger immediate-danger-ended immediate-risk '
+     'immediate-risk-ended improvement-confirmed incident-attended information-needed '
+     'information-provided initial-health-assessment-completed joint-response-begun '
+     'joint-response-not-needed lasting-placement-a-year-old learning-review-commissioned '
+     'learning-review-completed learning-review-decided local-review-commissioned '
+     'local-review-decided local-review-published local-review-signed-off '
+     'marac-referral-made missing-from-education modern-slavery national-review-decided '
+     'national-review-suggested neglect no-child-protection-plan no-review-decided '
+     'non-accidental-injury non-mobile-baby-with-bruise notification-sent '
+     'online-grooming-or-images other-area-told overdose partners-against-notifying '
+     'partners-aware partners-for-notifying partners-informed partners-split paused '
+     'peer-review-commissioned person-posing-a-risk person-removed police-protection-ended '
+     'policy-approved policy-published pre-birth-assessment-completed prevent-referral-made '
+     'private-fostering-a-year-old private-fostering-begins private-fostering-ended '
+     'private-fostering-notified progress-monitored publication-withheld radicalisation '
      'radicalisation-suspected rapid-review-convened rapid-review-sent '
      'rapid-review-signed-off re-audited records-archived redated referral-decided '
-     'referred-to-inspectorate referred-to-lead-partners regulator-considered '
+     'referral-sent referred-to-inspectorate referred-to-lead-partners regulator-considered '
      'report-sent-before-publication report-shared-with-family request-received '
      'request-refused request-sent response-agreed response-shared resumed '
-     'return-home-interview-held returns-complete review-closed review-conference-held '
+     'return-home-interview-held returns-complete review-closed '
      'review-health-assessment-completed review-meeting-held review-undertaken '
      'review-written reviews-ended risk-to-unborn-child-known safety-considered '
      'safety-plan-checked school-age-ended scrutiny-commissioned '
      'secretary-of-state-and-ofsted-notified '
-     'secretary-of-state-and-ofsted-notified-of-care-leaver section-47-enquiry-completed '
-     'section-47-enquiry-started seen-at-hospital seen-by-childrens-doctor self-harm '
-     'senior-manager-informed sexual-abuse sexual-activity sibling-harmed '
-     'significant-harm-suspected signs-of-harm social-care-informed strategy-discussion '
-     'substance-misuse-in-the-family suicidal suspect-released taken-into-police-protection '
-     'taken-over-elsewhere topic-agreed training-cancelled training-plan-agreed '
-     'training-planned transferred-in transferred-out transition-needed unexplained-injury '
-     'views-sought visit-planned welfare-considered went-missing work-reported '
-     'work-signed-off young-carer-assessed young-carer-known',
+     'secretary-of-state-and-ofsted-notified-of-care-leaver seen-at-hospital '
+     'seen-by-childrens-doctor self-harm senior-manager-informed sexual-abuse '
+     'sexual-activity sibling-harmed significant-harm-suspected signs-of-harm '
+     'social-care-informed substance-misuse-in-the-family suicidal suspect-released '
+     'taken-into-police-protection taken-over-elsewhere topic-agreed training-cancelled '
+     'training-plan-agreed training-planned transferred-in transferred-out '
+     'transition-needed unexplained-injury views-sought visit-planned welfare-considered '
+     'went-missing work-reported work-signed-off young-carer-assessed young-carer-known',
      {'text': 'by reason'}),
     ('action-agreed', {'text': 'action by item owner priority reason what', 'date': 'due'}),
     ('action-changed', {'text': 'action by owner priority reason', 'date': 'due'}),
@@ -106,11 +97,18 @@ EVENTS = [
       'any': 'seat',
       'date': 'until'}),
     ('arrived left', {'text': 'by'}),
+    ('assessment-completed child-in-need-plan-began child-in-need-review-held '
+     'child-protection-plan-began looked-after-review-held review-conference-held '
+     'section-47-enquiry-completed',
+     {'text': 'approved-by by reason',
+      'list': 'covers',
+      'yes|no': 'warning-lifted'}),
     ('attended',
      {'text': 'agency for person role',
       'member|substitute|observer|adviser': 'as',
       'yes|no': 'authority nominated'}),
     ('audit-conducted', {'text': 'by reason', 'integer': 'cases good requested'}),
+    ('became-looked-after placement-described placement-made', {'text': 'by placement-type reason'}),
     ('board-agreed', {'text': 'board by reason'}),
     ('briefing-shared', {'text': 'audience by reason'}),
     ('briefing-written',
@@ -126,11 +124,16 @@ EVENTS = [
      {'text': 'clause year',
       'any': 'currency digest generated outcome source',
       'integer': 'pence'}),
+    ('case-closed ceased-to-be-looked-after child-in-need-plan-ended '
+     'child-protection-plan-ended early-help-began no-further-action',
+     {'text': 'approved-by by reason',
+      'list': 'covers'}),
     ('case-refused', {'text': 'case reason', 'any': 'currency digest generated outcome source'}),
     ('case-submitted', {'any': 'currency digest generated outcome source', 'text': 'heading', 'integer': 'pence'}),
     ('channel-panel-held', {'text': 'by decision reason'}),
     ('channel-reviewed transition-reviewed', {'text': 'by progress reason', 'date': 'review-on'}),
     ('channel-support-agreed', {'text': 'by reason support', 'date': 'review-on'}),
+    ('child-seen private-fostering-visited', {'yes|no': 'alone', 'text': 'by reason'}),
     ('committed', {'text': 'case heading', 'any': 'currency digest generated outcome source', 'integer': 'pence'}),
     ('contribution-requested', {'any': 'currency digest generated outcome source', 'text': 'from year'}),
     ('contributions-agreed', {'any': 'by currency digest generated outcome reason source', 'text': 'year'}),
@@ -192,7 +195,7 @@ EVENTS = [
       'suicidal suspect-released unaccompanied-asylum-seeker unattended-stillbirth '
       'unborn-child unexplained-injury viewing-harmful-content young-carer',
       'integer': 'age',
-      'text': 'child reporter'}),
+      'text': 'child date-of-birth expected-birth record-keeper reporter'}),
     ('figure-reported',
      {'text': 'agency comment measure',
       'any': 'percentage',
@@ -213,13 +216,15 @@ EVENTS = [
     ('in-kind', {'any': 'currency digest generated outcome source', 'text': 'from reason', 'integer': 'pence'}),
     ('information-received', {'text': 'by reason summary', 'yes|no': 'nil'}),
     ('information-requested', {'list': 'agencies', 'text': 'by reason', 'date': 'due'}),
-    ('initial-conference-held', {'text': 'by reason', 'yes|no': 'plan'}),
+    ('initial-conference-held', {'text': 'approved-by by reason', 'list': 'covers', 'yes|no': 'plan warning-lifted'}),
     ('interest-declared', {'text': 'agency item person what', 'yes|no': 'stood-aside'}),
     ('item', {'text': 'item'}),
     ('judgement',
-     {'text': 'by duty level reason',
+     {'text': 'approved-by by duty level reason',
+      'list': 'covers signs',
       'any': 'level-duty level-id level-name level-response',
-      'list': 'signs'}),
+      'yes|no': 'warning-lifted'}),
+    ('looked-after-child-visited', {'yes|no': 'alone', 'text': 'by placement-type reason'}),
     ('marac-held', {'yes|no': 'advocate repeat-case', 'text': 'by reason', 'integer': 'children'}),
     ('moderated',
      {'any': '*',
@@ -230,11 +235,11 @@ EVENTS = [
       'yes|no': 'agree-rest'}),
     ('need-identified', {'text': 'agency by reason topic', 'integer': 'staff'}),
     ('note',
-     {'text': 'by child text',
+     {'text': 'by child reporter text',
       'any': 'currency digest generated outcome reading source suggested',
-      'yes|no': 'from-child'}),
+      'yes|no': 'from-child new-concern'}),
     ('note-reviewed', {'any': '*'}),
-    ('observed', {'list': 'indicators', 'any': 'topics'}),
+    ('observed', {'list': 'indicators', 'text': 'reporter', 'any': 'topics'}),
     ('opened',
      {'text': 'about body lowest-met name process',
       'any': 'chair nobody-attended place',
@@ -278,6 +283,7 @@ EVENTS = [
     ('released', {'text': 'commitment reason', 'any': 'currency digest generated outcome source', 'integer': 'pence'}),
     ('reminder-sent', {'list': 'agencies', 'text': 'by reason', 'any': 'to'}),
     ('reopened', {'text': 'agency-name by challenge reason wanted'}),
+    ('report-decided', {'text': 'approved-by by outcome reason', 'list': 'covers', 'yes|no': 'warning-lifted'}),
     ('request-answered', {'text': 'by exemptions outcome reason'}),
     ('reservation-posted',
      {'any': 'currency digest generated outcome source',
@@ -317,6 +323,7 @@ EVENTS = [
     ('risk-assessed', {'text': 'by reason risk', 'list': 'concerns', 'date': 'review-on'}),
     ('risk-reviewed', {'text': 'by progress reason risk', 'date': 'review-on'}),
     ('school-notified', {'text': 'by reason', 'integer': 'children'}),
+    ('section-47-enquiry-started', {'text': 'approved-by by reason'}),
     ('signed', {'text': 'by case', 'any': 'currency digest generated outcome source'}),
     ('signed-off', {'text': 'by reason', 'any': 'vote'}),
     ('signs-of-harm-decided', {'any': 'about', 'text': 'by reason'}),
@@ -325,6 +332,7 @@ EVENTS = [
       'any': 'currency digest generated outcome source',
       'integer': 'pence'}),
     ('step-done', {'text': 'by step', 'any': 'currency digest generated outcome source'}),
+    ('strategy-discussion', {'text': 'approved-by by reason', 'yes|no': 'enquiry warning-lifted'}),
     ('subgroup-reported',
      {'text': 'decisions-needed group progress risks',
       'integer': 'meetings',

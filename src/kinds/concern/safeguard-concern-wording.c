@@ -370,7 +370,8 @@ word_as_awaited (SafeguardConcernItems *self,
                  SafeguardItemParts *parts)
 {
   parts->state = SAFEGUARD_ITEM_STATE_LATER;
-  parts->is_forecast = task->step->is_response || parts->due >= self->file->casework->at.day;
+  parts->is_forecast = task->step->is_response || task->asked != NULL
+                       || parts->due >= self->file->casework->at.day;
   parts->group_label
       = KEEP (g_strconcat ("Waiting for children's social care: ",
                            parts->to_do_label != NULL ? parts->to_do_label : parts->name, NULL));

@@ -9,18 +9,47 @@ title: England, the stages and steps of a child's case
 in-force: {from: 1991-10-14}
 sources:
   working-together: {title: Working Together 2023, published: 2023-12-15, by: HM Government}
+  children-act-1989: {title: Children Act 1989, law: true, url: "https://www.legislation.gov.uk/ukpga/1989/41"}
+  care-planning:
+    title: Care Planning, Placement and Case Review (England) Regulations 2010 (SI 2010/959)
+    law: true
+    url: https://www.legislation.gov.uk/uksi/2010/959
+    note: Read in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk), which may lack later amendments.
 status:
   reading: libsafeguard's own reading, which no practitioner has reviewed
 
 x-citations:
+  - &consent {document: working-together, paragraph: "118"}
+  - &early-help {document: working-together, paragraph: "119"}
   - &referrals {document: working-together, paragraph: "151"}
-  - &seeing {document: working-together, paragraph: "153"}
+  - &decisions {document: working-together, paragraph: "153"}
+  - &responding {document: working-together, paragraph: "160"}
+  - &assessing {document: working-together, paragraph: "162"}
   - &managers {document: working-together, paragraph: "173"}
-  - &plans {document: working-together, paragraph: "174"}
+  - &plans {document: working-together, paragraph: "177"}
+  - &reviews {document: working-together, paragraph: "181"}
+  - &network {document: working-together, paragraph: "184"}
+  - &transitions {document: working-together, paragraph: "186"}
+  - &outside {document: working-together, paragraph: "196"}
+  - &in-need {document: working-together, page: 73}
   - &outcomes {document: working-together, page: 74}
+  - &going-home {document: working-together, page: 77}
   - &emergencies {document: working-together, page: 85}
   - &discussions {document: working-together, page: 86}
-  - &enquiries {document: working-together, page: 88}
+  - &discussion-tasks {document: working-together, page: 87}
+  - &medicals {document: working-together, page: 88}
+  - &enquiries {document: working-together, page: 89}
+  - &joint-work {document: working-together, page: 90}
+  - &no-harm {document: working-together, page: 91}
+  - &before-conference {document: working-together, page: 92}
+  - &conferences {document: working-together, page: 93}
+  - &reports {document: working-together, page: 94}
+  - &protection-plans {document: working-together, page: 96}
+  - &core-groups {document: working-together, page: 97}
+  - &review-reports {document: working-together, page: 99}
+  - &plan-ends {document: working-together, page: 100}
+  - &proceedings {document: working-together, page: 101}
+  - &care-visits {document: care-planning, section: regulation 29}
 
 casework:
   # An overlay can reword these, but cannot change when they apply.
@@ -40,6 +69,14 @@ casework:
     warning-lifted: {ask: "Has children's social care agreed that it is now safe to tell the family?", type: yes-or-no}
     new-concern: {ask: "Is this a new concern about the child?", type: yes-or-no}
     until: {ask: "When does the order say that it ends?", type: date}
+    placement-type:
+      ask: What type of placement is it?
+      type: choice
+      choices:
+        temporary-carer: With a relative, friend or other connected person who has temporary approval to foster
+        parent-interim-order: With a parent, under an interim care order
+        parent-before-assessment: With a parent whose assessment is not finished
+        other: Any other placement, such as approved foster care or a children's home
     # The library reads or writes these itself.
     by: {}
     stage: {}
@@ -136,11 +173,14 @@ casework:
     emergency-protection-order-ended: {}
 
     care-order-made: {}
-    became-looked-after: {name: Child became looked after, also: [first-day-in-care], when: [care-order-made, {stage: looked-after}]}
-    placement-made: {when: [[became-looked-after, {not: {in: care}}]], waits-for: [became-looked-after], unless: [{in: care}]}
+    became-looked-after:
+      {name: Child became looked after, also: [first-day-in-care], fields: [placement-type], when: [care-order-made, {stage: looked-after}]}
+    placement-made:
+      {fields: [placement-type], when: [[became-looked-after, {not: {in: care}}]], waits-for: [became-looked-after], unless: [{in: care}]}
+    placement-described: {name: Type of placement recorded, requires: [placement-type], waits-for: [became-looked-after, placement-made]}
     lasting-placement-a-year-old: {}
     looked-after-child-visited:
-      {also: [looked-after-first-visit-held], fields: [alone], waits-for: [became-looked-after, placement-made]}
+      {also: [looked-after-first-visit-held], fields: [alone, placement-type], waits-for: [became-looked-after, placement-made]}
     looked-after-review-held:
       also: [looked-after-first-review-held, looked-after-second-review-held, looked-after-later-review-held]
       fields: *review
@@ -198,6 +238,18 @@ casework:
     active-after-death: {from: [[{any: [plan-began, child-seen, early-help-began, transferred-in, {reports: early-help}]}, stopped, {not: child-death-known}]]}
     newly-in-care: {from: [{opened: care}], months: 3}
     imported-in-care: {from: [{stage: looked-after}], until: [{closed: care}]}
+    placement-known: {from: [{gives: placement-type}], until: &new-placement [placement-made, {gives: placement-type}]}
+    placed-provisionally: {from: [{placement-type: temporary-carer}, {placement-type: parent-interim-order}], until: *new-placement}
+    placed-before-assessment: {from: [{placement-type: parent-before-assessment}], until: *new-placement}
+    placement-reviewed: {from: [looked-after-review-held], until: [placement-made]}
+    under-order: {from: [care-order-made, {placement-type: parent-interim-order}], until: [{closed: care}]}
+    sent: {from: [referral-sent], until: [{started: challenge-decision}, plan-began, case-closed]}
+    no-conference: {from: [conference-not-required], until: [investigated, initial-conference-held, plan-began, closure]}
+    at-hospital: {from: [seen-at-hospital, seen-by-childrens-doctor, in-mental-health-unit, [{denied: unborn-child}, protected]], until: [episode-ends], months: 1}
+    exploited: {from: [exploitation, child-sexual-exploitation, criminal-exploitation, modern-slavery], until: [episode-ends]}
+    refusing: {from: [help-refused, access-refused], until: [{denied: help-refused}, episode-ends, plan-began]}
+    long-on-plan: {from: [review-conference-held], at-least: 2, until: [{closed: protection-plan}]}
+    on-plan-again: {from: [{opened: protection-plan}], at-least: 2}
     on-hold: {from: [paused], until: [resumed, {reports: need}, approach, decided]}
 
   # A plan is made for a kind of harm that continues, so a repeat is expected. Any other sign is a new incident.
@@ -301,6 +353,16 @@ casework:
                          {not: {type: looked-after-first-review-held}}]]
     health-assessed: [initial-health-assessment-completed, review-health-assessment-completed]
 
+    # When advice applies.
+    in-emergency-protection: [{in: police-protection}, {in: emergency-order}]
+    at-home-on-plan: [[on-plan, {none: [{in: care}, in-emergency-protection]}]]
+    plan-not-working: [[at-home-on-plan, {any: [{is: long-on-plan}, {is: on-plan-again}, {is: refusing}]}]]
+    voluntary: [{none: [warned, protected, in-emergency-protection, {unanswered: possible-harm}]}]
+    assessing: [[{in: assessment}, {none: [{in: referral}, protected, harm-left]}]]
+    concluding: [[assessing, {not: {open: see-in-assessment}}]]
+    left-care: [{closed: care}]
+    left-protection-plan: [{closed: protection-plan}]
+
   # Later stages are more serious, and the last open one describes the case.
   stages:
     pregnancy: {name: Pregnancy, opens: [{gives: expected-birth}], closes: [born, case-closed], lapses: [{age: {at-least: 0}}]}
@@ -317,11 +379,12 @@ casework:
       opens: [early-help-began]
       closes: [early-help-ended, case-closed, plan-began, transferred-out]
       offers: [early-help-ended]
+      cite: *consent
     referral:
       name: Referral
       action: child-in-need
       several: true
-      cite: *referrals
+      cite: *decisions
       opens: [[referral-received, {not: imported}]]
       closes: [referral-decided, assessment-started, investigated, case-closed, transferred-out, imported,
                [{any: [taken-up, assessment-completed, early-help-began]}, {not: {started-with: held}}]]
@@ -331,7 +394,7 @@ casework:
       name: Assessment
       action: child-in-need
       several: true
-      cite: *seeing
+      cite: *outcomes
       opens: [[referral-received, {not: planned}], [assessment-started, {not: {in: assessment}}]]
       closes: [assessment-completed, case-closed, transferred-out, [imported, plan-began]]
       closes-latest: [no-further-action]
@@ -342,6 +405,7 @@ casework:
       closes: [private-fostering-ended, {denied: privately-fostered}, case-closed, became-looked-after, transferred-out]
       lapses: [[{age: {at-least: 16}}, {not: {is: disabled}}], adult]
       offers: [private-fostering-ended]
+      cite: {document: children-act-1989, section: section 67}
     need-plan:
       name: Child in need plan
       action: child-in-need
@@ -356,7 +420,8 @@ casework:
       opens: [became-looked-after]
       closes: [ceased-to-be-looked-after]
       lapses: [adult]
-      offers: [placement-made, ceased-to-be-looked-after]
+      offers: [placement-made, placement-described, ceased-to-be-looked-after]
+      cite: {document: children-act-1989, section: section 22}
     protection-plan:
       name: Child protection plan
       action: child-in-need
@@ -365,6 +430,7 @@ casework:
                [initial-conference-held, {denied: plan}, {open: transfer-in-conference}]]
       lapses: [adult]
       offers: [core-group-held, child-protection-plan-ended]
+      cite: *protection-plans
     enquiry:
       name: Section 47 enquiry
       action: child-in-need
@@ -381,6 +447,7 @@ casework:
                conference-held-elsewhere, {stage: looked-after},
                [closure, {none: [{in: enquiry}, [no-further-action, {any: [{in: referral}, {in: contact}]}]]}]]
       offers: [conference-not-required]
+      cite: *before-conference
     police-protection:
       name: Police protection
       cite: *emergencies
@@ -414,7 +481,7 @@ casework:
     referral-received: [{not: held}]
     referral-decided: [[waits, {in: referral}]]
     strategy-discussion: [[held, {not: {in: enquiry}}]]
-    child-seen: [held]
+    child-seen: [helped]
     became-looked-after: [[held, {not: {in: care}}]]
     child-protection-plan-began: [[{open: transfer-in-conference}, {not: {in: protection-plan}}]]
     conference-not-required: [{open: transfer-in-conference}]
@@ -441,6 +508,12 @@ casework:
       says: A conference made no plan, but the earlier child protection plan is still open. If it has ended, record that.
     unanswered-report: {when: [[is-closed, {is: closed-unanswered}, {unanswered: possible-harm}]]}
     review-after-death: {when: [[stopped, {is: active-after-death}]]}
+    after-decision:
+      when: [[waits, {is: sent}, {none: [held, {open: chase-referral}, {unanswered: need}]}]]
+      says: If you disagree with what children's social care decided, use the local escalation process.
+    request-conference:
+      when: [[waits, {is: no-conference}]]
+      says: If you still have serious concerns, you can ask children's social care to hold a conference, and escalate if they refuse.
     harm-in-another-area:
       when: [[{is: away}, {unanswered: possible-harm}]]
       says: The child has moved. Tell the council for the area where they are now about this report.
@@ -460,9 +533,9 @@ casework:
     ask-who-supplies: [always]
     ask-what-happened: [always]
     find-trusted-adult: [always]
-    assess-parent-carer: [always]
+    assess-parent-carer: [{not: waits}]
     begin-enquiries: [[{open: strategy-discussion}, {not: {in: enquiry}}]]
-    consider-new-discussion: [{not: harm-left}]
+    consider-new-discussion: [{none: [harm-left, waits]}]
     return-home-interview: [{not: {open: return-home-interview}}]
 
   steps:
@@ -475,6 +548,18 @@ casework:
         - [{any: [investigated, judged, imported-later]}, part-of-response]
         - [decided-by-name, {any: [part-of-response, from-note]}]
         - [closed-down, answered, {not: outlasts-closure}]
+
+    # Another agency's record waits for these.
+    safe-bed: &councils {whose: social-care, for: [[asked, {any: [usable, for-now]}]], ended-by: *no-longer-needed}
+    find-carer: *councils
+    accommodate-unaccompanied-child: *councils
+    assess-person: *councils
+    check-household: *councils
+    review-suspects-contact: *councils
+    assess-each-child: *councils
+    apply-for-order: *councils
+    consult-home-council: *councils
+    consult-responsible-council: *councils
 
     # Emergencies. No decision ends them.
     call-999: {for: [asked], act: facts, done-by: [withdrawn], each-report: true}
@@ -501,6 +586,10 @@ casework:
         - [revised, {any: [with-social-care, [ruled-out, {not: asked}]]}]
         - [closure, {not: {level: possible-harm}}]
         - [named, by-social-care]
+      advice:
+        discharge:
+          when: [{is: at-hospital}]
+          do: &say-discharge "If the child is in hospital, agree a safety plan before they are discharged."
     update-social-worker:
       response: true
       for:
@@ -518,6 +607,11 @@ casework:
       done-by: [approach, referral-sent]
       ended-by: [[revised, from-note, {not: {level: possible-harm}}], [revised, {not: {level: early-help}}], investigated, judged,
                  [named, by-social-care], [{any: [referral-answered, [decided-by-name, {not: {done: manager-review}}]]}, {not: waits}]]
+      advice:
+        escalate:
+          when: [[outsider, {any: [repeat, {is: referred-repeatedly}]}]]
+          do: &say-escalate "If you are not satisfied with social care's response, escalate your concern."
+          cite: *referrals
     call-social-care:
       response: true
       for: [asked]
@@ -551,10 +645,22 @@ casework:
         pass-on: &pass-on
           when: [[held, {none: [insider, outsider, passed-on]}]]
           do: If the child's social worker does not know yet, tell children's social care today.
+        discharge: {when: [[with-social-care, {is: at-hospital}, {not: in-emergency-protection}]], do: *say-discharge}
+        legal:
+          when: [[with-social-care, {none: [in-emergency-protection, {in: care}]}, {any: [emergency, on-plan, {is: refusing}]}]]
+          do: "Take legal advice if the child may need to be removed. Seek a court order, and use police powers only if that cannot wait."
+          cite: *emergencies
+        household:
+          when: [[held, {none: [{in: enquiry}, {open: consider-other-children}]}]]
+          do: &say-household "Check on other children in the home, and on every adult there, including new partners."
+        child:
+          when: [[held, {none: [{is: unborn-child}, stopped, {open: see-in-assessment}, {open: see-in-enquiry}]}]]
+          do: "Speak to the child, and agree what the family can be told."
+          cite: *discussion-tasks
     decide-on-harm:
       response: true
       whose: social-care
-      cite: *managers
+      cite: *discussions
       for: [[confirmed, with-social-care, {level: possible-harm}, {none: [new-harm, outcome]}]]
       urgency: today
       do:
@@ -568,7 +674,17 @@ casework:
       tick: true
       done-by: [decided-by-name, judged]
       ended-by: [investigated, referral-answered, imported-later, ruled-out]
-      advice: {pass-on: *pass-on}
+      advice:
+        pass-on: *pass-on
+        discharge: {when: [[{is: at-hospital}, {not: {open: strategy-discussion}}]], do: *say-discharge}
+        medical:
+          when: [[{kind: injury}, {none: [{open: medical-assessment}, {open: see-paediatrician}]}]]
+          do: Ask a paediatrician whether the injury needs a medical assessment.
+        legal:
+          when: [[at-home-on-plan, {not: {open: strategy-discussion}}]]
+          do: &say-legal "If the plan is not protecting the child, take legal advice about pre-proceedings."
+          cite: *proceedings
+        household: {when: [[held, {none: [repeat, {in: enquiry}, {open: strategy-discussion}]}]], do: *say-household}
     check-note:
       response: true
       for: [[unchecked, with-social-care, {level: possible-harm}, {any: [{not: {denied: new-concern}}, urgent, {level: suspected-harm}]}],
@@ -671,10 +787,10 @@ casework:
       why: A doubtful decision needs a manager's approval and a reason
       ended-by: [investigated, [approved, {not: harm-left}]]
       advice:
-        referrer: {do: "Tell the referrer why, and how to escalate if they disagree.", cite: *referrals}
+        referrer: {do: &say-why "Tell the referrer why, and how to escalate if they disagree.", cite: *referrals}
     check-grounds:
       item: manager-review/grounds
-      cite: *discussions
+      cite: *managers
       starts: [[{opened: enquiry}, {any: [{not: {is: discussed}}, [{is: harm-denied}, {not: {is: harm-reported}}]]}]]
       unless: [approved, imported, waits]
       urgency: today
@@ -683,8 +799,25 @@ casework:
       done: Grounds checked by a manager
       who: a manager
       ended-by: [strategy-discussion, approved, initial-conference-held, closed-down]
-    low-judgement: {item: manager-review, for: [asked], unless: [approved], each-report: true, ended-by: [withdrawn]}
-    review-pattern: {for: [asked], ended-by: [reviewed, case-closed, [closure, {not: held}], child-death-known]}
+    low-judgement:
+      item: manager-review
+      for: [asked]
+      unless: [approved]
+      each-report: true
+      ended-by: [withdrawn]
+      advice:
+        referrer: {when: [{open: manager-review}], do: *say-why, cite: *referrals}
+    review-pattern:
+      for: [asked]
+      ended-by: [reviewed, case-closed, [closure, {not: held}], child-death-known]
+      advice:
+        escalate:
+          when: [[outsider, {any: [held, {is: referred-repeatedly}]}, {not: {open: update-social-worker}}]]
+          do: *say-escalate
+          cite: *referrals
+        refusal:
+          when: [[{is: refusing}, voluntary]]
+          do: The family can decline help. Consider whether the child is likely to be harmed without it.
     finish-closing:
       starts: [[case-closed, protected]]
       once: true
@@ -698,13 +831,13 @@ casework:
     # Duties that a sign brings with it.
     medical-assessment:
       whose: social-care
-      cite: *enquiries
+      cite: *medicals
+      urgency: today
       for: [[new-harm, with-social-care, {any: [{kind: injury}, {kind: sexual-abuse}]}, {not: {asks: see-paediatrician}}]]
       unless: [seen-by-childrens-doctor]
       do: Ask a paediatrician whether the child needs a medical assessment.
       done: Medical assessment considered
       who: social worker
-      by: as soon as you can
       done-by: [seen-by-childrens-doctor]
       ended-by: [{closed: enquiry}, {denied: enquiry}, imported-later, child-death-known, [closed-down, answered],
                  [revised, {not: {level: suspected-harm}}], [{any: [judged-lower, decided-by-name]}, answered]]
@@ -720,15 +853,27 @@ casework:
     see-child: {for: [[asked, usable, {any: [for-today, {not: held}]}]], done-by: [child-seen], ended-by: *no-longer-needed}
 
     # Emergency protection.
-    place-after-police-protection: {for: [[asked, usable, {not: {in: police-protection}}]], ended-by: [withdrawn, overtaken, {opened: police-protection}, police-protection-ended, closed-down]}
-    place-after-order: {for: [[asked, usable, {not: {in: emergency-order}}]], ended-by: [withdrawn, overtaken, {opened: emergency-order}, emergency-protection-order-ended, closed-down]}
+    place-after-police-protection:
+      for: [[asked, usable, {not: {in: police-protection}}]]
+      ended-by: [withdrawn, overtaken, {opened: police-protection}, police-protection-ended, closed-down]
+      whose: social-care
+    place-after-order:
+      for: [[asked, usable, {not: {in: emergency-order}}]]
+      ended-by: [withdrawn, overtaken, {opened: emergency-order}, emergency-protection-order-ended, closed-down]
+      whose: social-care
     police-protection:
       in: police-protection
       starts: [{opened: police-protection}]
       warns: true
       advice:
-        legal: {do: Take legal advice. A court should decide on any longer separation., cite: *emergencies}
-    emergency-protection-order: &order {in: emergency-order, once: true, date-from: until, warns: true}
+        legal: {do: Take legal advice. Police powers are only for when a court order cannot be sought in time., cite: *emergencies}
+    emergency-protection-order: &order
+      in: emergency-order
+      once: true
+      date-from: until
+      warns: true
+      advice:
+        legal: {do: Take legal advice before applying for any further order., cite: *emergencies}
     emergency-protection-order-extension: *order
     enquiries-in-protection: {once: true, unless: [{in: enquiry}], urgency: now, warns: true, ended-by: [initial-conference-held]}
     consider-other-children:
@@ -771,6 +916,7 @@ casework:
       urgency: today
       ended-by: [initial-conference-held, conference-not-required, moved-in, transferred-out, closure, conference-held-elsewhere,
                  taken-over-elsewhere, {closed: protection-plan}]
+      cite: *in-need
     # A further transfer keeps the due date, unless the last council recorded a departure, which has no `to`.
     transfer-in-conference: {once: true, ended-by: [episode-ends, [transferred, {not: {gives: to}}]]}
     conference-elsewhere: {in: protection-plan, once: true, starts: [transferred-out, {ended: conference-elsewhere}], unless: [{none: [transferred-out, other-area-told]}], ended-by: [[other-area-told, {not: {started-with: other-area-told}}]]}
@@ -789,25 +935,48 @@ casework:
       act: referral-decided
       done-by: [referral-decided, no-further-action]
       ended-by: [taken-up, {closed: referral}, assessment-completed, child-death-known]
+      advice:
+        escalate:
+          when: [waits, {is: sent}]
+          do: "If you get no answer or disagree with it, use the local escalation process."
+          cite: *referrals
+        discharge: {when: [[{is: at-hospital}, {any: [waits, {not: harm-left}]}, {not: {open: refer}}]], do: *say-discharge}
     challenge-decision:
       cite: *referrals
-      starts: [[no-further-action, waits, {any: [{done: chase-referral}, left-social-care]}]]
+      starts: [[no-further-action, {any: [[waits, left-social-care], [{is: sent}, {not: insider}]]}]]
+      once: true
       do: Ask why no action is being taken. If you are still concerned, challenge the decision under the local escalation process.
       short: Accept or challenge the decision
       done: Decision accepted or challenged
       who: the person who made the referral
       by: as soon as you can
       ended-by: [referral-sent, referral-received, taken-up, early-help-began, case-closed]
+      advice:
+        how: {do: "To challenge it, start a dispute record. That gives your area's stages, who to contact and by when."}
 
     # Referral, assessment and enquiry.
-    contact-decision: {whose: social-care, in: contact, starts: [{opened: contact}], urgency: today, done-by: [stage-closed]}
-    referral-decision: {in: referral, starts: [{opened: referral}], done-by: [[no-further-action, stage-closed]], implied: true}
+    contact-decision:
+      whose: social-care
+      in: contact
+      starts: [{opened: contact}]
+      urgency: today
+      done-by: [stage-closed]
+      advice:
+        referrer: {when: [{not: {in: referral}}], do: &say-referrer "Speak to the person who raised the concern, to clarify what they know."}
+    referral-decision:
+      in: referral
+      starts: [{opened: referral}]
+      done-by: [[no-further-action, stage-closed]]
+      implied: true
+      advice:
+        referrer: {do: *say-referrer, cite: *responding}
     see-in-assessment:
       item: assessment/prepare
       formerly: [see-child]
       whose: social-care
-      cite: *seeing
-      starts: [[{opened: assessment}, {not: imported}]]
+      cite: *outcomes
+      starts: [[{opened: assessment}, {not: imported}],
+               [{ended: see-in-enquiry}, {none: [{done: see-in-enquiry}, imported, {is: away}]}, held, {is: kept-by-social-care}]]
       once: true
       do:
         - {when: [{is: unborn-child}], then: "Meet the parents, and see the baby after the birth."}
@@ -818,11 +987,29 @@ casework:
       act: child-seen
       tick: true
       ended-by: [let-go, episode-ends, transferred-out, imported, child-death-known, [reviewed, {not: approval-offered}]]
+      advice:
+        family:
+          when: [[assessing, voluntary]]
+          do: "Explain the assessment to the parents, and seek their consent. Child in need support is voluntary."
+        adults:
+          when: [assessing]
+          do: &say-adults "Check every adult in the home, including new partners. Involve any absent parent, if that is safe."
+        communication: {when: [[{is: disabled}, assessing]], do: Arrange any help that the child needs to communicate.,
+                        cite: {document: working-together, paragraph: "161"}}
     assessment:
       in: assessment
       starts: [{opened: assessment}]
       advice:
-        adults: {when: [{not: warned}], do: "Involve both parents, and check the history of every adult in the home."}
+        adults: {when: [concluding], do: *say-adults}
+        history:
+          when: [concluding]
+          do: "Ask other agencies what they know, and consider the history and needs of each child in the family."
+          cite: *assessing
+        outside:
+          when: [[assessing, {is: exploited}]]
+          do: "Assess the people and places outside the home, and the risk to brothers and sisters."
+          cite: *outside
+        approval: {when: [concluding], do: Ask a manager to approve the assessment., cite: *outcomes}
     initial-assessment: {in: assessment}
     core-assessment: {ended-by: [assessment-completed, episode-ends]}
     assessment-overrun:
@@ -845,6 +1032,8 @@ casework:
       who: social worker
       act: child-seen
       tick: true
+      advice:
+        household: {do: &say-home "Check on other children and every adult in the home. Involve any absent parent, if that is safe."}
     section-47-enquiry:
       in: enquiry
       starts: [{opened: enquiry}]
@@ -852,11 +1041,36 @@ casework:
       implied: true
       do: Complete the section 47 enquiry, and record its outcome.
       by: as soon as you can
-    initial-conference: {in: conference, first-started-by: [section-47-enquiry-started], starts: [[{opened: conference}, {opened: enquiry}]]}
+      advice:
+        household: {when: [{none: [{open: see-in-enquiry}, {open: initial-conference}]}], do: *say-home}
+        discharge: {when: [[{is: at-hospital}, {not: harm-left}]], do: *say-discharge}
+        family:
+          when: [{not: warned}]
+          do: "Explain the enquiry to the parents and hear their account, unless that puts the child at risk."
+          cite: *enquiries
+        interview: {when: [warned], do: Agree with the police how the child and parents will be interviewed., cite: *joint-work}
+    initial-conference:
+      in: conference
+      first-started-by: [section-47-enquiry-started]
+      starts: [[{opened: conference}, {opened: enquiry}]]
+      advice:
+        prepare:
+          when: [{in: enquiry}]
+          do: "Decide whether a child protection conference is needed, and record your reasons."
+          cite: *no-harm
+        reports:
+          when: [{not: {in: enquiry}}]
+          do: "Write the conference report, and get each agency's. Share yours with the family first, if that is safe."
+          cite: *reports
+        advocate:
+          when: [{not: {in: enquiry}}]
+          do: "Prepare the child, say that the family can bring an advocate, and update the referrer."
+          cite: *before-conference
+        household: {when: [[{in: enquiry}, {not: {open: see-in-enquiry}}]], do: *say-home}
     conference-after-plan:
       item: initial-conference
       whose: social-care
-      cite: *enquiries
+      cite: *before-conference
       in: conference
       starts: [[{opened: conference}, {not: {opened: enquiry}}]]
       urgency: today
@@ -884,6 +1098,23 @@ casework:
       done: Next step decided
       who: social worker and manager
       done-by: [stage-closed]
+      advice:
+        support:
+          when: [{is: no-conference}]
+          do: "Discuss the enquiry's outcome with the family if that is safe, and offer support even if no harm was found."
+          cite: *no-harm
+        approval:
+          when: [{started-with: assessment-completed}]
+          do: "Get a manager's approval, and tell the referrer what will happen."
+          cite: *outcomes
+        step-down:
+          when: [{started-with: left-protection-plan}]
+          do: "Tell everyone invited to the first conference that the plan has ended, and agree what support continues."
+          cite: *plan-ends
+        going-home:
+          when: [{started-with: left-care}]
+          do: "If the child has gone home, check that they are safe there and plan the family's support."
+          cite: *going-home
 
     # Plans.
     core-group:
@@ -892,8 +1123,26 @@ casework:
       unless: [{open: transfer-in-conference}]
       ended-by: [review-conference-held, {done: transfer-in-conference}]
       unsure: [[followed, {not: {is: core-group-met}}]]
-    first-review-conference: {in: protection-plan, starts: *new-plan, ended-by: [{done: transfer-in-conference}]}
-    review-conference: {in: protection-plan, once: true, ended-by: [{done: transfer-in-conference}]}
+      advice:
+        lead: {do: Name the lead social worker and the core group's members., cite: *conferences}
+        plan: {do: "Turn the outline plan into a detailed one, and explain it to the child.", cite: *core-groups}
+    first-review-conference:
+      in: protection-plan
+      starts: *new-plan
+      ended-by: [{done: transfer-in-conference}]
+      advice: &before-review
+        prepare: {do: "Invite everyone involved to the review conference, and ask for their reports.", cite: *review-reports}
+        legal: {when: [[plan-not-working, {not: harm-left}]], do: *say-legal, cite: *proceedings}
+        network:
+          when: [plan-not-working]
+          do: "Offer a family group conference, if that is safe. The family can decline."
+          cite: *network
+        adulthood: &adulthood {when: [{age: {at-least: 17}}], do: Plan the support that will follow at 18., cite: *transitions}
+    review-conference:
+      in: protection-plan
+      once: true
+      ended-by: [{done: transfer-in-conference}]
+      advice: *before-review
     plan-visit:
       whose: social-care
       in: protection-plan
@@ -904,9 +1153,10 @@ casework:
       done: Child seen
       who: lead social worker
       act: child-seen
+      cite: *protection-plans
     need-plan-review:
       whose: social-care
-      cite: *plans
+      cite: *reviews
       in: need-plan
       starts: [{opened: need-plan}, child-in-need-review-held]
       once: true
@@ -916,7 +1166,42 @@ casework:
       done: Child in need plan reviewed
       who: social worker or lead practitioner
       act: child-in-need-review-held
+      advice:
+        plan:
+          when: [[{started-with: child-in-need-plan-began}, {not: {open: need-plan-visit}}]]
+          do: &say-plan "Write the plan, saying who will do what, and ask a manager to approve it."
+          cite: *outcomes
+        voluntary:
+          when: [[voluntary, {started-with: child-in-need-plan-began}]]
+          do: "The plan is voluntary, so ask for the family's consent."
+        progress:
+          when: [{started-with: child-in-need-review-held}]
+          do: "Check that any improvement is enough and has lasted. If not, decide on further action."
+          cite: *reviews
+        adulthood: *adulthood
+    need-plan-visit:
+      whose: social-care
+      in: need-plan
+      starts: [[{opened: need-plan}, records-visits], child-seen]
+      once: true
+      suggests: 20 working days
+      do: Visit the child as often as the child in need plan says.
+      done: Child seen
+      who: social worker or lead practitioner
+      act: child-seen
+      advice:
+        plan: {when: [{started-with: child-in-need-plan-began}], do: *say-plan, cite: *outcomes}
+    early-help-visit:
+      in: early-help
+      starts: [[child-seen, {not: held}]]
+      once: true
+      suggests: 6 weeks
+      do: See the child as often as the early help plan says.
+      done: Child seen
+      who: lead practitioner
+      act: child-seen
     early-help-review:
+      cite: *early-help
       in: early-help
       starts: [{opened: early-help}, early-help-reviewed]
       once: true
@@ -925,14 +1210,53 @@ casework:
       done: Early help reviewed
       who: lead practitioner
       act: early-help-reviewed
+      suggests: [{when: [records-visits, {is: kept-outside}, early-help-reviewed], then: 3 months}]
+      advice:
+        plan:
+          when: [[{started-with: early-help-began}, {not: warned}]]
+          do: Early help needs the family's consent. Make the plan with them and the child.
+          cite: *consent
 
     # Care and private fostering.
-    looked-after-first-visit: {in: care, first-started-by: [became-looked-after, first-day-in-care], once: true, unsure: [[followed, {not: {is: visited}}]]}
-    looked-after-visit: {in: care, once: true, unless: [{is: settled}], ended-by: [placement-made]}
-    looked-after-visit-in-a-lasting-placement: {in: care, once: true, ended-by: [placement-made]}
-    looked-after-first-review: {in: care, starts: [{opened: care}], unsure: [[followed, {not: {is: reviewed-in-care}}]]}
+    looked-after-first-visit:
+      in: care
+      first-started-by: [became-looked-after, first-day-in-care]
+      once: true
+      unsure: [[followed, {not: records-visits}]]
+      advice:
+        placement: &placement
+          when: [{not: {is: placement-known}}]
+          do: "Record the type of placement. A child with a parent, relative or friend may need weekly visits."
+        alone: &alone {do: "Speak to the child in private, unless they refuse or it is not appropriate or possible.", cite: *care-visits}
+    looked-after-visit:
+      in: care
+      once: true
+      unless: [{is: settled}]
+      ended-by: [placement-made]
+      limit:  # Regulation 28(3) and (4). We take "the first review" to mean the first in this placement.
+        - {when: [[{any: [{is: placed-provisionally}, {is: placed-before-assessment}]}, {not: {is: placement-reviewed}}]], then: 1 week}
+        - {when: [{is: placed-provisionally}], then: 4 weeks}
+      limit-changes: [{gives: placement-type}, looked-after-review-held]
+      advice: {placement: *placement, alone: *alone}
+    looked-after-visit-in-a-lasting-placement:
+      in: care
+      once: true
+      ended-by: [placement-made]
+      advice: {alone: *alone}
+    looked-after-first-review:
+      in: care
+      starts: [{opened: care}]
+      unsure: [[followed, {not: {is: reviewed-in-care}}]]
+      advice:
+        voluntary:
+          when: [{none: [{is: under-order}, in-emergency-protection]}]
+          do: "Without a court order, accommodation is voluntary (section 20). Check that the parents, or a child of 16 or 17, understand and agree."
     looked-after-second-review: {in: care, starts: [[{done: looked-after-first-review}, {not: later-care-review}]]}
-    looked-after-later-review: {in: care, once: true, starts: [{done: looked-after-second-review}, [later-care-review, {not: {open: looked-after-second-review}}]]}
+    looked-after-later-review:
+      in: care
+      once: true
+      starts: [{done: looked-after-second-review}, [later-care-review, {not: {open: looked-after-second-review}}]]
+      advice: {adulthood: *adulthood}
     initial-health-assessment:
       in: care
       starts: [{opened: care}]
@@ -944,6 +1268,9 @@ casework:
       starts: [health-assessed]
       done-by: [health-assessed]
       limit: [{when: [{age: {at-least: 5}}], then: 12 months}]
+      advice:
+        prepare: {do: Request the assessment from the health team.}
+        age: {when: [{not: {age: {at-least: 0}}}], do: "Record the child's date of birth. From age five, this assessment is yearly."}
     turned-eighteen:
       whose: social-care
       starts: [{lapsed: care}, {lapsed: protection-plan}, {lapsed: need-plan}]

@@ -97,7 +97,7 @@ concern:
   # `headline-enquiry` is used when the step comes first for a referred child who needs section 47 enquiries.
   get-medical-help: {headline-enquiry: "Stay with the child and get medical help now, then hold a strategy discussion"}
   separate-from-accused: {headline-enquiry: "Make sure no child is left with the person accused, then hold a strategy discussion"}
-  begin-enquiries: {covered-by: section-47-enquiry}
+  begin-enquiries: {covered-by: section-47-enquiry enquiries-in-protection}
   new-information: {do: "Give this new information to the child's social worker, or the duty social worker. {step}"}
   further-discussion: {headline: Hold a strategy discussion now about the new information}
   # Unless it is urgent, this step is left to an open item that the event in `part-of` completes.
@@ -121,7 +121,7 @@ concern:
   assessment/prepare:
     headline: See the child, then complete the assessment {by}
     done: Child seen
-    covered-by: see-child
+    covered-by: see-child see-in-enquiry
     ended-by: section-47-enquiry-completed conference-not-required initial-conference-held looked-after-child-visited
   initial-conference/prepare:
     {headline: "Decide if a child protection conference is needed. If so, hold it {by}",

@@ -1,0 +1,260 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A concern's checklist has the duties in chapter 3 of Working Together 2023 and the Care Planning Regulations."""
+import pathlib
+import tempfile
+import unittest
+
+import safeguard
+
+NOW = '2026-12-30T12:00'
+AREA = safeguard.Area.open('rutland', now=NOW)
+
+
+class Case:
+    """A record that starts on Monday 3 March 2025."""
+
+    def __init__(self, keeper='social-worker', area=AREA, **facts):
+        self.record, self.day = area.create('concern'), '2025-03-03'
+        facts = {'record_keeper': keeper, 'reporter': keeper, 'date_of_birth': '2017-06-01', 'immediate_danger': False, **facts}
+        self.add('facts', **{name: value for name, value in facts.items() if value is not None})
+
+    def on(self, day):
+        self.day = day
+        return self
+
+    def add(self, *events, **fields):
+        for event in events:
+            self.last = self.record.add(event, at=self.day, **fields)
+        return self
+
+    @property
+    def result(self):
+        return self.record.evaluate(at=self.day + 'T16:00')
+
+    def items(self, *states):
+        return {item.id.split('@')[0]: item for item in self.result.checklist if item.state in states}
+
+    @property
+    def tasks(self):
+        return self.items('due', 'overdue')
+
+    @property
+    def advice(self):
+        return self.items('advice')
+
+    @property
+    def shown(self):
+        return [step.checklist_id.split('@')[0] for step in self.result.summary.shown_steps]
+
+    def due(self, step):
+        return str(self.tasks[step].due)[:10]
+
+
+def assessed(**facts):
+    return Case(**facts).add('referral-received', 'referral-decided')
+
+
+def on_plan():
+    case = assessed(neglect=True).add('strategy-discussion', 'child-seen')
+    return case.on('2025-03-17').add('section-47-enquiry-completed', 'assessment-completed', 'initial-conference-held')
+
+
+def placed(**fields):
+    return Case().add('became-looked-after', **fields).on('2025-03-06').add('looked-after-child-visited')
+
+
+class Referrer(unittest.TestCase):
+    def test_a_school_has_only_its_own_tasks_until_closure(self):
+        case = Case('safeguarding-lead', non_accidental_injury=True)
+        self.assertEqual(case.tasks['refer'].act, 'referral-sent')
+        self.assertNotIn('tell-lead', case.shown)
+        self.assertEqual(list(case.add('referral-sent').tasks), ['chase-referral'])
+        self.assertEqual(case.on('2025-03-05').result.summary.urgency, 'today')
+        for event in ('referral-decided', 'strategy-discussion', 'section-47-enquiry-completed', 'initial-conference-held',
+                      'core-group-held', 'child-protection-plan-ended'):
+            self.assertEqual(list(case.add(event).tasks), [], event)
+            self.assertTrue(case.items('later'), event)
+        self.assertEqual(case.add('case-closed').result.status, 'closed')
+
+    def test_a_school_waits_for_the_councils_steps(self):
+        for fact, step in ('sibling_harmed', 'check-household'), ('homeless_at_16_or_17', 'safe-bed'):
+            case = Case('safeguarding-lead', date_of_birth='2008-06-01', **{fact: True}).add('referral-sent')
+            self.assertEqual(list(case.tasks), ['chase-referral'])
+            self.assertIn(step, case.shown)
+            self.assertIn(step, list(Case(date_of_birth='2008-06-01', **{fact: True}).tasks))
+
+    def test_a_refusal_can_be_challenged(self):
+        for before in (), ('referral-decided',), ('referral-received',):
+            case = Case('safeguarding-lead', neglect=True).add('referral-sent').on('2025-03-04').add(*before, 'no-further-action')
+            self.assertEqual(case.shown[:2], ['challenge-decision', 'challenge-decision/how'], before)
+            self.assertEqual(case.add('case-closed').result.status, 'closed')
+
+    def test_concerns_add_up_while_the_child_gets_help(self):
+        for pattern, event, fields in (('repeated-concerns', 'note', {'text': 'No coat again.', 'new_concern': True}),
+                                       ('repeated-referrals-sent', 'referral-sent', {}),
+                                       ('repeated-contacts', 'referral-received', {}),
+                                       ('repeated-missing', 'went-missing', {})):
+            case = Case('safeguarding-lead').add('early-help-began')
+            found = ['review-pattern/' + pattern in case.on(f'2025-04-{day}').add(event, **fields).tasks for day in (10, 17, 24)]
+            self.assertEqual(found, [False, False, True], pattern)
+
+    def test_small_notes_add_up_only_until_work_begins(self):
+        for events, fields, expected in (((), {}, True), ((), {'new_concern': False}, False), (('early-help-began',), {}, False),
+                                         (('became-looked-after',), {}, False), (('private-fostering-notified',), {}, False)):
+            case = Case('safeguarding-lead').add(*events)
+            for day in 10, 17, 24:
+                case.on(f'2025-03-{day}').add('note', text='Arrived after the register.', **fields)
+            self.assertEqual('review-pattern/repeated-concerns' in case.tasks, expected, events)
+
+    def test_home_education_needs_a_review_only_after_a_referral(self):
+        found = ['review-pattern/home-education-after-referral'
+                 in Case('safeguarding-lead').add(*events).on('2025-06-02').add('facts', home_educated=True).tasks
+                 for events in ((), ('referral-sent', 'no-further-action'))]
+        self.assertEqual(found, [False, True])
+
+
+class SocialCare(unittest.TestCase):
+    def test_advice_follows_the_work_and_needs_no_tick(self):
+        case = Case(health_or_development_impaired=True)
+        for event, advice in (('referral-received', 'referral-decision/referrer'), ('referral-decided', 'assessment/prepare/family'),
+                              ('child-seen', 'assessment/adults'), ('assessment-completed', 'decide-next-step/approval'),
+                              ('child-in-need-plan-began', 'need-plan-visit/plan'),
+                              ('child-in-need-review-held', 'need-plan-review/progress')):
+            self.assertIn(advice, list(case.add(event).advice))
+        self.assertEqual(case.add('case-closed').result.status, 'closed')
+
+    def test_an_enquiry_does_not_end_the_need_to_see_the_child(self):
+        case = assessed(neglect=True).add('child-seen').on('2025-03-10').add('strategy-discussion')
+        case.on('2025-03-14').add('section-47-enquiry-completed', 'conference-not-required', 'assessment-completed')
+        self.assertEqual(case.tasks['assessment/prepare'].act, 'child-seen')
+        self.assertEqual(list(case.add('child-seen').tasks), ['decide-next-step'])
+        self.assertIn('decide-next-step/support', case.shown)
+
+    def test_an_injury_at_any_age(self):
+        for born in '2023-01-01', '2009-01-01':
+            case = assessed(date_of_birth=born, non_accidental_injury=True, seen_at_hospital=True)
+            self.assertIn('medical-assessment', case.shown)
+            self.assertLessEqual({'strategy-discussion/discharge', 'strategy-discussion/household'}, set(case.advice))
+            self.assertNotIn('assessment/prepare/family', case.advice)
+
+    def test_other_children_however_it_is_recorded(self):
+        for event, fact, step in (('child-death-known', 'child_died', 'review-after-death'),
+                                  ('taken-into-police-protection', 'in_police_protection', 'consider-other-children'),
+                                  ('emergency-protection-order-made', 'emergency_protection_order', 'consider-other-children')):
+            self.assertIn(step, list(assessed().add(event).tasks))
+            self.assertIn(step, list(assessed().add('facts', **{fact: True}).tasks))
+
+    def test_legal_advice_when_a_plan_is_not_working(self):
+        case = on_plan()
+        self.assertIn('core-group/lead', list(case.advice))
+        case.add('core-group-held')
+        found = ['review-conference/legal' in case.on(day).add('review-conference-held').advice for day in ('2025-06-02', '2025-11-03')]
+        self.assertEqual(found, [False, True])
+        self.assertIn('decide-on-harm/legal', case.add('facts', neglect=True).shown)
+
+    def test_advice_does_not_hide_a_decision_due_tomorrow(self):
+        shown = Case(criminal_exploitation=True).add('referral-received').shown
+        self.assertLess(shown.index('referral-decision'), shown.index('strategy-discussion/household'))
+
+    def test_suggested_intervals_are_never_overdue(self):
+        for event, step, due in (('early-help-began', 'early-help-visit', '2025-04-14'),
+                                 ('early-help-began', 'early-help-review', '2025-06-03'),
+                                 ('child-in-need-plan-began', 'need-plan-visit', '2025-03-31'),
+                                 ('child-in-need-plan-began', 'need-plan-review', '2025-06-03'),
+                                 ('child-protection-plan-began', 'plan-visit', '2025-03-17')):
+            case = Case().add(event, 'child-seen').on('2025-09-01')
+            self.assertEqual((case.due(step), case.tasks[step].state), (due, 'due'))
+
+    def test_a_record_without_visits_gets_no_dates(self):
+        tasks = Case(None).add('child-in-need-plan-began').on('2026-09-01').tasks
+        self.assertEqual({step: item.due for step, item in tasks.items()}, {'need-plan-review': None})
+
+    def test_a_partnership_sets_its_own_interval(self):
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, 'visits.yaml')
+            path.write_text('''
+safeguard-pack: 1
+id: our-visits
+overlays: rutland
+title: Our visits
+in-force: {from: 2025-01-01}
+sources: {ours: {title: Our procedures}}
+timescales:
+  need-plan-visit:
+    {name: Child in need visit, limit: 2 weeks, starts: child-in-need-plan-began, met-by: child-seen, cite: {document: ours}}
+''')
+            case = Case(area=safeguard.Area.open('rutland', now=NOW, packs=[str(path)])).add('child-in-need-plan-began')
+        case.on('2025-03-10').add('child-seen').on('2025-03-25')
+        self.assertEqual((case.due('need-plan-visit'), case.tasks['need-plan-visit'].state), ('2025-03-24', 'overdue'))
+
+
+class Care(unittest.TestCase):
+    def test_regulation_28(self):
+        for placement, before, after in (('temporary-carer', '2025-03-13', '2025-04-03'),
+                                         ('parent-interim-order', '2025-03-13', '2025-04-03'),
+                                         ('parent-before-assessment', '2025-03-13', '2025-04-17'),
+                                         ('other', '2025-04-17', '2025-04-17')):
+            case = placed(placement_type=placement)
+            self.assertEqual(case.due('looked-after-visit'), before)
+            self.assertEqual(case.on('2025-03-13').add('looked-after-review-held').due('looked-after-visit'), after)
+
+    def test_the_type_is_asked_for_and_can_be_retracted(self):
+        case = placed()
+        self.assertIn('looked-after-visit/placement', list(case.advice))
+        case.on('2025-03-10').add('placement-described', placement_type='temporary-carer')
+        self.assertEqual(case.due('looked-after-visit'), '2025-03-13')
+        self.assertNotIn('looked-after-visit/placement', case.advice)
+        case.record.retract(case.last, 'Wrong child')
+        self.assertEqual(case.on('2026-12-30').due('looked-after-visit'), '2025-04-17')
+
+    def test_a_new_placement_has_its_own_type(self):
+        case = placed(placement_type='temporary-carer').on('2025-03-10').add('placement-made')
+        self.assertEqual(case.on('2025-03-11').add('looked-after-child-visited').due('looked-after-visit'), '2025-04-22')
+
+    def test_a_missed_visit_stays_overdue(self):
+        for event in 'looked-after-review-held', 'care-order-made':
+            case = placed(placement_type='temporary-carer').on('2025-03-14').add(event)
+            self.assertEqual(case.tasks['looked-after-visit'].state, 'overdue')
+
+    def test_an_import_needs_only_the_latest_dates(self):
+        for born, health in ('2017-06-01', '2027-09-01'), ('2024-06-01', '2027-03-01'), (None, '2027-03-01'):
+            case = Case(date_of_birth=born).add('imported', stage='looked-after').on('2026-08-10').add('looked-after-review-held')
+            case.on('2026-09-01').add('review-health-assessment-completed').on('2026-12-10').add('looked-after-child-visited')
+            self.assertEqual({step: case.due(step) for step in case.tasks},
+                             {'looked-after-later-review': '2027-02-10', 'review-health-assessment': health,
+                              'looked-after-visit': '2027-01-21'})
+            self.assertEqual('review-health-assessment/age' in case.advice, born is None)
+
+    def test_duties_end_at_18(self):
+        case = Case(date_of_birth='2007-06-01').add('became-looked-after')
+        self.assertIn('looked-after-first-visit', list(case.on('2025-05-31').tasks))
+        self.assertEqual(list(case.on('2025-06-01').tasks), ['turned-eighteen'])
+
+    def test_a_pre_birth_step_ends_at_birth(self):
+        case = assessed(date_of_birth=None, unborn_child=True).add('risk-to-unborn-child-known')
+        self.assertIn('pre-birth-assessment', list(case.tasks))
+        tasks = case.on('2025-04-01').add('facts', date_of_birth='2025-04-01').tasks
+        self.assertEqual({'assessment', 'pre-birth-assessment'} & set(tasks), {'assessment'})
+
+    def test_private_fostering_visits_continue(self):
+        for case in Case(privately_fostered=True), Case().add('private-fostering-notified'), Case():
+            case.on('2025-03-06').add('private-fostering-visited')
+            self.assertEqual(case.due('private-fostering-visit-in-the-first-year'), '2025-04-17')
+
+
+class Sources(unittest.TestCase):
+    def test_each_step_has_its_own(self):
+        for keeper, fact, step, basis in (('teacher', 'self_harm', 'listen-and-treat', 'model'),
+                                          ('teacher', 'child_told', 'keep-child-with-you', 'model'),
+                                          ('teacher', 'significant_harm', 'refer', 'guidance'),
+                                          ('teacher', 'allegation_against_staff', 'lado-informed', 'guidance'),
+                                          ('social-worker', 'abuse', 'make-safe', 'model'),
+                                          ('social-worker', 'abuse', 'strategy-discussion', 'guidance'),
+                                          ('social-worker', 'access_refused', 'apply-for-order', 'law')):
+            with self.subTest(step):
+                item = Case(keeper, **{fact: True}).tasks[step]
+                self.assertEqual((item.basis, bool(item.citations)), (basis, basis != 'model'))
+
+
+if __name__ == '__main__':
+    unittest.main()
