@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-concern-events-private.h"
-#include "safeguard-concern-file-private.h"
+#include "safeguard-concern-coverage-private.h"
 #include "safeguard-journey-private.h"
 #include "safeguard-case-file-private.h"
 #include "safeguard-concern-private.h"
@@ -445,6 +445,27 @@ import_report (const SafeguardSubject *subject,
   return safeguard_case_file_import (record, read, NULL, report->at, error);
 }
 
+/* If a record covers only part of a case, the journey decides which timescales apply. */
+static gboolean
+set_coverage (const SafeguardSubject *subject,
+              SafeguardJourney *journey,
+              SafeguardArea *area,
+              GError **error)
+{
+  if (journey->held == 0)
+    return TRUE;
+
+  g_autoptr (SafeguardJourney) known
+      = safeguard_record_view_as_known (subject->request, g_object_ref (journey));
+  g_autoptr (SafeguardJourneyRuling) duties
+      = safeguard_journeys_follow_at (journey->journeys, known, subject->at, error);
+
+  if (duties != NULL)
+    safeguard_concern_set_coverage (area, duties);
+
+  return duties != NULL;
+}
+
 static SafeguardRuling *
 evaluate_as_concern (const SafeguardSubject *subject, SafeguardJourney *journey, GError **error)
 {
@@ -468,7 +489,9 @@ evaluate_as_concern (const SafeguardSubject *subject, SafeguardJourney *journey,
                                                  error);
       }
 
-  return ok ? safeguard_subject_evaluate (subject, record, G_TYPE_NONE, error) : NULL;
+  return ok && set_coverage (subject, journey, record->area, error)
+             ? safeguard_subject_evaluate (subject, record, G_TYPE_NONE, error)
+             : NULL;
 }
 
 /* Returns NULL if the journey has no finding with @code. */

@@ -5,6 +5,7 @@ safeguard_sources += files(
   'safeguard-concern-assess.c',
   'safeguard-concern-chronology.c',
   'safeguard-concern-convert.c',
+  'safeguard-concern-coverage.c',
   'safeguard-concern-dates.c',
   'safeguard-concern-events.c',
   'safeguard-concern-facts.c',

@@ -95,7 +95,10 @@ apply_answer (SafeguardConcernFile *file,
       /* Late news does not undo a hospital visit or a return on a later day. */
       if (!safeguard_case_entry_covers (&entry->entry, &worry->report)
           && !(is_outcome && entry->entry.at.day > worry->entry->entry.at.day))
-        continue;
+        {
+          is_refused |= is_reported && entry->entry.entered > worry->report.entered;
+          continue;
+        }
       if (is_reported && !take_back (file, worry, (int)fact, truth))
         {
           is_refused = TRUE;
@@ -119,15 +122,22 @@ apply_answer (SafeguardConcernFile *file,
 
 /* --- answers that are sent again */
 
-gboolean
-safeguard_concern_entry_denies_repeat (const SafeguardConcernEntry *entry)
+/* 1 if the entry says that a sign happened again, 0 if it says not, and otherwise -1. */
+static int
+read_repeat (const SafeguardConcernEntry *entry)
 {
   const char *again
       = entry->entry.event != NULL
             ? safeguard_event_peek_particular (entry->entry.event, SAFEGUARD_FIELD_AGAIN)
             : NULL;
 
-  return again != NULL && safeguard_word_to_answer (again) == 0;
+  return again != NULL ? safeguard_word_to_answer (again) : -1;
+}
+
+gboolean
+safeguard_concern_entry_denies_repeat (const SafeguardConcernEntry *entry)
+{
+  return read_repeat (entry) == 0;
 }
 
 /* Returns whether there were any. */
@@ -165,6 +175,27 @@ safeguard_worry_note_repeat (SafeguardConcernFile *file, SafeguardWorry *worry)
       file->before_repeat = safeguard_facts_copy (file->reported);
     }
   safeguard_concern_add_signs (file, file->reported, facts);
+}
+
+/* An entry with no sign of its own can say whether the last repeat was a new report. Its answer
+ * replaces any earlier one. */
+static void
+answer_repeat (SafeguardConcernFile *file, const SafeguardConcernEntry *entry, GPtrArray *changed)
+{
+  SafeguardWorry *repeat = file->repeat;
+  int answer = repeat != NULL ? read_repeat (entry) : -1;
+
+  if (answer < 0 || repeat->entry->facts == NULL
+      || (entry->facts != NULL && safeguard_facts_fold_present (entry->facts) != 0)
+      || !safeguard_case_entry_covers (&entry->entry, &repeat->report))
+    return;
+  if (answer == 0)
+    remove_signs (repeat->details.facts, file->before_repeat);
+  else
+    SAFEGUARD_FACTS_FOREACH (fact, repeat->entry->facts)
+      if (!safeguard_facts_is_known (repeat->details.facts, fact))
+        safeguard_concern_copy_fact (repeat->details.facts, repeat->entry->facts, fact);
+  mark_changed (repeat, changed);
 }
 
 /* --- who has the reports */
@@ -312,11 +343,7 @@ safeguard_concern_apply_answers (SafeguardConcernFile *file, SafeguardConcernEnt
           apply_answer (file, entry, fact, truth, changed);
         safeguard_concern_copy_fact (file->latest, entry->facts, fact);
       }
-  if (file->repeat != NULL && safeguard_concern_entry_denies_repeat (entry)
-      && (entry->facts == NULL || safeguard_facts_fold_present (entry->facts) == 0)
-      && safeguard_case_entry_covers (&entry->entry, &file->repeat->report)
-      && remove_signs (file->repeat->details.facts, file->before_repeat))
-    mark_changed (file->repeat, changed);
+  answer_repeat (file, entry, changed);
   if (file->unattributed->len > 0
       && (safeguard_concern_read_role (file, entry->entry.event, SAFEGUARD_FIELD_KEEPER) != NULL
           || safeguard_concern_read_role (file, entry->entry.event, SAFEGUARD_FACT_REPORTER)

@@ -264,6 +264,7 @@ assess (const SafeguardConcernFile *file, const GPtrArray *worries, gboolean has
   SafeguardLevelRuling *advice = safeguard_level_ruling_peek_advice (ruling);
 
   advice->has_social_worker = safeguard_casework_is (file->casework, SAFEGUARD_TERM_HELD);
+  advice->is_judgement_overtaken = file->is_helped;
   advice->is_answered = file->is_referred;
   add_clocks (file, advice->clocks.clocks);
   g_clear_pointer (&decisions.entries, g_hash_table_unref);
@@ -290,6 +291,11 @@ safeguard_concern_assess (SafeguardConcernFile *file)
                    >= MIN (highest->report.meaning.severity, SAFEGUARD_SEVERITY_POSSIBLE_HARM))
           highest = worry;
       }
+    /* A judgement is shown with the open reports that came before it. */
+    else if (current->len > 0
+             && safeguard_worry_is (episode->pdata[i], SAFEGUARD_REPORT_FROM_JUDGEMENT)
+             && !safeguard_case_report_is_history (episode->pdata[i]))
+      g_ptr_array_add (current, episode->pdata[i]);
   file->is_referred = highest != NULL ? highest->details.is_referred
                                       : safeguard_casework_is (file->casework, SAFEGUARD_TERM_HELD);
 

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Turns a concern's events into entries, and passes them to the casework engine. */
 #include "safeguard-concern-file-private.h"
+#include "safeguard-concern-coverage-private.h"
 #include "safeguard-concern-moves-private.h"
+#include "safeguard-event-time-private.h"
 #include "safeguard-note-review-private.h"
 
 #include <string.h>
@@ -109,11 +111,14 @@ add_tick (SafeguardConcernFile *self, SafeguardEvent *event)
   entry->tick = tick != NULL && (start == NULL || follow (self, entry, start) != NULL) ? tick : "";
 }
 
+/* Midnight does not show the order, because databases write a date that way. */
 static int
 compare_dates (gconstpointer a, gconstpointer b)
 {
-  return safeguard_moment_compare (&(*(SafeguardCaseEntry *const *)a)->at,
-                                   &(*(SafeguardCaseEntry *const *)b)->at);
+  SafeguardMoment one = safeguard_moment_for_event ((*(SafeguardCaseEntry *const *)a)->at);
+  SafeguardMoment other = safeguard_moment_for_event ((*(SafeguardCaseEntry *const *)b)->at);
+
+  return safeguard_moment_compare (&one, &other);
 }
 
 /* A converted file does not say when its events were entered, so they are taken in order of date.
@@ -172,7 +177,13 @@ add_entries (SafeguardConcernFile *self)
                                   self->thresholds};
   for (guint i = 0; i < ticks->len; i++)
     add_tick (self, ticks->pdata[i]);
-  self->entries[0].is_first = TRUE;
+
+  SafeguardConcernEntry *first = self->entries;
+
+  for (guint i = 1; i < events->len; i++)
+    if (self->entries[i].entry.entered < first->entry.entered)
+      first = &self->entries[i];
+  first->is_first = TRUE;
 }
 
 /* Gives each entry its observations, from number @first on. */
@@ -313,6 +324,7 @@ safeguard_concern_file_read (SafeguardResult *result, SafeguardThresholds *thres
   share_observations (self, n_indicators);
   safeguard_moves_join_departures (result, self->rules, entries);
   safeguard_casework_follow (self->casework, entries, result->context.at);
+  safeguard_concern_apply_coverage (self);
   safeguard_concern_assess (self);
   safeguard_concern_warn_of_unused (self);
 }

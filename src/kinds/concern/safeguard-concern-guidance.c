@@ -168,6 +168,45 @@ find_task (SafeguardConcernItems *self, const SafeguardSummaryStep *step, gboole
   return item != NULL && item->task != NULL ? item : NULL;
 }
 
+/* The answer can begin with a decision that waits for a referral. If social care already has the
+ * report, its own response is that decision. Returns whether there is one. */
+static gboolean
+lead_with_response (SafeguardConcernItems *self)
+{
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      SafeguardDraftItem *item = self->items->pdata[i];
+
+      if (!safeguard_item_parts_is_open (&item->parts) || item->parts.is_minor
+          || !item->task->step->is_response)
+        continue;
+      item->parts.advice_place = 1;
+      item->parts.urgency = MAX (item->parts.urgency, self->plan->answer.urgency);
+      return TRUE;
+    }
+  return FALSE;
+}
+
+/* If the protection that @report describes is running out or has run out, that comes before its
+ * steps for today. Returns whether it does. */
+static gboolean
+lead_with_expiry (SafeguardConcernItems *self, const SafeguardCaseReport *report)
+{
+  for (guint i = 0; report != NULL && i < self->items->len; i++)
+    {
+      SafeguardDraftItem *item = self->items->pdata[i];
+      const SafeguardCaseTask *task = item->task;
+
+      if (task == NULL || item->parts.urgency != SAFEGUARD_URGENCY_NOW
+          || task->entry->event != report->entry->event
+          || (task->runs_out == 0 && task->entry->type != NULL))
+        continue;
+      item->parts.advice_place = 1;
+      return TRUE;
+    }
+  return FALSE;
+}
+
 static gboolean
 place_first_answer (SafeguardConcernItems *self, GHashTable *ticks)
 {
@@ -183,8 +222,13 @@ place_first_answer (SafeguardConcernItems *self, GHashTable *ticks)
       if (item == NULL && !safeguard_summary_step_waits (step))
         item = add_advice (self, step, ticks);
       else if (item == NULL && !is_held && (leads || self->file->is_referred))
-        item = add_forecast (self, step);
-      if (item == NULL || item->parts.advice_place != 0)
+        {
+          item = add_forecast (self, step);
+          leads |= i == 0 && lead_with_response (self);
+        }
+      if (item == NULL || item->parts.advice_place != 0
+          || (i == 0 && !answer->danger && step->urgency < SAFEGUARD_URGENCY_NOW
+              && item->task != NULL && lead_with_expiry (self, item->task->report)))
         continue;
 
       SafeguardItemParts *parts = &item->parts;
@@ -245,7 +289,7 @@ add_under (SafeguardConcernItems *self,
 
 /* The steps that a timescale's wording lists beside its own. */
 static void
-add_timescale_advice (SafeguardConcernItems *self, const SafeguardDraftItem *item)
+add_timescale_advice (SafeguardConcernItems *self, SafeguardDraftItem *item)
 {
   SafeguardClock *clock = item->parts.clock;
   guint n = 0;
@@ -279,9 +323,20 @@ add_timescale_advice (SafeguardConcernItems *self, const SafeguardDraftItem *ite
                   .is_forecast = TRUE});
           continue;
         }
+
+      /* A distant due date must not hide what has to be done first. */
+      gboolean is_first = n == 0 && step->urgency >= SAFEGUARD_URGENCY_TODAY
+                          && item->parts.urgency == SAFEGUARD_URGENCY_BY
+                          && item->parts.headline != NULL;
+
+      if (is_first)
+        item->parts.headline
+            = KEEP (g_strconcat (step->act, " ", item->parts.headline,
+                                 g_str_has_suffix (item->parts.headline, ".") ? "" : ".", NULL));
       add_under (self, item, ++n > 1 ? KEEP (g_strdup_printf ("prepare-%u", n)) : "prepare",
                  (SafeguardItemParts){.name = KEEP (g_strdup (step->act)),
                                       .who = KEEP (g_strdup (step->who)),
+                                      .headline = is_first ? item->parts.headline : NULL,
                                       .contact = KEEP (g_strdup (step->contact)),
                                       .by = step->urgency >= SAFEGUARD_URGENCY_TODAY
                                                 ? KEEP (g_strdup (step->by))
@@ -291,7 +346,7 @@ add_timescale_advice (SafeguardConcernItems *self, const SafeguardDraftItem *ite
 }
 
 static void
-add_task_advice (SafeguardConcernItems *self, const SafeguardDraftItem *item)
+add_task_advice (SafeguardConcernItems *self, SafeguardDraftItem *item)
 {
   const SafeguardCaseTask *task = item->task;
 
@@ -316,7 +371,7 @@ safeguard_concern_items_add_guidance (SafeguardConcernItems *self)
 
   for (guint i = 0; i < n_tasks; i++)
     {
-      const SafeguardDraftItem *item = self->items->pdata[i];
+      SafeguardDraftItem *item = self->items->pdata[i];
 
       if (safeguard_item_parts_is_open (&item->parts)
           && g_hash_table_lookup (self->open, item->task->queue->item) == item)

@@ -4,6 +4,7 @@
 #include "safeguard-concern-items-private.h"
 #include "safeguard-concern-steps-private.h"
 #include "safeguard-layers-place-private.h"
+#include "safeguard-phrase-private.h"
 #include "safeguard-summary-questions-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-worded-item-private.h"
@@ -72,6 +73,38 @@ add_notices (SafeguardConcernItems *self)
       else if (!self->plan->answer.danger)
         safeguard_summary_add_notice (&self->plan->answer, text);
     }
+}
+
+/* A due date is no reason to wait if a child is at risk. A report's own answer already says so. */
+static void
+add_safety_notices (SafeguardConcernItems *self)
+{
+  const SafeguardDraftItem *soonest = NULL;
+
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      const SafeguardDraftItem *item = self->items->pdata[i];
+
+      if (!safeguard_item_parts_is_open (&item->parts) || item->parts.is_minor)
+        continue;
+      if (item->parts.urgency >= SAFEGUARD_URGENCY_TODAY)
+        {
+          safeguard_summary_add_safety_notice (&self->plan->answer,
+                                               safeguard_phrase ("summary-danger"));
+          return;
+        }
+      if (item->parts.clock != NULL && item->parts.urgency == SAFEGUARD_URGENCY_BY
+          && (soonest == NULL || item->parts.due < soonest->parts.due))
+        soonest = item;
+    }
+  if (soonest == NULL)
+    return;
+
+  g_auto (SafeguardSummaryParts) words = {0};
+  SafeguardLimitScreen screen = safeguard_concern_make_screen (self, soonest->task, &words);
+
+  screen.out = &self->plan->answer;
+  safeguard_limit_screen_add_notices (&screen, soonest->parts.clock, soonest->parts.clock);
 }
 
 /* A social worker does not call their own front door. Anyone else may still need its number. */
@@ -197,6 +230,8 @@ write_answer (SafeguardConcernItems *self)
   else if (safeguard_casework_is (file->casework, SAFEGUARD_TERM_IS_PAUSED))
     plan->status = SAFEGUARD_RECORD_STATUS_ON_HOLD;
   advise_on_family (self);
+  if (file->current == NULL)
+    add_safety_notices (self);
   add_notices (self);
   move_contacts (self);
 }

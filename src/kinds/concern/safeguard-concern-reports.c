@@ -420,7 +420,7 @@ is_unclear (const SafeguardConcernFile *file, const SafeguardConcernEntry *entry
 {
   const GPtrArray *texts = safeguard_area_peek_not_understood (file->result->context.area);
 
-  return texts != NULL ? texts->len > 0 && entry->is_first : entry->not_understood != NULL;
+  return texts != NULL ? texts->len > 0 && entry == file->entries : entry->not_understood != NULL;
 }
 
 static void

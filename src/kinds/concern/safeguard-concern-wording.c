@@ -101,6 +101,13 @@ say_why (SafeguardConcernItems *self, const SafeguardCaseTask *task, GListModel 
 {
   const SafeguardWorry *worry = (const SafeguardWorry *)task->report;
 
+  if (worry == NULL && citations != NULL && task->entry->event != NULL)
+    {
+      const char *entry = say_entry (self, "", task->entry);
+      g_autofree char *phrase = g_strndup (entry, strlen (entry) - 1);
+
+      return KEEP (safeguard_summary_cite (phrase, citations));
+    }
   if (worry == NULL || worry->details.facts == NULL
       || safeguard_worry_is (worry, SAFEGUARD_REPORT_FROM_JUDGEMENT)
       || worry->report.meaning.severity == SAFEGUARD_SEVERITY_NONE)
@@ -179,7 +186,8 @@ word_timescale (SafeguardConcernItems *self,
 
   if (clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY && clock->dates.due.day != 0)
     safeguard_limit_screen_tell_end (&screen, clock, FALSE);
-  else
+  else if (has_limit || safeguard_timescale_rule_find_screen (clock->rule, "headline") != NULL
+           || !safeguard_limit_screen_tell_undated (&screen, clock))
     {
       words.urgency
           = has_limit ? safeguard_limit_screen_rate (&screen, clock) : SAFEGUARD_URGENCY_NEXT;
@@ -208,6 +216,7 @@ word_timescale (SafeguardConcernItems *self,
     {
       g_autofree char *day = safeguard_day_number_to_text (parts->due);
 
+      parts->urgency = MAX (parts->urgency, SAFEGUARD_URGENCY_TODAY);
       parts->by = KEEP (g_strdup_printf ("today if not already done, as it was due on %s", day));
       safeguard_limit_tell_headline (&words, clock->rule, NULL, parts->by);
       g_clear_pointer (&words.brief, g_free);

@@ -228,7 +228,8 @@ casework:
       from: [[{denied: likely-significant-harm}, {any: [signs-of-harm, {is: harm-reported}]}, {not: social-care-knows}]]
       until: [approach, referral-sent, taken-up, judgement, signs-of-harm-decided, report-decided]
     discussed: {from: [strategy-discussion], until: [episode-ends]}
-    referred-repeatedly: {from: [contact-received, referral-received], at-least: 3, months: 12}
+    referred-repeatedly:  # A contact that becomes a referral counts once.
+      {from: [contact-received, [referral-received, {none: [{in: contact}, {closed: contact}]}]], at-least: 3, months: 12}
     newly-fostered: {from: [{opened: private-fostering}], until: [private-fostering-a-year-old], months: 12}
     settled: {from: [lasting-placement-a-year-old], until: [placement-made, {closed: care}]}
     away: {from: [transferred-out], until: [moved-in, referral-received]}
@@ -620,6 +621,7 @@ casework:
     weigh-harm:
       response: true
       for: [asked]
+      quiet: [[{open: refer}, {unanswered: suspected-harm}, {not: {level: suspected-harm}}]]
       formerly: [backdated-report]
       unless: [with-social-care, held]
       ended-by: [approach, referral-sent, taken-up, judged, imported-later, withdrawn, [named, {not: by-family}, {not: closure}],
@@ -903,7 +905,14 @@ casework:
       starts: [[{any: [{opened: police-protection}, {opened: emergency-order}]}, {is: away}]]
       urgency: now
       ended-by: [{closed: enquiry}, moved-in, plan-began, other-area-told]
-    share-enquiry: {whose: social-care, in: enquiry, starts: [transferred-in, transferred-out], once: true, urgency: now}
+    share-enquiry:
+      whose: social-care
+      in: enquiry
+      starts: [transferred-in, transferred-out]
+      once: true
+      urgency: now
+      do: Agree with the other council today, in writing, who will see the child and who will finish the section 47 enquiry.
+      headline: Agree with the other council who will finish the enquiry
     take-over: {starts: [[transferred, helped, {not: transferred-in}]], urgency: today, ended-by: [transferred, episode-ends]}
     handover-in:
       whose: social-care
@@ -914,6 +923,9 @@ casework:
       whose: social-care
       starts: [[transferred-out, {any: [held, left-social-care]}]]
       urgency: today
+      do:
+        - when: [{in: protection-plan}]
+          then: Agree the handover with the child's new council. Ask whether it has taken over and held a conference.
       ended-by: [initial-conference-held, conference-not-required, moved-in, transferred-out, closure, conference-held-elsewhere,
                  taken-over-elsewhere, {closed: protection-plan}]
       cite: *in-need
@@ -1238,10 +1250,10 @@ casework:
         - {when: [{is: placed-provisionally}], then: 4 weeks}
       limit-changes: [{gives: placement-type}, looked-after-review-held]
       advice: {placement: *placement, alone: *alone}
-    looked-after-visit-in-a-lasting-placement:
-      in: care
+    looked-after-visit-in-a-lasting-placement:  # A record can begin here, with no start of care.
+      whose: social-care
       once: true
-      ended-by: [placement-made]
+      ended-by: [placement-made, ceased-to-be-looked-after, {closed: care}, {lapsed: care}, episode-ends]
       advice: {alone: *alone}
     looked-after-first-review:
       in: care

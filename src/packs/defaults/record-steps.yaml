@@ -85,6 +85,7 @@ concern:
   update-social-worker: {covered-by: new-information}
   weigh-harm: {headline: "Assess the risk of harm today. If you cannot rule it out, tell children's social care."}
   decide-on-harm: {headline: Decide today whether the child may be at risk of significant harm}
+  see-in-enquiry: {family: "Explain what the enquiry is about, unless that could put anyone at risk."}
   safe-bed:
     {headline: Find the young person a safe place for tonight, past-headline: Find the young person a safe place for that night,
      covered-by: accommodate-unaccompanied-child}
