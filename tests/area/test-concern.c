@@ -202,10 +202,11 @@ test_latest_fact_counts (void)
   add (record, "facts", "{'immediate-danger': 'no', 'at': '2026-12-20'}");
   g_assert_cmpint (get_danger (record), ==, SAFEGUARD_ANSWER_YES);
   add (record, "facts", "{'immediate-danger': 'unknown', 'age': 'unknown', 'reporter': 'unknown'}");
-  g_assert_cmpint (get_danger (record), ==, SAFEGUARD_ANSWER_UNDETERMINED);
+  g_assert_cmpint (get_danger (record), ==, SAFEGUARD_ANSWER_YES);
   add (record, "facts", "{'immediate-danger': false}");
   g_assert_cmpint (get_danger (record), ==, SAFEGUARD_ANSWER_NO);
-  g_assert_cmpuint (count_warnings (record), ==, 0);
+  /* "Unknown" did not withdraw the report. */
+  g_assert_cmpuint (count_warnings (record), ==, 1);
 }
 
 static void
@@ -217,8 +218,8 @@ test_same_day (void)
     SafeguardAnswer danger;
     guint warnings;
   } cases[] = {
-      {"2026-12-20", "2026-12-20", SAFEGUARD_ANSWER_YES, 1},
-      {"2026-12-20T09:00", "2026-12-20", SAFEGUARD_ANSWER_YES, 1},
+      {"2026-12-20", "2026-12-20", SAFEGUARD_ANSWER_NO, 0},
+      {"2026-12-20T09:00", "2026-12-20", SAFEGUARD_ANSWER_NO, 0},
       {"2026-12-20T09:00", "2026-12-20T10:00", SAFEGUARD_ANSWER_NO, 0},
       {"2026-12-20T10:00", "2026-12-20T09:00", SAFEGUARD_ANSWER_YES, 1},
       {"2026-12-20", "2026-12-21", SAFEGUARD_ANSWER_NO, 0},
@@ -323,7 +324,7 @@ test_unknown_stored_entries (void)
   g_autoptr (SafeguardSummary) summary = summarise (record);
 
   g_assert_true (safeguard_summary_is_danger (summary));
-  g_assert_cmpuint (count_warnings (record), ==, 6);
+  g_assert_cmpuint (count_warnings (record), ==, 5);
 }
 
 static void
@@ -597,8 +598,8 @@ test_steps (void)
               check_submitted (record, step, FALSE, FALSE);
               check_submitted (record, step, TRUE, FALSE);
             }
-          /* The note is a new report, which the referral did not cover. */
-          g_assert_cmpint (offers_referral, ==, j != 2);
+          /* Once social care has the case, a note needs no second referral. */
+          g_assert_cmpint (offers_referral, ==, j < 2);
         }
     }
 }

@@ -28,61 +28,55 @@ typedef struct
 } Case;
 
 static const Case cases[] = {
-    {"overdose/treated", OVERDOSE, EARLY_HELP, NULL, AGAIN},
-    {"overdose/fact", OVERDOSE "facts overdose=yes", EMERGENCY, AGAIN},
-    {"overdose/event", OVERDOSE "overdose", EMERGENCY, NULL, AGAIN},
-    {"overdose/note", OVERDOSE "note text=She_has_taken_an_overdose", EMERGENCY, AGAIN},
+    {"overdose/treated", OVERDOSE, EARLY_HELP},
+    {"overdose/fact", OVERDOSE "facts overdose=yes", EMERGENCY},
+    {"overdose/event", OVERDOSE "overdose", EMERGENCY},
+    {"overdose/note", OVERDOSE "note text=She_has_taken_an_overdose", EMERGENCY},
     {"overdose/same-day", "facts overdose=yes; facts seen-at-hospital=yes; facts overdose=yes",
-     EMERGENCY, AGAIN},
+     EMERGENCY},
     {"overdose/treated-again", OVERDOSE "facts overdose=yes; facts seen-at-hospital=yes", REFER,
-     HARM, AGAIN},
+     HARM},
     {"overdose/answers-in-same-event", OVERDOSE "facts overdose=yes seen-at-hospital=yes " NO_HARM,
      EARLY_HELP},
-    {"overdose/retracted", OVERDOSE "facts overdose=yes; retract e3", EARLY_HELP, NULL, AGAIN},
-    {"overdose/other-sign", OVERDOSE "facts neglect=yes", REFER, HARM, AGAIN},
+    {"overdose/retracted", OVERDOSE "facts overdose=yes; retract e3", EARLY_HELP},
+    {"overdose/other-sign", OVERDOSE "facts neglect=yes", REFER, HARM},
     {"overdose/old-visit-entered-late", OVERDOSE "overdose; facts seen-at-hospital=yes at=03-04",
-     EMERGENCY, NULL, NULL, 1},
+     EMERGENCY},
     {"overdose/earlier-one-found", OVERDOSE "overdose at=01-05", REFER, HARM},
     {"overdose/old-entry-corrected", OVERDOSE "correct e1 age=15", EARLY_HELP},
     {"overdose/old-answer-corrected", OVERDOSE "overdose; correct e2 age=15", EMERGENCY},
 
-    {"again/no", OVERDOSE "facts overdose=yes; facts " AGAIN "=no", EARLY_HELP, NULL, AGAIN},
-    {"again/yes", OVERDOSE "facts overdose=yes; facts " AGAIN "=yes", EMERGENCY, NULL, AGAIN},
-    {"again/unknown", OVERDOSE "facts overdose=yes; facts " AGAIN "=unknown", EMERGENCY, AGAIN},
-    {"again/same-event", OVERDOSE "facts overdose=yes " AGAIN "=no", EARLY_HELP, NULL, AGAIN},
+    {"again/no", OVERDOSE "facts overdose=yes; facts " AGAIN "=no", EARLY_HELP},
+    {"again/yes", OVERDOSE "facts overdose=yes; facts " AGAIN "=yes", EMERGENCY},
+    {"again/unknown", OVERDOSE "facts overdose=yes; facts " AGAIN "=unknown", EMERGENCY},
+    {"again/same-event", OVERDOSE "facts overdose=yes " AGAIN "=no", EARLY_HELP},
     {"again/sent-twice", OVERDOSE "facts overdose=yes; facts overdose=yes; facts " AGAIN "=no",
-     EARLY_HELP, NULL, AGAIN},
+     EMERGENCY},
     {"again/changed", OVERDOSE "facts overdose=yes; facts " AGAIN "=no; facts " AGAIN "=yes",
      EMERGENCY},
-    {"again/retracted", OVERDOSE "facts overdose=yes; facts " AGAIN "=no; retract e4", EMERGENCY,
-     AGAIN},
+    {"again/retracted", OVERDOSE "facts overdose=yes; facts " AGAIN "=no; retract e4", EMERGENCY},
     {"again/third-report", OVERDOSE "facts overdose=yes; facts " AGAIN "=no; facts overdose=yes",
-     EMERGENCY, AGAIN},
+     EMERGENCY},
     {"again/only-that-day",
-     OVERDOSE "12-14T10:00 facts overdose=yes; facts overdose=yes; facts " AGAIN "=no", EMERGENCY,
-     AGAIN},
+     OVERDOSE "12-14T10:00 facts overdose=yes; facts overdose=yes; facts " AGAIN "=no", EMERGENCY},
     {"again/not-since-this-morning",
-     OVERDOSE "12-15T09:00 facts overdose=yes; facts overdose=yes; facts " AGAIN "=no", EMERGENCY,
-     AGAIN},
+     OVERDOSE "12-15T09:00 facts overdose=yes; facts overdose=yes; facts " AGAIN "=no", EMERGENCY},
     {"again/not-the-note", OVERDOSE "note text=overdose; facts overdose=yes; facts " AGAIN "=no",
-     EMERGENCY, AGAIN},
-    {"again/whole-form", OVERDOSE "facts overdose=yes; facts overdose=yes " AGAIN "=no", EARLY_HELP,
-     NULL, AGAIN},
-    {"again/note", NEGLECT "note text=The_child_is_neglected; facts " AGAIN "=no", EARLY_HELP, NULL,
-     AGAIN},
+     EMERGENCY},
+    {"again/whole-form", OVERDOSE "facts overdose=yes; facts overdose=yes " AGAIN "=no", EMERGENCY},
+    {"again/note", NEGLECT "note text=The_child_is_neglected; facts " AGAIN "=no", REFER},
     {"again/note-with-hint",
      "facts unexplained-injury=yes;" DECISION "unexplained-injury;"
      "note text=Unexplained_bruise_on_arm; facts " AGAIN "=no",
-     EARLY_HELP, NULL, AGAIN},
+     REFER_NOW},
     {"again/note-with-news", NEGLECT "note text=Neglect._She_took_an_overdose; facts " AGAIN "=no",
      EMERGENCY},
     {"again/only-that-sign",
-     NEGLECT OVERDOSE "facts overdose=yes; facts neglect=yes; facts " AGAIN "=no", EMERGENCY,
-     AGAIN},
+     NEGLECT OVERDOSE "facts overdose=yes; facts neglect=yes; facts " AGAIN "=no", EMERGENCY},
     {"again/not-a-first-report", NEGLECT "facts neglect=yes overdose=yes " AGAIN "=no", EMERGENCY},
-    {"again/not-asked", "facts overdose=yes; facts " AGAIN "=no", EMERGENCY, NULL, AGAIN, 1},
+    {"again/not-asked", "facts overdose=yes; facts " AGAIN "=no", EMERGENCY},
     {"again/lasting-fact", NEGLECT "02-02T10:00 facts disabled=yes; facts disabled=yes",
-     SAFEGUARD_ACTION_CHILD_IN_NEED, NULL, AGAIN},
+     SAFEGUARD_ACTION_CHILD_IN_NEED},
 
     {"missing/back", MISSING "03-03T10:00 facts child-back=yes", REFER, NULL, "child-back"},
     {"missing/after-fact", MISSING "03-03T10:00 facts child-back=yes; goes-missing", REFER,
@@ -99,14 +93,13 @@ static const Case cases[] = {
      HARM},
     {"harm/added-by-correction",
      "12-01T10:00 facts age=6; 12-10T10:00 facts " NO_HARM "; correct e1 neglect=yes", REFER, HARM},
-    {"harm/chronology-backwards", "facts at=03-10 " NO_HARM "; facts at=03-02 neglect=yes",
-     EARLY_HELP},
+    {"harm/chronology-backwards", "facts at=03-10 " NO_HARM "; facts at=03-02 neglect=yes", REFER},
     {"harm/police-protection",
      "03-02T10:00 facts in-police-protection=no " NO_HARM "; taken-into-police-protection",
      REFER_NOW},
 
     {"danger/asked-again", NEGLECT "neglect", REFER, "immediate-danger"},
-    {"danger/one-form", "12-15T14:58 facts immediate-danger=no; facts neglect=yes", REFER, NULL,
+    {"danger/earlier-answer", "12-15T14:58 facts immediate-danger=no; facts neglect=yes", REFER,
      "immediate-danger"},
     {"danger/midnight",
      "12-15T09:00 facts " NO_HARM "; facts immediate-danger=yes at=12-15T00:00:00", EMERGENCY},
@@ -114,11 +107,10 @@ static const Case cases[] = {
      "12-15T09:00 facts " NO_HARM "; facts immediate-danger=yes at=12-15T08:00", EMERGENCY},
     {"danger/last-night",
      "12-15T00:10 facts " NO_HARM "; facts immediate-danger=yes at=12-14T23:50", EMERGENCY},
-    {"danger/long-ago", NEGLECT "facts immediate-danger=yes at=01-02", REFER, HARM, NULL, 1},
+    {"danger/long-ago", NEGLECT "facts immediate-danger=yes at=01-02", EMERGENCY},
 
     {"decision/covers", "facts abuse=yes; " DECISION "abuse", EARLY_HELP},
-    {"decision/same-day", "facts abuse=yes; " DECISION "abuse; facts abuse=yes at=12-15", REFER,
-     AGAIN},
+    {"decision/same-day", "facts abuse=yes; " DECISION "abuse; facts abuse=yes at=12-15", REFER},
     {"decision/resent", "facts abuse=yes; " DECISION "abuse; facts abuse=yes; facts " AGAIN "=no",
      EARLY_HELP},
     {"decision/reported-late", "12-01T10:00 abuse; 12-10T10:00 " DECISION "abuse; abuse at=12-05",
@@ -127,7 +119,7 @@ static const Case cases[] = {
     {"unused/no-start", NEGLECT "return-home-interview-held", EARLY_HELP, NULL, NULL, 1},
     {"unused/started", MISSING "child-found-or-returned; return-home-interview-held", REFER},
     {"unused/twice", "neglect; referral-received; referral-decided; referral-decided",
-     SAFEGUARD_ACTION_NONE, NULL, NULL, 1},
+     SAFEGUARD_ACTION_CHILD_IN_NEED, NULL, NULL, 1},
     {"empty/facts", NEGLECT "facts recorded-by=u1", EARLY_HELP, NULL, NULL, 1},
     {"empty/review", "note text=neglect; note-reviewed note=e1", REFER, NULL, NULL, 1},
 };
@@ -191,6 +183,7 @@ test_case (gconstpointer data)
 
   g_assert_cmpint (safeguard_summary_get_action (summary), ==, one->action);
   g_assert_cmpuint (count_warnings (result), ==, one->warnings);
+  g_assert_false (is_asked (result, AGAIN));
   if (one->asked != NULL)
     g_assert_true (is_asked (result, one->asked) && is_in_form (result, one->asked));
   if (one->not_asked != NULL)
@@ -205,7 +198,7 @@ test_new_steps (void)
       "rutland", "concern",
       MISSING "03-02T11:00 referral-received; 03-02T12:00 referral-decided;"
               "03-03T10:00 child-found-or-returned; 03-04T10:00 return-home-interview-held;"
-              "03-20T10:00 assessment-completed");
+              "03-05T10:00 child-seen; 03-20T10:00 assessment-completed; 03-21T10:00 case-closed");
   g_autoptr (SafeguardResult) result = history_evaluate (record, "goes-missing; neglect");
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
   GListModel *steps = safeguard_summary_get_steps (summary);
@@ -251,16 +244,19 @@ test_family_and_service (void)
     gboolean tells_family;
     SafeguardEmergencyService service;
   } rows[] = {
+      {"neglect", TRUE},
+      {BABY, TRUE, SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE},
       {NEGLECT "facts signs-of-harm=yes", FALSE},
       {"12-15T09:00 neglect; facts signs-of-harm=yes", FALSE},
-      {NEGLECT "facts signs-of-harm=yes; neglect", TRUE},
+      {NEGLECT "facts signs-of-harm=yes; neglect", FALSE},
       {NEGLECT "facts significant-harm=yes", FALSE},
-      {"12-14T09:00 neglect; facts significant-harm=yes", TRUE},
+      {"12-14T09:00 neglect; facts significant-harm=yes", FALSE},
       {"03-02T10:00 " BABY "facts immediate-danger=yes", FALSE},
-      {"12-15T14:00 " BABY "facts immediate-danger=yes", TRUE,
+      {"12-15T14:00 " BABY "facts immediate-danger=yes", FALSE,
        SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE},
       {"03-02T10:00 " BABY KNIFE, FALSE, SAFEGUARD_EMERGENCY_SERVICE_POLICE},
-      {BABY "facts immediate-danger=no;" KNIFE, FALSE, SAFEGUARD_EMERGENCY_SERVICE_POLICE},
+      {BABY "facts immediate-danger=no;" KNIFE, FALSE, SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE},
+      {BABY "immediate-danger-ended;" KNIFE, FALSE, SAFEGUARD_EMERGENCY_SERVICE_POLICE},
       {BABY KNIFE, FALSE, SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE},
   };
 
@@ -290,7 +286,8 @@ test_need_after_assessment (void)
 {
   g_autoptr (SafeguardSummary) alone = summarise ("facts family-without-a-home=yes");
   g_autoptr (SafeguardSummary) after
-      = summarise ("03-02T10:00 referral-received; 04-02T10:00 assessment-completed;"
+      = summarise ("03-02T10:00 referral-received; 03-05T10:00 child-seen;"
+                   "04-02T10:00 assessment-completed; 04-03T10:00 case-closed;"
                    "facts family-without-a-home=yes");
 
   g_assert_cmpstr (safeguard_summary_get_headline (after), ==,

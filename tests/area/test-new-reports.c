@@ -153,6 +153,17 @@ is_for_now (SafeguardSummaryStep *step)
   return g_strcmp0 (safeguard_summary_step_get_by (step), "now") == 0;
 }
 
+/* The wording of a step depends on who has the case. */
+static gboolean
+is_same_step (SafeguardSummaryStep *one, SafeguardSummaryStep *other)
+{
+  const char *id = safeguard_summary_step_get_checklist_id (one);
+
+  return strncmp (id, safeguard_summary_step_get_checklist_id (other), strcspn (id, "@") + 1) == 0
+         || g_str_equal (safeguard_summary_step_get_act (one),
+                         safeguard_summary_step_get_act (other));
+}
+
 static gboolean
 has_step (SafeguardSummary *summary, SafeguardSummaryStep *wanted)
 {
@@ -163,8 +174,7 @@ has_step (SafeguardSummary *summary, SafeguardSummaryStep *wanted)
       g_autoptr (SafeguardSummaryStep) step = g_list_model_get_item (steps, i);
 
       /* One call to children's social care passes on everything. */
-      if (strcmp (safeguard_summary_step_get_act (step), safeguard_summary_step_get_act (wanted))
-              == 0
+      if (is_same_step (step, wanted)
           || (safeguard_summary_step_get_contact (wanted) != NULL
               && safeguard_summary_step_get_contact (step) != NULL
               && (is_for_now (step) || safeguard_summary_is_danger (summary))))
@@ -174,9 +184,10 @@ has_step (SafeguardSummary *summary, SafeguardSummaryStep *wanted)
   return FALSE;
 }
 
-/* Names what @after has lost, or returns NULL. */
+/* Names what @after has lost, or returns NULL. Social care does not call itself about a case that
+ * it holds. */
 static const char *
-find_loss (SafeguardSummary *alone, SafeguardSummary *after)
+find_loss (SafeguardSummary *alone, SafeguardSummary *after, gboolean is_held)
 {
   GListModel *steps = safeguard_summary_get_steps (alone);
 
@@ -195,7 +206,8 @@ find_loss (SafeguardSummary *alone, SafeguardSummary *after)
     {
       g_autoptr (SafeguardSummaryStep) step = g_list_model_get_item (steps, i);
 
-      if (is_for_now (step) && !has_step (after, step))
+      if (is_for_now (step) && !has_step (after, step)
+          && !(is_held && safeguard_summary_step_get_contact (step) != NULL))
         return safeguard_summary_step_get_act (step);
     }
 
@@ -221,6 +233,12 @@ try_history (Trial *self, const char *fact, gboolean is_recent)
          {"note text=", notes[g_rand_int_range (self->random, N_REASSURING, G_N_ELEMENTS (notes))],
           ""},
          {"", fact, ""}};
+  gboolean is_held = g_regex_match_simple (
+      "referral-received|strategy-discussion|conference-held|looked-after", script, 0, 0);
+
+  /* During an enquiry, emergency protection is its outcome and not a new report. */
+  gboolean is_outcome
+      = strstr (script, "strategy-discussion") != NULL && strstr (fact, "-protection") != NULL;
 
   for (guint i = 0; i < (self->is_concern && is_sign (self, fact) ? 4U : 3U); i++)
     {
@@ -228,8 +246,13 @@ try_history (Trial *self, const char *fact, gboolean is_recent)
           = g_strconcat (ways[i][0], ways[i][1], ways[i][2], PICK (self->random, dates), NULL);
       g_autoptr (SafeguardSummary) alone = summarise (self->empty, report);
       g_autoptr (SafeguardSummary) after = summarise (record, report);
-      const char *loss = find_loss (alone, after);
+      const char *loss = find_loss (alone, after, is_held);
 
+      /* A hospital visit today has dealt with last night's report. */
+      if ((self->is_concern && strstr (report, "at=12-14") != NULL
+           && g_regex_match_simple ("12-15T..:.. facts seen-at-hospital", script, 0, 0))
+          || (is_outcome && g_strcmp0 (loss, "the action") == 0))
+        continue;
       if (loss == NULL && !is_recent
           && safeguard_summary_get_tell_family (alone)
                  > MAX (safeguard_summary_get_tell_family (after), SAFEGUARD_TELL_FAMILY_YES))

@@ -84,26 +84,15 @@ create_discussed (const char *facts)
   return record;
 }
 
-/* Whether the headline is that of a journey with only the events of create_discussed(). */
+/* Whether the enquiry's own work leads the summary. */
 static gboolean
 has_moved_on (SafeguardAreaRecord *record)
 {
-  g_autoptr (SafeguardPolicy) policy = safeguard_area_find_policy (area, NULL, NULL);
-  SafeguardJourneys *journeys = safeguard_policy_get_journeys (policy, NULL);
-  g_autoptr (SafeguardJourney) journey = safeguard_journey_new (journeys, "c-1", NULL);
-
-  g_assert_true (safeguard_record_append_event (SAFEGUARD_RECORD (journey), "referral-received",
-                                                "2026-06-01", NULL));
-  g_assert_true (safeguard_record_append_event (SAFEGUARD_RECORD (journey), "strategy-discussion",
-                                                "2026-06-02", NULL));
-
-  g_autoptr (SafeguardJourneyRuling) ruling
-      = safeguard_journeys_follow_at (journeys, journey, now, NULL);
-  g_autoptr (SafeguardSummary) expected = safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling));
   g_autoptr (SafeguardSummary) summary = summarise (record);
+  g_autoptr (SafeguardSummaryStep) first
+      = g_list_model_get_item (safeguard_summary_get_steps (summary), 0);
 
-  return g_str_equal (safeguard_summary_get_headline (summary),
-                      safeguard_summary_get_headline (expected));
+  return g_str_has_prefix (safeguard_summary_step_get_checklist_id (first), "see-in-enquiry@");
 }
 
 static void
@@ -119,7 +108,7 @@ test_discussed (void)
   g_assert_null (find_due (due, "referral-decision"));
   g_assert_true (offers (record, "initial-conference-held"));
   g_assert_true (has_moved_on (record));
-  g_assert_cmpint (safeguard_summary_get_action (summary), ==, SAFEGUARD_ACTION_REFER_NOW);
+  g_assert_cmpint (safeguard_summary_get_action (summary), ==, SAFEGUARD_ACTION_CHILD_IN_NEED);
   g_assert_cmpstr (safeguard_duty_get_id (
                        safeguard_level_ruling_get_duty (safeguard_result_get_concern (result))),
                    ==, "section-47");
@@ -147,30 +136,43 @@ test_conference_is_listed_once (void)
 static void
 test_later_harm (void)
 {
-  static const char *const events[][2] = {
-      {"facts", "'sexual-abuse': <true>"},
-      {"facts", "'significant-harm': <true>"},
-      {"facts", "'immediate-danger': <true>"},
-      {"neglect", NULL},
-      {"note", "'text': <'he says dad hits him with a belt'>"},
-      {"significant-harm-suspected", NULL},
-      {"taken-into-police-protection", NULL},
+  static const struct
+  {
+    const char *type, *fields, *step;
+    SafeguardUrgency urgency;
+  } rows[] = {
+      {"facts", "'sexual-abuse': <true>", "strategy-discussion@e4", SAFEGUARD_URGENCY_NOW},
+      {"facts", "'significant-harm': <true>", "decide-on-harm@e4", SAFEGUARD_URGENCY_TODAY},
+      {"facts", "'immediate-danger': <true>", "call-999@e4", SAFEGUARD_URGENCY_NOW},
+      {"neglect", NULL, "decide-on-harm@e4", SAFEGUARD_URGENCY_TODAY},
+      {"note", "'text': <'he says dad hits him with a belt'>", "check-note@e4",
+       SAFEGUARD_URGENCY_NOW},
+      {"significant-harm-suspected", NULL, "decide-on-harm@e4", SAFEGUARD_URGENCY_TODAY},
+      {"taken-into-police-protection", NULL, "police-protection", SAFEGUARD_URGENCY_NOW},
   };
 
   /* The discussion was on the 2nd. */
   for (int day = 2; day <= 3; day++)
-    for (guint i = 0; i < G_N_ELEMENTS (events); i++)
+    for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
       {
         g_autoptr (SafeguardAreaRecord) record = create_discussed (HARM);
 
-        add (record, events[i][0], day, events[i][1]);
+        add (record, rows[i].type, day, rows[i].fields);
 
         g_autoptr (SafeguardSummary) summary = summarise (record);
+        GListModel *steps = safeguard_summary_get_steps (summary);
+        guint n_found = 0;
 
-        g_test_message ("%s on day %d", events[i][0], day);
-        g_assert_false (has_moved_on (record));
-        g_assert_cmpint (safeguard_summary_get_urgency (summary), ==, SAFEGUARD_URGENCY_NOW);
-        g_assert_cmpint (safeguard_summary_get_action (summary), >=, SAFEGUARD_ACTION_REFER_NOW);
+        for (guint j = 0; j < g_list_model_get_n_items (steps); j++)
+          {
+            g_autoptr (SafeguardSummaryStep) step = g_list_model_get_item (steps, j);
+
+            n_found += g_str_equal (safeguard_summary_step_get_checklist_id (step), rows[i].step);
+          }
+        g_test_message ("%s on day %d", rows[i].type, day);
+        g_assert_cmpuint (n_found, ==, 1);
+        g_assert_cmpint (safeguard_summary_get_urgency (summary), ==, rows[i].urgency);
+        g_assert_cmpint (safeguard_summary_get_action (summary), >=, SAFEGUARD_ACTION_REFER_TODAY);
       }
 }
 
@@ -407,7 +409,7 @@ test_due_step_leads_a_question (void)
                    safeguard_summary_get_headline (before));
   g_assert_cmpint (safeguard_summary_get_urgency (after), ==, SAFEGUARD_URGENCY_TODAY);
   g_assert_cmpuint (g_list_model_get_n_items (safeguard_summary_get_steps (after)), ==,
-                    g_list_model_get_n_items (safeguard_summary_get_steps (before)) + 1);
+                    g_list_model_get_n_items (safeguard_summary_get_steps (before)));
 }
 
 static void

@@ -20,7 +20,7 @@ def case(yes='', no='', events='', notes=(), date=START):
     return ({'date': date, 'present': [*yes.split(), *notes], 'absent': no.split(),
              'events': {event['type']: event['at'] for event in events}},
             [*[{'type': 'facts', 'at': date, **facts}] * bool(facts),
-             *({'type': 'note', 'at': date, 'text': text} for text in notes), *events])
+             *({'type': 'note', 'at': date, 'text': text} for text in dict.fromkeys(notes)), *events])
 
 
 def concerns():

@@ -66,8 +66,16 @@ class FirstDaysTest(CommandTest):
         for request, answer in asked:
             summary, following = answer['summary'], answer['result']['next']
             with self.subTest(policy=request['policy'], event=request['input']['events'][0]):
-                days = open_days(answer['clocks'])
-                if summary['urgency'] in ('by', 'today') and days and following[0]['due']:
+                days, event = open_days(answer['clocks']), request['input']['events'][0]['type']
+                if event == 'first-day-in-care':
+                    # It also starts the first visit, within a week.
+                    start = datetime.date.fromisoformat(request['input']['events'][0]['at'])
+                    days.insert(0, str(start + datetime.timedelta(weeks=1)))
+                if event in ('strategy-discussion', 'allegation-known'):
+                    # Seeing the child and passing on the allegation do not wait for a due date.
+                    self.assertEqual(summary['urgency'], 'today')
+                    self.assertIn(days[0], [step['due'] for step in summary['steps']])
+                elif summary['urgency'] in ('by', 'today') and days and following[0]['due']:
                     self.assert_agrees(summary, days)
                 elif days:
                     # What is owed with no number of days comes before every day.
@@ -75,10 +83,11 @@ class FirstDaysTest(CommandTest):
                     self.assertTrue(following[0]['due'] in (None, days[0]))
 
     def test_what_has_no_number_of_days_is_now(self):
-        for event, headline in (('strategy-discussion', 'See the child now, and continue the section 47 enquiry today'),
-                                ('child-death-known', 'Start the joint agency response now')):
+        for event, urgency, headline in (
+                ('strategy-discussion', 'today', 'See the child today, and continue the section 47 enquiry'),
+                ('child-death-known', 'now', 'Start the joint agency response now')):
             (_, answer), = self.journeys([event], [TODAY], ['england'])
-            self.assertEqual((answer['summary']['urgency'], answer['summary']['headline']), ('now', headline))
+            self.assertEqual((answer['summary']['urgency'], answer['summary']['headline']), (urgency, headline))
         # The Panel answers when it does: nobody here can be asked for that today.
         (_, answer), = self.journeys(['rapid-review-sent'], [TODAY], ['england'])
         self.assertEqual(answer['summary']['urgency'], 'next')

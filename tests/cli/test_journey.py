@@ -49,16 +49,16 @@ SCREENS = (
       ('See the child', 'social worker', None),
       ('Complete the assessment', "children's social care", '2027-03-02')]),
     ('2026-12-24T21:00', [('referral-received', '2026-12-22'), ('significant-harm-suspected', '2026-12-24T20:30')],
-     'now', 'Hold the strategy discussion tonight',
-     [('how to keep the child safe', 'duty social worker', None),
-      ('section 47 (child protection) enquiry', 'duty social worker', None)]),
+     'now', 'Hold the strategy discussion today, and begin child protection enquiries (section 47)',
+     [('how to keep the child safe', 'social worker', None),
+      ('Begin the section 47 enquiries', 'social worker', None)]),
     ('2026-12-24T11:00', [('referral-received', '2026-12-22'), ('strategy-discussion', '2026-12-24T10:00')],
-     'now', 'See the child now, and continue the section 47 enquiry today',
-     [('Decide whether', 'social worker', None),
+     'today', 'See the child today, and continue the section 47 enquiry',
+     [('See the child', 'social worker', None),
       ('Hold the initial child protection conference', 'council', '2027-01-19')]),
     ('2026-12-24T11:00', [('strategy-discussion', '2026-09-18'), ('section-47-enquiry-completed', '2026-10-01'),
                           ('initial-conference-held', '2026-10-08'), ('core-group-held', '2026-10-15')],
-     'by', 'Arrange the review conference, and hold it by Fri 8 Jan 2027',
+     'by', 'Hold the review conference by Fri 8 Jan 2027',
      [('Ask the child what has changed', 'social worker', '2027-01-08')]),
     ('2026-12-24T11:00', [('became-looked-after', '2026-12-24T09:30')],
      'by', 'Visit the child by Thu 31 Dec 2026',
@@ -133,7 +133,7 @@ class JourneyTest(CommandTest):
     def test_what_has_no_limit_is_done_now(self):
         out = self.text('journey', '--at', '2026-01-07', '-',
                         given=journey(('Referral', '2026-01-05'), ('harm suspected', '2026-01-06')))
-        self.assertTrue(out.startswith('Hold the strategy discussion tonight'), out)
+        self.assertTrue(out.startswith('Hold the strategy discussion today'), out)
 
     def test_a_conference_that_may_not_have_been_required_is_asked_about(self):
         enquired = journey(('strategy discussion', '2026-09-03'), ('section-47-enquiry-completed', '2026-09-16'),
@@ -177,7 +177,8 @@ class JourneyTest(CommandTest):
                          {'name': 'Police protection', 'from': '2026-12-24', 'ended': None, 'whereabouts_known': True,
                           'ends_at_latest': '2026-12-27T02:00:00+00:00'})
         over = ' '.join(self.text('journey', '--at', '2026-12-28', '-', given=protected).split())
-        self.assertIn('Find out today where the child is, and whether the section 47 enquiries were carried out', over)
+        self.assertTrue(over.startswith('Find out now where the child is'), over)
+        self.assertIn('enquiry, if it has not started. (duty social worker; now)', over)
         self.assertNotIn('No open case', over)
 
     def test_an_order_ends_on_the_day_written_in_it(self):
@@ -194,7 +195,7 @@ class JourneyTest(CommandTest):
             self.assertEqual(ends(until=slip), '2026-12-29', slip)
 
     def test_a_sign_comes_before_what_has_days_left(self):
-        out = self.text('journey', '--at', '2026-12-24T09:00', '-',
+        out = self.text('journey', '--at', '2026-12-24T09:00', '--explain', '-',
                         given=journey(('cp plan', '2026-11-02'), ('abuse', '2026-12-22'), ('assessment', '2026-12-23')))
         said = ' '.join(out.split())
         self.assertTrue(said.startswith('Make sure the child is safe, then hold a strategy discussion'), said)
@@ -216,10 +217,11 @@ class JourneyTest(CommandTest):
                 for act, who, due in steps:
                     self.assertTrue([one for one in told if act in one[0] and who in one[1] and one[2] == due],
                                     (act, who, due, told))
-                self.assertTrue(all(step['by'] for step in summary['steps']), summary['steps'])
+                self.assertTrue(all(step['by'] for step in summary['steps']
+                                    if step['urgency'] in ('now', 'today', 'by')), summary['steps'])
                 self.assertTrue(summary['family'])
                 self.assertRegex(summary['why'], r'\((Working Together|Children Act 1989|Care Planning)')
-                notice = DANGER if urgency == 'now' and 'where the child' not in headline else LAST_DAY
+                notice = DANGER if urgency != 'by' and 'where the child' not in headline else LAST_DAY
                 self.assertEqual(any(notice in one for one in summary['notices']), 'where the child' not in headline)
 
     def test_a_child_is_safe_until_somebody_decides(self):
@@ -241,9 +243,10 @@ class JourneyTest(CommandTest):
                 events = (*case, ('neglect', '2026-12-20'), (sign, '2026-12-24'))
                 said = ' '.join(self.text('journey', '--at', '2026-12-24T11:00', '-', given=journey(*events)).split())
                 summary = self.summary('2026-12-24T11:00', *events)
-                self.assertIn('how to keep the child safe', said)
+                response = 'needs a strategy discussion' if sign == 'suicidal' else 'how to keep the child safe'
+                self.assertIn(response, said)
                 self.assertEqual(summary['urgency'], 'now')
-                self.assertIn('how to keep the child safe', ' '.join(step['do'] for step in summary['steps']))
+                self.assertIn(response, ' '.join(step['do'] for step in summary['steps']))
                 self.assertEqual('medical help now' in said, sign == 'suicidal')
                 self.assertEqual('medical help now' in summary['headline'], sign == 'suicidal')
         weighed = self.summary('2026-12-24T11:00', *case, ('neglect', '2026-12-20'))
@@ -266,7 +269,7 @@ class JourneyTest(CommandTest):
         summary = self.summary('2026-12-24T11:00', ('referral', '2026-10-12'), ('referral-decided', '2026-10-13'))
         self.assertEqual(summary['urgency'], 'today')
         self.assertEqual(summary['headline'], 'See the child today, then complete the assessment')
-        self.assertEqual([step['due'] for step in summary['steps']], [None, '2026-12-14', None])
+        self.assertEqual([step['due'] for step in summary['steps']], ['2026-12-14', None, None])
 
     def test_two_councils_share_an_enquiry(self):
         out = self.text('journey', '--at', '2026-12-24T09:00', '-',

@@ -98,8 +98,8 @@ class JourneyNotesTest(CommandTest):
                 if fact == 'significant-harm-suspected':
                     # Nobody has referred the new report, so that comes before the discussion.
                     self.assertEqual(both['summary']['headline'], "Tell children's social care at once")
-                    self.assertIn(alone['summary']['steps'][0]['checklist_id'],
-                                  [step['checklist_id'] for step in both['summary']['steps']])
+                    self.assertLessEqual({'refer@e2', 'strategy-discussion'},
+                                         {step['checklist_id'] for step in both['summary']['steps']})
                 else:
                     self.assertEqual(both['summary']['headline'], alone['summary']['headline'])
                 self.assertLessEqual(verified_harm(alone), verified_harm(both))

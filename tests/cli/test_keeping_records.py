@@ -46,7 +46,7 @@ class Tasks(RecordTest):
         self.add('referral-decided at=8/9/2026')
         self.assertEqual([(one['record'], one['due']) for one in self.answer('show', '.')['entries'] if one['due']],
                          [('r', '2026-11-09')])
-        self.add('assessment-completed at=2026-10-20', 'case-closed at=2026-10-21')
+        self.add('child-seen at=2026-09-10', 'assessment-completed at=2026-10-20', 'case-closed at=2026-10-21')
         self.assertEqual(self.result('2026-10-22')['status'], 'closed')
         self.assertEqual(self.answer('show', '.')['entries'], [])
 

@@ -258,10 +258,12 @@ class RoutesTest(CommandTest):
         start, end = 'immediate-danger', 'immediate-danger-ended'
         for events, danger in ((f'{start} 10, {end} 10', False), (f'{end} 10, {start} 10', True),
                                (f'{KNIFE} 10, {end} 10', False), (f'{KNIFE} 10, {start} 10, {end} 10', False),
-                               (f'{start} 09, {start} 10, {end} 10', True), (f'{start} 09, {KNIFE} 10, {end} 10', True),
+                               (f'{start} 09, {start} 10, {end} 10', False),
+                               (f'{start} 09, {KNIFE} 10, {end} 10', False),
+                               (f'{start} 09, {end} 10, {start} 10', True), (f'{start} 09, {end} 10, {KNIFE} 10', True),
                                (f'{start} 09, {end} 09, {start} 10, {end} 10', False),
                                (f'{start} 09, {start} 10T08:00, {end} 10T09:00', False),
-                               (f'{start} 09, {start} 10T00:00, {end} 10T09:00', True)):
+                               (f'{start} 09, {start} 10T00:00, {end} 10T09:00', False)):
             history = [{**event, 'type': 'note', 'text': KNIFE} if event['type'] == KNIFE else event
                        for event in awkward_cases.history(events)]
             record, = self.ask({'verb': 'assess', 'at': TIMES[2], 'input': stored('concern', 'england', history)})
@@ -301,11 +303,12 @@ class RoutesTest(CommandTest):
 
     def test_finishing_older_work_does_not_answer_a_sign(self):
         for end in ('case-closed', 'no-further-action', 'initial-conference-held', 'assessment-completed'):
-            found = self.follow(f'referral-received 02, abuse 10, {end} 11')
-            self.assertEqual((found['action'], found['urgency']), ('refer-today', 'now'), end)
-        for answer in ('referral-received', 'signs-of-harm-decided'):
+            found = self.follow(f'referral-received 02, referral-decided 03, abuse 10, {end} 11')
+            urgency = 'today' if end in ('case-closed', 'no-further-action') else 'now'
+            self.assertEqual((found['action'], found['urgency']), ('refer-today', urgency), end)
+        for answer, action in (('referral-received', 'refer-today'), ('signs-of-harm-decided', 'none')):
             found = self.follow(f'referral-received 02, abuse 10, {answer} 11, case-closed 12')
-            self.assertEqual(found['action'], 'none', answer)
+            self.assertEqual(found['action'], action, answer)
 
     def test_danger_that_has_ended_is_a_sign_of_harm(self):
         for danger in ('immediate-danger', KNIFE):

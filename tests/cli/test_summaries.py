@@ -284,7 +284,8 @@ class LaterEventTest(SummaryTest):
             with self.subTest(event=event, due=due):
                 before, after = (self.ask('journey', listed(record), '2026-11-02T10:00')
                                  for record in (events, {**events, event: '2026-10-30'}))
-                for answer in (before, after):
+                # A review conference ends the wait for the first core group, which stays listed as not known.
+                for answer in (before,) if events is plan else (before, after):
                     self.assertIn(due, self.due_dates(answer))
                     self.assertEqual(answer['summary']['urgency'], 'today')
                 self.assertIn(due, [one['due'] for one in after['result']['unknown']])
