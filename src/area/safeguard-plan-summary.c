@@ -228,7 +228,8 @@ safeguard_plan_summarise (const SafeguardPlan *self, SafeguardSummaryParts *summ
                        make_step (self->ranked->pdata[i], self->result->context.at.day));
       use_advised_person (self, summary->steps->pdata[summary->steps->len - 1]);
       if (!safeguard_item_parts_is_open (item)
-          && !(item->state == SAFEGUARD_ITEM_STATE_ADVICE && item->advice_place == 1))
+          && !(item->state == SAFEGUARD_ITEM_STATE_ADVICE
+               && (item->advice_place == 1 || summary->steps->len == 1)))
         continue;
       summary->urgency = first != NULL ? MAX (summary->urgency, item->urgency)
                                        : MAX (item->urgency, SAFEGUARD_URGENCY_NEXT);

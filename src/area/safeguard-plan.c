@@ -295,8 +295,8 @@ fit_actions (SafeguardPlan *self)
   put_own_steps_first (self, n_today, self->ranked->len);
 }
 
-/* A task comes first, unless the answer's headline is itself advice. The advice under that task,
- * and under those for today, follows the work for today. */
+/* A task comes first, unless advice is more urgent or is the answer's headline. The advice under
+ * that task, and under those for today, follows the work for today. */
 static void
 place_advice (SafeguardPlan *self)
 {
@@ -306,7 +306,8 @@ place_advice (SafeguardPlan *self)
          && get_ranked (self, first)->advice_place != 1)
     first++;
   if (first > 0 && first < self->ranked->len
-      && safeguard_item_parts_is_open (get_ranked (self, first)))
+      && safeguard_item_parts_is_open (get_ranked (self, first))
+      && (is_for_today (get_ranked (self, first)) || !is_for_today (get_ranked (self, 0))))
     g_ptr_array_insert (self->ranked, 0, g_ptr_array_steal_index (self->ranked, first));
   while (place < self->ranked->len && is_for_today (get_ranked (self, place)))
     place++;

@@ -69,27 +69,21 @@ compare_times (gconstpointer a, gconstpointer b)
   return (*(const gint64 *)a > *(const gint64 *)b) - (*(const gint64 *)a < *(const gint64 *)b);
 }
 
-/* Adds the times to try, apart from those of events, and sorts them. */
+/* The due dates, and the dates on which the packs change. */
 static void
-list_times (SafeguardResult *result, GArray *times)
+add_known_times (SafeguardResult *result, GArray *times)
 {
   const GPtrArray *items = safeguard_result_peek_plan (result)->ranked;
   const SafeguardContext *context = &result->context;
   const SafeguardEditions *editions
       = safeguard_catalogue_peek_editions (safeguard_area_peek_catalogue (context->area));
   const char *areas[] = {safeguard_area_get_id (context->area), "england"};
-  SafeguardDayNumber year_end;
-  guint year, month, day;
 
   for (guint i = 0; i < items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
 
-      /* A suggested date matters only once it has passed. */
-      if (item->suggested && result->kind->add_times != NULL)
-        add_time (times, safeguard_day_number_to_instant (item->due + 1));
-      else
-        add_day (times, item->due);
+      add_day (times, item->due);
       if (item->clock != NULL && item->clock->dates.due.has_time)
         add_time (times, item->clock->dates.due.instant + 1);
     }
@@ -99,15 +93,18 @@ list_times (SafeguardResult *result, GArray *times)
       add_packs (times, safeguard_editions_get_overlays (editions, areas[i]));
     }
   if (result->kind->add_times != NULL)
-    {
-      g_autoptr (GArray) own = g_array_new (FALSE, FALSE, sizeof (gint64));
+    result->kind->add_times (result, times);
+}
 
-      result->kind->add_times (result, own);
-      for (guint i = 0; i < own->len; i++)
-        add_time (times, g_array_index (own, gint64, i));
-      g_array_sort (times, compare_times);
-      return;
-    }
+/* Adds the times to try, apart from those of events, and sorts them. */
+static void
+list_times (SafeguardResult *result, GArray *times)
+{
+  const SafeguardContext *context = &result->context;
+  SafeguardDayNumber year_end;
+  guint year, month, day;
+
+  add_known_times (result, times);
   safeguard_day_number_to_ymd (context->at.day, &year, &month, &day);
   if (safeguard_day_number_from_ymd (month > 3 ? year + 1 : year, 3, 31, &year_end))
     add_day (times, year_end);
@@ -151,13 +148,6 @@ search (const Search *self, const GArray *times, gint64 same, gint64 limit)
 
       if (time <= same)
         continue;
-      /* Such a kind lists every time at which it can change, so nothing changes just before one. */
-      if (self->record->kind->add_times != NULL && i + 1 < times->len
-          && g_array_index (times, gint64, i + 1) <= time + 1)
-        {
-          same = g_array_index (times, gint64, i + 1) - 1;
-          continue;
-        }
       if (has_changed (self, time))
         {
           time = bisect (self, same, time);
@@ -169,6 +159,49 @@ search (const Search *self, const GArray *times, gint64 same, gint64 limit)
     }
 
   return limit;
+}
+
+/* A task becomes urgent on its due date, so the result is certain to change then. */
+static gint64
+find_first_deadline (SafeguardResult *result)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (result)->ranked;
+  gint64 first = NEVER;
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      if (item->urgency == SAFEGUARD_URGENCY_BY && !item->suggested
+          && item->due > result->context.at.day)
+        first = MIN (first, safeguard_day_number_to_instant (item->due));
+    }
+  return first;
+}
+
+/* For a kind that lists every time at which it can change. Only those before the first deadline
+ * need an evaluation. */
+static gint64
+search_known_times (const Search *self, SafeguardResult *result, GArray *times)
+{
+  gint64 same = result->context.at.instant, deadline = find_first_deadline (result);
+
+  add_known_times (result, times);
+  g_array_sort (times, compare_times);
+  for (guint i = 0, n_tried = 0; i < times->len; i++)
+    {
+      const gint64 *time = &g_array_index (times, gint64, i);
+
+      if (*time >= deadline)
+        break;
+      /* add_time() also lists the instant before each time. */
+      if (*time <= same || (i + 1 < times->len && time[1] <= *time + 1))
+        continue;
+      if (++n_tried == MAX_TIMES || has_changed (self, *time))
+        return *time;
+      same = *time;
+    }
+  return deadline;
 }
 
 /* A date that assumes a start today moves every day, which is no reason to check the record. */
@@ -226,9 +259,14 @@ safeguard_result_dup_next_change (SafeguardResult *self)
   /* Future events count differently if the caller gave a time. Try each way that gives @self. */
   gboolean may_be_now = times->len > 0 && !has_changed (&as_now, now);
 
-  list_times (self, times);
-  if (!may_be_now || !has_changed (&as_at, now))
-    next = search (&as_at, times, now, NEVER);
+  if (self->kind->add_times != NULL && times->len == 0)
+    next = search_known_times (&as_at, self, times);
+  else
+    {
+      list_times (self, times);
+      if (!may_be_now || !has_changed (&as_at, now))
+        next = search (&as_at, times, now, NEVER);
+    }
   if (may_be_now)
     next = search (&as_now, times, now, next);
   if (next == NEVER)

@@ -10,9 +10,6 @@
 #define MAX_WORD_LENGTH 200
 #define MAX_REMEMBERED 64
 
-const char *const safeguard_severity_ids[]
-    = {"none", "early-help", "need", "possible-harm", "suspected-harm", "significant-harm", NULL};
-
 static const struct
 {
   const char *name;

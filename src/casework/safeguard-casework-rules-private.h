@@ -284,8 +284,6 @@ void safeguard_when_add_word (SafeguardCaseworkRules *rules,
                               const char *key,
                               const char *name);
 
-extern const char *const safeguard_severity_ids[];
-
 /* --- safeguard-casework-steps.c */
 
 void safeguard_casework_step_compile (SafeguardCaseworkRules *rules,

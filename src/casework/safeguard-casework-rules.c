@@ -309,10 +309,22 @@ compile_state (SafeguardCaseworkRules *self, SafeguardCaseworkState *state, Safe
   safeguard_when_add_word (self, &state->until, "denied", node->key);
 }
 
+/* Only a report can call for a referral or for 999. */
+static SafeguardAction
+read_action (const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  g_autoptr (GEnumClass) actions = g_type_class_ref (SAFEGUARD_TYPE_ACTION);
+  const char *const names[]
+      = {g_enum_get_value (actions, SAFEGUARD_ACTION_EARLY_HELP)->value_nick,
+         g_enum_get_value (actions, SAFEGUARD_ACTION_CHILD_IN_NEED)->value_nick, NULL};
+
+  return safeguard_node_as_choice (node, names, log) == 0 ? SAFEGUARD_ACTION_EARLY_HELP
+                                                          : SAFEGUARD_ACTION_CHILD_IN_NEED;
+}
+
 static void
 compile_stage (SafeguardCaseworkRules *self, SafeguardCaseworkStage *stage, SafeguardIssueLog *log)
 {
-  static const char *const actions[] = {"early-help", "child-in-need", NULL};
   const SafeguardNode *action = safeguard_casework_rule_get (stage, "action");
 
   stage->opens = read_key (self, stage, "opens", log);
@@ -325,9 +337,7 @@ compile_stage (SafeguardCaseworkRules *self, SafeguardCaseworkStage *stage, Safe
   stage->closed = safeguard_casework_rules_add_word (self, "closed", stage->rule.id);
   stage->lapsed = safeguard_casework_rules_add_word (self, "lapsed", stage->rule.id);
   if (action != NULL)
-    stage->action = safeguard_node_as_choice (action, actions, log) == 0
-                        ? SAFEGUARD_ACTION_EARLY_HELP
-                        : SAFEGUARD_ACTION_CHILD_IN_NEED;
+    stage->action = read_action (action, log);
   check_names (self, safeguard_casework_rule_get (stage, "offers"), SAFEGUARD_CASEWORK_EVENTS, log);
   if (stage->opens == NULL || (stage->closes == NULL && stage->closes_latest == NULL)
       || safeguard_casework_rule_get (stage, "name") == NULL)

@@ -17,6 +17,9 @@ typedef enum
   SAFEGUARD_N_SEVERITIES,
 } SafeguardSeverity;
 
+/* Their names in a pack, ending in NULL. */
+extern const char *const safeguard_severity_ids[];
+
 /* One step that a report asks for. */
 typedef struct
 {

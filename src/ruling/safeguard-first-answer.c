@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-first-answer-private.h"
 
+const char *const safeguard_severity_ids[]
+    = {"none", "early-help", "need", "possible-harm", "suspected-harm", "significant-harm", NULL};
+
 static void
 clear_step (gpointer data)
 {

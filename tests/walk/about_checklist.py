@@ -12,8 +12,10 @@ from history import CASES, History, KINDS, OPEN
 from invariants import Faults, SKIPPED, duties, invariant, without_numbers
 from user import RECURRING, do_item, finish
 
-REFER = ('refer-today', 'refer-now')
-TAKEN_UP = ('referral-received', 'assessment-started')
+RESPONSES = ('refer', 'weigh-harm', 'call-social-care', 'update-social-worker', 'strategy-discussion', 'decide-on-harm',
+             'check-note')
+OUTLAST_CLOSURE = ('manager-review', 'get-medical-help', 'report-missing', 'see-paediatrician', 'fgm-report',
+                   'lado-informed', 'chase-referral')
 
 
 @invariant(*(kind for kind in KINDS if kind != 'concern'))
@@ -131,7 +133,7 @@ def every_view_names_an_item(history: History) -> Faults:
     for label, entry in [(step.act, step) for step in result.summary.steps] + [(clock.id, clock)
                                                                                for clock in result.due]:
         item = items.get(entry.checklist_id)
-        if item is None or item.state not in (*OPEN, 'later'):
+        if item is None or item.state not in (*OPEN, 'later', 'advice'):
             yield without_numbers(label), f'{entry.checklist_id} is not open'
         elif entry.due_day != item.due and not (item.suggested and getattr(entry, 'state', '') == 'not-started'):
             yield without_numbers(label), f'{entry.due_day}, but {item.due} on the checklist'
@@ -235,22 +237,6 @@ def an_item_ends_for_a_reason(history: History) -> Faults:
             yield f'{without_numbers(old.id)} has no reason after {history.entries[-1].act}', old.name
 
 
-def refers_for_harm(history: History) -> bool:
-    """The referral of a child in need can also pass on a sign of harm."""
-    action = history.result.summary.action
-    return action in REFER or (action == 'child-in-need' and any(
-        event.get('signs-of-harm') == 'yes' for event in history.events))
-
-
-def has_unweighed_report(history: History) -> bool:
-    """Whether urgent advice is open, and a report is dated after social care last took up the case."""
-    taken_up = max((event['at'] for event in history.events if event['type'] in TAKEN_UP), default='')
-    steps = {item.started_by for item in history.result.checklist if item.state in OPEN}
-    return refers_for_harm(history) and any(
-        event['at'] > taken_up and (event['id'] in steps or event['type'] in ('facts', 'note', 'observed', 'judgement'))
-        for event in history.events)
-
-
 @invariant('concern', share=0.3)
 def closure_never_answers_a_report_of_harm(history: History) -> Faults:
     reported = history.later(1).add('facts', {'sexual-abuse': 'yes', 'happened-again': 'yes'}).later(1)
@@ -279,13 +265,12 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
                                                                 clock.id):
                 yield clock.id, 'is hidden by closure'
     else:
-        for item in closed.result.checklist:
-            if item.state in OPEN and item.id.startswith(('get-medical-help', 'report-missing', 'see-paediatrician')):
-                closed = do_item(closed, item)
-            elif item.state in OPEN and item.act in ('action-completed', 'fgm-reported'):  # These outlast closure.
-                closed = do_item(closed, item)
-        if has_unweighed_report(history) and refers_for_harm(closed):
+        # Harm must be passed on, and a manager must agree to leave it. Urgent help and reports outlast closure.
+        if any(item.state in OPEN and item.id.startswith(RESPONSES) for item in closed.result.checklist):
             closed = closed.add('referral-received', {}).add('case-closed', {})
+        for item in closed.result.checklist:
+            if item.state in OPEN and (item.id.startswith(OUTLAST_CLOSURE) or item.act == 'action-completed'):
+                closed = do_item(closed, item)
         if not closed.is_closed:
             yield 'still open', closed.text
         for clock in closed.later(100).result.due:

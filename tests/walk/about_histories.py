@@ -57,6 +57,9 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
         # A report that is withheld must still be sent, but has no date to count back from.
         explained |= {item.id for item in after.result.checklist
                       if item.state == 'due' and after.entries[-1].act == 'publication-withheld'}
+        # A review conference shows that the time for the first core group has passed.
+        explained |= {item.id for item in after.result.checklist if item.act == 'core-group-held'
+                      and act.endswith('conference-held') and item.ended_by == after.entries[-1].id}
         for clock in (clock for clock in owed if explained.isdisjoint((clock.checklist_id, clock.id))):
             is_ruled_out = history.kind == 'incident' and not NOTIFIABLE.items() <= facts.items()
             if not is_ruled_out and all(new.id != clock.id or new.state in ('not-applicable', 'not-started')

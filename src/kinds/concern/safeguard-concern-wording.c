@@ -207,7 +207,7 @@ word_timescale (SafeguardConcernItems *self,
     return;
   parts->by = KEEP (g_strdup (has_limit ? step->by : by));
   parts->stated_urgency = clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY || !has_limit
-                              ? words.urgency
+                              ? MIN (words.urgency, SAFEGUARD_URGENCY_TODAY)
                               : step->urgency;
   parts->contact = KEEP (g_strdup (step->contact));
 
