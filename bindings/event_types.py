@@ -24,18 +24,22 @@ FIXED_CHOICES = {'action-moderated.outcome', 'attended.as', 'council-involved.ro
                  'hold-reviewed.waiting-for', 'panel-answered.outcome', 'put-on-hold.waiting-for',
                  'recommendation-made.recommendation', 'referral-details.consent'}
 # Fields that the library accepts but leaves out of forms. "*" is a council's own fact, voter or standard.
-ON_ANY_EVENT = 'id recorded-by time strand under latest suggested-by note'
+ON_ANY_EVENT = 'id recorded-by time strand under latest suggested-by note approval-offered'
 ON_FUND_EVENTS = 'currency generated source digest outcome'
 NOT_IN_FORMS = {
     'apologies': 'role', 'appointed': 'seat', 'delegated': 'seat', 'delegation-ended': 'seat',
     'facts': '* additional-needs age-dispute overdosed protective-factors sign-of-harm young-carers',
     'judgement': 'level-id level-name level-duty level-response', 'moderated': '*', 'note': 'suggested reading',
-    'note-reviewed': '*', 'observed': 'topics', 'opened': 'nobody-attended place chair',
+    'note-reviewed': '*', 'observed': '* topics', 'opened': 'nobody-attended place chair',
     'referral-received': 'in-need',
     'reminder-sent': 'to', 'return-received': '*', 'signed-off': 'vote', 'signs-of-harm-decided': 'about',
     'stood-down': 'seat', 'substitute-named': 'seat', 'vote': '*', 'raised': 'score', 'reviewed': 'score',
     'scored': 'score', 'contributions-agreed': 'by reason',
 }
+# A concern accepts these as other names for its events.
+NOT_IN_MENUS = '''allegation-against-staff first-day-in-care first-review-conference-held goes-missing
+    looked-after-first-review-held looked-after-first-visit-held looked-after-later-review-held
+    looked-after-second-review-held private-fostering-known'''.split()
 OTHER_ANSWERS = {'true', 'false', '1', '0', 'y', 'n', 'on', 'off'}
 BAR = '|'  # separates choices
 
@@ -74,7 +78,7 @@ def read_groups(spellings: Spellings) -> List[Group]:
     """A type checker does not know a record's kind, so events with the same name are merged."""
     events: Dict[str, Dict[str, Set[str]]] = {}
     for record in make_records():
-        for event in record.list_event_types():
+        for event in [*record.list_event_types(), *(NOT_IN_MENUS if record.kind == 'concern' else ())]:
             fields = events.setdefault(event, {name: {'any'} for name in NOT_IN_FORMS.get(event, '').split()})
             if record.kind == 'fund' and not event.startswith('action-'):
                 fields.update({name: {'any'} for name in ON_FUND_EVENTS.split()})

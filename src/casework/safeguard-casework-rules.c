@@ -153,7 +153,7 @@ check_rule (const SafeguardCaseworkRules *self,
             SafeguardIssueLog *log)
 {
   if (parts[part].keys != NULL
-      && !(safeguard_node_check_keys (node, parts[part].keys, log) && check_types (node, log)))
+      && !(safeguard_node_refuse_keys (node, parts[part].keys, log) && check_types (node, log)))
     return FALSE;
   if (self->parts[part]->len >= MAX_RULES)
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
@@ -469,7 +469,7 @@ safeguard_casework_rules_compile (SafeguardPack *defaults,
       const SafeguardNode *node
           = safeguard_pack_find (safeguard_layers_get_pack (layers, i), section);
 
-      if (node != NULL && safeguard_node_check_keys (node, safeguard_pack_casework_keys, log))
+      if (node != NULL && safeguard_node_refuse_keys (node, safeguard_pack_casework_keys, log))
         add_layer (self, top = node, log);
     }
   for (guint i = 0; i < timescales->len; i++)

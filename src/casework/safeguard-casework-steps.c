@@ -87,7 +87,7 @@ read_advice (SafeguardCaseworkRules *rules, SafeguardCaseworkStep *step, Safegua
   if (nodes == NULL || !safeguard_node_is_map (nodes, log))
     return;
   SAFEGUARD_NODE_FOREACH (node, nodes)
-    if (safeguard_node_check_keys (node, safeguard_pack_casework_advice_keys, log)
+    if (safeguard_node_refuse_keys (node, safeguard_pack_casework_advice_keys, log)
         && safeguard_node_require_text (node, "do", log) != NULL)
       {
         *last = safeguard_casework_rules_allocate (rules, sizeof (SafeguardCaseworkAdvice));

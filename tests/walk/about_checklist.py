@@ -228,9 +228,15 @@ def an_item_ends_for_a_reason(history: History) -> Faults:
         yield SKIPPED
         return
     after = {item.id: item for item in history.result.checklist}
+    # An entry with an earlier date can change the stage that later entries were made in, and so their tasks.
+    is_backdated = history.kind == 'concern' and any(event['at'][:10] > history.events[-1]['at'][:10]
+                                                     for event in history.events)
     for old in replace(history, entries=history.entries[:-1]).result.checklist:
         new = after.get(old.id)
-        if old.state in OPEN and new is None:
+        if old.state in OPEN and new is None and is_backdated:
+            if old.id.startswith(('strategy-discussion@', 'call-999')):
+                yield f'{without_numbers(old.id)} is hidden by an earlier {history.entries[-1].act}', old.name
+        elif old.state in OPEN and new is None:
             yield f'{without_numbers(old.id)} is gone after {history.entries[-1].act}', old.name
         elif old.state in OPEN and new.state in ('not-needed', 'not-recorded') and not (new.ended_by
                                                                                         or new.ended_because):

@@ -57,6 +57,8 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
         # A report that is withheld must still be sent, but has no date to count back from.
         explained |= {item.id for item in after.result.checklist
                       if item.state == 'due' and after.entries[-1].act == 'publication-withheld'}
+        if act in ('became-looked-after', 'care-order-made'):
+            explained |= {clock.checklist_id for clock in owed if clock.id.startswith('private-fostering')}
         # A review conference shows that the time for the first core group has passed.
         explained |= {item.id for item in after.result.checklist if item.act == 'core-group-held'
                       and act.endswith('conference-held') and item.ended_by == after.entries[-1].id}
@@ -100,6 +102,9 @@ def entry_order_does_not_matter(history: History) -> Faults:
     """
     reports = [event for event in history.events
                if event['type'] in (*REPORTS, 'taken-into-police-protection')]
+    # The entry that completes a pattern is a report too.
+    patterns = {item.started_by for item in history.result.checklist if item.id.startswith('review-pattern')}
+    reports += [event for event in history.events if event['id'] in patterns and event not in reports]
     if history.kind in CASES and any(report['at'][:10] != history.events[0]['at'][:10] for report in reports):
         yield SKIPPED
         return

@@ -139,6 +139,9 @@ def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
         return history.add('note', {'text': 'Discussed by telephone.'})
     if history.kind == 'concern' and len(history.entries) in (3, 6) and history.today.day % 3 == 0:
         return history.add('transferred', {'to': rng.choice(('kent', 'stockport', history.setting.council))})
+    if history.kind == 'concern' and len(history.entries) == 1 and history.today.day % 2 == 0:
+        return history.add('facts', {'record-keeper': rng.choice(('social-worker', 'safeguarding-lead')),
+                                     'date-of-birth': f'{history.today.year - rng.randint(1, 14)}-06'})
     if history.kind == 'concern' and history.entries and rng.random() < 0.25:
         return history.add(rng.choice(CONCERN_NEWS + CONCERN_TURNS), {})
     if history.kind == 'concern' and history.entries and rng.random() < 0.1:

@@ -234,7 +234,7 @@ place_first_answer (SafeguardConcernItems *self, GHashTable *ticks)
       SafeguardItemParts *parts = &item->parts;
       const SafeguardCaseTask *task = item->task;
 
-      if (parts->state == SAFEGUARD_ITEM_STATE_LATER || parts->is_minor)
+      if (parts->state == SAFEGUARD_ITEM_STATE_LATER || parts->is_minor || (task != NULL && safeguard_concern_has_own_text (task)))
         {
           parts->advice_place = i + 2;
           continue;

@@ -36,6 +36,8 @@ void safeguard_concern_items_add_tasks (SafeguardConcernItems *self);
 
 /* --- safeguard-concern-wording.c */
 
+/* Whether the rules chose an instruction for this task, in place of the first answer's. */
+gboolean safeguard_concern_has_own_text (const SafeguardCaseTask *task);
 /* Fills in everything but the id. */
 void safeguard_concern_word_task (SafeguardConcernItems *self,
                                   const SafeguardCaseTask *task,

@@ -388,14 +388,19 @@ word_as_awaited (SafeguardConcernItems *self,
   parts->clock = NULL;
 }
 
+gboolean
+safeguard_concern_has_own_text (const SafeguardCaseTask *task)
+{
+ return task->text != NULL && safeguard_casework_rule_get_text (task->step, "do") == NULL;
+}
+
 void
 safeguard_concern_word_task (SafeguardConcernItems *self,
                              const SafeguardCaseTask *task,
                              SafeguardItemParts *parts)
 {
   const SafeguardSummaryStep *asked = task->asked != NULL ? task->asked->step : NULL;
-  gboolean is_chosen
-      = task->text != NULL && safeguard_casework_rule_get_text (task->step, "do") == NULL;
+  
   const char *alone
       = safeguard_level_ruling_has_no_lead (safeguard_result_get_concern (self->file->result))
             ? safeguard_concern_step_get (self->layers, "without-lead", task->step->item)
@@ -406,7 +411,7 @@ safeguard_concern_word_task (SafeguardConcernItems *self,
   parts->started_by = safeguard_case_entry_get_id (task->entry);
   parts->group = task->queue->item;
   parts->subject = task->asked != NULL && task->asked->name != NULL ? task->asked->subject : NULL;
-  parts->to_do_label = is_chosen ? fill (self, task, task->text)
+  parts->to_do_label = safeguard_concern_has_own_text (task) ? fill (self, task, task->text)
                                  : word (self, task, "do", asked != NULL ? asked->act : NULL);
   parts->name = word (self, task, "name", task->asked != NULL ? task->asked->name : NULL);
   parts->done_label = word (self, task, "done", asked != NULL ? asked->source.done : NULL);

@@ -703,7 +703,7 @@ casework:
       ended-by: [investigated, [signs-of-harm-decided, judged], [judged, passed-on], referral-answered, imported-later, ruled-out]
       advice: {pass-on: *pass-on}
     second-opinion:
-      for: [[{any: [[set-aside, {not: helped}], [from-note, new-concern, {not: with-social-care}], [unclear, {not: helped}]]},
+      for: [[{any: [[set-aside, {not: helped}], [from-note, new-concern, {not: with-social-care}], [unclear, {none: [helped, is-closed]}]]},
              {none: [held, {level: possible-harm}]}]]
       urgency: today
       do:
@@ -787,7 +787,7 @@ casework:
       short: A manager should review the decision
       done: Decision reviewed by a manager
       why: A doubtful decision needs a manager's approval and a reason
-      ended-by: [investigated, [approved, {not: harm-left}]]
+      ended-by: [investigated, [approved, {not: harm-left}], {started: manager-review}]
       advice:
         referrer: {do: &say-why "Tell the referrer why, and how to escalate if they disagree.", cite: *referrals}
     check-grounds:
