@@ -299,6 +299,11 @@ safeguard_diary_entry_is_duty (const SafeguardDiaryEntry *self)
 gboolean
 safeguard_diary_entry_binds (const SafeguardDiaryEntry *self)
 {
+  /* The checklist does not know whether such a step was done, so it is not late. */
+  if (self->clock->state == SAFEGUARD_CLOCK_STATE_NOT_ASKED
+      && safeguard_clock_get_checklist_id (self->clock) != NULL)
+    return FALSE;
+
   return safeguard_diary_entry_is_duty (self)
          && safeguard_clock_binds_by (self->clock, self->due.day);
 }

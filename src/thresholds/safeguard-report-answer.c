@@ -73,7 +73,7 @@ safeguard_level_ruling_complete_steps (SafeguardLevelRuling *self,
 
       /* Such a step only names a timescale, which has its own task. */
       if (step->rule == NULL)
-        g_ptr_array_remove_index (summary->steps, i);
+        g_object_unref (g_ptr_array_steal_index (summary->steps, i));
       else if (step->event == NULL)
         step->event = g_strdup (find_default_event (self, is_referred, summary, i));
     }

@@ -198,7 +198,7 @@ class Stages(unittest.TestCase):
                 day += timedelta(dice.randint(1, 20))
                 events.append({'type': name, 'at': str(day)})
             at = f'{day}T23:00'
-            journey = json.loads(safeguard.journey({'id': 'c', 'events': events}, policy='england', at=at).to_json())
+            journey = safeguard.ask('journey', policy='england', at=at, input={'id': 'c', 'events': events})
             expected = {(clock['id'], clock['due']) for clock in journey['clocks'] if clock['due'] and not clock['met']}
             # A journey starts the health assessment only from `first-day-in-care`.
             found = {(clock.id, str(clock.due)) for clock in area.import_record('concern', events).evaluate(at=at).due

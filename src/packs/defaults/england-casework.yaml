@@ -319,7 +319,7 @@ casework:
     let-go:
       - [closure, {not: held}, {any: [left-social-care, insider]}]
       - [left-social-care, {in: early-help}, {not: held}]
-    episode-ends: [[closure, {not: held}], {ended: finish-closing}]
+    episode-ends: [[closure, {not: held}], [{ended: finish-closing}, {not: protected}]]
     closed-down: [episode-ends, [{done: manager-review}, {not: held}]]
     ends-everything: [child-death-known, [case-closed, {is: kept-outside}]]
     stopped: [{is: dead}]
