@@ -889,6 +889,15 @@ thresholds:
           - harm-of-long-ago
       steps: [strategy-discussion]
       cite: {document: working-together, editions: {england-2023: {page: "86"}}}
+    - when: high-risk-domestic-abuse
+      steps:
+        - do: Refer the victim, if 16 or over, to MARAC, the meeting on high-risk domestic abuse. Do not tell the abuser.
+          who: the safeguarding lead or social worker
+          by: as soon as possible
+          not-for: public
+          id: refer-to-marac
+          done: Referred to MARAC
+      cite: {document: common-practice}
     - when: access-refused
       steps: [apply-for-order]
       cite: {document: children-act-1989, section: section 47(6)}

@@ -44,6 +44,10 @@ def to_do(record):
     return {item.act: item for item in record.evaluate().checklist if item.state in ('due', 'overdue')}
 
 
+def advice(record):
+    return ' '.join(item.to_do_label for item in record.evaluate().checklist if item.state in ('due', 'overdue'))
+
+
 def due(record):
     return {clock.id: clock.due for clock in record.evaluate().due}
 
@@ -116,6 +120,9 @@ class Systems(unittest.TestCase):
         self.assertEqual(to_do(record)['return-home-interview-held'].due, date(2026, 11, 5))
 
     def test_tracking_children_missing_education(self):
+        concern = make(STOCKPORT_2017, 'concern', event('child-not-located', at='2017-05-02'), event('tracking-checks-run', at='2017-06-01'))
+        self.assertEqual(to_do(concern)['tracking-checks-run'].due, date(2018, 5, 1))
+
         record = process(STOCKPORT_2017, 'missing-education', at='2017-05-02')
         self.assertEqual(to_do(record)['safety-considered'].urgency, 'today')
         for day, year in ('2017-06-01', 2018), ('2017-12-01', 2019):
@@ -131,6 +138,7 @@ class Systems(unittest.TestCase):
         self.assertEqual(totals(record)['Outcome: Returned to school'], 1)
 
     def test_prevent(self):
+        self.assertIn('Prevent referral', advice(make(STOCKPORT_2017, 'concern', event('facts', radicalisation=True))))
         record = process(STOCKPORT_2017, 'prevent')
         self.assertEqual(to_do(record)['prevent-referral-made'].urgency, 'today')
         record.add('prevent-referral-made')
@@ -144,6 +152,15 @@ class Systems(unittest.TestCase):
         self.assert_closes(record)
 
     def test_marac_and_encompass(self):
+        concern = make(STOCKPORT_2017, 'concern', event('facts', domestic_abuse=True))
+        self.assertNotIn('MARAC', advice(concern))
+        concern.add('facts', {'high-risk-domestic-abuse': True})
+        for step in 'referral-received', 'strategy-discussion', 'assessment-completed':
+            concern.add(step)
+            self.assertIn('MARAC', advice(concern))
+        concern.add('step-done', step='refer-to-marac')
+        self.assertNotIn('MARAC', advice(concern))
+
         record = process(STOCKPORT_2017, 'marac')
         self.assert_closes(record, 'marac-referral-made', event('marac-held', children=2), 'safety-plan-checked')
         self.assertEqual(totals(record)['Children in the household'], 2)

@@ -549,6 +549,8 @@ casework:
         - [{any: [investigated, judged, imported-later]}, part-of-response]
         - [decided-by-name, {any: [part-of-response, from-note]}]
         - [closed-down, answered, {not: outlasts-closure}]
+    # This protects the victim, so an enquiry about the child does not replace it.
+    refer-to-marac: {for: [[asked, usable]], ended-by: [withdrawn, [decided-by-name, from-note], [closed-down, answered]]}
 
     # Another agency's record waits for these.
     safe-bed: &councils {whose: social-care, for: [[asked, {any: [usable, for-now]}]], ended-by: *no-longer-needed}

@@ -5,7 +5,7 @@
 stages:
   concern:
     Danger: [immediate-danger*, overdose]
-    What is known about the child: [facts, note, note-reviewed, observed, judgement, signs-of-harm-decided, seen-*]
+    What is known about the child: [facts, note, note-reviewed, observed, judgement, signs-of-harm-decided, child-seen, seen-*]
     Signs of abuse or neglect:
       [abuse*, neglect, child-told, child-seriously-harmed, "*domestic-abuse", "*-injury", non-mobile-baby-with-bruise, sexual-abuse,
        harm-of-long-ago, sibling-harmed, signs-of-harm]
@@ -46,8 +46,9 @@ stages:
     Escalation: [escalated, partners-split, mediated, adviser-*]
     Outcome: [decided, resolved, withdrawn, reopened]
   meeting:
+    Planning: [planned, cancelled]
     Attendance: [opened, attended, apologies, arrived, left]
-    Business: [item, decision, vote, signed-off]
+    Business: [item, interest-declared, discussion, decision, decision-confirmed, vote, signed-off]
   fund:
     Setting the budget: [budget*, contributions-*, uplift-agreed, price-index, cut-notified]
     Income: [undertaken, pledged, due, contribution-requested, received, in-kind, lapsed, waived]
@@ -62,10 +63,12 @@ stages:
   partnership:
     Members and posts: [appointed, delegat*, substitute-named, stood-down, organisation-joined]
     Duties and scrutiny: [duty-done, requested, submitted, evidenced, scrutinised]
+    Priorities and reports: [priority-*, "*-reported", trainer-*]
   any:
     Danger to a child: [immediate-risk*]
     Actions: [action-agreed, action-*, actions-*]
     Pauses and changed dates: [paused, resumed, redated]
+    Notes: [note]
     Other events: ["*"]
 
 # What an event is called once it is recorded, where the title of its form is an instruction.

@@ -148,6 +148,8 @@ escalation:
     complaint: {name: A complaint by a family, goes-to: the complaints manager, covers: [conduct-of-staff], cite: {document: rules}}
 
 governance:
+  events:
+    visit-made: {name: A visit is made, fields: {place: {name: Place, type: text}}, cite: {document: rules}}
   bodies:
     executive: {name: the Executive, kind: executive, size: 9, until: 2026-12-31, sunset: 2026-06-30, cite: {document: rules}}
     panel: {name: the Panel, kind: panel, cite: {document: rules}}
