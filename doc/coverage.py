@@ -110,7 +110,8 @@ class Guidance:
 
     def add_pack(self, pack: dict) -> None:
         for place, citation in citations(pack):
-            cited = citation if pack['id'] in (self.pack, 'england-casework') else citation.get('editions', {}).get(self.pack, {})
+            is_same_edition = pack['id'] in (self.pack, 'england-casework')
+            cited = citation if is_same_edition else citation.get('editions', {}).get(self.pack, {})
             if cited.get('document', citation['document']) != self.source:
                 continue
             for name in (*cited.get('paragraph', '').split(' and '), f'page {cited.get("page")}'):

@@ -15,7 +15,8 @@ class Case:
 
     def __init__(self, keeper='social-worker', area=AREA, **facts):
         self.record, self.day = area.create('concern'), '2025-03-03'
-        facts = {'record_keeper': keeper, 'reporter': keeper, 'date_of_birth': '2017-06-01', 'immediate_danger': False, **facts}
+        facts = {'record_keeper': keeper, 'reporter': keeper, 'date_of_birth': '2017-06-01', 'immediate_danger': False,
+                 **facts}
         self.add('facts', **{name: value for name, value in facts.items() if value is not None})
 
     def on(self, day):
@@ -70,7 +71,8 @@ class Referrer(unittest.TestCase):
         self.assertNotIn('tell-lead', case.shown)
         self.assertEqual(list(case.add('referral-sent').tasks), ['chase-referral'])
         self.assertEqual(case.on('2025-03-05').result.summary.urgency, 'today')
-        for event in ('referral-decided', 'strategy-discussion', 'section-47-enquiry-completed', 'initial-conference-held',
+        for event in ('referral-decided', 'strategy-discussion', 'section-47-enquiry-completed',
+                      'initial-conference-held',
                       'core-group-held', 'child-protection-plan-ended'):
             self.assertEqual(list(case.add(event).tasks), [], event)
             self.assertTrue(case.items('later'), event)
@@ -85,7 +87,8 @@ class Referrer(unittest.TestCase):
 
     def test_a_refusal_can_be_challenged(self):
         for before in (), ('referral-decided',), ('referral-received',):
-            case = Case('safeguarding-lead', neglect=True).add('referral-sent').on('2025-03-04').add(*before, 'no-further-action')
+            case = Case('safeguarding-lead', neglect=True).add('referral-sent')
+            case.on('2025-03-04').add(*before, 'no-further-action')
             self.assertEqual(case.shown[:2], ['challenge-decision', 'challenge-decision/how'], before)
             self.assertEqual(case.add('case-closed').result.status, 'closed')
 
@@ -95,12 +98,15 @@ class Referrer(unittest.TestCase):
                                        ('repeated-contacts', 'referral-received', {}),
                                        ('repeated-missing', 'went-missing', {})):
             case = Case('safeguarding-lead').add('early-help-began')
-            found = ['review-pattern/' + pattern in case.on(f'2025-04-{day}').add(event, **fields).tasks for day in (10, 17, 24)]
+            found = ['review-pattern/' + pattern in case.on(f'2025-04-{day}').add(event, **fields).tasks
+                     for day in (10, 17, 24)]
             self.assertEqual(found, [False, False, True], pattern)
 
     def test_small_notes_add_up_only_until_work_begins(self):
-        for events, fields, expected in (((), {}, True), ((), {'new_concern': False}, False), (('early-help-began',), {}, False),
-                                         (('became-looked-after',), {}, False), (('private-fostering-notified',), {}, False)):
+        for events, fields, expected in (((), {}, True), ((), {'new_concern': False}, False),
+                                         (('early-help-began',), {}, False),
+                                         (('became-looked-after',), {}, False),
+                                         (('private-fostering-notified',), {}, False)):
             case = Case('safeguarding-lead').add(*events)
             for day in 10, 17, 24:
                 case.on(f'2025-03-{day}').add('note', text='Arrived after the register.', **fields)
@@ -116,8 +122,10 @@ class Referrer(unittest.TestCase):
 class SocialCare(unittest.TestCase):
     def test_advice_follows_the_work_and_needs_no_tick(self):
         case = Case(health_or_development_impaired=True)
-        for event, advice in (('referral-received', 'referral-decision/referrer'), ('referral-decided', 'assessment/prepare/family'),
-                              ('child-seen', 'assessment/adults'), ('assessment-completed', 'decide-next-step/approval'),
+        for event, advice in (('referral-received', 'referral-decision/referrer'),
+                              ('referral-decided', 'assessment/prepare/family'),
+                              ('child-seen', 'assessment/adults'),
+                              ('assessment-completed', 'decide-next-step/approval'),
                               ('child-in-need-plan-began', 'need-plan-visit/plan'),
                               ('child-in-need-review-held', 'need-plan-review/progress')):
             self.assertIn(advice, list(case.add(event).advice))
@@ -140,7 +148,8 @@ class SocialCare(unittest.TestCase):
     def test_other_children_however_it_is_recorded(self):
         for event, fact, step in (('child-death-known', 'child_died', 'review-after-death'),
                                   ('taken-into-police-protection', 'in_police_protection', 'consider-other-children'),
-                                  ('emergency-protection-order-made', 'emergency_protection_order', 'consider-other-children')):
+                                  ('emergency-protection-order-made', 'emergency_protection_order',
+                                   'consider-other-children')):
             self.assertIn(step, list(assessed().add(event).tasks))
             self.assertIn(step, list(assessed().add('facts', **{fact: True}).tasks))
 
@@ -148,7 +157,8 @@ class SocialCare(unittest.TestCase):
         case = on_plan()
         self.assertIn('core-group/lead', list(case.advice))
         case.add('core-group-held')
-        found = ['review-conference/legal' in case.on(day).add('review-conference-held').advice for day in ('2025-06-02', '2025-11-03')]
+        found = ['review-conference/legal' in case.on(day).add('review-conference-held').advice
+                 for day in ('2025-06-02', '2025-11-03')]
         self.assertEqual(found, [False, True])
         self.assertIn('decide-on-harm/legal', case.add('facts', neglect=True).shown)
 
@@ -181,9 +191,11 @@ in-force: {from: 2025-01-01}
 sources: {ours: {title: Our procedures}}
 timescales:
   need-plan-visit:
-    {name: Child in need visit, limit: 2 weeks, starts: child-in-need-plan-began, met-by: child-seen, cite: {document: ours}}
+    {name: Child in need visit, limit: 2 weeks, starts: child-in-need-plan-began, met-by: child-seen,
+     cite: {document: ours}}
 ''')
-            case = Case(area=safeguard.Area.open('rutland', now=NOW, packs=[str(path)])).add('child-in-need-plan-began')
+            area = safeguard.Area.open('rutland', now=NOW, packs=[str(path)])
+        case = Case(area=area).add('child-in-need-plan-began')
         case.on('2025-03-10').add('child-seen').on('2025-03-25')
         self.assertEqual((case.due('need-plan-visit'), case.tasks['need-plan-visit'].state), ('2025-03-24', 'overdue'))
 
@@ -209,7 +221,8 @@ class Care(unittest.TestCase):
 
     def test_a_new_placement_has_its_own_type(self):
         case = placed(placement_type='temporary-carer').on('2025-03-10').add('placement-made')
-        self.assertEqual(case.on('2025-03-11').add('looked-after-child-visited').due('looked-after-visit'), '2025-04-22')
+        self.assertEqual(case.on('2025-03-11').add('looked-after-child-visited').due('looked-after-visit'),
+                         '2025-04-22')
 
     def test_a_missed_visit_stays_overdue(self):
         for event in 'looked-after-review-held', 'care-order-made':
@@ -218,8 +231,10 @@ class Care(unittest.TestCase):
 
     def test_an_import_needs_only_the_latest_dates(self):
         for born, health in ('2017-06-01', '2027-09-01'), ('2024-06-01', '2027-03-01'), (None, '2027-03-01'):
-            case = Case(date_of_birth=born).add('imported', stage='looked-after').on('2026-08-10').add('looked-after-review-held')
-            case.on('2026-09-01').add('review-health-assessment-completed').on('2026-12-10').add('looked-after-child-visited')
+            case = Case(date_of_birth=born).add('imported', stage='looked-after')
+            case.on('2026-08-10').add('looked-after-review-held')
+            case.on('2026-09-01').add('review-health-assessment-completed')
+            case.on('2026-12-10').add('looked-after-child-visited')
             self.assertEqual({step: case.due(step) for step in case.tasks},
                              {'looked-after-later-review': '2027-02-10', 'review-health-assessment': health,
                               'looked-after-visit': '2027-01-21'})

@@ -174,7 +174,8 @@ class Duties(unittest.TestCase):
     def test_steps_keep_the_order_of_the_packs(self):
         def steps(script):
             return [step.checklist_id for step in make(script).evaluate().summary.steps]
-        self.assertEqual(steps('referral-received 12-22'), ['referral-decision', 'assessment/prepare@e1', 'assessment'])
+        self.assertEqual(steps('referral-received 12-22'),
+                         ['referral-decision', 'referral-decision/referrer@e1', 'assessment/prepare@e1', 'assessment'])
         self.assertEqual(steps('authority-aware 12-22')[:2], ['notify-panel', 'notify-panel/prepare@e1'])
         self.assertIn('notify-panel/rapid-review@e1', steps('authority-aware 12-22'))
 
@@ -226,8 +227,8 @@ class Duties(unittest.TestCase):
 
     def test_an_overdue_conference_comes_first(self):
         self.assertEqual([step.checklist_id for step in make('strategy-discussion 11-03').evaluate().summary.steps],
-                         ['initial-conference', 'see-in-enquiry@e1', 'initial-conference/prepare@e1',
-                          'section-47-enquiry'])
+                         ['initial-conference', 'see-in-enquiry@e1', 'see-in-enquiry/household@e1',
+                          'initial-conference/prepare@e1', 'section-47-enquiry'])
 
     def test_an_open_item_never_disappears(self):
         for seed in range(60):

@@ -73,7 +73,8 @@ class AdviceItemsTest(unittest.TestCase):
     def test_advice_that_no_longer_applies_says_why(self):
         item = items(concern(on(1, goes_missing=True), on(2, child_back=True)))['report-missing@e1']
         self.assertEqual((item.state, item.ended_by), ('not-needed', 'e2'))
-        self.assertTrue(item.ended_because and item.citations)
+        self.assertTrue(item.ended_because)
+        self.assertEqual(item.basis, 'model')
 
     def test_only_an_answer_ends_danger(self):
         record = concern(on(1, immediate_danger=True), on(2, 'step-done', step='call-999@e1'), on(3, 'case-closed'))
@@ -178,12 +179,13 @@ class MovingOnTest(unittest.TestCase):
     """The summary keeps up with the case."""
 
     def test_the_child_is_seen_first_and_advice_follows_its_task(self):
-        for facts, more in ((on(14, disabled=True), ['assess-parent-carer@e1']), (on(14, neglect=True), []),
-                            (on(14, 'contact-received'), [])):
+        for facts, more in ((on(14, disabled=True), ['assessment/prepare/communication@e2', 'assess-parent-carer@e1']),
+                            (on(14, neglect=True), []), (on(14, 'contact-received'), [])):
             self.assertEqual(list_steps(facts, on(14, 'referral-received'), on(15, 'referral-decided')),
-                             ['assessment/prepare@e2', *more, 'assessment'])
+                             ['assessment/prepare@e2', 'assessment/prepare/family@e2', 'assessment/prepare/adults@e2',
+                              *more, 'assessment'])
         self.assertEqual(list_steps(on(7, 'strategy-discussion'), on(9, 'section-47-enquiry-completed')),
-                         ['initial-conference', 'initial-conference/prepare@e1'])
+                         ['initial-conference', 'initial-conference/reports@e1', 'initial-conference/advocate@e1'])
 
     def test_a_later_event_ends_the_first_advice(self):
         for fact, event, step in (('nobody-to-care', 'section-47-enquiry-started', 'stay-with-child@e1'),

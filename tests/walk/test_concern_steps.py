@@ -11,8 +11,9 @@ class Steps(unittest.TestCase):
     def test_seeing_a_bruised_baby_comes_first_in_an_enquiry(self):
         facts = yes('non-mobile-baby-with-bruise', 'mental-health-problems-in-the-family')
         history = make('concern', facts, DISCUSSION)
-        self.assertEqual([step.checklist_id for step in history.result.summary.steps[:3]],
-                         ['see-paediatrician@w1', 'see-in-enquiry@w2', 'section-47-enquiry'])
+        self.assertEqual([step.checklist_id for step in history.result.summary.steps[:4]],
+                         ['see-paediatrician@w1', 'see-in-enquiry@w2', 'see-in-enquiry/household@w2',
+                          'section-47-enquiry'])
 
     def test_a_closure_that_answers_nothing_keeps_the_steps_for_now(self):
         for events, is_kept in (((), True), ((REFERRAL,), True), ((REFERRAL, (DISCUSSION, {'enquiry': 'no'})), False)):

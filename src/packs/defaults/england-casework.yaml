@@ -655,7 +655,7 @@ casework:
           do: "Take legal advice if the child may need to be removed. Seek a court order, and use police powers only if that cannot wait."
           cite: *emergencies
         household:
-          when: [[held, {none: [{in: enquiry}, {open: consider-other-children}]}]]
+          when: [[held, {none: [emergency, {in: enquiry}, {open: consider-other-children}]}]]
           do: &say-household "Check on other children in the home, and on every adult there, including new partners."
         child:
           when: [[held, {none: [{is: unborn-child}, stopped, {open: see-in-assessment}, {open: see-in-enquiry}]}]]
@@ -688,7 +688,7 @@ casework:
           when: [[at-home-on-plan, {not: {open: strategy-discussion}}]]
           do: &say-legal "If the plan is not protecting the child, take legal advice about pre-proceedings."
           cite: *proceedings
-        household: {when: [[held, {none: [repeat, {in: enquiry}, {open: strategy-discussion}]}]], do: *say-household}
+        household: {when: [[held, {none: [repeat, emergency, {in: enquiry}, {open: strategy-discussion}]}]], do: *say-household}
     check-note:
       response: true
       for: [[unchecked, with-social-care, {level: possible-harm}, {any: [{not: {denied: new-concern}}, urgent, {level: suspected-harm}]}],
