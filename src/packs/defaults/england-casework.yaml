@@ -990,7 +990,7 @@ casework:
       whose: social-care
       cite: *outcomes
       starts: [[{opened: assessment}, {not: imported}],
-               [{ended: see-in-enquiry}, {none: [{done: see-in-enquiry}, imported, {is: away}]}, held, {is: kept-by-social-care}]]
+               [{ended: see-in-enquiry}, reviewed, {none: [{done: see-in-enquiry}, {is: away}]}, held, {is: kept-by-social-care}]]
       once: true
       do:
         - {when: [{is: unborn-child}], then: "Meet the parents, and see the baby after the birth."}
