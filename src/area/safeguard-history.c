@@ -5,7 +5,6 @@
 
 #include "safeguard-actions-private.h"
 #include "safeguard-erasure-private.h"
-#include "safeguard-history-head-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-history-steal-private.h"
 #include "safeguard-record-private.h"
@@ -277,20 +276,6 @@ safeguard_history_until (SafeguardHistory *self, const SafeguardMoment *at, GPtr
     until->versions = g_ptr_array_copy (self->versions, ref_event, NULL);
 
   return until;
-}
-
-SafeguardHistory *
-safeguard_history_head (SafeguardHistory *self, guint n)
-{
-  SafeguardHistory *head = g_new0 (SafeguardHistory, 1);
-
-  head->slots = g_ptr_array_new_full (n, g_object_unref);
-  for (guint i = 0; i < n; i++)
-    g_ptr_array_add (head->slots, g_object_ref (self->slots->pdata[i]));
-  if (self->versions != NULL)
-    head->versions = g_ptr_array_ref (self->versions);
-
-  return head;
 }
 
 void

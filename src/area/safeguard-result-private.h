@@ -80,7 +80,5 @@ void safeguard_result_add_step (SafeguardResult *self,
                                 GPtrArray *out,
                                 const SafeguardFields *fields,
                                 SafeguardNextStep *step);
-/* Adds a step for each event that would meet a due date, unless @out has one. */
-void safeguard_result_add_due_steps (SafeguardResult *self, GPtrArray *out);
 /* Whether someone still has to meet @clock. */
 gboolean safeguard_result_is_clock_unmet (SafeguardResult *self, SafeguardClock *clock);

@@ -4,7 +4,6 @@
 
 #include <string.h>
 
-#include "safeguard-actions-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-fields-schema-private.h"
 #include "safeguard-ids-private.h"
@@ -142,24 +141,4 @@ safeguard_result_add_step (SafeguardResult *self,
   g_ptr_array_add (out, safeguard_next_step_with_form (
                             step, fields->type, fields->title,
                             (SafeguardStepForm){form_to_schema, form, free_form}, met));
-}
-
-void
-safeguard_result_add_due_steps (SafeguardResult *self, GPtrArray *out)
-{
-  const GPtrArray *due = safeguard_list_peek_all (safeguard_result_get_due (self));
-
-  for (guint i = 0; i < due->len; i++)
-    for (char **type = SAFEGUARD_CLOCK (due->pdata[i])->rule->met_by; *type != NULL; type++)
-      {
-        if (safeguard_next_steps_find (out, *type, NULL)
-            || (self->actions != NULL && safeguard_actions_get_title (*type) != NULL))
-          continue;
-
-        /* An event of another kind of record is not a step of this one. */
-        g_autoptr (SafeguardFields) fields = self->kind->describe (&self->context, *type, NULL);
-
-        if (fields != NULL)
-          safeguard_result_add_step (self, out, fields, NULL);
-      }
 }

@@ -126,8 +126,7 @@ typedef struct
   gpointer data;
   SafeguardDayNumber since; /* assessments are recorded from this date. 0 means the year's start */
   gboolean has_reviews_of_years; /* a child with none since @reviews_since had none */
-  gboolean lists_lapsed; /* a review is listed as not required if its episode ended that day */
-  gboolean is_complete;  /* no assessment is missing, so the first counts from its referral */
+  gboolean is_complete; /* no assessment is missing, so the first counts from its referral */
 } SafeguardCaseEvaluator;
 
 void safeguard_case_evaluate (SafeguardCaseEvaluator *self);

@@ -449,11 +449,6 @@ evaluate_reviews (SafeguardCaseEvaluator *judge, const Reviewed *self, gboolean 
   if (last != 0 && (self->to == 0 || self->to > last))
     add_duty (judge, self->duty, self->limits[MIN (n, self->n_limits - 1)], self->episode, last, 0,
               self->to);
-  else if (last != 0 && judge->lists_lapsed)
-    add_duty (judge, self->duty, self->limits[MIN (n, self->n_limits - 1)], self->episode, last, 0,
-              self->to)
-        ->state
-        = SAFEGUARD_CASE_STATE_NOT_REQUIRED;
 }
 
 /* Returns 0 if there is none. */

@@ -22,7 +22,6 @@ typedef struct
   GArray *owed;
   guint n_unknown_visits;
   SafeguardDayNumber latest_unknown_visit; /* its due date */
-  GArray *lapsed;                          /* or NULL */
   GHashTable *orders;                      /* see index_orders() */
   guint open_from, open_until; /* the events that find_closure() has ruled out for this timescale */
   GHashTable *first_steps;     /* from STEP_KEY() to the index of its first event */
@@ -163,8 +162,7 @@ add_clock (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
   g_autoptr (SafeguardRecord) record = SAFEGUARD_RECORD (safeguard_chronology_new ());
   g_autoptr (SafeguardCircumstances) circumstances = NULL;
   g_autoptr (GError) error = NULL;
-  SafeguardJourneyDuty owed = {
-      .strand = round->strand, .first_event = round->first_event, .last_event = round->last_event};
+  SafeguardJourneyDuty owed = {.strand = round->strand};
   gboolean asked = self->at.has_time && !round->doubtful;
 
   if (once->met_by[0] != NULL)
@@ -185,26 +183,6 @@ add_clock (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
   g_array_append_val (self->owed, owed);
 
   return &g_array_index (self->owed, SafeguardJourneyDuty, self->owed->len - 1);
-}
-
-/* Keeps a duty that the event at @ended made unnecessary, or that it shows was done. */
-static void
-add_lapsed (Finder *self,
-            const SafeguardTimescaleRule *rule,
-            const Round *round,
-            guint ended,
-            gboolean implied)
-{
-  if (self->lapsed == NULL || rule == NULL)
-    return;
-
-  SafeguardJourneyDuty owed = *add_clock (self, rule, round);
-
-  g_object_ref (owed.clock);
-  owed.last_event = ended;
-  owed.implied = implied;
-  g_array_append_val (self->lapsed, owed);
-  g_array_set_size (self->owed, self->owed->len - 1);
 }
 
 /* --- duties shared with caseloads */
@@ -265,32 +243,9 @@ make_round_of_duty (const Finder *self, const SafeguardCaseDuty *duty, guint pla
           || (starts != meets && strand->from == duty->from)))
     round.first_event = strand->first_event;
   if (duty->done != 0)
-    {
-      round.done = safeguard_moment_from_day (duty->done);
-      round.last_event = find_on_day (self, duty->done, meets, place);
-    }
+    round.done = safeguard_moment_from_day (duty->done);
 
   return round;
-}
-
-/* A move to another placement does not excuse a visit that was already overdue. */
-static gboolean
-keep_missed_visit (const Finder *self, const SafeguardCaseDuty *duty, Round *round)
-{
-  if (self->lapsed == NULL || duty->state != SAFEGUARD_CASE_STATE_MISSED)
-    return FALSE;
-
-  guint visit = safeguard_pathway_find_step (
-      self->way, safeguard_pathway_find_day (self->way, duty->due), SAFEGUARD_STEP_BIT (VISIT));
-
-  if (visit < round->last_event)
-    {
-      *round = begin_round (round->from, round->strand, round->first_event);
-      round->done = event_at (self, visit)->at;
-      round->last_event = visit;
-    }
-
-  return TRUE;
 }
 
 /* Whether the referral that @enquiry belongs to ended before the child moved away. */
@@ -329,7 +284,7 @@ find_end (const Finder *self, const SafeguardCaseDuty *duty, Round *round)
       if (strand->to != 0)
         end_with_strand (round, strand);
     }
-  if (duty->kind == SAFEGUARD_CASE_DUTY_CARE_VISIT && !keep_missed_visit (self, duty, round))
+  if (duty->kind == SAFEGUARD_CASE_DUTY_CARE_VISIT)
     {
       const SafeguardPathwayEvent *moved
           = safeguard_event_index_find_placement (self->turns, round->strand, duty->from);
@@ -416,20 +371,9 @@ add_duty (Finder *self, const SafeguardCaseRow *row, const SafeguardCaseDuty *du
    * still needs the visit. */
   if (duty->state == SAFEGUARD_CASE_STATE_NOT_REQUIRED
       || (unknown && !asked && duty->state == SAFEGUARD_CASE_STATE_MISSED && row->to != 0))
-    {
-      add_lapsed (self, rule, &round, round.last_event, FALSE);
-      return;
-    }
+    return;
   if (!counts (self, row, duty, &round))
-    {
-      add_lapsed (self, rule, &round,
-                  safeguard_pathway_find_step (
-                      self->way, round.first_event + 1,
-                      SAFEGUARD_STEP_BIT (VISIT) | SAFEGUARD_STEP_BIT (LASTING_PLACEMENT)
-                          | SAFEGUARD_STEP_BIT (PLACEMENT) | SAFEGUARD_STEP_BIT (CARE_ENDED)),
-                  FALSE);
-      return;
-    }
+    return;
   owed = add_clock (self, rule, &round);
   owed->missed = !unknown && duty->state == SAFEGUARD_CASE_STATE_MISSED && round.ended.day != 0;
   owed->unknown = unknown;
@@ -480,28 +424,6 @@ ask_for_earlier_assessments (Finder *self)
   }
 }
 
-/* A caseload has no duty for a referral that closed unassessed, or for a plan that was not made. */
-static void
-add_lapsed_of_strands (Finder *self)
-{
-  for (guint i = 0; i < self->way->strands->len; i++)
-    {
-      const SafeguardStrand *strand = safeguard_pathway_get_strand (self->way, i);
-      gboolean is_referral = strand->kind == SAFEGUARD_STRAND_REFERRAL;
-      Round round = begin_round (safeguard_moment_from_day (strand->from), i, strand->first_event);
-
-      if (strand->last_event == SAFEGUARD_NO_EVENT
-          || (is_referral ? strand->assessed != 0 : !strand->dropped))
-        continue;
-
-      const char *id = safeguard_case_limit_get_timescale (
-          is_referral ? SAFEGUARD_CASE_LIMIT_ASSESSMENT : SAFEGUARD_CASE_LIMIT_FIRST_PLAN_REVIEW);
-
-      add_lapsed (self, safeguard_timescales_find (self->journey->journeys->timescales, id, NULL),
-                  &round, strand->last_event, FALSE);
-    }
-}
-
 static void
 add_duties (Finder *self)
 {
@@ -517,7 +439,6 @@ add_duties (Finder *self)
       .duties = self->duties,
       .judged = take_duties,
       .data = self,
-      .lists_lapsed = self->lapsed != NULL,
       .is_complete = held == 0,
       .has_reviews_of_years = (held & 1u << SAFEGUARD_CASE_KNOWS_CARE_REVIEWS) != 0,
   };
@@ -530,7 +451,6 @@ add_duties (Finder *self)
   safeguard_journey_tell_intervals (self->journey, self->way, self->n_unknown_visits,
                                     self->latest_unknown_visit);
   ask_for_earlier_assessments (self);
-  add_lapsed_of_strands (self);
 }
 
 /* --- other timescales */
@@ -730,25 +650,9 @@ make_round (Finder *self, const SafeguardTimescaleRule *rule, guint from, guint 
       round.done = event_at (self, done)->at;
       round.ended = SAFEGUARD_MOMENT_NONE;
       round.ended_by = NULL;
-      round.last_event = done;
     }
 
   return round;
-}
-
-/* The first event that shows that a referral was decided on, or that an enquiry was completed. */
-static guint
-find_outcome (const Finder *self, const Round *round)
-{
-  const SafeguardStrand *strand = safeguard_pathway_get_strand (self->way, round->strand);
-
-  for (guint i = round->first_event;
-       strand->kind == SAFEGUARD_STRAND_REFERRAL && i < self->way->events->len; i++)
-    if (event_at (self, i)->step > SAFEGUARD_STEP_DECISION
-        && safeguard_pathway_find_referral (self->way, event_at (self, i)->strand) == round->strand)
-      return i;
-
-  return strand->last_event;
 }
 
 static void
@@ -757,10 +661,7 @@ add_round (Finder *self, const SafeguardTimescaleRule *rule, const Round *round)
   SafeguardJourneyDuty *owed;
 
   if (round->done.day == 0 && was_done_by_now (self, rule->id, round->strand))
-    {
-      add_lapsed (self, rule, round, find_outcome (self, round), TRUE);
-      return;
-    }
+    return;
   owed = add_clock (self, rule, round);
   if (safeguard_clock_get_state (owed->clock) == SAFEGUARD_CLOCK_STATE_OVERDUE
       && strcmp (rule->id, "core-group") == 0)
@@ -871,9 +772,7 @@ add_joint (Finder *self, SafeguardRecord *everything, SafeguardTimescaleRule *ru
   g_autoptr (SafeguardCircumstances) circumstances
       = safeguard_circumstances_new (timescales, everything, NULL, NULL, at);
   SafeguardJourneyDuty owed = {.clock = safeguard_clock_new (circumstances, rule, rule, NULL),
-                               .strand = SAFEGUARD_NO_STRAND,
-                               .first_event = SAFEGUARD_NO_EVENT,
-                               .last_event = SAFEGUARD_NO_EVENT};
+                               .strand = SAFEGUARD_NO_STRAND};
 
   if (owed.clock != NULL && safeguard_clock_has_begun (owed.clock))
     g_array_append_val (self->owed, owed);
@@ -922,17 +821,6 @@ add_timescale (Finder *self, SafeguardRecord *everything, SafeguardTimescaleRule
         continue;
       if (!is_dropped (self, strand) && brings_duty (self, rule, j))
         start_clocks (self, rule, j);
-      else if (strand != SAFEGUARD_NO_STRAND
-               && safeguard_pathway_get_strand (self->way, strand)->last_event
-                      != SAFEGUARD_NO_EVENT)
-        {
-          Round round = make_round (self, rule, j, safeguard_event_index_find_met (self->turns, j));
-
-          add_lapsed (
-              self, rule, &round,
-              MIN (round.last_event, safeguard_pathway_get_strand (self->way, strand)->last_event),
-              FALSE);
-        }
     }
 }
 
@@ -1039,21 +927,18 @@ name_clocks (const Finder *self)
 GArray *
 safeguard_journey_list_duties (const SafeguardJourney *self,
                                const SafeguardPathway *way,
-                               const SafeguardMoment *at,
-                               GArray *lapsed)
+                               const SafeguardMoment *at)
 {
   g_autoptr (GArray) duties = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
-  g_autoptr (SafeguardEventIndex) turns = safeguard_event_index_new (way, self->is_for_checklist);
+  g_autoptr (SafeguardEventIndex) turns = safeguard_event_index_new (way);
   g_autoptr (GHashTable) first_steps = g_hash_table_new (NULL, NULL);
   GArray *list = g_array_new (FALSE, FALSE, sizeof (SafeguardJourneyDuty));
-  Finder finder = {self, way, turns, *at, duties, list, 0, 0, lapsed, .first_steps = first_steps};
+  Finder finder = {self, way, turns, *at, duties, list, 0, 0, .first_steps = first_steps};
 
   for (guint i = way->events->len; i-- > 0;)
     g_hash_table_insert (first_steps,
                          STEP_KEY (event_at (&finder, i)->strand, event_at (&finder, i)->step),
                          GUINT_TO_POINTER (i));
-  if (lapsed != NULL)
-    g_array_set_clear_func (lapsed, owed_clear);
   g_array_set_clear_func (finder.owed, owed_clear);
   add_duties (&finder);
   add_others (&finder);

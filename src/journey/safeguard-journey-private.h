@@ -52,7 +52,6 @@ struct _SafeguardJourney
   SafeguardDayNumber since;     /* 0: from the beginning */
   GPtrArray *unread;            /* of SafeguardFinding, about unreadable events */
   gboolean has_undated;         /* a sign of harm without a date has been reported */
-  gboolean is_for_checklist;    /* its result keeps every duty that ever started */
   SafeguardJourneyNotes *notes; /* NULL until it is needed */
 };
 
@@ -92,18 +91,13 @@ typedef struct
   gboolean missed;     /* it was not done in time, and no longer applies */
   gboolean unknown;    /* the record passes its due date without mentioning it */
   gboolean unrecorded; /* it is unknown, and overdue unless another record shows it done */
-  guint first_event;   /* index of the starting event, or SAFEGUARD_NO_EVENT */
-  guint last_event;    /* index of the event that met or ended it */
-  gboolean implied;    /* a later step shows that it was done */
 } SafeguardJourneyDuty;
 
 /* Lists each SafeguardJourneyDuty in order of its start. Problems are added to the findings of
- * @way. Duties that a later event made unnecessary go in @lapsed, unless that is NULL. (transfer
- * full) */
+ * @way. (transfer full) */
 GArray *safeguard_journey_list_duties (const SafeguardJourney *self,
                                        const SafeguardPathway *way,
-                                       const SafeguardMoment *at,
-                                       GArray *lapsed);
+                                       const SafeguardMoment *at);
 
 /* How far apart visits to a looked-after child may be. */
 typedef enum
@@ -177,8 +171,7 @@ struct _SafeguardJourneyRuling
   SafeguardJourneys *journeys;
   char *id;
   SafeguardPathway *way;
-  GArray *owed;   /* of SafeguardJourneyDuty */
-  GArray *lapsed; /* the same, or NULL unless the journey is for a checklist */
+  GArray *owed; /* of SafeguardJourneyDuty */
   SafeguardProtection protection;
   GPtrArray *unread;
   GPtrArray *episodes, *levels; /* of SafeguardJourneyEpisode */

@@ -35,7 +35,6 @@ safeguard_journey_ruling_finalize (GObject *object)
   g_clear_object (&self->journeys);
   g_free (self->id);
   g_clear_pointer (&self->owed, g_array_unref);
-  g_clear_pointer (&self->lapsed, g_array_unref);
   g_clear_pointer (&self->way, safeguard_pathway_free);
   g_clear_pointer (&self->unread, g_ptr_array_unref);
   g_clear_pointer (&self->episodes, g_ptr_array_unref);
@@ -551,9 +550,7 @@ follow (SafeguardJourney *journey, SafeguardMoment at, gboolean is_cautious)
   self->id = g_strdup (journey->id);
   self->way = safeguard_journey_make_way (journey, at.has_time ? at.instant : G_MAXINT64,
                                           is_cautious, &self->harm);
-  if (journey->is_for_checklist)
-    self->lapsed = g_array_new (FALSE, FALSE, sizeof (SafeguardJourneyDuty));
-  self->owed = safeguard_journey_list_duties (journey, self->way, &at, self->lapsed);
+  self->owed = safeguard_journey_list_duties (journey, self->way, &at);
   self->unread = g_ptr_array_new_with_free_func (g_object_unref);
   for (guint i = 0; i < journey->unread->len; i++)
     g_ptr_array_add (self->unread, g_object_ref (g_ptr_array_index (journey->unread, i)));

@@ -7,9 +7,7 @@
  * Events under different referrals never match. An event with no referral matches any. */
 typedef struct _SafeguardEventIndex SafeguardEventIndex;
 
-/* With @infers_conferences, a protection plan with no conference starts the timescales of one. */
-SafeguardEventIndex *safeguard_event_index_new (const SafeguardPathway *way,
-                                                gboolean infers_conferences);
+SafeguardEventIndex *safeguard_event_index_new (const SafeguardPathway *way);
 void safeguard_event_index_free (SafeguardEventIndex *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardEventIndex, safeguard_event_index_free)
 

@@ -14,17 +14,16 @@ struct _SafeguardEventIndex
 {
   const SafeguardPathway *way;
   guint n;
-  guint *referrals;           /* for each event, or SAFEGUARD_NO_STRAND */
-  guint *alike;               /* for each event, its index in @kinds */
-  GArray *kinds;              /* of guint: one event of each kind */
-  guint8 *marks;              /* for each kind, its effect on the timescale */
-  guint *met, *ends;          /* for each event, the next that meets or ends the timescale */
-  guint *latest;              /* for each strand, used during a search */
-  guint8 *further;            /* for each event */
-  guint8 *implies_conference; /* for each event */
-  guint8 *went_on;            /* for each strand */
-  GArray *placements;         /* of guint: events */
-  guint64 steps;              /* a bit for each step that happened */
+  guint *referrals;   /* for each event, or SAFEGUARD_NO_STRAND */
+  guint *alike;       /* for each event, its index in @kinds */
+  GArray *kinds;      /* of guint: one event of each kind */
+  guint8 *marks;      /* for each kind, its effect on the timescale */
+  guint *met, *ends;  /* for each event, the next that meets or ends the timescale */
+  guint *latest;      /* for each strand, used during a search */
+  guint8 *further;    /* for each event */
+  guint8 *went_on;    /* for each strand */
+  GArray *placements; /* of guint: events */
+  guint64 steps;      /* a bit for each step that happened */
 };
 
 G_STATIC_ASSERT (SAFEGUARD_STEP_CLOSED < 64);
@@ -37,40 +36,6 @@ event_at (const SafeguardEventIndex *self, guint i)
 
 /* --- data shared by all timescales */
 
-/* Only a conference can make a plan, except the temporary plan of a child who has moved in. */
-static void
-infer_conferences (SafeguardEventIndex *self)
-{
-  gboolean awaits_conference = FALSE;
-  SafeguardDayNumber inferred = 0;
-  const SafeguardStrand *plan = NULL; /* it has had no meeting yet */
-
-  for (guint i = 0; i < self->n; i++)
-    {
-      const SafeguardPathwayEvent *event = event_at (self, i);
-
-      if (event->step == SAFEGUARD_STEP_MOVED_IN || event->step == SAFEGUARD_STEP_CONFERENCE
-          || event->closes)
-        awaits_conference = event->step == SAFEGUARD_STEP_MOVED_IN;
-      self->implies_conference[i]
-          = event->step == SAFEGUARD_STEP_PLAN && !awaits_conference
-            && event->strand != SAFEGUARD_NO_STRAND
-            && safeguard_pathway_get_strand (self->way, event->strand)->first_event == i;
-      if (self->implies_conference[i])
-        {
-          inferred = event->at.day;
-          plan = safeguard_pathway_get_strand (self->way, event->strand);
-        }
-      /* That conference may be entered, or dated, after its plan. The earlier due date stays. */
-      else if (event->step == SAFEGUARD_STEP_CONFERENCE)
-        self->further[i] = event->at.day == inferred
-                           || (plan != NULL && (plan->to == 0 || plan->last_event > i));
-      if (event->step == SAFEGUARD_STEP_CONFERENCE || event->step == SAFEGUARD_STEP_CORE_GROUP
-          || event->step == SAFEGUARD_STEP_PLAN_REVIEW || event->step == SAFEGUARD_STEP_MOVED_IN)
-        plan = NULL;
-    }
-}
-
 static void
 number_kinds (SafeguardEventIndex *self)
 {
@@ -79,8 +44,7 @@ number_kinds (SafeguardEventIndex *self)
   for (guint i = 0; i < self->n; i++)
     {
       const SafeguardPathwayEvent *event = event_at (self, i);
-      char *key = g_strconcat (event->type, "\n", event->said,
-                               self->implies_conference[i] ? "\n" : "", NULL);
+      char *key = g_strconcat (event->type, "\n", event->said, NULL);
       guint kind = GPOINTER_TO_UINT (g_hash_table_lookup (known, key));
 
       if (kind == 0)
@@ -122,7 +86,7 @@ look_at_steps (SafeguardEventIndex *self)
 }
 
 SafeguardEventIndex *
-safeguard_event_index_new (const SafeguardPathway *way, gboolean infers_conferences)
+safeguard_event_index_new (const SafeguardPathway *way)
 {
   SafeguardEventIndex *self = g_new0 (SafeguardEventIndex, 1);
 
@@ -137,9 +101,6 @@ safeguard_event_index_new (const SafeguardPathway *way, gboolean infers_conferen
   self->further = g_new0 (guint8, self->n + 1);
   self->went_on = g_new0 (guint8, way->strands->len + 1);
   self->placements = g_array_new (FALSE, FALSE, sizeof (guint));
-  self->implies_conference = g_new0 (guint8, self->n + 1);
-  if (infers_conferences)
-    infer_conferences (self);
   number_kinds (self);
   self->marks = g_new0 (guint8, self->kinds->len + 1);
   look_at_steps (self);
@@ -161,7 +122,6 @@ safeguard_event_index_free (SafeguardEventIndex *self)
   g_free (self->ends);
   g_free (self->latest);
   g_free (self->further);
-  g_free (self->implies_conference);
   g_free (self->went_on);
   g_array_unref (self->placements);
   g_free (self);
@@ -283,10 +243,7 @@ safeguard_event_index_take_rule (SafeguardEventIndex *self, const SafeguardTimes
     {
       guint first = g_array_index (self->kinds, guint, i);
       const SafeguardPathwayEvent *event = event_at (self, first);
-      gboolean starts = means (event, rule->start.events)
-                        || (self->implies_conference[first]
-                            && g_strv_contains ((const char *const *)rule->start.events,
-                                                "initial-conference-held"));
+      gboolean starts = means (event, rule->start.events);
 
       self->marks[i] = (guint8)((starts ? STARTS : 0) | (means (event, rule->met_by) ? MEETS : 0)
                                 | (means (event, rule->falls_away) ? ENDS : 0));

@@ -15,7 +15,6 @@ typedef struct
   gpointer data;
   gboolean is_referred;        /* children's social care has had a referral since the last report */
   SafeguardDayNumber reported; /* the date of the last report, or 0 */
-  gboolean has_unexplained_report; /* the named signs are from before the last report */
   SafeguardLevel *suggested_level; /* or NULL */
   gboolean nothing_fits;           /* something was seen that no indicator describes */
 } SafeguardConcernHistory;

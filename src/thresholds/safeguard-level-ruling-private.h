@@ -30,8 +30,7 @@ struct _SafeguardLevelRuling
   SafeguardJudgementEffect judged;
   guint64 *decided; /* the signs that a decision ended, as a set of flags; or NULL */
   SafeguardStartedClocks clocks;
-  SafeguardDayNumber reported;     /* as in SafeguardConcernHistory */
-  gboolean has_unexplained_report; /* the same */
+  SafeguardDayNumber reported; /* as in SafeguardConcernHistory */
   SafeguardHarm harm;
   SafeguardDuty *duty;       /* worded for this case, or NULL if none is certain */
   GListModel *also_owed;     /* of SafeguardDuty: others that still apply */

@@ -281,8 +281,6 @@ begin (SafeguardThresholds *thresholds,
       self->nothing_fits = concern->history->nothing_fits;
     }
   self->reported = concern->history != NULL ? concern->history->reported : 0;
-  self->has_unexplained_report
-      = concern->history != NULL && concern->history->has_unexplained_report;
   self->match = g_malloc (safeguard_table_get_match_size (thresholds->table));
   safeguard_level_ruling_add_dated_signs (self, concern);
 

@@ -180,8 +180,7 @@ safeguard_level_ruling_lacks_kind_of_harm (SafeguardLevelRuling *self)
 {
   const SafeguardSigns *signs = safeguard_duties_peek_signs (self->thresholds->duties);
 
-  if ((suspects_harm (self) && !names_a_sign (self, signs))
-      || (self->has_unexplained_report && self->action >= SAFEGUARD_ACTION_REFER_TODAY))
+  if (suspects_harm (self) && !names_a_sign (self, signs))
     return TRUE;
   if (!self->harm.stands)
     return FALSE;

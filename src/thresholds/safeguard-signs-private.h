@@ -66,9 +66,6 @@ safeguard_signs_add_next (const SafeguardSigns *self, const SafeguardFacts *fact
 gboolean safeguard_signs_is_outcome (const SafeguardSigns *self, int fact, int sign);
 /* Whether "no" to @fact can lower the response to a sign. */
 gboolean safeguard_signs_can_rule_out_harm (const SafeguardSigns *self, guint fact);
-/* Whether @fact, which is a number or a choice, has a value in @facts that is a sign of harm. */
-gboolean
-safeguard_signs_has_value (const SafeguardSigns *self, const SafeguardFacts *facts, guint fact);
 
 /* Who may decide on a sign. */
 typedef enum

@@ -556,23 +556,6 @@ safeguard_signs_can_rule_out_harm (const SafeguardSigns *self, guint fact)
   return is_among (self, fact, self->ask_words);
 }
 
-gboolean
-safeguard_signs_has_value (const SafeguardSigns *self, const SafeguardFacts *facts, guint fact)
-{
-  gint64 value;
-
-  for (guint i = 0; i < self->valued->len; i++)
-    {
-      const ValuedSign *sign = &g_array_index (self->valued, ValuedSign, i);
-
-      if (sign->slot == safeguard_vocabulary_get_slot (self->vocabulary, fact)
-          && safeguard_facts_get_value (facts, fact, &value))
-        return is_harmful (sign, (guint64)value);
-    }
-
-  return FALSE;
-}
-
 static void
 add_others (const GArray *pairs, const SafeguardFacts *facts, GArray *out)
 {

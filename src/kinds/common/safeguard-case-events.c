@@ -3,10 +3,8 @@
 
 #include <string.h>
 
-#include "safeguard-area-request-private.h"
 #include "safeguard-case-notes-private.h"
 #include "safeguard-case-parts-private.h"
-#include "safeguard-concern-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-result-private.h"
@@ -100,19 +98,6 @@ has_notes (const GPtrArray *events)
   return FALSE;
 }
 
-/* A request has already said what it could not read, and where. */
-static void
-use_not_understood (SafeguardArea *area, SafeguardCase *record)
-{
-  const GPtrArray *texts = safeguard_area_peek_not_understood (area);
-
-  if (texts == NULL)
-    return;
-  g_ptr_array_set_size (SAFEGUARD_CONCERN (record)->not_understood, 0);
-  for (guint i = 0; i < texts->len; i++)
-    safeguard_concern_add_not_understood (SAFEGUARD_CONCERN (record), texts->pdata[i]);
-}
-
 /* An incident can be evaluated under rules that have no thresholds. */
 static SafeguardEpisodes *
 new_episodes (SafeguardResult *result, SafeguardCase *record)
@@ -169,7 +154,6 @@ safeguard_case_events_fill (SafeguardResult *result, SafeguardCase *record)
   safeguard_result_attach (result, SAFEGUARD_ATTACHED_NOTE_REVIEWS, NULL, NULL);
   take_episodes (result, fill.episodes);
   apply_events (fill, sorted != NULL ? sorted : events);
-  use_not_understood (result->context.area, record);
 }
 
 void
@@ -253,15 +237,12 @@ add_steps (SafeguardResult *result, gboolean has_children, const char *asked, GP
 {
   const GPtrArray *reviews = result->attached[SAFEGUARD_ATTACHED_NOTE_REVIEWS];
   g_autoptr (SafeguardFields) facts = safeguard_facts_event_describe_step (result);
-  gboolean in_concern = safeguard_result_get_incident (result) == NULL;
-  const char *key = in_concern     ? "concern/note-step"
-                    : has_children ? "incident/child-note-step"
-                                   : "incident/note-step";
+  const char *key = has_children ? "incident/child-note-step" : "incident/note-step";
   g_autoptr (SafeguardFields) note = safeguard_fields_find_kept (result->context.policy, key);
 
   if (note == NULL)
     {
-      note = safeguard_note_event_describe (in_concern);
+      note = safeguard_note_event_describe (FALSE);
       if (has_children)
         safeguard_fields_add_child (note);
       safeguard_fields_keep (result->context.policy, key, note);

@@ -29,8 +29,7 @@ typedef struct
   SafeguardEpisodes *episodes;
 } SafeguardFactsFill;
 
-/* Applies a `facts` event, or a concern's event that is named after a fact. Ignores any other
- * event. */
+/* Applies a `facts` event. Ignores any other event. */
 void safeguard_facts_fill_event (SafeguardFactsFill *self, SafeguardEvent *event);
 /* Applies one value that @event gives. @yes is what the value "yes" means. */
 void safeguard_facts_fill_value (SafeguardFactsFill *self,
@@ -38,10 +37,5 @@ void safeguard_facts_fill_value (SafeguardFactsFill *self,
                                  const char *name,
                                  const char *value,
                                  SafeguardSays yes);
-/* Says that @field of @event may mean the fact @id. */
-void safeguard_facts_fill_doubt (SafeguardFactsFill *self,
-                                 SafeguardEvent *event,
-                                 const char *field,
-                                 const char *id);
 /* Puts the yes-or-no answers into the case, once all the events have been applied. */
 void safeguard_facts_fill_finish (SafeguardFactsFill *self);

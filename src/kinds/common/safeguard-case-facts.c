@@ -242,20 +242,6 @@ set_again (SafeguardFactsFill *self, SafeguardEvent *event, const char *value)
   return answer >= 0 || strcmp (value, UNKNOWN) == 0;
 }
 
-void
-safeguard_facts_fill_doubt (SafeguardFactsFill *self,
-                            SafeguardEvent *event,
-                            const char *field,
-                            const char *id)
-{
-  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self->record->facts);
-  int fact = safeguard_vocabulary_find (vocabulary, id);
-
-  if (fact != SAFEGUARD_NO_FACT
-      && safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type == SAFEGUARD_FACT_FLAG)
-    safeguard_episodes_add (self->episodes, event, field, SAFEGUARD_SAYS_DOUBTED, fact);
-}
-
 static gboolean
 set_reporter (SafeguardCase *record, int fact, const char *role)
 {
@@ -383,6 +369,5 @@ warn_of_ignored (const SafeguardFactEntry *statement, SafeguardIgnored why, gpoi
 void
 safeguard_facts_fill_finish (SafeguardFactsFill *self)
 {
-
   safeguard_episodes_resolve (self->episodes, self->record->facts, warn_of_ignored, self);
 }

@@ -17,8 +17,6 @@ typedef struct _SafeguardEntryOrder SafeguardEntryOrder;
 
 /* The first call must be during the evaluation, after the history has stopped changing. */
 const SafeguardEntryOrder *safeguard_entry_order_peek (SafeguardResult *result);
-/* @earlier has the first events of @result, which must outlive it. */
-void safeguard_entry_order_share (SafeguardResult *result, SafeguardResult *earlier);
 /* @history must outlive it, and must not change. */
 SafeguardEntryOrder *safeguard_entry_order_new (SafeguardHistory *history);
 void safeguard_entry_order_free (SafeguardEntryOrder *self);

@@ -56,13 +56,6 @@ safeguard_entry_order_peek (SafeguardResult *result)
   return result->attached[SAFEGUARD_ATTACHED_ENTRY_ORDER];
 }
 
-void
-safeguard_entry_order_share (SafeguardResult *result, SafeguardResult *earlier)
-{
-  safeguard_result_attach (earlier, SAFEGUARD_ATTACHED_ENTRY_ORDER,
-                           (gpointer)safeguard_entry_order_peek (result), NULL);
-}
-
 static gboolean
 has_same_value (SafeguardEvent *one, SafeguardEvent *other, const char *field)
 {

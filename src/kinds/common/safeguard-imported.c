@@ -16,8 +16,7 @@
 typedef struct
 {
   const char *id, *name;
-  const char *begins;           /* a type of event, or NULL if none begins the stage */
-  const SafeguardNode *earlier; /* a concern's steps that come before it */
+  const char *begins; /* a type of event, or NULL if none begins the stage */
 } Stage;
 
 typedef struct
@@ -59,11 +58,11 @@ get_stage (const SafeguardProcedure *procedure, guint position)
       const SafeguardNode *node = find_concern_stage (position);
 
       return (Stage){node->key, safeguard_node_say (node, "name"),
-                     safeguard_node_say (node, "begins"), safeguard_node_get (node, "earlier")};
+                     safeguard_node_say (node, "begins")};
     }
 
   const SafeguardStageRule *rule = safeguard_procedure_get_stage (procedure, position);
-  Stage stage = {rule->id, rule->name, NULL, NULL};
+  Stage stage = {rule->id, rule->name, NULL};
 
   for (guint i = 0; stage.begins == NULL && i < safeguard_procedure_get_n_acts (procedure); i++)
     {
@@ -198,18 +197,8 @@ safeguard_imported_read (SafeguardResult *result, const SafeguardProcedure *proc
                            (GDestroyNotify)g_array_unref);
 }
 
-static gboolean
-comes_before (const char *step, guint stage)
-{
-  SAFEGUARD_NODE_FOREACH (earlier, get_stage (NULL, stage).earlier)
-    if (g_str_equal (earlier->text, step))
-      return TRUE;
-
-  return FALSE;
-}
-
 static Import
-find_latest (SafeguardResult *result, const char *step)
+find_latest (SafeguardResult *result)
 {
   const GArray *imports = result->attached[SAFEGUARD_ATTACHED_IMPORTS];
   Import latest = {NULL, 0};
@@ -218,10 +207,9 @@ find_latest (SafeguardResult *result, const char *step)
     {
       Import one = g_array_index (imports, Import, i);
 
-      if ((step == NULL || comes_before (step, one.stage))
-          && (latest.start == NULL
-              || safeguard_event_peek_moment (one.start)->day
-                     >= safeguard_event_peek_moment (latest.start)->day))
+      if (latest.start == NULL
+          || safeguard_event_peek_moment (one.start)->day
+                 >= safeguard_event_peek_moment (latest.start)->day)
         latest = one;
     }
 
@@ -229,9 +217,9 @@ find_latest (SafeguardResult *result, const char *step)
 }
 
 SafeguardEvent *
-safeguard_imported_find (SafeguardResult *result, const char *step)
+safeguard_imported_find (SafeguardResult *result, const char *unused)
 {
-  return find_latest (result, step).start;
+  return find_latest (result).start;
 }
 
 gboolean
@@ -241,11 +229,12 @@ safeguard_imported_is_after (SafeguardResult *result,
 {
   int position = safeguard_procedure_find_stage (procedure, stage, NULL);
 
-  return position != SAFEGUARD_NO_STAGE && (int)find_latest (result, NULL).stage > position;
+  return position != SAFEGUARD_NO_STAGE && (int)find_latest (result).stage > position;
 }
 
-void
-safeguard_imported_end_item (SafeguardChecklistItem *item, SafeguardEvent *start)
+/* Marks @item as not recorded, unless it was done or another event ended it. */
+static void
+end_item (SafeguardChecklistItem *item, SafeguardEvent *start)
 {
   SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
 
@@ -386,7 +375,7 @@ counts_back_from (const SafeguardItemParts *item, SafeguardEvent *start)
 void
 safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part)
 {
-  Import import = find_latest (plan->result, NULL);
+  Import import = find_latest (plan->result);
   const SafeguardProceedingRuling *ruling = part;
 
   if (import.start == NULL || ruling == NULL)
@@ -429,7 +418,7 @@ safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part)
           = item->act != NULL ? safeguard_acts_find (ruling->procedure, item->act) : NULL;
 
       if (counts_back_from (item, import.start))
-        safeguard_imported_end_item (plan->items->pdata[i], import.start);
+        end_item (plan->items->pdata[i], import.start);
       if (outlasts_import (item, act, import, has_news))
         continue;
       if ((g_strcmp0 (item->ended_by, safeguard_event_get_id (import.start)) == 0
@@ -437,6 +426,6 @@ safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part)
           && item->urgency < SAFEGUARD_URGENCY_NOW && g_strcmp0 (item->subject_field, "action") != 0
           && (item->started_by == NULL || !g_hash_table_contains (later, item->started_by))
           && (item->clock == NULL || item->clock->started.day < safeguard_entry_get_day (&start)))
-        safeguard_imported_end_item (plan->items->pdata[i], import.start);
+        end_item (plan->items->pdata[i], import.start);
     }
 }

@@ -88,9 +88,6 @@ typedef struct
 
 /* @result is that of a dispute record. (transfer full) */
 SafeguardDisputeLog *safeguard_dispute_log_new (SafeguardResult *result);
-/* The same at the end of @day, or now if that is 0. (transfer full) */
-SafeguardDisputeLog *
-safeguard_dispute_log_new_on (SafeguardAreaRecord *record, SafeguardDayNumber day, GError **error);
 void safeguard_dispute_log_free (SafeguardDisputeLog *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardDisputeLog, safeguard_dispute_log_free)
 

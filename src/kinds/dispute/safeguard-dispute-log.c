@@ -680,19 +680,6 @@ safeguard_dispute_log_new (SafeguardResult *result)
   return self;
 }
 
-SafeguardDisputeLog *
-safeguard_dispute_log_new_on (SafeguardAreaRecord *record, SafeguardDayNumber day, GError **error)
-{
-  SafeguardMoment whole = safeguard_moment_from_day (day);
-  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate_at (
-      record,
-      day != 0 ? safeguard_moment_from_instant (safeguard_moment_end (&whole))
-               : safeguard_area_get_now (record->area),
-      G_MAXINT64, error);
-
-  return result != NULL ? safeguard_dispute_log_new (result) : NULL;
-}
-
 void
 safeguard_dispute_log_free (SafeguardDisputeLog *self)
 {

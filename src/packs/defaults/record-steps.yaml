@@ -101,7 +101,7 @@ concern:
   begin-enquiries: {covered-by: section-47-enquiry enquiries-in-protection}
   new-information: {do: "Give this new information to the child's social worker, or the duty social worker. {step}"}
   further-discussion: {headline: Hold a strategy discussion now about the new information}
-  # Unless it is urgent, this step is left to an open item that the event in `part-of` completes.
+  # `part-of` has no effect. It is here so that overlays that set it still load.
   see-child: {part-of: assessment-completed}
   find-carer: {covered-by: accommodate-unaccompanied-child}
   check-siblings: {covered-by: check-household}
@@ -177,65 +177,33 @@ concern:
     who: social worker
     headline: Decide today how to respond to the contact
     why: The contact has no recorded outcome.
-  # A step with a `rule` is open while the case has one of its `findings`, and only if it has an event under `needs`.
-  # A pack cannot change the rule, because it must agree with those findings.
+  # A `rule` lists the findings that the step deals with. A pack cannot change it.
   find-child:
     name: Find out where the child is.
     done: Child found
     who: social worker
-    rule:
-      findings: [whereabouts-not-known]
-      urgency: now
-      starts: &protection [taken-into-police-protection, emergency-protection-order-made, emergency-protection-order-extended]
-      needs: *protection
-      ends: [initial-conference-held, conference-not-required, transferred-in, transferred-out, section-47-enquiry-completed,
-             core-group-held, review-conference-held, became-looked-after, care-order-made, placement-made,
-             looked-after-child-visited, looked-after-review-held, ceased-to-be-looked-after]
+    rule: {findings: [whereabouts-not-known]}
   tell-other-council:
     name: Tell the council for the area where the child is.
     done: Other council told
     who: social worker
-    rule:
-      findings: [harm-in-another-area]
-      urgency: now
-      starts: *protection
-      needs: [transferred-out]
-      ends: [initial-conference-held, conference-not-required, transferred-in, transferred-out, section-47-enquiry-completed,
-             became-looked-after, care-order-made, looked-after-child-visited]
+    rule: {findings: [harm-in-another-area]}
   share-enquiry:
     name: Agree which council will finish the enquiry.
     done: Agreed who will finish the enquiry
     who: social worker
-    rule:
-      findings: [enquiry-between-areas]
-      urgency: now
-      starts: [transferred-in, transferred-out]
-      needs: [strategy-discussion, section-47-enquiry-started]
-      ends: [initial-conference-held, conference-not-required, conference-held-elsewhere, taken-over-elsewhere,
-             section-47-enquiry-completed]
+    rule: {findings: [enquiry-between-areas]}
   handover-in:
     name: Agree the handover with the child's previous council.
     done: Handover agreed
     who: social worker
     why: Any protection plan must continue when a child moves from another area.
-    rule:
-      findings: [plan-from-elsewhere, moved-in-with-a-plan]
-      urgency: today
-      starts: [transferred-in]
-      needs: [transferred-in]
-      ends: [initial-conference-held, conference-not-required, transferred-out, no-further-action, case-closed,
-             child-protection-plan-ended]
+    rule: {findings: [plan-from-elsewhere, moved-in-with-a-plan]}
   handover-out:
     name: Agree the handover with the child's new council.
     done: Handover agreed
     who: social worker
-    rule:
-      findings: [moved-out-with-a-plan, moved-with-work-open]
-      urgency: today
-      starts: [transferred-out]
-      needs: [transferred-out]
-      ends: [initial-conference-held, conference-not-required, transferred-in, no-further-action, case-closed,
-             conference-held-elsewhere, taken-over-elsewhere, child-protection-plan-ended, no-child-protection-plan]
+    rule: {findings: [moved-out-with-a-plan, moved-with-work-open]}
   # The headlines for those findings. The default is the step's name.
   whereabouts-not-known: {headline: "Find out {when} where the child is"}
   harm-in-another-area: {headline: "Contact the council for the area where the child is {when}"}
