@@ -212,8 +212,9 @@ read_name (SafeguardCaseworkRules *rules, const SafeguardNode *node, SafeguardIs
   SafeguardWhen *self = new_when (rules, SAFEGUARD_WHEN_ANY, 0);
 
   if (term->is_compiling)
-    safeguard_node_complain (node, log, SAFEGUARD_ERROR_RULE_CIRCLE, NULL,
-                             "the term '%.60s' depends on itself", term->id);
+    safeguard_node_complain_at (node, log, SAFEGUARD_ERROR_RULE_CIRCLE,
+                                SAFEGUARD_ISSUE_SEVERITY_ERROR, NULL,
+                                "the term '%.60s' depends on itself", term->id);
   else if (safeguard_when_read_term (rules, term, log) != NULL)
     *self = *term->when;
   return self;
@@ -415,6 +416,10 @@ safeguard_when_read_term (SafeguardCaseworkRules *rules,
 {
   if (term->when == NULL && !term->is_off)
     {
+      for (guint i = 0; term->is_local && i < G_N_ELEMENTS (built_in); i++)
+        if (g_str_equal (built_in[i].name, term->id))
+          safeguard_node_complain (term->nodes->pdata[0], log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                   "'%s' is a built-in word. Give the term another name", term->id);
       term->is_compiling = TRUE;
       term->when = safeguard_when_read (rules, term->nodes->pdata[term->nodes->len - 1], log);
       term->is_compiling = FALSE;

@@ -27,21 +27,39 @@ safeguard_casework_has_work (const SafeguardCasework *self, const SafeguardCaseR
   return FALSE;
 }
 
+static gboolean
+has_sign (const SafeguardCaseworkRule *kind, const char *sign)
+{
+  SAFEGUARD_CASEWORK_FOREACH (pattern, safeguard_casework_rule_get (kind, "signs"))
+    {
+      const char *text = pattern->text;
+      gsize fixed = strcspn (text, "*?");
+
+      if (strncmp (text, sign, fixed) == 0 && g_pattern_match_simple (text + fixed, sign + fixed))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* The first kind that has the sign. An area's own kinds come second, after the one for incidents.
+ */
 static const SafeguardCaseworkRule *
 find_kind (const SafeguardCaseworkRules *rules, const char *sign)
 {
   const GPtrArray *kinds = rules->parts[SAFEGUARD_CASEWORK_KINDS];
+  const SafeguardCaseworkRule *found = NULL;
 
   for (guint i = 0; i < kinds->len; i++)
-    SAFEGUARD_CASEWORK_FOREACH (pattern, safeguard_casework_rule_get (kinds->pdata[i], "signs"))
-      {
-        const char *text = pattern->text;
-        gsize fixed = strcspn (text, "*?");
+    {
+      const SafeguardCaseworkRule *kind = kinds->pdata[i];
 
-        if (strncmp (text, sign, fixed) == 0 && g_pattern_match_simple (text + fixed, sign + fixed))
-          return kinds->pdata[i];
-      }
-  return NULL;
+      if ((found != NULL && !kind->is_local) || !has_sign (kind, sign))
+        continue;
+      if (i == 0 || kind->is_local)
+        return kind;
+      found = kind;
+    }
+  return found;
 }
 
 /* Whether an earlier entry reported the same thing, at least as seriously. */

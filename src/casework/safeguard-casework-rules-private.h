@@ -123,6 +123,7 @@ typedef struct
   GListModel *citations; /* or NULL */
   SafeguardWhen *when;   /* the condition of a term, notice, offer or piece of advice */
   gboolean is_compiling;
+  gboolean is_local; /* the default rules do not have it */
 } SafeguardCaseworkRule;
 
 typedef struct
@@ -209,6 +210,7 @@ typedef enum
   SAFEGUARD_TERM_HANDS_OVER,
   SAFEGUARD_TERM_HELD,
   SAFEGUARD_TERM_HELPED,
+  SAFEGUARD_TERM_SOCIAL_CARE_DECIDES,
   SAFEGUARD_N_TERMS,
 } SafeguardCaseworkTerm;
 

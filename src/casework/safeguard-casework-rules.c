@@ -29,10 +29,22 @@ static const struct
     {"steps", sizeof (SafeguardCaseworkStep), safeguard_pack_casework_step_keys},
 };
 
-static const char *const term_ids[SAFEGUARD_N_TERMS]
-    = {"decided",           "episode-ends",      "ends-everything", "stopped",      "waits",
-       "wait-ends",         "carers-change",     "warning-lasts",   "warning-ends", "is-paused",
-       "social-care-knows", "for-social-worker", "hands-over",      "held",         "helped"};
+static const char *const term_ids[SAFEGUARD_N_TERMS] = {"decided",
+                                                        "episode-ends",
+                                                        "ends-everything",
+                                                        "stopped",
+                                                        "waits",
+                                                        "wait-ends",
+                                                        "carers-change",
+                                                        "warning-lasts",
+                                                        "warning-ends",
+                                                        "is-paused",
+                                                        "social-care-knows",
+                                                        "for-social-worker",
+                                                        "hands-over",
+                                                        "held",
+                                                        "helped",
+                                                        "social-care-decides"};
 
 gpointer
 safeguard_casework_rules_find (const SafeguardCaseworkRules *self,
@@ -116,6 +128,10 @@ check_types (const SafeguardNode *rule, SafeguardIssueLog *log)
   SAFEGUARD_NODE_FOREACH (value, rule)
     if (g_strv_contains (flags, value->key))
       safeguard_node_as_boolean (value, log, &flag);
+    else if (g_str_equal (value->key, "off") && value->kind == SAFEGUARD_NODE_SCALAR
+             && safeguard_word_to_answer (value->text) == 0)
+      safeguard_node_complain (value, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                               "'off' takes a reason. To keep the rule, leave it out");
     else if (g_strv_contains (lists, value->key)
                  ? safeguard_node_is_list (value, log)
                  : g_str_equal (value->key, "choices") && safeguard_node_is_map (value, log))
@@ -134,7 +150,12 @@ changes_fixed_rule (const SafeguardCaseworkRules *self,
   const SafeguardNode *usual
       = safeguard_node_get (safeguard_node_get (self->defaults, parts[part].name), node->key);
 
-  if (!safeguard_casework_list_has (safeguard_node_get (self->defaults, "fixed"), node->key))
+  const SafeguardNode *fixed = safeguard_node_get (self->defaults, "fixed"),
+                      *ends = safeguard_node_get (node, "ends");
+
+  if (ends != NULL && safeguard_casework_list_has (fixed, ends->text))
+    return !safeguard_node_equal (ends, safeguard_node_get (usual, "ends"));
+  if (!safeguard_casework_list_has (fixed, node->key))
     return FALSE;
   if (part == SAFEGUARD_CASEWORK_TERMS || part == SAFEGUARD_CASEWORK_ADVICE)
     return !safeguard_node_equal (node, usual);
@@ -162,7 +183,8 @@ check_rule (const SafeguardCaseworkRules *self,
   else if (changes_fixed_rule (self, part, node))
     safeguard_node_complain (
         node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-        "'%.60s' protects a child from harm, so a pack cannot change when it applies", node->key);
+        "'%.60s' changes a rule that protects a child from harm, which a pack cannot do",
+        node->key);
   else
     return TRUE;
   return FALSE;
@@ -204,6 +226,7 @@ add_layer (SafeguardCaseworkRules *self, const SafeguardNode *section, Safeguard
 
           SafeguardCaseworkRule *rule = add_rule (self, part, node->key);
 
+          rule->is_local |= rule->nodes->len == 0 && section != self->defaults;
           g_ptr_array_add (rule->nodes, (gpointer)node);
           rule->is_off = safeguard_node_get (node, "off") != NULL;
           if (safeguard_node_get (node, "cite") != NULL)
@@ -322,11 +345,27 @@ read_action (const SafeguardNode *node, SafeguardIssueLog *log)
                                                           : SAFEGUARD_ACTION_CHILD_IN_NEED;
 }
 
+/* An entry opens and closes stages before its reports and tasks are known. */
+static void
+check_stage_words (const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  static const char *const later[] = {"reports", "started", "done", "ended", NULL};
+
+  SAFEGUARD_CASEWORK_FOREACH (child, node)
+    if (child->key != NULL && g_strv_contains (later, child->key))
+      safeguard_node_complain (child, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                               "a stage cannot depend on '%s'. Name an event instead", child->key);
+    else
+      check_stage_words (child, log);
+}
+
 static void
 compile_stage (SafeguardCaseworkRules *self, SafeguardCaseworkStage *stage, SafeguardIssueLog *log)
 {
   const SafeguardNode *action = safeguard_casework_rule_get (stage, "action");
 
+  for (guint i = 0; i < stage->rule.nodes->len; i++)
+    check_stage_words (stage->rule.nodes->pdata[i], log);
   stage->opens = read_key (self, stage, "opens", log);
   stage->unless = read_key (self, stage, "unless", log);
   stage->closes = read_key (self, stage, "closes", log);
@@ -353,7 +392,7 @@ compile_rule (SafeguardCaseworkRules *self,
               SafeguardIssueLog *log)
 {
   const SafeguardNode *first = rule->nodes->len > 0 ? rule->nodes->pdata[0] : NULL;
-  gboolean is_new = first != NULL && first->document != self->defaults->document;
+  gboolean is_new = rule->is_local;
 
   if (rule->is_off)
     {

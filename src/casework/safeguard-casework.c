@@ -8,6 +8,7 @@
 /* These bound the work of putting one day's entries in order. */
 #define MAX_LOOK_AHEAD 50
 #define MAX_WAITS 8
+#define MAX_MISSED_IN_A_ROW 20
 
 gpointer
 safeguard_casework_allocate (SafeguardCasework *self, gsize size)
@@ -83,11 +84,18 @@ const SafeguardCaseworkStage *
 safeguard_casework_find_stage (const SafeguardCasework *self)
 {
   const GPtrArray *stages = self->rules->parts[SAFEGUARD_CASEWORK_STAGES];
+  const SafeguardCaseworkStage *found = NULL;
 
-  for (guint i = stages->len; i-- > 0;)
-    if (self->periods[i].length > 0)
-      return stages->pdata[i];
-  return NULL;
+  for (guint i = 0; i < stages->len; i++)
+    {
+      const SafeguardCaseworkStage *stage = stages->pdata[i];
+
+      /* The default stages are in order of seriousness. An area's own come after them. */
+      if (self->periods[i].length > 0
+          && (found == NULL || !stage->rule.is_local || stage->action > found->action))
+        found = stage;
+    }
+  return found;
 }
 
 static void
@@ -334,7 +342,8 @@ pass_time (SafeguardCasework *self, SafeguardMoment at)
     {
       gint64 now = at.has_time ? at.instant : safeguard_day_number_to_instant (at.day);
 
-      if (now >= self->next_timer)
+      /* A missed task can start another, which may be missed too. */
+      for (guint i = 0; i < MAX_MISSED_IN_A_ROW && now >= self->next_timer; i++)
         run_timers (self, now);
     }
   set_time (self, at);

@@ -474,7 +474,7 @@ ask_until (const SafeguardLimitScreen *self, SafeguardClock *clock)
   if (at_once == NULL || at_once->until == 0 || clock->dates.due.day > at_once->until)
     return;
 
-  g_autofree char *day = safeguard_day_number_to_text (at_once->until);
+  g_autofree char *day = safeguard_whom_to_ring_say_return (at_once->until, self->at);
   g_autofree char *text = safeguard_phrase_fill ("summary-safe-until", "day", day, "ring",
                                                  at_once->ring->says, (char *)NULL);
 

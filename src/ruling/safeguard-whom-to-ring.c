@@ -367,6 +367,8 @@ safeguard_whom_to_ring_find_return (const SafeguardWhomToRing *self,
 char *
 safeguard_whom_to_ring_say_return (SafeguardDayNumber until, const SafeguardMoment *at)
 {
+  if (until == at->day + 1)
+    return g_strdup ("tomorrow");
   return until == at->day ? g_strdup (safeguard_phrase ("ring-this-morning"))
                           : safeguard_day_number_to_text (until);
 }

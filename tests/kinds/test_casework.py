@@ -204,10 +204,99 @@ class Stages(unittest.TestCase):
             found = {(clock.id, str(clock.due)) for clock in area.import_record('concern', events).evaluate(at=at).due
                      if clock.due and clock.id != 'initial-health-assessment'}
             self.assertTrue(found)
+            # After an enquiry, a journey only asks whether a conference is needed. A record keeps its date.
+            if any(event['type'] == 'section-47-enquiry-completed' for event in events) and (
+                    'initial-conference' not in dict(expected)):
+                found = {one for one in found if one[0] != 'initial-conference'}
             self.assertEqual(found, expected, events)
 
 
+class Notes(unittest.TestCase):
+    def test_indicators_review_a_note_that_only_sounded_serious(self):
+        for text, is_referred in (('Mum shouted at him at the gate and he cried.', False),
+                                  ('He said his dad hit him with a belt.', True)):
+            case = Case(keeper='teacher')
+            note = case.add('note', text=text)
+            self.assertIn(f'refer@{note}', case.urgent)
+            case.add('observed', indicators=['education/often-absent'])
+            self.assertEqual(f'refer@{note}' in case.urgent, is_referred)
+            self.assertTrue(case.urgent)
+
+    def test_unread_notes_are_one_quiet_item(self):
+        case = Case(neglect=True).reach_plan()
+        tasks = set(case.tasks)
+        for _ in range(3):
+            case.add('note', text='Address updated.')
+        self.assertEqual((set(case.tasks) - tasks, case.urgent), ({'note-reviewed'}, set()))
+        self.assertRegex(case.tasks['note-reviewed'].to_do_label, r'\b3\b')
+
+
+class Mistakes(unittest.TestCase):
+    def test_danger_that_returns_is_not_a_resent_answer(self):
+        case = Case(immediate_danger=True)
+        case.add('facts', immediate_danger=False)
+        case.add('strategy-discussion')
+        case.on('2025-03-10').add('facts', immediate_danger=True, happened_again=False)
+        self.assertTrue(case.result.summary.danger)
+
+    def test_a_later_form_does_not_withdraw_a_repeat(self):
+        case = Case(sexual_abuse=True).reach_plan()
+        again = case.add('facts', sexual_abuse=True, happened_again=True)
+        case.on('2025-04-03').add('facts', happened_again=False)
+        self.assertIn(f'strategy-discussion@{again}', case.urgent)
+
+    def test_a_parent_does_not_decide_part_of_a_report(self):
+        case = Case(neglect=True, domestic_abuse=True)
+        case.add('signs-of-harm-decided', about='domestic-abuse', by='parent')
+        case.add('signs-of-harm-decided', about='neglect', by='social worker')
+        self.assertIn('decide-on-harm@e1', case.urgent)
+
+    def test_nobody_is_not_a_manager(self):
+        for who in 'No', 'unknown', 'N/A':
+            case = Case(significant_harm=True)
+            case.add('report-decided', covers=[case.first], outcome='no-harm', reason='Seen', approved_by=who)
+            self.assertIn('strategy-discussion@e1', case.urgent)
+
+    def test_a_mistyped_year_of_birth_ends_nothing(self):
+        case = Case(age=8, neglect=True).reach_plan()
+        case.add('facts', sexual_abuse=True)
+        tasks, notices = set(case.tasks), case.result.summary.notices
+        case.add('facts', date_of_birth='1998-06-17')
+        self.assertEqual(set(case.tasks), tasks)
+        self.assertEqual(len(case.result.summary.notices), len(notices) + 1)
+
+    def test_going_missing_again_leaves_the_last_time_over(self):
+        for entries in ([{'goes_missing': True, 'child_back': False}], [{'goes_missing': True}, {'child_back': False}]):
+            case = Case(goes_missing=True, age=14)
+            case.add('facts', child_back=True)
+            ids = [case.on('2025-04-01').add('facts', **fields) for fields in entries]
+            self.assertEqual([key for key in case.tasks if key.startswith('report-missing')],
+                             [f'report-missing@{ids[0]}'])
+
+
 class Packs(unittest.TestCase):
+    def test_an_areas_own_stage_does_not_outrank_a_plan(self):
+        stage = {'name': 'Mentoring', 'opens': ['child-seen'], 'closes': ['closure'], 'action': 'early-help'}
+        case = Case(open_with(casework={'stages': {'mentoring': stage}}), neglect=True).reach_plan()
+        self.assertEqual(case.result.summary.action, 'child-in-need')
+
+    def test_an_areas_own_kind_of_sign_comes_before_the_defaults(self):
+        case = Case(open_with(casework={'kinds': {'own': {'signs': ['neglect']}},
+                                        'steps': {'grade': {'for': [{'kind': 'own'}], 'do': 'Grade the care.'}}}),
+                    neglect=True)
+        self.assertIn('grade@e1', case.tasks)
+
+    def test_a_prompt_can_be_a_response(self):
+        case = Case(open_with(casework={'steps': {'describe-concern': {'response': True}}}))
+        case.add('observed', indicators=['nothing-fits'])
+        self.assertTrue(case.result.next_steps)
+
+    def test_an_overlay_can_still_reword_a_step_under_record_steps(self):
+        case = Case(open_with(**{'record-steps': {'concern': {'manager-review': {'done': 'Signed off'}}}}),
+                    significant_harm=True)
+        closure = case.add('referral-received no-further-action')
+        self.assertEqual(case.tasks[f'manager-review@{closure}'].done_label, 'Signed off')
+
     def test_family_help_needs_only_an_overlay(self):
         area = safeguard.Area.open('rutland', now='2026-12-01', packs=ROOT / 'examples/overlay/family-help.yaml')
         for start in 'family-help-began', 'early-help-began':
@@ -253,6 +342,11 @@ class Packs(unittest.TestCase):
                 ('wrong-value', {'steps': {'new': step | {'starts': []}}}),
                 ('wrong-value', {'steps': {'call-999': {'off': 'Too loud'}}}),
                 ('wrong-value', {'stages': {'nowhere': {'off': 'Not used'}}}),
+                ('wrong-value', {'steps': {'need-plan-visit': {'off': False}}}),
+                ('wrong-value', {'terms': {'adult': ['always']}}),
+                ('wrong-value', {'terms': {'urgent': ['always']}}),
+                ('wrong-value', {'events': {'child-seen': {'ends': 'immediate-danger'}}}),
+                ('wrong-value', {'stages': {'early-help': {'opens': [{'reports': 'need'}]}}}),
                 ('unknown-key', {'steps': {'new': step | {'ends-by': ['closure']}}}),
                 ('missing-key', {'stages': {'new': {'name': 'New', 'opens': ['child-seen']}}}),
                 ('rule-circle', {'terms': {'planned': ['held']}}),

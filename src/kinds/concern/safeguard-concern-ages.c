@@ -8,6 +8,8 @@
 #include <string.h>
 
 #define MAX_AGE 150
+/* An age covers a year of birthdays, and people can be a year out. */
+#define MAX_DISAGREEMENT_DAYS (2 * 366)
 #define MAX_PREGNANCY_MONTHS 11
 
 /* A month alone means its last day, which makes the child as young as they can be. Returns 0 if the
@@ -90,6 +92,7 @@ safeguard_concern_list_births (SafeguardResult *result)
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
   GArray *births = g_array_new (FALSE, FALSE, sizeof (SafeguardBirth));
   SafeguardBirth exact = {0}, expected = {0};
+  SafeguardDayNumber youngest = 0;
 
   for (guint i = 0; i < events->len; i++)
     {
@@ -103,18 +106,33 @@ safeguard_concern_list_births (SafeguardResult *result)
       if ((day = read_date (event, SAFEGUARD_FIELD_EXPECTED_BIRTH, &earliest)) != 0)
         expected.born = day + 1;
       if ((day = read_date (event, SAFEGUARD_FIELD_BIRTH, &earliest)) != 0)
-        exact.born = CLAMP (given, earliest, day);
+        {
+          exact.born = CLAMP (given, earliest, day);
+          youngest = MAX (youngest, exact.born);
+        }
       else if (safeguard_event_peek_particular (event, SAFEGUARD_FIELD_BIRTH) != NULL)
         safeguard_result_take_warning (
             result,
             g_strdup_printf ("The date of birth in entry %s could not be read. Correct the entry.",
                              safeguard_event_get_id (event)));
     }
+  g_array_sort (births, compare_births);
+  reconcile (births);
+  if (births->len > 0)
+    youngest = MAX (youngest, g_array_index (births, SafeguardBirth, 0).born);
+
+  /* A mistyped year must not turn a child into an adult. */
+  if (exact.born != 0 && youngest > exact.born + MAX_DISAGREEMENT_DAYS)
+    {
+      exact.born = youngest;
+      safeguard_result_take_warning (
+          result, g_strdup ("The date of birth disagrees with another entry about the child's age. "
+                            "The younger age is used until you correct one of them."));
+    }
   if (exact.born != 0 || expected.born != 0)
     return g_array_append_vals (g_array_set_size (births, 0), exact.born != 0 ? &exact : &expected,
                                 1);
-  g_array_sort (births, compare_births);
-  reconcile (births);
+
   return births;
 }
 

@@ -51,6 +51,10 @@ take_back (SafeguardConcernFile *file, SafeguardWorry *worry, int fact, Safeguar
   if (truth == SAFEGUARD_TRUTH_UNKNOWN)
     return FALSE;
 
+  /* Danger that returns is never an old answer sent again. */
+  if (fact == file->danger)
+    safeguard_facts_clear (file->reported, (guint)fact);
+
   /* Once the danger is over, someone still has to find out why it happened. */
   if (safeguard_concern_get_truth (worry->details.facts, file->any_sign) == SAFEGUARD_TRUTH_UNKNOWN)
     {
@@ -72,6 +76,26 @@ warn_of_denial (SafeguardConcernFile *file, const SafeguardConcernEntry *entry, 
                                      name, date));
 }
 
+/* Only the latest episode can turn out not to be over. Returns the position of its report, which is
+ * past the end if @entry starts a new one. */
+static guint
+find_latest_episode (const SafeguardConcernFile *file,
+                     const SafeguardConcernEntry *entry,
+                     guint outcome)
+{
+  if (entry->facts == NULL
+      || !safeguard_worry_awaits (file, &(SafeguardWorry){.details.facts = entry->facts}, outcome))
+    for (guint i = file->worries->len; i-- > 0;)
+      {
+        const SafeguardWorry *worry = file->worries->pdata[i];
+
+        if (worry->details.facts != NULL && !worry->is_combined
+            && safeguard_worry_awaits (file, worry, outcome))
+          return i;
+      }
+  return file->worries->len;
+}
+
 static void
 apply_answer (SafeguardConcernFile *file,
               SafeguardConcernEntry *entry,
@@ -82,6 +106,7 @@ apply_answer (SafeguardConcernFile *file,
   gboolean is_outcome = safeguard_concern_is_outcome (file, fact), is_refused = FALSE;
   gboolean is_end = safeguard_casework_rule_get (entry->entry.rule, "ends") != NULL;
   guint *n_answered = &file->n_answered[fact];
+  guint episode = is_outcome ? find_latest_episode (file, entry, fact) : 0;
 
   if (truth == SAFEGUARD_TRUTH_UNKNOWN || is_end
       || (is_outcome && safeguard_concern_get_truth (file->latest, (int)fact) != truth))
@@ -105,7 +130,7 @@ apply_answer (SafeguardConcernFile *file,
           continue;
         }
       *n_answered += *n_answered == i && truth != SAFEGUARD_TRUTH_UNKNOWN;
-      if (worry->details.facts == NULL
+      if (worry->details.facts == NULL || (old == SAFEGUARD_TRUTH_PRESENT && i < episode)
           || (old == truth && !(is_end && safeguard_worry_is (worry, SAFEGUARD_REPORT_EMERGENCY))))
         continue;
       if (is_reported || is_end)
@@ -170,7 +195,10 @@ safeguard_worry_note_repeat (SafeguardConcernFile *file, SafeguardWorry *worry)
   if (remove_signs (facts, file->reported))
     {
       /* An event that is named after a sign is never a copy of a form. */
-      file->repeat = g_str_equal (worry->entry->entry.type, SAFEGUARD_EVENT_FACTS) ? worry : NULL;
+      file->repeat = g_str_equal (worry->entry->entry.type, SAFEGUARD_EVENT_FACTS)
+                             && read_repeat (worry->entry) != 1
+                         ? worry
+                         : NULL;
       g_clear_pointer (&file->before_repeat, safeguard_facts_free);
       file->before_repeat = safeguard_facts_copy (file->reported);
     }
@@ -272,13 +300,18 @@ name_reports (SafeguardConcernFile *file, const SafeguardNode *ids)
     }
 }
 
-/* Whether decisions have now named each sign of harm in the report. */
+/* Whether social care's decisions have now named each sign of harm in the report. */
 static gboolean
 consider (SafeguardConcernFile *file, SafeguardWorry *worry, const char *const *names)
 {
   SafeguardVocabulary *vocabulary = file->thresholds->vocabulary;
   gboolean has_sign = FALSE;
 
+  if (!safeguard_case_entry_covers (file->casework->entry, &worry->report)
+      || !safeguard_casework_holds (
+          file->casework, file->rules->terms[SAFEGUARD_TERM_SOCIAL_CARE_DECIDES],
+          &(SafeguardWhenSubject){&worry->report, &worry->report.meaning}))
+    return FALSE;
   if (worry->considered == NULL)
     worry->considered = safeguard_facts_new (vocabulary);
   for (; *names != NULL; names++)

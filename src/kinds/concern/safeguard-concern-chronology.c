@@ -5,6 +5,7 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-concern-events-private.h"
 #include "safeguard-concern-observed-private.h"
+#include "safeguard-note-review-private.h"
 #include "safeguard-stored-note-private.h"
 #include "safeguard-concern-moves-private.h"
 
@@ -22,9 +23,9 @@ index_steps (SafeguardResult *result)
   return labels;
 }
 
-/* The facts that @event answers with "yes". (transfer full) (nullable) */
+/* The facts to which @event gives @answer. (transfer full) (nullable) */
 static char *
-name_facts (SafeguardResult *result, SafeguardEvent *event)
+name_facts (SafeguardResult *result, SafeguardEvent *event, const char *answer)
 {
   SafeguardVocabulary *vocabulary = safeguard_result_get_concern (result)->thresholds->vocabulary;
   const SafeguardNode *fields = safeguard_event_peek_payload (event, NULL);
@@ -32,7 +33,7 @@ name_facts (SafeguardResult *result, SafeguardEvent *event)
 
   if (fields != NULL)
     SAFEGUARD_NODE_FOREACH (field, fields)
-      if (g_strcmp0 (safeguard_event_peek_particular (event, field->key), "yes") == 0
+      if (g_strcmp0 (safeguard_event_peek_particular (event, field->key), answer) == 0
           && safeguard_vocabulary_find (vocabulary, field->key) != SAFEGUARD_NO_FACT)
         g_ptr_array_add (ids, (gpointer)field->key);
   g_ptr_array_add (ids, NULL);
@@ -82,7 +83,9 @@ describe (SafeguardResult *result, SafeguardEvent *event, GHashTable *steps)
     return g_strjoin (": ", safeguard_event_peek_particular (event, "action"),
                       safeguard_event_peek_particular (event, "what"), NULL);
   if (g_str_equal (type, SAFEGUARD_EVENT_FACTS))
-    return name_facts (result, event);
+    return name_facts (result, event, "yes");
+  if (g_str_equal (type, SAFEGUARD_EVENT_NOTE_REVIEWED))
+    return name_facts (result, event, SAFEGUARD_REVIEW_CONFIRMED);
   if (g_str_equal (type, SAFEGUARD_EVENT_OBSERVED))
     return name_indicators (result, event);
   if (g_str_equal (type, SAFEGUARD_EVENT_NOTE) && safeguard_note_is_from_child (event))

@@ -252,6 +252,22 @@ say_role (SafeguardConcernFile *self, SafeguardEvent *event, const char *field, 
   say_field (self, field, role);
 }
 
+/* A form can fill in `approved-by` to say that nobody did. */
+static gboolean
+is_missing_approval (const SafeguardNode *value)
+{
+  static const char *const words[]
+      = {"",          "-",       "0",       "n/a", "no one",  "nobody", "none", "not approved",
+         "not known", "not yet", "pending", "tbc", "unknown", NULL};
+
+  if (!g_str_equal (value->key, "approved-by") || value->kind != SAFEGUARD_NODE_SCALAR)
+    return FALSE;
+
+  g_autofree char *text = g_strstrip (g_ascii_strdown (value->text, -1));
+
+  return safeguard_word_to_answer (text) == 0 || g_strv_contains (words, text);
+}
+
 static void
 describe (SafeguardCasework *casework, SafeguardCaseEntry *base, gpointer file)
 {
@@ -287,8 +303,9 @@ describe (SafeguardCasework *casework, SafeguardCaseEntry *base, gpointer file)
       say_role (self, base->event, value->key, &self->reporter);
     else if (g_str_equal (value->key, SAFEGUARD_FIELD_KEEPER))
       say_role (self, base->event, value->key, &self->keeper);
-    else if (safeguard_casework_rules_find (self->rules, SAFEGUARD_CASEWORK_FIELDS, value->key)
-                 != NULL
+    else if (!is_missing_approval (value)
+             && safeguard_casework_rules_find (self->rules, SAFEGUARD_CASEWORK_FIELDS, value->key)
+                    != NULL
              && !safeguard_value_is_empty (value))
       say_field (self, value->key, value->kind == SAFEGUARD_NODE_SCALAR ? value->text : "a list");
   if (entry->facts != NULL)

@@ -6,7 +6,7 @@
 
 #define KEEP(text) safeguard_concern_items_keep (self, text)
 
-/* From a step to the last entry that ticked it. A tick that completed no task becomes an item of
+/* From a step to the last entry that ticked it. A tick on advice becomes an item of
  * its own, so that it still shows. (transfer container) */
 static GHashTable *
 read_ticks (SafeguardConcernItems *self)
@@ -234,7 +234,8 @@ place_first_answer (SafeguardConcernItems *self, GHashTable *ticks)
       SafeguardItemParts *parts = &item->parts;
       const SafeguardCaseTask *task = item->task;
 
-      if (parts->state == SAFEGUARD_ITEM_STATE_LATER || parts->is_minor || (task != NULL && safeguard_concern_has_own_text (task)))
+      if (parts->state == SAFEGUARD_ITEM_STATE_LATER || parts->is_minor
+          || (task != NULL && safeguard_concern_has_own_text (task)))
         {
           parts->advice_place = i + 2;
           continue;

@@ -90,6 +90,7 @@ undo_confirmation (SafeguardConcernFile *file, SafeguardWorry *worry, const char
     if (safeguard_concern_get_truth (one->details.facts, fact) == SAFEGUARD_TRUTH_PRESENT)
       {
         safeguard_concern_set_truth (one->details.facts, fact, SAFEGUARD_TRUTH_UNKNOWN);
+        safeguard_facts_clear (file->reported, (guint)fact);
         one->is_changed = TRUE;
       }
 }
@@ -135,6 +136,30 @@ safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry
         worry->is_changed = FALSE;
         safeguard_worry_revise (file, worry, 0, TRUE);
       }
+}
+
+void
+safeguard_concern_class_note (SafeguardConcernFile *file, const SafeguardConcernEntry *entry)
+{
+  guint position = entry->entry.position;
+  const SafeguardConcernEntry *before
+      = position > 0 ? file->casework->entries->pdata[position - 1] : NULL;
+  SafeguardWorry *worry = before != NULL ? before->of_note : NULL;
+
+  if (worry == NULL || before->entry.at.day != entry->entry.at.day
+      || !safeguard_case_entry_covers (&entry->entry, &worry->report)
+      || safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE)
+      || safeguard_observed_is_unmatched (entry->entry.event))
+    return;
+
+  SafeguardNotes *note = worry->details.notes;
+  const char *guess = safeguard_hint_get_fact (note->hint);
+
+  /* What the note states still counts, and so does any sign of danger. */
+  if (note->hint == SAFEGUARD_LEADS_TO_SIGN && safeguard_notes_find (note, guess) == NULL)
+    safeguard_notes_reject (note, guess);
+  worry->is_reviewed = TRUE;
+  safeguard_worry_revise (file, worry, 0, TRUE);
 }
 
 static gboolean

@@ -89,8 +89,9 @@ add_safety_notices (SafeguardConcernItems *self)
         continue;
       if (item->parts.urgency >= SAFEGUARD_URGENCY_TODAY)
         {
-          safeguard_summary_add_safety_notice (&self->plan->answer,
-                                               safeguard_phrase ("summary-danger"));
+          if (self->file->first_report == 0)
+            safeguard_summary_add_safety_notice (&self->plan->answer,
+                                                 safeguard_phrase ("summary-danger"));
           return;
         }
       if (item->parts.clock != NULL && item->parts.urgency == SAFEGUARD_URGENCY_BY
@@ -230,7 +231,7 @@ write_answer (SafeguardConcernItems *self)
   else if (safeguard_casework_is (file->casework, SAFEGUARD_TERM_IS_PAUSED))
     plan->status = SAFEGUARD_RECORD_STATUS_ON_HOLD;
   advise_on_family (self);
-  if (file->current == NULL)
+  if (file->current == NULL && g_strcmp0 (file->keeper, SAFEGUARD_ROLE_SOCIAL_WORKER) != 0)
     add_safety_notices (self);
   add_notices (self);
   move_contacts (self);

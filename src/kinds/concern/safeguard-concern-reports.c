@@ -546,6 +546,8 @@ safeguard_concern_report (SafeguardCasework *casework, SafeguardCaseEntry *base,
     safeguard_concern_apply_answers (file, entry);
   if (g_str_equal (base->type, SAFEGUARD_EVENT_NOTE_REVIEWED))
     safeguard_concern_review_note (file, entry);
+  else if (g_str_equal (base->type, SAFEGUARD_EVENT_OBSERVED))
+    safeguard_concern_class_note (file, entry);
   if (entry->note != NULL)
     report_note (file, entry);
   else if (g_str_equal (base->type, SAFEGUARD_EVENT_JUDGEMENT))

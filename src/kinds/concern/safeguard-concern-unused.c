@@ -69,7 +69,7 @@ explain (const SafeguardConcernFile *file, const SafeguardCaseEntry *entry)
       && safeguard_moment_compare (&before->at, &entry->at) == 0)
     return "it is already recorded. Correct its date, or retract it";
 
-  /* Only an event that meets a timescale needs an earlier step. */
+  /* Only an event that meets a timescale with a limit needs an earlier step. */
   const GPtrArray *steps = file->rules->parts[SAFEGUARD_CASEWORK_STEPS];
   gboolean meets_timescale = FALSE;
 
@@ -80,7 +80,8 @@ explain (const SafeguardConcernFile *file, const SafeguardCaseEntry *entry)
       if (step->timescale == NULL
           || !g_strv_contains ((const char *const *)step->timescale->met_by, entry->type))
         continue;
-      if (file->casework->step_queues[i] != NULL)
+      if (file->casework->step_queues[i] != NULL
+          || step->timescale->limit.unit == SAFEGUARD_UNIT_NONE)
         return NULL;
       meets_timescale = TRUE;
     }

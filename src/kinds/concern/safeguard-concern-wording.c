@@ -27,9 +27,20 @@ fill (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char *te
 
   g_string_replace (filled, "{date}", date, 0);
   g_string_replace (filled, "{count}", count, 0);
+  g_string_replace (filled, "{s}", task->queue->tasks.length == 1 ? "" : "s", 0);
   g_string_replace (filled, "{by}", "soon", 0);
   g_string_replace (filled, "{when}", task->urgency == SAFEGUARD_URGENCY_NOW ? "now" : "today", 0);
   return KEEP (g_string_free (filled, FALSE));
+}
+
+/* A pack's own wording under `record-steps`, or NULL if it leaves the default. */
+static const char *
+find_local_wording (SafeguardConcernItems *self, const char *id, const char *key)
+{
+  const char *text = safeguard_concern_step_get (self->layers, id, key);
+  const SafeguardNode *usual = safeguard_node_get (safeguard_step_defaults_peek ("concern"), id);
+
+  return g_strcmp0 (text, safeguard_node_say (usual, key)) != 0 ? text : NULL;
 }
 
 /* @otherwise, which may be NULL, is from the first answer. Only an overlay replaces that. */
@@ -43,23 +54,15 @@ word (SafeguardConcernItems *self,
   const char *id = task->asked != NULL && task->step->item == task->step->rule.id
                        ? task->asked->step->rule
                        : task->step->item;
+  gboolean is_default = own != NULL
+                        && safeguard_casework_rule_get (task->step, key)->document
+                               == self->file->rules->defaults->document;
 
-  if (otherwise != NULL
-      && (own == NULL
-          || safeguard_casework_rule_get (task->step, key)->document
-                 == self->file->rules->defaults->document))
+  if (otherwise != NULL && (own == NULL || is_default))
     return otherwise;
+  if (is_default && find_local_wording (self, id, key) != NULL)
+    own = NULL;
   return fill (self, task, own != NULL ? own : safeguard_concern_step_get (self->layers, id, key));
-}
-
-/* A pack's own wording under `record-steps`, or NULL if it leaves the default. */
-static const char *
-find_local_wording (SafeguardConcernItems *self, const char *id, const char *key)
-{
-  const char *text = safeguard_concern_step_get (self->layers, id, key);
-  const SafeguardNode *usual = safeguard_node_get (safeguard_step_defaults_peek ("concern"), id);
-
-  return g_strcmp0 (text, safeguard_node_say (usual, key)) != 0 ? text : NULL;
 }
 
 /* A step can deal with findings. The last one gives its alarm a code, and a pack can give a
@@ -126,6 +129,10 @@ char *
 safeguard_worry_describe (const SafeguardWorry *worry)
 {
   const SafeguardFacts *facts = worry->details.facts;
+
+  if (facts == NULL)
+    return g_strdup ("a concern");
+
   g_autoptr (SafeguardNotes) notes = safeguard_notes_settle (worry->details.notes, facts);
   char *text = notes != NULL ? safeguard_notes_describe (notes) : NULL;
   g_autoptr (GPtrArray) ids = g_ptr_array_new ();
@@ -392,7 +399,7 @@ word_as_awaited (SafeguardConcernItems *self,
 gboolean
 safeguard_concern_has_own_text (const SafeguardCaseTask *task)
 {
- return task->text != NULL && safeguard_casework_rule_get_text (task->step, "do") == NULL;
+  return task->text != NULL && safeguard_casework_rule_get_text (task->step, "do") == NULL;
 }
 
 void
@@ -401,7 +408,7 @@ safeguard_concern_word_task (SafeguardConcernItems *self,
                              SafeguardItemParts *parts)
 {
   const SafeguardSummaryStep *asked = task->asked != NULL ? task->asked->step : NULL;
-  
+
   const char *alone
       = safeguard_level_ruling_has_no_lead (safeguard_result_get_concern (self->file->result))
             ? safeguard_concern_step_get (self->layers, "without-lead", task->step->item)
@@ -412,8 +419,9 @@ safeguard_concern_word_task (SafeguardConcernItems *self,
   parts->started_by = safeguard_case_entry_get_id (task->entry);
   parts->group = task->queue->item;
   parts->subject = task->asked != NULL && task->asked->name != NULL ? task->asked->subject : NULL;
-  parts->to_do_label = safeguard_concern_has_own_text (task) ? fill (self, task, task->text)
-                                 : word (self, task, "do", asked != NULL ? asked->act : NULL);
+  parts->to_do_label = safeguard_concern_has_own_text (task)
+                           ? fill (self, task, task->text)
+                           : word (self, task, "do", asked != NULL ? asked->act : NULL);
   parts->name = word (self, task, "name", task->asked != NULL ? task->asked->name : NULL);
   parts->done_label = word (self, task, "done", asked != NULL ? asked->source.done : NULL);
   parts->who

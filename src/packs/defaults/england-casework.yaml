@@ -53,7 +53,8 @@ x-citations:
 
 casework:
   # An overlay can reword these, but cannot change when they apply.
-  fixed: [call-999, get-medical-help, see-paediatrician, report-missing, strategy-discussion, new-harm, expected, outcome]
+  fixed: [call-999, get-medical-help, see-paediatrician, report-missing, strategy-discussion, new-harm, expected, outcome,
+          immediate-danger, adult, waits, wait-ends, approved, manager-agreed, decided-by-name, judged-lower]
 
   fields:
     covers: {ask: "Which reports does this decision cover?", type: entries}
@@ -764,6 +765,7 @@ casework:
       for: [[unchecked, {not: [with-social-care, {level: possible-harm}]}, {any: [{not: {gives: new-concern}}, {level: possible-harm}]}]]
       quiet: [always]
       single: true
+      do: "{count} note{s} to read"
       act: note-reviewed
       done-by: [[revised, {not: unchecked}], named]
       ended-by: [[decided, answered], [core-group-held, answered], [closed-down, answered]]
