@@ -48,7 +48,8 @@ char *safeguard_citation_to_text (SafeguardCitation *self) G_GNUC_WARN_UNUSED_RE
  * @SAFEGUARD_BASIS_GUIDANCE: national guidance
  * @SAFEGUARD_BASIS_LOCAL: the area's own arrangements, including rules that it has adopted
  * @SAFEGUARD_BASIS_EXPIRED: the area's own arrangements, which have expired
- * @SAFEGUARD_BASIS_MODEL: libsafeguard's model arrangements, which are only a suggestion
+ * @SAFEGUARD_BASIS_MODEL: a suggestion, from libsafeguard's model arrangements, its own advice or a
+ *   partly read local document
  *
  * Whose rule something is.
  *
