@@ -12,7 +12,7 @@ SafeguardFields *safeguard_imported_describe (const SafeguardProcedure *procedur
 /* Replaces each "imported" in the result's history with the event that begins its stage. */
 void safeguard_imported_read (SafeguardResult *result, const SafeguardProcedure *procedure);
 /* The event that began the latest imported stage, or NULL. */
-SafeguardEvent *safeguard_imported_find (SafeguardResult *result, const char *unused);
+SafeguardEvent *safeguard_imported_find (SafeguardResult *result);
 /* Whether the latest import is at a later stage than the one with the id @stage. */
 gboolean safeguard_imported_is_after (SafeguardResult *result,
                                       const SafeguardProcedure *procedure,

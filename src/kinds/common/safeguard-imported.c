@@ -217,7 +217,7 @@ find_latest (SafeguardResult *result)
 }
 
 SafeguardEvent *
-safeguard_imported_find (SafeguardResult *result, const char *unused)
+safeguard_imported_find (SafeguardResult *result)
 {
   return find_latest (result).start;
 }
@@ -307,7 +307,7 @@ void
 safeguard_imported_remove_breaches (SafeguardResult *result)
 {
   SafeguardRuling *whole = SAFEGUARD_RULING (result);
-  SafeguardEvent *start = safeguard_imported_find (result, NULL);
+  SafeguardEvent *start = safeguard_imported_find (result);
 
   if (start == NULL)
     return;

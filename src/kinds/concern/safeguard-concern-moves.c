@@ -5,7 +5,6 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-concern-events-private.h"
-#include "safeguard-history-head-private.h"
 #include "safeguard-step-wording-private.h"
 #include "safeguard-worded-item-private.h"
 

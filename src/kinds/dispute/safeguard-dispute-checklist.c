@@ -355,7 +355,7 @@ add_unused_stage (const SafeguardDisputeLog *log,
       = stage.number > 0 ? name_section (log, stage.number) : g_strdup ("Escalation");
   SafeguardEvent *import
       = log->stages->len > 0 && stage.number < safeguard_dispute_log_get_last (log)->number
-            ? safeguard_imported_find (log->result, NULL)
+            ? safeguard_imported_find (log->result)
             : NULL;
 
   if (stage.number > 1)

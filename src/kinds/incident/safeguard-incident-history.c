@@ -879,8 +879,7 @@ safeguard_incident_history_has_later_death (SafeguardResult *result, SafeguardEv
 
   return notified != NULL && !covers (self, notified, death.changed)
          && (is_death_news (self) || safeguard_incident_ruling_count_children (self->facts) > 1
-             || (notified == safeguard_imported_find (result, NULL)
-                 && death.since > get_day (notified)));
+             || (notified == safeguard_imported_find (result) && death.since > get_day (notified)));
 }
 
 gboolean
@@ -1104,7 +1103,7 @@ safeguard_incident_history_read (SafeguardResult *result,
   self->events = safeguard_history_sort_events (result->context.history);
 
   g_autoptr (GPtrArray) undone = remove_reopened (self);
-  SafeguardEvent *import = safeguard_imported_find (result, NULL);
+  SafeguardEvent *import = safeguard_imported_find (result);
 
   if (import != NULL
       && safeguard_imported_is_after (result, self->reviews->procedure, "rapid-review"))

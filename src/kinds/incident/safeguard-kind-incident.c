@@ -416,7 +416,7 @@ warn_of_impossible_dates (SafeguardResult *result, SafeguardSummaryParts *parts)
        "The rapid review is dated as sent before the notification. Check both dates."},
   };
   const SafeguardContext *context = &result->context;
-  SafeguardEvent *import = safeguard_imported_find (result, NULL);
+  SafeguardEvent *import = safeguard_imported_find (result);
 
   for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
     {
