@@ -73,51 +73,51 @@ export {};
 
 // Written by ./run event-types. Do not edit.
 type Common = Record<'at', 'date'> & Record<'id' | 'recorded-by' | 'time' | 'strand' | 'under' | 'latest' |
-  'suggested-by' | 'note', 'any'>;
+  'suggested-by' | 'note' | 'approval-offered', 'any'>;
 interface Events extends
   Record<'absence-reported' | 'abuse' | 'abuse-linked-to-faith-or-belief' | 'abuse-or-neglect-known-or-suspected' |
     'abuse-suspected' | 'acknowledged' | 'action-plan-agreed' | 'action-plan-required' | 'action-plan-submitted' |
-    'actions-completed' | 'adviser-commissioned' | 'agreement-proposed' | 'agreement-signed' | 'allegation-known' |
-    'analysis-form-sent' | 'analysis-started' | 'assessment-started' | 'at-risk' | 'at-risk-ended' | 'authority-aware' |
-    'brief-produced' | 'briefing-requested' | 'care-order-made' | 'child-death-form-sent' | 'child-death-known' |
-    'child-found-or-returned' | 'child-not-located' | 'child-seriously-harmed' | 'child-sexual-exploitation' |
-    'child-told' | 'closed' | 'conference-held-elsewhere' | 'conference-not-required' | 'contact-received' |
-    'core-group-held' | 'criminal-exploitation' | 'criteria-met' | 'criteria-not-met' | 'database-informed' |
-    'dbs-referral-made' | 'designated-officer-informed' | 'domestic-abuse' | 'draft-circulated' | 'early-help-offered' |
-    'emergency-protection-order-ended' | 'enforcement-considered' | 'exemptions-considered' | 'exploitation' |
-    'exploitation-suspected' | 'facts-gathered' | 'failing-found' | 'family-engaged' | 'family-supported' | 'fgm-found'
-    | 'fgm-reported' | 'first-day-absent' | 'forced-marriage' | 'gp-informed' | 'group-commissioned' |
-    'handover-started' | 'harm-of-long-ago' | 'harmful-practice' | 'harms-others' | 'high-risk-domestic-abuse' |
-    'high-risk-identified' | 'home-education-known' | 'honour-based-abuse' | 'hurt-in-domestic-abuse' |
-    'immediate-danger' | 'immediate-danger-ended' | 'immediate-risk' | 'immediate-risk-ended' | 'improvement-confirmed'
-    | 'incident-attended' | 'information-needed' | 'information-provided' | 'initial-health-assessment-completed' |
-    'joint-response-begun' | 'joint-response-not-needed' | 'lasting-placement-a-year-old' |
-    'learning-review-commissioned' | 'learning-review-completed' | 'learning-review-decided' |
-    'local-review-commissioned' | 'local-review-decided' | 'local-review-published' | 'local-review-signed-off' |
-    'marac-referral-made' | 'missing-from-education' | 'modern-slavery' | 'national-review-decided' |
-    'national-review-suggested' | 'neglect' | 'no-child-protection-plan' | 'no-review-decided' | 'non-accidental-injury'
-    | 'non-mobile-baby-with-bruise' | 'notification-sent' | 'online-grooming-or-images' | 'other-area-told' | 'overdose'
-    | 'partners-against-notifying' | 'partners-aware' | 'partners-for-notifying' | 'partners-informed' |
-    'partners-split' | 'paused' | 'peer-review-commissioned' | 'person-posing-a-risk' | 'person-removed' |
-    'police-protection-ended' | 'policy-approved' | 'policy-published' | 'pre-birth-assessment-completed' |
-    'prevent-referral-made' | 'private-fostering-a-year-old' | 'private-fostering-begins' | 'private-fostering-ended' |
-    'private-fostering-notified' | 'progress-monitored' | 'publication-withheld' | 'radicalisation' |
-    'radicalisation-suspected' | 'rapid-review-convened' | 'rapid-review-sent' | 'rapid-review-signed-off' |
-    're-audited' | 'records-archived' | 'redated' | 'referral-decided' | 'referral-sent' | 'referred-to-inspectorate' |
-    'referred-to-lead-partners' | 'regulator-considered' | 'report-sent-before-publication' |
-    'report-shared-with-family' | 'request-received' | 'request-refused' | 'request-sent' | 'response-agreed' |
-    'response-shared' | 'resumed' | 'return-home-interview-held' | 'returns-complete' | 'review-closed' |
-    'review-health-assessment-completed' | 'review-meeting-held' | 'review-undertaken' | 'review-written' |
-    'reviews-ended' | 'risk-to-unborn-child-known' | 'safety-considered' | 'safety-plan-checked' | 'school-age-ended' |
-    'scrutiny-commissioned' | 'secretary-of-state-and-ofsted-notified' |
-    'secretary-of-state-and-ofsted-notified-of-care-leaver' | 'seen-at-hospital' | 'seen-by-childrens-doctor' |
-    'self-harm' | 'senior-manager-informed' | 'sexual-abuse' | 'sexual-activity' | 'sibling-harmed' |
-    'significant-harm-suspected' | 'signs-of-harm' | 'social-care-informed' | 'substance-misuse-in-the-family' |
-    'suicidal' | 'suspect-released' | 'taken-into-police-protection' | 'taken-over-elsewhere' | 'topic-agreed' |
-    'training-cancelled' | 'training-plan-agreed' | 'training-planned' | 'transferred-in' | 'transferred-out' |
-    'transition-needed' | 'unexplained-injury' | 'views-sought' | 'visit-planned' | 'welfare-considered' |
-    'went-missing' | 'work-reported' | 'work-signed-off' | 'young-carer-assessed' | 'young-carer-known', Record<'by' |
-    'reason', 'text'>>,
+    'actions-completed' | 'adviser-commissioned' | 'agreement-proposed' | 'agreement-signed' |
+    'allegation-against-staff' | 'allegation-known' | 'analysis-form-sent' | 'analysis-started' | 'assessment-started' |
+    'at-risk' | 'at-risk-ended' | 'authority-aware' | 'brief-produced' | 'briefing-requested' | 'care-order-made' |
+    'child-death-form-sent' | 'child-death-known' | 'child-found-or-returned' | 'child-not-located' |
+    'child-seriously-harmed' | 'child-sexual-exploitation' | 'child-told' | 'closed' | 'conference-held-elsewhere' |
+    'conference-not-required' | 'contact-received' | 'core-group-held' | 'criminal-exploitation' | 'criteria-met' |
+    'criteria-not-met' | 'database-informed' | 'dbs-referral-made' | 'designated-officer-informed' | 'domestic-abuse' |
+    'draft-circulated' | 'early-help-offered' | 'emergency-protection-order-ended' | 'enforcement-considered' |
+    'exemptions-considered' | 'exploitation' | 'exploitation-suspected' | 'facts-gathered' | 'failing-found' |
+    'family-engaged' | 'family-supported' | 'fgm-found' | 'fgm-reported' | 'first-day-absent' | 'forced-marriage' |
+    'goes-missing' | 'gp-informed' | 'group-commissioned' | 'handover-started' | 'harm-of-long-ago' | 'harmful-practice'
+    | 'harms-others' | 'high-risk-domestic-abuse' | 'high-risk-identified' | 'home-education-known' |
+    'honour-based-abuse' | 'hurt-in-domestic-abuse' | 'immediate-danger' | 'immediate-danger-ended' | 'immediate-risk' |
+    'immediate-risk-ended' | 'improvement-confirmed' | 'incident-attended' | 'information-needed' |
+    'information-provided' | 'initial-health-assessment-completed' | 'joint-response-begun' |
+    'joint-response-not-needed' | 'lasting-placement-a-year-old' | 'learning-review-commissioned' |
+    'learning-review-completed' | 'learning-review-decided' | 'local-review-commissioned' | 'local-review-decided' |
+    'local-review-published' | 'local-review-signed-off' | 'marac-referral-made' | 'missing-from-education' |
+    'modern-slavery' | 'national-review-decided' | 'national-review-suggested' | 'neglect' | 'no-child-protection-plan'
+    | 'no-review-decided' | 'non-accidental-injury' | 'non-mobile-baby-with-bruise' | 'notification-sent' |
+    'online-grooming-or-images' | 'other-area-told' | 'overdose' | 'partners-against-notifying' | 'partners-aware' |
+    'partners-for-notifying' | 'partners-informed' | 'partners-split' | 'paused' | 'peer-review-commissioned' |
+    'person-posing-a-risk' | 'person-removed' | 'police-protection-ended' | 'policy-approved' | 'policy-published' |
+    'pre-birth-assessment-completed' | 'prevent-referral-made' | 'private-fostering-a-year-old' |
+    'private-fostering-begins' | 'private-fostering-ended' | 'private-fostering-known' | 'private-fostering-notified' |
+    'progress-monitored' | 'publication-withheld' | 'radicalisation' | 'radicalisation-suspected' |
+    'rapid-review-convened' | 'rapid-review-sent' | 'rapid-review-signed-off' | 're-audited' | 'records-archived' |
+    'redated' | 'referral-decided' | 'referral-sent' | 'referred-to-inspectorate' | 'referred-to-lead-partners' |
+    'regulator-considered' | 'report-sent-before-publication' | 'report-shared-with-family' | 'request-received' |
+    'request-refused' | 'request-sent' | 'response-agreed' | 'response-shared' | 'resumed' |
+    'return-home-interview-held' | 'returns-complete' | 'review-closed' | 'review-health-assessment-completed' |
+    'review-meeting-held' | 'review-undertaken' | 'review-written' | 'reviews-ended' | 'risk-to-unborn-child-known' |
+    'safety-considered' | 'safety-plan-checked' | 'school-age-ended' | 'scrutiny-commissioned' |
+    'secretary-of-state-and-ofsted-notified' | 'secretary-of-state-and-ofsted-notified-of-care-leaver' |
+    'seen-at-hospital' | 'seen-by-childrens-doctor' | 'self-harm' | 'senior-manager-informed' | 'sexual-abuse' |
+    'sexual-activity' | 'sibling-harmed' | 'significant-harm-suspected' | 'signs-of-harm' | 'social-care-informed' |
+    'substance-misuse-in-the-family' | 'suicidal' | 'suspect-released' | 'taken-into-police-protection' |
+    'taken-over-elsewhere' | 'topic-agreed' | 'training-cancelled' | 'training-plan-agreed' | 'training-planned' |
+    'transferred-in' | 'transferred-out' | 'transition-needed' | 'unexplained-injury' | 'views-sought' | 'visit-planned'
+    | 'welfare-considered' | 'went-missing' | 'work-reported' | 'work-signed-off' | 'young-carer-assessed' |
+    'young-carer-known', Record<'by' | 'reason', 'text'>>,
   Record<'action-agreed', Record<'action' | 'by' | 'item' | 'owner' | 'priority' | 'reason' | 'what', 'text'> &
     Record<'due', 'date'>>,
   Record<'action-changed', Record<'action' | 'by' | 'owner' | 'priority' | 'reason', 'text'> & Record<'due', 'date'>>,
@@ -138,15 +138,17 @@ interface Events extends
     'post', 'text'> & Record<'seat', 'any'> & Record<'until', 'date'>>,
   Record<'arrived' | 'left', Record<'by', 'text'>>,
   Record<'assessment-completed' | 'child-in-need-plan-began' | 'child-in-need-review-held' |
-    'child-protection-plan-began' | 'looked-after-review-held' | 'review-conference-held' |
-    'section-47-enquiry-completed', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'covers', 'list'> &
-    Record<'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+    'child-protection-plan-began' | 'first-review-conference-held' | 'looked-after-first-review-held' |
+    'looked-after-later-review-held' | 'looked-after-review-held' | 'looked-after-second-review-held' |
+    'review-conference-held' | 'section-47-enquiry-completed', Record<'approved-by' | 'by' | 'reason', 'text'> &
+    Record<'covers', 'list'> & Record<'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' |
+    'true' | 'y']>>,
   Record<'attended', Record<'agency' | 'for' | 'person' | 'role', 'text'> & Record<'as', ['member' | 'substitute' |
     'observer' | 'adviser' | 'a-member' | 'a-substitute' | 'an-adviser' | 'an-observer']> & Record<'authority' |
     'nominated', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'audit-conducted', Record<'by' | 'reason', 'text'> & Record<'cases' | 'good' | 'requested', 'integer'>>,
-  Record<'became-looked-after' | 'placement-described' | 'placement-made', Record<'by' | 'placement-type' | 'reason',
-    'text'>>,
+  Record<'became-looked-after' | 'first-day-in-care' | 'placement-described' | 'placement-made', Record<'by' |
+    'placement-type' | 'reason', 'text'>>,
   Record<'board-agreed', Record<'board' | 'by' | 'reason', 'text'>>,
   Record<'briefing-shared', Record<'audience' | 'by' | 'reason', 'text'>>,
   Record<'briefing-written', Record<'background' | 'by' | 'findings' | 'good-practice' | 'learning' | 'questions' |
@@ -266,8 +268,8 @@ interface Events extends
   Record<'judgement', Record<'approved-by' | 'by' | 'duty' | 'level' | 'reason', 'text'> & Record<'covers' | 'signs',
     'list'> & Record<'level-duty' | 'level-id' | 'level-name' | 'level-response', 'any'> & Record<'warning-lifted',
     ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
-  Record<'looked-after-child-visited', Record<'alone', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true'
-    | 'y']> & Record<'by' | 'placement-type' | 'reason', 'text'>>,
+  Record<'looked-after-child-visited' | 'looked-after-first-visit-held', Record<'alone', ['yes' | 'no' | '0' | '1' |
+    'false' | 'n' | 'off' | 'on' | 'true' | 'y']> & Record<'by' | 'placement-type' | 'reason', 'text'>>,
   Record<'marac-held', Record<'advocate' | 'repeat-case', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' |
     'true' | 'y']> & Record<'by' | 'reason', 'text'> & Record<'children', 'integer'>>,
   Record<'moderated', Record<'*', 'any'> & Record<'agency' | 'by' | 'reason' | 's11-allegations' | 's11-joint-work' |
@@ -280,7 +282,7 @@ interface Events extends
     'outcome' | 'reading' | 'source' | 'suggested', 'any'> & Record<'from-child' | 'new-concern', ['yes' | 'no' | '0' |
     '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'note-reviewed', Record<'*', 'any'>>,
-  Record<'observed', Record<'indicators', 'list'> & Record<'reporter', 'text'> & Record<'topics', 'any'>>,
+  Record<'observed', Record<'*' | 'topics', 'any'> & Record<'indicators', 'list'> & Record<'reporter', 'text'>>,
   Record<'opened', Record<'about' | 'body' | 'lowest-met' | 'name' | 'process', 'text'> & Record<'chair' |
     'nobody-attended' | 'place', 'any'> & Record<'grades' | 'parties' | 'standards', 'list'>>,
   Record<'organisation-joined', Record<'agency' | 'organisation' | 'succeeds', 'text'>>,

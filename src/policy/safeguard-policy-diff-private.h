@@ -21,6 +21,7 @@ void safeguard_policy_compare_room (SafeguardPolicy *first,
 /* As the members "first" and "second": "label", "area", "edition", "on", "layers", "digest". */
 void safeguard_policy_diff_write_sides (SafeguardPolicyDiff *self, SafeguardJson *builder);
 const char *const *safeguard_policy_diff_peek_labels (SafeguardPolicyDiff *self);
+void safeguard_policy_casework_diff (SafeguardLayers *const sides[2], SafeguardDifferences *out);
 /* Compares the keys that no module compares. */
 void safeguard_policy_keys_diff (SafeguardLayers *first,
                                  SafeguardLayers *second,

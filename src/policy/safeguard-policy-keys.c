@@ -529,4 +529,5 @@ safeguard_policy_keys_diff (SafeguardLayers *first,
     if (both_have (singles[i].path, sides))
       compare_single (&singles[i], sides, out);
   compare_step_starts (sides, out);
+  safeguard_policy_casework_diff (sides, out);
 }

@@ -45,6 +45,7 @@ is_left_out (const char *key)
                                      "record-documents",
                                      "fields",
                                      "record-steps",
+                                     "casework",
                                      NULL};
 
   return key != NULL && (g_str_has_prefix (key, "x-") || g_strv_contains (keys, key));

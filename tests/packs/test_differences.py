@@ -61,6 +61,7 @@ TOLD = {
     'expanded into other keys, which are compared': r'pack\.adopts|(adopts|short-group)\..+',
     'the layout of a document, and the title of a table':
         r'pack\.record-documents|(record-document|document-section)\..+|(act|partnership-event)\.table',
+    'compared as written, whatever the key: see test_casework': r'casework(-[a-z]+)?\..+',
     'there is one way': r'level-table\.pick',
 }
 TYPES = {'object': dict, 'array': list, 'string': (str, int), 'boolean': bool, 'integer': int, 'number': (int, float)}
@@ -241,6 +242,15 @@ class Differences(unittest.TestCase):
             with self.subTest(key):
                 self.assertTrue(self.places[key], 'no pack holds it: wrenford-2024.yaml is there for that')
                 self.assertTrue(any(self.tells(key, place) for place in itertools.islice(self.chosen(key), 12)))
+
+    def test_casework(self):
+        pack = next(place.pack for place in self.places['pack.casework'] if place.pack['id'] == 'wrenford-2024')
+        visit = pack['casework']['steps']['plan-visit']
+        for rules, expected in (({'steps': {'plan-visit': visit | {'do': 'Go and see the child.'}}}, []),
+                                ({'steps': {'plan-visit': {'suggests': '1 week'}}}, ['steps.plan-visit.suggests']),
+                                (pack['casework'] | {'terms': {'carers-change': ['born']}}, ['terms.carers-change'])):
+            found = Safeguard.PolicyDiff.new(self.first(pack), self.read(pack | {'casework': rules})).get_differences()
+            self.assertEqual([one.get_rule() for one in found], ['casework.' + path for path in expected])
 
     def test_each_exception_is_a_key(self):
         for reason, pattern in TOLD.items():

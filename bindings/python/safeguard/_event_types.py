@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Written by ./run event-types. Do not edit.
 """The national and model events, and their fields by type."""
-COMMON = {'date': 'at', 'any': 'id recorded-by time strand under latest suggested-by note'}
+COMMON = {'date': 'at', 'any': 'id recorded-by time strand under latest suggested-by note approval-offered'}
 SPELLINGS = {
     'accepted|returned':
         'returned-for-more-work-or-evidence',
@@ -31,26 +31,27 @@ EVENTS = [
     ('absence-reported abuse abuse-linked-to-faith-or-belief '
      'abuse-or-neglect-known-or-suspected abuse-suspected acknowledged action-plan-agreed '
      'action-plan-required action-plan-submitted actions-completed adviser-commissioned '
-     'agreement-proposed agreement-signed allegation-known analysis-form-sent '
-     'analysis-started assessment-started at-risk at-risk-ended authority-aware '
-     'brief-produced briefing-requested care-order-made child-death-form-sent '
-     'child-death-known child-found-or-returned child-not-located child-seriously-harmed '
-     'child-sexual-exploitation child-told closed conference-held-elsewhere '
-     'conference-not-required contact-received core-group-held criminal-exploitation '
-     'criteria-met criteria-not-met database-informed dbs-referral-made '
-     'designated-officer-informed domestic-abuse draft-circulated early-help-offered '
-     'emergency-protection-order-ended enforcement-considered exemptions-considered '
-     'exploitation exploitation-suspected facts-gathered failing-found family-engaged '
-     'family-supported fgm-found fgm-reported first-day-absent forced-marriage gp-informed '
-     'group-commissioned handover-started harm-of-long-ago harmful-practice harms-others '
-     'high-risk-domestic-abuse high-risk-identified home-education-known honour-based-abuse '
-     'hurt-in-domestic-abuse immediate-danger immediate-danger-ended immediate-risk '
-     'immediate-risk-ended improvement-confirmed incident-attended information-needed '
-     'information-provided initial-health-assessment-completed joint-response-begun '
-     'joint-response-not-needed lasting-placement-a-year-old learning-review-commissioned '
-     'learning-review-completed learning-review-decided local-review-commissioned '
-     'local-review-decided local-review-published local-review-signed-off '
-     'marac-referral-made missing-from-education modern-slavery national-review-decided '
+     'agreement-proposed agreement-signed allegation-against-staff allegation-known '
+     'analysis-form-sent analysis-started assessment-started at-risk at-risk-ended '
+     'authority-aware brief-produced briefing-requested care-order-made '
+     'child-death-form-sent child-death-known child-found-or-returned child-not-located '
+     'child-seriously-harmed child-sexual-exploitation child-told closed '
+     'conference-held-elsewhere conference-not-required contact-received core-group-held '
+     'criminal-exploitation criteria-met criteria-not-met database-informed '
+     'dbs-referral-made designated-officer-informed domestic-abuse draft-circulated '
+     'early-help-offered emergency-protection-order-ended enforcement-considered '
+     'exemptions-considered exploitation exploitation-suspected facts-gathered '
+     'failing-found family-engaged family-supported fgm-found fgm-reported first-day-absent '
+     'forced-marriage goes-missing gp-informed group-commissioned handover-started '
+     'harm-of-long-ago harmful-practice harms-others high-risk-domestic-abuse '
+     'high-risk-identified home-education-known honour-based-abuse hurt-in-domestic-abuse '
+     'immediate-danger immediate-danger-ended immediate-risk immediate-risk-ended '
+     'improvement-confirmed incident-attended information-needed information-provided '
+     'initial-health-assessment-completed joint-response-begun joint-response-not-needed '
+     'lasting-placement-a-year-old learning-review-commissioned learning-review-completed '
+     'learning-review-decided local-review-commissioned local-review-decided '
+     'local-review-published local-review-signed-off marac-referral-made '
+     'missing-from-education modern-slavery national-review-decided '
      'national-review-suggested neglect no-child-protection-plan no-review-decided '
      'non-accidental-injury non-mobile-baby-with-bruise notification-sent '
      'online-grooming-or-images other-area-told overdose partners-against-notifying '
@@ -58,12 +59,12 @@ EVENTS = [
      'peer-review-commissioned person-posing-a-risk person-removed police-protection-ended '
      'policy-approved policy-published pre-birth-assessment-completed prevent-referral-made '
      'private-fostering-a-year-old private-fostering-begins private-fostering-ended '
-     'private-fostering-notified progress-monitored publication-withheld radicalisation '
-     'radicalisation-suspected rapid-review-convened rapid-review-sent '
-     'rapid-review-signed-off re-audited records-archived redated referral-decided '
-     'referral-sent referred-to-inspectorate referred-to-lead-partners regulator-considered '
-     'report-sent-before-publication report-shared-with-family request-received '
-     'request-refused request-sent response-agreed response-shared resumed '
+     'private-fostering-known private-fostering-notified progress-monitored '
+     'publication-withheld radicalisation radicalisation-suspected rapid-review-convened '
+     'rapid-review-sent rapid-review-signed-off re-audited records-archived redated '
+     'referral-decided referral-sent referred-to-inspectorate referred-to-lead-partners '
+     'regulator-considered report-sent-before-publication report-shared-with-family '
+     'request-received request-refused request-sent response-agreed response-shared resumed '
      'return-home-interview-held returns-complete review-closed '
      'review-health-assessment-completed review-meeting-held review-undertaken '
      'review-written reviews-ended risk-to-unborn-child-known safety-considered '
@@ -98,7 +99,9 @@ EVENTS = [
       'date': 'until'}),
     ('arrived left', {'text': 'by'}),
     ('assessment-completed child-in-need-plan-began child-in-need-review-held '
-     'child-protection-plan-began looked-after-review-held review-conference-held '
+     'child-protection-plan-began first-review-conference-held '
+     'looked-after-first-review-held looked-after-later-review-held '
+     'looked-after-review-held looked-after-second-review-held review-conference-held '
      'section-47-enquiry-completed',
      {'text': 'approved-by by reason',
       'list': 'covers',
@@ -108,7 +111,7 @@ EVENTS = [
       'member|substitute|observer|adviser': 'as',
       'yes|no': 'authority nominated'}),
     ('audit-conducted', {'text': 'by reason', 'integer': 'cases good requested'}),
-    ('became-looked-after placement-described placement-made', {'text': 'by placement-type reason'}),
+    ('became-looked-after first-day-in-care placement-described placement-made', {'text': 'by placement-type reason'}),
     ('board-agreed', {'text': 'board by reason'}),
     ('briefing-shared', {'text': 'audience by reason'}),
     ('briefing-written',
@@ -224,7 +227,9 @@ EVENTS = [
       'list': 'covers signs',
       'any': 'level-duty level-id level-name level-response',
       'yes|no': 'warning-lifted'}),
-    ('looked-after-child-visited', {'yes|no': 'alone', 'text': 'by placement-type reason'}),
+    ('looked-after-child-visited looked-after-first-visit-held',
+     {'yes|no': 'alone',
+      'text': 'by placement-type reason'}),
     ('marac-held', {'yes|no': 'advocate repeat-case', 'text': 'by reason', 'integer': 'children'}),
     ('moderated',
      {'any': '*',
@@ -239,7 +244,7 @@ EVENTS = [
       'any': 'currency digest generated outcome reading source suggested',
       'yes|no': 'from-child new-concern'}),
     ('note-reviewed', {'any': '*'}),
-    ('observed', {'list': 'indicators', 'text': 'reporter', 'any': 'topics'}),
+    ('observed', {'any': '* topics', 'list': 'indicators', 'text': 'reporter'}),
     ('opened',
      {'text': 'about body lowest-met name process',
       'any': 'chair nobody-attended place',

@@ -319,3 +319,7 @@ documents:
 
 record-documents:
   chronology: {name: Chronology, sections: [{heading: What happened, show: history}]}
+
+casework:
+  steps:
+    plan-visit: {do: Visit the child at home., suggests: 2 weeks}
