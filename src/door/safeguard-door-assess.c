@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-concern-file-private.h"
 #include <string.h>
 
 #include "safeguard-case-file-private.h"
@@ -251,12 +252,27 @@ import_concern (const SafeguardSubject *subject,
   return ok;
 }
 
+/* Whether a fact is also a name for an event, which starts its own work. */
+static gboolean
+names_event (SafeguardConcern *concern)
+{
+  const SafeguardFacts *facts = SAFEGUARD_CASE (concern)->facts;
+  const SafeguardCaseworkRules *rules = safeguard_thresholds_peek_casework (concern->thresholds);
+  const char *const *ids = safeguard_vocabulary_get_ids (concern->thresholds->vocabulary);
+
+  SAFEGUARD_FACTS_FOREACH (fact, facts)
+    if (safeguard_concern_get_truth (facts, (int)fact) == SAFEGUARD_TRUTH_PRESENT
+        && safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_EVENTS, ids[fact]) != NULL)
+      return TRUE;
+  return FALSE;
+}
+
 /* Such a concern has the same headline without a record, which is much quicker in a batch. */
 static gboolean
 has_only_facts (SafeguardConcern *concern)
 {
   return SAFEGUARD_RECORD (concern)->events->len == 0 && concern->judgements->len == 0
-         && SAFEGUARD_CASE (concern)->notes == NULL
+         && SAFEGUARD_CASE (concern)->notes == NULL && !names_event (concern)
          && !safeguard_patterns_may_match (concern->thresholds, SAFEGUARD_CASE (concern)->facts);
 }
 

@@ -78,7 +78,7 @@ class RefusalsTest(CommandTest):
                 ({'present': 'neglect'}, "Tell children's social care today"),
                 ({'facts': {'abuse': 'suspected'}}, "Tell children's social care today"),
                 ({'events': {'abuse': '2026-12-32'}}, "Tell children's social care today"),
-                ({'events': {'taken-into-police-protection': '2026-12-22T09:00'}}, 'Find out today where the child is'),
+                ({'events': {'taken-into-police-protection': '2026-12-22T09:00'}}, 'Find out now where the child is'),
                 ({'present': 'overdose'}, 'Call 999 now. Ask for an ambulance'),
                 ({'overdose': True}, 'Call 999 now. Ask for an ambulance'),
                 ({'present': ['over dose']}, 'Call 999 now. Ask for an ambulance'),

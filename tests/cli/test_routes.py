@@ -301,6 +301,13 @@ class RoutesTest(CommandTest):
             self.assertTrue(all(step['checklist_id'] for step in steps))
             self.assertEqual('2026-11-03' in [step['due'] for step in steps], is_late)
 
+    def test_an_assessment_from_before_a_journey_starts_does_not_hide_the_next(self):
+        events = [{'type': 'referral-received', 'at': '2026-01-05'}, {'type': 'assessment-started', 'at': '2026-09-07'}]
+        record = {'id': 'c-1', 'events': events, 'holds': ['assessments'], 'since': '2026-06-01'}
+        answer, = self.ask({'verb': 'journey', 'policy': 'england', 'at': '2026-09-08', 'input': record})
+        # 45 working days are nine weeks.
+        self.assertEqual([step['due'] for step in answer['summary']['steps'] if step['due']], ['2026-11-09'])
+
     def test_finishing_older_work_does_not_answer_a_sign(self):
         for end in ('case-closed', 'no-further-action', 'initial-conference-held', 'assessment-completed'):
             found = self.follow(f'referral-received 02, referral-decided 03, abuse 10, {end} 11')

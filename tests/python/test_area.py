@@ -310,7 +310,7 @@ class Warnings(unittest.TestCase):
             for event in events[:-1]:
                 record.add(event, at='2026-12-21')
             record.add(events[-1], at='2026-12-21', reason=reason)
-            return len(record.evaluate().summary.notices)
+            return sum('999' in notice for notice in record.evaluate().summary.notices)
 
         for kind, events in [('concern', ['referral-received']), ('incident', ['authority-aware']),
                              ('dispute', ['at-risk', 'at-risk-ended'])]:

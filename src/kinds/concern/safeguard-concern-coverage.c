@@ -29,7 +29,7 @@ index_duties (const SafeguardJourneyRuling *journey)
       const SafeguardJourneyDuty *duty = &g_array_index (journey->owed, SafeguardJourneyDuty, i);
 
       if (!duty->unknown && !duty->missed)
-        g_hash_table_add (duties, make_key (duty->clock));
+        g_hash_table_insert (duties, make_key (duty->clock), duty->clock);
     }
 
   return duties;
@@ -49,6 +49,31 @@ static gpointer
 get_owner (const SafeguardCaseTask *task)
 {
   return task->period != NULL ? (gpointer)task->period : (gpointer)task->entry->event;
+}
+
+/* Work that ended before the record starts still looks open, so the next round started no task.
+ * This gives the last task of a step the journey's later clock. Returns whether there is one. */
+static gboolean
+use_later_round (SafeguardCaseTask *task, GHashTable *duties)
+{
+  SafeguardClock *first = NULL;
+  GHashTableIter iter;
+  gpointer value;
+
+  g_hash_table_iter_init (&iter, duties);
+  while (task == task->queue->last && g_hash_table_iter_next (&iter, NULL, &value))
+    {
+      SafeguardClock *clock = value;
+
+      if (g_str_equal (clock->rule->id, task->clock->rule->id)
+          && clock->started.day > task->clock->started.day
+          && (clock->state == SAFEGUARD_CLOCK_STATE_RUNNING
+              || clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
+          && (first == NULL || clock->started.day < first->started.day))
+        first = clock;
+    }
+
+  return first != NULL && g_set_object (&task->clock, first);
 }
 
 void
@@ -76,7 +101,7 @@ safeguard_concern_apply_coverage (SafeguardConcernFile *file)
       g_autofree char *key = make_key (task->clock);
       GHashTable *set = g_hash_table_contains (duties, key) ? covered : uncovered;
 
-      g_hash_table_add (set, task);
+      g_hash_table_add (set == uncovered && use_later_round (task, duties) ? covered : set, task);
       g_hash_table_add (set, task->entry->event);
       g_hash_table_add (set, get_owner (task));
     }

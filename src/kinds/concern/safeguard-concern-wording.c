@@ -223,7 +223,6 @@ word_timescale (SafeguardConcernItems *self,
     {
       g_autofree char *day = safeguard_day_number_to_text (parts->due);
 
-      parts->urgency = MAX (parts->urgency, SAFEGUARD_URGENCY_TODAY);
       parts->by = KEEP (g_strdup_printf ("today if not already done, as it was due on %s", day));
       parts->urgency = parts->stated_urgency = SAFEGUARD_URGENCY_TODAY;
       safeguard_limit_tell_headline (&words, clock->rule, NULL, parts->by);
