@@ -82,8 +82,8 @@ class EveryFact(AdviceTest):
                         self.assertEqual(by_words['summary']['tell_family'], 'not-first')
                     if (by_words['result']['duty'] or {}).get('id') == (by_id['result']['duty'] or {}).get('id'):
                         # With no duty, facts lead to a question, and a note to the safeguarding lead.
-                        # A note starts no strategy discussion until it is confirmed.
-                        only_by_id = ('find-out', 'strategy-discussion')
+                        # A note starts no strategy discussion or response to a death until it is confirmed.
+                        only_by_id = ('find-out', 'strategy-discussion', 'child-death-', 'review-after-death')
                         self.assertLessEqual({step['do'] for step in by_id['summary']['steps']
                                               if not step['checklist_id'].startswith(only_by_id)},
                                              {step['do'] for step in by_words['summary']['steps']})

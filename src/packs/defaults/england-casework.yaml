@@ -885,7 +885,7 @@ casework:
     consider-other-children:
       whose: social-care
       cite: *emergencies
-      for: [[asked, confirmed]]
+      for: [[asked, usable]]
       starts: [emergency-protection-order-made]
       urgency: today
       do: Consider other children in this household, and in any suspect's household.
