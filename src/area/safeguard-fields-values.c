@@ -168,6 +168,16 @@ store_integer (const SafeguardField *self, const char *text, SafeguardJson *json
       safeguard_json_put_text (json, "unknown");
       return TRUE;
     }
+  if (strcmp (self->name, "pence") == 0 && g_str_has_prefix (digits, "£"))
+    {
+      SafeguardPounds pounds;
+
+      if (!safeguard_pounds_parse (digits, &pounds, NULL) || pounds.money != SAFEGUARD_MONEY_EITHER)
+        return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, self->name, NULL,
+                                      "an amount in pounds must be written like £1,250.50");
+      g_free (digits);
+      digits = g_strdup_printf ("%" G_GINT64_FORMAT, pounds.pence);
+    }
   /* "12.00" is a whole number, but as an amount it probably means pounds. */
   if (strcmp (self->name, "pence") == 0 && strchr (digits, '.') != NULL)
     return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, self->name, NULL,

@@ -41,8 +41,28 @@ void safeguard_cli_print_danger_in_files (SafeguardCommand *command, char **word
 JsonObject *
 safeguard_cli_change_save (JsonObject *self, SafeguardCommand *command, JsonObject *schema);
 
+/* --- numbered tasks */
+
+/* Evaluates the command's file with its checklist, which the other functions need in @answer. */
+JsonObject *safeguard_cli_evaluate_tasks (SafeguardCommand *command);
+/* Puts a number in front of each open task in the summary, and returns how many there are. */
+guint safeguard_cli_number_tasks (JsonObject *answer);
+/* The checklist item with that number. (transfer none) (nullable) */
+JsonObject *safeguard_cli_find_task (JsonObject *answer, guint64 number);
+/* The next step that adds @type. @task may be NULL. (transfer none) (nullable) */
+JsonObject *safeguard_cli_find_step (JsonObject *answer, const char *type, JsonObject *task);
+/* Fills in the fields that @task and its step's @schema already know. @schema may be NULL. */
+void safeguard_cli_change_add_task (JsonObject *self, JsonObject *task, JsonObject *schema);
+/* Adapts the answer of safeguard_cli_describe() to the record's next steps, for printing. */
+void safeguard_cli_fit_schemas (JsonObject *described, JsonObject *answer, const char *type);
+
 /* --- forms */
 
+/* The part of @field that has the choices, under "oneOf". (transfer none) */
+JsonObject *safeguard_cli_get_choices (JsonObject *field);
+/* Asks for the fields that complete @task, and saves them. Returns NULL if the user stops. */
+JsonObject *
+safeguard_cli_ask_for_task (SafeguardCommand *command, JsonObject *task, JsonObject *schema);
 /* Prints the answer of safeguard_cli_describe(). */
 void
 safeguard_cli_print_schemas (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page);

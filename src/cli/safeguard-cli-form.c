@@ -5,9 +5,8 @@
 /* A longer list is shown only on request. */
 #define MAX_CHOICES_SHOWN 15
 
-/* Returns the part of @field that has the choices, under "oneOf". */
-static JsonObject *
-get_choices (JsonObject *field)
+JsonObject *
+safeguard_cli_get_choices (JsonObject *field)
 {
   JsonObject *items = safeguard_json_object (field, "items");
 
@@ -33,17 +32,16 @@ is_required (JsonObject *schema, const char *name)
   return FALSE;
 }
 
-void
-safeguard_cli_print_schemas (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+/* Lists types of event, or the fields of @schema if it is not NULL. */
+static void
+print_titles (JsonObject *all, JsonObject *schema, SafeguardPage *page)
 {
-  JsonObject *schema = safeguard_json_object (answer, "schema");
-  JsonObject *all = schema != NULL ? safeguard_json_object (schema, "properties")
-                                   : safeguard_json_object (answer, "schemas");
   g_autoptr (GList) names = json_object_get_members (all);
 
   for (const GList *name = names; name != NULL; name = name->next)
     {
-      JsonObject *one = safeguard_json_object (all, name->data), *choices = get_choices (one);
+      JsonObject *one = safeguard_json_object (all, name->data),
+                 *choices = safeguard_cli_get_choices (one);
       g_autofree char *label = g_strdup_printf ("%-32s ", (char *)name->data);
       g_autoptr (GString) text = g_string_new (safeguard_json_text (one, "title"));
 
@@ -58,7 +56,34 @@ safeguard_cli_print_schemas (SafeguardCommand *command, JsonObject *answer, Safe
     }
 }
 
+void
+safeguard_cli_print_schemas (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  JsonObject *schema = safeguard_json_object (answer, "schema");
+
+  if (json_object_has_member (answer, "likely"))
+    {
+      safeguard_page_heading (page, "Likely next events");
+      print_titles (safeguard_json_object (answer, "likely"), NULL, page);
+      safeguard_page_heading (page, "Other events");
+    }
+  print_titles (schema != NULL ? safeguard_json_object (schema, "properties")
+                               : safeguard_json_object (answer, "schemas"),
+                schema, page);
+}
+
 /* --- asking */
+
+/* A field's default, as it would be typed. (transfer full) (nullable) */
+static char *
+get_default (JsonObject *field)
+{
+  JsonNode *value = json_object_get_member (field, "default");
+
+  return value != NULL && JSON_NODE_HOLDS_ARRAY (value)
+             ? safeguard_json_joined (field, "default")
+             : g_strdup (safeguard_json_text (field, "default"));
+}
 
 static void
 print_menu (JsonObject *owner, const char *list, const char *label)
@@ -129,8 +154,8 @@ choose_step (Form *self, JsonObject *result)
 static char *
 prompt (const char *name, JsonObject *field, gboolean is_needed)
 {
-  JsonObject *choices = get_choices (field);
-  const char *preset = g_str_equal (name, "at") ? "now" : safeguard_json_text (field, "default");
+  JsonObject *choices = safeguard_cli_get_choices (field);
+  g_autofree char *preset = g_str_equal (name, "at") ? g_strdup ("now") : get_default (field);
   gboolean is_long = safeguard_json_length (choices, "oneOf") > MAX_CHOICES_SHOWN;
   g_autofree char *hint = g_strconcat (preset != NULL ? "Enter for the default"
                                        : is_needed    ? "required"
@@ -162,7 +187,7 @@ prompt (const char *name, JsonObject *field, gboolean is_needed)
 static gboolean
 ask_field (Form *self, const char *name, JsonObject *field)
 {
-  const char *preset = safeguard_json_text (field, "default");
+  g_autofree char *preset = get_default (field);
   gboolean is_needed = is_required (self->schema, name) && preset == NULL;
   g_autofree char *typed
       = self->skips_optional && !is_needed ? g_strdup ("") : prompt (name, field, is_needed);
@@ -175,14 +200,16 @@ ask_field (Form *self, const char *name, JsonObject *field)
       *typed = '\0';
     }
 
-  g_auto (GStrv) values = g_strsplit (typed, ",", get_choices (field) != field ? -1 : 1);
+  g_auto (GStrv) values
+      = g_strsplit (typed, ",", safeguard_cli_get_choices (field) != field ? -1 : 1);
 
   json_object_remove_member (safeguard_json_object (self->change, "fields"), name);
   if (*typed == '\0' && preset != NULL)
-    safeguard_cli_change_set (self->change, self->command, NULL, name, preset);
+    json_object_set_member (safeguard_json_object (self->change, "fields"), name,
+                            json_object_dup_member (field, "default"));
   for (char **value = values; *value != NULL; value++)
     {
-      JsonObject *choice = pick (get_choices (field), "oneOf", g_strstrip (*value));
+      JsonObject *choice = pick (safeguard_cli_get_choices (field), "oneOf", g_strstrip (*value));
 
       if (choice != NULL)
         safeguard_cli_print_line (stdout, "  = %s", safeguard_json_text (choice, "title"));
@@ -206,7 +233,8 @@ fill_in (Form *self)
   self->has_shown_danger = safeguard_cli_change_print_danger (self->change, self->command);
   puts ("Type a full stop to skip the remaining optional questions.");
   for (const GList *name = names; name != NULL; name = name->next)
-    if (!ask_field (self, name->data, safeguard_json_object (fields, name->data)))
+    if (!json_object_has_member (safeguard_json_object (self->change, "fields"), name->data)
+        && !ask_field (self, name->data, safeguard_json_object (fields, name->data)))
       return NULL;
   for (;;)
     {
@@ -223,6 +251,17 @@ fill_in (Form *self)
       if (!ask_field (self, wrong, safeguard_json_object (fields, wrong)))
         return NULL;
     }
+}
+
+JsonObject *
+safeguard_cli_ask_for_task (SafeguardCommand *command, JsonObject *task, JsonObject *schema)
+{
+  g_autoptr (JsonObject) change = safeguard_cli_change_new (safeguard_json_text (task, "act"));
+
+  safeguard_cli_change_add_task (change, task, NULL);
+  safeguard_cli_print_line (stdout, "This records: %s", safeguard_json_text (task, "done_label"));
+
+  return fill_in (&(Form){.command = command, .change = change, .schema = schema});
 }
 
 JsonObject *

@@ -14,7 +14,7 @@
 /* Older versions of json-glib crash on deep nesting. */
 #define MAX_BRACKETS 1000
 
-extern const SafeguardCliVerb safeguard_cli_diary;
+extern const SafeguardCliVerb safeguard_cli_diary, safeguard_cli_show;
 
 static struct
 {
@@ -37,9 +37,18 @@ print_result (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
   if (safeguard_json_boolean (safeguard_json_object (answer, "result"), "provisional"))
     safeguard_page_field (page, "to confirm", "Add the event note-reviewed.");
   safeguard_cli_print_rest (command, answer, page);
+
   /* A change is confirmed on the last line. */
+  guint n_below = json_object_has_member (answer, "event_id") ? 1 : 0;
+  gboolean has_hint = command->verb == &safeguard_cli_show
+                      && safeguard_json_boolean (answer, "has_tasks")
+                      && page->n_advice_lines < SAFEGUARD_FIRST_SCREEN;
+
   if (!command->explain)
-    safeguard_page_cut (page, json_object_has_member (answer, "event_id") ? 1 : 0);
+    safeguard_page_cut (page, has_hint ? 1 : n_below);
+  if (has_hint)
+    safeguard_page_line (page, SAFEGUARD_TONE_FAINT,
+                         "To record a numbered task, use 'safeguard add FILE NUMBER'.");
 }
 
 static void
@@ -58,8 +67,16 @@ show_file (SafeguardCommand *command, const char *path, const char *event_id)
   default_to_now (command);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
+  /* 'add' counts the tasks as they are now. */
+  gboolean is_numbered = !command->json && command->at_is_default && command->known_on == NULL;
+
+  if (is_numbered)
+    safeguard_json_add_boolean (request, "with-checklist", TRUE);
+
   g_autoptr (JsonNode) answer = safeguard_command_answer (command, request, path);
 
+  if (is_numbered && safeguard_cli_number_tasks (json_node_get_object (answer)) > 0)
+    json_object_set_boolean_member (json_node_get_object (answer), "has_tasks", TRUE);
   if (event_id != NULL)
     json_object_set_string_member (json_node_get_object (answer), "event_id", event_id);
 
@@ -318,6 +335,25 @@ report_change (SafeguardCommand *command, JsonObject *answer, const char *done)
   return status;
 }
 
+/* Takes @answer, which is NULL if the user stopped. @task is what the event is for, or NULL. */
+static int
+report_addition (SafeguardCommand *command, JsonObject *answer, JsonObject *task)
+{
+  if (answer == NULL)
+    {
+      puts ("Nothing was added.");
+      return SAFEGUARD_EXIT_REFUSED;
+    }
+
+  const char *id = safeguard_json_text (answer, "event_id");
+  g_autofree char *done
+      = id != NULL && task != NULL
+            ? g_strdup_printf ("Added %s: %s", id, safeguard_json_text (task, "done_label"))
+            : NULL;
+
+  return report_change (command, answer, done);
+}
+
 static int
 add_at_terminal (SafeguardCommand *command)
 {
@@ -334,11 +370,29 @@ add_at_terminal (SafeguardCommand *command)
   JsonObject *answer
       = safeguard_cli_ask_for_event (command, safeguard_json_object (before, "result"));
 
-  if (answer != NULL)
-    return report_change (command, answer, NULL);
-  puts ("Nothing was added.");
+  return report_addition (command, answer, NULL);
+}
 
-  return SAFEGUARD_EXIT_REFUSED;
+static int
+list_schemas (SafeguardCommand *command, JsonObject *described, const char *type)
+{
+  g_autoptr (JsonObject) current = command->json ? NULL : safeguard_cli_evaluate_tasks (command);
+
+  safeguard_cli_fit_schemas (described, current, type);
+
+  return safeguard_cli_print_answer (command, described, safeguard_cli_print_schemas);
+}
+
+static int
+reject_number (SafeguardCommand *command, JsonObject *current)
+{
+  if (!safeguard_cli_print_danger_in_arguments (command, command->rest + 2))
+    safeguard_cli_print_danger_in_files (command, (char *[]){command->rest[0], NULL});
+
+  return json_object_has_member (current, "error")
+             ? safeguard_cli_print_answer (command, current, NULL)
+             : safeguard_command_misuse (command, "no open task has that number\n"
+                                                  "To see the numbers, use 'safeguard show FILE'.");
 }
 
 static int
@@ -348,14 +402,28 @@ run_add (SafeguardCommand *command)
     return SAFEGUARD_EXIT_MISUSED;
 
   const char *type = command->rest[1];
+  g_autoptr (JsonObject) current = NULL;
+  JsonObject *task = NULL, *form = NULL;
+  guint64 number;
 
   if (type == NULL && !options.list)
     return add_at_terminal (command);
+  if (type != NULL && g_ascii_string_to_unsigned (type, 10, 0, G_MAXUINT64, &number, NULL))
+    {
+      current = safeguard_cli_evaluate_tasks (command);
+      task = safeguard_cli_find_task (current, number);
+      if (task == NULL)
+        return reject_number (command, current);
+      type = safeguard_json_text (task, "act");
+      form = safeguard_json_object (safeguard_cli_find_step (current, type, task), "schema");
+    }
 
   g_autoptr (JsonObject) described = safeguard_cli_describe (command, type);
 
   if (options.list && (type == NULL || command->rest[2] == NULL))
-    return safeguard_cli_print_answer (command, described, safeguard_cli_print_schemas);
+    return list_schemas (command, described, type);
+  if (form != NULL && command->rest[2] == NULL && !command->json && safeguard_cli_can_interview ())
+    return report_addition (command, safeguard_cli_ask_for_task (command, task, form), task);
 
   /* If there is no schema, saving gives the reason, along with any danger in the fields. */
   JsonObject *schema = safeguard_json_object (described, "schema");
@@ -363,6 +431,8 @@ run_add (SafeguardCommand *command)
 
   if (!read_fields (command, schema, change))
     return SAFEGUARD_EXIT_MISUSED;
+  if (task != NULL)
+    safeguard_cli_change_add_task (change, task, form);
   safeguard_cli_change_resolve_due (change, command, schema, NULL);
   if (options.list)
     {
@@ -371,7 +441,7 @@ run_add (SafeguardCommand *command)
           command, "--list does not add an event\nRemove either --list or the fields.");
     }
 
-  return report_change (command, safeguard_cli_change_save (change, command, schema), NULL);
+  return report_addition (command, safeguard_cli_change_save (change, command, schema), task);
 }
 
 /* (transfer full) (nullable) */
@@ -484,6 +554,7 @@ const SafeguardCliVerb safeguard_cli_add = {
     .arguments = "FILE [TYPE [FIELD...]]",
     .summary = "add an event to a record, and see what to do next",
     .details = "Without TYPE, the command offers the next steps and asks for their fields.\n"
+               "TYPE can also be the number that 'safeguard show' gives to an open task.\n"
                "A FIELD is NAME=VALUE. For a list, use commas or repeat the field. For a nested\n"
                "value, or a list whose items have commas, use NAME:=JSON.\n"
                "The field 'at' says when it happened (default: now).\n\n"

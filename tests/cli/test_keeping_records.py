@@ -5,6 +5,7 @@ import datetime
 import json
 import os
 import pathlib
+import re
 import shlex
 import subprocess
 import sys
@@ -84,6 +85,63 @@ class Tasks(RecordTest):
         self.assertEqual((first['year'], first['surplus']), ('2025-26', 1500000))
         self.assertEqual((second['year'], second['income_total']), ('2026-27', 2000000))
         self.assertIn('£35,000', self.text('show', 'r.json', '--at', '2026-06-01'))
+
+
+class Numbers(RecordTest):
+    def number_of(self, act):
+        """The number that `show` prints for the first open task that `act` completes, and its id."""
+        answer = self.answer('show', 'r.json', '--checklist')
+        ids = [item['id'] for item in answer['checklist'] if item['act'] == act and item['state'] in ('due', 'overdue')]
+        step = next(step for step in answer['summary']['steps'] if step['checklist_id'] in ids)
+        shown = ' '.join(self.text('show', 'r.json').split())
+        return re.search(r'\[(\d+)\] ' + re.escape(step['do']), shown)[1], step['checklist_id']
+
+    def test_a_school_records_its_tasks(self):
+        self.new('concern', 'facts record-keeper=teacher abuse=yes immediate-danger=no')
+        likely, others = self.text('add', 'r.json', '--list').split('Other events')
+        self.assertEqual(['referral-sent' in likely, 'core-group-held' in likely, 'core-group-held' in others],
+                         [True, False, True])
+        self.assertEqual(re.findall(r'\[\d\]', self.text('show', 'r.json')), ['[1]'], 'advice has no number')
+        self.assertNotIn('[1]', self.text('show', 'r.json', '--at', 'tomorrow'))
+        self.add('1 by=lead')
+        self.assertIn('no-further-action', self.text('add', 'r.json', '--list').split('Other events')[0])
+        self.add('no-further-action')
+        number, step = self.number_of('step-done')
+        self.assertIn(step, self.text('add', 'r.json', 'step-done', '--list'))
+        self.add(number)
+        self.assertEqual([(event['type'], event.get('step'), event.get('by')) for event in self.events()[1:]],
+                         [('referral-sent', None, 'lead'), ('no-further-action', None, None),
+                          ('step-done', step, None)])
+
+    def test_a_number_cannot_end_danger(self):
+        self.new('concern', 'facts immediate-danger=yes')
+        status, out, _ = self.run_command('add', 'r.json', '1')
+        self.assertEqual((status, out[:3], len(self.events())), (2, '!!!', 1))
+
+    def test_a_decision_covers_its_report(self):
+        self.new('concern', 'facts record-keeper=social-worker neglect=yes', 'referral-received', 'referral-decided',
+                 'facts neglect=yes')
+        self.add(self.number_of('report-decided')[0] + ' outcome=already-known reason=Same', 'facts neglect=yes')
+        user = typist.Typist(self, [PROGRAM, 'add', 'r.json', self.number_of('report-decided')[0]], self.folder)
+        user.answer('at [', '.')
+        user.answer('outcome [', '1')
+        user.answer('reason [', 'Same')
+        self.assertEqual(user.status(), 0)
+        self.assertEqual([event['covers'] for event in self.events() if 'covers' in event], [['e4'], ['e6']])
+
+    def test_a_wrong_number_adds_nothing_but_shows_danger(self):
+        self.new('concern', 'facts neglect=yes')
+        for number in ('0', '40'):
+            self.assert_misused(('add', 'r.json', number), 'safeguard show')
+        for name in ('r.json', 'none.json'):
+            self.assertRegex(self.run_command('add', name, '40', 'reason=he is not breathing')[1], '^!!! ')
+        self.assertEqual(len(self.events()), 1)
+
+    def test_pounds(self):
+        self.new('fund', 'received from=health pence=£1,250.50', 'received from=police pence=£12')
+        for amount in ('£', '£1.005', '£12 DR'):
+            self.assert_refused(('add', 'r.json', 'received', 'from=health', f'pence={amount}'), 'wrong-type')
+        self.assertEqual([event['pence'] for event in self.events()], [125050, 1200])
 
 
 class Changes(RecordTest):

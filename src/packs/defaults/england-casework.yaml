@@ -482,6 +482,7 @@ casework:
     referral-sent: [[outsider, {not: held}]]
     referral-received: [{not: held}]
     referral-decided: [[waits, {in: referral}]]
+    no-further-action: [{open: chase-referral}]
     strategy-discussion: [[held, {not: {in: enquiry}}]]
     child-seen: [helped]
     became-looked-after: [[held, {not: {in: care}}]]
