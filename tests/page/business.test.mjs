@@ -84,7 +84,11 @@ task('a section 175 audit is chased and signed off', () => pages, async ({open, 
   await page.getByLabel('Elm Academy').check();
   await check('audit-reminder');
   await press(page, ADD);
-  await press(page, FIRST_STEP);
+  await press(page, 'Record that you chased');
+  await press(page, ADD);
+  const [reminder, chased] = eventsIn(await save(page)).slice(-2);
+  assert.deepEqual([chased.type, chased.agencies], ['reminder-sent', reminder.agencies]);
+  await press(page, 'Record their reply');
   for (const grade of await page.locator('select[id^=q-s175]').all())
     await grade.selectOption('met');
   await check('audit-return');

@@ -74,6 +74,7 @@ task('a social worker takes a referral through to closure', () => pages, async (
   const first = await savedRecord(page);
 
   const later = await openFile(await open('', {now: new Date('2027-02-01T10:00:00Z')}), first);
+  await add('Child seen', later);
   await add('Record as done: Child and family assessment', later);
   await add('Case closed', later);
   assert.equal(await later.innerText('#record-status'), 'Status: Closed');
@@ -118,7 +119,7 @@ test('a note can have an earlier date, which the next note does not inherit', as
   await press(page, /^Change Wed 23 Dec/);
   await page.getByText('If this entry must not be kept').click();
   await press(page, 'Erase');
-  assert.deepEqual(await page.getByRole('button', {name: /^Erase/}).allInnerTexts(), ['Erase this entry']);
+  assert.deepEqual(await page.getByRole('button', {name: /^Erase/}).allInnerTexts(), ['Erase this entry', 'Erase only the text that was corrected']);
 });
 
 test('an earlier date cannot hide a new report behind an earlier “no”', async () => {
@@ -129,7 +130,9 @@ test('an earlier date cannot hide a new report behind an earlier “no”', asyn
   const headline = await page.innerText('#answer');
   await type(page, '#q-noted', '15/12/2026');
   assert.equal(await page.innerText('#answer'), headline);
-  assert.ok(await page.isVisible('#q-noted-error'));
+  const record = await savedRecord(page);
+  assert.equal(record.events.at(-1).at, '2026-12-15');
+  assert.equal((await evaluate(pages, record)).result.status, 'open');
 });
 
 task('a search says whose rule it found, and notices a concern', () => pages, async ({open, check}) => {

@@ -85,7 +85,7 @@ test('danger that had ended comes back with a new note', async () => {
   assert.ok((await evaluate(pages, record)).summary.danger);
 });
 
-test('a reopened record sends only what changed, and asks about a sign that is reported again', async () => {
+test('a reopened record sends only what changed, and a sign that is sent again is a new report', async () => {
   const events = [{id: 'a', type: 'facts', at: '2026-03-02', overdose: 'yes'},
     {id: 'b', type: 'facts', at: '2026-03-03', 'seen-at-hospital': 'yes'}];
   const page = await openFile(await pages.open(''), {'safeguard-record': 1, kind: 'concern', id: 'r-1', area: 'kent', events});
@@ -98,7 +98,8 @@ test('a reopened record sends only what changed, and asks about a sign that is r
   await answer(page, 'fact-overdose', 'unknown');
   await answer(page, 'fact-overdose', 'yes');
   assert.equal(await isDanger(), true);
-  await answer(page, 'fact-happened-again', 'no');
+  await page.getByText('Choose from a list of signs').click();
+  await page.click('#q-signs-q-overdose');
   assert.equal(await isDanger(), false);
 });
 
@@ -116,7 +117,7 @@ test('a decision covers the signs that it names', async () => {
   await page.locator('form').getByText('Signs of neglect').click();
   await page.getByLabel('Reason', {exact: true}).fill('Visited today');
   await press('Add to the record');
-  await page.locator('#answer').getByText('Follow what was agreed').waitFor();
+  await page.locator('#answer').getByText('See the child').waitFor();
   const {events} = await savedRecord(page);
   assert.deepEqual([events.at(-1).duty, events.at(-1).signs], ['section-17', ['neglect']]);
   await addReport(page);
@@ -137,8 +138,11 @@ test('a concern is followed to closure, and a new report opens it again', async 
   await answer(page, 'suggestion-neglect', 'yes');
   await press('Continue to the record');
   await recordNext('Referral received');
+  await recordNext('No further action');
+  assert.equal(await page.locator('#record-status').count(), 0, 'a manager must review a closure that leaves harm unanswered');
   const {summary, result, checklist} = await evaluate(pages, await savedRecord(page));
   const id = result.next_steps.find(step => step.act === 'step-done').checklist_id;
+  assert.equal(id, 'manager-review@e4');
   const advice = summary.steps.find(step => step.checklist_id === id).do;
   await press('Mark a step as done');
   await checkScreen(page, 'concern-step-done');
@@ -148,7 +152,6 @@ test('a concern is followed to closure, and a new report opens it again', async 
   await page.getByText('See or change every entry').click();
   assert.ok((await page.locator('.sg-entries').last().innerText()).includes(checklist.find(item => item.id === id).done_label));
 
-  await recordNext('No further action');
   assert.equal(await page.innerText('#record-status'), 'Status: Closed');
   assert.match(await page.getByRole('region', {name: 'Other steps'}).textContent(), /assessment.*Not needed.*No further action/);
   await checkScreen(page, 'concern-closed');
@@ -186,8 +189,9 @@ test('an older file keeps the date of its note, and a fact that these rules do n
   assert.ok(await page.isChecked('#q-suggestion-neglect-q-no'));
   const record = await savedRecord(page);
   assert.equal(record.events[0].at.slice(0, 16), '2026-11-02T09:15');
-  assert.deepEqual(entries(record), [{type: 'note', text: NEGLECT}, {type: 'note', text: 'locked in a shed'},
-    {type: 'note-reviewed', note: 'e1', neglect: 'rejected'}, {type: 'facts', reporter: 'nurse', 'immediate-danger': 'no', disabled: 'yes'}]);
+  assert.deepEqual(entries(record), [{type: 'note', text: NEGLECT, reporter: 'nurse'}, {type: 'note', text: 'locked in a shed'},
+    {type: 'note-reviewed', note: 'e1', neglect: 'rejected'},
+    {type: 'facts', reporter: 'nurse', 'record-keeper': 'nurse', 'immediate-danger': 'no', disabled: 'yes'}]);
 });
 
 test('a step that is recorded with the due dates is still there on the concern screen', async () => {

@@ -167,7 +167,9 @@ test('the role is sent, and the public are given the helpline', async () => {
     await answered(page);
     const ruling = await assess({present: [NEGLECT], reporter});
     assert.equal(ruling.left_out, undefined);
-    assert.deepEqual(await page.locator('.sg-steps strong').allInnerTexts(), ruling.summary.steps.map(step => step.do));
+    // `assess` also enters the role as a contact to decide on. The app's only report is the note.
+    const steps = ruling.summary.steps.filter(step => reporter !== 'social-worker' || step.checklist_id !== 'decide-response@e1');
+    assert.deepEqual(await page.locator('.sg-steps strong').allInnerTexts(), steps.map(step => step.do), reporter);
     assert.equal(await page.locator('.sg-steps').getByText('0808 800 5000').count() > 0, ['parent', 'public'].includes(reporter), reporter);
   }
 });

@@ -65,6 +65,8 @@ task('a teacher picks what they have seen, and is challenged on a lower level', 
   };
   await tick('fact-immediate-danger', 'no');
   await page.getByLabel('How old is the child?').fill('7');
+  assert.equal(await page.locator('[type=checkbox]:visible').count(), 0);
+  await page.click('#q-topics summary');
   await tick('topics', 'health-care');
   assert.equal(await page.locator('[value=pregnancy]').count(), 0);
   await tick('topics', 'housing');
@@ -86,13 +88,15 @@ task('a teacher picks what they have seen, and is challenged on a lower level', 
   await page.locator('.sg-steps').getByText(/manager/).first().waitFor();
   await check('concern-lower-judgement');
   const record = await savedRecord(page);
-  assert.deepEqual(entries(record).filter(event => ['observed', 'referral-details'].includes(event.type)), [
-    {type: 'observed', topics: ['health-care'], indicators: ['health-care/some-missed']}, {type: 'referral-details', consent: 'given'}]);
+  assert.deepEqual(entries(record).slice(0, -1), [
+    {type: 'observed', topics: ['health-care'], indicators: ['health-care/some-missed'], reporter: 'teacher', 'record-keeper': 'teacher',
+      'immediate-danger': 'no', age: 7, 'signs-of-harm': 'no'}, {type: 'referral-details', consent: 'given'}]);
 
   await addReport(page);
   // An earlier "no" does not cancel a description of harm.
   await tick('fact-signs-of-harm', 'unknown');
   await tick('fact-signs-of-harm', 'no');
+  await page.click('#q-topics summary');
   await tick('topics', 'health-care');
   await page.locator('#q-topic-health-care input').nth(-2).check();
   const {summary, form} = await evaluate(pages, await savedRecord(page));

@@ -29,13 +29,14 @@ task('a duty social worker wants Kent’s level, and a record', () => pages, asy
   await type(page, '#q-known', NOTE);
   assert.match(await page.innerText('.sg-answer__body'), /^Level of need in Kent\s+Could be level 4: Specialist Support/);
   assert.doesNotMatch(await page.innerText('.sg-answer'), /(tell|contact|call|refer to) (children's )?social care/i);
-  assert.match(await page.innerText('.sg-steps'), /strategy discussion[^]*Tue 29 Dec 2026/);
+  assert.match(await page.innerText('.sg-steps'), /^Check whether the note[^]*Tue 29 Dec 2026/);
 
   // Kent's guidance puts a child who is likely to suffer significant harm at level 4.
   await page.getByRole('group', {name: 'Are there signs of neglect?'}).getByLabel('Yes').check();
   await page.getByRole('group', {name: /likely to suffer significant harm/}).getByLabel('Yes').check();
   await answered(page);
   assert.equal(await page.innerText('.sg-level__name'), 'Level 4: Specialist Support');
+  assert.match(await page.innerText('.sg-steps'), /^Hold a strategy discussion.*\n.*When: today/);
 
   await page.getByLabel('Your reference').fill('K-2041');
   await page.getByLabel('Your name or role').fill(AUTHOR);
@@ -69,11 +70,11 @@ task('a duty social worker wants Kent’s level, and a record', () => pages, asy
   assert.equal(name, 'concern-K-2041-2026-12-24.json');
   assert.deepEqual([record['safeguard-record'], record.kind, record.id, record.area], [1, 'concern', 'K-2041', 'kent']);
   assert.deepEqual(entries(record), [
-    {type: 'note', text: NOTE, ...by},
+    {type: 'note', text: NOTE, reporter: 'social-worker', ...by},
     {type: 'note-reviewed', note: 'e1', neglect: 'confirmed', ...by},
-    {type: 'facts', reporter: 'social-worker', 'likely-significant-harm': 'yes', ...by},
+    {type: 'facts', reporter: 'social-worker', 'record-keeper': 'social-worker', 'likely-significant-harm': 'yes', ...by},
     {type: 'judgement', level: '3', by: 'social worker', reason: REASON, ...by, 'level-id': 'intensive-support',
-      'level-name': 'Intensive Support', 'level-duty': 'section-17', 'level-response': 'child-in-need'}]);
+      'level-name': 'Intensive Support', 'level-duty': 'section-17', 'level-response': 'child-in-need', 'approval-offered': true}]);
   const command = JSON.parse(execFileSync(process.env.SAFEGUARD, ['assess', await pages.file(name, text), '--at', '2026-12-24T05:40', '--json']));
   assert.deepEqual([command.summary.headline, command.result.level.number], [headline, 4]);
 

@@ -42,6 +42,7 @@ read_facts (Form *self, SafeguardEvent *event)
       if (strcmp (value->key, SAFEGUARD_FACT_REPORTER) == 0)
         self->reporter = value->kind == SAFEGUARD_NODE_SCALAR ? value->text : NULL;
       else if (!g_str_has_prefix (value->key, "x-")
+               && strcmp (value->key, SAFEGUARD_FIELD_KEEPER) != 0
                && strcmp (value->key, SAFEGUARD_FIELD_RECORDED_BY) != 0)
         {
           self->is_started = TRUE;
@@ -317,10 +318,13 @@ safeguard_concern_form_write (SafeguardResult *result, SafeguardJson *json)
   Form self = {ruling, vocabulary, is_entered, is_reviewable, NULL, FALSE};
 
   for (guint i = 0; i < events->len; i++)
-    if (is_type (events->pdata[i], SAFEGUARD_EVENT_FACTS))
-      read_facts (&self, events->pdata[i]);
-    else
-      self.is_started = TRUE;
+    {
+      gboolean is_facts = is_type (events->pdata[i], SAFEGUARD_EVENT_FACTS);
+
+      if (is_facts || is_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED))
+        read_facts (&self, events->pdata[i]);
+      self.is_started |= !is_facts;
+    }
   for (guint i = 0; i < n_facts; i++)
     is_entered[i] &= safeguard_facts_is_known (ruling->facts, i)
                      || !safeguard_facts_is_known (safeguard_concern_peek_file (result)->latest, i);
@@ -330,6 +334,7 @@ safeguard_concern_form_write (SafeguardResult *result, SafeguardJson *json)
   safeguard_json_begin_object (json);
   safeguard_json_add_boolean (json, "started", self.is_started);
   safeguard_json_add_text (json, "reporter", self.reporter);
+  safeguard_json_add_text (json, "keeper", safeguard_concern_peek_file (result)->keeper);
   safeguard_json_add_boolean (json, "decides",
                               safeguard_level_ruling_get_audience (ruling)
                                   == SAFEGUARD_AUDIENCE_SOCIAL_WORKER);

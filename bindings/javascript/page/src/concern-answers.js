@@ -12,12 +12,14 @@
 //   rejected   the facts that were answered "no" after the notes, as they are now, had been read
 //   before     the facts that were answered, other than "yes", before the last description was chosen
 //   cleared    the facts that are no longer "yes", and have no other answer
+//   unticked   those of them that were unticked in the list, which says that they were a mistake
+//   new-concern   whether the note is a new concern
 import {cleanText} from './danger.js';
 
 /** @typedef {import('./types').Answers} Answers */
 
 export const FACT = 'fact:';
-export const AGAIN = 'happened-again';
+export const NEW_CONCERN = 'new-concern';
 export const SUGGESTION = 'suggestion:';
 export const TOPIC = 'topic:';
 const TOPIC_LISTS = ['topics', 'adults', 'history'];
@@ -76,14 +78,15 @@ function setListed(answers, list, fact, isListed) {
 /**
  * @param {Answers} answers
  * @param {string} fact
- * @param {{answer?: string | string[], isTicked?: boolean, isRejected?: boolean}} change
+ * @param {{answer?: string | string[], isTicked?: boolean, isUnticked?: boolean, isRejected?: boolean}} change
  */
-function setFact(answers, fact, {answer, isTicked = false, isRejected = false}) {
+function setFact(answers, fact, {answer, isTicked = false, isUnticked = false, isRejected = false}) {
   if (answer === undefined)
     delete answers[FACT + fact];
   else
     answers[FACT + fact] = answer;
   setListed(answers, 'signs', fact, isTicked);
+  setListed(answers, 'unticked', fact, isUnticked);
   setListed(answers, 'before', fact, false);
   setListed(answers, 'rejected', fact, isRejected);
   setListed(answers, 'cleared', fact, answer === undefined && !isTicked);
@@ -98,7 +101,7 @@ function storeSigns(answers, ticked, shown) {
   const before = [...shown.filter(fact => !listOf(answers.cleared).includes(fact)), ...listOf(answers.signs)];
   for (const fact of new Set([...before, ...ticked])) {
     if (before.includes(fact) !== ticked.includes(fact))
-      setFact(answers, fact, {isTicked: ticked.includes(fact)});
+      setFact(answers, fact, {isTicked: ticked.includes(fact), isUnticked: !ticked.includes(fact)});
   }
 }
 
@@ -129,9 +132,8 @@ export function storeAnswer(answers, id, value, shown) {
   }
   if (noteOf(answers) === '')
     delete answers.noted;
-  // The answer was about the reports as they were then.
-  if (noteOf(answers) !== note || id === 'signs' || id.startsWith(TOPIC) || (value === 'yes' && id !== FACT + AGAIN))
-    delete answers[FACT + AGAIN];
+  if (noteOf(answers) === '' || (noteOf(answers) !== note && answers[NEW_CONCERN] === 'no'))
+    delete answers[NEW_CONCERN];
   // An earlier "no" must not cancel what a new description implies.
   if (id.startsWith(TOPIC)) {
     for (const fact of answeredFacts(answers).filter(one => answers[FACT + one] !== 'yes'))
@@ -144,7 +146,7 @@ export function storeAnswer(answers, id, value, shown) {
  * @param {Answers} answers
  */
 export function forgetChanges(answers) {
-  for (const id of ['known', 'noted', 'signs', 'rejected', 'cleared', 'before', 'written', 'consent', ...TOPIC_LISTS,
+  for (const id of ['known', 'noted', 'signs', 'rejected', 'cleared', 'unticked', 'before', 'written', 'consent', NEW_CONCERN, ...TOPIC_LISTS,
     ...answeredFacts(answers).map(fact => FACT + fact)])
     delete answers[id];
   dropDescriptions(answers);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The questions of the concern screen, from the record's schemas, and the answers to show in them.
 import {areaQuestion} from './area.js';
-import {AGAIN, FACT, TOPIC, answeredFacts, listOf, noteOf, tickedTopics} from './concern-answers.js';
+import {FACT, NEW_CONCERN, TOPIC, answeredFacts, listOf, noteOf, tickedTopics} from './concern-answers.js';
+import {questionFor} from './records/step-fields.js';
 
 /** @typedef {import('./types').Answers} Answers */
 /** @typedef {import('./types').Question} Question */
@@ -11,6 +12,7 @@ const DANGER = 'immediate-danger';
 const ASKED_AGAIN = 'You answered No, but your note may suggest otherwise. Answer this question again.';
 const NEEDS_NOTE = 'This does not mean that the child is safe. Describe what you have seen or heard in your note, above.';
 const ALREADY_RECORDED = 'Your earlier choices are in the record, and still count. Only tick what is new.';
+const STILL_REPORTED = 'This has been reported, and a later answer does not withdraw it. If it was a mistake, untick it or change that entry in the record.';
 const MAY_BE_DANGER = 'If you think the child could be in danger, call 999. You do not need to be sure.';
 
 /**
@@ -20,10 +22,13 @@ const MAY_BE_DANGER = 'If you think the child could be in danger, call 999. You 
  * @returns {Answers}
  */
 export function shownAnswers(answers, {result: {form}, reporter, schema, errors}) {
-  const facts = Object.entries(form.answers).filter(([fact]) => !listOf(answers.cleared).includes(fact)).map(([fact, answer]) =>
+  const facts = Object.entries(form.answers).filter(([fact, answer]) => answer === 'yes' || !listOf(answers.cleared).includes(fact)).map(([fact, answer]) =>
     [FACT + fact, form.contradicted.includes(fact) || answer === 'unknown' && !schema.properties[fact]?.oneOf ? '' : answer]);
-  const leftOut = answeredFacts(answers).map(fact => FACT + fact).filter(id => answers[id] === '' || id in errors);
-  return {...answers, ...Object.fromEntries(facts), ...Object.fromEntries(leftOut.map(id => [id, answers[id]])), reporter,
+  const overruled = answeredFacts(answers).filter(fact =>
+    form.answers[fact] === 'yes' && answers[FACT + fact] !== 'yes' && !listOf(answers.before).includes(fact));
+  const leftOut = answeredFacts(answers).filter(fact => answers[FACT + fact] === '' || FACT + fact in errors || overruled.includes(fact));
+  return {...answers, ...Object.fromEntries(facts), ...Object.fromEntries(leftOut.map(fact => [FACT + fact, answers[FACT + fact]])), reporter,
+    overruled: [...overruled, ...listOf(answers.unticked).filter(fact => form.answers[fact] === 'yes')],
     signs: form.signs.map(sign => sign.fact).filter(fact => form.answers[fact] === 'yes')};
 }
 
@@ -40,7 +45,8 @@ function factQuestion(fact, shown, {schema, errors}) {
     return {id, kind: 'text', ask: title, hint: description, error: errors[id], note: null};
   return {id, kind: 'choice', ask: title, hint: description, inline: oneOf.length <= 3,
     options: oneOf.map(choice => ({value: choice.enum[0], label: choice.title})),
-    note: shown[id] === '' ? ASKED_AGAIN : fact === DANGER && shown[id] === 'unknown' ? MAY_BE_DANGER : null};
+    note: shown[id] === '' ? ASKED_AGAIN : listOf(shown.overruled).includes(fact) ? STILL_REPORTED
+      : fact === DANGER && shown[id] === 'unknown' ? MAY_BE_DANGER : null};
 }
 
 /** @param {Concern} concern @returns {Question[]} */
@@ -76,19 +82,19 @@ function shortQuestion({id, ask, help: hint, event, field, options}, shown, conc
     ({name: group ?? '', options: options.filter(option => option.group === group)}));
   const needsNote = listOf(shown[id]).includes('nothing-fits') && !noteOf(shown);
   const hasEarlier = id === 'topics' && concern.keptRecord?.events.some(one => one.type === event);
-  return [{id, kind: 'groups', ask, hint, groups, note: concern.errors[id] ?? (needsNote ? NEEDS_NOTE : hasEarlier ? ALREADY_RECORDED : null)}];
+  return [{id, kind: 'groups', ask, hint, groups, foldedAs: field === 'topics' ? 'Show the choices' : undefined,
+    note: concern.errors[id] ?? (needsNote ? NEEDS_NOTE : hasEarlier ? ALREADY_RECORDED : null)}];
 }
 
 /**
  * Returns the library's next questions, as far as the first that has a choice of answers. A number can be left empty.
- * In an emergency, the only question is whether a repeated report is new.
+ * There are none in an emergency.
  * @param {string[]} asked
  * @param {Concern} concern
  */
 function nextFacts(asked, {result}) {
-  const step = result.result.next_steps.find(one => one.act === 'facts');
-  const open = Object.entries(step?.schema.properties ?? {}).filter(([fact]) => !['at', 'reporter', ...asked].includes(fact))
-    .filter(([fact]) => !result.summary.danger || fact === AGAIN);
+  const step = result.summary.danger ? null : result.result.next_steps.find(one => one.act === 'facts');
+  const open = Object.entries(step?.schema.properties ?? {}).filter(([fact]) => !['at', 'reporter', 'record-keeper', ...asked].includes(fact));
   const last = open.findIndex(([, property]) => property.oneOf);
   return open.slice(0, last < 0 ? open.length : last + 1).map(([fact]) => fact);
 }
@@ -104,6 +110,26 @@ const noteQuestion = (hasEarlierNotes, error) => ({id: 'known', kind: 'lines', e
 /** @param {Concern} concern @returns {Question} */
 const dateQuestion = ({date, errors}) => ({id: 'noted', kind: 'text', ask: 'When did you see or hear this? (optional)',
   hint: 'For example, yesterday or 21/12/2026. Leave this empty for today.', note: date, error: errors.noted});
+
+/** @param {Concern} concern @returns {Question[]} */
+function newConcernQuestion({noteSchema}) {
+  const property = noteSchema?.properties[NEW_CONCERN];
+  return property ? [questionFor(NEW_CONCERN, property, false)] : [];
+}
+
+/**
+ * A fact that an earlier report confirmed still needs an answer when a new note suggests it.
+ * @param {import('./types').Suggestion} suggestion
+ * @param {Answers} answers
+ * @param {Concern} concern
+ */
+function suggestionState({fact, state}, answers, {result}) {
+  if (state !== 'confirmed')
+    return state;
+  if (listOf(answers.rejected).includes(fact))
+    return 'rejected';
+  return result.result.next_steps.some(step => step.act === 'note-reviewed' && fact in step.schema.properties) ? 'open' : state;
+}
 
 /**
  * The questions to ask if the library cannot make a record.
@@ -122,7 +148,7 @@ export const plainQuestions = tools => ({first: [areaQuestion(tools)], rest: [no
  */
 export function concernQuestions(answers, shown, concern, suggested, tools) {
   const {result, schema, errors, note, record, keptRecord} = concern;
-  const suggestions = suggested.map(one =>
+  const suggestions = suggested.map(one => ({...one, state: suggestionState(one, answers, concern)})).map(one =>
     ({...one, answer: {confirmed: 'yes', rejected: 'no', open: shown[FACT + one.fact] === 'unknown' ? 'unknown' : ''}[one.state]}));
   const placed = [DANGER, ...suggestions.map(one => one.fact), ...listOf(answers.signs)];
   const short = result.form.questions.filter(({id}) => !placed.includes(id)).flatMap(question => shortQuestion(question, shown, concern));
@@ -141,7 +167,7 @@ export function concernQuestions(answers, shown, concern, suggested, tools) {
       ...short.slice(0, firstTopics),
       noteQuestion(result.form.notes.some(one => one.id !== note.id), errors.known),
       ...result.suggested ? [/** @type {Question} */ ({id: 'suggestions', kind: 'suggestions', ask: '', hint: result.hint_words, suggestions})] : [],
-      ...noteOf(answers) ? [dateQuestion(concern)] : [],
+      ...noteOf(answers) ? [...newConcernQuestion(concern), dateQuestion(concern)] : [],
       ...short.slice(firstTopics),
       signsQuestion(concern),
       ...answered.length + next.length > 0 ? [/** @type {Question} */ ({id: 'more', kind: 'heading', ask: 'More questions (optional)'})] : [],

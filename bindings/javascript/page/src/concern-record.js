@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Turns the answers on the concern screen into a record. Each time, it adds them to the record as it was last saved or
 // opened. So a stored event never changes, and somebody who changes their mind before saving leaves no trail.
-import {FACT, forgetChanges, givenFacts, listOf, noteOf, textOf, tickedIndicators, tickedTopics} from './concern-answers.js';
+import {FACT, NEW_CONCERN, forgetChanges, givenFacts, listOf, noteOf, textOf, tickedIndicators, tickedTopics} from './concern-answers.js';
 import {readDay} from './days.js';
 import {AreaRecord, Rejected} from './records/area-record.js';
 import {STEP_DONE} from './records/progress.js';
@@ -20,6 +20,7 @@ import {capitalised, readField} from './records/step-fields.js';
 const NO_NOTE = {id: null, text: ''};
 const OTHER_TOPICS = 'This area has different topics, so the answer leaves out those that you chose. Choose them again.';
 const HIDDEN_BY_DATE = 'With this date, your note may be treated as already dealt with. Leave this empty, and put the date in your note.';
+const UNTICKED = 'Unticked in the list of signs';
 const TOO_LONG = 'This note is too long, so none of it has been read. Shorten it.';
 
 /**
@@ -67,7 +68,7 @@ async function reopen(answers, tools) {
   const {form} = await evaluate(record);
   forgetChanges(answers);
   Object.assign(answers, {area: record.area === 'england' ? '' : record.area, reference: record.id,
-    reporter: form.reporter === 'unknown' ? '' : form.reporter ?? ''});
+    reporter: form.keeper ?? (form.reporter === 'unknown' ? '' : form.reporter ?? '')});
   return {record, author: textOf(answers, 'author'), facts: form.answers, reporter: String(answers.reporter)};
 }
 
@@ -100,14 +101,12 @@ async function begin(tools, kept, area, reference, cache) {
  * Sorts the answers about facts into those that the area's rules accept, errors, and facts that the rules do not have.
  * @param {Answers} answers
  * @param {Promise<Schema>} described
- * @param {Kept | null} kept
  * @param {Tools} tools
  */
-async function readFacts(answers, described, kept, tools) {
-  const cleared = listOf(answers.cleared).filter(fact => kept?.facts[fact] === 'yes').map(fact => [fact, 'unknown']);
+async function readFacts(answers, described, tools) {
   /** @type {{facts: Fields, errors: Record<string, string>, others: string[]}} */
   const read = {facts: {}, errors: {}, others: []};
-  for (const [fact, answer] of [...cleared, ...Object.entries(givenFacts(answers))]) {
+  for (const [fact, answer] of Object.entries(givenFacts(answers))) {
     const {properties} = await described;
     const property = Object.hasOwn(properties, fact) ? properties[fact] : null;
     if (property?.type === 'integer') {
@@ -128,14 +127,13 @@ async function readFacts(answers, described, kept, tools) {
 /**
  * @param {AreaRecord} record
  * @param {string} text
- * @param {string} at
- * @param {Fields} author
+ * @param {Fields} fields
  * @returns {Promise<{record: AreaRecord, note: Note}>}
  */
-async function writeNote(record, text, at, author) {
+async function writeNote(record, text, fields) {
   if (text === '')
     return {record, note: NO_NOTE};
-  const added = await record.add('note', {text, at, ...author});
+  const added = await record.add('note', {text, ...fields});
   return {record: added, note: {id: added.events.at(-1)?.id ?? null, text}};
 }
 
@@ -155,48 +153,75 @@ function verdicts(answers, facts, hasEarlierReviews) {
 }
 
 /**
- * Adds the answers that come after the notes. A fact that a review confirms needs no entry of its own, unless it replaces an
- * earlier answer. The other answers come last, because they are also about what was confirmed.
+ * A later answer does not withdraw a sign of harm, so unticking one corrects the latest entry that reported it.
  * @param {AreaRecord} record
- * @param {Record<string, string>} said the verdicts
- * @param {Fields} facts
+ * @param {string[]} facts
  * @param {Fields} author
- * @param {Kept | null} kept
  */
-async function writeAnswers(record, said, facts, author, kept) {
-  const hasNotes = Object.keys(said).length > 0 && record.events.some(event => event.type === 'note');
-  const notes = hasNotes ? (await evaluate(record)).form.notes : [];
-  const plain = Object.entries(facts).filter(([fact]) =>
-    said[fact] !== 'confirmed' || kept?.facts[fact] !== undefined || !notes.some(note => note.reviewable.includes(fact)));
+async function correctUnticked(record, facts, author) {
+  const events = facts.length > 0 ? (await record.currentEvents()).reverse() : [];
   let changed = record;
-  for (const {id, reviewable} of notes) {
-    const review = Object.entries(said).filter(([fact]) => reviewable.includes(fact));
-    if (review.length > 0)
-      changed = await changed.add('note-reviewed', {note: id, ...Object.fromEntries(review), ...author});
+  for (const fact of facts) {
+    const entry = events.find(event => ['yes', 'confirmed'].includes(event[fact]));
+    if (entry)
+      changed = await changed.correct(entry.id, UNTICKED, {[fact]: entry[fact] === 'yes' ? 'unknown' : 'unsure', ...author});
   }
-  return plain.length > 0 ? changed.add('facts', {...Object.fromEntries(plain), ...author}) : changed;
+  return changed;
 }
 
 /**
- * Adds the topics and descriptions, after the facts that were answered before them.
+ * Adds the reviews of the notes. A verdict is about the notes that have none for that fact yet, or otherwise about the latest.
+ * So an answer about a new note neither repeats nor withdraws an earlier report.
+ * @param {AreaRecord} record
+ * @param {Record<string, string>} said the verdicts
+ * @param {Fields} author
+ * @returns {Promise<{record: AreaRecord, confirmed: string[]}>}
+ */
+async function writeReviews(record, said, author) {
+  if (Object.keys(said).length === 0 || !record.events.some(event => event.type === 'note'))
+    return {record, confirmed: []};
+  const [{form}, events] = await Promise.all([evaluate(record), record.currentEvents()]);
+  const reviews = events.filter(event => event.type === 'note-reviewed').reverse();
+  /** @param {string} fact */
+  const notesAbout = fact => {
+    const all = form.notes.filter(note => note.reviewable.includes(fact));
+    const open = all.filter(({id}) => (reviews.find(review => review.note === id && fact in review)?.[fact] ?? 'unsure') === 'unsure');
+    return open.length > 0 ? open : all.slice(-1);
+  };
+  const targets = new Map(Object.keys(said).map(fact => [fact, notesAbout(fact)]));
+  let changed = record;
+  for (const note of form.notes) {
+    const review = Object.entries(said).filter(([fact]) => targets.get(fact)?.includes(note));
+    if (review.length > 0)
+      changed = await changed.add('note-reviewed', {note: note.id, ...Object.fromEntries(review), ...author});
+  }
+  return {record: changed, confirmed: Object.keys(said).filter(fact => said[fact] === 'confirmed' && targets.get(fact)?.length)};
+}
+
+/** @param {AreaRecord} record @param {Fields} facts @param {Fields} author */
+const writeFacts = (record, facts, author) => Object.keys(facts).length > 0 ? record.add('facts', {...facts, ...author}) : record;
+
+/**
+ * Adds the topics, descriptions and facts as one entry, so that they make one report.
  * @param {AreaRecord} record
  * @param {Answers} answers
  * @param {Fields} facts
  * @param {Fields} author
- * @returns {Promise<{record: AreaRecord, later: Fields, error?: string}>} `later` has the facts that are still to be added
+ * @returns {Promise<{record: AreaRecord, error?: string}>}
  */
-async function writeObserved(record, answers, facts, author) {
+async function writeForm(record, answers, facts, author) {
   const topics = tickedTopics(answers);
   if (topics.length === 0)
-    return {record, later: facts};
-  const [before, later] = [true, false].map(isBefore =>
-    Object.fromEntries(Object.entries(facts).filter(([fact]) => listOf(answers.before).includes(fact) === isBefore)));
-  const start = Object.keys(before).length > 0 ? await record.add('facts', {...before, ...author}) : record;
+    return {record: await writeFacts(record, facts, author)};
   try {
-    return {record: await start.add('observed', {topics, indicators: tickedIndicators(answers), ...author}), later};
+    const added = await record.add('observed', {topics, indicators: tickedIndicators(answers), ...facts, ...author});
+    // A description outweighs a "no" in its own entry. A "no" that was given after it can say that the danger is over.
+    const later = Object.entries(facts).filter(([fact, answer]) => answer === 'no' && !listOf(answers.before).includes(fact));
+    const counted = later.length > 0 ? (await evaluate(added)).form.answers : {};
+    return {record: await writeFacts(added, Object.fromEntries(later.filter(([fact]) => counted[fact] === 'yes')), author)};
   } catch (error) {
     if (error instanceof Rejected && ['topics', 'indicators'].includes(error.field ?? ''))
-      return {record, later: facts, error: OTHER_TOPICS};
+      return {record: await writeFacts(record, facts, author), error: OTHER_TOPICS};
     throw error;
   }
 }
@@ -236,29 +261,37 @@ async function build(answers, kept, reference, tools, cache) {
   // The first answer does not wait for this before it asks for the result.
   const described = once(cache, `facts ${area}`, () => start.describe('facts'));
 
-  const at = String(answers.written ?? tools.now());
-  const written = await unlessRejected(() => writeNote(start, noteOf(answers), at, author), 'text', rejected => {
-    errors.known = rejected.code === 'too-large' ? TOO_LONG : capitalised(rejected.message);
-    return {record: start, note: NO_NOTE};
-  });
-  const {facts, others, errors: wrong} = await readFacts(answers, described, kept, tools);
-  const role = String(answers.reporter ?? '');
+  const role = String(answers.reporter || kept?.reporter || '');
   const reporter = role === '' || role === kept?.reporter || (await described).properties.reporter?.oneOf?.some(choice => choice.enum[0] === role)
     ? role : '';
+  const isNewRole = reporter !== '' && reporter !== kept?.reporter;
+  const at = String(answers.written ?? tools.now());
+  const corrected = await correctUnticked(start, listOf(answers.unticked).filter(fact => kept?.facts[fact] === 'yes'), author);
+  const noteSchema = kept && noteOf(answers) ? await once(cache, `note ${area}`, () => start.describe('note')) : null;
+  const noteFields = {at, ...isNewRole ? {reporter} : {}, ...answers[NEW_CONCERN] ? {[NEW_CONCERN]: answers[NEW_CONCERN]} : {}, ...author};
+  const written = await unlessRejected(() => writeNote(corrected, noteOf(answers), noteFields), 'text', rejected => {
+    errors.known = rejected.code === 'too-large' ? TOO_LONG : capitalised(rejected.message);
+    return {record: corrected, note: NO_NOTE};
+  });
+  const {facts, others, errors: wrong} = await readFacts(answers, described, tools);
   const said = verdicts(answers, facts, kept !== null);
   // A fact from another area's rules may be a sign of harm here too, so it is kept in words.
-  let record = others.length > 0 ? await written.record.add('note', {text: others.join(', '), ...author}) : written.record;
-  const {record: observed, later, error} = await writeObserved(record, answers, facts, author);
-  if (error)
-    errors.topics = error;
-  record = await writeAnswers(observed, said, reporter === (kept?.reporter ?? '') ? later : {reporter: reporter || 'unknown', ...later}, author, kept);
+  const noted = others.length > 0 ? await written.record.add('note', {text: others.join(', '), ...author}) : written.record;
+  const reviewed = await writeReviews(noted, said, author);
+  // Whoever uses this screen keeps the record. A fact that a review confirms has been reported already.
+  const form = await writeForm(reviewed.record, answers, {
+    ...isNewRole ? {reporter, 'record-keeper': reporter} : {},
+    ...Object.fromEntries(Object.entries(facts).filter(([fact]) => !reviewed.confirmed.includes(fact)))}, author);
+  if (form.error)
+    errors.topics = form.error;
+  let {record} = form;
   if (answers.consent)
     record = await record.add('referral-details', {consent: answers.consent, ...author});
   // Somebody who saves, and then gives their name, expects to find it in the file.
   if (kept && record.revision === start.revision && name && name !== kept.author)
     record = await record.add('facts', {reporter: reporter || 'unknown', ...author});
   const [result, schema] = await Promise.all([evaluate(record), described]);
-  return {record, result, schema, note: written.note, reporter, errors: {...errors, ...wrong}, keptRecord: kept?.record ?? null};
+  return {record, result, schema, noteSchema, note: written.note, reporter, errors: {...errors, ...wrong}, keptRecord: kept?.record ?? null};
 }
 
 /**

@@ -17,6 +17,7 @@ export interface ConcernForm {
   questions: FormQuestion[];
   started: boolean;
   reporter: string | null;
+  keeper: string | null;
   decides: boolean;
   answers: Record<string, string>;
   notes: {id: string; reviewable: string[]}[];
@@ -52,6 +53,8 @@ export interface Concern {
   result: ConcernResult;
   /** Of the event `facts`. */
   schema: Schema;
+  /** Of the event `note`, if a note is being added to a saved record. */
+  noteSchema: Schema | null;
   note: Note;
   /** The date that was entered for the note, in words. */
   date?: string | null;

@@ -134,10 +134,11 @@ function boxes(question, value, changed) {
  * @param {Changed} changed
  * @returns {Field}
  */
-function groupsField({id: name, ask, hint}, answers, changed) {
+function groupsField({id: name, ask, hint, foldedAs}, answers, changed) {
   const id = idOf(name);
   const place = element('div', {class: 'sg-groups'});
   const note = element('p', {class: 'govuk-body sg-note', id: `${id}-note`});
+  const fold = foldedAs ? details(foldedAs, place) : null;
   const groups = new Map();
   /** @param {import('./types').Option} option */
   const makeBox = option => ({node: checkbox(id, option, false, () => changed(name, tickedIn(place))), show() {}});
@@ -154,12 +155,14 @@ function groupsField({id: name, ask, hint}, answers, changed) {
   return {
     node: element('fieldset', {class: 'govuk-fieldset sg-q', id, 'aria-describedby': `${id}-hint ${id}-note`},
       element('legend', {class: 'govuk-fieldset__legend govuk-fieldset__legend--m'}, ask),
-      element('div', {id: `${id}-hint`, class: 'govuk-hint'}, hint ?? ''), place, note),
+      element('div', {id: `${id}-hint`, class: 'govuk-hint'}, hint ?? ''), fold ?? place, note),
     show(now) {
       const answer = answers[name];
       keepInPlace(place, groups, now.groups ?? [], group => group.name, makeGroup);
       for (const box of place.querySelectorAll('input'))
         box.checked = Array.isArray(answer) && answer.includes(box.value);
+      if (fold && tickedIn(place).length > 0)
+        fold.open = true;
       note.hidden = !now.note;
       note.textContent = now.note ?? '';
     },

@@ -49,6 +49,8 @@ export interface PlaceSearch {
 }
 
 export interface Question {
+  /** For `groups`: the line that shows the choices, if they start hidden. */
+  foldedAs?: string;
   id: string;
   kind: 'choice' | 'list' | 'text' | 'lines' | 'boxes' | 'checkboxes' | 'groups' | 'heading' | 'suggestions' | 'area';
   ask: string;

@@ -3,7 +3,7 @@
 // The agencies that were asked for information, and their replies.
 import {dayInWords} from '../days.js';
 import {button, element, paragraph} from '../elements.js';
-import {canRecord, dateOf, isOpen, itemButton, openItem, stateTag} from '../records/checklist.js';
+import {REMINDER, canRecord, dateOf, isOpen, itemButton, openItem, stateTag} from '../records/checklist.js';
 import {saveDocument} from '../records/parts.js';
 
 /** @typedef {import('../records/types').ChecklistItem} ChecklistItem */
@@ -12,7 +12,6 @@ import {saveDocument} from '../records/parts.js';
 
 export const REQUEST = 'information-requested';
 const RETURN = 'information-received';
-const REMINDER = 'reminder-sent';
 
 /** @param {ChecklistItem} item */
 export const isReturn = item => item.act === RETURN && item.subject !== null;

@@ -11,19 +11,24 @@ import {capitalised} from './step-fields.js';
 /** @typedef {(item: ChecklistItem) => void} OpenItem */
 
 /** @type {Record<ChecklistItem['state'], string>} */
-const STATES = {'overdue': 'Overdue', 'due': 'To do', 'later': 'Later', 'done': 'Done', 'not-needed': 'Not needed', 'not-recorded': 'Not recorded'};
+const STATES = {'overdue': 'Overdue', 'due': 'To do', 'advice': 'Advice', 'later': 'Later', 'done': 'Done',
+  'not-needed': 'Not needed', 'not-recorded': 'Not recorded'};
+
+export const REMINDER = 'reminder-sent';
+const REPLIES = ['information-received', 'return-received', 'evidence-received'];
 
 // The more urgent comes last.
 const URGENT = ['today', 'now'];
 
 /** @type {[string, ChecklistItem['state'][]][]} */
-const FOLDED = [['Later steps', ['later']], ['Steps that are done', ['done']], ['Steps not recorded or not needed', ['not-recorded', 'not-needed']]];
+const FOLDED = [['Advice', ['advice']], ['Later steps', ['later']], ['Steps that are done', ['done']],
+  ['Steps not recorded or not needed', ['not-recorded', 'not-needed']]];
 
 /** @param {ChecklistItem} item */
 export const isOpen = item => item.state === 'due' || item.state === 'overdue';
 
 /** @param {ChecklistItem} item */
-export const canRecord = item => item.act !== null && item.state !== 'done' && item.state !== 'not-needed';
+export const canRecord = item => item.act !== null && !['done', 'not-needed', 'advice'].includes(item.state);
 
 /**
  * Opens the form that completes an item. It does not ask what the item already says, such as which agency replied.
@@ -62,6 +67,12 @@ export function dateOf({state, done, due, suggested}) {
 export const itemButton = (label, subject, press) => element('button', {type: 'button', class: 'sg-link sg-screen', click: press,
   'aria-label': `${label}: ${subject}`}, label);
 
+/**
+ * The step for an overdue return is to chase it, but only the reply completes it.
+ * @param {ChecklistItem} item
+ */
+export const needsChasing = ({state, act, subject}) => state === 'overdue' && subject !== null && REPLIES.includes(String(act));
+
 /** @param {ChecklistItem} item @param {OpenItem} open */
 function row(item, open) {
   return element('li', {},
@@ -69,7 +80,7 @@ function row(item, open) {
       element('span', {class: 'sg-checklist__state'}, stateTag(item), ' ', dateOf(item)),
       item.ended_because ? element('span', {class: 'sg-small sg-typed'}, item.ended_because) : null,
       item.who && canRecord(item) ? element('span', {class: 'sg-small'}, `Who: ${item.who}`) : null),
-    canRecord(item) ? itemButton('Record', item.name, () => open(item)) : null);
+    canRecord(item) ? itemButton(needsChasing(item) ? 'Record a reply' : 'Record', item.name, () => open(item)) : null);
 }
 
 /** @param {ChecklistItem[]} items @param {OpenItem} open */

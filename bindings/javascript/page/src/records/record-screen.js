@@ -280,7 +280,7 @@ function show(screen, tools, answers, earlier) {
   }
 
   /** @param {RecordView} view @param {import('./types').Sections} sections */
-  function showRecord(view, {answer, beside = [], below = [], isHistoryFolded}) {
+  function showRecord(view, {above = null, answer, beside = [], below = [], isHistoryFolded}) {
     const {record, evaluation} = view;
     const {summary} = evaluation;
     const changed = earlier !== null && earlier !== summary.headline
@@ -291,7 +291,7 @@ function show(screen, tools, answers, earlier) {
     turnTo(screen.recordTitle ?? screen.title, false,
       paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'), statusLine(evaluation),
       // Removing the last confirmation would move the control that is being used.
-      confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null, changed, missingRulesNote(record),
+      confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null, changed, missingRulesNote(record), above,
       element('div', {class: beside.some(Boolean) ? 'sg-two' : 'sg-narrow'},
         element('div', {}, card, actions(view)),
         element('div', {}, ...beside)),

@@ -2,7 +2,7 @@
 /* eslint-env browser */
 // The events that can be added to a record: the likely ones first, and the rest by stage.
 import {button, details, element} from '../elements.js';
-import {isOpen, openItem} from './checklist.js';
+import {REMINDER, isOpen, needsChasing, openItem} from './checklist.js';
 import {STEP_DONE} from './progress.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
@@ -67,6 +67,12 @@ export function nextSteps(view, frequent = []) {
 export function firstStepButton(view) {
   const {checklist, summary} = view.evaluation;
   const item = checklist.find(({id}) => id === summary.steps[0]?.checklist_id);
+  if (item && needsChasing(item)) {
+    return element('div', {class: 'sg-screen sg-first-step sg-buttons'},
+      button('Record that you chased', () => view.openStep(REMINDER, {values: {agencies: [String(item.subject)]},
+        schema: view.evaluation.result.next_steps.find(step => step.act === REMINDER)?.schema}), true),
+      button('Record their reply', () => openEvent(view, String(item.act), item)));
+  }
   return item && isOpen(item)
     ? element('div', {class: 'sg-screen sg-first-step'}, button('Record this step', () => openEvent(view, String(item.act), item), true),
       item.subject ? element('span', {class: 'sg-small'}, `This records: ${item.done_label}`) : null) : null;

@@ -89,7 +89,7 @@ export interface ChecklistItem {
   urgency: Summary['urgency'];
   ended_because: string | null;
   section: string | null;
-  state: 'done' | 'due' | 'overdue' | 'later' | 'not-needed' | 'not-recorded';
+  state: 'done' | 'due' | 'overdue' | 'advice' | 'later' | 'not-needed' | 'not-recorded';
   who: string | null;
   due: string | null;
   suggested: boolean;
@@ -196,6 +196,8 @@ export interface RecordView {
 }
 
 export interface Sections {
+  /** What must be on a phone's first screen, before the answer. */
+  above?: Node | null;
   /** Replaces the usual card with the library's summary. */
   answer?: Node;
   /** To the right of the answer on a desktop, and below it on a phone. */

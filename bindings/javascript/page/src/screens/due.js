@@ -9,6 +9,7 @@ import {addEvent, upgrade} from '../due/events.js';
 import {firstPage} from '../due/first-page.js';
 import {button, element, paragraph} from '../elements.js';
 import {checklistOf, isOpen} from '../records/checklist.js';
+import {describeEvent, eventTitle} from '../records/history.js';
 import {documentsOf} from '../records/parts.js';
 import {STEP_DONE} from '../records/progress.js';
 import {resultTable} from '../records/sections.js';
@@ -34,7 +35,8 @@ const resultOf = view => /** @type {import('../concern-types').ConcernResult} */
  * @param {{name?: string, schema: import('../records/types').Schema}} step
  */
 function openJudgement(view, {schema, name = schema.title}) {
-  const {reporter} = resultOf(view).form;
+  const {form} = resultOf(view);
+  const reporter = form.keeper ?? form.reporter;
   view.openStep('judgement', {title: name, values: reporter && reporter !== 'unknown' ? {by: reporter.replaceAll('-', ' ')} : {},
     schema: {...schema, properties: Object.fromEntries(Object.entries(schema.properties).filter(([field]) => field !== 'at'))}});
 }
@@ -51,6 +53,7 @@ function open(view, type, item) {
   } else {
     const starts = view.record.starts();
     view.openStep(type, {
+      schema: view.evaluation.result.next_steps.find(step => step.act === type)?.schema,
       fixed: item?.fields,
       intro: item?.due ? [paragraph(`${item.suggested ? 'Suggested date:' : 'Due'} ${dayInWords(item.due)}.`)] : [],
       apply: async (record, fields) => addEvent(record, (await starts).find(one => one.type === type) ?? {type, timescales: []},
@@ -73,7 +76,7 @@ function doneButton(view, clock) {
 }
 
 /**
- * A new report comes first, and then the next steps that have no due date.
+ * The next steps that have no due date.
  * @param {RecordView} view
  */
 function additions(view) {
@@ -83,8 +86,7 @@ function additions(view) {
   const likely = [...new Set(result.next_steps.filter(step => !step.clock).map(step => step.act))]
     .filter(act => act in view.schemas && ![...REPORTS, 'judgement', STEP_DONE].includes(act));
   return element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Add to the record'),
-    element('div', {class: 'sg-buttons'}, button('Add a note or new information', () => addReport(view.answers, view.tools)),
-      ...judgements.map(step => button(step.name, () => openJudgement(view, step))),
+    element('div', {class: 'sg-buttons'}, ...judgements.map(step => button(step.name, () => openJudgement(view, step))),
       ...likely.map(act => button(view.schemas[act].title, () => openEvent(view, act)))),
     otherSteps(view, [...REPORTS, ...likely], act => openEvent(view, act)));
 }
@@ -119,8 +121,28 @@ function dangerCheck(view) {
 function otherItems(view) {
   const {result, checklist} = view.evaluation;
   const dated = new Set(result.due.map(clock => clock.checklist_id));
-  const items = checklist.filter(item => item.ended_because || (isOpen(item) && !dated.has(item.id)));
+  const items = checklist.filter(item => item.ended_because || item.state === 'advice' || (isOpen(item) && !dated.has(item.id)));
   return checklistOf(view, {items, title: 'Other steps', open: item => openEvent(view, String(item.act), item)});
+}
+
+/**
+ * Returns the schemas that need more than the library gives, so that stored entries can be read and corrected.
+ * A decision names reports by their ids, and an observation can include any fact.
+ * @param {RecordView} view
+ */
+function schemas(view) {
+  const {events, schemas: all} = view;
+  const covered = new Set(events.flatMap(event => event.covers ?? []));
+  /** @type {import('../records/types').Choice[]} */
+  const oneOf = events.filter(event => REPORTS.includes(event.type) || covered.has(event.id))
+    .map(event => ({enum: [event.id], title: eventTitle(view, event), description: describeEvent(view, event).join('. ')}));
+  const given = new Set(events.filter(event => event.type === 'observed').flatMap(Object.keys));
+  /** @param {string} type @param {import('../records/types').Schema['properties']} more */
+  const extended = (type, more) => [type, {...all[type], properties: {...all[type].properties, ...more}}];
+  return Object.fromEntries([
+    extended('observed', Object.fromEntries(Object.entries(all.facts.properties).filter(([name]) => given.has(name)))),
+    ...Object.keys(all).filter(type => all[type].properties.covers)
+      .map(type => extended(type, {covers: {...all[type].properties.covers, items: {type: 'string', oneOf}}}))]);
 }
 
 /** @param {RecordView} view */
@@ -132,6 +154,7 @@ async function sections(view) {
   // On a record, the action comes before the level.
   answer?.querySelector('.sg-facts')?.before(answer.querySelector('#level') ?? '');
   return {
+    above: element('div', {class: 'sg-screen sg-buttons'}, button('Add a note or new information', () => addReport(view.answers, view.tools))),
     answer,
     beside: [dangerCheck(view), needsOfficer ? paragraph(`Designated officer: ${ownOfficer(view.record.area)}`) : null,
       dueDates(running, clock => doneButton(view, clock)), additions(view), doneSteps(clocks), otherItems(view), documentsOf(view)],
@@ -153,5 +176,6 @@ export const due = {
   upgrade,
   firstPage,
   typed: answers => [String(answers.when ?? '')],
+  schemas,
   sections,
 };

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node, browser */
+// A case over several days, as a school and as children's social care keep it.
+import assert from 'node:assert/strict';
+import {after, before, test} from 'node:test';
+import {answered, press, start, type} from './browser.mjs';
+import {addReport, entries, evaluate, openFile, savedRecord} from './concern.mjs';
+import {task} from './task.mjs';
+
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const ADD = 'Add to the record';
+const FIRST_STEP = 'Record this step';
+const DAY = 24 * 60 * 60 * 1000;
+
+const stored = events => ({'safeguard-record': 1, kind: 'concern', id: 'r', area: 'kent',
+  events: events.map((event, index) => ({id: `e${index + 1}`, at: '2026-12-21', ...event}))});
+const openTasks = ({checklist}) => checklist.filter(({state}) => ['due', 'overdue'].includes(state)).map(({id}) => id.split('@')[0]).sort();
+
+async function click(page, selector) {
+  await page.click(selector);
+  await answered(page);
+}
+
+task('a school writes three notes, refers, chases and challenges a refusal', () => pages, async ({open, check}) => {
+  let page = await open('#concern/kent/teacher', {now: new Date('2026-12-07T10:00Z')});
+  await type(page, '#q-known', 'He came to school without a coat.');
+  for (const note of ['He was very tired in class.', 'He is neglected at home.']) {
+    await savedRecord(page);
+    await page.evaluate(time => window.passTime(time), DAY);
+    await type(page, '#q-known', note);
+    await click(page, '#q-new-concern-q-yes');
+  }
+  await click(page, '#q-suggestion-neglect-q-yes');
+  await press(page, 'Continue to the record');
+  assert.notEqual(await page.locator('.sg-tag--advice').count(), 0);
+  assert.equal(await page.locator('li:has(.sg-tag--advice) button').count(), 0);
+  await press(page, FIRST_STEP);
+  await press(page, ADD);
+  const referred = await savedRecord(page);
+  assert.deepEqual(referred.events.map(event => [event.type, event['record-keeper'] ?? event['new-concern'] ?? []].flat().join(' ')),
+    ['note', 'facts teacher', 'note true', 'note true', 'note-reviewed', 'referral-sent']);
+
+  page = await openFile(await open('', {now: new Date('2026-12-14T10:00Z')}), referred);
+  const tasks = async () => openTasks(await evaluate(pages, await savedRecord(page), '2026-12-14T10:00'));
+  for (const part of [page.locator('#answer'), page.getByRole('button', {name: /^Add a note/})]) {
+    const {y, height} = await part.boundingBox();
+    assert.ok(y > 0 && y + height < page.viewportSize().height, 'it is on the first screen');
+  }
+  await check('school-chasing');
+  assert.deepEqual(await tasks(), ['chase-referral', 'note-reviewed', 'review-pattern/repeated-concerns']);
+  await press(page, 'No further action');
+  await press(page, ADD);
+  assert.deepEqual(await tasks(), ['challenge-decision']);
+  await press(page, FIRST_STEP);
+  await press(page, ADD);
+  assert.equal(await page.innerText('.sg-done'), 'Recorded: Decision accepted or challenged');
+  assert.deepEqual(await tasks(), []);
+});
+
+test('one form answers a repeated report', async () => {
+  const page = await openFile(await pages.open(), stored([{type: 'facts', 'record-keeper': 'social-worker', reporter: 'teacher', neglect: 'yes'},
+    {type: 'referral-received'}, {type: 'referral-decided'}, {type: 'facts', at: '2026-12-23', neglect: 'yes'}]));
+  await press(page, FIRST_STEP);
+  await page.getByLabel('It was already known').check();
+  await page.getByLabel('Reason', {exact: true}).fill('The referral said so');
+  await press(page, ADD);
+  const record = await savedRecord(page);
+  assert.deepEqual([record.events.at(-1).type, record.events.at(-1).covers], ['report-decided', ['e4']]);
+  assert.deepEqual((await evaluate(pages, record)).checklist.filter(({id, act}) => act === 'report-decided' && id.endsWith('@e4')).map(({state}) => state), ['done']);
+  assert.match(await page.textContent('#history'), /cover\? Wed 23 Dec/);
+  await addReport(page);
+  assert.equal(await page.inputValue('#q-reporter'), 'social-worker');
+});
+
+test('a later “no” leaves a sign of harm, but unticking it corrects the entry', async () => {
+  const page = await addReport(await openFile(await pages.open(), stored([{type: 'facts', neglect: 'yes', age: 7}])));
+  await click(page, '#q-fact-neglect-q-no');
+  assert.ok(await page.isChecked('[name=q-signs][value=neglect]'));
+  assert.ok(await page.isVisible('#q-fact-neglect-note'));
+  await page.getByText('Choose from a list of signs').click();
+  await click(page, '[name=q-signs][value=neglect]');
+  const record = await savedRecord(page);
+  assert.deepEqual(record.events.map(({corrects, neglect, age}) => [corrects, neglect, age]), [[undefined, 'yes', 7], ['e1', 'unknown', 7]]);
+  assert.equal((await evaluate(pages, record)).form.answers.neglect, 'unknown');
+});
+
+test('an answer about a new note neither repeats nor withdraws an earlier one', async () => {
+  const page = await pages.open('#concern/kent');
+  for (const answer of ['yes', 'yes', 'no']) {
+    await type(page, '#q-known', 'He is neglected at home.');
+    assert.equal(await page.locator('[name=q-suggestion-neglect]:checked').count(), 0);
+    await click(page, `#q-suggestion-neglect-q-${answer}`);
+    assert.ok(await page.isChecked(`#q-suggestion-neglect-q-${answer}`));
+    await savedRecord(page);
+  }
+  assert.deepEqual(entries(await savedRecord(page)).filter(event => event.type !== 'note').map(({note, neglect}) => [note, neglect]),
+    [['e1', 'confirmed'], ['e3', 'confirmed'], ['e5', 'rejected']]);
+});
