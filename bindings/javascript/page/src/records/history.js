@@ -60,6 +60,7 @@ function erasureForm(view, event) {
   const texts = names.filter(name => name.startsWith('x-') || properties[name]?.type === 'string' && !properties[name].format && !properties[name].oneOf);
   const lists = names.filter(name => properties[name]?.type === 'array' && !properties[name].items?.oneOf);
   const isCorrected = versions.some(one => one.corrects) && versions.every(one => one.type !== 'retracted');
+  /** @type {{label: string, scope: Record<string, any>}[]} */
   const choices = [...texts.length > 0 ? [{label: 'Erase only its text', scope: {only: texts}}] : [],
     ...lists.length > 0 ? [{label: 'Erase its text and lists', scope: {only: [...texts, ...lists]}}] : [],
     ...isCorrected ? [{label: 'Erase only the text that was corrected', scope: {'only-replaced': true}}] : []];
