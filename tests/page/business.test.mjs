@@ -32,8 +32,8 @@ async function reopen(page, {name, text}) {
   return page;
 }
 
-async function checkActionIsInView(page) {
-  const {y, height} = await page.getByRole('button', {name: FIRST_STEP}).boundingBox();
+async function checkActionIsInView(page, name = FIRST_STEP) {
+  const {y, height} = await page.getByRole('button', {name}).boundingBox();
   assert.equal(await page.evaluate(() => scrollY), 0);
   assert.ok(y + height <= page.viewportSize().height, `the button ends at ${y + height}`);
 }
@@ -78,7 +78,7 @@ task('a section 175 audit is chased and signed off', () => pages, async ({open, 
 
   page = await reopen(await open('', {now: new Date('2027-01-20T10:00Z')}), file);
   assert.match(await page.innerText('.sg-steps > li'), /Chase.*Elm Academy.*15 Jan 2027/s);
-  await checkActionIsInView(page);
+  await checkActionIsInView(page, 'Record that you chased');
   await check('audit-overdue');
   await press(page, 'A reminder is sent');
   await page.getByLabel('Elm Academy').check();

@@ -7,7 +7,7 @@ import {answered, press, start, type} from './browser.mjs';
 import {addReport, entries, evaluate, openFile, savedRecord} from './concern.mjs';
 import {task} from './task.mjs';
 
-let pages;
+const pages;
 before(async () => {
   pages = await start();
 });
@@ -27,7 +27,7 @@ async function click(page, selector) {
 }
 
 task('a school writes three notes, refers, chases and challenges a refusal', () => pages, async ({open, check}) => {
-  let page = await open('#concern/kent/teacher', {now: new Date('2026-12-07T10:00Z')});
+  const page = await open('#concern/kent/teacher', {now: new Date('2026-12-07T10:00Z')});
   await type(page, '#q-known', 'He came to school without a coat.');
   for (const note of ['He was very tired in class.', 'He is neglected at home.']) {
     await savedRecord(page);
@@ -45,20 +45,20 @@ task('a school writes three notes, refers, chases and challenges a refusal', () 
   assert.deepEqual(referred.events.map(event => [event.type, event['record-keeper'] ?? event['new-concern'] ?? []].flat().join(' ')),
     ['note', 'facts teacher', 'note true', 'note true', 'note-reviewed', 'referral-sent']);
 
-  page = await openFile(await open('', {now: new Date('2026-12-14T10:00Z')}), referred);
-  const tasks = async () => openTasks(await evaluate(pages, await savedRecord(page), '2026-12-14T10:00'));
-  for (const part of [page.locator('#answer'), page.getByRole('button', {name: /^Add a note/})]) {
+  const later = await openFile(await open('', {now: new Date('2026-12-14T10:00Z')}), referred);
+  const tasks = async () => openTasks(await evaluate(pages, await savedRecord(later), '2026-12-14T10:00'));
+  for (const part of [later.locator('#answer'), later.getByRole('button', {name: /^Add a note/})]) {
     const {y, height} = await part.boundingBox();
-    assert.ok(y > 0 && y + height < page.viewportSize().height, 'it is on the first screen');
+    assert.ok(y > 0 && y + height < later.viewportSize().height, 'it is on the first screen');
   }
   await check('school-chasing');
   assert.deepEqual(await tasks(), ['chase-referral', 'note-reviewed', 'review-pattern/repeated-concerns']);
-  await press(page, 'No further action');
-  await press(page, ADD);
+  await press(later, 'No further action');
+  await press(later, ADD);
   assert.deepEqual(await tasks(), ['challenge-decision']);
-  await press(page, FIRST_STEP);
-  await press(page, ADD);
-  assert.equal(await page.innerText('.sg-done'), 'Recorded: Decision accepted or challenged');
+  await press(later, FIRST_STEP);
+  await press(later, ADD);
+  assert.equal(await later.innerText('.sg-done'), 'Recorded: Decision accepted or challenged');
   assert.deepEqual(await tasks(), []);
 });
 
