@@ -104,7 +104,7 @@ task('a section 175 audit is chased and signed off', () => pages, async ({open, 
   assert.equal(await page.innerText('#record-status'), 'Status: Closed');
   await check('audit-closed');
   assert.deepEqual(eventsIn(await save(page)).map(event => event.type),
-    ['opened', 'return-requested', 'reminder-sent', 'return-received', 'moderated', 'signed-off']);
+    ['opened', 'return-requested', 'reminder-sent', 'reminder-sent', 'return-received', 'moderated', 'signed-off']);
 });
 
 task('a process and a partnership are saved and continued', () => pages, async ({open, check}) => {

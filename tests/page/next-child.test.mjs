@@ -62,7 +62,7 @@ test('the role is remembered with the area, and can be bookmarked with it', asyn
   await press(page, 'Start again');
   await page.check('#q-fact-immediate-danger-q-no');
   const record = await savedRecord(page);
-  assert.deepEqual([record.area, entries(record)], ['leeds', [{type: 'facts', reporter: 'nurse', 'immediate-danger': 'no'}]]);
+  assert.deepEqual([record.area, entries(record)], ['leeds', [{type: 'facts', reporter: 'nurse', 'record-keeper': 'nurse', 'immediate-danger': 'no'}]]);
 });
 
 test('danger is shown while the page asks whether it is the same child', async () => {
