@@ -177,9 +177,12 @@ choose_first (SafeguardPlan *self)
   guint best = 0;
 
   for (guint i = 1; i < self->ranked->len; i++)
-    if (find_when (self, get_ranked (self, i)) != WHEN_PRECAUTION
-        && (find_when (self, get_ranked (self, best)) == WHEN_PRECAUTION
-            || compare_urgency (get_ranked (self, i), get_ranked (self, best)) < 0))
+    if (get_ranked (self, i)->state == SAFEGUARD_ITEM_STATE_ADVICE
+        && find_when (self, get_ranked (self, 0)) == WHEN_PRECAUTION)
+      continue;
+    else if (find_when (self, get_ranked (self, i)) != WHEN_PRECAUTION
+             && (find_when (self, get_ranked (self, best)) == WHEN_PRECAUTION
+                 || compare_urgency (get_ranked (self, i), get_ranked (self, best)) < 0))
       best = i;
   if (best != 0 && leads (self, get_ranked (self, best), get_ranked (self, 0)))
     g_ptr_array_insert (self->ranked, 0, g_ptr_array_steal_index (self->ranked, best));

@@ -14,6 +14,7 @@ from user import RECURRING, do_item, finish
 
 RESPONSES = ('refer', 'weigh-harm', 'call-social-care', 'update-social-worker', 'strategy-discussion', 'decide-on-harm',
              'check-note')
+MOVES = ('handover-', 'conference-elsewhere', 'take-over')
 OUTLAST_CLOSURE = ('manager-review', 'get-medical-help', 'report-missing', 'see-paediatrician', 'fgm-report',
                    'lado-informed', 'chase-referral')
 
@@ -233,6 +234,12 @@ def an_item_ends_for_a_reason(history: History) -> Faults:
                                                      for event in history.events)
     for old in replace(history, entries=history.entries[:-1]).result.checklist:
         new = after.get(old.id)
+        # The new council's copy does not have the previous council's side of the move, or a move that was undone.
+        if history.entries[-1].act == 'transferred' and old.id.startswith(MOVES):
+            continue
+        # These start when time runs out, so an ending that was in time shows that they never started.
+        if old.id.startswith(('find-child', 'assessment/overrun')) and history.events[-1]['at'] < str(history.today):
+            continue
         if old.state in OPEN and new is None and is_backdated:
             if old.id.startswith(('strategy-discussion@', 'call-999')):
                 yield f'{without_numbers(old.id)} is hidden by an earlier {history.entries[-1].act}', old.name
@@ -258,7 +265,8 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
     outlasts = {'significant-harm-suspected', 'strategy-discussion', 'section-47-enquiry-started',
                 'initial-conference-held', 'child-protection-plan-began', 'became-looked-after',
                 'taken-into-police-protection', 'allegation-known', 'fgm-found',
-                'section-47-enquiry', 'child-protection-plan', 'looked-after'}
+                'section-47-enquiry', 'child-protection-plan', 'looked-after', 'child-death-known',
+                'emergency-protection-order-made', 'emergency-protection-order-extended'}
     closed = history.later(1).add('case-closed', {})
     if history.result.summary.danger:
         if not closed.result.summary.danger or closed.is_closed:

@@ -6,8 +6,8 @@ import random
 from dataclasses import replace
 
 from history import CASES, Entry, History, MovingArea, area_of
-from invariants import (Faults, REPORTS, SKIPPED, after_each_step, differences, duties, invariant, is_forecast,
-                        is_national, is_valid, without_numbers)
+from invariants import (Faults, REPORTS, SIGN_EVENTS, SKIPPED, after_each_step, differences, duties, invariant,
+                        is_forecast, is_national, is_valid, without_numbers)
 from user import NOTIFIABLE, fill
 
 
@@ -59,6 +59,12 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
                       if item.state == 'due' and after.entries[-1].act == 'publication-withheld'}
         if act in ('became-looked-after', 'care-order-made'):
             explained |= {clock.checklist_id for clock in owed if clock.id.startswith('private-fostering')}
+        # A new placement, or the conference after a move, starts the visits or reviews again from the first.
+        for first, later in (('looked-after-first-visit', 'looked-after-visit'),
+                             ('first-review-conference', 'review-conference')):
+            if any(item.id.startswith(first) and item.started_by == after.entries[-1].id
+                   for item in after.result.checklist):
+                explained |= {clock.id for clock in owed if clock.id.startswith(later)}
         # A review conference shows that the time for the first core group has passed.
         explained |= {item.id for item in after.result.checklist if item.act == 'core-group-held'
                       and act.endswith('conference-held') and item.ended_by == after.entries[-1].id}
@@ -101,7 +107,8 @@ def entry_order_does_not_matter(history: History) -> Faults:
     A decision covers only the reports that were entered before it, so a late report rightly asks for more.
     """
     reports = [event for event in history.events
-               if event['type'] in (*REPORTS, 'taken-into-police-protection')]
+               if event['type'] in (*REPORTS, 'taken-into-police-protection')
+               or history.kind == 'concern' and event['type'] in SIGN_EVENTS]
     # The entry that completes a pattern is a report too.
     patterns = {item.started_by for item in history.result.checklist if item.id.startswith('review-pattern')}
     reports += [event for event in history.events if event['id'] in patterns and event not in reports]
@@ -168,6 +175,9 @@ def repeating_an_event_never_clears_an_overdue_duty(history: History) -> Faults:
             if entry.act == 'strategy-discussion':
                 kept |= {'referral-decision'} & {item.id.partition('@')[0] for item in after.result.checklist
                                                  if item.ended_by == after.entries[-1].id and item.ended_because}
+            # A record that shows later work but no visits may not be where visits go. They are still for today.
+            kept |= {item.id.partition('@')[0] for item in after.result.checklist if history.kind == 'concern'
+                     and item.state == 'due' and item.urgency == 'today' and item.due and item.due < history.today}
             for lost in sorted(late - kept):
                 yield f'{lost} after another {entry.act}', after.result.summary.headline
 

@@ -14,7 +14,8 @@ from pathlib import Path
 from zoneinfo import ZoneInfo
 
 from history import CASES, DAY, HOLIDAYS, History, OPEN
-from invariants import Faults, SKIPPED, duties, invariant, is_forecast, is_national, short_date, without_numbers
+from invariants import (Faults, SIGN_EVENTS, SKIPPED, duties, invariant, is_forecast, is_national, short_date,
+                        without_numbers)
 
 
 @invariant()
@@ -121,7 +122,7 @@ def nothing_that_is_done_is_still_asked_for(history: History) -> Faults:
                 'assessment-completed': 'Complete the assessment'}
     summary = history.result.summary
     news = ('facts', 'note', 'observed', 'note-reviewed', 'judgement', 'significant-harm-suspected',
-            'referral-received', 'taken-into-police-protection') if history.kind == 'concern' else ()
+            'referral-received', 'taken-into-police-protection', *SIGN_EVENTS) if history.kind == 'concern' else ()
     for event in history.events:
         is_latest = all(other is event or other['at'] < event['at'][:10]
                         for other in history.events if other['type'] in news)

@@ -16,6 +16,9 @@ Faults = Iterator[tuple[str, str]]
 Check = Callable[[History], Faults]
 REPORTS = ('facts', 'note', 'note-reviewed', 'judgement', 'significant-harm-suspected', 'at-risk', 'immediate-risk',
            'observed')
+# In a concern, these events are reports too.
+SIGN_EVENTS = ('unexplained-injury', 'immediate-danger', 'honour-based-abuse', 'forced-marriage', 'went-missing',
+               'child-death-known', 'allegation-known', 'fgm-found')
 SKIPPED = ('skipped', 'the invariant does not apply to this history')
 
 

@@ -190,6 +190,24 @@ join_departure (const SafeguardNode *rule, GPtrArray *entries, guint place)
     }
 }
 
+/* A departure can be entered after its transfer. This puts it first, and returns the transfer's new
+ * place. */
+static guint
+gather_departures (const SafeguardNode *rule, GPtrArray *entries, guint place)
+{
+  SafeguardDayNumber day = ((SafeguardCaseEntry *)entries->pdata[place])->at.day;
+
+  for (guint i = place + 1; i < entries->len; i++)
+    {
+      const SafeguardCaseEntry *entry = entries->pdata[i];
+
+      if (entry->at.day < day
+          && safeguard_casework_list_has (safeguard_node_get (rule, "departures"), entry->type))
+        g_ptr_array_insert (entries, (int)place++, g_ptr_array_steal_index (entries, i));
+    }
+  return place;
+}
+
 void
 safeguard_moves_join_departures (SafeguardResult *result,
                                  const SafeguardCaseworkRules *rules,
@@ -199,6 +217,7 @@ safeguard_moves_join_departures (SafeguardResult *result,
 
   FOREACH_MOVE (move, self)
     {
+      const SafeguardNode *rule = safeguard_node_get (rules->defaults, "transfer");
       guint place = 0;
 
       while (((SafeguardCaseEntry *)entries->pdata[place])->event != move->event)
@@ -206,6 +225,6 @@ safeguard_moves_join_departures (SafeguardResult *result,
       if (is_undone (self, move))
         g_ptr_array_remove_index (entries, place);
       else
-        join_departure (safeguard_node_get (rules->defaults, "transfer"), entries, place);
+        join_departure (rule, entries, gather_departures (rule, entries, place));
     }
 }
