@@ -167,7 +167,6 @@ ask (SafeguardDoor *door, const char *question)
                                             : g_strdup ("\"packs_version\"");
 
   g_string_replace (text, folder, "", 0);
-  g_string_replace (text, "\"source\" : \"areas/", "\"source\" : \"", 0);
   g_string_replace (text, version, "\"packs_version\"", 0);
   g_string_replace (text, "\"bundled\" : true", "\"bundled\" : false", 0);
 
@@ -249,9 +248,9 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_autofree char *packs = g_test_build_filename (G_TEST_DIST, "packs", NULL);
   const char *bundled = g_getenv ("SAFEGUARD_TEST_PACKS");
-  g_autofree char *areas = g_build_filename (bundled, "areas", NULL);
   const char *const paths[] = {packs, NULL};
-  const char *const all[] = {bundled, areas, packs, NULL};
+  /* The short packs stay bundled, because a user's own copy of one counts as confirmed. */
+  const char *const all[] = {bundled, packs, NULL};
   Days days = {.shared = open_door (paths),
                .paths = paths,
                .all = all,

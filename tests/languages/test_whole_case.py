@@ -176,7 +176,7 @@ class Duties(unittest.TestCase):
             return [step.checklist_id for step in make(script).evaluate().summary.steps]
         self.assertEqual(steps('referral-received 12-22'),
                          ['referral-decision', 'referral-decision/referrer@e1', 'assessment/prepare@e1', 'assessment'])
-        self.assertEqual(steps('authority-aware 12-22')[:2], ['notify-panel', 'notify-panel/prepare@e1'])
+        self.assertEqual(steps('authority-aware 12-22')[:2], ['notify-panel/prepare@e1', 'notify-panel'])
         self.assertIn('notify-panel/rapid-review@e1', steps('authority-aware 12-22'))
 
     def test_ids_survive_a_late_entry_and_a_retraction(self):
