@@ -248,10 +248,7 @@ try_history (Trial *self, const char *fact, gboolean is_recent)
       g_autoptr (SafeguardSummary) after = summarise (record, report);
       const char *loss = find_loss (alone, after, is_held);
 
-      /* A hospital visit today has dealt with last night's report. */
-      if ((self->is_concern && strstr (report, "at=12-14") != NULL
-           && g_regex_match_simple ("12-15T..:.. facts seen-at-hospital", script, 0, 0))
-          || (is_outcome && g_strcmp0 (loss, "the action") == 0))
+      if (is_outcome && g_strcmp0 (loss, "the action") == 0)
         continue;
       if (loss == NULL && !is_recent
           && safeguard_summary_get_tell_family (alone)

@@ -96,6 +96,24 @@ find_latest_episode (const SafeguardConcernFile *file,
   return file->worries->len;
 }
 
+/* A chronology can be entered in any order, so old news does not undo a hospital visit or a return
+ * on a later day. News of last night may not have reached the hospital. */
+static gboolean
+is_old_news (const SafeguardConcernFile *file,
+             const SafeguardCaseEntry *report,
+             const SafeguardCaseEntry *outcome)
+{
+  if (report->event == NULL || outcome->at.day <= report->at.day)
+    return FALSE;
+
+  gint64 recorded
+      = safeguard_entry_order_find (safeguard_entry_order_peek (file->result), report->event, NULL)
+            .recorded;
+
+  return recorded == G_MININT64
+         || safeguard_moment_from_instant (recorded).day > report->at.day + 1;
+}
+
 static void
 apply_answer (SafeguardConcernFile *file,
               SafeguardConcernEntry *entry,
@@ -117,9 +135,8 @@ apply_answer (SafeguardConcernFile *file,
       SafeguardTruth old = safeguard_concern_get_truth (worry->details.facts, (int)fact);
       gboolean is_reported = old == SAFEGUARD_TRUTH_PRESENT && !is_outcome;
 
-      /* Late news does not undo a hospital visit or a return on a later day. */
       if (!safeguard_case_entry_covers (&entry->entry, &worry->report)
-          && !(is_outcome && entry->entry.at.day > worry->entry->entry.at.day))
+          && !(is_outcome && is_old_news (file, worry->report.entry, &entry->entry)))
         {
           is_refused |= is_reported && entry->entry.entered > worry->report.entered;
           continue;
