@@ -73,9 +73,9 @@ task('what is overdue, and the yearly report', () => pages, async ({open, check}
   assert.equal(list.name, 'overdue-and-upcoming-2026-12-24.csv');
   assert.deepEqual(list.text.match(/\bB\d\b/g), ['B1', 'B2', 'B3']);
 
-  // Five working days from Tuesday 1 December.
+  // Five working days from Tuesday 1 December. The record does not say whether it happened in the area.
   await addFiles(page, 'Add more files', [INCIDENT]);
-  assert.match(await page.innerText('main'), /Serious incident: notify the national panel for SI-9 \(overdue, was due 8 Dec 2026\)/);
+  assert.match(await page.innerText('main'), /Serious incident: decide whether to notify the national panel for SI-9 \(overdue, was due 8 Dec 2026\)/);
   await page.getByText('Change the date, owner, group or area').click();
   await chooseArea(page, 'Leeds');
   await check('year-answer');
