@@ -444,18 +444,22 @@ erase_replaced (Erasing *self, GError **error)
 
 /* An empty value is not stored, but it must not lead to the whole event being erased. */
 static gboolean
-asks_for_replaced (const Erasing *self)
+is_given (const Erasing *self, const SafeguardFields *fields, const char *name)
 {
-  const char *stored = get_text (self->erasure, ONLY_REPLACED);
-
-  if (stored != NULL)
-    return g_str_equal (stored, "true");
   if (self->change->fields != NULL)
     SAFEGUARD_NODE_FOREACH (value, self->change->fields)
-      if (is_same_field (value->key, ONLY_REPLACED))
+      if (safeguard_fields_find (fields, value->key) == safeguard_fields_find (fields, name))
         return TRUE;
 
   return FALSE;
+}
+
+static gboolean
+asks_for_replaced (const Erasing *self, const SafeguardFields *fields)
+{
+  const char *stored = get_text (self->erasure, ONLY_REPLACED);
+
+  return stored != NULL ? g_str_equal (stored, "true") : is_given (self, fields, ONLY_REPLACED);
 }
 
 SafeguardEvent *
@@ -486,11 +490,10 @@ safeguard_erasure_apply (SafeguardAreaRecord *record,
     return NULL;
   self.erasure = draft;
   self.only = safeguard_node_get (safeguard_event_peek_payload (draft, NULL), ONLY);
-  if (asks_for_replaced (&self))
+  if (asks_for_replaced (&self, fields))
     return erase_replaced (&self, error) ? stored->pdata[stored->len - 1] : NULL;
-  if (self.only != NULL || safeguard_node_get (change->fields, ONLY) != NULL
-          ? !check_only (&self, error)
-          : !check_whole (&self, error))
+  if (self.only != NULL || is_given (&self, fields, ONLY) ? !check_only (&self, error)
+                                                          : !check_whole (&self, error))
     return NULL;
 
   g_autoptr (SafeguardAreaRecord) copy = copy_erased (&self);

@@ -101,6 +101,8 @@ class ReplacedText(Case):
         self.assert_rejected('wrong-value', self.record.erase, self.note, 'Why', only_replaced=True)
         self.correct()
         self.assert_rejected('wrong-value', self.record.erase, self.note, 'Why', only_replaced='')
+        self.assert_rejected('wrong-value', self.record.erase, self.note, 'Why', {'onlyReplaced': ''})
+        self.assert_rejected('wrong-value', self.record.erase, self.note, 'Why', {'Only': []})
         self.assert_rejected('wrong-value', self.record.erase, self.note, 'Why', only_replaced=True, only=['by'])
         self.record.retract(self.note, 'Wrong child')
         self.assert_rejected('wrong-value', self.record.erase, self.note, 'Why', only_replaced=True)
