@@ -58,6 +58,14 @@ class Schedule(unittest.TestCase):
 
 
 class MattersArising(unittest.TestCase):
+    def test_danger_in_a_progress_report_gets_a_notice(self):
+        for progress, expected in ('The baby is not breathing.', 1), ('The plan was sent.', 0):
+            record = hold('M2', '2026-10-01')
+            record.add('action-reviewed', meeting='M1', action='A1', status='open', progress=progress)
+            notices = record.evaluate().summary.notices
+            self.assertTrue(notices)
+            self.assertEqual(sum('999' in notice for notice in notices), expected)
+
     def test_the_latest_entry_about_an_action_counts(self):
         records = first, second, third = hold('M1', '2026-04-07'), hold('M2', '2026-06-09'), hold('M3', '2026-09-08')
         first.add('action-agreed', at='2026-04-07', action='A1', what='Write the plan', due='2026-06-01')

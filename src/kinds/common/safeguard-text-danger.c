@@ -13,15 +13,14 @@
 #include "safeguard-words-dispute-private.h"
 
 static const char *const fields[]
-    = {"challenge", "wanted", "response", "outcome", "summary",  "comment",
-       "about",     "reason", "what",     "action",  "strengths"};
+    = {"challenge", "wanted", "response", "outcome", "summary",   "comment",
+       "about",     "reason", "what",     "action",  "strengths", "progress"};
 
 /* The name of the first field of @event that describes danger, or NULL. It skips text that is the
  * same in @earlier, which may be NULL. */
 static const char *
 find_field (SafeguardEvent *event, SafeguardEvent *earlier)
 {
-
   /* This event confirms the danger, and a later one ends it. */
   if (g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_IMMEDIATE_RISK))
     return NULL;
