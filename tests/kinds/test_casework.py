@@ -211,6 +211,15 @@ class Stages(unittest.TestCase):
             self.assertEqual(found, expected, events)
 
 
+class Schools(unittest.TestCase):
+    def test_advice_ends_with_the_referrers_tasks(self):
+        case = Case(keeper='teacher', abuse=True)
+        case.add('referral-sent')
+        self.assertIn('tell-lead@e1', [item.id for item in case.result.checklist])
+        case.add('referral-decided')
+        self.assertEqual({item.state for item in case.result.checklist}, {'done', 'later'})
+
+
 class Notes(unittest.TestCase):
     def test_indicators_review_a_note_that_only_sounded_serious(self):
         for text, is_referred in (('Mum shouted at him at the gate and he cried.', False),
@@ -347,6 +356,7 @@ class Packs(unittest.TestCase):
                 ('wrong-value', {'terms': {'urgent': ['always']}}),
                 ('wrong-value', {'events': {'child-seen': {'ends': 'immediate-danger'}}}),
                 ('wrong-value', {'stages': {'early-help': {'opens': [{'reports': 'need'}]}}}),
+                ('wrong-value', {'steps': {'refer': {'off': 'Not wanted'}}}),
                 ('unknown-key', {'steps': {'new': step | {'ends-by': ['closure']}}}),
                 ('missing-key', {'stages': {'new': {'name': 'New', 'opens': ['child-seen']}}}),
                 ('rule-circle', {'terms': {'planned': ['held']}}),

@@ -356,8 +356,7 @@ word_open (SafeguardConcernItems *self, const SafeguardCaseTask *task, Safeguard
     parts->by = safeguard_plan_peek_due_today (self->plan);
   if (task->step->is_chased && parts->due != 0 && parts->due < casework->at.day)
     parts->urgency = SAFEGUARD_URGENCY_TODAY;
-  if (casework->warning != NULL && safeguard_casework_rule_get (task->step, "if-warned") != NULL)
-    parts->to_do_label = word (self, task, "if-warned", NULL);
+
   if (task->step->is_response && task->report != NULL)
     parts->action = MIN (task->report->meaning.answer->action, SAFEGUARD_ACTION_REFER_NOW);
   if (task->step->warns)
@@ -437,6 +436,9 @@ safeguard_concern_word_task (SafeguardConcernItems *self,
   else
     parts->suggested = (parts->due = safeguard_case_task_suggest_day (task)) != 0;
 
+  if (task->ended_by == NULL && self->file->casework->warning != NULL
+      && safeguard_casework_rule_get (task->step, "if-warned") != NULL)
+    parts->to_do_label = word (self, task, "if-warned", NULL);
   if (task->ended_by != NULL)
     word_ended (self, task, parts);
   else if (task->step->is_social_cares

@@ -54,7 +54,8 @@ x-citations:
 casework:
   # An overlay can reword these, but cannot change when they apply.
   fixed: [call-999, get-medical-help, see-paediatrician, report-missing, strategy-discussion, new-harm, expected, outcome,
-          immediate-danger, adult, waits, wait-ends, approved, manager-agreed, decided-by-name, judged-lower]
+          refer, update-social-worker, social-care-knows, immediate-danger,
+          adult, waits, wait-ends, approved, manager-agreed, decided-by-name, judged-lower]
 
   fields:
     covers: {ask: "Which reports does this decision cover?", type: entries}
@@ -524,7 +525,9 @@ casework:
 
   # These steps of a first answer need no tick. Each is shown while its condition holds.
   advice:
-    tell-lead: [{not: under-way}, outsider]
+    tell-lead:
+      - [{any: [{not: under-way}, outsider]},
+         {any: [{not: [waits, held]}, {open: refer}, {open: update-social-worker}, {open: chase-referral}]}]
     write-down: [{not: held}]
     check-history: [{not: under-way}]
     helpline: [{not: held}]
