@@ -527,7 +527,7 @@ casework:
   advice:
     tell-lead:
       - [{any: [{not: under-way}, outsider]},
-         {any: [{not: [waits, held]}, {open: refer}, {open: update-social-worker}, {open: chase-referral}]}]
+         {any: [{not: [waits, {any: [held, {is: sent}]}]}, {open: refer}, {open: update-social-worker}, {open: chase-referral}]}]
     write-down: [{not: held}]
     check-history: [{not: under-way}]
     helpline: [{not: held}]
