@@ -7,7 +7,7 @@ import {answered, press, start, type} from './browser.mjs';
 import {addReport, entries, evaluate, openFile, savedRecord} from './concern.mjs';
 import {task} from './task.mjs';
 
-const pages;
+let pages;
 before(async () => {
   pages = await start();
 });
