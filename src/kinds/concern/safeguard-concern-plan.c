@@ -166,6 +166,19 @@ has_work (const SafeguardConcernItems *self)
   return safeguard_text_danger_is_unchecked (&self->file->result->context);
 }
 
+static gboolean
+is_waiting (const SafeguardConcernItems *self)
+{
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      const SafeguardDraftItem *item = self->items->pdata[i];
+
+      if (item->task != NULL && item->parts.state == SAFEGUARD_ITEM_STATE_LATER)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* The answer when no task is open. */
 static void
 say_nothing_is_due (SafeguardConcernItems *self, const SafeguardCaseEntry *closure)
@@ -177,7 +190,8 @@ say_nothing_is_due (SafeguardConcernItems *self, const SafeguardCaseEntry *closu
   SafeguardSummaryParts *answer = &self->plan->answer;
 
   if (closure == NULL
-      && (has_action || safeguard_casework_find_stage (self->file->casework) == NULL))
+      && (has_action
+          || (safeguard_casework_find_stage (self->file->casework) == NULL && !is_waiting (self))))
     return;
   if (closure != NULL)
     answer->headline = g_strdup_printf ("The case was closed on %s. %s.", day,
