@@ -178,6 +178,7 @@ choose_first (SafeguardPlan *self)
 
   for (guint i = 1; i < self->ranked->len; i++)
     if (get_ranked (self, i)->state == SAFEGUARD_ITEM_STATE_ADVICE
+        && get_ranked (self, i)->advice_place != 1
         && find_when (self, get_ranked (self, 0)) == WHEN_PRECAUTION)
       continue;
     else if (find_when (self, get_ranked (self, i)) != WHEN_PRECAUTION
@@ -296,6 +297,8 @@ fit_actions (SafeguardPlan *self)
     n_today++;
   put_own_steps_first (self, 0, n_today);
   put_own_steps_first (self, n_today, self->ranked->len);
+  if (n_today > 0 && find_when (self, get_ranked (self, 0)) == WHEN_PRECAUTION)
+    choose_first (self);
 }
 
 /* A task comes first, unless advice is more urgent or is the answer's headline. The advice under

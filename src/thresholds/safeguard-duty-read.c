@@ -156,6 +156,10 @@ read_wording (const SafeguardDutyReader *self,
               const SafeguardNode *node,
               SafeguardDuty *duty)
 {
+  /* Wording from a lower layer cites that layer's sources. */
+  while (rule->below != NULL && rule->node->document != node->document)
+    rule = rule->below;
+
   const SafeguardRule told = {rule->id, node, rule->pack, rule->layer, NULL};
   const SafeguardDutyTexts texts = read_texts (self, &told);
   g_autoptr (GPtrArray) steps = read_steps (self, &told);

@@ -189,12 +189,15 @@ test_bundled (void)
       safeguard_packs_get_resource (), "/org/safeguard/packs", G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
 
   g_assert_cmpuint (g_strv_length (names), >, 10);
-  /* And the list of authorities, the model and two files of defaults. */
-  g_assert_cmpuint (g_strv_length (names) + 4, ==, g_variant_n_children (images));
+  /* And the list of authorities, the model and five files of defaults. */
+  g_assert_cmpuint (g_strv_length (names) + 7, ==, g_variant_n_children (images));
   for (guint i = 0; names[i] != NULL; i++)
     check_bundled (images, "packs", names[i]);
   check_bundled (images, "authorities", "england.yaml");
   check_bundled (images, "models", "model-2026.yaml");
+  check_bundled (images, "defaults", "england-casework.yaml");
+  check_bundled (images, "defaults", "incident-casework.yaml");
+  check_bundled (images, "defaults", "record-documents.yaml");
   check_bundled (images, "defaults", "record-steps.yaml");
   check_bundled (images, "defaults", "review-checklist.yaml");
 }

@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, start, type} from './browser.mjs';
-import {evaluate} from './concern.mjs';
 
 let pages;
 before(async () => {
@@ -36,14 +35,14 @@ const CONCERNS = {
   'nothing known': {ticks: ['immediate-danger=unknown'], input: {present: [], absent: []}, urgency: 'today'},
   'danger': {ticks: ['immediate-danger=yes'], input: {present: ['immediate-danger']}, urgency: 'now'},
   'harm': {ticks: ['immediate-danger=no'], known: 'marks on his arm',
-    events: [{type: 'note', text: 'marks on his arm'}, {type: 'facts', 'immediate-danger': 'no'}], urgency: 'today'},
+    input: {present: ['marks on his arm'], absent: ['immediate-danger']}, urgency: 'today'},
   'a need': {ticks: ['immediate-danger=no', 'signs-of-harm=no', 'likely-significant-harm=no', 'significant-harm=no'],
     known: 'needs more than school can give', urgency: 'next',
     input: {present: ['needs more than school can give'], rejected: ['immediate-danger', 'signs-of-harm'],
       absent: ['immediate-danger', 'signs-of-harm', 'likely-significant-harm', 'significant-harm']}},
 };
 
-for (const [name, {ticks, known, input, events, urgency}] of Object.entries(CONCERNS)) {
+for (const [name, {ticks, known, input, urgency}] of Object.entries(CONCERNS)) {
   test(`a concern: ${name}`, async () => {
     const page = await pages.open('#concern/leeds');
     if (known) {
@@ -53,9 +52,7 @@ for (const [name, {ticks, known, input, events, urgency}] of Object.entries(CONC
     }
     for (const [fact, answer] of ticks.map(tick => tick.split('=')))
       await page.check(`#q-fact-${fact}-q-${answer}`);
-    const {summary} = await (events
-      ? evaluate(pages, {'safeguard-record': 1, kind: 'concern', id: 'r', area: 'leeds', events: events.map(event => ({at: '2026-12-24T05:40', ...event}))})
-      : pages.program.ask({...COMMON, verb: 'assess', policy: 'leeds', input}));
+    const {summary} = await pages.program.ask({...COMMON, verb: 'assess', policy: 'leeds', input});
     assert.equal(summary.urgency, urgency);
     await says(page, summary);
     assert.deepEqual(page.troubles, []);

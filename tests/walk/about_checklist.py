@@ -266,7 +266,8 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
                 'initial-conference-held', 'child-protection-plan-began', 'became-looked-after',
                 'taken-into-police-protection', 'allegation-known', 'fgm-found',
                 'section-47-enquiry', 'child-protection-plan', 'looked-after', 'child-death-known',
-                'emergency-protection-order-made', 'emergency-protection-order-extended'}
+                'emergency-protection-order-made', 'emergency-protection-order-extended', 'authority-aware',
+                'private-fostering-begins'}
     closed = history.later(1).add('case-closed', {})
     if history.result.summary.danger:
         if not closed.result.summary.danger or closed.is_closed:

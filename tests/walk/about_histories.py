@@ -65,6 +65,8 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
             if any(item.id.startswith(first) and item.started_by == after.entries[-1].id
                    for item in after.result.checklist):
                 explained |= {clock.id for clock in owed if clock.id.startswith(later)}
+        if act == 'child-protection-plan-began':
+            explained.add('initial-conference')  # Only a conference makes a plan.
         # A review conference shows that the time for the first core group has passed.
         explained |= {item.id for item in after.result.checklist if item.act == 'core-group-held'
                       and act.endswith('conference-held') and item.ended_by == after.entries[-1].id}
@@ -100,6 +102,12 @@ def new_harm_needs_action_today(history: History) -> Faults:
         yield without_numbers(after.result.summary.headline), str(after.result.summary.urgency)
 
 
+def has_departure_after_transfer(history: History) -> bool:
+    """Entered before the transfer, such a departure would be the previous council's account of the same move."""
+    types = [event['type'] for event in sorted(history.events, key=lambda event: event['at'][:10])]
+    return 'transferred' in types and 'transferred-out' in types[types.index('transferred'):]
+
+
 @invariant(share=0.5)
 def entry_order_does_not_matter(history: History) -> Faults:
     """Days are entered latest first. Events on one day keep their order.
@@ -119,7 +127,8 @@ def entry_order_does_not_matter(history: History) -> Faults:
     forwards, backwards = (history.retyped(reports + sorted(others, key=lambda event: event['at'][:10],
                                                             reverse=reverse))
                            for reverse in (False, True))
-    if is_valid(forwards) and is_valid(backwards):  # An event can need an earlier one to exist.
+    # An event can need an earlier one to exist.
+    if is_valid(forwards) and is_valid(backwards) and not has_departure_after_transfer(history):
         yield from differences(forwards, backwards)
     else:
         yield SKIPPED
@@ -130,15 +139,17 @@ def a_late_entry_never_lowers_the_response(history: History) -> Faults:
     """This covers the late reports that the last invariant leaves out."""
     forwards, backwards = (history.retyped(sorted(history.events, key=lambda event: event['at'][:10], reverse=reverse))
                            for reverse in (False, True))
-    if not (is_valid(forwards) and is_valid(backwards)):
+    if not (is_valid(forwards) and is_valid(backwards)) or has_departure_after_transfer(history):
         yield SKIPPED
         return
     one, other = forwards.result.summary, backwards.result.summary
-    if one.danger > other.danger or (one.urgency in ('now', 'today')) > (other.urgency in ('now', 'today')):
+    # Only a record's first entry asks what is wrong when it reports nothing.
+    is_urgent = one.urgency in ('now', 'today') and not str(one.steps[0].checklist_id).startswith('find-out')
+    if one.danger > other.danger or is_urgent > (other.urgency in ('now', 'today')):
         yield 'urgency', f'"{one.headline}" became "{other.headline}"'
     kept = {(clock.id, clock.due) for clock in duties(backwards)}
     for clock in duties(forwards):
-        if (clock.id, clock.due) not in kept:
+        if not any(name == clock.id and str(due) <= str(clock.due) for name, due in kept):
             yield clock.id, f'is no longer due on {clock.due}'
 
 
@@ -178,6 +189,10 @@ def repeating_an_event_never_clears_an_overdue_duty(history: History) -> Faults:
             # A record that shows later work but no visits may not be where visits go. They are still for today.
             kept |= {item.id.partition('@')[0] for item in after.result.checklist if history.kind == 'concern'
                      and item.state == 'due' and item.urgency == 'today' and item.due and item.due < history.today}
+            # The conference after a move is not a repeat. It makes a new plan.
+            if any(item.id.startswith('transfer-in-conference') and item.ended_by == after.entries[-1].id
+                   for item in after.result.checklist):
+                continue
             for lost in sorted(late - kept):
                 yield f'{lost} after another {entry.act}', after.result.summary.headline
 

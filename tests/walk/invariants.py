@@ -17,8 +17,8 @@ Check = Callable[[History], Faults]
 REPORTS = ('facts', 'note', 'note-reviewed', 'judgement', 'significant-harm-suspected', 'at-risk', 'immediate-risk',
            'observed')
 # In a concern, these events are reports too.
-SIGN_EVENTS = ('unexplained-injury', 'immediate-danger', 'honour-based-abuse', 'forced-marriage', 'went-missing',
-               'child-death-known', 'allegation-known', 'fgm-found')
+SIGN_EVENTS = ('went-missing', 'child-death-known', 'allegation-known', 'fgm-found',
+               *safeguard.Area.open('kent').create('concern').describe('facts')['properties'])
 SKIPPED = ('skipped', 'the invariant does not apply to this history')
 
 

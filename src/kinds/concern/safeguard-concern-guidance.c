@@ -103,6 +103,8 @@ add_forecast (SafeguardConcernItems *self, const SafeguardSummaryStep *step)
 
   if (!g_hash_table_contains (self->by_id, step->source.step->clock))
     parts.id = step->source.step->clock;
+  else if (safeguard_worry_is (worry, SAFEGUARD_REPORT_PASSED_ON))
+    return NULL;
   parts.is_forecast = TRUE;
   parts.rank_day = step->due;
   parts.citations = step->clock != NULL ? step->clock->rule->citations : NULL;

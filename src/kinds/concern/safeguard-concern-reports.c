@@ -464,6 +464,19 @@ report_facts (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
   read_with_later_age (file, worry);
 }
 
+/* A converted file is one form, so its answer about danger is also about its words. */
+static gboolean
+is_from_file_without_danger (const SafeguardConcernFile *file, const SafeguardConcernEntry *note)
+{
+  return safeguard_concern_get_truth (file->entries[0].facts, file->danger)
+             == SAFEGUARD_TRUTH_ABSENT
+         && safeguard_moment_compare (&file->entries[0].entry.at, &note->entry.at) == 0
+         && safeguard_entry_order_find (safeguard_entry_order_peek (file->result),
+                                        note->entry.event, NULL)
+                    .recorded
+                == G_MININT64;
+}
+
 static void
 report_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
 {
@@ -474,6 +487,8 @@ report_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
   if (worry->is_during_help && safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE))
     safeguard_stored_note_apply_news (entry->note, file->thresholds->vocabulary,
                                       safeguard_event_peek_payload (entry->entry.event, NULL));
+  if (is_from_file_without_danger (file, entry))
+    safeguard_concern_set_truth (worry->details.facts, file->danger, SAFEGUARD_TRUTH_ABSENT);
   worry->details.notes = entry->note;
   worry->details.is_unclear = is_unclear (file, entry);
   safeguard_worry_add (file, worry);
