@@ -148,6 +148,8 @@ class Levels(CommandTest):
                     # The model's pattern adds one step after the others.
                     review = modelled['summary']['steps'].pop()
                     self.assertEqual(review['checklist_id'], 'review-pattern/help-refused-or-failed@e1')
+                if request['input']['present'] == ['home-educated'] and 'events' in request['input']:
+                    self.assertRegex(modelled['summary']['steps'].pop()['checklist_id'], '^review-pattern/home-educ')
                 self.assertEqual(advice(modelled), advice(plain))
 
     def test_an_area_with_its_own_level_names_keeps_them_with_the_model(self):
