@@ -1038,7 +1038,7 @@ export namespace results {
   type DayKind = 'outside' | 'working' | 'saturday' | 'sunday' | 'bank-holiday' | 'school-closed';
   type EmergencyService = 'none' | 'ambulance' | 'police' | 'fire';
   type FindingSeverity = 'information' | 'advice' | 'breach' | 'duty';
-  type ItemState = 'done' | 'due' | 'overdue' | 'advice' | 'later' | 'not-needed' | 'not-recorded';
+  type ItemState = 'done' | 'due' | 'overdue' | 'later' | 'not-needed' | 'not-recorded' | 'advice';
   type Mention = 'denied' | 'doubted' | 'stated';
   type Outcome = 'decided' | 'undetermined' | 'undecided' | 'disputed' | 'conflict';
   type Quorate = 'yes' | 'no' | 'chair-decides' | 'undetermined' | 'undecided';

@@ -124,8 +124,8 @@ def emergency_leads(seed):
     child.add(event)
     summary = child.record.evaluate().summary
     service = 'overdose' not in str(event) or summary.emergency_service == 'ambulance'
-    return child,
-    not (summary.danger and summary.urgency == 'now' and '999' in summary.headline and service) and summary.headline
+    leads = summary.danger and summary.urgency == 'now' and '999' in summary.headline and service
+    return child, not leads and summary.headline
 
 
 def harm_is_for_today(seed):

@@ -190,17 +190,17 @@ lead_with_response (SafeguardConcernItems *self)
 }
 
 /* If the protection that @report describes is running out or has run out, that comes before its
- * steps for today. Returns whether it does. */
+ * steps for today. If @report is NULL, any protection counts. Returns whether one leads. */
 static gboolean
 lead_with_expiry (SafeguardConcernItems *self, const SafeguardCaseReport *report)
 {
-  for (guint i = 0; report != NULL && i < self->items->len; i++)
+  for (guint i = 0; i < self->items->len; i++)
     {
       SafeguardDraftItem *item = self->items->pdata[i];
       const SafeguardCaseTask *task = item->task;
 
       if (task == NULL || item->parts.urgency != SAFEGUARD_URGENCY_NOW
-          || task->entry->event != report->entry->event
+          || (report != NULL && task->entry->event != report->entry->event)
           || (task->runs_out == 0 && task->entry->type != NULL))
         continue;
       item->parts.advice_place = 1;
@@ -230,7 +230,8 @@ place_first_answer (SafeguardConcernItems *self, GHashTable *ticks)
         }
       if (item == NULL || item->parts.advice_place != 0
           || (i == 0 && !answer->danger && step->urgency < SAFEGUARD_URGENCY_NOW
-              && item->task != NULL && lead_with_expiry (self, item->task->report)))
+              && item->task != NULL && item->task->report != NULL
+              && lead_with_expiry (self, item->task->report)))
         continue;
 
       SafeguardItemParts *parts = &item->parts;
@@ -372,6 +373,8 @@ safeguard_concern_items_add_guidance (SafeguardConcernItems *self)
   g_autoptr (GHashTable) ticks = read_ticks (self);
   gboolean leads = place_first_answer (self, ticks);
 
+  if (self->file->current == NULL)
+    lead_with_expiry (self, NULL);
   for (guint i = 0; i < n_tasks; i++)
     {
       SafeguardDraftItem *item = self->items->pdata[i];

@@ -71,7 +71,7 @@ explain (const SafeguardConcernFile *file, const SafeguardCaseEntry *entry)
 
   /* Only an event that meets a timescale with a limit needs an earlier step. */
   const GPtrArray *steps = file->rules->parts[SAFEGUARD_CASEWORK_STEPS];
-  gboolean meets_timescale = FALSE;
+  gboolean meets_timescale = FALSE, is_expected = FALSE, repeats = FALSE;
 
   for (guint i = 0; i < steps->len; i++)
     {
@@ -80,12 +80,13 @@ explain (const SafeguardConcernFile *file, const SafeguardCaseEntry *entry)
       if (step->timescale == NULL
           || !g_strv_contains ((const char *const *)step->timescale->met_by, entry->type))
         continue;
-      if (file->casework->step_queues[i] != NULL
-          || step->timescale->limit.unit == SAFEGUARD_UNIT_NONE)
-        return NULL;
+      is_expected |= file->casework->step_queues[i] != NULL
+                     || step->timescale->limit.unit == SAFEGUARD_UNIT_NONE;
+      repeats |= step->timescale->repeats.kind == SAFEGUARD_REPEATS_EVERY;
       meets_timescale = TRUE;
     }
-  return meets_timescale
+  /* A timescale that repeats would have used it, if its stage had been open. */
+  return meets_timescale && (repeats || !is_expected)
              ? "no timescale in this record uses it. Check whether an earlier step is missing"
              : NULL;
 }
