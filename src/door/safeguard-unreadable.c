@@ -55,7 +55,7 @@ safeguard_unreadable_new (const SafeguardRequest *request,
   self->issue = g_object_ref (safeguard_error_peek_issue (error));
   self->has_danger = file != NULL && (node == NULL || node->parent == NULL)
                          ? safeguard_danger_search_file (&search, file)
-                         : safeguard_danger_search_node (&search, node);
+                         : node != NULL && safeguard_danger_search_node (&search, node);
   if (node == NULL && file != NULL && g_bytes_get_size (file->bytes) > 0)
     document = safeguard_document_read_record (file->name, g_bytes_get_data (file->bytes, NULL),
                                                g_bytes_get_size (file->bytes), NULL);

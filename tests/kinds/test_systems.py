@@ -120,7 +120,8 @@ class Systems(unittest.TestCase):
         self.assertEqual(to_do(record)['return-home-interview-held'].due, date(2026, 11, 5))
 
     def test_tracking_children_missing_education(self):
-        concern = make(STOCKPORT_2017, 'concern', event('child-not-located', at='2017-05-02'), event('tracking-checks-run', at='2017-06-01'))
+        concern = make(STOCKPORT_2017, 'concern', event('child-not-located', at='2017-05-02'),
+                       event('tracking-checks-run', at='2017-06-01'))
         self.assertEqual(to_do(concern)['tracking-checks-run'].due, date(2018, 5, 1))
 
         record = process(STOCKPORT_2017, 'missing-education', at='2017-05-02')

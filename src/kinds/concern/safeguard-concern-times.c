@@ -20,7 +20,9 @@ add_task_times (const SafeguardCaseTask *task, GArray *times)
     g_array_append_val (times, task->runs_out);
   if (due->has_time)
     {
-      g_array_append_vals (times, &(gint64){due->instant + due->range + 1}, 1);
+      gint64 late = due->instant + due->range + 1;
+
+      g_array_append_val (times, late);
       add_day (times, due->day - 1);
     }
   for (guint i = 1;
