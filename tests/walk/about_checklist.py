@@ -237,6 +237,11 @@ def an_item_ends_for_a_reason(history: History) -> Faults:
         # The new council's copy does not have the previous council's side of the move, or a move that was undone.
         if history.entries[-1].act == 'transferred' and old.id.startswith(MOVES):
             continue
+        if old.id == 'find-out' and len(history.events) == 1:  # The record was empty.
+            continue
+        # A conference comes before the plan of the same date, so the plan's tasks are named after it.
+        if new is None and history.entries[-1].act == 'initial-conference-held':
+            new = next((item for item in after.values() if (item.name, item.due) == (old.name, old.due)), None)
         # These start when time runs out, so an ending that was in time shows that they never started.
         if old.id.startswith(('find-child', 'assessment/overrun')) and history.events[-1]['at'] < str(history.today):
             continue
@@ -267,7 +272,7 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
                 'taken-into-police-protection', 'allegation-known', 'fgm-found',
                 'section-47-enquiry', 'child-protection-plan', 'looked-after', 'child-death-known',
                 'emergency-protection-order-made', 'emergency-protection-order-extended', 'authority-aware',
-                'private-fostering-begins'}
+                'private-fostering-begins', 'care-order-made'}
     closed = history.later(1).add('case-closed', {})
     if history.result.summary.danger:
         if not closed.result.summary.danger or closed.is_closed:
