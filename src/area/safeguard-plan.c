@@ -297,8 +297,6 @@ fit_actions (SafeguardPlan *self)
     n_today++;
   put_own_steps_first (self, 0, n_today);
   put_own_steps_first (self, n_today, self->ranked->len);
-  if (n_today > 0 && find_when (self, get_ranked (self, 0)) == WHEN_PRECAUTION)
-    choose_first (self);
 }
 
 /* A task comes first, unless advice is more urgent or is the answer's headline. The advice under
@@ -315,6 +313,8 @@ place_advice (SafeguardPlan *self)
       && safeguard_item_parts_is_open (get_ranked (self, first))
       && (is_for_today (get_ranked (self, first)) || !is_for_today (get_ranked (self, 0))))
     g_ptr_array_insert (self->ranked, 0, g_ptr_array_steal_index (self->ranked, first));
+  if (self->ranked->len > 0 && find_when (self, get_ranked (self, 0)) == WHEN_PRECAUTION)
+    choose_first (self);
   while (place < self->ranked->len && is_for_today (get_ranked (self, place)))
     place++;
 

@@ -235,7 +235,11 @@ def an_item_ends_for_a_reason(history: History) -> Faults:
     for old in replace(history, entries=history.entries[:-1]).result.checklist:
         new = after.get(old.id)
         # The new council's copy does not have the previous council's side of the move, or a move that was undone.
-        if history.entries[-1].act == 'transferred' and old.id.startswith(MOVES):
+        # Its own rules choose the steps, but an urgent report stays urgent.
+        if history.entries[-1].act == 'transferred' and (
+                old.id.startswith(MOVES) or old.urgency == 'next'
+                or any(item.started_by == old.started_by and item.urgency in ('now', old.urgency)
+                       for item in after.values())):
             continue
         if old.id == 'find-out' and len(history.events) == 1:  # The record was empty.
             continue
@@ -246,7 +250,10 @@ def an_item_ends_for_a_reason(history: History) -> Faults:
         if old.id.startswith(('find-child', 'assessment/overrun')) and history.events[-1]['at'] < str(history.today):
             continue
         if old.state in OPEN and new is None and is_backdated:
-            if old.id.startswith(('strategy-discussion@', 'call-999')):
+            # During an enquiry, police protection is its outcome and needs no new discussion.
+            if old.id.startswith(('strategy-discussion@', 'call-999')) and not any(
+                    event['id'] == old.started_by and event['type'] == 'taken-into-police-protection'
+                    for event in history.events):
                 yield f'{without_numbers(old.id)} is hidden by an earlier {history.entries[-1].act}', old.name
         elif old.state in OPEN and new is None:
             yield f'{without_numbers(old.id)} is gone after {history.entries[-1].act}', old.name
@@ -272,7 +279,7 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
                 'taken-into-police-protection', 'allegation-known', 'fgm-found',
                 'section-47-enquiry', 'child-protection-plan', 'looked-after', 'child-death-known',
                 'emergency-protection-order-made', 'emergency-protection-order-extended', 'authority-aware',
-                'private-fostering-begins', 'care-order-made'}
+                'private-fostering-begins', 'care-order-made', 'local-review-decided', 'local-review-published'}
     closed = history.later(1).add('case-closed', {})
     if history.result.summary.danger:
         if not closed.result.summary.danger or closed.is_closed:

@@ -127,6 +127,8 @@ def nothing_that_is_done_is_still_asked_for(history: History) -> Faults:
         is_latest = all(other is event or other['at'] < event['at'][:10]
                         for other in history.events if other['type'] in news)
         is_latest &= all(other['type'] not in news for other in history.events[history.events.index(event) + 1:])
+        is_latest &= all(other['at'] <= event['at'] for other in history.events
+                         if (other['type'], event['type']) == ('local-review-decided', 'local-review-published'))
         is_latest &= sum(other['type'] == 'referral-received' for other in history.events) < 2
         # A step that is dated before its timescale started does not meet it, and the summary says so.
         is_latest &= not any('Check both dates' in notice for notice in summary.notices)

@@ -441,6 +441,12 @@ safeguard_concern_word_task (SafeguardConcernItems *self,
     parts->to_do_label = word (self, task, "if-warned", NULL);
   if (task->ended_by != NULL)
     word_ended (self, task, parts);
+  else if (task->report == NULL && parts->clock != NULL
+           && parts->clock->state == SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE)
+    {
+      parts->state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      parts->ended_because = "Its timescale no longer applies.";
+    }
   else if (task->step->is_social_cares
            && safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_WAITS))
     word_as_awaited (self, task, parts);

@@ -727,7 +727,8 @@ casework:
       response: true
       for: [[with-social-care, {not: {level: possible-harm}}, {none: [held, {in: contact}, from-judgement]},
              {any: [{level: need}, [{level: early-help}, {not: helped}], [asked, confirmed, {not: helped}, first-entry]]}]]
-      ended-by: [referral-received, taken-up, assessment-completed, early-help-began, closure, decided-by-name, [revised, from-note, {not: {level: early-help}}]]
+      ended-by: [referral-received, taken-up, assessment-completed, early-help-began, closure, decided-by-name,
+                 [{any: [[revised, from-note], {reports: need}]}, {not: {level: early-help}}]]
     begin-early-help:
       response: true
       for: [asked]
