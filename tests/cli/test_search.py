@@ -90,7 +90,7 @@ class SearchTest(CommandTest):
                                 ('section 45', 'timescales/emergency-protection-order$'),
                                 ('s45', 'timescales/emergency-protection-order$'),
                                 ('s46', 'timescales/police-protection'), ('s.47', 'thresholds/duties/section-47'),
-                                ('47(6)', 'steps/apply-for-order'), ('section 47(6)', 'facts/access-refused')):
+                                ('47(6)', 'steps/apply-for-order'), ('section 47(6)', 'steps/apply-for-order')):
                 with self.subTest((query, keys)):
                     self.assertRegex(self.first(query, keys)['path'], path)
 
