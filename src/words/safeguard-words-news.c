@@ -8,7 +8,7 @@
  *
  * The numbers are in points. learn/README.md says how they were chosen. */
 
-#define CONCERN_LIMIT (-13)
+#define CONCERN_LIMIT (-14)
 #define INCIDENT_LIMIT 3
 #define EMERGENCY_LIMIT (-20)
 /* A part needs this many more points than the whole note, as it is read without its context. */

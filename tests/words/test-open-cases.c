@@ -80,7 +80,7 @@ test_held_out (void)
     const char *name;
     guint alone, among;
   } limits[] = {
-      [ROUTINE] = {"routine notes read as new", 22, 49},
+      [ROUTINE] = {"routine notes read as new", 21, 49},
       [NEW_HARM] = {"new harm missed", 0, 3},
       [EMERGENCY] = {"emergencies missed", 0, 0},
   };
