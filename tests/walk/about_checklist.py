@@ -250,6 +250,10 @@ def an_item_ends_for_a_reason(history: History) -> Faults:
         if old.id.startswith(('find-child', 'assessment/overrun')) and history.events[-1]['at'] < str(history.today):
             continue
         if old.state in OPEN and new is None and is_backdated:
+            # Significant harm during an enquiry may be its finding, so it asks a question today instead.
+            question = after.get(old.id.replace('strategy-discussion', 'decide-on-harm'))
+            if question and question.urgency in ('now', 'today'):
+                continue
             # During an enquiry, police protection is its outcome and needs no new discussion.
             if old.id.startswith(('strategy-discussion@', 'call-999')) and not any(
                     event['id'] == old.started_by and event['type'] == 'taken-into-police-protection'
