@@ -4,9 +4,8 @@
 #include <glib-object.h>
 #include <string.h>
 
-/* Supplies newer GLib functions for the oldest supported version, and quicker forms of a few
- * others. The build includes this file in every source, and GLib warns about any other name that is
- * too new. */
+/* Supplies newer GLib functions for the oldest supported version. The build includes this file in
+ * every source, and GLib warns about any other name that is too new. */
 
 /* GLib has had final types since 2.70. The version is checked at run time, because a build for an
  * old GLib also runs with newer ones. */
@@ -59,33 +58,3 @@ safeguard_strv_builder_addv (GStrvBuilder *builder, const char **texts)
 #define g_strv_builder_addv safeguard_strv_builder_addv
 #define g_strv_builder_add_many(builder, ...)                                                      \
   safeguard_strv_builder_addv (builder, (const char *[]){__VA_ARGS__})
-
-/* An answer compares hundreds of ids, and most pairs differ in their first letter. Like the macros
- * in GLib 2.76, these leave the functions for use as callbacks. */
-G_GNUC_UNUSED static inline gboolean
-safeguard_str_equal (const char *one, const char *other)
-{
-  return *one == *other && strcmp (one, other) == 0;
-}
-
-G_GNUC_UNUSED static inline int
-safeguard_strcmp0 (const char *one, const char *other)
-{
-  if (one == NULL || other == NULL)
-    return (one != NULL) - (other != NULL);
-
-  return *one != *other ? (guchar)*one - (guchar)*other : strcmp (one, other);
-}
-
-#undef g_str_equal
-#define g_str_equal(one, other) safeguard_str_equal ((const char *)(one), (const char *)(other))
-#define g_strcmp0(one, other) safeguard_strcmp0 (one, other)
-
-/* calloc() does not use glibc's cache of small blocks. */
-G_GNUC_UNUSED static inline gpointer
-safeguard_malloc0 (gsize size)
-{
-  return size > 0 && size <= 1024 ? memset (g_malloc (size), 0, size) : g_malloc0 (size);
-}
-
-#define g_malloc0(size) safeguard_malloc0 (size)
