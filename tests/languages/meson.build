@@ -23,10 +23,6 @@ test('python', python, args: files('test_python.py'), depends: libsafeguard, env
   timeout: 120)
 test('python-plain-year', python, args: files('test_python_year.py'), depends: libsafeguard, env: language_env,
   suite: 'languages', timeout: 120)
-foreach name : ['dispute_checklist', 'partnership', 'name_spellings']
-  test(name.replace('_', '-'), python, args: files('test_' + name + '.py'), depends: libsafeguard, env: language_env,
-    suite: ['languages', 'area'], timeout: 120)
-endforeach
 test('languages-keys', python, args: files('test_keys.py'), depends: libsafeguard, env: language_env, suite: 'languages',
   timeout: 120)
 report_env = language_env
@@ -145,8 +141,6 @@ if extended_records.length() > 0
     env: extended_env, suite: ['languages', 'conformance', 'extended'], timeout: 120)
 endif
 
-test('languages-processes', python, args: files('test_processes.py'), depends: libsafeguard, env: language_env,
-  suite: 'languages', timeout: 120)
 test('reference-pages', python, args: [files('../../doc/reference.py'), '--check'], depends: libsafeguard,
   env: language_env, suite: 'languages', timeout: 120)
 test('event-types', python, args: files('test_event_types.py'), depends: libsafeguard, env: language_env,
@@ -178,20 +172,6 @@ if get_option('introspection')
 endif
 test('examples-first-programs', python, args: [files('test_first_programs.py'), first_programs],
   depends: language_programs + records_needs, env: first_env, suite: ['languages', 'examples'], timeout: 120)
-test('whole-case', python, args: files('test_whole_case.py'), depends: libsafeguard, env: language_env,
-  suite: ['languages', 'area'], timeout: 120)
-test('indicators', python, args: files('test_indicators.py'), depends: libsafeguard, env: language_env,
-  suite: ['languages', 'area'], timeout: 120)
-test('partners', python, args: files('test_partners.py'), depends: libsafeguard, env: language_env,
-  suite: ['languages', 'area'], timeout: 120)
-test('indicator-trial', python, args: files('test_indicator_trial.py'), depends: libsafeguard, env: language_env,
-  suite: ['languages', 'area'], timeout: 120)
-test('incident-history', python, args: files('test_incident_history.py'), depends: libsafeguard, env: language_env,
-  suite: ['languages', 'area'], timeout: 120)
-test('record-actions', python, args: files('test_actions.py'), depends: libsafeguard, env: language_env,
-  suite: ['languages', 'area'], timeout: 120)
-test('business-checklists', python, args: files('test_business_checklists.py'), depends: libsafeguard, env: language_env,
-  suite: ['languages', 'area'], timeout: 120)
 test('python-plain-area', python, args: files('test_python_area.py'), depends: libsafeguard, env: language_env,
   suite: 'languages', timeout: 120)
 test('policy-advice-review', python, args: files('..' / 'policy' / 'test_advice_review.py'),

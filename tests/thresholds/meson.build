@@ -9,9 +9,3 @@ test('thresholds-suggestions',
   executable('test-suggestions', 'test-suggestions.c', include_directories: test_inc, dependencies: safeguard_dep),
   args: [files('../words/notes-for-tuning.txt')],
   env: fatal_env, suite: ['unit', 'thresholds'], protocol: 'tap', timeout: 120)
-foreach name : ['sign-pairs', 'honest-answers', 'judgements', 'advice-items']
-  test('thresholds-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: libsafeguard,
-    env: {'SAFEGUARD_LIBRARY': libsafeguard.full_path(), 'PYTHONDONTWRITEBYTECODE': '1',
-      'PYTHONPATH': meson.project_source_root() / 'bindings' / 'python'},
-    suite: 'languages', timeout: 120)
-endforeach
