@@ -2,6 +2,7 @@
 safeguard_sources += files(
   'safeguard-action-events.c',
   'safeguard-action-items.c',
+  'safeguard-added-fields.c',
   'safeguard-area-change.c',
   'safeguard-area-evaluate.c',
   'safeguard-area-extras.c',

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-actions-private.h"
+#include "safeguard-added-fields-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-erasure-private.h"
 #include "safeguard-error-danger-private.h"
@@ -110,6 +111,7 @@ describe (SafeguardAreaRecord *self,
           GError **error)
 {
   g_autofree char *id = safeguard_name_to_id (type);
+  SafeguardFields *fields = NULL;
 
   if (!g_utf8_validate (type, -1, NULL))
     safeguard_field_error (error, SAFEGUARD_ERROR_NOT_UTF8, "type", NULL,
@@ -124,13 +126,13 @@ describe (SafeguardAreaRecord *self,
   else if (strcmp (id, SAFEGUARD_EVENT_STEP_DONE) == 0)
     return safeguard_step_done_describe (NULL);
   else if (safeguard_plain_notes_include (self->kind, context, id))
-    return safeguard_plain_notes_describe ();
+    fields = safeguard_plain_notes_describe ();
   else if (!self->kind->has_own_actions && safeguard_actions_get_title (id) != NULL)
-    return describe_action (self->kind, context, id, change);
+    fields = describe_action (self->kind, context, id, change);
   else
-    return self->kind->describe (context, id, error);
+    fields = self->kind->describe (context, id, error);
 
-  return NULL;
+  return safeguard_added_fields_describe (self->kind, context->policy, fields);
 }
 
 static gboolean

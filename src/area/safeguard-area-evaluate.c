@@ -3,6 +3,7 @@
 #include "safeguard-area-request-private.h"
 
 #include "safeguard-actions-private.h"
+#include "safeguard-added-fields-private.h"
 #include "safeguard-future-events-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-placeholder-dates-private.h"
@@ -86,6 +87,7 @@ evaluate_snapshot (const SafeguardEvaluation *evaluation,
   for (guint i = 0; i < warnings->len; i++)
     safeguard_result_take_warning (result, g_steal_pointer (&warnings->pdata[i]));
   safeguard_unused_events_check_text (result);
+  safeguard_added_fields_read (result);
   if (!self->kind->has_own_actions)
     safeguard_actions_read (result);
   safeguard_plain_notes_read (result);

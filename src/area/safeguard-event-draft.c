@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-added-fields-private.h"
 #include "safeguard-camel-case-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
@@ -179,6 +180,7 @@ write_completed (gpointer draft, SafeguardJson *json)
   if (self->kind != NULL && self->kind->complete != NULL && !keep_judged_level (self, json)
       && !self->kind->complete (self->context, self->fields, self->checked, json, &self->error))
     return;
+  safeguard_added_fields_write_names (self->fields, self->checked, self->replaced, json);
   if (self->change->corrects != NULL)
     {
       safeguard_json_add_text (json, SAFEGUARD_FIELD_CORRECTS, self->change->corrects);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-fields-private.h"
+#include "safeguard-added-fields-private.h"
 #include "safeguard-choice-topics-private.h"
 #include "safeguard-camel-case-private.h"
 #include "safeguard-ids-private.h"
@@ -16,7 +17,7 @@ typedef struct
 } IndexedField;
 
 static void
-free_field (gpointer data)
+clear_field (gpointer data)
 {
   SafeguardField *self = data;
 
@@ -28,7 +29,12 @@ free_field (gpointer data)
   g_clear_pointer (&((IndexedField *)data)->topics, g_array_unref);
   g_clear_pointer (&self->choices, g_ptr_array_unref);
   g_clear_pointer (&self->choice_titles, g_ptr_array_unref);
-  g_free (self);
+}
+
+static void
+free_field (gpointer field)
+{
+  g_atomic_rc_box_release_full (field, clear_field);
 }
 
 SafeguardFields *
@@ -42,6 +48,27 @@ safeguard_fields_new (const char *type, const char *title)
   self->names = g_hash_table_new_full (safeguard_id_hash, g_str_equal, g_free, NULL);
   self->unknown_field = SAFEGUARD_ERROR_UNKNOWN_KEY;
   safeguard_fields_add (self, "at", "When?", SAFEGUARD_FIELD_DATE)->is_required = TRUE;
+
+  return self;
+}
+
+static void
+copy_name (gpointer name, gpointer field, gpointer names)
+{
+  g_hash_table_insert (names, g_strdup (name), field);
+}
+
+SafeguardFields *
+safeguard_fields_extend (const SafeguardFields *base)
+{
+  SafeguardFields *self = safeguard_fields_new (base->type, base->title);
+
+  self->unknown_field = base->unknown_field;
+  g_ptr_array_set_size (self->fields, 0);
+  g_hash_table_remove_all (self->names);
+  for (guint i = 0; i < base->fields->len; i++)
+    g_ptr_array_add (self->fields, g_atomic_rc_box_acquire (base->fields->pdata[i]));
+  g_hash_table_foreach (base->names, copy_name, self->names);
 
   return self;
 }
@@ -80,7 +107,7 @@ safeguard_fields_add (SafeguardFields *self,
 
   if (field != NULL && strcmp (field->name, name) == 0)
     return field;
-  field = (SafeguardField *)g_new0 (IndexedField, 1);
+  field = (SafeguardField *)g_atomic_rc_box_new0 (IndexedField);
   field->name = g_strdup (name);
   field->title = g_strdup (title);
   field->type = type;

@@ -3,9 +3,8 @@
 
 #include "safeguard-result-private.h"
 
-/* Looks for danger in a plain note, or in a text field that a pack declares. A record about a child
- * then asks for a check, as it does for its own fields. Any other record gets a warning, until its
- * step is done. */
+/* Looks for danger and harm in a plain note, or in a text field that a pack declares. The result
+ * gets a warning and a step. A record about a child treats danger as it does in its own fields. */
 void safeguard_result_check_free_text (SafeguardResult *result,
                                        SafeguardEvent *event,
                                        const char *field);

@@ -2,8 +2,10 @@
 #include "safeguard-free-text-private.h"
 
 #include "safeguard-ids-private.h"
+#include "safeguard-plain-notes-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-words-dispute-private.h"
+#include "safeguard-words-harm-private.h"
 #include "safeguard-words-private.h"
 
 SAFEGUARD_DEFINE_QUARK (danger_quark, "safeguard-free-text-danger")
@@ -14,9 +16,61 @@ safeguard_event_peek_danger_field (SafeguardEvent *event)
   return g_object_get_qdata (G_OBJECT (event), danger_quark ());
 }
 
+typedef enum
+{
+  READING_NOTHING = 1,
+  READING_HARM,
+  READING_DANGER,
+  READING_TOO_LONG,
+} Reading;
+
+static const char *const warnings[] = {
+    [READING_HARM]
+    = "may describe harm to a child. If children's social care does not know, tell them today.",
+    [READING_DANGER] = "may describe immediate danger. If a child is in danger now, call 999.",
+    [READING_TOO_LONG]
+    = "is too long to be checked, so read it yourself. If a child is in danger now, call 999.",
+};
+
+static const SafeguardItemParts danger_step = {
+    .id = "check-for-danger",
+    .name = "Check whether a child is in danger",
+    .to_do_label = "Check whether a child is in danger, and call 999 if so.",
+    .why = "An entry may describe immediate danger.",
+    .urgency = SAFEGUARD_URGENCY_NOW,
+};
+
+static const SafeguardItemParts harm_step = {
+    .id = "check-for-harm",
+    .name = "Check for a new concern about a child",
+    .to_do_label = "Check whether an entry is a new concern about a child. If so, tell children's "
+                   "social care today.",
+    .why = "An entry may describe harm to a child.",
+    .urgency = SAFEGUARD_URGENCY_TODAY,
+};
+
+/* Reading text is slow and an event never changes, so the event keeps the answer. */
+static Reading
+read_value (SafeguardEvent *event, const SafeguardNode *value)
+{
+  g_autofree char *key = g_strconcat ("safeguard-reading-", value->key, NULL);
+  Reading reading = GPOINTER_TO_UINT (g_object_get_data (G_OBJECT (event), key));
+
+  if (reading != 0)
+    return reading;
+  reading = strlen (value->text) > SAFEGUARD_WORDS_MAX_LENGTH ? READING_TOO_LONG
+            : safeguard_words_suggest_danger (value->text)    ? READING_DANGER
+            : safeguard_words_suggest_harm (value->text)      ? READING_HARM
+                                                              : READING_NOTHING;
+  g_object_set_data (G_OBJECT (event), key, GUINT_TO_POINTER (reading));
+
+  return reading;
+}
+
 typedef struct
 {
   char *id;
+  const SafeguardItemParts *step;
   SafeguardEvent *event;
 } Check;
 
@@ -39,21 +93,27 @@ is_done (const SafeguardResult *result, const char *id)
   return FALSE;
 }
 
+/* (transfer full) */
+static char *
+make_warning (SafeguardEvent *event, Reading reading)
+{
+  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
+
+  return g_strdup_printf ("An entry dated %s %s", date, warnings[reading]);
+}
+
 /* The id depends on the text, so that a check does not cover words that a correction adds. */
 static void
 ask_for_check (SafeguardResult *result,
                SafeguardEvent *event,
                const SafeguardNode *value,
-               const char *problem)
+               Reading reading)
 {
-  if (result->kind->is_about_child)
-    return;
-
+  const SafeguardItemParts *step = reading == READING_HARM ? &harm_step : &danger_step;
   GArray *checks = g_object_get_qdata (G_OBJECT (result), danger_quark ());
-  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
   g_autofree char *version = g_strdup_printf ("%s-%x", value->key, g_str_hash (value->text));
-  Check check = {
-      safeguard_item_make_id ("check-for-danger", version, safeguard_event_get_id (event)), event};
+  Check check
+      = {safeguard_item_make_id (step->id, version, safeguard_event_get_id (event)), step, event};
 
   if (checks == NULL)
     {
@@ -63,10 +123,28 @@ ask_for_check (SafeguardResult *result,
                                (GDestroyNotify)g_array_unref);
     }
   g_array_append_val (checks, check);
-  if (!is_done (result, check.id))
-    safeguard_result_take_safety_warning (
-        result, g_strdup_printf ("An entry dated %s %s. If a child is in danger now, call 999.",
-                                 date, problem));
+  /* The summary has room for only a few warnings, and harm must not displace danger. */
+  if (reading != READING_HARM && !is_done (result, check.id))
+    safeguard_result_take_safety_warning (result, make_warning (event, reading));
+}
+
+/* A concern's steps come from its notes and facts, so this warning lasts until a note is added. */
+static void
+ask_for_note (SafeguardResult *result, SafeguardEvent *event)
+{
+  const GPtrArray *versions = safeguard_history_get_versions (result->context.history);
+
+  for (guint i = versions->len; i-- > 0 && versions->pdata[i] != event;)
+    if (safeguard_event_is_note (versions->pdata[i])
+        && safeguard_history_find (result->context.history,
+                                   safeguard_event_get_id (versions->pdata[i]))
+               != NULL)
+      return;
+
+  g_autofree char *warning = make_warning (event, READING_HARM);
+
+  safeguard_result_take_safety_warning (
+      result, g_strconcat (warning, " Add it as a note to get advice.", NULL));
 }
 
 void
@@ -77,33 +155,42 @@ safeguard_result_check_free_text (SafeguardResult *result, SafeguardEvent *event
 
   if (value == NULL || value->kind != SAFEGUARD_NODE_SCALAR)
     return;
-  if (strlen (value->text) > SAFEGUARD_WORDS_MAX_LENGTH)
-    ask_for_check (result, event, value, "is too long to be checked, so read it yourself");
-  else if (safeguard_words_suggest_danger (value->text))
-    {
-      /* The first field is kept. The event owns its name. */
-      g_object_replace_qdata (G_OBJECT (event), danger_quark (), NULL, (gpointer)value->key, NULL,
-                              NULL);
-      ask_for_check (result, event, value, "may describe immediate danger");
-    }
+
+  Reading reading = read_value (event, value);
+
+  /* The first field is kept. The event owns its name. */
+  if (reading == READING_DANGER)
+    g_object_replace_qdata (G_OBJECT (event), danger_quark (), NULL, (gpointer)value->key, NULL,
+                            NULL);
+  if (reading == READING_HARM && result->kind->has_own_ticks)
+    ask_for_note (result, event);
+  else if (reading == READING_HARM || (reading != READING_NOTHING && !result->kind->is_about_child))
+    ask_for_check (result, event, value, reading);
 }
 
 void
 safeguard_free_text_propose (SafeguardPlan *plan)
 {
   const GArray *checks = g_object_get_qdata (G_OBJECT (plan->result), danger_quark ());
+  gboolean has_notice = FALSE;
 
   for (guint i = 0; checks != NULL && i < checks->len; i++)
-    safeguard_plan_add (
-        plan, &(SafeguardItemParts){
-                  .id = g_array_index (checks, Check, i).id,
-                  .started_by = safeguard_event_get_id (g_array_index (checks, Check, i).event),
-                  .name = "Check whether a child is in danger",
-                  .to_do_label = "Check whether a child is in danger, and call 999 if so.",
-                  .why = "An entry may describe immediate danger.",
-                  .who = "anyone who reads this record",
-                  .state = SAFEGUARD_ITEM_STATE_DUE,
-                  .urgency = SAFEGUARD_URGENCY_NOW,
-                  .anywhere = TRUE,
-              });
+    {
+      const Check *check = &g_array_index (checks, Check, i);
+      SafeguardItemParts parts = *check->step;
+
+      parts.id = check->id;
+      parts.started_by = safeguard_event_get_id (check->event);
+      parts.who = "anyone who reads this record";
+      parts.state = SAFEGUARD_ITEM_STATE_DUE;
+      parts.anywhere = TRUE;
+      safeguard_plan_add (plan, &parts);
+      if (check->step == &harm_step && !has_notice && !is_done (plan->result, check->id))
+        {
+          g_autofree char *warning = make_warning (check->event, READING_HARM);
+
+          safeguard_summary_add_safety_notice (&plan->answer, warning);
+          has_notice = TRUE;
+        }
+    }
 }

@@ -7,6 +7,7 @@
 #include "safeguard-erasure-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-history-steal-private.h"
+#include "safeguard-pack-fields-private.h"
 #include "safeguard-record-private.h"
 
 struct _SafeguardHistory
@@ -86,11 +87,21 @@ safeguard_event_without (SafeguardEvent *event, const char *const *without)
 SafeguardEvent *
 safeguard_event_for_rules (SafeguardEvent *event)
 {
-  static const char *const without[] = {SAFEGUARD_FIELD_RECORDED_BY, NULL};
+  const SafeguardNode *payload = safeguard_event_peek_payload (event, NULL);
+  const SafeguardNode *added = safeguard_node_get (payload, SAFEGUARD_FIELD_PACK_FIELDS);
 
-  return safeguard_event_peek_particular (event, without[0]) != NULL
-             ? safeguard_event_without (event, without)
-             : g_object_ref (event);
+  if (added == NULL && safeguard_node_say (payload, SAFEGUARD_FIELD_RECORDED_BY) == NULL)
+    return g_object_ref (event);
+
+  g_autoptr (GPtrArray) without = g_ptr_array_new ();
+
+  g_ptr_array_add (without, (gpointer)SAFEGUARD_FIELD_RECORDED_BY);
+  SAFEGUARD_NODE_FOREACH (value, payload)
+    if (safeguard_is_pack_field (payload, value->key))
+      g_ptr_array_add (without, (gpointer)value->key);
+  g_ptr_array_add (without, NULL);
+
+  return safeguard_event_without (event, (const char *const *)without->pdata);
 }
 
 SafeguardEvent *

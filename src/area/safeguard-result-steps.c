@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-added-fields-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-fields-schema-private.h"
 #include "safeguard-ids-private.h"
@@ -107,8 +108,10 @@ static char *
 form_to_schema (gpointer data)
 {
   const Form *form = data;
+  g_autoptr (SafeguardFields) fields = safeguard_added_fields_describe (
+      form->kind, form->policy, safeguard_fields_ref (form->fields));
 
-  return safeguard_fields_to_schema (form->fields, form->kind,
+  return safeguard_fields_to_schema (fields, form->kind,
                                      &(SafeguardContext){.policy = form->policy});
 }
 

@@ -17,19 +17,21 @@ typedef struct
 
 void safeguard_fields_add_typed (SafeguardFields *fields, const SafeguardTypedEvent *type);
 
-/* Gives a new @result the entries of @type, which must last as long as @result. Takes @events. */
-void safeguard_typed_entries_take (SafeguardResult *result,
+/* Gives a new @result the entries of @type, and checks their text for danger and harm. @type must
+ * last as long as @result. Takes @events. */
+void safeguard_typed_entries_read (SafeguardResult *result,
                                    const SafeguardTypedEvent *type,
                                    GPtrArray *events);
-/* Looks for danger in the text fields of @event, whether or not it counts. */
-void safeguard_typed_entries_check_text (SafeguardResult *result,
-                                         const SafeguardTypedEvent *type,
-                                         SafeguardEvent *event);
-/* Does both for the acts of each procedure that @result follows. */
+/* The same, for the acts of each procedure that @result follows. */
 void safeguard_typed_entries_read_acts (SafeguardResult *result);
 /* Returns NULL after the last. */
 const SafeguardTypedEntries *safeguard_typed_entries_get (SafeguardResult *result, guint position);
 void safeguard_typed_entries_add_tables (SafeguardResult *result, GPtrArray *out);
+/* Another table, of only some @events of @type. (transfer full) */
+SafeguardListing *safeguard_typed_entries_make_table (const SafeguardTypedEvent *type,
+                                                      const char *id,
+                                                      const char *title,
+                                                      const GPtrArray *events);
 /* Whether @event gives @choice for @field. */
 gboolean safeguard_event_has_choice (SafeguardEvent *event,
                                      const SafeguardTypedField *field,

@@ -155,7 +155,7 @@ free_entries (gpointer data)
 }
 
 static SafeguardListing *
-new_table (const SafeguardTypedEvent *type)
+new_table (const SafeguardTypedEvent *type, const char *id, const char *title)
 {
   g_autofree SafeguardListingColumn *columns = g_new0 (SafeguardListingColumn, type->n_fields + 2);
   g_auto (GStrv) ids = g_new0 (char *, type->n_fields + 1);
@@ -169,7 +169,25 @@ new_table (const SafeguardTypedEvent *type)
       columns[i + 1] = (SafeguardListingColumn){ids[i], field->name, types[field->type].column};
     }
 
-  return safeguard_listing_new (type->id, type->title, columns);
+  return safeguard_listing_new (id, title, columns);
+}
+
+SafeguardListing *
+safeguard_typed_entries_make_table (const SafeguardTypedEvent *type,
+                                    const char *id,
+                                    const char *title,
+                                    const GPtrArray *events)
+{
+  SafeguardListing *table = new_table (type, id, title);
+
+  for (guint row = 0; row < events->len; row++)
+    {
+      safeguard_listing_put_day (table, safeguard_event_peek_moment (events->pdata[row])->day);
+      for (guint i = 0; i < type->n_fields; i++)
+        put_value (table, &type->fields[i], peek_value (events->pdata[row], type->fields[i].id));
+    }
+
+  return table;
 }
 
 static void
@@ -193,10 +211,8 @@ add_row (SafeguardResult *result, const SafeguardTypedEntries *self, SafeguardEv
     }
 }
 
-void
-safeguard_typed_entries_take (SafeguardResult *result,
-                              const SafeguardTypedEvent *type,
-                              GPtrArray *events)
+static void
+take_entries (SafeguardResult *result, const SafeguardTypedEvent *type, GPtrArray *events)
 {
   GPtrArray *all = g_object_get_qdata (G_OBJECT (result), entries_quark ());
   SafeguardTypedEntries *self = g_new (SafeguardTypedEntries, 1);
@@ -207,20 +223,28 @@ safeguard_typed_entries_take (SafeguardResult *result,
       g_object_set_qdata_full (G_OBJECT (result), entries_quark (), all,
                                (GDestroyNotify)g_ptr_array_unref);
     }
-  *self = (SafeguardTypedEntries){type, events, new_table (type)};
+  *self = (SafeguardTypedEntries){type, events, new_table (type, type->id, type->title)};
   g_ptr_array_add (all, self);
   for (guint i = 0; i < events->len; i++)
     add_row (result, self, events->pdata[i]);
 }
 
-void
-safeguard_typed_entries_check_text (SafeguardResult *result,
-                                    const SafeguardTypedEvent *type,
-                                    SafeguardEvent *event)
+static void
+check_text (SafeguardResult *result, const SafeguardTypedEvent *type, SafeguardEvent *event)
 {
   for (guint i = 0; i < type->n_fields; i++)
     if (type->fields[i].type == SAFEGUARD_TYPED_TEXT && !type->fields[i].is_topic)
       safeguard_result_check_free_text (result, event, type->fields[i].id);
+}
+
+void
+safeguard_typed_entries_read (SafeguardResult *result,
+                              const SafeguardTypedEvent *type,
+                              GPtrArray *events)
+{
+  for (guint i = events->len; i-- > 0;)
+    check_text (result, type, events->pdata[i]);
+  take_entries (result, type, events);
 }
 
 static guint
@@ -264,11 +288,11 @@ read_acts (SafeguardResult *result, const SafeguardProceedingRuling *ruling)
           if (!g_str_equal (name, act->id)
               && (act->also == NULL || !g_strv_contains ((const char *const *)act->also, name)))
             continue;
-          safeguard_typed_entries_check_text (result, type, all->pdata[j]);
+          check_text (result, type, all->pdata[j]);
           if (events->len < n)
             g_ptr_array_add (events, all->pdata[j]);
         }
-      safeguard_typed_entries_take (result, type, events);
+      take_entries (result, type, events);
     }
 }
 

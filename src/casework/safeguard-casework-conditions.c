@@ -179,12 +179,18 @@ is_field (const SafeguardCaseworkRules *rules, const char *name)
 static gboolean
 is_choice (const SafeguardCaseworkRules *rules, const char *name, const char *value)
 {
-  gconstpointer field = safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_FIELDS, name);
+  const SafeguardCaseworkRule *field
+      = safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_FIELDS, name);
   int fact = safeguard_vocabulary_find (rules->vocabulary, name);
 
+  /* Each event gives the field its own choices. The library's own fields can have any value. */
+  for (guint i = 0; field != NULL && i < field->nodes->len; i++)
+    if (g_strcmp0 (safeguard_node_say (field->nodes->pdata[i], "type"), "choice") == 0
+        && safeguard_node_get (safeguard_node_get (field->nodes->pdata[i], "choices"), value)
+               != NULL)
+      return TRUE;
   if (field != NULL)
-    return safeguard_casework_rule_get (field, "type") == NULL
-           || safeguard_node_get (safeguard_casework_rule_get (field, "choices"), value) != NULL;
+    return field->nodes->len == 0;
   return fact != SAFEGUARD_NO_FACT
          && safeguard_vocabulary_get_fact (rules->vocabulary, (guint)fact)->type
                 == SAFEGUARD_FACT_CHOICE

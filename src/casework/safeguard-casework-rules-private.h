@@ -131,6 +131,8 @@ typedef struct
   SafeguardCaseworkRule rule; /* `when` makes another entry count as this event */
   guint word;
   SafeguardWhen *waits_for, *unless;
+  /* From the default rules, and from the highest pack that gives any. Each may be NULL. */
+  const struct _SafeguardTypedEvent *fields, *pack_fields;
 } SafeguardCaseworkEvent;
 
 typedef struct

@@ -4,6 +4,7 @@
 #include "safeguard-pack-private.h"
 #include "safeguard-step-wording-private.h"
 #include "safeguard-timescale-events-private.h"
+#include "safeguard-typed-event-private.h"
 
 #include "safeguard-keys-private.h"
 
@@ -17,7 +18,7 @@ static const struct
   gsize size;
   const char *const *keys; /* NULL if each rule is only a condition */
 } parts[SAFEGUARD_CASEWORK_N_PARTS] = {
-    {"fields", sizeof (SafeguardCaseworkRule), safeguard_pack_casework_field_keys},
+    {"fields", sizeof (SafeguardCaseworkRule)}, /* collected from the events */
     {"events", sizeof (SafeguardCaseworkEvent), safeguard_pack_casework_event_keys},
     {"states", sizeof (SafeguardCaseworkState), safeguard_pack_casework_state_keys},
     {"kinds", sizeof (SafeguardCaseworkRule), safeguard_pack_casework_kind_keys},
@@ -114,7 +115,7 @@ static gboolean
 check_types (const SafeguardNode *rule, SafeguardIssueLog *log)
 {
   static const char *const lists[]
-      = {"also", "fields", "requires", "reports", "signs", "offers", "formerly", "waits-for", NULL};
+      = {"also", "reports", "signs", "offers", "formerly", "waits-for", NULL};
   static const char *const flags[] = {"offered", "continues", "several",     "safety",  "response",
                                       "once",    "single",    "each-report", "implied", "chased",
                                       "tick",    "answers",   "warns",       "contact", NULL};
@@ -132,9 +133,7 @@ check_types (const SafeguardNode *rule, SafeguardIssueLog *log)
              && safeguard_word_to_answer (value->text) == 0)
       safeguard_node_complain (value, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                                "'off' takes a reason. To keep the rule, leave it out");
-    else if (g_strv_contains (lists, value->key)
-                 ? safeguard_node_is_list (value, log)
-                 : g_str_equal (value->key, "choices") && safeguard_node_is_map (value, log))
+    else if (g_strv_contains (lists, value->key) && safeguard_node_is_list (value, log))
       SAFEGUARD_NODE_FOREACH (child, value)
         safeguard_node_as_text (child, log);
   return errors == safeguard_issue_log_get_n_errors (log);
@@ -280,17 +279,59 @@ read_key (SafeguardCaseworkRules *self, gconstpointer rule, const char *key, Saf
   return safeguard_when_read (self, safeguard_casework_rule_get (rule, key), log);
 }
 
-static void
-check_field (const SafeguardCaseworkRule *field, SafeguardIssueLog *log)
+/* The result lasts as long as the rules. Returns NULL if it logs an error. */
+static const SafeguardTypedEvent *
+read_fields (SafeguardCaseworkRules *self,
+             const SafeguardCaseworkRule *event,
+             const SafeguardNode *node,
+             SafeguardIssueLog *log)
 {
-  static const char *const types[] = {"choice", "text", "yes-or-no", "date", "entries", NULL};
-  const SafeguardNode *type = safeguard_casework_rule_get (field, "type"),
-                      *choices = safeguard_casework_rule_get (field, "choices");
+  const char *name = safeguard_casework_rule_get_text (event, "name");
+  SafeguardTypedEvent *typed
+      = safeguard_typed_event_read (event->id, name != NULL ? name : event->id, node, log);
 
-  if (type != NULL && safeguard_node_as_choice (type, types, log) == 0
-      && (choices == NULL || choices->first == NULL))
-    safeguard_node_complain (type, log, SAFEGUARD_ERROR_MISSING_KEY, NULL,
-                             "a choice needs 'choices'");
+  if (typed == NULL)
+    return NULL;
+  g_ptr_array_add (self->blocks, typed);
+  safeguard_typed_event_forbid (
+      typed, (const char *const[]){"in-year", "due-for", "completes", NULL}, log);
+  SAFEGUARD_NODE_FOREACH (field, safeguard_node_get (node, "fields"))
+    {
+      SafeguardCaseworkRule *rule = add_rule (self, SAFEGUARD_CASEWORK_FIELDS, field->key);
+
+      /* Conditions would take the field for the fact or the event. */
+      if (node->document != self->defaults->document && rule->nodes->len == 0
+          && (safeguard_vocabulary_find (self->vocabulary, rule->id) != SAFEGUARD_NO_FACT
+              || safeguard_casework_rules_find (self, SAFEGUARD_CASEWORK_EVENTS, rule->id) != NULL
+              || safeguard_casework_list_has (safeguard_node_get (self->defaults, "library-fields"),
+                                              rule->id)))
+        safeguard_node_complain (
+            field, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+            "the field '%.60s' needs another id, because the rules already use this one", rule->id);
+      g_ptr_array_add (rule->nodes, (gpointer)field);
+    }
+  return typed;
+}
+
+static void
+add_fields (SafeguardCaseworkRules *self, SafeguardCaseworkEvent *event, SafeguardIssueLog *log)
+{
+  for (guint i = 0; i < event->rule.nodes->len; i++)
+    {
+      const SafeguardNode *node = event->rule.nodes->pdata[i];
+
+      if (safeguard_node_get (node, "fields") == NULL)
+        continue;
+      if (node->document == self->defaults->document)
+        event->fields = read_fields (self, &event->rule, node, log);
+      else if (safeguard_casework_list_has (safeguard_node_get (self->defaults, "fixed-events"),
+                                            event->rule.id))
+        safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                 "a pack cannot add fields to '%s'. Add a fact or an event instead",
+                                 event->rule.id);
+      else
+        event->pack_fields = read_fields (self, &event->rule, node, log);
+    }
 }
 
 static void
@@ -300,9 +341,6 @@ compile_event (SafeguardCaseworkRules *self, SafeguardCaseworkEvent *event, Safe
   event->waits_for = read_key (self, event, "waits-for", log);
   event->unless = read_key (self, event, "unless", log);
   check_names (self, safeguard_casework_rule_get (event, "waits-for"), SAFEGUARD_CASEWORK_EVENTS,
-               log);
-  check_names (self, safeguard_casework_rule_get (event, "fields"), SAFEGUARD_CASEWORK_FIELDS, log);
-  check_names (self, safeguard_casework_rule_get (event, "requires"), SAFEGUARD_CASEWORK_FIELDS,
                log);
   check_fact (self, safeguard_casework_rule_get (event, "ends"), log);
   SAFEGUARD_CASEWORK_FOREACH (fact, safeguard_casework_rule_get (event, "reports"))
@@ -405,9 +443,6 @@ compile_rule (SafeguardCaseworkRules *self,
     }
   switch (part)
     {
-    case SAFEGUARD_CASEWORK_FIELDS:
-      check_field (rule, log);
-      break;
     case SAFEGUARD_CASEWORK_EVENTS:
       compile_event (self, (SafeguardCaseworkEvent *)rule, log);
       break;
@@ -513,7 +548,11 @@ safeguard_casework_rules_compile (SafeguardPack *defaults,
     }
   for (guint i = 0; i < timescales->len; i++)
     add_timescale (self, timescales->pdata[i]);
-  for (guint part = 0; part < SAFEGUARD_CASEWORK_N_PARTS; part++)
+  SAFEGUARD_CASEWORK_FOREACH (name, safeguard_node_get (self->defaults, "library-fields"))
+    add_rule (self, SAFEGUARD_CASEWORK_FIELDS, name->text);
+  for (guint i = 0; i < self->parts[SAFEGUARD_CASEWORK_EVENTS]->len; i++)
+    add_fields (self, self->parts[SAFEGUARD_CASEWORK_EVENTS]->pdata[i], log);
+  for (guint part = SAFEGUARD_CASEWORK_EVENTS; part < SAFEGUARD_CASEWORK_N_PARTS; part++)
     for (guint i = 0; i < self->parts[part]->len; i++)
       compile_rule (self, part, self->parts[part]->pdata[i], log);
   link_rules (self);

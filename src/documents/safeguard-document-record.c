@@ -3,8 +3,10 @@
 #include "safeguard-record-sections-private.h"
 
 #include "safeguard-actions-private.h"
+#include "safeguard-added-fields-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-listing-table-private.h"
+#include "safeguard-pack-fields-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-proceeding-private.h"
 #include "safeguard-record-private.h"
@@ -132,7 +134,9 @@ put_details (SafeguardComposer *self,
     {
       const SafeguardField *field = safeguard_fields_find (fields, value->key);
 
-      if (g_str_has_prefix (value->key, "x-") || (field != NULL && field->is_derived))
+      if (g_str_has_prefix (value->key, "x-")
+          || g_str_equal (value->key, SAFEGUARD_FIELD_PACK_FIELDS)
+          || (field != NULL && field->is_derived))
         continue;
       append_label (details, field == NULL || field->title == NULL ? spell_id (self, value->key)
                              : field->label != NULL && g_str_equal (field->name, "pence")
@@ -154,7 +158,7 @@ describe (SafeguardComposer *self, SafeguardEvent *event)
                                 : kind->describe (self->context, type, NULL);
 
   if (fields != NULL)
-    return fields;
+    return safeguard_added_fields_describe (kind, self->context->policy, fields);
   fields = safeguard_fields_new (type, spell_id (self, type));
   if (g_str_equal (type, SAFEGUARD_EVENT_STEP_DONE))
     {

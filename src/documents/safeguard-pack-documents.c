@@ -252,6 +252,16 @@ safeguard_pack_document_check (const SafeguardNode *layout,
   /* Our own documents must still work if a pack gives their events other fields. */
   if (safeguard_layout_is_default (layout))
     return;
+
+  const char *each = safeguard_node_say (layout, "for-each");
+
+  if (each != NULL && find_column (find_table (result, layout, "needs"), each) < 0)
+    {
+      safeguard_node_complain (safeguard_node_get (layout, "for-each"), log,
+                               SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                               "the table under 'needs' has no field '%.60s'", each);
+      return;
+    }
   SAFEGUARD_NODE_FOREACH (section, safeguard_node_get (layout, "sections"))
     {
       g_autofree const char **fields = list_fields (section);

@@ -53,7 +53,8 @@ safeguard_assurance_rules_compile (SafeguardLayers *layers,
   self->checklists = safeguard_checklists_compile (layers, "governance.checklists",
                                                    "governance/checklists", vocabulary, log);
   safeguard_workstreams_compile (self, log);
-  /* This only checks them. A partnership's record reads them when it needs them. */
+  safeguard_procedures_check_openings (self->procedures, log);
+  /* This only checks them. A record reads them when it needs them. */
   g_ptr_array_unref (safeguard_typed_events_read_partnership (layers, log));
   safeguard_provisions_compile (self, log);
 

@@ -5,6 +5,7 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-name-key-private.h"
+#include "safeguard-pack-fields-private.h"
 
 const char *const safeguard_audit_event_types[] = {"opened",
                                                    "return-requested",
@@ -115,7 +116,8 @@ static gboolean
 is_valid_field (const SafeguardAuditScheme *scheme, const SafeguardNode *field)
 {
   if (safeguard_audit_scheme_find_standard (scheme, field->key) == NULL)
-    return !safeguard_audit_field_is_standard (field->key);
+    return !safeguard_audit_field_is_standard (field->key)
+           || safeguard_is_pack_field (field->parent, field->key);
 
   return field->kind == SAFEGUARD_NODE_SCALAR
          && safeguard_audit_scheme_find_grade (scheme, field->text) != NULL;

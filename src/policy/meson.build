@@ -43,6 +43,7 @@ safeguard_sources += files(
   'safeguard-policy-held.c',
   'safeguard-policy-impact.c',
   'safeguard-policy-keys.c',
+  'safeguard-policy-layouts.c',
   'safeguard-policy-overlays.c',
   'safeguard-policy-processes.c',
   'safeguard-policy-show.c',

@@ -17,3 +17,5 @@ SafeguardPolicy *safeguard_policy_compile_with (SafeguardLayers *layers,
  * it if a higher layer gives it stages, so that the two are not merged. Call it before compiling.
  */
 void safeguard_layers_drop_outlines (SafeguardLayers *layers);
+/* The pack with the processes that libsafeguard suggests. */
+SafeguardPack *safeguard_model_peek_processes (void);

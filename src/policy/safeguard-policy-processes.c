@@ -39,8 +39,8 @@ find_process (SafeguardPolicy *self, const char *name)
   return found;
 }
 
-static SafeguardPack *
-get_unit (void)
+SafeguardPack *
+safeguard_model_peek_processes (void)
 {
   static SafeguardPack *cache;
 
@@ -64,7 +64,8 @@ safeguard_policy_find_process (SafeguardPolicy *self, const char *name)
 {
   const char *id = find_process (self, name);
 
-  SAFEGUARD_NODE_FOREACH (suggested, safeguard_pack_find (get_unit (), PROCEDURES))
+  SAFEGUARD_NODE_FOREACH (suggested,
+                          safeguard_pack_find (safeguard_model_peek_processes (), PROCEDURES))
     if (id == NULL && (g_str_equal (suggested->key, name) || has_alias (suggested, name)))
       id = find_equivalent (self, suggested);
 
@@ -75,15 +76,16 @@ safeguard_policy_find_process (SafeguardPolicy *self, const char *name)
 static SafeguardPack *
 fit_unit (SafeguardPolicy *policy)
 {
-  SafeguardAmendment *unit = safeguard_amendment_new (get_unit ());
+  SafeguardAmendment *unit = safeguard_amendment_new (safeguard_model_peek_processes ());
   const SafeguardNode *procedures = safeguard_node_get (
       safeguard_node_get (safeguard_amendment_get_root (unit), "governance"), "procedures");
   g_autoptr (GPtrArray) kin = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_pack_unref);
 
-  SAFEGUARD_NODE_FOREACH (suggested, safeguard_pack_find (get_unit (), PROCEDURES))
+  SAFEGUARD_NODE_FOREACH (suggested,
+                          safeguard_pack_find (safeguard_model_peek_processes (), PROCEDURES))
     if (find_equivalent (policy, suggested) != NULL)
       safeguard_amendment_drop_key (unit, (SafeguardNode *)procedures, suggested->key);
-  g_ptr_array_add (kin, safeguard_pack_ref (get_unit ()));
+  g_ptr_array_add (kin, safeguard_pack_ref (safeguard_model_peek_processes ()));
 
   return safeguard_amendment_end (unit, kin);
 }
@@ -94,7 +96,8 @@ safeguard_policy_with_processes (SafeguardPolicy *self, GError **error)
   SafeguardLayers *layers = safeguard_policy_peek_layers (self);
 
   if (!safeguard_layers_wants_model (layers)
-      || safeguard_layers_get_on (layers) < safeguard_pack_get_from (get_unit ()))
+      || safeguard_layers_get_on (layers)
+             < safeguard_pack_get_from (safeguard_model_peek_processes ()))
     return g_object_ref (self);
 
   gconstpointer kept = safeguard_layers_keep (layers, SAFEGUARD_KEPT_PROCESSES, NULL, NULL);

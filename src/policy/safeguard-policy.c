@@ -11,6 +11,7 @@
 #include "safeguard-policy-casework-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-policy-diff-private.h"
+#include "safeguard-policy-layouts-private.h"
 #include "safeguard-policy-processes-private.h"
 #include "safeguard-step-wording-private.h"
 #include "safeguard-wording-private.h"
@@ -552,6 +553,7 @@ safeguard_policy_check (SafeguardLayers *layers, SafeguardIssueLog *log)
   safeguard_pack_check_names (layers, log);
   safeguard_pack_check_gaps (layers, log);
   safeguard_wording_check (layers, log);
+  safeguard_layouts_check_names (layers, NULL, log);
   safeguard_step_wording_check (layers, log);
 
   return TRUE;

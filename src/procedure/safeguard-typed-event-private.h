@@ -42,11 +42,12 @@ typedef struct
   const SafeguardNode *completes; /* a map from a choice to a duty; or NULL */
 } SafeguardTypedField;
 
-typedef struct
+typedef struct _SafeguardTypedEvent
 {
   const char *id, *name;
-  const char *title;   /* of its table */
-  const char *section; /* of the yearly report; or NULL */
+  const char *kind, *adds_to; /* the built-in event that has the fields; or NULL */
+  const char *title;          /* of its table */
+  const char *section;        /* of the yearly report; or NULL */
   gboolean counts_children;
   const SafeguardNode *node;
   guint n_fields;
@@ -58,10 +59,18 @@ SafeguardTypedEvent *safeguard_typed_event_read (const char *id,
                                                  const char *name,
                                                  const SafeguardNode *node,
                                                  SafeguardIssueLog *log);
+/* Logs an error for each field that has one of @keys, which would have no effect. */
+void safeguard_typed_event_forbid (const SafeguardTypedEvent *self,
+                                   const char *const *keys,
+                                   SafeguardIssueLog *log);
 /* Reads `governance.events`. (transfer full) */
 GPtrArray *safeguard_typed_events_read_partnership (const SafeguardLayers *layers,
                                                     SafeguardIssueLog *log);
 /* The acts that have fields. */
 const GPtrArray *safeguard_procedure_peek_typed_events (const SafeguardProcedure *self);
+/* The fields of the act that is recorded as `opened`, or NULL. */
+const SafeguardTypedEvent *safeguard_procedure_peek_opening (const SafeguardProcedure *self);
+/* Every process is opened with one form, so a field must mean the same in all of @procedures. */
+void safeguard_procedures_check_openings (const GPtrArray *procedures, SafeguardIssueLog *log);
 /* Returns NULL if none of @events has @id. */
 const SafeguardTypedEvent *safeguard_typed_events_find (const GPtrArray *events, const char *id);

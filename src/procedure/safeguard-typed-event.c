@@ -3,7 +3,9 @@
 #include "safeguard-typed-event-private.h"
 
 #include "safeguard-keys-private.h"
+#include "safeguard-pack-fields-private.h"
 #include "safeguard-procedure-inside-private.h"
+#include "safeguard-record-names-private.h"
 
 #define MAX_FIELDS 100
 #define TYPE(name) (1u << SAFEGUARD_TYPED_##name)
@@ -34,7 +36,8 @@ check_id (const SafeguardNode *node, SafeguardIssueLog *log)
 {
   static const char *const reserved[] = {"action",   "at", "by",       "correction-reason",
                                          "corrects", "id", "recorded", "recorded-by",
-                                         "time",     "to", "type",     NULL};
+                                         "time",     "to", "type",     SAFEGUARD_FIELD_PACK_FIELDS,
+                                         NULL};
   const char *id = node->key;
 
   if (!g_ascii_islower (id[0]) || id[strspn (id, "abcdefghijklmnopqrstuvwxyz0123456789-")] != '\0')
@@ -115,6 +118,8 @@ read_field (SafeguardTypedField *self, const SafeguardNode *node, SafeguardIssue
   self->due_for = safeguard_node_as_id (safeguard_node_get (node, "due-for"), log);
   if (self->due_for != NULL && self->type != SAFEGUARD_TYPED_DATE)
     reject (node, log, self->id, "has 'due-for', so its type must be 'date'");
+  if (self->type == SAFEGUARD_TYPED_MONEY && g_str_equal (self->id, "pence"))
+    reject (node, log, self->id, "cannot have the type 'money', which is in pounds");
   if (use >= 0 && !(use_types[use] & 1u << type))
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                              "the field '%.60s' has the type '%s', so 'in-year' cannot be '%s'",
@@ -159,6 +164,91 @@ safeguard_typed_event_read (const char *id,
   return safeguard_issue_log_get_n_errors (log) == n_errors ? g_steal_pointer (&self) : NULL;
 }
 
+void
+safeguard_typed_event_forbid (const SafeguardTypedEvent *self,
+                              const char *const *keys,
+                              SafeguardIssueLog *log)
+{
+  SAFEGUARD_NODE_FOREACH (field, safeguard_node_get (self->node, "fields"))
+    SAFEGUARD_NODE_FOREACH (value, field)
+      if (g_strv_contains (keys, value->key))
+        safeguard_node_complain (value, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                                 "the field '%.60s' cannot have '%s' in this type of event",
+                                 field->key, value->key);
+}
+
+/* Reads which record has the fields, and in which event. */
+static void
+read_owner (SafeguardTypedEvent *self, SafeguardIssueLog *log)
+{
+  static const char *const kinds[] = {"partnership", "meeting", "fund", "audit", "risk", NULL};
+  const SafeguardNode *kind = safeguard_node_get (self->node, "kind");
+  int position = kind != NULL ? safeguard_node_as_choice (kind, kinds, log) : 0;
+
+  if (position < 0)
+    return;
+
+  g_auto (GStrv) events = safeguard_record_names_list_events (kinds[position]);
+  g_auto (GStrv) tables = safeguard_record_names_list_tables (kinds[position]);
+  const SafeguardNode *event = position > 0 ? safeguard_node_require (self->node, "adds-to", log)
+                                            : safeguard_node_get (self->node, "adds-to");
+
+  if (safeguard_node_as_choice (event, (const char *const *)events, log) >= 0)
+    {
+      self->kind = kinds[position];
+      self->adds_to = event->text;
+    }
+  if (g_strv_contains ((const char *const *)tables, self->id))
+    safeguard_node_complain (
+        self->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+        "'%s' needs another id, because the record already has a table with this one", self->id);
+  else if (event == NULL && g_strv_contains ((const char *const *)events, self->id))
+    safeguard_node_complain (self->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "'%s' is a built-in event. To give it fields, name it in 'adds-to'",
+                             self->id);
+  safeguard_typed_event_forbid (
+      self, (const char *const[]){"due-for", event != NULL ? "completes" : NULL, NULL}, log);
+}
+
+static gboolean
+has_register_key (const SafeguardTypedEvent *self)
+{
+  return self != NULL && self->adds_to == NULL && self->n_fields > 0
+         && self->fields[0].type == SAFEGUARD_TYPED_TEXT;
+}
+
+static void
+check_register (const SafeguardTypedEvent *self, const GPtrArray *events, SafeguardIssueLog *log)
+{
+  const char *id = safeguard_node_as_id (safeguard_node_get (self->node, "register"), log);
+  const char *ending = safeguard_node_as_id (safeguard_node_get (self->node, "ended-by"), log);
+  const SafeguardTypedEvent *other
+      = ending != NULL ? safeguard_typed_events_find (events, ending) : NULL;
+
+  if (ending != NULL)
+    safeguard_node_require (self->node, "register", log);
+  if (id == NULL)
+    return;
+
+  g_auto (GStrv) tables = safeguard_record_names_list_tables ("partnership");
+
+  if (g_strv_contains ((const char *const *)tables, id)
+      || safeguard_typed_events_find (events, id) != NULL)
+    safeguard_node_complain (
+        self->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+        "the register '%.60s' needs another id, because a table already has this one", id);
+  else if (!has_register_key (self))
+    safeguard_node_complain (self->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "the register '%.60s' needs a new event whose first field is text",
+                             id);
+  else if (ending != NULL
+           && (other == self || !has_register_key (other)
+               || !g_str_equal (other->fields[0].id, self->fields[0].id)))
+    safeguard_node_complain (self->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "'%.60s' must be another event whose first field is '%.60s'", ending,
+                             self->fields[0].id);
+}
+
 GPtrArray *
 safeguard_typed_events_read_partnership (const SafeguardLayers *layers, SafeguardIssueLog *log)
 {
@@ -174,9 +264,13 @@ safeguard_typed_events_read_partnership (const SafeguardLayers *layers, Safeguar
 
       safeguard_node_check_keys (rule->node, safeguard_pack_partnership_event_keys, log);
       g_object_unref (safeguard_pack_read_citations (rule->pack, rule->node, log));
-      if (event != NULL)
-        g_ptr_array_add (events, event);
+      if (event == NULL)
+        continue;
+      read_owner (event, log);
+      g_ptr_array_add (events, event);
     }
+  for (guint i = 0; i < events->len; i++)
+    check_register (events->pdata[i], events, log);
 
   return events;
 }
@@ -185,6 +279,44 @@ const GPtrArray *
 safeguard_procedure_peek_typed_events (const SafeguardProcedure *self)
 {
   return self->typed_events;
+}
+
+const SafeguardTypedEvent *
+safeguard_procedure_peek_opening (const SafeguardProcedure *self)
+{
+  for (guint i = 0; i < self->acts->len; i++)
+    {
+      const SafeguardActRule *act = self->acts->pdata[i];
+
+      if (g_str_equal (act->id, "opened")
+          || (act->also != NULL && g_strv_contains ((const char *const *)act->also, "opened")))
+        return safeguard_typed_events_find (self->typed_events, act->id);
+    }
+
+  return NULL;
+}
+
+void
+safeguard_procedures_check_openings (const GPtrArray *procedures, SafeguardIssueLog *log)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < procedures->len; i++)
+    {
+      const SafeguardTypedEvent *opening = safeguard_procedure_peek_opening (procedures->pdata[i]);
+
+      if (opening == NULL)
+        continue;
+      SAFEGUARD_NODE_FOREACH (field, safeguard_node_get (opening->node, "fields"))
+        {
+          const SafeguardNode *other = g_hash_table_lookup (seen, field->key);
+
+          if (other != NULL && !safeguard_node_equal (field, other))
+            reject (field, log, field->key,
+                    "also opens another process, so it must be the same there or have another id");
+          g_hash_table_insert (seen, (gpointer)field->key, (gpointer)field);
+        }
+    }
 }
 
 const SafeguardTypedEvent *

@@ -5,6 +5,7 @@ words_sources = files(
   'safeguard-words-dispute.c',
   'safeguard-words-enquiry.c',
   'safeguard-words-find.c',
+  'safeguard-words-harm.c',
   'safeguard-words-news.c',
   'safeguard-words-points.c',
   'safeguard-words-quote.c',

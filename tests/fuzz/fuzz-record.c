@@ -39,7 +39,10 @@ try_text (const char *text, const char *kind)
   g_assert_true ((result == NULL) == (error != NULL));
   g_clear_error (&error);
   if (result != NULL)
-    g_free (safeguard_ruling_to_json (SAFEGUARD_RULING (result)));
+    {
+      g_free (safeguard_ruling_to_json (SAFEGUARD_RULING (result)));
+      g_assert_nonnull (safeguard_result_get_tables (result));
+    }
 
   g_autofree char *saved = safeguard_area_record_to_json (record);
   g_autoptr (SafeguardAreaRecord) loaded = safeguard_area_load (get_area (), saved, NULL, &error);

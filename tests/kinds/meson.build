@@ -16,8 +16,8 @@ foreach name : ['business-checklists', 'dispute-checklist', 'incident-history', 
     suite: ['languages', 'area'], timeout: 120)
 endforeach
 
-foreach name : ['actions', 'processes']
-  test('record-' + name, python, args: files('test_' + name + '.py'), depends: libsafeguard, env: language_env,
+foreach name : ['actions', 'added-fields', 'processes']
+  test('record-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: libsafeguard, env: language_env,
     suite: ['languages', 'area'], timeout: 120)
 endforeach
 

@@ -336,7 +336,7 @@ class Packs(unittest.TestCase):
     def test_the_default_rules_pass_the_checks_for_an_overlay(self):
         pack = yaml.safe_load((ROOT / 'src/packs/defaults/england-casework.yaml').read_text())
         rules = {key: part for key, part in pack['casework'].items()
-                 if key not in ('fixed', 'transfer', 'usual-events')}
+                 if key not in ('fixed', 'fixed-events', 'library-fields', 'transfer', 'usual-events')}
         area = open_with(casework=rules, sources={key: {'title': key} for key in pack['sources']})
         self.assertEqual(set(Case(area, neglect=True).reach_plan().tasks), set(Case(neglect=True).reach_plan().tasks))
 

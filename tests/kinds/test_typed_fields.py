@@ -191,6 +191,30 @@ class NoteTest(unittest.TestCase):
                 record.erase(note, 'Wrong record')
                 self.assertNotIn(b'breathing', record.document('record', 'html'))
 
+    def test_harm_in_a_note_needs_a_check_today(self):
+        for kind, first in FIRST_EVENTS.items():
+            with self.subTest(kind):
+                record = AREA.create(kind)
+                record.add(*first)
+                quiet = record.evaluate().summary
+                record.add('note', text='The child sexual exploitation subgroup met. Self-harm rose this quarter.')
+                self.assertEqual(record.evaluate().summary.notices, quiet.notices)
+                note = record.add('note', text='During the training, a pupil said that her uncle touches her.')
+                result = record.evaluate()
+                step, = (item for item in result.checklist if item.started_by == note)
+                self.assertEqual((step.state, result.summary.urgency), ('due', 'today'))
+                self.assertIn('social care', ' '.join(result.summary.notices))
+                self.assertIn(step.id, [one.checklist_id for one in result.summary.steps])
+                record.add('step-done', step=step.id)
+                after = record.evaluate().summary
+                self.assertEqual((after.notices, after.urgency), (quiet.notices, quiet.urgency))
+
+    def test_harm_in_a_text_field_keeps_a_process_open(self):
+        record = process()
+        record.add('stall-held', at='2026-04-01', children=1, heard='My dad hits me with a belt.')
+        record.add('finished', at='2026-05-01')
+        self.assertEqual((record.evaluate().status, record.evaluate().summary.urgency), ('open', 'today'))
+
     def test_a_check_covers_only_the_words_that_were_there(self):
         record = AREA.create('partnership')
         record.add('trainer-joined', trainer='Trainer A', topics='Suicide, overdose and strangulation')
@@ -228,11 +252,25 @@ class DocumentTest(unittest.TestCase):
 
     def test_a_wrong_layout_stops_only_the_document(self):
         for old, new, name in (('[cost, heard]', '[price]', 'price'), ('heading: Plans, ', '', 'heading'),
-                               ('    sections:', '    x-sections:', 'sections')):
+                               ('    sections:', '    x-sections:', 'sections'),
+                               ('fields: [cost, heard]', 'table: stall-hled', 'stall-hled'),
+                               ('process: campaign', 'needs: actoins', 'actoins'),
+                               ('process: campaign', 'process: campain', 'campain')):
             record = process(area=open_area(old, new))
             self.assertEqual(to_do(record), [('stall-held', None)])
             with self.subTest(name), self.assertRaisesRegex(safeguard.Error, name):
                 record.document('campaign-report')
+
+    def test_a_table_with_no_rows_is_not_an_error(self):
+        for table in 'stall-held', 'actions', 'training-held':
+            record = process(area=open_area('fields: [cost, heard]', 'table: ' + table))
+            self.assertIn(b'Latest stall', record.document('campaign-report', 'html'))
+
+    def test_a_wrong_subject_is_named(self):
+        record = process(area=open_area('process: campaign', 'needs: stall-held\n    for-each: plase'))
+        record.add('stall-held', **STALL)
+        with self.assertRaisesRegex(safeguard.Error, "no field 'plase'"):
+            record.document('campaign-report', to='A park')
 
 
 class PriorityTest(unittest.TestCase):

@@ -5,6 +5,7 @@
 
 #include "safeguard-area-import-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-pack-fields-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-simple-file-private.h"
 #include "safeguard-vote-private.h"
@@ -164,7 +165,8 @@ safeguard_vote_event_read (SafeguardPolicy *policy, SafeguardEvent *event, GErro
       return NULL;
     }
   SAFEGUARD_NODE_FOREACH (value, payload)
-    if (is_voter (value->key) && !cast (vote, value, error))
+    if (is_voter (value->key) && !safeguard_is_pack_field (payload, value->key)
+        && !cast (vote, value, error))
       return NULL;
   if (!declare_conflicts (vote, safeguard_node_get (payload, "conflicts"), error))
     {

@@ -29,6 +29,8 @@ SafeguardFields *safeguard_timescale_event_describe (SafeguardThresholds *thresh
 /* Adds the fields that the casework rules give the event, and returns @fields. */
 SafeguardFields *safeguard_concern_add_pack_fields (SafeguardThresholds *thresholds,
                                                     SafeguardFields *fields);
+/* Gives a new @result a table for each event that a pack adds fields to. */
+void safeguard_concern_read_pack_fields (SafeguardResult *result, SafeguardThresholds *thresholds);
 /* Marks a decision as one that could name reports and record an approval. */
 void safeguard_concern_complete_decision (const SafeguardFields *fields, SafeguardJson *json);
 gboolean safeguard_concern_check_covers (const SafeguardContext *context,

@@ -7,6 +7,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-typed-entries-private.h"
 
 #define APPROVAL_OFFERED "approval-offered"
 
@@ -116,47 +117,51 @@ safeguard_concern_add_event_types (SafeguardThresholds *thresholds, GStrvBuilder
 
 /* --- fields */
 
-static void
-add_field (SafeguardFields *fields, const SafeguardCaseworkRule *rule)
-{
-  static const char *const names[] = {"text", "choice", "yes-or-no", "date", "entries", NULL};
-  static const SafeguardFieldType types[]
-      = {SAFEGUARD_FIELD_TEXT, SAFEGUARD_FIELD_CHOICE, SAFEGUARD_FIELD_BOOLEAN,
-         SAFEGUARD_FIELD_DATE, SAFEGUARD_FIELD_TEXTS};
-  int type = safeguard_node_as_choice (safeguard_casework_rule_get (rule, "type"), names, NULL);
-  const char *ask = safeguard_casework_rule_get_text (rule, "ask");
-
-  if (safeguard_fields_find (fields, rule->id) != NULL)
-    return;
-
-  SafeguardField *field
-      = safeguard_fields_add (fields, rule->id, ask != NULL ? ask : rule->id, types[MAX (type, 0)]);
-
-  SAFEGUARD_CASEWORK_FOREACH (choice, safeguard_casework_rule_get (rule, "choices"))
-    safeguard_field_add_choice (field, choice->key, choice->text);
-}
-
 SafeguardFields *
 safeguard_concern_add_pack_fields (SafeguardThresholds *thresholds, SafeguardFields *fields)
 {
-  const SafeguardCaseworkRules *rules = safeguard_thresholds_peek_casework (thresholds);
-  gconstpointer event = find_event (thresholds, fields->type);
+  const SafeguardCaseworkEvent *event = find_event (thresholds, fields->type);
 
-  SAFEGUARD_CASEWORK_FOREACH (name, safeguard_casework_rule_get (event, "fields"))
-    add_field (fields,
-               safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_FIELDS, name->text));
-  SAFEGUARD_CASEWORK_FOREACH (name, safeguard_casework_rule_get (event, "requires"))
-    {
-      add_field (fields,
-                 safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_FIELDS, name->text));
-      safeguard_fields_find (fields, name->text)->is_required = TRUE;
-    }
-  if (safeguard_fields_find (fields, SAFEGUARD_FIELD_COVERS) != NULL)
-    safeguard_fields_add (fields, APPROVAL_OFFERED, "Whether an approval could be recorded",
-                          SAFEGUARD_FIELD_ANY)
-        ->is_derived
-        = TRUE;
+  if (event == NULL)
+    return fields;
+  safeguard_fields_add_typed (fields, event->fields);
+  safeguard_fields_add_typed (fields, event->pack_fields);
+
+  SafeguardField *covers = safeguard_fields_find (fields, SAFEGUARD_FIELD_COVERS);
+
+  if (covers == NULL)
+    return fields;
+  covers->type = SAFEGUARD_FIELD_TEXTS;
+  safeguard_fields_add (fields, APPROVAL_OFFERED, "Whether an approval could be recorded",
+                        SAFEGUARD_FIELD_ANY)
+      ->is_derived
+      = TRUE;
   return fields;
+}
+
+void
+safeguard_concern_read_pack_fields (SafeguardResult *result, SafeguardThresholds *thresholds)
+{
+  const GPtrArray *types
+      = safeguard_thresholds_peek_casework (thresholds)->parts[SAFEGUARD_CASEWORK_EVENTS];
+  g_autoptr (GPtrArray) all = NULL;
+
+  for (guint i = 0; i < types->len; i++)
+    {
+      const SafeguardCaseworkEvent *type = types->pdata[i];
+
+      if (type->pack_fields == NULL)
+        continue;
+      if (all == NULL)
+        all = safeguard_history_sort_events (result->context.history);
+
+      GPtrArray *events = g_ptr_array_new ();
+
+      for (guint j = 0; j < all->len; j++)
+        if (find_event (thresholds, safeguard_event_get_event_type (all->pdata[j])) == type)
+          g_ptr_array_add (events, all->pdata[j]);
+      safeguard_typed_entries_read (result, type->pack_fields, events);
+    }
 }
 
 void

@@ -168,6 +168,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
     return FALSE;
   safeguard_moves_read (result);
   safeguard_concern_file_read (result, thresholds);
+  safeguard_concern_read_pack_fields (result, thresholds);
 
   return TRUE;
 }

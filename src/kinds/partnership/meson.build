@@ -5,4 +5,5 @@ safeguard_sources += files(
   'safeguard-partnership-pack-events.c',
   'safeguard-partnership-post-tests.c',
   'safeguard-partnership-priorities.c',
+  'safeguard-partnership-registers.c',
 )

@@ -48,3 +48,9 @@ void safeguard_post_tests_add_table (SafeguardResult *result,
                                      GPtrArray *out);
 /* A post is a seat, or a role that the packs name without one. Returns NULL for anything else. */
 const char *safeguard_post_get_name (SafeguardGovernance *governance, const char *id);
+
+/* --- the registers that packs keep */
+
+/* Warns about each ending that matches nobody. */
+void safeguard_registers_check (SafeguardResult *result);
+void safeguard_registers_add_tables (SafeguardResult *result, GPtrArray *out);

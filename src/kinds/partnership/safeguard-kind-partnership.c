@@ -459,6 +459,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   if (!safeguard_pack_events_evaluate (result, duties, error)
       || !safeguard_duties_evaluate (result, duties, start != 0 ? start : context->at.day, error))
     return FALSE;
+  safeguard_registers_check (result);
 
   gpointer posts = safeguard_governance_assess_partnership (governance, partnership, at, error);
 
@@ -608,6 +609,7 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
   g_ptr_array_add (out, safeguard_duties_make_table (result));
   safeguard_post_tests_add_table (result, peek_partnership (result), out);
   safeguard_priorities_add_table (result, out);
+  safeguard_registers_add_tables (result, out);
 }
 
 const SafeguardKind safeguard_kind_partnership = {

@@ -25,6 +25,9 @@ peek_types (const SafeguardContext *context, GError **error)
       GPtrArray *types
           = safeguard_typed_events_read_partnership (safeguard_policy_peek_layers (policy), log);
 
+      for (guint i = types->len; i-- > 0;)
+        if (((const SafeguardTypedEvent *)types->pdata[i])->adds_to != NULL)
+          g_ptr_array_remove_index (types, i);
       /* Another thread may have been quicker. */
       if (!g_object_replace_data (owner, TYPES, NULL, types, (GDestroyNotify)g_ptr_array_unref,
                                   NULL))
@@ -79,9 +82,7 @@ safeguard_pack_events_evaluate (SafeguardResult *result, const GPtrArray *events
       for (guint j = 0; j < events->len; j++)
         if (g_str_equal (safeguard_event_get_event_type (events->pdata[j]), type->id))
           g_ptr_array_add (own, events->pdata[j]);
-      for (guint j = own->len; j-- > 0;)
-        safeguard_typed_entries_check_text (result, type, own->pdata[j]);
-      safeguard_typed_entries_take (result, type, own);
+      safeguard_typed_entries_read (result, type, own);
     }
 
   return types != NULL;

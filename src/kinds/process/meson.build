@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-kind-process.c',
+  'safeguard-process-opening.c',
   'safeguard-process-rounds.c',
 )

@@ -6,6 +6,7 @@
 #include "safeguard-imported-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-processes-private.h"
+#include "safeguard-process-opening-private.h"
 #include "safeguard-process-rounds-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-unused-acts-private.h"
@@ -128,11 +129,13 @@ describe_opened (const SafeguardContext *context, GError **error)
     safeguard_field_add_choice (process, safeguard_procedure_get_id (procedures->pdata[i]),
                                 safeguard_procedure_get_name (procedures->pdata[i]));
   safeguard_fields_add (fields, "about", "What is it about?", SAFEGUARD_FIELD_TEXT);
-  if (n > 0)
-    safeguard_field_add_actors (safeguard_fields_add (fields, "parties",
-                                                      "Which agencies are involved?",
-                                                      SAFEGUARD_FIELD_CHOICES),
-                                procedures->pdata[0], NULL);
+  if (n == 0)
+    return fields;
+  safeguard_field_add_actors (safeguard_fields_add (fields, "parties",
+                                                    "Which agencies are involved?",
+                                                    SAFEGUARD_FIELD_CHOICES),
+                              procedures->pdata[0], NULL);
+  safeguard_opening_add_fields (fields, procedures);
 
   return fields;
 }
@@ -262,7 +265,10 @@ check (const SafeguardContext *context,
                    error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "type",
                    "Correct the earlier event, or start a new record.",
                    "the process has already been opened")
-               : process_load (&process, context, event, error);
+               : process_load (&process, context, event, error)
+                     && safeguard_opening_check (process.procedure,
+                                                 process.governance->assurance->procedures, event,
+                                                 error);
 
   g_autoptr (SafeguardFields) allowed
       = describe_allowed (context, safeguard_event_get_event_type (event), error);

@@ -57,38 +57,29 @@ casework:
           refer, update-social-worker, social-care-knows, immediate-danger,
           adult, waits, wait-ends, approved, manager-agreed, decided-by-name, judged-lower]
 
-  fields:
-    covers: {ask: "Which reports does this decision cover?", type: entries}
-    outcome:
-      ask: What was decided?
+  # The fields that several events have.
+  x-fields:
+    - &covers {name: "Which reports does this decision cover?", type: text}  # The library makes it a list of entries.
+    - &approved-by {name: "Which manager approved this? Give their role", type: text}
+    - &seen-alone {name: "Was the child seen alone?", type: yes-or-no}
+    - &plan-made {name: "Did the conference make a child protection plan?", type: yes-or-no}
+    - &warning-lifted {name: "Has children's social care agreed that it is now safe to tell the family?", type: yes-or-no}
+    - &until {name: "When does the order say that it ends?", type: date}
+    - &placement-type
+      name: What type of placement is it?
       type: choice
-      choices: {already-known: It was already known, within-plan: The current plan covers it, no-harm: It shows no harm}
-    reason: {ask: Reason, type: text}
-    approved-by: {ask: "Which manager approved this? Give their role", type: text}
-    alone: {ask: "Was the child seen alone?", type: yes-or-no}
-    enquiry: {ask: "Does a section 47 enquiry follow?", type: yes-or-no}
-    plan: {ask: "Did the conference make a child protection plan?", type: yes-or-no}
-    warning-lifted: {ask: "Has children's social care agreed that it is now safe to tell the family?", type: yes-or-no}
-    new-concern: {ask: "Is this a new concern about the child?", type: yes-or-no}
-    until: {ask: "When does the order say that it ends?", type: date}
-    placement-type:
-      ask: What type of placement is it?
-      type: choice
-      choices:
+      choices: &placement-types
         temporary-carer: With a relative, friend or other connected person who has temporary approval to foster
         parent-interim-order: With a parent, under an interim care order
         parent-before-assessment: With a parent whose assessment is not finished
         other: Any other placement, such as approved foster care or a children's home
-    # The library reads or writes these itself.
-    by: {}
-    stage: {}
-    latest: {}
-    to: {}
-    reporter: {}
-    record-keeper: {}
-    date-of-birth: {}
-    expected-birth: {}
-    approval-offered: {}  # Before version 1.5, a decision could not record an approval, or that the child was seen.
+
+  # The library reads or writes these itself. Decisions from before version 1.5 have no `approval-offered`, because
+  # they could not record an approval, or that the child was seen.
+  library-fields: [by, stage, latest, to, reporter, record-keeper, date-of-birth, expected-birth, approval-offered]
+
+  # A pack cannot add fields to these events.
+  fixed-events: [facts, observed, note-reviewed, referral-details, imported, transferred]
 
   # The events for which people most often want due dates.
   usual-events: [referral-received, strategy-discussion, initial-conference-held, became-looked-after, authority-aware, allegation-known]
@@ -96,16 +87,24 @@ casework:
   # The events of the policy's timescales need no entry here.
   events:
     facts: {}
-    note: {fields: [new-concern]}
+    note: {fields: {new-concern: {name: "Is this a new concern about the child?", type: yes-or-no}}}
     note-reviewed: {}
     observed: {}
     imported: {offered: false}
     transferred: {offered: false}
-    judgement: {fields: &review [covers, approved-by, warning-lifted]}
+    judgement: {fields: &review {covers: *covers, approved-by: *approved-by, warning-lifted: *warning-lifted}}
     report-decided:
       name: Decision on a report
-      fields: [covers, outcome, approved-by, warning-lifted]
-      requires: [covers, outcome, reason]
+      fields:
+        covers: {name: "Which reports does this decision cover?", type: text, required: true}
+        outcome:
+          name: What was decided?
+          type: choice
+          required: true
+          choices: {already-known: It was already known, within-plan: The current plan covers it, no-harm: It shows no harm}
+        approved-by: *approved-by
+        warning-lifted: *warning-lifted
+        reason: {name: Reason, type: text, required: true}
       if-unused: >-
         it answers no open report. Only children's social care can decide on harm, and significant harm needs a strategy
         discussion or a manager's approval
@@ -130,7 +129,7 @@ casework:
     referral-decided: &after-referral {waits-for: [referral-received], unless: [{in: referral}]}
     assessment-started: *after-referral
     assessment-completed: {fields: *review, waits-for: [referral-received], unless: [{in: assessment}]}
-    no-further-action: {fields: &closing [covers, approved-by], waits-for: [referral-received, contact-received], unless: [helped, {in: contact}]}
+    no-further-action: {fields: &closing {covers: *covers, approved-by: *approved-by}, waits-for: [referral-received, contact-received], unless: [helped, {in: contact}]}
     case-closed: {fields: *closing}
     early-help-began: {fields: *closing, when: [{stage: early-help}]}
     early-help-reviewed: {name: Early help reviewed}
@@ -138,21 +137,24 @@ casework:
     child-in-need-plan-began: {fields: *review, when: [{stage: child-in-need-plan}]}
     child-in-need-review-held: {name: Child in need plan reviewed, fields: *review}
     child-in-need-plan-ended: {fields: *closing}
-    child-seen: {name: Child seen, fields: [alone], when: [looked-after-child-visited, private-fostering-visited]}
+    child-seen: {name: Child seen, fields: {alone: *seen-alone}, when: [looked-after-child-visited, private-fostering-visited]}
 
     strategy-discussion:
       name: Strategy discussion held
-      fields: [enquiry, approved-by, warning-lifted]
+      fields:
+        enquiry: {name: "Does a section 47 enquiry follow?", type: yes-or-no}
+        approved-by: *approved-by
+        warning-lifted: *warning-lifted
       when: [{stage: section-47-enquiry}]
       waits-for: [referral-received]
       unless: [held]
-    section-47-enquiry-started: {fields: [approved-by], waits-for: [strategy-discussion], unless: [{in: enquiry}]}
+    section-47-enquiry-started: {fields: {approved-by: *approved-by}, waits-for: [strategy-discussion], unless: [{in: enquiry}]}
     section-47-enquiry-completed: {fields: *review, waits-for: [strategy-discussion, section-47-enquiry-started], unless: [{in: enquiry}]}
     conference-not-required: {waits-for: [strategy-discussion], unless: [investigating]}
-    conference-held: {fields: [plan], offered: false}
+    conference-held: {fields: {plan: *plan-made}, offered: false}
     initial-conference-held:
       name: Initial child protection conference held
-      fields: [plan, covers, approved-by, warning-lifted]
+      fields: {plan: *plan-made, covers: *covers, approved-by: *approved-by, warning-lifted: *warning-lifted}
       when: [[conference-held, {any: [{not: {in: protection-plan}}, {open: transfer-in-conference}]}]]
       waits-for: [strategy-discussion, transferred-in]
       unless: [protected, {open: transfer-in-conference}]
@@ -170,19 +172,22 @@ casework:
 
     taken-into-police-protection: {}
     police-protection-ended: {}
-    emergency-protection-order-made: {fields: [until]}
-    emergency-protection-order-extended: {fields: [until]}
+    emergency-protection-order-made: {fields: {until: *until}}
+    emergency-protection-order-extended: {fields: {until: *until}}
     emergency-protection-order-ended: {}
 
     care-order-made: {}
     became-looked-after:
-      {name: Child became looked after, also: [first-day-in-care], fields: [placement-type], when: [care-order-made, {stage: looked-after}]}
+      {name: Child became looked after, also: [first-day-in-care], fields: {placement-type: *placement-type}, when: [care-order-made, {stage: looked-after}]}
     placement-made:
-      {fields: [placement-type], when: [[became-looked-after, {not: {in: care}}]], waits-for: [became-looked-after], unless: [{in: care}]}
-    placement-described: {name: Type of placement recorded, requires: [placement-type], waits-for: [became-looked-after, placement-made]}
+      {fields: {placement-type: *placement-type}, when: [[became-looked-after, {not: {in: care}}]], waits-for: [became-looked-after], unless: [{in: care}]}
+    placement-described:
+      name: Type of placement recorded
+      fields: {placement-type: {name: "What type of placement is it?", type: choice, choices: *placement-types, required: true}}
+      waits-for: [became-looked-after, placement-made]
     lasting-placement-a-year-old: {}
     looked-after-child-visited:
-      {also: [looked-after-first-visit-held], fields: [alone, placement-type], waits-for: [became-looked-after, placement-made]}
+      {also: [looked-after-first-visit-held], fields: {alone: *seen-alone, placement-type: *placement-type}, waits-for: [became-looked-after, placement-made]}
     looked-after-review-held:
       also: [looked-after-first-review-held, looked-after-second-review-held, looked-after-later-review-held]
       fields: *review
@@ -190,7 +195,7 @@ casework:
     review-health-assessment-completed: {}
     ceased-to-be-looked-after: {fields: *closing}
     private-fostering-notified: {also: [private-fostering-known]}
-    private-fostering-visited: {fields: [alone], waits-for: [private-fostering-notified], unless: [{in: private-fostering}]}
+    private-fostering-visited: {fields: {alone: *seen-alone}, waits-for: [private-fostering-notified], unless: [{in: private-fostering}]}
     private-fostering-a-year-old: {}
     private-fostering-ended: {name: Private fostering ended}
 

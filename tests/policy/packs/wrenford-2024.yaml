@@ -150,6 +150,12 @@ escalation:
 governance:
   events:
     visit-made: {name: A visit is made, fields: {place: {name: Place, type: text}}, cite: {document: rules}}
+    venue-added:
+      {name: A venue is added, register: venues, ended-by: venue-closed, fields: {place: {name: Place, type: text}}, cite: {document: rules}}
+    venue-closed: {name: A venue closes, fields: {place: {name: Place, type: text}}, cite: {document: rules}}
+    room-booked: {name: A room is booked, register: rooms, fields: {room: {name: Room, type: text}}, cite: {document: rules}}
+    room-hire: {name: Room hire, kind: meeting, adds-to: opened, fields: {cost: {name: Cost, type: money}}, cite: {document: rules}}
+    first-budget: {name: First budget, adds-to: opened, fields: {budget: {name: Budget, type: money}}, cite: {document: rules}}
   bodies:
     executive: {name: the Executive, kind: executive, size: 9, until: 2026-12-31, sunset: 2026-06-30, cite: {document: rules}}
     panel: {name: the Panel, kind: panel, cite: {document: rules}}

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-node-private.h"
+
+/* A built-in event lists the fields that a pack added to it. The rules for its kind of record can
+ * then ignore them, even after the pack has dropped them. */
+#define SAFEGUARD_FIELD_PACK_FIELDS "pack-fields"
+
+/* Whether @name is that list in @payload, or is on it. */
+static inline gboolean
+safeguard_is_pack_field (const SafeguardNode *payload, const char *name)
+{
+  const SafeguardNode *list = safeguard_node_get (payload, SAFEGUARD_FIELD_PACK_FIELDS);
+
+  if (list == NULL)
+    return FALSE;
+  SAFEGUARD_NODE_FOREACH (item, list)
+    if (g_strcmp0 (item->text, name) == 0)
+      return TRUE;
+
+  return g_str_equal (name, SAFEGUARD_FIELD_PACK_FIELDS);
+}
