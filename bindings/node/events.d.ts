@@ -374,6 +374,8 @@ interface Events extends
   Record<'tracking-checks-run', Record<'by' | 'checks' | 'findings' | 'reason', 'text'> & Record<'review-on', 'date'>>,
   Record<'trainer-joined', Record<'agency' | 'topics' | 'trainer', 'text'>>,
   Record<'trainer-left', Record<'trainer', 'text'>>,
+  Record<'trainer-time-given', Record<'course' | 'trainer', 'text'> & Record<'hours', 'any'>>,
+  Record<'trainers-supported', Record<'support', 'text'> & Record<'trainers', 'integer'>>,
   Record<'training-evaluated', Record<'by' | 'learning' | 'reason', 'text'> & Record<'responses' | 'satisfied',
     'integer'>>,
   Record<'training-followed-up', Record<'by' | 'impact' | 'reason', 'text'> & Record<'changed-practice' | 'responded' |

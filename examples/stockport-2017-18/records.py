@@ -11,13 +11,15 @@ from safeguard import Area, AreaRecord
 
 AREA = Area.open('stockport', now='2018-09-01')
 START, END = '2017-04-03', '2018-03-30'
-# Appendix B. The masterclass in June 2018 belongs to the next year.
+# Appendix B. The masterclass in June 2018 belongs to the next year. The police's "over 20" new staff are left out.
 AGENCY_TRAINING = (
     ('health', '2017-06-21', 'The Phoenix Project', 155), ('health', '2017-09-21', 'Fractures and bruising', 110),
     ('health', '2017-11-22', 'Domestic abuse', 195), ('health', '2018-06-26', 'Drugs and alcohol', 187),
     ('health', END, 'Briefings for GP leads', 83), ('police', END, 'FGM and honour-based violence', 28),
     ('police', END, 'Operation Maddison', 37), ('police', END, 'Child sexual exploitation', 49),
     ('Stockport Homes', END, 'Safeguarding', 235))
+YEARLY_TOTALS = (('Missing from home', 2017, 329), ('Missing from home', 2018, 311), ('Missing from care', 2017, 165),
+                 ('Missing from care', 2018, 164), ('Private fostering notifications', 2018, 8))
 
 
 def open_process(name: str, about: str = '') -> AreaRecord:
@@ -36,6 +38,11 @@ def make_partnership() -> AreaRecord:
     for measure, before, now in ('Children on a child protection plan', 239, 332), ('Children in care', 331, 363):
         record.add('figure-reported', at='2017-04-28', measure=measure, quarter='2017-03-31', snapshot=before)
         record.add('figure-reported', at='2018-04-27', measure=measure, quarter='2018-03-31', snapshot=now)
+    # The report gives only each year's total, so the last quarter has all of it.
+    for measure, year, total in YEARLY_TOTALS:
+        for quarter, number in ((f'{year - 1}-06-30', 0), (f'{year - 1}-09-30', 0), (f'{year - 1}-12-31', 0),
+                                (f'{year}-03-31', total)):
+            record.add('figure-reported', at=f'{year}-04-27', measure=measure, quarter=quarter, total=number)
     record.add('action-agreed', at=START, action='A1', what='Ratify the strategy', priority='Domestic abuse')
     record.add('action-completed', at=END, action='A1')
     record.add('action-agreed', at=START, action='A2', what='Introduce Graded Care Profile 2', priority='Neglect')

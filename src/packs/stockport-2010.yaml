@@ -2448,6 +2448,84 @@ governance:
           requires: [reason]
           closes: withdrawn
           cite: *information-request
+    policy-review:
+      name: A review of a policy or procedure
+      also: [procedure-review]
+      x-outline: true
+      cite: &policy-review {document: commitment, section: Appendix 3}
+      stages:
+        - id: work
+          name: Review and use
+          holder: policy-and-practice
+          cite: *policy-review
+      acts:
+        review-started:
+          name: The review starts
+          also: [opened]
+          enters: work
+          cite: *policy-review
+        feedback-gathered:
+          name: Members report on the policy in practice
+          to-do: Ask members what problems their agencies have had in using the policy.
+          stage: [work]
+          table: Problems in practice
+          fields:
+            problems: {name: Problems, type: text}
+          cite: *policy-review
+        policy-published:
+          name: The handbook is updated
+          to-do: Revise the policy, and update the safeguarding children handbook.
+          stage: [work]
+          expects: [feedback-gathered]
+          cite: *policy-review
+        effect-checked:
+          name: The effect on practice is checked
+          to-do: Check with the performance management subgroup whether the policy has changed practice.
+          stage: [work]
+          expects: [policy-published]
+          closes: completed
+          cite: *policy-review
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *policy-review
+    child-death-review:
+      name: The response to a child's death
+      also: [child-death, cdop]
+      x-outline: true
+      cite: &child-death-review {document: commitment, section: section 4}
+      stages:
+        - id: work
+          name: Response and review
+          holder: partnership
+          cite: *child-death-review
+      acts:
+        child-death-known:
+          name: The child's death becomes known
+          also: [opened]
+          enters: work
+          cite: *child-death-review
+        joint-response-begun:
+          name: A joint response is considered
+          to-do: If the death was unexpected, start the joint response of the council and the Board's partners.
+          urgency: now
+          stage: [work]
+          cite: *child-death-review
+        panel-reviewed:
+          name: The death is reviewed
+          to-do: Review the death for concerns about children's safety or public health, and consider a serious case review.
+          stage: [work]
+          expects: [joint-response-begun]
+          closes: completed
+          table: Child deaths reviewed
+          report-section: activity
+          fields:
+            safety-concern: {name: It raised a concern about children's safety, type: yes-or-no, in-year: count}
+            public-health-concern: {name: It raised a concern about public health, type: yes-or-no, in-year: count}
+            needs-review: {name: It may need a serious case review, type: yes-or-no, in-year: count}
+          cite: *child-death-review
   events:
     agency-training-reported:
       name: An agency reports on its own training

@@ -2941,6 +2941,60 @@ governance:
           requires: [reason]
           closes: withdrawn
           cite: *seven-minute-briefing
+    allegation:
+      name: An allegation against someone who works with children
+      also: [allegation-against-staff, lado]
+      about: child
+      x-outline: true
+      cite: &allegation {document: report, section: Local Authority Designated Officer}
+      stages:
+        - id: work
+          name: Referral and investigation
+          holder: designated-officer
+          cite: *allegation
+      acts:
+        allegation-known:
+          name: The allegation becomes known
+          also: [opened]
+          enters: work
+          cite: *allegation
+        designated-officer-consulted:
+          name: The Safeguarding Unit is consulted before a referral
+          stage: [work]
+          repeats: true
+          table: Consultations about allegations
+          report-section: activity
+          fields:
+            advice: {name: Advice given, type: text}
+          cite: *allegation
+        designated-officer-informed:
+          name: The designated officer is informed
+          to-do: Refer the allegation to the local authority designated officer (LADO).
+          urgency: today
+          by: employer
+          stage: [work]
+          cite: *allegation
+        welfare-considered:
+          name: Child protection procedures are considered
+          to-do: Consider with children's social care whether a section 47 enquiry is also needed.
+          urgency: today
+          stage: [work]
+          cite: *allegation
+        investigation-ended:
+          name: The investigation ends
+          to-do: Oversee the investigation until it ends. The designated officer does not carry it out.
+          stage: [work]
+          expects: [designated-officer-informed]
+          closes: completed
+          table: Allegations
+          report-section: activity
+          fields:
+            handling:
+              name: How it was handled
+              type: choice
+              in-year: count
+              choices: {no-meeting: Without a formal meeting, formal-meeting: With a formal meeting}
+          cite: *allegation
     child-death-review:
       name: A review by the child death overview panel
       also: [child-death, cdop]

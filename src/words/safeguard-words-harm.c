@@ -2,16 +2,24 @@
 #include "safeguard-words-harm-private.h"
 
 #include "safeguard-pattern-private.h"
+#include "safeguard-words-dispute-private.h"
 #include "safeguard-words-private.h"
 
-static SafeguardPattern work = {"(sub-?)?groups?|training|courses?|audits?|strateg(y|ies)|polic(y|"
-                                "ies)|procedures?|guidance|toolkits?|pathways?|campaigns?|"
-                                "briefings?|priorit(y|ies)|figures|data|quarter|budget|awareness"};
-static SafeguardPattern person
-    = {"s?he|hi[ms]|her|i|me|my|baby|toddler|boys?|girls?|pupils?|students?|sons?|daughters?|mum|"
-       "dad|mother|father|young person|children|child(?! "
-       "(sexual|criminal|exploitation|abuse|neglect|protection|death))|aged|years?[- "
-       "]old|disclos\\w+|alleg\\w+|told|sa(id|ys)|being|been|by"};
+/* clang-format off */
+static SafeguardPattern work = {
+    "(sub-?)?groups?|boards?|panels?|partners(hips?)?|(multi-?)?agenc(y|ies)|authorit(y|ies)|services|teams?|hub|"
+    "meetings?|training|trained|courses?|audits?|reviews?|evaluation|inspections?|strateg(y|ies|ic)|polic(y|ies)|"
+    "procedures?|guidance|tool(kit)?s?|pathways?|campaigns?|briefings?|programmes?|models?|approach|operation|plans?|"
+    "priorit(y|ies)|figures|data|rates?|numbers?|cases|incidents|referrals|quarter|budget|funding|awareness|practice"};
+/* A particular person, or something that was done to one. */
+static SafeguardPattern person = {
+    "s?he|hi[ms]|her|(him|her)self|me|my|baby|infant|toddler|boys?|girls?|pupils?|students?|sons?|daughters?|"
+    "siblings?|brothers?|sisters?|(step-?)?(mum|dad|mother|father)|young person|teenager|"
+    "child(?! (sexual|criminal|exploitation|abuse|neglect|protection|death|safeguarding))|"
+    "(two|three|four|both|these|the|their) (children|kids)(?!\\S*s\\b)|(a|one) (parent|carer|teacher|family)|"
+    "(year|month|week)s?[- ]old|\\d+ ?yo|y\\d+|(?-i:[A-Z][a-z]*), \\d\\d?|disclosed|alleged|told|said|"
+    "at home|hits?|hurts?|bruise[ds]?|abused|neglected|assaulted|raped|groomed|exploited"};
+/* clang-format on */
 
 static gboolean
 mentions (const char *text, SafeguardPattern *pattern)
@@ -21,25 +29,31 @@ mentions (const char *text, SafeguardPattern *pattern)
   return words != NULL;
 }
 
-/* A partnership often names a type of harm as a topic, as in "the exploitation subgroup met". So
- * this leaves out each sentence that is about its work and about no person. (transfer full) */
+/* Leaves out each sentence about the partnership's work. (transfer full) */
 static char *
 remove_topics (const char *text)
 {
   g_auto (GStrv) sentences = g_strsplit (text, ".", -1);
 
   for (char **sentence = sentences; *sentence != NULL; sentence++)
-    if (mentions (*sentence, &work) && !mentions (*sentence, &person))
+    if (mentions (*sentence, &work))
       **sentence = '\0';
 
   return g_strjoinv (".", sentences);
 }
 
+/* The note reader assumes that its text is about a child. But a partnership often names harm as a
+ * topic, as in "the exploitation subgroup met". So text that mentions nobody must name a sign, and
+ * not as a topic. */
 gboolean
 safeguard_words_suggest_harm (const char *text)
 {
-  g_autofree char *rest = remove_topics (text);
-  g_autoptr (GPtrArray) taken = safeguard_words_read (rest);
+  g_autofree char *rest = mentions (text, &person) ? NULL : remove_topics (text);
+
+  if (rest != NULL && !safeguard_words_name_a_concern (rest))
+    return FALSE;
+
+  g_autoptr (GPtrArray) taken = safeguard_words_read (rest != NULL ? rest : text);
 
   for (guint i = 0; i < taken->len; i++)
     {

@@ -17,10 +17,9 @@ STOCKPORT_2017 = safeguard.Area.open('stockport', now='2018-01-10T12:00')
 STOCKPORT = safeguard.Area.open('stockport', now='2020-01-13T12:00')
 CHESHIRE = safeguard.Area.open('cheshire-west-and-chester', now='2020-01-13T12:00')
 SALFORD = safeguard.Area.open('salford', now='2023-01-16T12:00')
-# For work that a source only mentions, and whose steps are in today's national rules.
-TODAY = safeguard.Area.open('stockport', now='2026-11-02T12:00')
 EXAMPLE = runpy.run_path(str(ROOT / 'examples/stockport-2017-18/records.py'))
 REPORT = EXAMPLE['AREA'].report(EXAMPLE['make_records'](), '2017-18')
+ACTIVITY = {row['indicator']: (row['last_year'], row['this_year']) for row in REPORT.table('activity')}
 HARM = 'facts', {'child-seriously-harmed': True, 'abuse-or-neglect-known-or-suspected': True, 'in-area': True}
 ACTION = 'action-agreed', {'action': 'A1', 'what': 'Update the leaflet', 'owner': 'police'}
 
@@ -62,6 +61,10 @@ def table(record, name, *columns):
 
 def totals(*records):
     return dict(cells(records[0].area.year(list(records)).table('totals'), 'what', 'number'))
+
+
+def frequency(area, body):
+    return next(one.frequency for one in area.arrangements().bodies if one.id == body)
 
 
 def page(record, name, **options):
@@ -112,12 +115,22 @@ class Systems(unittest.TestCase):
             self.assertIn(text, page(record, 'early-help-plan'))
 
     def test_private_fostering(self):
-        record = make(TODAY, 'concern', event('facts', age=14, privately_fostered=True), 'private-fostering-notified')
-        self.assertIn(date(2026, 11, 11), due(record).values())
+        # The report gives the duties and the working group. The 7 working days are from the regulations of 2005.
+        record = make(STOCKPORT_2017, 'concern', event('facts', age=14, privately_fostered=True),
+                      'private-fostering-notified')
+        self.assertEqual(to_do(record)['private-fostering-visited'].due, date(2018, 1, 19))
+        right = STOCKPORT_2017.arrangements().may('local-authority', 'assess', 'private-fostering-arrangement')
+        self.assertEqual(right.may, 'yes')
+        self.assertRegex(frequency(STOCKPORT_2017, 'private-fostering'), '(4|four) times')
+        self.assertIn('private-fostering-report', due(make(STOCKPORT_2017, 'partnership', 'opened')))
+        self.assertEqual(ACTIVITY['Private fostering notifications'], (None, 8))
 
     def test_missing_children(self):
-        record = make(TODAY, 'concern', 'went-missing', 'child-found-or-returned')
-        self.assertEqual(to_do(record)['return-home-interview-held'].due, date(2026, 11, 5))
+        # The report gives the hub and the interviews. The 72 hours are from the national guidance of 2014.
+        record = make(STOCKPORT_2017, 'concern', 'went-missing', 'child-found-or-returned')
+        self.assertEqual(to_do(record)['return-home-interview-held'].due, date(2018, 1, 13))
+        self.assert_found(STOCKPORT_2017, 'missing hub', 'missing from home hub', 'Children going missing')
+        self.assertEqual((ACTIVITY['Missing from home'], ACTIVITY['Missing from care']), ((329, 311), (165, 164)))
 
     def test_tracking_children_missing_education(self):
         concern = make(STOCKPORT_2017, 'concern', event('child-not-located', at='2017-05-02'),
@@ -139,7 +152,13 @@ class Systems(unittest.TestCase):
         self.assertEqual(totals(record)['Outcome: Returned to school'], 1)
 
     def test_prevent(self):
-        self.assertIn('Prevent referral', advice(make(STOCKPORT_2017, 'concern', event('facts', radicalisation=True))))
+        concern = make(STOCKPORT_2017, 'concern', event('facts', radicalisation=True))
+        for step, prompts in ('prevent-referral', (True, False)), ('ask-about-channel', (False, True)):
+            self.assertEqual(('Prevent referral' in advice(concern), 'Channel panel' in advice(concern)), prompts)
+            concern.add('step-done', step=step)
+        self.assertIn('referral-received', to_do(concern))
+        self.assertNotIn('Channel', advice(concern))
+
         record = process(STOCKPORT_2017, 'prevent')
         self.assertEqual(to_do(record)['prevent-referral-made'].urgency, 'today')
         record.add('prevent-referral-made')
@@ -182,7 +201,13 @@ class Systems(unittest.TestCase):
         self.assert_closes(record)
 
     def test_allegations_against_staff(self):
-        self.assertEqual(to_do(process(TODAY, 'allegation'))['designated-officer-informed'].due, date(2026, 11, 3))
+        record = process(STOCKPORT_2017, 'allegation', 'designated-officer-consulted')
+        self.assertEqual(to_do(record)['designated-officer-informed'].urgency, 'today')
+        self.assert_closes(record, 'designated-officer-informed', 'welfare-considered', 'investigation-ended')
+        records = [process(STOCKPORT_2017, 'allegation', event('investigation-ended', handling=handling))
+                   for handling in ['no-meeting'] * 242 + ['formal-meeting'] * 73]
+        report = STOCKPORT_2017.report(records, '2017-18')
+        self.assertEqual(cells(report.table('investigation_ended_handling'), 'number'), [242, 73, 315])
 
     def test_advocacy(self):
         self.assert_found(STOCKPORT_2017, 'advocacy', 'Coram Voice', 'The Voice of Children and Young People')
@@ -225,7 +250,10 @@ class Systems(unittest.TestCase):
         self.assert_closes(record)
 
     def test_child_death_response(self):
-        self.assertEqual(to_do(process(TODAY, 'child-death-review'))['joint-response-begun'].urgency, 'now')
+        record = process(STOCKPORT_2010, 'child-death-review')
+        self.assertEqual(to_do(record)['joint-response-begun'].urgency, 'now')
+        self.assert_closes(record, 'joint-response-begun', event('panel-reviewed', needs_review=True))
+        self.assertEqual(totals(record)['It may need a serious case review'], 1)
 
     def test_child_death_overview_panel(self):
         self.assertEqual(cells(REPORT.table('panel_reviewed_totals'), 'number'), [24, 18, 12])
@@ -303,9 +331,8 @@ class Systems(unittest.TestCase):
                            'work-signed-off', 'work-disseminated', 'action-plan-agreed', 'work-embedded')
 
     def test_provider_forum(self):
-        forum = next(body for body in STOCKPORT.arrangements().bodies if body.id == 'providers-forum')
-        self.assertIn('quarter', forum.frequency)
-        self.assertIn('Provider', page(make(STOCKPORT, 'meeting', event('opened', body=forum.id)), 'minutes'))
+        self.assertIn('quarter', frequency(STOCKPORT, 'providers-forum'))
+        self.assertIn('Provider', page(make(STOCKPORT, 'meeting', event('opened', body='providers-forum')), 'minutes'))
 
     def test_risk_register(self):
         for likelihood, goes_up in (2, False), (4, True):
@@ -329,7 +356,10 @@ class Systems(unittest.TestCase):
 
     def test_policy_reviews(self):
         self.assertEqual(STOCKPORT_2010.arrangements().may('policy-and-practice', 'develop', 'policy').may, 'yes')
-        self.assert_closes(process(TODAY, 'policy-review'), 'draft-circulated', 'policy-approved', 'policy-published')
+        record = process(STOCKPORT_2010, 'policy-review')
+        step = to_do(record)['feedback-gathered']
+        self.assertEqual((step.who, step.due), ('the Policy and Practice Sub Group', None))
+        self.assert_closes(record, 'feedback-gathered', 'policy-published', 'effect-checked')
 
     def test_agreements_between_boards(self):
         record = process(STOCKPORT, 'memorandum-of-understanding')
@@ -389,7 +419,8 @@ class Systems(unittest.TestCase):
         self.assertEqual(cells(record.area.report([record], '2017-18').table('activity'), 'this_year'), [1084])
 
     def test_activity_figures(self):
-        self.assertEqual(cells(REPORT.table('activity'), 'last_year', 'this_year'), [(239, 332), (331, 363)])
+        self.assertEqual((ACTIVITY['Children on a child protection plan'], ACTIVITY['Children in care']),
+                         ((239, 332), (331, 363)))
 
     def test_listening_loops(self):
         record = process(SALFORD, 'listening-loop')
@@ -402,8 +433,19 @@ class Systems(unittest.TestCase):
     def test_training_needs_and_pool(self):
         needs = process(CHESHIRE, 'training-needs')
         self.assert_closes(needs, event('need-identified', topic='Childhood neglect', staff=40), 'training-plan-agreed')
-        pool = make(CHESHIRE, 'partnership', event('trainer-joined', trainer='Trainer A', agency='police'))
-        self.assertEqual((totals(needs)['Places needed'], totals(pool)), (40, {'Number recorded': 1}))
+        self.assertEqual(totals(needs)['Places needed'], 40)
+
+        pool = make(CHESHIRE, 'partnership', event('trainer-left', at='2019-12-02', trainer='trainer a'),
+                    *(event('trainer-joined', at='2019-09-02', trainer='Trainer ' + name) for name in 'AB'),
+                    event('trainer-joined', trainer='Trainer B', agency='Police'),
+                    event('trainer-time-given', trainer='Trainer B', hours=3.5),
+                    event('trainers-supported', support='A development day', trainers=2))
+        self.assertEqual(table(pool, 'pool-of-trainers', 'trainer', 'agency'), [('Trainer B', 'Police')])
+        self.assertEqual((totals(pool)['Hours given'], totals(pool)['Trainers who took part']), (3.5, 2))
+        pool.retract('e1', 'Wrong person')
+        pool.add('trainer-left', trainer='Trainer C')
+        self.assertEqual(table(pool, 'pool-of-trainers', 'trainer'), ['Trainer A', 'Trainer B'])
+        self.assertEqual([finding.code for finding in pool.evaluate().findings].count('event-not-counted'), 1)
 
     def test_training_attendance_and_evaluation(self):
         record = process(CHESHIRE, 'training', event('training-held', attended=18),
@@ -424,6 +466,8 @@ class Systems(unittest.TestCase):
     # Funding
 
     def test_fund_ledger(self):
+        self.assertEqual([amount for amount in cells(REPORT.table('statement'), 'amount') if amount],
+                         [100 * pounds for pounds in (53014 + 95235, 4160 + 14380, 166789)])
         self.assertEqual(sorted(cells(REPORT.table('spending'), 'spent')),
                          [100 * pounds for pounds in (5472, 12313, 12500, 12868, 31306, 92330, 166789)])
 

@@ -209,6 +209,14 @@ class NoteTest(unittest.TestCase):
                 after = record.evaluate().summary
                 self.assertEqual((after.notices, after.urgency), (quiet.notices, quiet.urgency))
 
+    def test_harm_counts_unless_it_is_only_a_topic(self):
+        for text, is_harm in (('The audit found that Sam is being hit at home.', True),
+                              ('Jay, 7, is left alone every night.', True), ('A serious case review', False),
+                              ('The domestic abuse strategy was approved.', False), ('He said it is late.', False)):
+            record = process()
+            record.add('note', text=text)
+            self.assertEqual({act for act, _ in to_do(record)}, {'stall-held', *['step-done'] * is_harm}, text)
+
     def test_harm_in_a_text_field_keeps_a_process_open(self):
         record = process()
         record.add('stall-held', at='2026-04-01', children=1, heard='My dad hits me with a belt.')

@@ -347,6 +347,8 @@ EVENTS = [
     ('tracking-checks-run', {'text': 'by checks findings reason', 'date': 'review-on'}),
     ('trainer-joined', {'text': 'agency topics trainer'}),
     ('trainer-left', {'text': 'trainer'}),
+    ('trainer-time-given', {'text': 'course trainer', 'any': 'hours'}),
+    ('trainers-supported', {'text': 'support', 'integer': 'trainers'}),
     ('training-evaluated', {'text': 'by learning reason', 'integer': 'responses satisfied'}),
     ('training-followed-up', {'text': 'by impact reason', 'integer': 'changed-practice responded surveyed'}),
     ('training-held', {'integer': 'absent attended booked places', 'text': 'by reason', 'any': 'charges'}),

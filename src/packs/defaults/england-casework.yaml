@@ -561,6 +561,15 @@ casework:
         - [closed-down, answered, {not: outlasts-closure}]
     # This protects the victim, so an enquiry about the child does not replace it.
     refer-to-marac: {for: [[asked, usable]], ended-by: [withdrawn, [decided-by-name, from-note], [closed-down, answered]]}
+    prevent-referral: {for: [[asked, {any: [usable, for-now]}]], ended-by: *no-longer-needed}
+    ask-about-channel:
+      starts: [{done: prevent-referral}]
+      once: true
+      name: Channel panel
+      do: Ask the Prevent team whether the case will go to the Channel panel, which agrees support. If it does, take part.
+      done: Asked about the Channel panel
+      who: the safeguarding lead or social worker
+      ended-by: [closed-down]
 
     # Another agency's record waits for these.
     safe-bed: &councils {whose: social-care, for: [[asked, {any: [usable, for-now]}]], ended-by: *no-longer-needed}

@@ -1308,12 +1308,33 @@ governance:
     trainer-joined:
       name: A trainer joins the pool
       table: Trainers who joined the pool
+      register: pool-of-trainers
+      ended-by: trainer-left
       report-section: training
       counts-children: false
       fields:
         trainer: {name: Trainer, type: text, required: true}
         agency: {name: Agency, type: text}
         topics: {name: Topics, type: text, topic: true}
+      cite: *training
+    trainer-time-given:
+      name: A trainer from the pool delivers training
+      table: Sessions by the pool of trainers
+      report-section: training
+      counts-children: false
+      fields:
+        trainer: {name: Trainer, type: text, required: true}
+        course: {name: Course, type: text, topic: true}
+        hours: {name: Hours given, type: number, least: 0, in-year: sum}
+      cite: *training
+    trainers-supported:
+      name: The pool of trainers gets support
+      table: Support for the pool of trainers
+      report-section: training
+      counts-children: false
+      fields:
+        support: {name: Support given, type: text, topic: true, required: true}
+        trainers: {name: Trainers who took part, type: count, in-year: sum}
       cite: *training
     trainer-left:
       name: A trainer leaves the pool
