@@ -4,7 +4,8 @@
 import argparse
 from datetime import date, timedelta
 from pathlib import Path
-from typing import Dict, Optional
+from tempfile import TemporaryDirectory
+from typing import Dict, List, Optional
 
 from safeguard import Area, AreaRecord
 
@@ -13,6 +14,8 @@ YEARS = 2024, 2025, 2026
 PLEDGES = {'local-authority': 9_000_000, 'health': 5_000_000, 'police': 3_000_000}
 MEMBERS = {'council-delegate': 'Member A', 'health-delegate': 'Member B', 'police-delegate': 'Member C',
            'education-member': 'Member D', 'scrutineer': 'Member E'}
+APOLOGIES = {2: 'education-member', 6: 'education-member', 10: 'police-delegate', 11: 'education-member'}
+AIM, SAID, CHANGED = 'Recognise neglect earlier', 'Tell us what happens next', 'Each plan has a summary for the child'
 WEEK = timedelta(weeks=1)
 
 
@@ -20,37 +23,54 @@ class Partnership:
     def __init__(self) -> None:
         self.area = Area.open('rutland', now=TODAY, packs=Path(__file__).with_name('ours.yaml'))
         self.records: Dict[str, AreaRecord] = {}
+        self.run_business_unit()
         self.run_executive()
         self.run_fund()
         self.run_audits()
         self.run_reviews()
         self.run_disputes()
+        self.run_risks()
+        for year in YEARS:
+            self.train_and_listen(year)
 
     def create(self, kind: str, id: str) -> AreaRecord:
         self.records[id] = self.area.create(kind, id)
         return self.records[id]
 
+    def run_business_unit(self) -> None:
+        record = self.create('partnership', 'P1')
+        record.add('priority-set', at='2024-04-01', priority='Neglect', aim=AIM)
+        for number in range(11):
+            day = date(2024, 6, 28) + number * 13 * WEEK
+            record.add('figure-reported', at=day + 2 * WEEK, measure='Referrals', agency='local-authority',
+                       quarter=day, total=90 + 3 * number)
+        for day in [date(year, 9, day) for year in YEARS for day in (15, 16)] + [date(2027, 1, 15)]:
+            for item in record.evaluate(day).checklist:
+                if item.act == 'duty-done' and item.due and item.due <= day + 12 * WEEK and not item.done:
+                    record.add('duty-done', at=day, duty=item.subject)
+
     def run_executive(self) -> None:
         """It meets every quarter. One meeting is cancelled, and the police miss another."""
         last: Optional[str] = None
-        for number in range(1, 13):
+        for number in range(1, 14):
             day = date(2024, 6, 11) + (number - 1) * 13 * WEEK
             meeting = self.create('meeting', f'E{number}')
-            meeting.add('planned', at=day - 6 * WEEK, body='executive', date=f'{day}T10:00', place='Council offices',
-                        chair=MEMBERS['council-delegate'], items=['Neglect strategy', 'Training contract'])
+            meeting.add('planned', at=max(day - 15 * WEEK, date(2024, 4, 1)), body='executive', date=f'{day}T10:00',
+                        place='Council offices', chair=MEMBERS['council-delegate'],
+                        items=['Neglect strategy'] + ['Training contract'] * (number >= 11))
             if number == 9:
                 meeting.add('cancelled', at=day - WEEK, reason='Inspection')
             elif day <= TODAY:
-                self.hold(meeting, day, absent='police-delegate' if number == 10 else 'education-member')
+                self.hold(meeting, day, absent=APOLOGIES.get(number))
                 if last:
                     meeting.add('action-reviewed', at=day, meeting=last, action='A1', status='completed',
-                                progress='The figures on neglect were circulated.')
+                                what='Circulate the figures on neglect', progress='They were sent with the agenda.')
                 if number == 11:
                     meeting.add('decision-confirmed', at=day, meeting='E10')
                     self.vote_on_contract(meeting, day)
                 last = f'E{number}'
 
-    def hold(self, meeting: AreaRecord, day: date, absent: str) -> None:
+    def hold(self, meeting: AreaRecord, day: date, absent: Optional[str]) -> None:
         meeting.add('opened', at=day, body='executive')
         for role, person in MEMBERS.items():
             meeting.add('apologies' if role == absent else 'attended', at=day, person=person, role=role)
@@ -58,7 +78,7 @@ class Partnership:
         meeting.add('discussion', at=day, item=item, what='Members noted that more schools use the neglect toolkit.')
         meeting.add('decision', at=day, item=item, what='Extend the toolkit to another group of schools')
         meeting.add('action-agreed', at=day, item=item, action='A1', what='Circulate the figures on neglect',
-                    owner='health', due=day + 13 * WEEK)
+                    owner='health', due=day + 13 * WEEK, priority='Neglect')
 
     def vote_on_contract(self, meeting: AreaRecord, day: date) -> None:
         item = 'Training contract'
@@ -89,7 +109,7 @@ class Partnership:
         audit.add('signed-off', at='2026-01-20')
         cases = self.create('process', 'T1')
         cases.add('opened', at='2025-07-01', process='audit', about='Neglect')
-        cases.add('audit-conducted', at='2025-09-15')
+        cases.add('audit-conducted', at='2025-09-15', requested=20, cases=20, good=12)
         cases.add('findings-reported', at='2025-10-07')
         cases.add('re-audited', at='2026-09-15')
 
@@ -110,6 +130,10 @@ class Partnership:
                           ('07-28', 'report-sent-before-publication'), ('08-11', 'local-review-published'),
                           ('12-01', 'review-closed')):
             first.add(step, at=f'2025-{day}')
+        first.add('action-agreed', at='2025-07-14', action='A1', what='Revise the neglect toolkit', owner='health',
+                  due='2025-10-31', priority='Neglect')
+        first.add('action-completed', at='2025-10-20', action='A1')
+        first.add('action-signed-off', at='2025-11-24', action='A1')
         second = self.review('R2', date(2026, 2, 2), 'local-review-decided')
         second.add('local-review-commissioned', at='2026-03-09')
         second.add('put-on-hold', at='2026-05-05', waiting_for='criminal-proceedings')
@@ -125,6 +149,35 @@ class Partnership:
         second = self.create('dispute', 'D2')
         second.add('raised', at='2027-02-25', by='local-authority', parties=['local-authority', 'police'],
                    about='Unpaid contribution to the budget')
+
+    def run_risks(self) -> None:
+        """The risk grows in the third year, and has not yet gone to the lead partners."""
+        risk = self.create('risk', 'K1')
+        risk.add('raised', at='2025-06-10', what='Too few trainers', owner='health', likelihood=3, impact=3,
+                 review_on='2026-06-10')
+        risk.add('reviewed', at='2027-02-15', likelihood=5, impact=4, review_on='2027-05-17')
+
+    def train_and_listen(self, year: int) -> None:
+        course = self.create('process', f'C{year}')
+        course.add('opened', at=date(year, 6, 3), process='training', about='Neglect')
+        course.add('training-held', at=date(year, 7, 1), places=40, booked=36, attended=30, absent=6)
+        course.add('training-evaluated', at=date(year, 7, 8))
+        course.add('training-followed-up', at=date(year, 10, 1), surveyed=30, responded=20, changed_practice=14)
+        views = self.create('process', f'V{year}')
+        views.add('opened', at=date(year, 9, 2), process='feedback')
+        views.add('views-heard', at=date(year, 10, 1), who='Young people', how='Survey', said=SAID)
+        views.add('views-acted-on', at=date(year, 11, 4), changed=CHANGED)
+        views.add('response-shared', at=date(year, 12, 2))
+
+
+def write_reports(area: Area, records: List[AreaRecord], folder: Path) -> None:
+    """Words that someone typed are published only once they are approved."""
+    with TemporaryDirectory() as office:
+        approvals = Path(office, 'safeguard-year.txt')
+        approvals.write_text(''.join(f'publish {text} = yes\n' for text in (AIM, SAID, CHANGED)))
+        for year in YEARS:
+            report = area.report([*records, approvals], year=f'{year}-{year % 100 + 1}')
+            report.to_docx(folder / f'report-{year}.docx')
 
 
 def main() -> None:
@@ -142,8 +195,7 @@ def main() -> None:
         folder.mkdir(exist_ok=True)
         position.to_docx(folder / 'agenda.docx')
         (folder / 'minutes.docx').write_bytes(partnership.records['E11'].document('minutes'))
-        for year in YEARS:
-            area.report(records, year=f'{year}-{year % 100 + 1}').to_docx(folder / f'report-{year}.docx')
+        write_reports(area, records, folder)
 
 
 if __name__ == '__main__':

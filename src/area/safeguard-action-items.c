@@ -164,7 +164,10 @@ add_step (const Actions *self,
   parts.why = safeguard_review_step_say (self->changes, rule, "why");
   if (!self->is_review)
     {
-      parts.why = "The record stays open until every action is completed or dropped.";
+      parts.why = self->plan->result->kind->has_agenda
+                      ? "The action is open in this record, which does not include updates from "
+                        "later meetings."
+                      : "The record stays open until every action is completed or dropped.";
       parts.anywhere = TRUE;
     }
   parts.started_by = find_event (self, action, SAFEGUARD_PLAN_EVENT_AGREED, action->agreed);

@@ -21,10 +21,16 @@ format_time (SafeguardComposer *self, const SafeguardMoment *moment)
 }
 
 static void
-add_details (SafeguardComposer *self,
-             const SafeguardMeeting *meeting,
-             const SafeguardSchedule *schedule)
+add_details (SafeguardComposer *self, const SafeguardSchedule *schedule)
 {
+  SafeguardMeetingRuling *ruling = safeguard_result_get_meeting (self->result);
+  g_autoptr (SafeguardMeeting) meeting = ruling != NULL ? g_object_ref (ruling->meeting) : NULL;
+
+  /* The evaluation has already checked the group of a planned meeting. */
+  if (meeting == NULL && schedule->body != NULL)
+    meeting = safeguard_meeting_make (safeguard_policy_get_governance (self->context->policy, NULL),
+                                      schedule->body, schedule->start, NULL);
+
   const char *group = meeting != NULL ? meeting->body->name : NULL;
 
   safeguard_paper_set_title (self->paper,
@@ -132,8 +138,10 @@ add_apologies (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
 
       for (guint j = 0; j < G_N_ELEMENTS (parts); j++)
         if (parts[j] != NULL && line->len > 0)
-          g_string_append_printf (line, g_str_has_suffix (line->str, ".") ? " (%s)" : ", %s",
-                                  parts[j]);
+          g_string_append_printf (
+              line,
+              g_str_has_suffix (line->str, ".") || (j > 0 && one->seat != NULL) ? " (%s)" : ", %s",
+              parts[j]);
         else if (parts[j] != NULL)
           g_string_append (line, safeguard_composer_capitalise (self, parts[j]));
       safeguard_paper_add_bullet (self->paper, line->str);
@@ -338,6 +346,7 @@ typedef struct
 {
   const char *name;
   GPtrArray *decisions, *votes, *actions, *interests, *discussion;
+  SafeguardQuorate quorate; /* 0 unless the item has its own event */
 } Item;
 
 typedef struct
@@ -381,12 +390,17 @@ append_item (Agenda *agenda, const char *name)
 
 /* An item needs no event of its own. */
 static Item *
-find_item (Agenda *agenda, SafeguardEvent *event)
+ensure_item (Agenda *agenda, const char *name)
 {
-  const char *name = safeguard_event_peek_particular (event, "item");
   Item *item = name != NULL ? g_hash_table_lookup (agenda->by_name, name) : agenda->items->pdata[0];
 
   return item != NULL ? item : append_item (agenda, name);
+}
+
+static Item *
+find_item (Agenda *agenda, SafeguardEvent *event)
+{
+  return ensure_item (agenda, safeguard_event_peek_particular (event, "item"));
 }
 
 static void
@@ -395,10 +409,15 @@ fill_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling, Agenda *ag
   const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (self->result));
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (self->context->history);
   const GPtrArray *actions = self->context->action_events;
+  const SafeguardNode *planned = safeguard_meeting_read_schedule (self->result).items;
 
   append_item (agenda, NULL);
+  if (planned != NULL)
+    SAFEGUARD_NODE_FOREACH (item, planned)
+      ensure_item (agenda, item->text);
   for (guint i = 0; ruling != NULL && i < ruling->meeting->items->len; i++)
-    append_item (agenda, ((SafeguardMeetingItem *)ruling->meeting->items->pdata[i])->id);
+    ensure_item (agenda, ((SafeguardMeetingItem *)ruling->meeting->items->pdata[i])->id)->quorate
+        = ruling->item_answers[i];
   for (guint i = 0, n = 0; i < events->len; i++)
     if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_DECISION)
       g_ptr_array_add (find_item (agenda, events->pdata[i])->decisions, events->pdata[i]);
@@ -476,15 +495,10 @@ add_actions (SafeguardComposer *self, const Item *item, guint level, const char 
 }
 
 static void
-add_item_quorum (SafeguardComposer *self, SafeguardMeetingRuling *ruling, guint position)
+add_item_quorum (SafeguardComposer *self, SafeguardMeetingRuling *ruling, SafeguardQuorate quorate)
 {
-  if (ruling == NULL || position >= ruling->meeting->items->len
-      || ruling->meeting->attendees->len == 0)
-    return;
-
-  SafeguardQuorate quorate = ruling->item_answers[position];
-
-  if (quorate != safeguard_meeting_ruling_get_quorate (ruling))
+  if (quorate != 0 && ruling->meeting->attendees->len > 0
+      && quorate != safeguard_meeting_ruling_get_quorate (ruling))
     safeguard_composer_add_paragraph (self, quorate == SAFEGUARD_QUORATE_YES ? "item-quorate"
                                             : quorate == SAFEGUARD_QUORATE_NO
                                                 ? "item-not-quorate"
@@ -524,9 +538,10 @@ static void
 put_progress (SafeguardComposer *self, SafeguardListing *table, SafeguardEvent *event)
 {
   const char *status = safeguard_event_peek_particular (event, "status");
-  g_autofree char *reference
-      = g_strconcat (safeguard_event_peek_particular (event, "meeting"), "/",
-                     safeguard_event_peek_particular (event, "action"), NULL);
+  const char *what = safeguard_event_peek_particular (event, "what");
+  g_autofree char *reference = g_strconcat (safeguard_event_peek_particular (event, "meeting"), "/",
+                                            safeguard_event_peek_particular (event, "action"),
+                                            what != NULL ? ": " : NULL, what, NULL);
   SafeguardDayNumber due = 0;
   gboolean has_due = safeguard_event_read_day (event, "due", &due, NULL) && due != 0;
   const char *id = g_str_equal (status, "completed") ? "status-completed"
@@ -601,6 +616,12 @@ add_others (SafeguardComposer *self,
   safeguard_composer_add_paragraph (self, "actions-prompt");
 }
 
+static gboolean
+was_taken (const Item *item)
+{
+  return item->quorate != 0 || item->decisions->len + item->votes->len + item->actions->len > 0;
+}
+
 static void
 add_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
 {
@@ -628,11 +649,12 @@ add_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
       const Item *item = items->pdata[i];
 
       safeguard_paper_add_heading (self->paper, 2, item->name);
-      add_item_quorum (self, ruling, i - 1);
+      add_item_quorum (self, ruling, item->quorate);
       add_interests (self, ruling, item);
       add_discussion (self, item);
       if (item->discussion->len == 0)
-        safeguard_composer_add_paragraph (self, "item-prompt");
+        safeguard_composer_add_paragraph (self,
+                                          was_taken (item) ? "item-prompt" : "planned-item-prompt");
       add_decisions (self, &agenda, item);
       add_actions (self, item, 3, "actions");
       had_decisions |= item->decisions->len + item->votes->len > 0;
@@ -648,7 +670,7 @@ compose (SafeguardComposer *self)
 
   SafeguardSchedule schedule = safeguard_meeting_read_schedule (self->result);
 
-  add_details (self, ruling != NULL ? ruling->meeting : NULL, &schedule);
+  add_details (self, &schedule);
   add_attendance (self, ruling);
   add_quorum (self, ruling);
   add_agenda (self, ruling);

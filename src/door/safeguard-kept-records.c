@@ -6,6 +6,7 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-meeting-series-private.h"
 #include "safeguard-request-inputs-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-stored-input-private.h"
@@ -237,6 +238,7 @@ typedef struct
   SafeguardKeepFunc keep;
   gpointer data;
   GPtrArray *records;
+  GPtrArray *meetings; /* those of @records that wait for later meetings' matters arising */
   GHashTable *ids;     /* from an id to the interned area and kind of a stored record, or NULL */
   GHashTable *areas;   /* from a name to its SafeguardArea */
   GPtrArray *warnings; /* of SafeguardIssue */
@@ -249,6 +251,7 @@ static void
 batch_clear (Batch *self)
 {
   g_clear_pointer (&self->records, g_ptr_array_unref);
+  g_ptr_array_unref (self->meetings);
   g_hash_table_unref (self->ids);
   g_hash_table_unref (self->areas);
   g_ptr_array_unref (self->warnings);
@@ -337,8 +340,37 @@ add_stored (Batch *self, const SafeguardStoredInput *input, GError **error)
           safeguard_issue_new (SAFEGUARD_ERROR_WRONG_VALUE, SAFEGUARD_ISSUE_SEVERITY_WARNING,
                                &(SafeguardPlace){.source = input->name}, NULL, message));
     }
+  if (!result->kind->has_agenda)
+    return finish_record (self, record, error);
+  g_ptr_array_add (self->meetings, record);
 
-  return finish_record (self, record, error);
+  return TRUE;
+}
+
+/* A list may have only some of the meetings, so a matter arising that matches none is not a fault.
+ */
+static gboolean
+finish_meetings (Batch *self, GError **error)
+{
+  g_autoptr (GPtrArray) results = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->meetings->len; i++)
+    g_ptr_array_add (results, ((SafeguardKeptRecord *)self->meetings->pdata[i])->ruling);
+
+  g_autoptr (GArray) followed = safeguard_meetings_follow_up (results);
+
+  for (guint i = 0; i < followed->len; i++)
+    {
+      SafeguardKeptRecord *record = self->meetings->pdata[i];
+
+      g_set_object (
+          &record->ruling,
+          SAFEGUARD_RULING (g_array_index (followed, SafeguardFollowedMeeting, i).result));
+      if (!finish_record (self, record, error))
+        return FALSE;
+    }
+
+  return TRUE;
 }
 
 static gboolean
@@ -566,13 +598,15 @@ safeguard_request_judge_each (SafeguardRequest *request,
          .keep = keep,
          .data = data,
          .records = g_ptr_array_new_with_free_func ((GDestroyNotify)kept_record_free),
+         .meetings = g_ptr_array_new (),
          .ids = g_hash_table_new (g_str_hash, g_str_equal),
          .areas = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref),
          .warnings = g_ptr_array_new_with_free_func (g_object_unref)};
 
   if (unreadable != NULL && has_stored_record (request))
     self.unreadable = unreadable;
-  if (!(self.unreadable != NULL ? try_each : add_all) (&self, error))
+  if (!(self.unreadable != NULL ? try_each : add_all) (&self, error)
+      || !finish_meetings (&self, error))
     return NULL;
   g_ptr_array_extend (request->left_out, self.warnings, safeguard_list_copy_object, NULL);
   /* Stored records always use the model arrangements. */

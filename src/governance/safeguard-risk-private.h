@@ -27,5 +27,8 @@ gboolean safeguard_risk_read_score (const SafeguardRiskRules *rules,
                                     SafeguardEvent *event,
                                     gint64 *out,
                                     GError **error);
+/* The highest score that is not escalated, or -1 if the rules do not say. @to gets the id of the
+ * group that receives the next score, as an interned string, or NULL. It may be NULL. */
+int safeguard_risk_find_limit (SafeguardGovernance *governance, const char **to);
 /* Returns FALSE with OUT_OF_RANGE if the rules have a scale and @score is outside it. */
 gboolean safeguard_risk_check_score (const SafeguardRiskRules *rules, gint64 score, GError **error);

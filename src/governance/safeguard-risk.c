@@ -207,3 +207,25 @@ safeguard_risk_get_id (SafeguardRisk *self)
 
   return self->id;
 }
+
+/* Ten by ten. */
+#define MAX_LIMIT 100
+
+int
+safeguard_risk_find_limit (SafeguardGovernance *governance, const char **to)
+{
+  for (int score = 1; governance->assurance->risks.table != NULL && score <= MAX_LIMIT; score++)
+    {
+      g_autoptr (SafeguardRiskRuling) ruling
+          = safeguard_governance_assess_score (governance, score, NULL);
+
+      if (ruling == NULL
+          || safeguard_risk_ruling_get_handling (ruling) != SAFEGUARD_RISK_HANDLING_ESCALATED)
+        continue;
+      if (to != NULL)
+        *to = g_intern_string (safeguard_risk_ruling_get_to (ruling));
+      return score - 1;
+    }
+
+  return -1;
+}

@@ -185,6 +185,9 @@ add_chart (GString *xml, const SafeguardPaperBlock *block, Layout layout)
 
 /* --- column widths */
 
+#define MAX_ROOMY_COLUMNS 4
+#define MAX_UNBROKEN_LENGTH 14
+
 typedef struct
 {
   guint word, line; /* the longest of each, in characters */
@@ -223,6 +226,9 @@ measure_column (const SafeguardListing *table, guint column)
       measure (&extent, text,
                can_wrap || !safeguard_listing_read_cell (table, row, column).has_number);
     }
+  /* Breaking a short name saves little room, and makes every row taller. */
+  if (table->columns->len <= MAX_ROOMY_COLUMNS && extent.line <= MAX_UNBROKEN_LENGTH)
+    extent.word = ++extent.line;
 
   return extent;
 }

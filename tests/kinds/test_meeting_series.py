@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Meetings are planned, cancelled and followed up, and their papers say so."""
+import json
+import re
 import unittest
 
 import safeguard
@@ -46,6 +48,21 @@ class Schedule(unittest.TestCase):
         self.assertEqual(self.counts(record), (1, 1, 0))
         self.assertEqual(len(record.evaluate().summary.notices), notices + 1)
 
+    def test_the_agenda_never_asks_members_to_record_a_meeting(self):
+        record = AREA.create('meeting', 'M1')
+        record.add('planned', at='2026-05-01', body='executive', date='2026-06-09', items=['Budget'])
+        for on, part in ('2026-06-09', 'Forward plan'), ('2026-06-10', 'Meeting not held'):
+            self.assertEqual(cells(AREA.year([record]).table('agenda', on=on), 'part'), [(part,)])
+
+    def test_the_minutes_have_each_planned_item_once_and_in_order(self):
+        record = hold('M1', '2026-06-09')
+        record.add('planned', at='2026-05-01', body='executive', date='2026-06-09', items=['Budget', 'Training'])
+        for item in 'Inspection', 'training':
+            record.add('item', at='2026-06-09', item=item)
+        minutes = record.document('minutes', 'html').decode()
+        self.assertEqual(re.findall('(?i)>(Budget|Training|Inspection)</h', minutes),
+                         ['Budget', 'Training', 'Inspection'])
+
     def test_an_error_names_its_field(self):
         for type, fields, path in (('planned', {'body': 'executive'}, 'date'),
                                    ('planned', {'body': 'executive', 'date': 'soon'}, 'date'),
@@ -79,6 +96,38 @@ class MattersArising(unittest.TestCase):
         self.assertEqual(cells(AREA.report(list(records)).table('action_rows'), 'done'), [(1,)])
         self.assertIn(b'M1/A1', third.document('minutes', 'html'))
         self.assertEqual(len(AREA.year([third]).table('faults')), len(year.table('faults')) + 1)
+
+    def test_a_list_of_records_agrees_with_the_year(self):
+        def check(*dates):
+            for records in [first, second], [second, first]:
+                diary = safeguard.Door().ask('diary', at='2026-10-01', icalendar=True,
+                                             inputs=[json.loads(record.to_json()) for record in records])
+                self.assertEqual(tuple(entry['due'] for entry in diary['entries']), dates)
+                self.assertEqual(tuple(str(row['due']) for row in AREA.year(records).table('actions')), dates)
+
+        first, second = hold('M1', '2026-04-07'), hold('M2', '2026-06-09')
+        first.add('action-agreed', at='2026-04-07', action='A1', what='Write the plan', due='2026-06-01')
+        for status, dates in ('completed', ()), ('dropped', ()), ('open', ('2026-11-02',)):
+            entry = second.add('action-reviewed', at='2026-06-09', meeting='M1', action='A1', status=status,
+                               due='2026-11-02')
+            check(*dates)
+            self.assertEqual(open_steps(first), ['action-completed/A1'])
+            second.retract(entry, 'Entered by mistake')
+            check('2026-06-01')
+        second = safeguard.Area.open('devon', now='2026-10-01').create('meeting', 'M2')
+        second.add('opened', at='2026-06-09', body='executive')
+        second.add('action-reviewed', at='2026-06-09', meeting='M1', action='A1', status='completed')
+        check('2026-06-01')
+
+    def test_no_sign_off_is_left_waiting(self):
+        for roles, police, state, status in (PARTNERS, 'no', 'not-needed', 'closed'), \
+                (PARTNERS[:2], 'yes', 'due', 'open'):
+            record = hold('M1', '2026-06-09', *roles)
+            record.add('vote', at='2026-06-09', decision='approve-budget', council='yes', health='yes', police=police)
+            record.add('step-done', step=open_steps(record)[0])
+            result = record.evaluate()
+            self.assertEqual([item.state for item in result.checklist if item.act == 'signed-off'], [state])
+            self.assertEqual(result.status, status)
 
     def test_only_a_quorate_meeting_confirms_a_decision(self):
         first = hold('M1', '2026-04-07', *PARTNERS[:2])
@@ -139,6 +188,17 @@ class OtherPapers(unittest.TestCase):
             audit.add('return-received', by=sender)
             self.assertEqual([item.state == 'done' for item in audit.evaluate().checklist
                               if item.act == 'return-received'], received)
+
+    def test_a_note_of_danger_is_urgent_even_before_a_dispute_is_raised(self):
+        for is_raised in False, True:
+            dispute = AREA.create('dispute')
+            if is_raised:
+                dispute.add('raised', by='health', parties=['health', 'police'])
+            dispute.add('note', text='The baby is not breathing.')
+            self.assertEqual(dispute.evaluate().summary.urgency, 'now')
+            self.assertEqual(len(AREA.year([dispute]).answer['overview']['dangers']), 1)
+            dispute.add('immediate-risk-ended')
+            self.assertEqual(AREA.year([dispute]).answer['overview']['dangers'], [])
 
     def test_a_letter_about_money_mentions_999_only_for_danger(self):
         for about, expected in ('money', False), ('The unpaid contribution', False), ('A refused referral', True):

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Over three financial years, the year, the agenda and the report agree with the stored records."""
+import functools
 import io
 import pathlib
 import random
@@ -15,16 +16,24 @@ PARTNERSHIP = EXAMPLE['Partnership']()
 AREA, RECORDS = PARTNERSHIP.area, PARTNERSHIP.records
 ALL = list(RECORDS.values())
 YEAR = AREA.year(ALL)
-DATES = [date(2024, 7, 1) + timedelta(days) for days in random.Random(1).sample(range(970), 12)] + [EXAMPLE['TODAY']]
+BALANCES = {2024: 3_500_000, 2025: 4_000_000, 2026: 7_500_000}
+DATES = [date(year, 7, 1) + timedelta(days) for year in EXAMPLE['YEARS']
+         for days in random.Random(year).sample(range(243), 4)] + [date(2026, 4, 10), EXAMPLE['TODAY']]
 
 
 def cells(table, *columns):
     return [tuple(row[column] for column in columns) for row in table]
 
 
+@functools.lru_cache
 def begun(on):
     return {id: record.evaluate(f'{on}T23:59') for id, record in RECORDS.items()
             if str(record.events[0].at)[:10] <= str(on)}
+
+
+def rows_of(results, name):
+    return [(id, row) for id, result in results.items() if result.find_table(name) is not None
+            for row in result.find_table(name).rows]
 
 
 def meeting(id, day, *roles):
@@ -45,10 +54,26 @@ class Properties(unittest.TestCase):
                           if item.state in ('due', 'overdue') and item.act != 'action-completed'
                           and (id, item.id) != confirmed)
             self.assertEqual(Counter(cells(YEAR.table('tasks', on=on), 'ref', 'what', 'state', 'due')), own, on)
-            self.assertLessEqual({id for id, _, state, _ in own if state == 'overdue'},
+            self.assertLessEqual({None if id == 'P1' else id for id, _, state, _ in own if state == 'overdue'},
                                  {row['ref'] for row in YEAR.table('agenda', on=on)})
             compared += len(own)
         self.assertGreater(compared, 40)
+
+    def test_every_open_action_and_risk_is_its_records_own(self):
+        destinations = set()
+        for on in DATES:
+            results = begun(on)
+            ended = {f"{row['meeting']}/{row['action']}" for _, row in rows_of(results, 'matters-arising')}
+            own = {(f"{id}/{row['action']}", row['what'], row['due']) for id, row in rows_of(results, 'actions')
+                   if not row['completed'] and f"{id}/{row['action']}" not in ended}
+            self.assertTrue(own)
+            self.assertCountEqual(cells(YEAR.table('actions', on=on), 'ref', 'action', 'due'), own)
+            risks = rows_of(results, 'risk')
+            self.assertEqual(cells(YEAR.table('risks', on=on), 'ref', 'score', 'limit', 'state'),
+                             [(id, row['score'], 11, f"above: goes to {row['goes_to']}" if row['goes_to'] else 'within')
+                              for id, row in risks])
+            destinations |= {row['goes_to'] for _, row in risks}
+        self.assertEqual(destinations, {None, "the lead partners' group"})
 
     def test_every_total_is_the_records_own(self):
         for year, meetings, decisions in (2024, (4, 4, 0), 4), (2025, (4, 4, 0), 4), (2026, (4, 2, 1), 3):
@@ -61,18 +86,25 @@ class Properties(unittest.TestCase):
             self.assertEqual(cells(YEAR.table('statement', on=f'{year + 1}-03-01'), 'name', 'pence'),
                              [(line.name, line.pence) for line in (*fund.income, *fund.expenditure)])
             self.assertEqual(cells(report.table('meetings'), 'planned', 'held', 'cancelled')[-1], meetings)
-            self.assertEqual(cells(report.table('attendance'), 'present')[-1], (3 * meetings[1],))
-            self.assertEqual(cells(report.table('oversight'), 'number'), [(decisions,)])
+            results = begun(date(year + 1, 3, 31))
+            present = [id for id, row in rows_of(results, 'attendance') if row['agency'] and row['status'] == 'Attended'
+                       and str(RECORDS[id].events[1].at) >= f'{year}-04-01']
+            self.assertEqual(cells(report.table('attendance'), 'present')[-1], (len(present),))
+            self.assertEqual(cells(report.table('oversight'), 'number')[0], (decisions,))
+            self.assertEqual(cells(report.table('statement'), 'amount')[-1], (BALANCES[year],))
+            self.assertEqual(cells(YEAR.table('fund', on=f'{year + 1}-03-31'), 'pence')[-1], (BALANCES[year],))
+            self.assertEqual([row['number'] for row in report.table('reviews')], [1, 1, 1, 1, year == 2025, 1])
             self.assertIn(('Meeting', meetings[1]), cells(report.table('actions_by_source'), 'source', 'raised'))
 
     def test_an_unrelated_record_changes_nothing_else(self):
         def rows(year, on, without):
             tables = ['tasks', 'late', 'actions', 'attendance', 'expected-attendance', 'decisions', 'disputes',
-                      'audits', 'incidents'] + ['fund'] * (without != 'F1')
+                      'audits', 'incidents', 'risks', 'agenda'] + ['fund'] * (without != 'F1')
             return {name: sorted(str({**row, 'place': None}) for row in year.table(name, on=on)
                                  if row.get('ref') != without) for name in tables}
 
-        for id, on in ('D1', '2026-02-01'), ('F1', '2026-04-10'), ('S1', '2025-11-01'), ('R2', '2027-03-01'):
+        for id, on in ('D1', '2026-02-01'), ('F1', '2026-04-10'), ('S1', '2025-11-01'), ('R2', '2027-03-01'), \
+                ('R1', '2025-02-10'), ('C2024', '2024-08-01'), ('K1', '2027-03-01'):
             others = [record for record in ALL if record is not RECORDS[id]]
             random.Random(id).shuffle(others)
             expected = rows(YEAR, on, id)
@@ -115,10 +147,41 @@ class Papers(unittest.TestCase):
             path = pathlib.Path(folder, 'agenda.docx')
             YEAR.to_docx(path)
             agenda = path.read_bytes()
-        for paper, prompts in (agenda, 1), (RECORDS['E11'].document('minutes'), 0):
+        for paper in agenda, RECORDS['E11'].document('minutes'):
             text = zipfile.ZipFile(io.BytesIO(paper)).read('word/document.xml').decode()
             self.assertIn('Training contract', text)
-            self.assertEqual(text.count('['), prompts)
+            self.assertNotIn('[', text)
+
+    def test_the_second_report_asks_only_for_writing(self):
+        with tempfile.TemporaryDirectory() as folder:
+            EXAMPLE['write_reports'](AREA, ALL, pathlib.Path(folder))
+            with zipfile.ZipFile(pathlib.Path(folder, 'report-2025.docx')) as paper:
+                text = paper.read('word/document.xml').decode()
+        self.assertEqual(text.count('['), text.count(' to write: '))
+        for words in EXAMPLE['SAID'], 'the health partner and the police':
+            self.assertIn(words, text)
+
+    def test_a_late_payment_counts_once_and_settles_only_its_own_pledge(self):
+        fund = AREA.create('fund')
+        for year in 2025, 2026:
+            fund.add('pledged', at=f'{year}-04-01', from_='police', pence=1000)
+        fund.add('received', at='2026-05-01', from_='police', pence=1000, year='2025-26')
+        self.assertIn(('Police', 1000, 1000), cells(AREA.year([fund]).table('fund'), 'name', 'pence', 'unpaid'))
+        self.assertEqual(cells(AREA.report([fund], year='2026-27').table('contributions'), 'last_year', 'paid')[0],
+                         (0, 1000))
+
+    def test_an_audit_is_late_if_any_return_is(self):
+        audit = AREA.create('audit')
+        audit.add('opened', at='2027-01-04', under='section-11')
+        for agency, due in ('health', '2027-02-01'), ('police', '2027-04-01'):
+            audit.add('return-requested', at='2027-01-04', agencies=[agency], due=due)
+        self.assertEqual(cells(AREA.year([audit]).table('audits'), 'state'), [('late',)])
+
+    def test_a_school_in_a_sheet_is_not_taken_for_the_education_member(self):
+        sheet = b'Ref,Action,Owner,Due\nA1,Book a room,Elm Academy,1 July 2026\n'
+        held = meeting('M1', '2026-06-09', 'education-member')
+        names = [{row['agency'] for row in AREA.year(files).table('attendance')} for files in ([held], [held, sheet])]
+        self.assertIn('School', names[0] & names[1])
 
 
 if __name__ == '__main__':

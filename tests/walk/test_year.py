@@ -142,7 +142,7 @@ class Records(unittest.TestCase):
         self.assertLessEqual(notices, set(self.area.year([death, risk]).answer['summary']['notices']))
         self.assertIn('needs attention', self.area.year([death]).answer['summary']['headline'])
         summary = self.area.year([risk]).answer['summary']
-        self.assertIn('K1 (score 20)', str(summary['notices']))
+        self.assertIn('K1 (20, suggested limit 11)', str(summary['notices']))
         self.assertNotRegex(str(summary), 'no score|no actions')
         death.add('partners-informed')
         risk.add('escalated')

@@ -382,8 +382,7 @@ safeguard_text_danger_propose_since (const SafeguardContext *context,
   g_autoptr (GPtrArray) answers = list_answers (events, entries);
   gboolean is_asked = FALSE;
   /* The first check in a dispute keeps the id that version 1.3 gave it. */
-  const char *older_id
-      = safeguard_result_get_dispute (plan->result) != NULL ? "check-danger" : NULL;
+  const char *older_id = g_str_equal (plan->result->kind->name, "dispute") ? "check-danger" : NULL;
 
   safeguard_text_danger_add_notice (context, &plan->answer);
   for (guint i = 0; i < events->len; i++)

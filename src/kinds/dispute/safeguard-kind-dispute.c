@@ -580,7 +580,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
     {
       safeguard_summary_add_safety_notice (&plan->answer, safeguard_phrase ("summary-danger"));
       safeguard_dispute_add_process (log, plan);
-      safeguard_text_danger_add_notice (context, &plan->answer);
+      safeguard_text_danger_propose (context, plan, IMMEDIATE_RISK_ENDED);
       return;
     }
   safeguard_ruling_fill_summary (ruling, &plan->answer);

@@ -50,6 +50,21 @@ gboolean safeguard_meeting_read_apology (SafeguardMeeting *meeting,
                                          GError **error);
 /* Leaves out repeats, and anyone who attended after all. (transfer full) */
 GArray *safeguard_meeting_list_apologies (SafeguardResult *result);
+
+/* A decision, with or without a vote. Everything is borrowed from the result. */
+typedef struct
+{
+  SafeguardEvent *event;
+  SafeguardVoteRuling *vote; /* or NULL */
+  const char *what;
+  gboolean is_after_quorum_step; /* it was entered after that step was marked as done */
+  gboolean is_agreed;
+  gboolean is_in_doubt;         /* because of who attended */
+  SafeguardDayNumber confirmed; /* when that doubt ended, or 0 */
+} SafeguardMeetingDecision;
+
+/* In the order in which they were made. (transfer full) */
+GArray *safeguard_meeting_list_decisions (SafeguardResult *result);
 /* The quorum when the event @decision happened. */
 SafeguardQuorate safeguard_meeting_get_decision_quorum (SafeguardResult *result,
                                                         SafeguardEvent *decision);

@@ -11,7 +11,6 @@
 #include "safeguard-vote-private.h"
 #include "safeguard-vote-steps-private.h"
 #include "safeguard-worded-item-private.h"
-#include "safeguard-entry-order-private.h"
 #include "safeguard-separate-posts-private.h"
 
 /* The item is done if @event is given. @values is NULL unless the step is about a vote. */
@@ -239,6 +238,8 @@ typedef struct
   guint number; /* from 1, or 0 if it is the only vote */
   gboolean has_headline;
   gboolean is_after_quorum_step; /* it was entered after that step was marked as done */
+  gboolean is_confirmed;
+  GHashTable *done; /* the steps that are marked as done */
 } Vote;
 
 typedef struct
@@ -407,14 +408,31 @@ find_sign_off (SafeguardVote *vote)
   return NULL;
 }
 
-static SafeguardItemState
-find_unsigned_state (SafeguardVoteRuling *ruling)
+static gboolean
+is_step_done (const Vote *self, const char *rule)
 {
-  if (ruling->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED)
-    return SAFEGUARD_ITEM_STATE_DUE;
+  g_autofree char *id = safeguard_item_make_id (rule, safeguard_event_get_id (self->event), NULL);
 
-  return ruling->outcome == SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED ? SAFEGUARD_ITEM_STATE_NOT_NEEDED
-                                                               : SAFEGUARD_ITEM_STATE_LATER;
+  return g_hash_table_contains (self->done, id);
+}
+
+/* A sign-off waits only while this meeting's vote could still take effect. */
+static SafeguardItemState
+find_unsigned_state (const Vote *self)
+{
+  const SafeguardVoteRuling *ruling = self->ruling;
+
+  if (ruling->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED || self->is_confirmed)
+    return SAFEGUARD_ITEM_STATE_DUE;
+  if (ruling->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED)
+    return SAFEGUARD_ITEM_STATE_LATER;
+
+  gboolean is_over
+      = ruling->outcome == SAFEGUARD_VOTE_OUTCOME_REFERRED
+            ? is_step_done (self, SAFEGUARD_VOTE_STEP_REFER)
+            : ruling->outcome == SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED || self->plan->closes_when_done;
+
+  return is_over ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_LATER;
 }
 
 static void
@@ -423,12 +441,13 @@ add_sign_off (const Vote *self)
   SafeguardVote *vote = self->ruling->vote;
 
   add_to_vote (self, SAFEGUARD_VOTE_SIGNED_OFF, find_sign_off (vote),
-               (SafeguardItemParts){.state = find_unsigned_state (self->ruling),
+               (SafeguardItemParts){.state = find_unsigned_state (self),
                                     .act = SAFEGUARD_VOTE_SIGNED_OFF,
                                     .subject_field = "vote",
                                     .detail = vote->rule->sign_off,
                                     .detail_field = "by",
-                                    .ended_because = "The decision was not agreed."});
+                                    .ended_because
+                                    = "The record does not show that this vote was carried."});
 }
 
 static void
@@ -463,11 +482,9 @@ safeguard_meeting_propose (const SafeguardContext *context,
 {
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (context->history);
   const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
+  g_autoptr (GArray) decisions = safeguard_meeting_list_decisions (result);
   SafeguardRuling *lead = safeguard_meeting_fill_answer (plan);
   g_autoptr (GHashTable) done = safeguard_step_done_index (result);
-  SafeguardEvent *quorum_done = g_hash_table_lookup (done, SAFEGUARD_MEETING_STEP_QUORUM);
-  SafeguardEntryOrder *order
-      = quorum_done != NULL ? safeguard_entry_order_new (context->history) : NULL;
 
   plan->is_verdict = TRUE;
   /* On the day itself, the meeting may still be going on. */
@@ -478,19 +495,15 @@ safeguard_meeting_propose (const SafeguardContext *context,
   /* Actions have their own warning. */
   safeguard_text_danger_add_notice (&(SafeguardContext){.history = context->history},
                                     &plan->answer);
-  /* The result has the votes in the same order. */
-  for (guint i = 0, n = 0; i < events->len && n < votes->len; i++)
-    if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_VOTE)
-      {
-        gboolean is_later = order != NULL
-                            && safeguard_entry_order_find (order, events->pdata[i], NULL).number
-                                   > safeguard_entry_order_find (order, quorum_done, NULL).number;
+  for (guint i = 0, n = 0; i < decisions->len; i++)
+    {
+      const SafeguardMeetingDecision *one = &g_array_index (decisions, SafeguardMeetingDecision, i);
 
-        add_vote (&(Vote){plan, votes->pdata[n], events->pdata[i], votes->len > 1 ? n + 1 : 0,
-                          votes->pdata[n] == lead, is_later});
-        n++;
-      }
-  g_clear_pointer (&order, safeguard_entry_order_free);
+      if (one->vote != NULL)
+        add_vote (&(Vote){plan, one->vote, one->event, votes->len > 1 ? ++n : 0,
+                          SAFEGUARD_RULING (one->vote) == lead, one->is_after_quorum_step,
+                          one->confirmed != 0, done});
+    }
   /* Having no quorum rule is not an answer, so a step that follows a vote replaces it. */
   if (!SAFEGUARD_IS_MEETING_RULING (lead)
       || SAFEGUARD_MEETING_RULING (lead)->meeting->body->quorum->table != NULL)

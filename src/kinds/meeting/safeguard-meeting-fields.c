@@ -132,6 +132,7 @@ describe_action_review (const char *type)
       = describe_matter_arising (type, "An earlier meeting's action is reviewed");
 
   add_text (fields, "action", "Reference of the action")->is_required = TRUE;
+  add_text (fields, "what", "What was the action?");
 
   SafeguardField *status
       = safeguard_fields_add (fields, "status", "Status", SAFEGUARD_FIELD_CHOICE);

@@ -2,6 +2,7 @@
 /* A meeting's attendance and decisions, as tables. */
 #include "safeguard-meeting-business-private.h"
 
+#include "safeguard-entry-order-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-listing-private.h"
 #include "safeguard-meeting-private.h"
@@ -201,27 +202,68 @@ name_outcome (SafeguardResult *result, SafeguardEvent *event, SafeguardVoteRulin
   return safeguard_meeting_decision_lacks_vote (result, event) ? "May need a vote" : "Agreed";
 }
 
-/* Adds the cells "taken" and "to_confirm". @done has the steps that are marked as done. */
-static void
-put_effect (SafeguardListing *table,
-            SafeguardResult *result,
-            SafeguardEvent *event,
-            SafeguardVoteRuling *vote,
-            GHashTable *done)
+/* @done has the steps that are marked as done. @order is NULL unless the quorum's is one. */
+static SafeguardMeetingDecision
+read_decision (SafeguardResult *result,
+               SafeguardEvent *event,
+               SafeguardVoteRuling *vote,
+               GHashTable *done,
+               SafeguardEntryOrder *order)
 {
   g_autofree char *own_step
       = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_CONFIRM, safeguard_event_get_id (event), NULL);
-  gboolean is_agreed = vote == NULL || vote->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED;
+  SafeguardEvent *confirmation = g_hash_table_lookup (done, own_step);
   gboolean is_inquorate
       = (vote != NULL ? vote->vote->quorate : safeguard_meeting_get_decision_quorum (result, event))
         == SAFEGUARD_QUORATE_NO;
-  gboolean is_in_doubt
-      = (vote != NULL ? vote->outcome != vote->counted : is_inquorate)
-        && !g_hash_table_contains (done, own_step)
-        && !(is_inquorate && g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM));
+  SafeguardMeetingDecision self = {event, vote, safeguard_event_peek_particular (event, "what"),
+                                   .is_agreed = TRUE, .is_in_doubt = is_inquorate};
+  SafeguardEvent *quorum_done = g_hash_table_lookup (done, SAFEGUARD_MEETING_STEP_QUORUM);
 
-  safeguard_listing_put_count (table, is_agreed && !is_in_doubt);
-  safeguard_listing_put_count (table, is_agreed && is_in_doubt);
+  if (vote != NULL)
+    {
+      self.what = vote->vote->unlisted != NULL ? vote->vote->unlisted : vote->vote->rule->name;
+      self.is_agreed = vote->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED;
+      self.is_in_doubt = vote->outcome != vote->counted;
+      self.is_after_quorum_step
+          = order != NULL
+            && safeguard_entry_order_find (order, event, NULL).number
+                   > safeguard_entry_order_find (order, quorum_done, NULL).number;
+    }
+  if (confirmation == NULL && is_inquorate && !self.is_after_quorum_step)
+    confirmation = quorum_done;
+  if (confirmation != NULL && self.is_agreed && self.is_in_doubt)
+    self.confirmed = safeguard_event_peek_moment (confirmation)->day;
+
+  return self;
+}
+
+GArray *
+safeguard_meeting_list_decisions (SafeguardResult *result)
+{
+  const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  g_autoptr (GHashTable) done = safeguard_step_done_index (result);
+  GArray *all = g_array_new (FALSE, FALSE, sizeof (SafeguardMeetingDecision));
+  SafeguardEntryOrder *order = g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM)
+                                   ? safeguard_entry_order_new (result->context.history)
+                                   : NULL;
+
+  for (guint i = 0, n = 0; i < events->len; i++)
+    {
+      SafeguardMeetingEventType type = safeguard_meeting_event_get_type_of (events->pdata[i]);
+      SafeguardVoteRuling *vote = type == SAFEGUARD_MEETING_VOTE ? votes->pdata[n++] : NULL;
+
+      if (vote == NULL && type != SAFEGUARD_MEETING_DECISION)
+        continue;
+
+      SafeguardMeetingDecision one = read_decision (result, events->pdata[i], vote, done, order);
+
+      g_array_append_val (all, one);
+    }
+  g_clear_pointer (&order, safeguard_entry_order_free);
+
+  return all;
 }
 
 static void
@@ -235,35 +277,32 @@ add_decisions (SafeguardResult *result, GPtrArray *out)
       {"date", "Date", SAFEGUARD_COLUMN_DAY},
       {"taken", "Decision taken", SAFEGUARD_COLUMN_BOOLEAN, TRUE},
       {"to_confirm", "Needs confirming", SAFEGUARD_COLUMN_BOOLEAN, TRUE},
+      {"confirmed", "Confirmed on", SAFEGUARD_COLUMN_DAY, TRUE},
       {NULL},
   };
-  const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
-  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
-  g_autoptr (GHashTable) done = safeguard_step_done_index (result);
-  SafeguardListing *table = NULL;
+  g_autoptr (GArray) all = safeguard_meeting_list_decisions (result);
 
-  for (guint i = 0, n = 0; i < events->len; i++)
+  if (all->len == 0)
+    return;
+
+  SafeguardListing *table = safeguard_listing_new ("decisions", "Decisions", columns);
+
+  for (guint i = 0; i < all->len; i++)
     {
-      SafeguardEvent *event = events->pdata[i];
-      SafeguardMeetingEventType type = safeguard_meeting_event_get_type_of (event);
-      SafeguardVoteRuling *ruling = type == SAFEGUARD_MEETING_VOTE ? votes->pdata[n++] : NULL;
+      const SafeguardMeetingDecision *one = &g_array_index (all, SafeguardMeetingDecision, i);
+      gboolean is_waiting = one->is_in_doubt && one->confirmed == 0;
 
-      if (ruling == NULL && type != SAFEGUARD_MEETING_DECISION)
-        continue;
-      if (table == NULL)
-        table = safeguard_listing_new ("decisions", "Decisions", columns);
-      safeguard_listing_put_text (table, safeguard_event_peek_particular (event, "item"));
-      safeguard_listing_put_text (table,
-                                  ruling == NULL ? safeguard_event_peek_particular (event, "what")
-                                  : ruling->vote->unlisted != NULL ? ruling->vote->unlisted
-                                                                   : ruling->vote->rule->name);
-      safeguard_listing_put_text (table, name_outcome (result, event, ruling));
-      safeguard_listing_put_count (table, ruling != NULL);
-      safeguard_listing_put_day (table, safeguard_event_peek_moment (event)->day);
-      put_effect (table, result, event, ruling, done);
+      safeguard_listing_put_text (table, safeguard_event_peek_particular (one->event, "item"));
+      safeguard_listing_put_text (table, one->what);
+      safeguard_listing_put_text (
+          table, one->confirmed != 0 ? "Confirmed" : name_outcome (result, one->event, one->vote));
+      safeguard_listing_put_count (table, one->vote != NULL);
+      safeguard_listing_put_day (table, safeguard_event_peek_moment (one->event)->day);
+      safeguard_listing_put_count (table, one->is_agreed && !is_waiting);
+      safeguard_listing_put_count (table, one->is_agreed && is_waiting);
+      safeguard_listing_put_day (table, one->confirmed);
     }
-  if (table != NULL)
-    g_ptr_array_add (out, table);
+  g_ptr_array_add (out, table);
 }
 
 /* --- matters arising */
@@ -274,7 +313,7 @@ add_matters_arising (SafeguardResult *result, GPtrArray *out)
   static const SafeguardListingColumn columns[] = {
       {"meeting", "Earlier meeting", SAFEGUARD_COLUMN_TEXT},
       {"action", "Action", SAFEGUARD_COLUMN_TEXT},
-      {"decision", "Decision", SAFEGUARD_COLUMN_TEXT},
+      {"what", "Subject", SAFEGUARD_COLUMN_TEXT},
       {"status", "Status", SAFEGUARD_COLUMN_TEXT},
       {"progress", "Progress", SAFEGUARD_COLUMN_TEXT},
       {"due", "New due date", SAFEGUARD_COLUMN_DAY},

@@ -571,6 +571,9 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
       {"review_due", "Review due", SAFEGUARD_COLUMN_DAY, FALSE},
       {"closed", "Closed", SAFEGUARD_COLUMN_DAY, FALSE},
       {"reviewed", "Last reviewed", SAFEGUARD_COLUMN_DAY, TRUE},
+      {"limit", "Limit", SAFEGUARD_COLUMN_COUNT, TRUE},
+      {"limit_suggested", "Limit is only suggested", SAFEGUARD_COLUMN_BOOLEAN, TRUE},
+      {"goes_to", "This score goes to", SAFEGUARD_COLUMN_TEXT, TRUE},
       {0},
   };
   static const SafeguardListingColumn score_columns[] = {
@@ -599,6 +602,15 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
   safeguard_listing_put_day (table, self.review_on);
   safeguard_listing_put_day (table, self.closed.day);
   safeguard_listing_put_day (table, self.reviewed);
+
+  SafeguardBasis basis = safeguard_citations_get_basis (self.governance->assurance->risks.citations,
+                                                        SAFEGUARD_BASIS_LOCAL);
+
+  safeguard_listing_put_count (table, safeguard_risk_find_limit (self.governance, NULL));
+  safeguard_listing_put_count (table,
+                               basis == SAFEGUARD_BASIS_MODEL || basis == SAFEGUARD_BASIS_EXPIRED);
+  safeguard_listing_put_text (table,
+                              name_body (&self, find_destination (&self, self.scored.score)));
 }
 
 const SafeguardKind safeguard_kind_risk = {

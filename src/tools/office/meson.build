@@ -27,7 +27,6 @@ safeguard_sources += files(
   'safeguard-office-kinds.c',
   'safeguard-office-mapping.c',
   'safeguard-office-marks.c',
-  'safeguard-office-matters-arising.c',
   'safeguard-office-meanings.c',
   'safeguard-office-minutes-copies.c',
   'safeguard-office-minutes.c',

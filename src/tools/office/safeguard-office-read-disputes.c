@@ -230,6 +230,9 @@ read_file (Reader *self,
       safeguard_office_remark (office, SAFEGUARD_YEAR_REMARK_FAULT,
                                (SafeguardCellPlace){file->name},
                                "the dispute has not been raised, so it is not counted");
+      /* Its steps are still listed, and may include a check for danger. */
+      g_ptr_array_add (office->records->stored, g_object_ref (record));
+      list_record (self, self->others, (SafeguardLoadedRecord){file->name, record});
       return;
     }
 

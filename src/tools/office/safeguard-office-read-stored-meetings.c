@@ -329,17 +329,17 @@ static void
 add_absent (SafeguardOffice *self, const GArray *all)
 {
   g_autoptr (GHashTable) expected
-      = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)g_ptr_array_unref);
+      = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)g_array_unref);
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
     {
       gpointer key = name_group_year (self, meeting);
 
       if (!g_hash_table_contains (expected, key))
-        g_hash_table_insert (expected, key, g_ptr_array_new ());
+        g_hash_table_insert (expected, key, g_array_new (FALSE, FALSE, sizeof (SafeguardYearSeat)));
       SAFEGUARD_OFFICE_FOREACH (SafeguardYearSeat, seat, meeting->seats)
-        if (!g_ptr_array_find (g_hash_table_lookup (expected, key), seat->agency, NULL))
-          g_ptr_array_add (g_hash_table_lookup (expected, key), (gpointer)seat->agency);
+        if (find_seat (NULL, g_hash_table_lookup (expected, key), NULL, seat->agency) == NULL)
+          g_array_append_vals (g_hash_table_lookup (expected, key), seat, 1);
     }
   SAFEGUARD_OFFICE_FOREACH (Stored, stored, all)
     {
@@ -347,13 +347,11 @@ add_absent (SafeguardOffice *self, const GArray *all)
         continue;
 
       const SafeguardYearMeeting *meeting = get_meeting (self, stored->position);
-      const GPtrArray *names = g_hash_table_lookup (expected, name_group_year (self, meeting));
+      const GArray *others = g_hash_table_lookup (expected, name_group_year (self, meeting));
       const SafeguardGovernance *governance = stored->meeting->governance;
 
-      for (guint i = 0; i < names->len; i++)
-        expect (self, stored, meeting->seats,
-                safeguard_actors_understand (governance->actors, names->pdata[i], NULL),
-                names->pdata[i]);
+      SAFEGUARD_OFFICE_FOREACH (SafeguardYearSeat, other, others)
+        expect (self, stored, meeting->seats, find_actor (stored, other), other->agency);
       for (guint i = 0; i < governance->seats->len; i++)
         {
           const SafeguardSeat *seat = governance->seats->pdata[i];

@@ -2,10 +2,14 @@
 /* Adds the rows of each stored record's own tables to the year, as they were on one date. */
 #include "safeguard-office-stored-private.h"
 
+#include "safeguard-actions-private.h"
 #include "safeguard-area-record-private.h"
 #include "safeguard-audit-private.h"
 #include "safeguard-fund-ruling-private.h"
+#include "safeguard-ledger-private.h"
+#include "safeguard-meeting-series-private.h"
 #include "safeguard-office-typed-private.h"
+#include "safeguard-outlook-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-texts-private.h"
 #include "safeguard-worded-item-private.h"
@@ -203,6 +207,9 @@ add_risk (const Reader *self)
       .opened = get_day (self, "raised"),
       .reviewed = get_day (self, "reviewed"),
       .closed = get_day (self, "closed"),
+      .limit = get_count (self->table, self->row, "limit"),
+      .is_limit_suggested = get_count (self->table, self->row, "limit_suggested") == 1,
+      .goes_to = get_text (self, "goes_to"),
       .record = self->stored->record,
   };
 }
@@ -219,13 +226,32 @@ add_decision (const Reader *self)
       .ref = self->id,
       .title = what,
       .group = group,
-      .day = day,
+      /* It takes effect, and is counted, when it is confirmed. */
+      .day = MAX (day, get_day (self, "confirmed")),
       .again = decision->again,
       .record = self->stored->record,
       .outcome = get_text (self, "outcome"),
       .is_not_taken = get_count (self->table, self->row, "taken") == 0,
       .needs_confirming = get_count (self->table, self->row, "to_confirm") == 1,
   };
+}
+
+/* Agreed actions are listed separately. */
+static gboolean
+has_overdue_step (SafeguardResult *result)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (result)->ranked;
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      if (item->state == SAFEGUARD_ITEM_STATE_OVERDUE
+          && g_strcmp0 (item->act, SAFEGUARD_PLAN_EVENT_COMPLETED) != 0)
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 static void
@@ -245,6 +271,7 @@ add_audit (const Reader *self, const SafeguardAudit *audit)
                               .reported = safeguard_audit_get_day (audit->signed_off),
                               .good = SAFEGUARD_NOT_COUNTED,
                               .counts_agencies = TRUE,
+                              .is_overdue = has_overdue_step (self->stored->result),
                               .record = self->stored->record};
   for (guint i = 0; i < audit->returns->len; i++)
     {
@@ -321,6 +348,7 @@ add_case_audit (const Reader *self)
   row->done = work->done != 0 ? work->done : reported;
   row->report_due = report == NULL || report->suggested ? 0 : report->due;
   row->reported = reported;
+  row->is_overdue = has_overdue_step (self->stored->result);
   safeguard_year_audit_read_typed (row, self->stored->result);
 }
 
@@ -339,6 +367,21 @@ get_contributor (const Reader *self, const SafeguardBook *book, guint position, 
   return agency;
 }
 
+/* A late payment counts in the year when it arrived, as it does in the fund's statement. */
+static gint64
+sum_payments (const SafeguardYearRecords *records, const char *agency, gint year)
+{
+  gint64 pence = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearEntry, entry, records->entries)
+    if (entry->kind == SAFEGUARD_ENTRY_CONTRIBUTION && g_strcmp0 (entry->party, agency) == 0
+        && entry->day >= safeguard_financial_year_begin (year)
+        && entry->day <= safeguard_financial_year_end (year))
+      pence = safeguard_pence_add (pence, entry->pence);
+
+  return pence;
+}
+
 static void
 add_contributors (const Reader *self, const SafeguardBook *book, guint year)
 {
@@ -353,13 +396,14 @@ add_contributors (const Reader *self, const SafeguardBook *book, guint year)
 
       if (is_pledge)
         {
-          agency->has_agreed = TRUE;
+          agency->has_agreed = agency->has_pledge = TRUE;
           agency->agreed = promise->pledged - promise->given_up;
+          agency->unpaid = agency->agreed - promise->received;
         }
       else
         {
           agency->has_last_year = TRUE;
-          agency->last_year = promise->received;
+          agency->last_year = sum_payments (self->records, agency->name, promise->year);
         }
     }
   for (guint i = 0; year != 0 && i < book->funding->contributors->len; i++)
@@ -402,6 +446,61 @@ add_result (Reader *self, guint fund_year)
     add_case_audit (self);
 }
 
+static void
+add_fault (SafeguardYearRecords *self,
+           const SafeguardYearStored *stored,
+           const char *text,
+           gboolean may_hide)
+{
+  SafeguardYearRemark remark = {stored->at, SAFEGUARD_YEAR_REMARK_FAULT,
+                                g_string_chunk_insert (self->texts, text), may_hide};
+
+  g_array_append_val (self->remarks, remark);
+}
+
+static void
+evaluate (SafeguardYearRecords *self, SafeguardYearStored *stored, SafeguardDayNumber on)
+{
+  SafeguardMoment day = safeguard_moment_from_day (on);
+  SafeguardMoment end = safeguard_moment_from_instant (safeguard_moment_end (&day));
+  g_autoptr (GError) error = NULL;
+
+  stored->result = safeguard_area_record_evaluate_at (stored->record, end, G_MAXINT64, &error);
+  if (stored->result != NULL || stored->first > on)
+    return;
+
+  g_autofree char *text
+      = g_strdup_printf ("the stored record cannot be evaluated on this date (%s)",
+                         g_strdelimit (error->message, "\n", ' '));
+
+  add_fault (self, stored, text, TRUE);
+}
+
+static void
+follow_up_meetings (SafeguardYearRecords *self)
+{
+  g_autoptr (GPtrArray) meetings = g_ptr_array_new (), results = g_ptr_array_new ();
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
+    if (stored->result != NULL && stored->result->kind->has_agenda)
+      {
+        g_ptr_array_add (meetings, stored);
+        g_ptr_array_add (results, stored->result);
+      }
+
+  g_autoptr (GArray) followed = safeguard_meetings_follow_up (results);
+
+  for (guint i = 0; i < followed->len; i++)
+    {
+      const SafeguardFollowedMeeting *one = &g_array_index (followed, SafeguardFollowedMeeting, i);
+      SafeguardYearStored *stored = meetings->pdata[i];
+
+      g_set_object (&stored->result, one->result);
+      for (guint j = 0; j < one->faults->len; j++)
+        add_fault (self, stored, one->faults->pdata[j], FALSE);
+    }
+}
+
 void
 safeguard_year_records_add_results (SafeguardYearRecords *self,
                                     SafeguardDayNumber on,
@@ -411,30 +510,14 @@ safeguard_year_records_add_results (SafeguardYearRecords *self,
     return;
 
   g_autoptr (GHashTable) sheet_rows = index_sheet_rows (self);
-  SafeguardMoment day = safeguard_moment_from_day (on);
-  SafeguardMoment end = safeguard_moment_from_instant (safeguard_moment_end (&day));
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
-    {
-      g_autoptr (GError) error = NULL;
-
-      stored->result = safeguard_area_record_evaluate_at (stored->record, end, G_MAXINT64, &error);
-      if (stored->result != NULL)
-        add_result (&(Reader){self, sheet_rows, stored,
-                              safeguard_area_record_get_id (stored->record),
-                              safeguard_area_record_get_kind (stored->record)},
-                    fund_year);
-      else if (stored->first <= on)
-        g_array_append_vals (
-            self->remarks,
-            &(SafeguardYearRemark){
-                stored->at, SAFEGUARD_YEAR_REMARK_FAULT,
-                safeguard_texts_print (self->texts,
-                                       "the stored record cannot be evaluated on this date (%s)",
-                                       g_strdelimit (error->message, "\n", ' ')),
-                TRUE},
-            1);
-    }
-  safeguard_year_records_follow_up (self);
+    evaluate (self, stored, on);
+  follow_up_meetings (self);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
+    if (stored->result != NULL)
+      add_result (&(Reader){self, sheet_rows, stored, safeguard_area_record_get_id (stored->record),
+                            safeguard_area_record_get_kind (stored->record)},
+                  fund_year);
   safeguard_year_records_match_priorities (self);
 }

@@ -53,6 +53,29 @@ is_not_needed (SafeguardResult *result, const char *act)
   return is_listed;
 }
 
+static gboolean
+will_not_publish (SafeguardResult *result, const SafeguardRapidReview *review)
+{
+  return find_date (review, "publication-withheld") != 0
+         || is_not_needed (result, "local-review-published");
+}
+
+static SafeguardDayNumber
+find_publication (const SafeguardRapidReview *review)
+{
+  return find_date (review, "local-review-published");
+}
+
+gboolean
+safeguard_stored_has_open_review (SafeguardResult *result)
+{
+  g_autoptr (SafeguardRapidReview) review
+      = safeguard_result_get_review (result) != NULL ? safeguard_rapid_review_new (result) : NULL;
+
+  return review != NULL && find_decision_to_review (result, review) != 0
+         && find_publication (review) == 0 && !will_not_publish (result, review);
+}
+
 gboolean
 safeguard_office_describe_incident (SafeguardYearIncident *incident, GError **error)
 {
@@ -69,7 +92,7 @@ safeguard_office_describe_incident (SafeguardYearIncident *incident, GError **er
   incident->rapid_review = find_date (review, "rapid-review-sent");
   incident->decided = find_decision_to_review (result, review);
   incident->commissioned = find_date (review, "local-review-commissioned");
-  incident->published = find_date (review, "local-review-published");
+  incident->published = find_publication (review);
   incident->has_local_review = incident->decided != 0;
   if (incident->has_local_review)
     incident->decision = "Local review";
@@ -77,8 +100,7 @@ safeguard_office_describe_incident (SafeguardYearIncident *incident, GError **er
     incident->decision = "No further review";
   if (incident->notified == 0 && is_not_needed (result, "notification-sent"))
     incident->states[SAFEGUARD_INCIDENT_NOTIFICATION] = SAFEGUARD_STEP_NOT_REQUIRED;
-  if (find_date (review, "publication-withheld") != 0
-      || is_not_needed (result, "local-review-published"))
+  if (will_not_publish (result, review))
     incident->states[SAFEGUARD_INCIDENT_LOCAL_REVIEW] = SAFEGUARD_STEP_NOT_REQUIRED;
 
   return TRUE;

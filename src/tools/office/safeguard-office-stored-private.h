@@ -25,6 +25,8 @@ SafeguardAreaRecord *safeguard_office_load_stored (GBytes *bytes,
                                                    GError **error);
 /* Fills in @incident from its record. */
 gboolean safeguard_office_describe_incident (SafeguardYearIncident *incident, GError **error);
+/* Whether @result has a local review that is decided on, and is still to be published. */
+gboolean safeguard_stored_has_open_review (SafeguardResult *result);
 /* Evaluates @record at the end of the date of its last event. (transfer full) */
 SafeguardResult *safeguard_office_evaluate_stored (SafeguardAreaRecord *record, GError **error);
 /* The fund of a fund record's result, with every entry. (transfer full) */
@@ -38,8 +40,6 @@ GPtrArray *safeguard_inputs_new_for_records (SafeguardAreaRecord *const *records
 void safeguard_year_records_add_results (SafeguardYearRecords *self,
                                          SafeguardDayNumber on,
                                          guint fund_year);
-/* The last step of that: applies each meeting's matters arising to the earlier meeting's rows. */
-void safeguard_year_records_follow_up (SafeguardYearRecords *self);
 /* @self must have no results yet, and must outlive the copy. (transfer full) */
 SafeguardYearRecords *safeguard_year_records_copy (const SafeguardYearRecords *self);
 /* The business unit's name for an agency in a stored record, or otherwise @name. */

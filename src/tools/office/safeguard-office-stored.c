@@ -157,17 +157,21 @@ safeguard_office_name_stored_agency (SafeguardOffice *self,
   /* An area has only one of each partner, so every record can share a partner's name. */
   gboolean is_partner = g_strcmp0 (safeguard_actors_find (actors, id, NULL), id) == 0
                         && safeguard_actors_is_partner (actors, id);
+  const char *full = is_partner ? safeguard_actors_name (actors, id) : name;
 
   name = safeguard_office_tidy_name (self,
                                      g_str_has_prefix (name, "a ") ? name + strlen ("a ") : name);
   found = safeguard_office_find_agency (self, name);
-  if (found == NULL)
-    found = find_only_agency (self, actors, id);
   if (found == NULL && is_partner)
-    found = safeguard_office_name_agency (
-        self, safeguard_office_tidy_name (self, safeguard_actors_name (actors, id)));
+    found = find_only_agency (self, actors, id);
   if (found == NULL)
-    found = safeguard_office_keep (self, name);
+    {
+      found = is_partner
+                  ? safeguard_office_name_agency (self, safeguard_office_tidy_name (self, full))
+                  : safeguard_office_keep (self, name);
+      g_hash_table_insert (self->records->full_names, (char *)found,
+                           (char *)safeguard_office_keep (self, full));
+    }
   *known = found;
 
   return found;

@@ -36,6 +36,8 @@ typedef struct
   gint64 last_year, agreed; /* contributions, in pence */
   gboolean is_from_fund;    /* a stored fund gave those figures, for the year that is asked for */
   gint64 in_kind;
+  gboolean has_pledge; /* in that fund, of which @unpaid remains */
+  gint64 unpaid;
 } SafeguardYearAgency;
 
 typedef enum
@@ -104,6 +106,10 @@ typedef struct
   SafeguardDayNumber opened, reviewed, closed;
   gboolean is_certainly_closed; /* by a column that is not a guess */
   SafeguardAreaRecord *record;  /* NULL for a row of a table */
+                                /* The rest come only from a stored record. */
+  int limit;
+  gboolean is_limit_suggested;
+  const char *goes_to;
 } SafeguardYearRisk;
 
 /* A quarter of the financial year: {2025, 4} is January to March 2026. */
@@ -154,6 +160,7 @@ typedef struct
   int asked, received, good;
   SafeguardAreaRecord *record; /* NULL for a row of a table */
   gboolean counts_agencies;    /* rather than children's cases */
+  gboolean is_overdue;         /* its record has an overdue step */
 } SafeguardYearAudit;
 
 typedef struct
@@ -377,7 +384,6 @@ typedef struct
   SafeguardResult *result;  /* from safeguard_year_records_add_results(); or NULL. Owned */
   SafeguardDayNumber last;  /* the date of its last event */
   const char *parties[2];   /* to a dispute */
-  gboolean is_confirmed;    /* later meetings confirmed all its inquorate decisions */
   SafeguardResult *later;   /* from safeguard_year_records_add_typed(); or NULL. Owned */
 } SafeguardYearStored;
 
@@ -386,12 +392,13 @@ typedef struct
 typedef struct _SafeguardYearRecords
 {
   GStringChunk *texts;
-  GPtrArray *owned;     /* the lists of texts */
-  GPtrArray *stored;    /* of SafeguardAreaRecord */
-  GArray *counted;      /* of SafeguardYearStored */
-  GHashTable *results;  /* from a record to its entry in @counted, once that has a result */
-  guint last_fund_year; /* with money or a pledge in a stored fund; or 0 */
-  GHashTable *names;    /* from an agency in a stored record to the business unit's name for it */
+  GPtrArray *owned;       /* the lists of texts */
+  GPtrArray *stored;      /* of SafeguardAreaRecord */
+  GArray *counted;        /* of SafeguardYearStored */
+  GHashTable *results;    /* from a record to its entry in @counted, once that has a result */
+  guint last_fund_year;   /* with money or a pledge in a stored fund; or 0 */
+  GHashTable *names;      /* from an agency in a stored record to the business unit's name for it */
+  GHashTable *full_names; /* from "Police" to "the police", if the name is from the rules */
   const char *partnership, *partnership_file;
   guint year; /* the year of most records: 2025 for 2025-26 */
   GArray *groups, *agencies, *meetings, *actions, *risks, *indicators, *audits, *courses;

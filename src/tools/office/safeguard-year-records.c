@@ -40,6 +40,7 @@ safeguard_year_records_new (void)
       .counted = LIST_OF (SafeguardYearStored),
       .results = g_hash_table_new (NULL, NULL),
       .names = g_hash_table_new (g_str_hash, g_str_equal),
+      .full_names = g_hash_table_new (g_str_hash, g_str_equal),
       .groups = LIST_OF (SafeguardYearGroup),
       .agencies = LIST_OF (SafeguardYearAgency),
       .meetings = LIST_OF (SafeguardYearMeeting),
@@ -117,6 +118,7 @@ safeguard_year_records_copy (const SafeguardYearRecords *self)
   SHARE (g_array, omissions);
   SHARE (g_ptr_array, stored);
   SHARE (g_hash_table, names);
+  SHARE (g_hash_table, full_names);
   SHARE (g_hash_table, approvals);
   copy->partnership = self->partnership;
   copy->partnership_file = self->partnership_file;
@@ -160,6 +162,7 @@ safeguard_year_records_free (SafeguardYearRecords *self)
   g_free (self->cache);
   g_clear_pointer (&self->with_guesses, safeguard_year_records_free);
   g_hash_table_unref (self->names);
+  g_hash_table_unref (self->full_names);
   g_hash_table_unref (self->results);
   g_hash_table_unref (self->approvals);
   g_ptr_array_unref (self->owned);

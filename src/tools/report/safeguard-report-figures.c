@@ -153,26 +153,6 @@ put_amount (SafeguardListing *listing, const char *name, gboolean is_known, gint
   safeguard_listing_put_number (listing, is_known, (double)pence);
 }
 
-/* A ledger with no entries of a kind does not show that the amount was 0: it may be kept elsewhere.
- * The balance brought forward is also known from the entries of earlier years. */
-static gboolean
-has_entries (const SafeguardReportMaking *self, SafeguardYearEntryKind kind)
-{
-  for (guint i = 0; i < self->records->entries->len; i++)
-    {
-      const SafeguardYearEntry *one
-          = &g_array_index (self->records->entries, SafeguardYearEntry, i);
-      guint year = safeguard_year_entry_get_year (self->records, one);
-
-      if (year == self->report->year
-              ? one->kind == kind
-              : year < self->report->year && kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD)
-        return TRUE;
-    }
-
-  return FALSE;
-}
-
 /* A row with an amount such as "tbc" is left out with a fault, and may be of any kind. */
 static gboolean
 has_unread_entries (const SafeguardYearRecords *records)
@@ -290,10 +270,8 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
   g_autoptr (SafeguardYearFund) fund
       = safeguard_year_fund_new (self->records, self->report->year, self->last);
   gboolean is_complete = !has_unread_entries (self->records);
-  gboolean has_balance = has_entries (self, SAFEGUARD_ENTRY_BROUGHT_FORWARD);
-  gboolean has_payments = has_entries (self, SAFEGUARD_ENTRY_CONTRIBUTION);
-  gboolean has_income = has_payments || has_entries (self, SAFEGUARD_ENTRY_OTHER_INCOME);
-  gboolean has_spending = has_entries (self, SAFEGUARD_ENTRY_SPENDING);
+  gboolean has_balance = fund->has_brought, has_payments = fund->has_contributions;
+  gboolean has_income = fund->has_income, has_spending = fund->has_spending;
 
   safeguard_report_begin_section (self->report, "money", "Funding and spending");
   if (fund->is_too_large)
@@ -326,5 +304,6 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
   put_amount (listing, "Other income", has_income && (is_complete || fund->other_income != 0),
               fund->other_income);
   put_amount (listing, "Spending", has_spending, fund->spent);
-  put_amount (listing, "Carried forward", has_balance && has_income && has_spending, fund->balance);
+  put_amount (listing, "Carried forward",
+              (has_balance || fund->is_stored) && has_income && has_spending, fund->balance);
 }

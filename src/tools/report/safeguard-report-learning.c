@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* What the partnership learnt from: reviews, audits, training and feedback. */
 #include "safeguard-report-making-private.h"
+#include "safeguard-office-stored-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-timescales-private.h"
 #include "safeguard-report-labels-private.h"
@@ -29,10 +30,30 @@ name_limit (const char *start, int limit)
                    : g_strconcat (start, " on time", NULL);
 }
 
+/* A stored record has its own status. A sheet's own due date must not flatter the count. */
 static gboolean
-is_on_time (const SafeguardYearStep *step, int days, int limit)
+is_on_time (const SafeguardYearIncident *incident,
+            const SafeguardYearStep *step,
+            int days,
+            int limit)
 {
+  if (incident->record != NULL && step->due != 0 && step->done != 0)
+    return step->timing == SAFEGUARD_YEAR_TIMING_IN_TIME;
+
   return days >= 0 && (limit > 0 ? days <= limit : step->timing == SAFEGUARD_YEAR_TIMING_IN_TIME);
+}
+
+static gboolean
+is_under_way (const SafeguardReportMaking *self, const SafeguardYearIncident *one)
+{
+  const SafeguardYearStored *stored = g_hash_table_lookup (self->records->results, one->record);
+
+  if (stored != NULL)
+    return safeguard_stored_has_open_review (stored->result);
+
+  return one->has_local_review && MAX (one->rapid_review, one->decided) <= self->last
+         && one->states[SAFEGUARD_INCIDENT_LOCAL_REVIEW] != SAFEGUARD_STEP_NOT_REQUIRED
+         && !safeguard_year_has_come (one->published, self->last);
 }
 
 static void
@@ -116,7 +137,7 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
-  const char *const counted[N_REVIEW_COUNTS]
+  const char *counted[N_REVIEW_COUNTS]
       = {"Serious incidents identified", of_notified,
          "Rapid reviews completed",      of_reviewed,
          "Local reviews published",      "Local reviews in progress at year end"};
@@ -160,18 +181,25 @@ safeguard_report_add_reviews (const SafeguardReportMaking *self)
       if (is_over)
         continue;
 
-      gboolean met_notify = is_on_time (&judged.notification, judged.days_to_notify, to_notify);
-      gboolean met_review = is_on_time (&judged.rapid_review, judged.days_to_review, to_review);
+      gboolean met_notify
+          = is_on_time (one, &judged.notification, judged.days_to_notify, to_notify);
+      gboolean met_review
+          = is_on_time (one, &judged.rapid_review, judged.days_to_review, to_review);
 
+      /* A record may have another due date, so the label cannot give the number of days. */
+      if (is_new && judged.days_to_notify >= 0
+          && met_notify != (judged.days_to_notify <= to_notify))
+        counted[NOTIFIED_IN_TIME] = "Of these, notified on time";
+      if (is_reviewed && judged.days_to_review >= 0
+          && met_review != (judged.days_to_review <= to_review))
+        counted[REVIEWED_IN_TIME] = "Of these, completed on time";
       covers_year |= one->record == NULL || is_new;
       n[BECAME_KNOWN] += is_new;
       n[NOTIFIED_IN_TIME] += is_new && met_notify;
       n[REVIEWED] += is_reviewed;
       n[REVIEWED_IN_TIME] += is_reviewed && met_review;
       n[PUBLISHED] += safeguard_report_is_in_year (self, one->published);
-      n[UNDER_WAY] += one->has_local_review && MAX (one->rapid_review, one->decided) <= self->last
-                      && one->states[SAFEGUARD_INCIDENT_LOCAL_REVIEW] != SAFEGUARD_STEP_NOT_REQUIRED
-                      && !safeguard_year_has_come (one->published, self->last);
+      n[UNDER_WAY] += is_under_way (self, one);
       safeguard_listing_put_text (listing, safeguard_year_name (one->ref, one->what));
       safeguard_listing_put_text (listing, one->what);
       safeguard_year_put_past_day (listing, first, self->last);

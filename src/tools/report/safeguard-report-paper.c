@@ -68,11 +68,28 @@ name_agency (const Builder *self, const char *agency)
   return safeguard_report_decide_label (self->report, SAFEGUARD_LABEL_AGENCY, agency).text;
 }
 
+/* A table has "Police", but a sentence needs the rules' own "the police". A business unit's names
+ * stay as they were typed. */
+static const char *
+name_in_sentence (const Builder *self, const char *name)
+{
+  const SafeguardYearRecords *records = self->report->records;
+  const char *full
+      = records != NULL && name != NULL ? g_hash_table_lookup (records->full_names, name) : NULL;
+
+  return full != NULL ? full : name;
+}
+
 /* "A, B and C" */
 static const char *
 join_names (Builder *self, const GPtrArray *names)
 {
-  g_autofree char *text = safeguard_join (names, " and ");
+  g_autoptr (GPtrArray) full = g_ptr_array_new ();
+
+  for (guint i = 0; i < names->len; i++)
+    g_ptr_array_add (full, (char *)name_in_sentence (self, names->pdata[i]));
+
+  g_autofree char *text = safeguard_join (full, " and ");
 
   return g_string_chunk_insert (self->texts, text);
 }
@@ -109,7 +126,8 @@ static const char *
 name_provider (Builder *self, const SafeguardReportSection *section)
 {
   if (section->agency != NULL)
-    return safeguard_year_name (name_agency (self, section->agency), OTHER_AGENCY);
+    return safeguard_year_name (name_in_sentence (self, name_agency (self, section->agency)),
+                                OTHER_AGENCY);
   if (section->owing == NULL)
     return safeguard_year_name (section->owed_by, SAFEGUARD_REPORT_OFFICE);
 
@@ -460,8 +478,9 @@ add_agency_sections (Builder *self, const SafeguardOutlineEntry *entry)
 
       /* The id is made from the agency's name in the records, which may be private. */
       begin_entry (self, "Appendix A: Reports from partner agencies",
-                   name == section->agency ? section->id
-                                           : safeguard_texts_print (self->texts, "part-%u", i + 1),
+                   name_agency (self, section->agency) == section->agency
+                       ? section->id
+                       : safeguard_texts_print (self->texts, "part-%u", i + 1),
                    safeguard_texts_print (self->texts, "From %s", name));
       add_section_body (self, entry, section);
     }

@@ -26,6 +26,7 @@ safeguard_sources += files(
   'safeguard-year-asked.c',
   'safeguard-year-attendance.c',
   'safeguard-year-check.c',
+  'safeguard-year-dangers.c',
   'safeguard-year-dispute-stages.c',
   'safeguard-year-faults.c',
   'safeguard-year-figures.c',

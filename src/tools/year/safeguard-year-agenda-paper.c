@@ -161,7 +161,7 @@ typedef struct
 {
   SafeguardAgendaPart part;
   const char *title, *purpose;
-  const char *who_label, *note_label;
+  const char *who_label, *note_label, *due_label;
 } Register;
 
 static void
@@ -171,16 +171,19 @@ add_entry (SafeguardPaper *paper,
            const SafeguardAgendaItem *item)
 {
   g_autoptr (GString) text = g_string_new (NULL);
+  g_auto (GStrv) steps = item->steps != NULL ? g_strsplit (item->steps, "\n", -1) : NULL;
   g_autofree char *due
       = item->due != 0 ? safeguard_listing_say_number (item->due, SAFEGUARD_COLUMN_DAY) : NULL;
 
   add_detail (text, item->ref, item->title != NULL ? item->title : PROMPT ("title"));
   add_detail (text, kind->who_label, item->who);
   add_detail (text, kind->note_label, item->purpose);
-  add_detail (text, "Due", due);
+  add_detail (text, safeguard_year_name (kind->due_label, "Due"), due);
   /* A decision whose date fell between two meetings is reviewed in time. */
   if (kind->part != SAFEGUARD_AGENDA_DECISIONS)
     add_detail (text, NULL, describe_status (agenda, item));
+  for (guint i = 0; steps != NULL && steps[i] != NULL; i++)
+    g_string_append_printf (text, "\n• %s", steps[i]);
   safeguard_paper_add_numbered (paper, 2, text->str);
 }
 
@@ -189,9 +192,11 @@ add_registers (SafeguardPaper *paper, const SafeguardAgenda *agenda)
 {
   static const Register registers[] = {
       {SAFEGUARD_AGENDA_TO_CONFIRM, "Decisions made without a quorum", "Confirmation"},
-      {SAFEGUARD_AGENDA_REVIEWS, "Local reviews that are not yet published", "Assurance"},
+      {SAFEGUARD_AGENDA_REVIEWS, "Local reviews that are not yet published", "Assurance",
+       .due_label = "Publication due"},
       {SAFEGUARD_AGENDA_RISKS, "Risks above their group's limit", "Decision", "Group", "Score"},
-      {SAFEGUARD_AGENDA_DISPUTES, "Open disputes", "Assurance", "Raised by"},
+      {SAFEGUARD_AGENDA_DISPUTES, "Open disputes", "Assurance", "Raised by",
+       .due_label = "Stage due to end"},
       {SAFEGUARD_AGENDA_AUDITS, "Audit reports", "Assurance", "Lead"},
       {SAFEGUARD_AGENDA_DECISIONS, "Decisions to review", "Decision"},
       {SAFEGUARD_AGENDA_POLICIES, "Policies to review", "Decision"},

@@ -29,6 +29,7 @@ typedef struct
   SafeguardDayNumber due;
   const SafeguardCellPlace *at;
   const char *purpose;
+  const char *steps; /* the open steps of its record, one sentence per line; or NULL */
 } SafeguardAgendaItem;
 
 typedef struct

@@ -3,7 +3,9 @@
  * the subject of a dispute or an incident. */
 #include "safeguard-year-agenda-private.h"
 
-#include "safeguard-local-review-private.h"
+#include "safeguard-area-record-private.h"
+#include "safeguard-meeting-business-private.h"
+#include "safeguard-office-stored-private.h"
 #include "safeguard-year-area-records-private.h"
 
 static const char *
@@ -55,10 +57,7 @@ add_review (SafeguardAgenda *self,
             GHashTable *rows,
             GHashTable *listed)
 {
-  SafeguardReviewRuling *review
-      = stored->result != NULL ? safeguard_result_get_review (stored->result) : NULL;
-
-  if (review == NULL || !safeguard_review_ruling_awaits_publication (review))
+  if (stored->result == NULL || !safeguard_stored_has_open_review (stored->result))
     return;
 
   SafeguardChecklistItem *publication
@@ -75,10 +74,57 @@ add_review (SafeguardAgenda *self,
     g_hash_table_insert (rows, stored->record, position);
 }
 
+static void
+find_risk_row (const SafeguardAgenda *self, const SafeguardYearStored *stored, GHashTable *rows)
+{
+  const GArray *items = self->items[SAFEGUARD_AGENDA_RISKS];
+
+  for (guint i = 0; stored->record->kind == &safeguard_kind_risk && i < items->len; i++)
+    if (g_array_index (items, SafeguardAgendaItem, i).ref == stored->record->id)
+      g_hash_table_insert (rows, stored->record, GUINT_TO_POINTER (i + 1));
+}
+
+/* Whether the agenda lists decisions that the meeting @stored made without a quorum. */
+static gboolean
+has_decision_to_confirm (const SafeguardAgenda *self, const SafeguardYearStored *stored)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardAgendaItem, item, self->items[SAFEGUARD_AGENDA_TO_CONFIRM])
+    if (item->ref == stored->record->id)
+      return TRUE;
+
+  return FALSE;
+}
+
 static gboolean
 is_for_meeting (const SafeguardAgenda *self, const SafeguardYearTask *task)
 {
-  return task->parts->due <= self->until && (task->owed.due != 0 || !task->parts->is_minor);
+  const SafeguardItemParts *item = task->parts;
+
+  /* Writing up a meeting is the business unit's work, and not business for the members. */
+  if (task->stored->result->kind->has_agenda
+      && (g_strcmp0 (item->act, "opened") == 0 || g_strcmp0 (item->act, "attended") == 0
+          || (g_str_equal (item->id, SAFEGUARD_MEETING_STEP_QUORUM)
+              && has_decision_to_confirm (self, task->stored))))
+    return FALSE;
+
+  return item->due <= self->until && (task->owed.due != 0 || !item->is_minor);
+}
+
+/* The planned meetings since the last one that were neither held nor cancelled. */
+static void
+add_unrecorded_meetings (SafeguardAgenda *self, const SafeguardYearRecords *records)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
+    if (meeting->lacks_attendance && !meeting->is_cancelled && meeting->day < self->asked.on
+        && (!self->has_met || meeting->day > self->last)
+        && g_strcmp0 (meeting->group, self->body) == 0)
+      {
+        g_autofree char *date = safeguard_year_say_day (meeting->day);
+        char *title = g_strdup_printf ("%s (planned for %s)", meeting->group, date);
+
+        add_row (self, SAFEGUARD_AGENDA_MISSED,
+                 (SafeguardAgendaItem){meeting->ref, keep (self, title), .at = &meeting->at});
+      }
 }
 
 void
@@ -91,34 +137,42 @@ safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *
 
   g_autoptr (GArray) tasks = safeguard_year_find_tasks (&asked);
   g_autoptr (GPtrArray) missed = safeguard_year_list_missed_meetings (&asked, self->last);
-  /* An open dispute or a review on hold has one row, which takes in its steps. */
+  /* An open dispute, a review on hold or a high risk has one row, which takes in its steps. */
   g_autoptr (GHashTable) rows = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearDispute, dispute, records->disputes)
     add_dispute (self, &asked, dispute, rows);
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
-    add_review (self, stored, rows, listed);
+    {
+      add_review (self, stored, rows, listed);
+      find_risk_row (self, stored, rows);
+    }
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearTask, task, tasks)
     {
       const SafeguardYearOwed *step = &task->owed;
       guint position = GPOINTER_TO_UINT (g_hash_table_lookup (rows, task->stored->record));
+      gboolean is_risk = g_str_equal (step->kind, "risk");
 
       if (!is_for_meeting (self, task) || g_hash_table_contains (listed, task->item))
         continue;
-      if (position == 0 || step->is_urgent)
+      if (position == 0 || step->is_urgent || (is_risk && step->due != 0))
         add_row (self, SAFEGUARD_AGENDA_STEPS,
                  (SafeguardAgendaItem){step->ref, step->what, step->owner, step->due, step->at});
       else if (safeguard_item_parts_is_open (task->parts))
         {
           GArray *items
               = self->items[g_str_equal (step->kind, "dispute") ? SAFEGUARD_AGENDA_DISPUTES
+                            : is_risk                           ? SAFEGUARD_AGENDA_RISKS
                                                                 : SAFEGUARD_AGENDA_REVIEWS];
           SafeguardAgendaItem *row = &g_array_index (items, SafeguardAgendaItem, position - 1);
 
-          row->title = keep (self, g_strconcat (row->title, ". ", step->what, NULL));
+          row->steps
+              = keep (self, g_strconcat (row->steps != NULL ? row->steps : "",
+                                         row->steps != NULL ? "\n" : "", step->what, ".", NULL));
         }
     }
+  add_unrecorded_meetings (self, records);
   for (guint i = 0; i < missed->len; i++)
     add_row (self, SAFEGUARD_AGENDA_MISSED,
              (SafeguardAgendaItem){NULL, keep (self, g_strdup (missed->pdata[i]))});

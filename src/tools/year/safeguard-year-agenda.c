@@ -117,7 +117,9 @@ find_actions_and_risks (SafeguardAgenda *self)
         add (self, SAFEGUARD_AGENDA_RISKS,
              (SafeguardAgendaItem){
                  risk->ref, risk->title, risk->group, 0, &risk->at,
-                 keep (self, g_strdup_printf ("%d, limit %d", scored->score, scored->limit))});
+                 keep (self, g_strdup_printf ("%d, %slimit %d", scored->score,
+                                              risk->is_limit_suggested ? "suggested " : "",
+                                              scored->limit))});
     }
 }
 
@@ -286,10 +288,13 @@ put_item (SafeguardListing *listing,
   g_autofree char *what
       = note != NULL ? g_strdup_printf ("%s (%s)", safeguard_year_name (item->title, NULL), note)
                      : g_strdup (item->title);
+  g_autofree char *full
+      = item->steps != NULL ? g_strdelimit (g_strconcat (what, ". ", item->steps, NULL), "\n", ' ')
+                            : NULL;
 
   safeguard_listing_put_text (listing, heading);
   safeguard_listing_put_text (listing, item->ref);
-  safeguard_listing_put_text (listing, what);
+  safeguard_listing_put_text (listing, full != NULL ? full : what);
   safeguard_listing_put_text (listing, item->who);
   safeguard_listing_put_day (listing, item->due);
   if (item->at != NULL)

@@ -90,9 +90,6 @@ SafeguardResult *safeguard_year_evaluate_now (SafeguardAreaRecord *record, GErro
 
 /* Adds the deadlines of the stored records. */
 void safeguard_year_owe_stored (const SafeguardYearAsked *asked, GArray *owed);
-/* Adds a sentence for records that report danger, apart from incidents and disputes. It ignores
- * the owner and the group. */
-void safeguard_year_tell_stored_dangers (const SafeguardYearAsked *asked, GPtrArray *lines);
 /* Adds sentences for important steps that may have no due date, and so are never overdue. */
 void
 safeguard_year_tell_undated (const SafeguardYearAsked *asked, GPtrArray *urgent, GPtrArray *lines);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-rules-private.h"
 
+#include "safeguard-fund-ruling-private.h"
 #include "safeguard-ledger-private.h"
 
 /* The money of a year, under the business unit's own names. The entries are posted to the ledger
@@ -143,6 +144,59 @@ open_accounts (SafeguardLedger *ledger)
   return accounts;
 }
 
+SafeguardFundRuling *
+safeguard_year_find_stored_fund (const SafeguardYearRecords *records, guint year)
+{
+  const char *file = NULL;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearEntry, entry, records->entries)
+    if (safeguard_year_entry_get_year (records, entry) == year)
+      {
+        if (file != NULL && file != entry->at.file)
+          return NULL;
+        file = entry->at.file;
+      }
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
+    {
+      SafeguardFundRuling *fund
+          = stored->result != NULL ? safeguard_result_get_fund (stored->result) : NULL;
+
+      if (fund != NULL && stored->at.file == file)
+        return fund;
+    }
+
+  return NULL;
+}
+
+/* Earlier years give a balance brought forward. */
+static gboolean
+has_entries (const SafeguardYearRecords *records, guint year, SafeguardYearEntryKind kind)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearEntry, entry, records->entries)
+    {
+      guint of = safeguard_year_entry_get_year (records, entry);
+
+      if (of == year ? entry->kind == kind
+                     : of < year && kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD
+                           && !is_comparison (records, entry, year))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* A stored fund's own totals apply, unless it continues from an earlier year in another file. */
+static void
+use_stored_totals (SafeguardYearFund *self, const SafeguardBook *book, gint year)
+{
+  if (self->has_brought && !safeguard_statement_has_brought (book, year))
+    return;
+  self->is_stored = safeguard_statement_get_balance (book, year, &self->balance);
+  self->brought_forward = safeguard_statement_get_brought (book, year);
+  self->received = safeguard_statement_get_total (book, SAFEGUARD_ACCOUNT_INCOME, year);
+  self->spent = safeguard_statement_get_total (book, SAFEGUARD_ACCOUNT_EXPENDITURE, year);
+}
+
 SafeguardYearFund *
 safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, SafeguardDayNumber until)
 {
@@ -152,6 +206,7 @@ safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, Safegu
   g_autoptr (GHashTable) sources = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) purposes = g_hash_table_new (g_str_hash, g_str_equal);
   Accounts accounts = open_accounts (ledger);
+  const SafeguardFundRuling *stored = safeguard_year_find_stored_fund (records, year);
 
   self->contributions = g_array_new (FALSE, FALSE, sizeof (SafeguardYearSum));
   self->income = g_array_new (FALSE, FALSE, sizeof (SafeguardYearSum));
@@ -198,6 +253,13 @@ safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, Safegu
   self->brought_forward = safeguard_ledger_get_balance_after (
       ledger, accounts.bank, safeguard_ledger_first_quarter (LEDGER_YEAR) - 1);
   self->balance = safeguard_ledger_get_balance (ledger, accounts.bank);
+  self->has_brought = has_entries (records, year, SAFEGUARD_ENTRY_BROUGHT_FORWARD);
+  self->has_contributions = has_entries (records, year, SAFEGUARD_ENTRY_CONTRIBUTION);
+  self->has_income
+      = self->has_contributions || has_entries (records, year, SAFEGUARD_ENTRY_OTHER_INCOME);
+  self->has_spending = has_entries (records, year, SAFEGUARD_ENTRY_SPENDING);
+  if (stored != NULL)
+    use_stored_totals (self, stored->book, (gint)year);
   for (guint i = self->contributions->len; i-- > 0;)
     {
       const SafeguardYearSum *sum = &g_array_index (self->contributions, SafeguardYearSum, i);
@@ -208,6 +270,11 @@ safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, Safegu
                   && (!sum->agency->is_from_fund || sum->agency->last_year == 0))))
         g_array_remove_index (self->contributions, i);
     }
+  /* A stored fund knows which year's pledge each payment was for. */
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearSum, sum, self->contributions)
+    if (sum->agency != NULL)
+      sum->unpaid = stored != NULL && sum->agency->has_pledge ? sum->agency->unpaid
+                                                              : sum->agency->agreed - sum->pence;
   g_array_sort (self->income, compare_sums);
   g_array_sort (self->spending, compare_sums);
 
@@ -251,34 +318,12 @@ put_line (SafeguardListing *listing,
   safeguard_listing_put_text (listing, sum->name);
   safeguard_listing_put_number (listing, is_kept, (double)sum->pence);
   safeguard_listing_put_number (listing, has_agreed, (double)agreed);
-  safeguard_listing_put_number (listing, is_kept && has_agreed && agreed > sum->pence,
-                                (double)(agreed - sum->pence));
+  safeguard_listing_put_number (listing, is_kept && has_agreed && sum->unpaid > 0,
+                                (double)sum->unpaid);
   if (sum->agency != NULL)
     safeguard_year_put_place (listing, &sum->agency->at);
   else
     safeguard_listing_put_text (listing, NULL);
-}
-
-/* With no entries of @kind, its total is not known. Earlier years give a balance brought forward.
- */
-static gboolean
-is_recorded (const SafeguardYearAsked *asked, SafeguardYearEntryKind kind)
-{
-  const SafeguardYearRecords *records = asked->records;
-  guint year = safeguard_year_find_fund_year (asked);
-
-  for (guint i = 0; i < records->entries->len; i++)
-    {
-      const SafeguardYearEntry *entry = &g_array_index (records->entries, SafeguardYearEntry, i);
-      guint of = safeguard_year_entry_get_year (records, entry);
-
-      if (of == year ? entry->kind == kind
-                     : of < year && kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD
-                           && !is_comparison (records, entry, year))
-        return TRUE;
-    }
-
-  return FALSE;
 }
 
 SafeguardListing *
@@ -299,9 +344,6 @@ safeguard_year_list_fund (const SafeguardYearAsked *asked)
   /* Without a ledger nobody knows what was paid. */
   gboolean is_kept = asked->records->entries->len > 0 || asked->records->last_fund_year != 0;
   gboolean is_whole = is_kept && asked->owner == NULL;
-  gboolean has_brought = is_recorded (asked, SAFEGUARD_ENTRY_BROUGHT_FORWARD);
-  gboolean has_income = is_recorded (asked, SAFEGUARD_ENTRY_CONTRIBUTION)
-                        || is_recorded (asked, SAFEGUARD_ENTRY_OTHER_INCOME);
 
   if (!safeguard_year_asks_for_partnership (asked))
     return listing;
@@ -312,7 +354,7 @@ safeguard_year_list_fund (const SafeguardYearAsked *asked)
     }
   if (is_whole)
     put_line (listing, "Brought forward", &(SafeguardYearSum){NULL, fund->brought_forward},
-              has_brought);
+              fund->has_brought);
   for (guint i = 0; i < fund->contributions->len; i++)
     {
       const SafeguardYearSum *sum = &g_array_index (fund->contributions, SafeguardYearSum, i);
@@ -326,11 +368,10 @@ safeguard_year_list_fund (const SafeguardYearAsked *asked)
     put_line (listing, "Other income", &g_array_index (fund->income, SafeguardYearSum, i), TRUE);
   for (guint i = 0; i < fund->spending->len; i++)
     put_line (listing, "Spending", &g_array_index (fund->spending, SafeguardYearSum, i), TRUE);
-  put_line (listing, "All income", &(SafeguardYearSum){NULL, fund->received}, has_income);
-  put_line (listing, "All spending", &(SafeguardYearSum){NULL, fund->spent},
-            is_recorded (asked, SAFEGUARD_ENTRY_SPENDING));
+  put_line (listing, "All income", &(SafeguardYearSum){NULL, fund->received}, fund->has_income);
+  put_line (listing, "All spending", &(SafeguardYearSum){NULL, fund->spent}, fund->has_spending);
   put_line (listing, "Balance", &(SafeguardYearSum){NULL, fund->balance},
-            has_brought || has_income);
+            fund->has_brought || fund->has_income);
 
   return listing;
 }

@@ -324,8 +324,7 @@ find_decision_date (const SafeguardYearIncident *incident)
 static void
 evaluate_stored (const SafeguardYearAsked *asked,
                  const SafeguardYearIncident *incident,
-                 SafeguardYearEvaluation *evaluation,
-                 gboolean *is_danger)
+                 SafeguardYearEvaluation *evaluation)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardResult) result
@@ -342,8 +341,7 @@ evaluate_stored (const SafeguardYearAsked *asked,
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
 
   read_result (result, incident, evaluation);
-  *is_danger = safeguard_summary_is_danger (summary);
-  if (*is_danger)
+  if (safeguard_summary_is_danger (summary))
     evaluation->note = g_strdup ("A child is at immediate risk");
   else if (safeguard_year_is_on_hold (result))
     evaluation->note = g_strdup ("The review is on hold");
@@ -358,13 +356,12 @@ safeguard_year_judge_incident (const SafeguardYearAsked *asked,
   Dates dates = {incident, incident->known != 0 ? incident->known : incident->occurred,
                  incident->has_local_review ? decided : 0};
   SafeguardYearEvaluation evaluation;
-  gboolean is_danger = FALSE;
 
   if (safeguard_year_incident_get_first_date (incident) > on
       && (incident->known != 0 || date_by (incident->occurred, on) == 0))
     return FALSE;
   if (incident->record != NULL)
-    evaluate_stored (asked, incident, &evaluation, &is_danger);
+    evaluate_stored (asked, incident, &evaluation);
   else
     evaluate_row (asked, &dates, &evaluation);
   *out = (SafeguardYearIncidentJudged){
@@ -373,8 +370,7 @@ safeguard_year_judge_incident (const SafeguardYearAsked *asked,
       .local_review = evaluation.steps[SAFEGUARD_INCIDENT_LOCAL_REVIEW],
       .days_to_notify = evaluation.working_days[0],
       .days_to_review = evaluation.working_days[1],
-      .note = evaluation.note,
-      .is_danger = is_danger};
+      .note = evaluation.note};
   if (incident->record != NULL && evaluation.has_result)
     return TRUE;
   out->notification.done = date_by (incident->notified, on);

@@ -100,10 +100,17 @@ find_state (const SafeguardYearAudit *audit, SafeguardDayNumber on)
 {
   if (safeguard_year_has_come (audit->reported, on))
     return "reported";
-  if (safeguard_year_has_come (audit->done, on))
-    return safeguard_year_has_come (audit->report_due, on - 1) ? "report late" : "to report";
 
-  return safeguard_year_has_come (audit->planned, on - 1) ? "late" : "planned";
+  gboolean is_done = safeguard_year_has_come (audit->done, on);
+  gboolean is_late
+      = audit->record != NULL
+            ? audit->is_overdue
+            : safeguard_year_has_come (is_done ? audit->report_due : audit->planned, on - 1);
+
+  if (is_done)
+    return is_late ? "report late" : "to report";
+
+  return is_late ? "late" : "planned";
 }
 
 SafeguardListing *

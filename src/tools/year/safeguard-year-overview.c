@@ -187,8 +187,7 @@ safeguard_year_write_overview (const SafeguardYearAsked *asked, SafeguardJson *b
   g_autofree char *scope = safeguard_year_say_scope (asked);
   guint n_omissions = caveats->len;
 
-  safeguard_year_tell_incident_dangers (asked, dangers);
-  safeguard_year_tell_disputed_risks (asked, dangers, alerts);
+  safeguard_year_tell_dangers (asked, dangers, alerts);
   add_incidents (asked, alerts);
   safeguard_year_add_hidden_items (asked->records, caveats);
 

@@ -65,13 +65,8 @@ safeguard_year_score_risks (const SafeguardYearAsked *asked)
           || !safeguard_year_asks_group (asked, risk->group)
           || !safeguard_year_asks_owner (asked, risk->owner))
         continue;
-      if (risk->record != NULL && asked->area == NULL)
-        {
-          SafeguardYearAsked own = *asked;
-
-          own.area = safeguard_area_get_id (safeguard_area_record_get_area (risk->record));
-          scored.limit = safeguard_year_find_limit (&own, risk->group, &scored.passes_to);
-        }
+      if (risk->record != NULL)
+        scored = (SafeguardYearScored){.limit = risk->limit, .passes_to = risk->goes_to};
       else if (before > 0)
         scored = g_array_index (all, SafeguardYearScored, before - 1);
       else
@@ -80,7 +75,7 @@ safeguard_year_score_risks (const SafeguardYearAsked *asked)
       scored.score = safeguard_year_risk_get_score (risk);
       scored.is_above = scored.limit >= 0 && scored.score > scored.limit;
       g_array_append_val (all, scored);
-      if (risk->record == NULL || asked->area != NULL)
+      if (risk->record == NULL)
         g_hash_table_insert (known, (char *)group, GUINT_TO_POINTER (all->len));
     }
   g_array_sort (all, compare_scores);
@@ -129,7 +124,8 @@ describe_state (const SafeguardYearScored *scored)
   if (!is_judged (scored))
     return g_strdup (scored->score < 0 ? "no score" : "no limit known");
   if (scored->is_above && scored->passes_to != NULL)
-    return g_strconcat ("above: goes to ", scored->passes_to, NULL);
+    return g_strconcat ("above: goes to ", scored->passes_to,
+                        scored->risk->is_limit_suggested ? " (suggested)" : "", NULL);
   if (scored->is_above)
     return g_strdup ("above");
 
@@ -290,8 +286,10 @@ safeguard_year_tell_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
       const SafeguardYearScored *scored = &g_array_index (all, SafeguardYearScored, i);
 
       if (scored->is_above)
-        g_ptr_array_add (above, g_strdup_printf ("%s (%d, limit %d)", get_name (scored),
-                                                 scored->score, scored->limit));
+        g_ptr_array_add (above,
+                         g_strdup_printf ("%s (%d, %slimit %d)", get_name (scored), scored->score,
+                                          scored->risk->is_limit_suggested ? "suggested " : "",
+                                          scored->limit));
       else if (scored->risk->record != NULL && scored->score >= 0 && scored->limit < 0)
         g_ptr_array_add (unlimited,
                          g_strdup_printf ("%s (score %d)", get_name (scored), scored->score));

@@ -225,7 +225,8 @@ safeguard_year_list_expected_attendance (const SafeguardYearAsked *asked)
   };
   SafeguardListing *listing = safeguard_listing_new (
       "expected-attendance", "Attendance compared with the area's minimum", columns);
-  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_local_policy (asked, asked->on, NULL);
+  SafeguardYearAsked own = safeguard_year_ask_about_meetings (asked);
+  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_local_policy (&own, asked->on, NULL);
   Group group = {asked, policy != NULL ? safeguard_policy_get_governance (policy, NULL) : NULL};
   guint year = (guint)safeguard_day_number_get_financial_year (
       safeguard_year_find_start (asked->records, asked->on));

@@ -177,7 +177,8 @@ find_missed (const Duty *duty, SafeguardDayNumber since)
 static void
 for_each_duty (const SafeguardYearAsked *asked, TellDuty tell, gpointer to)
 {
-  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (asked, asked->on, NULL);
+  SafeguardYearAsked own = safeguard_year_ask_about_meetings (asked);
+  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (&own, asked->on, NULL);
   SafeguardGovernance *governance
       = policy != NULL ? safeguard_policy_get_governance (policy, NULL) : NULL;
 

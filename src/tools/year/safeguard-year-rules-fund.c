@@ -5,7 +5,6 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-funding-private.h"
 #include "safeguard-ledger-private.h"
-#include "safeguard-list-private.h"
 #include "safeguard-names-private.h"
 #include "safeguard-fund-ruling-private.h"
 
@@ -96,50 +95,28 @@ enter (SafeguardListing *listing,
     }
 }
 
-/* Takes @lines. */
 static void
-put_lines (SafeguardListing *listing, const char *part, GListModel *lines)
+put_lines (SafeguardListing *listing,
+           const char *part,
+           const SafeguardBook *book,
+           SafeguardAccountKind kind,
+           gint year)
 {
-  for (guint i = 0; i < g_list_model_get_n_items (lines); i++)
+  for (guint i = 0; i < book->funding->headings->len; i++)
     {
-      SafeguardFundLine *line = safeguard_list_peek (lines, i);
+      const SafeguardHeading *heading = safeguard_funding_get_heading (book->funding, i);
 
-      put_line (listing, part, safeguard_fund_line_get_name (line),
-                safeguard_fund_line_get_pence (line), NULL);
+      if (!heading->is_group && heading->kind == kind && safeguard_statement_shows (book, i, year))
+        put_line (listing, part, heading->name, safeguard_statement_get_heading (book, i, year),
+                  NULL);
     }
-  g_object_unref (lines);
-}
-
-/* The result of the stored fund that has all the money for @year, or NULL. */
-static SafeguardFundRuling *
-find_stored_fund (const SafeguardYearRecords *records, guint year)
-{
-  const char *file = NULL;
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearEntry, entry, records->entries)
-    if (safeguard_year_entry_get_year (records, entry) == year)
-      {
-        if (file != NULL && file != entry->at.file)
-          return NULL;
-        file = entry->at.file;
-      }
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
-    {
-      SafeguardFundRuling *fund
-          = stored->result != NULL ? safeguard_result_get_fund (stored->result) : NULL;
-
-      if (fund != NULL && stored->at.file == file && fund->year == (gint)year)
-        return fund;
-    }
-
-  return NULL;
 }
 
 static void
-put_result (SafeguardListing *listing, SafeguardFundRuling *ruling)
+put_result (SafeguardListing *listing, const SafeguardFundRuling *ruling, guint year)
 {
-  put_lines (listing, "Income", safeguard_fund_ruling_get_income (ruling));
-  put_lines (listing, "Expenditure", safeguard_fund_ruling_get_expenditure (ruling));
+  put_lines (listing, "Income", ruling->book, SAFEGUARD_ACCOUNT_INCOME, (gint)year);
+  put_lines (listing, "Expenditure", ruling->book, SAFEGUARD_ACCOUNT_EXPENDITURE, (gint)year);
 }
 
 static gboolean
@@ -181,7 +158,7 @@ put_statement (SafeguardListing *listing, const SafeguardYearAsked *asked, GErro
   if (result == NULL)
     return FALSE;
 
-  put_result (listing, safeguard_result_get_fund (result));
+  put_result (listing, safeguard_result_get_fund (result), year);
 
   return TRUE;
 }
@@ -204,11 +181,11 @@ safeguard_year_list_statement (const SafeguardYearAsked *asked)
   if (asked->owner != NULL || !safeguard_year_asks_for_partnership (asked))
     return listing;
 
-  SafeguardFundRuling *stored
-      = find_stored_fund (asked->records, safeguard_year_find_fund_year (asked));
+  guint year = safeguard_year_find_fund_year (asked);
+  SafeguardFundRuling *stored = safeguard_year_find_stored_fund (asked->records, year);
 
   if (stored != NULL)
-    put_result (listing, stored);
+    put_result (listing, stored, year);
   else if (asked->area != NULL && asked->records->entries->len > 0
            && !put_statement (listing, asked, &error))
     put_line (listing, "No statement", NULL, 0, safeguard_year_say_why (error));

@@ -102,28 +102,6 @@ safeguard_year_owe_incidents (const SafeguardYearAsked *asked, GArray *owed)
 }
 
 void
-safeguard_year_tell_incident_dangers (const SafeguardYearAsked *asked, GPtrArray *lines)
-{
-  g_autoptr (GPtrArray) refs = g_ptr_array_new ();
-  const GArray *incidents = asked->records->incidents;
-
-  for (guint i = 0; i < incidents->len; i++)
-    {
-      const SafeguardYearIncident *incident = &g_array_index (incidents, SafeguardYearIncident, i);
-      SafeguardYearIncidentJudged judged;
-
-      if (incident->record == NULL || !safeguard_year_judge_incident (asked, incident, &judged))
-        continue;
-      if (judged.is_danger)
-        g_ptr_array_add (refs, (gpointer)incident->ref);
-      g_free (judged.note);
-    }
-  safeguard_year_tell_some (
-      lines, "Call 999 if nobody has. A child is at immediate risk in these incidents", refs);
-  safeguard_year_tell_stored_dangers (asked, lines);
-}
-
-void
 safeguard_year_tell_incident_gaps (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
   static const char *const names[] = {"notification", "rapid review", "local review"};

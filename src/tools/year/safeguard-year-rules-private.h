@@ -14,6 +14,8 @@ safeguard_year_get_policy (const SafeguardYearAsked *asked, SafeguardDayNumber d
 SafeguardPolicy *safeguard_year_get_local_policy (const SafeguardYearAsked *asked,
                                                   SafeguardDayNumber day,
                                                   GError **error);
+/* @asked, with the area of the last stored meeting if it names none. */
+SafeguardYearAsked safeguard_year_ask_about_meetings (const SafeguardYearAsked *asked);
 /* The error's message without its location, which is in a record that the user never saw.
  * Borrowed. */
 const char *safeguard_year_say_why (const GError *error);
@@ -67,7 +69,6 @@ typedef struct
   SafeguardYearStep notification, rapid_review, local_review;
   int days_to_notify, days_to_review; /* working days, or NOT_COUNTED */
   char *note;
-  gboolean is_danger; /* only a stored record can say so */
 } SafeguardYearIncidentJudged;
 
 /* Returns FALSE if the incident was not yet known on the date. The caller frees the note. */
@@ -93,13 +94,10 @@ void safeguard_year_judge_stored_dispute (const SafeguardYearAsked *asked,
                                           SafeguardYearDisputeJudged *out);
 gboolean safeguard_year_asks_for_dispute (const SafeguardYearAsked *asked,
                                           const SafeguardYearDispute *dispute);
-/* Adds a sentence to @dangers for the stored disputes in which a child is in danger, and one to
- * @lines for those in which a child is at risk. It ignores the owner and the group. */
-void safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked,
-                                         GPtrArray *dangers,
-                                         GPtrArray *lines);
-/* The same for the stored incidents in which a child is in danger. */
-void safeguard_year_tell_incident_dangers (const SafeguardYearAsked *asked, GPtrArray *lines);
+/* Adds sentences to @dangers for the stored records in which a child may be in danger, and one to
+ * @lines for disputes in which a child is at risk. It ignores the owner and the group. */
+void
+safeguard_year_tell_dangers (const SafeguardYearAsked *asked, GPtrArray *dangers, GPtrArray *lines);
 /* Adds a sentence for the steps that are not listed as overdue only because of a gap in a sheet. */
 void safeguard_year_tell_incident_gaps (const SafeguardYearAsked *asked, GPtrArray *lines);
 /* How many are open, and how many were raised since 1 April. (transfer full) */
@@ -130,6 +128,7 @@ typedef struct
   gint64 pence;
   const SafeguardYearAgency *agency; /* a contributor, if it is in the list of agencies */
   guint32 account;                   /* in the ledger that added it up */
+  gint64 unpaid;                     /* of what @agency agreed */
 } SafeguardYearSum;
 
 #define SAFEGUARD_YEAR_TOO_LARGE "the amounts are too large to add up"
@@ -137,6 +136,9 @@ typedef struct
 typedef struct
 {
   gint64 brought_forward, contributed, other_income, received, spent, balance;
+  /* With no entries of a kind, its total is not known: it may be kept elsewhere. */
+  gboolean has_brought, has_contributions, has_income, has_spending;
+  gboolean is_stored;    /* the balances are a stored fund's own */
   gboolean is_too_large; /* the amounts overflowed, so no figure can be used */
   /* Of SafeguardYearSum. Contributors are in the order of the list of agencies. The others are in
    * alphabetical order of purpose. */
@@ -146,6 +148,9 @@ typedef struct
 /* An entry with no date belongs to the records' year. */
 guint safeguard_year_entry_get_year (const SafeguardYearRecords *records,
                                      const SafeguardYearEntry *entry);
+/* The result of the stored fund that has all the money for @year, or NULL. */
+SafeguardFundRuling *safeguard_year_find_stored_fund (const SafeguardYearRecords *records,
+                                                      guint year);
 /* The year from 1 April of @year, as far as @until. */
 SafeguardYearFund *
 safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, SafeguardDayNumber until);

@@ -2,12 +2,9 @@
 #include "safeguard-year-rules-private.h"
 
 #include "safeguard-assurance-rules-private.h"
-#include "safeguard-governance-private.h"
+#include "safeguard-risk-private.h"
 
 /* Compares the area's limit for escalating a risk with the business unit's own. */
-
-/* Ten by ten. */
-#define HIGHEST_SCORE 100
 
 int
 safeguard_year_find_area_limit (const SafeguardYearAsked *asked,
@@ -19,32 +16,20 @@ safeguard_year_find_area_limit (const SafeguardYearAsked *asked,
       = policy != NULL ? safeguard_policy_get_governance (policy, NULL) : NULL;
 
   *passes_to = NULL;
-  if (governance == NULL || governance->assurance->risks.table == NULL)
+  if (governance == NULL)
     return SAFEGUARD_NOT_COUNTED;
 
   g_autofree char *body = safeguard_year_find_body (governance, group, NULL);
+  const char *to = NULL;
+  int limit = safeguard_risk_find_limit (governance, &to);
 
-  for (int score = 1; score <= HIGHEST_SCORE; score++)
-    {
-      g_autoptr (SafeguardRiskRuling) ruling
-          = safeguard_governance_assess_score (governance, score, NULL);
+  /* The group that receives risks has no limit. */
+  if (to != NULL && g_strcmp0 (to, body) == 0)
+    return SAFEGUARD_NOT_COUNTED;
+  if (to != NULL)
+    *passes_to = g_intern_string (safeguard_assurance_rules_body_name (governance->assurance, to));
 
-      if (ruling == NULL
-          || safeguard_risk_ruling_get_handling (ruling) != SAFEGUARD_RISK_HANDLING_ESCALATED)
-        continue;
-
-      const char *to = safeguard_risk_ruling_get_to (ruling);
-
-      /* The group that receives risks has no limit. */
-      if (to != NULL && g_strcmp0 (to, body) == 0)
-        break;
-      if (to != NULL)
-        *passes_to
-            = g_intern_string (safeguard_assurance_rules_body_name (governance->assurance, to));
-      return score - 1;
-    }
-
-  return SAFEGUARD_NOT_COUNTED;
+  return limit;
 }
 
 SafeguardListing *

@@ -29,6 +29,23 @@ safeguard_year_get_local_policy (const SafeguardYearAsked *asked,
   return NULL;
 }
 
+SafeguardYearAsked
+safeguard_year_ask_about_meetings (const SafeguardYearAsked *asked)
+{
+  SafeguardYearAsked own = *asked;
+  SafeguardDayNumber last = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, asked->records->meetings)
+    if (asked->area == NULL && meeting->record != NULL && meeting->day > last
+        && meeting->day <= asked->on)
+      {
+        own.area = safeguard_area_get_id (safeguard_area_record_get_area (meeting->record));
+        last = meeting->day;
+      }
+
+  return own;
+}
+
 const char *
 safeguard_year_say_why (const GError *error)
 {

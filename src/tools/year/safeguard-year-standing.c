@@ -32,7 +32,7 @@ safeguard_year_risk_is_open (const SafeguardYearRisk *self, SafeguardDayNumber o
 int
 safeguard_year_risk_get_score (const SafeguardYearRisk *self)
 {
-  if (self->likelihood < 0 || self->impact < 0)
+  if (self->record != NULL || self->likelihood < 0 || self->impact < 0)
     return self->typed_score;
 
   return (int)MIN ((gint64)self->likelihood * self->impact, G_MAXINT);

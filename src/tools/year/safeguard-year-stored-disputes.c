@@ -106,32 +106,3 @@ safeguard_year_judge_stored_dispute (const SafeguardYearAsked *asked,
   out->working_days = safeguard_year_count_working_days (
       log->policy, log->began, log->closed != 0 ? log->closed : asked->on);
 }
-
-void
-safeguard_year_tell_disputed_risks (const SafeguardYearAsked *asked,
-                                    GPtrArray *dangers,
-                                    GPtrArray *lines)
-{
-  g_autoptr (GPtrArray) in_danger = g_ptr_array_new (), at_risk = g_ptr_array_new ();
-  g_autoptr (GPtrArray) suggested = g_ptr_array_new ();
-  const GArray *disputes = asked->records->disputes;
-
-  for (guint i = 0; i < disputes->len; i++)
-    {
-      const SafeguardYearDispute *dispute = &g_array_index (disputes, SafeguardYearDispute, i);
-      g_autoptr (SafeguardDisputeLog) log
-          = dispute->record != NULL ? read_log (asked, dispute, NULL) : NULL;
-
-      if (log != NULL && log->is_danger_suggested)
-        g_ptr_array_add (suggested, (gpointer)dispute->ref);
-      else if (log != NULL && (log->is_danger || log->is_at_risk))
-        g_ptr_array_add (log->is_danger ? in_danger : at_risk, (gpointer)dispute->ref);
-    }
-  safeguard_year_tell_some (dangers, "Call 999 if nobody has. " DANGER " in these disputes",
-                            in_danger);
-  safeguard_year_tell_some (
-      dangers,
-      "Check now, and call 999 if a child is in danger. The words in these disputes suggest it",
-      suggested);
-  safeguard_year_tell_some (lines, "Escalate today. " AT_RISK " in these disputes", at_risk);
-}

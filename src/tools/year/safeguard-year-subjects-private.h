@@ -122,7 +122,7 @@ char *
 safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *urgent, GPtrArray *lines);
 
 /* The highest score that @group keeps, or NOT_COUNTED. It also gives who receives higher scores,
- * borrowed, or NULL. Every risk limit is looked up here. */
+ * borrowed, or NULL. A stored risk has its own limit. */
 int safeguard_year_find_limit (const SafeguardYearAsked *asked,
                                const char *group,
                                const char **passes_to);

@@ -468,8 +468,7 @@ safeguard_year_summarise (const SafeguardYearAsked *asked)
   GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
 
   g_ptr_array_add (lines, safeguard_year_say_scope (asked));
-  safeguard_year_tell_incident_dangers (asked, lines);
-  safeguard_year_tell_disputed_risks (asked, lines, lines);
+  safeguard_year_tell_dangers (asked, lines, lines);
   for (guint i = 0; i < owners->len; i++)
     g_ptr_array_add (of_owners, describe_owner (owners->pdata[i], counts.is_soon_uncertain));
   safeguard_year_add_hidden_items (asked->records, others);

@@ -4,11 +4,8 @@
 #include "safeguard-year-area-records-private.h"
 
 #include "safeguard-actions-private.h"
-#include "safeguard-meeting-business-private.h"
 #include "safeguard-office-stored-private.h"
 #include "safeguard-rapid-review-private.h"
-#include "safeguard-text-danger-private.h"
-#include "safeguard-vote-steps-private.h"
 #include "safeguard-clock-private.h"
 
 static gboolean
@@ -37,24 +34,11 @@ asks_for_task (const SafeguardYearAsked *asked, const SafeguardYearTask *task)
 }
 
 static gboolean
-was_confirmed_later (const SafeguardYearStored *stored, const SafeguardItemParts *item)
-{
-  if (!stored->is_confirmed)
-    return FALSE;
-
-  g_autofree char *id
-      = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_CONFIRM, item->started_by, NULL);
-
-  return g_str_equal (item->id, id) || g_str_equal (item->id, SAFEGUARD_MEETING_STEP_QUORUM);
-}
-
-static gboolean
 is_task (const SafeguardYearAsked *asked,
          const SafeguardYearStored *stored,
          const SafeguardItemParts *item)
 {
-  if ((item->subject != NULL && g_strcmp0 (item->act, SAFEGUARD_PLAN_EVENT_COMPLETED) == 0)
-      || was_confirmed_later (stored, item))
+  if (item->subject != NULL && g_strcmp0 (item->act, SAFEGUARD_PLAN_EVENT_COMPLETED) == 0)
     return FALSE;
 
   if (safeguard_item_parts_is_open (item))
@@ -81,6 +65,11 @@ make_task (const SafeguardYearAsked *asked,
   /* Words that someone typed may name a child, and the year's tables go to many people. */
   gboolean is_private = start != NULL && safeguard_event_peek_particular (start, "action") != NULL;
   gboolean is_duty = is_kind (stored, "partnership");
+  /* Its own brief gives its status, which the summary adds too. */
+  gboolean is_held = parts->brief != NULL && safeguard_year_is_on_hold (stored->result)
+                     && item
+                            == safeguard_year_find_incident_item (stored->result,
+                                                                  SAFEGUARD_INCIDENT_LOCAL_REVIEW);
 
   return (SafeguardYearTask){
       stored,
@@ -97,7 +86,9 @@ make_task (const SafeguardYearAsked *asked,
        .due = parts->suggested ? 0 : parts->due,
        .is_urgent = is_kind (stored, "incident")
                     && (is_immediate || safeguard_year_is_urgent_act (parts->act)),
-       .brief = is_private ? NULL : parts->brief}};
+       .brief = is_private ? NULL
+                : is_held  ? "Publication is on hold"
+                           : parts->brief}};
 }
 
 GArray *
@@ -177,28 +168,6 @@ safeguard_year_owe_stored (const SafeguardYearAsked *asked, GArray *owed)
       g_array_append_val (owed, task->owed);
       last = task;
     }
-}
-
-void
-safeguard_year_tell_stored_dangers (const SafeguardYearAsked *asked, GPtrArray *lines)
-{
-  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, asked->records->counted)
-    {
-      g_autoptr (SafeguardSummary) summary
-          = stored->result != NULL && !is_kind (stored, "incident") && !is_kind (stored, "dispute")
-                ? safeguard_ruling_get_summary (SAFEGUARD_RULING (stored->result))
-                : NULL;
-
-      if (summary != NULL
-          && (safeguard_summary_is_danger (summary)
-              || (safeguard_summary_get_urgency (summary) == SAFEGUARD_URGENCY_NOW
-                  && safeguard_text_danger_is_unchecked (&stored->result->context))))
-        g_ptr_array_add (ids, (char *)safeguard_area_record_get_id (stored->record));
-    }
-  safeguard_year_tell_some (
-      lines, "Check now, and call 999 if a child is in danger. These records suggest it", ids);
 }
 
 /* A record's tasks are together, so only the last entry can be the same. */
