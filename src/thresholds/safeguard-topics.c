@@ -139,6 +139,42 @@ get_model (void)
   return model;
 }
 
+static const SafeguardTopicRow *
+find_row (const GPtrArray *topics, const char *id)
+{
+  for (guint i = 0; topics != NULL && i < topics->len; i++)
+    {
+      const SafeguardIndicatorTopic *topic = topics->pdata[i];
+
+      for (guint j = 0; j < topic->rows->len && g_str_has_prefix (id, topic->id); j++)
+        if (g_str_equal (((SafeguardTopicRow *)topic->rows->pdata[j])->id, id))
+          return topic->rows->pdata[j];
+    }
+
+  return NULL;
+}
+
+/* An indicator with one of the model's ids rewords it, and keeps the keys that it leaves out. */
+static void
+inherit_from_model (SafeguardTopicRow *row)
+{
+  const SafeguardTopicRow *model = find_row (get_model (), row->id);
+
+  if (model == NULL)
+    return;
+  if (row->youngest == SAFEGUARD_AGE_UNBORN && row->oldest == G_MAXINT)
+    {
+      row->youngest = model->youngest;
+      row->oldest = model->oldest;
+    }
+  if (row->if_younger == NULL)
+    row->if_younger = model->if_younger;
+  if (row->fact == NULL)
+    row->fact = model->fact;
+  if (row->step == NULL)
+    row->step = model->step;
+}
+
 static void
 check_fact (SafeguardThresholds *thresholds,
             const SafeguardNode *node,
@@ -191,8 +227,11 @@ safeguard_topics_compile (SafeguardThresholds *thresholds, SafeguardIssueLog *lo
   for (guint i = 0; i < rules->len; i++)
     {
       const SafeguardRule *rule = &g_array_index (rules, SafeguardRule, i);
+      SafeguardIndicatorTopic *topic = read_topic (rule->id, rule->node, rule->pack, log);
 
-      g_ptr_array_add (thresholds->topics, read_topic (rule->id, rule->node, rule->pack, log));
+      for (guint j = 0; j < topic->rows->len; j++)
+        inherit_from_model (topic->rows->pdata[j]);
+      g_ptr_array_add (thresholds->topics, topic);
     }
   if (safeguard_issue_log_get_n_errors (log) == n_errors)
     for (guint i = 0; i < rules->len; i++)
@@ -221,21 +260,6 @@ safeguard_topics_list (SafeguardThresholds *thresholds)
       g_ptr_array_add (topics, model->pdata[i]);
 
   return topics;
-}
-
-static const SafeguardTopicRow *
-find_row (const GPtrArray *topics, const char *id)
-{
-  for (guint i = 0; topics != NULL && i < topics->len; i++)
-    {
-      const SafeguardIndicatorTopic *topic = topics->pdata[i];
-
-      for (guint j = 0; j < topic->rows->len && g_str_has_prefix (id, topic->id); j++)
-        if (g_str_equal (((SafeguardTopicRow *)topic->rows->pdata[j])->id, id))
-          return topic->rows->pdata[j];
-    }
-
-  return NULL;
 }
 
 const SafeguardTopicRow *

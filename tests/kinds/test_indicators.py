@@ -143,6 +143,20 @@ class Levels(unittest.TestCase):
         for one in AREA, area:
             self.assertRaises(safeguard.Error, make, ['home/colder'], area=one)
 
+    def test_a_reworded_indicator_keeps_its_age_limits(self):
+        table = ('thresholds: {topics: {discipline: {name: Discipline, '
+                 'indicators: {smacks: {says: Smacked, response: early-help%s}}}}}')
+        for keys, limit in ('', 2), (', ages: 5+', 5):
+            area = with_overlay(table % keys)
+            for age, response in (limit - 1, 'child-protection'), (limit, 'early-help'):
+                result = make({'age': age}, ['discipline/smacks'], area=area).evaluate()
+                self.assertEqual(result.concern.suggested_level.response, response)
+
+    def test_a_reworded_indicator_keeps_its_safety_advice(self):
+        area = with_overlay('thresholds: {topics: {domestic-abuse: {name: Abuse, '
+                            'indicators: {one-incident: {says: Once, response: early-help}}}}}')
+        self.assertEqual(make(['domestic-abuse/one-incident'], area=area).evaluate().summary.tell_family, 'victim-only')
+
     def test_mistakes_in_a_table(self):
         for keys in 'fact: unheard-of', 'fact: age', 'level: top', 'ages: 9-4', 'ages: 4+, if-younger: a/b':
             with self.subTest(keys), self.assertRaises(safeguard.Error):

@@ -115,6 +115,23 @@ class AdviceReviewTest(unittest.TestCase):
         record.add('observed', indicators=['health-care/not-registered'])
         self.assertEqual(record.evaluate().concern.suggested_level.response, 'targeted-help')
 
+    def test_age_limits_are_kept_or_reported(self):
+        rows = read_pack(PACKS / 'models/model-indicators.yaml')['thresholds']['topics']['discipline']['indicators']
+        document = write('rutland', explain=True)
+        table, = (table for table in document.tables if table.cell(0, 0).text == 'Topic')
+        cells, = (row.cells for row in table.rows if row.cells[0].text.startswith('Discipline'))
+        cells[0].text = 'Punishment'
+        cells[3].text = cells[3].text.replace(rows['smacks']['says'], 'A light smack')
+        document.save(self.folder / 'rules.docx')
+        done = subprocess.run([os.environ['SAFEGUARD'], 'policy', 'new', '--from', ON, '--indicators', 'rules.docx',
+                               'rutland'], cwd=self.folder, capture_output=True, check=True)
+        self.assertRegex(' '.join(done.stderr.decode().split()), r'discipline/smacks.*discipline/baby-hit", ages: 2\+')
+        path = self.folder / 'ours.yaml'
+        path.write_bytes(done.stdout)
+        ages = {row['says']: row.get('ages') for topic in read_pack(path)['thresholds']['topics'].values()
+                for row in topic['indicators'].values()}
+        self.assertEqual((ages[rows['keeps-smacking']['says']], ages['A light smack']), ('2+', None))
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -195,5 +195,5 @@ indicators:
       An indicator is something that a person may see. Its column is the least response that it suggests. To correct the
       table, move, add or delete a line, and keep the headings. "safeguard policy new --indicators" reads this file back.
     - >-
-      Some indicators also count as a sign, and bring that sign's advice in whichever column they are. If you reword one
-      or its topic, it no longer does.
+      Some indicators also count as a sign, and bring that sign's advice in whichever column they are. Some have age
+      limits. A reworded line loses both, and the command lists what to put back.

@@ -7,6 +7,7 @@
 #include "safeguard-short-private.h"
 
 #define HIGHEST SAFEGUARD_GRADE_CHILD_PROTECTION
+#define KEY_LINE "\n          "
 
 /* The reader has already removed line breaks and control characters from @text. */
 static void
@@ -111,6 +112,18 @@ find_known_row (const SafeguardIndicatorTopic *topic, const char *says)
   return NULL;
 }
 
+/* A line may have moved to another topic, or its topic may have been renamed. */
+static const SafeguardTopicRow *
+find_moved_row (const GPtrArray *known, const char *says)
+{
+  const SafeguardTopicRow *row = NULL;
+
+  for (guint i = 0; known != NULL && row == NULL && i < known->len; i++)
+    row = find_known_row (known->pdata[i], says);
+
+  return row;
+}
+
 static void
 add_optional (GString *out, const char *before, const char *text)
 {
@@ -133,15 +146,53 @@ write_known_topic (const SafeguardIndicatorTopic *topic, GString *out)
 static void
 write_known_row (const SafeguardTopicRow *row, GString *out)
 {
-  add_optional (out, "\n          fact: ", row->fact);
-  add_optional (out, "\n          step: ", row->step);
-  add_optional (out, "\n          if-younger: ", row->if_younger);
+  add_optional (out, KEY_LINE "fact: ", row->fact);
+  add_optional (out, KEY_LINE "step: ", row->step);
+  add_optional (out, KEY_LINE "if-younger: ", row->if_younger);
   if (row->oldest == SAFEGUARD_AGE_UNBORN)
-    g_string_append (out, "\n          ages: unborn");
+    g_string_append (out, KEY_LINE "ages: unborn");
   else if (row->oldest != G_MAXINT)
-    g_string_append_printf (out, "\n          ages: %d-%d", row->youngest, row->oldest);
+    g_string_append_printf (out, KEY_LINE "ages: %d-%d", row->youngest, row->oldest);
   else if (row->youngest != SAFEGUARD_AGE_UNBORN)
-    g_string_append_printf (out, "\n          ages: %d+", row->youngest);
+    g_string_append_printf (out, KEY_LINE "ages: %d+", row->youngest);
+}
+
+static void
+report_lost_row (const SafeguardTopicRow *row, GPtrArray *report)
+{
+  g_autoptr (GString) keys = g_string_new (NULL);
+
+  write_known_row (row, keys);
+  if (keys->len == 0)
+    return;
+  g_string_erase (keys, 0, strlen (KEY_LINE));
+  g_string_replace (keys, KEY_LINE, ", ", 0);
+  g_ptr_array_add (report, g_strdup_printf ("'%s' (%s) is no longer in the table. If you reworded "
+                                            "it, add these keys to the new indicator: %s.",
+                                            row->says, row->id, keys->str));
+}
+
+/* A reworded line looks the same as a new one, so only its author can say which keys it needs. */
+static void
+report_lost_rows (const SafeguardIndicatorTable *table, const GPtrArray *known, GPtrArray *report)
+{
+  g_autoptr (GHashTable) kept = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < table->topics->len; i++)
+    {
+      const GPtrArray *lines = ((SafeguardTableTopic *)table->topics->pdata[i])->indicators;
+
+      for (guint j = 0; j < lines->len; j++)
+        g_hash_table_add (kept, (char *)((SafeguardTableIndicator *)lines->pdata[j])->says);
+    }
+  for (guint i = 0; i < known->len; i++)
+    {
+      const GPtrArray *rows = ((SafeguardIndicatorTopic *)known->pdata[i])->rows;
+
+      for (guint j = 0; j < rows->len; j++)
+        if (!g_hash_table_contains (kept, ((SafeguardTopicRow *)rows->pdata[j])->says))
+          report_lost_row (rows->pdata[j], report);
+    }
 }
 
 /* --- the overlay */
@@ -176,11 +227,13 @@ write_topic (const SafeguardTableTopic *topic,
         has_highest |= grade == HIGHEST || g_str_equal (id, "worse");
         g_string_append_printf (out, "        %s:\n", id);
         add_quoted (out, "          says: ", indicator->says);
+        if (row == NULL)
+          row = find_moved_row (reviewed, indicator->says);
         if (row != NULL)
           write_known_row (row, out);
         else if (reviewed != NULL)
-          g_ptr_array_add (report, g_strdup_printf ("'%s' is new or reworded, so it does not count "
-                                                    "as a sign. To change that, add its 'fact'.",
+          g_ptr_array_add (report, g_strdup_printf ("'%s' is new or reworded, so it has no age "
+                                                    "limits and does not count as a sign.",
                                                     indicator->says));
         g_string_append_printf (out, "\n          response: %s\n", safeguard_grade_to_id (grade));
         if (with_levels)
@@ -257,6 +310,8 @@ safeguard_indicator_overlay_write (SafeguardCatalogue *catalogue,
   g_string_append (out, "  topics:\n");
   for (guint i = 0; i < table->topics->len; i++)
     write_topic (table->topics->pdata[i], reviewed, with_levels, out, report);
+  if (reviewed != NULL)
+    report_lost_rows (table, reviewed, report);
 
   return g_string_free (out, FALSE);
 }
