@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Scores the blind trial in doc/safety.md. Do not change the catalogue to fit it.
+"""Scores the trials in doc/safety.md. Do not change the catalogue to fit them.
 
-The children in indicator-trial.tsv are invented, and their responses and indicators are model-labelled. The column
+The children in both files are invented, and their responses and indicators are model-labelled. The column
 based-on credits the council whose published thresholds suggested the response.
 """
 import collections
@@ -13,12 +13,19 @@ import safeguard
 
 AREA = safeguard.Area.open('rutland', now='2026-12-22T12:00')
 RESPONSES = ['universal', 'early-help', 'targeted-help', 'child-in-need', 'child-protection']
+LEVELS = dict(zip(RESPONSES, '12234'))
 NOT_REFERRED = ('none', 'record', 'early-help')
+
+
+def read(name):
+    with pathlib.Path(__file__).with_name(name).open(encoding='utf-8') as file:
+        return list(csv.DictReader(file, delimiter='\t', quoting=csv.QUOTE_NONE))
 
 
 def evaluate(row):
     record = AREA.create('concern', 'c-1')
-    record.add('facts', {'unborn-child': 'yes'} if row['age'] == 'unborn' else {'age': int(row['age'])})
+    age = {'unborn-child': 'yes'} if row['age'] == 'unborn' else {'age': int(row['age'])}
+    record.add('facts', {**age, **dict.fromkeys(row.get('yes', '').split(), 'yes')})
     record.add('observed', {'indicators': row['indicators'].split()})
     return record.evaluate()
 
@@ -34,17 +41,29 @@ def compare(level, expected):
 class TrialTest(unittest.TestCase):
     def test_targets(self):
         levels, referred, total = (collections.Counter() for _ in range(3))
-        with pathlib.Path(__file__).with_name('indicator-trial.tsv').open(encoding='utf-8') as file:
-            for row in csv.DictReader(file, delimiter='\t', quoting=csv.QUOTE_NONE):
-                result = evaluate(row)
-                levels[compare(result.concern.suggested_level, row['response'])] += 1
-                referred[row['response']] += result.summary.action not in NOT_REFERRED
-                total[row['response']] += 1
+        for row in read('indicator-trial.tsv'):
+            result = evaluate(row)
+            levels[compare(result.concern.suggested_level, row['response'])] += 1
+            referred[row['response']] += result.summary.action not in NOT_REFERRED
+            total[row['response']] += 1
         print('Levels:', dict(levels), 'Referred:', dict(referred))
         self.assertEqual(total, dict.fromkeys(RESPONSES, 32))
         self.assertGreaterEqual(levels['right'], 0.8 * 160)
         self.assertGreaterEqual(referred['child-protection'], 0.95 * 32)
         self.assertLessEqual(referred['universal'] + referred['early-help'], 0.1 * 64)
+
+    def test_four_levels(self):
+        right, referred, total = (collections.Counter() for _ in range(3))
+        for row in read('indicator-levels.tsv'):
+            result = evaluate(row)
+            level = result.concern.suggested_level
+            right[row['level']] += level is not None and LEVELS[level.response] == row['level']
+            referred[row['level']] += result.summary.action not in NOT_REFERRED
+            total[row['level']] += 1
+        print('Right:', dict(right), 'Referred:', dict(referred))
+        self.assertEqual(total, dict.fromkeys('1234', 25))
+        self.assertGreaterEqual(sum(right.values()), 90)
+        self.assertEqual(referred['4'], 25)
 
 
 if __name__ == '__main__':

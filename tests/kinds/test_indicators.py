@@ -17,6 +17,7 @@ ACTIONS = ['none', 'record', 'early-help', 'child-in-need', 'refer-today', 'refe
 LEAST = dict(zip(RESPONSES, ['none', 'early-help', 'early-help', 'child-in-need', 'refer-today']))
 SAFE = {'immediate-danger': False, 'significant-harm': False, 'likely-significant-harm': False}
 IN_NEED = 'who-cares/passed-around'
+SIGNS = ['exploitation/unexplained-phones', 'exploitation/targeted', 'missing/overnight']
 OWN = 'thresholds: {topics: {home: {name: Home, indicators: {cold: {says: Cold, %s}}}}}'
 
 
@@ -72,6 +73,10 @@ class Levels(unittest.TestCase):
     def test_every_council_has_a_level_for_every_indicator(self):
         councils = re.findall(r'^  ([a-z-]+):', (PACKS / 'authorities/england.yaml').read_text(), re.M)
         self.assertEqual(len(councils), 153)
+        # These are entered separately, or they would complete a pattern.
+        batches = [[row for row in ROWS if row.startswith(('pregnancy/', 'new-baby/'))] + SIGNS[:2],
+                   ['exploitation/older-partner']]
+        batches.append([row for row in ROWS if not any(row in batch for batch in batches)])
         checked = set()
         for council in councils:
             area = safeguard.Area.open(council, now=NOW)
@@ -80,11 +85,11 @@ class Levels(unittest.TestCase):
             if layers in checked:
                 continue
             checked.add(layers)
-            # Indicators about a baby are entered separately, or they would complete a pattern.
-            for response, is_baby in itertools.product(RESPONSES, (False, True)):
-                with self.subTest(council=council, response=response):
-                    self.check(area, [row for row in ROWS if ROWS[row] == response
-                                      and row.startswith(('pregnancy/', 'new-baby/')) == is_baby], response)
+            for response, batch in itertools.product(RESPONSES, batches):
+                rows = [row for row in batch if ROWS[row] == response]
+                if rows:
+                    with self.subTest(council=council, response=response):
+                        self.check(area, rows, response)
 
     def test_all_the_mild_indicators_together_do_not_refer(self):
         for council, now in ('rutland', NOW), ('kent', NOW), ('stockport', '2018-03-01T12:00'):
@@ -184,6 +189,36 @@ class Topics(unittest.TestCase):
         for age, response in (4, 'child-in-need'), (5, 'targeted-help'):
             result = make({'age': age}, ['adult-substance-use/effect-unknown']).evaluate()
             self.assertEqual(result.concern.suggested_level.response, response)
+
+
+class Exploitation(unittest.TestCase):
+    def test_three_different_signs_suggest_child_protection(self):
+        for rows, response in ((SIGNS, 'child-protection'), (SIGNS[:2] + ['missing/once-or-twice'], 'child-in-need'),
+                               (SIGNS[1:] + ['missing/repeatedly'], 'child-in-need')):
+            self.assertEqual(make(rows).evaluate().concern.suggested_level.response, response, rows)
+        self.assertIn(make(SAFE, SIGNS).evaluate().summary.action, ('refer-today', 'refer-now'))
+
+    def test_a_sign_that_is_entered_late_or_retracted(self):
+        for day, response in ('2026-09-22', 'child-protection'), ('2026-09-21', 'child-in-need'):
+            record = make(SIGNS[1:])
+            record.add('observed', indicators=SIGNS[:1], at=day)
+            self.assertEqual(record.evaluate().concern.suggested_level.response, response)
+            record.retract('e2', 'Wrong child')
+            self.assertEqual(record.evaluate().concern.suggested_level.response, 'child-in-need')
+
+    def test_a_plan_can_cover_a_repeat_but_not_a_new_pattern(self):
+        # Going missing is left out, because each time is a new incident.
+        signs = SIGNS[:2] + ['exploitation/adults-homes']
+        for first, is_new in (signs, False), (['basic-care/long-term-neglect'], True):
+            record = make()
+            record.add('facts', {'age': 14, 'record-keeper': 'social-worker'}, at='2026-12-01')
+            record.add('observed', indicators=first, at='2026-12-01')
+            for event in 'referral-received', 'strategy-discussion', 'child-protection-plan-began':
+                record.add(event, at='2026-12-15')
+            record.add('observed', indicators=signs)
+            due = [item.id.split('@')[0] for item in record.evaluate().checklist if item.state == 'due']
+            self.assertIn('strategy-discussion' if is_new else 'decide-on-harm', due)
+            self.assertEqual('strategy-discussion' in due, is_new)
 
 
 class Histories(unittest.TestCase):

@@ -167,6 +167,10 @@ void safeguard_worry_revise (SafeguardConcernFile *file,
                              SafeguardReportFlags add,
                              gboolean is_news);
 void safeguard_worry_add_observation (SafeguardWorry *worry, const SafeguardObservation *seen);
+/* Reports @match, a pattern that has a response. */
+void safeguard_concern_report_pattern (SafeguardConcernFile *file,
+                                       SafeguardConcernEntry *entry,
+                                       const SafeguardObservation *match);
 void safeguard_worry_free (gpointer worry);
 /* The first answer to one fact alone. The file owns it. */
 const SafeguardFirstAnswer *

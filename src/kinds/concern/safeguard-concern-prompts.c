@@ -68,14 +68,7 @@ prompt_for_pattern (SafeguardConcernFile *file,
   const char *const values[] = {"{pattern}", match->says, NULL}, *step = "review-pattern";
 
   if (match->grade != SAFEGUARD_GRADE_NONE)
-    {
-      SafeguardWorry *worry = safeguard_worry_new (file, entry, SAFEGUARD_REPORT_CONFIRMED);
-
-      worry->details.facts = safeguard_facts_new (file->thresholds->vocabulary);
-      worry->report.entered = MAX (worry->report.entered, match->entry.number);
-      safeguard_worry_add_observation (worry, match);
-      safeguard_worry_add (file, worry);
-    }
+    safeguard_concern_report_pattern (file, entry, match);
   if (!match->needs_review)
     return;
 

@@ -381,6 +381,25 @@ safeguard_worry_add_observation (SafeguardWorry *worry, const SafeguardObservati
   worry->details.grade = MAX (worry->details.grade, seen->grade);
 }
 
+void
+safeguard_concern_report_pattern (SafeguardConcernFile *file,
+                                  SafeguardConcernEntry *entry,
+                                  const SafeguardObservation *match)
+{
+  SafeguardWorry *worry = safeguard_worry_new (file, entry, SAFEGUARD_REPORT_CONFIRMED);
+
+  worry->details.facts = safeguard_facts_new (file->thresholds->vocabulary);
+  worry->report.entered = MAX (worry->report.entered, match->entry.number);
+  safeguard_worry_add_observation (worry, match);
+
+  /* The pattern's id is its sign, so that a further match can count as a repeat of known harm. */
+  SafeguardCaseSign sign = {match->id, answer (file, file->thresholds, &worry->details)->severity};
+
+  worry->report.signs = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseSign));
+  g_array_append_val (worry->report.signs, sign);
+  safeguard_worry_add (file, worry);
+}
+
 /* A move never lowers the response that the previous council's rules called for. */
 static void
 keep_previous_response (SafeguardConcernFile *file, SafeguardWorry *worry)

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # What someone may see, and the response that it suggests. The responses are model-labelled.
 # Stored records use these ids, so never change one. `x-near` gives the nearest published indicators.
+# A stored record shows the current words, so keep the meaning when you reword one.
 # Describe what can be seen. Only the topic `earlier-help` asks whether help has been tried or has worked.
 # This unit of the model is always a suggestion, even for a partnership that has adopted the rest.
 safeguard-pack: 1
@@ -25,13 +26,13 @@ thresholds:
       cite: *model
       indicators:
         usual-illnesses:
-          {says: "The child has everyday illnesses and is taken for care when needed",
+          {says: "The child has everyday health problems or a well-controlled condition, and gets the care they need",
            response: universal, x-near: "London: Level 1, matrix p2; Oxfordshire: Level 1, p28"}
         some-missed:
           {says: "The child is not brought to some routine checks or vaccinations",
            response: early-help, x-near: "London: Level 2, matrix p2; Oxfordshire: Level 2, p20"}
         weight-or-teeth:
-          {says: "The child needs help with diet, weight, teeth, sleep or toileting",
+          {says: "The child needs more than routine advice on diet, weight, teeth, sleep or toileting",
            response: early-help, x-near: "Oxfordshire: Level 2, p20"}
         not-registered:
           {says: "The child has no GP or dentist",
@@ -68,10 +69,10 @@ thresholds:
       cite: *model
       indicators:
         own-pace:
-          {says: "The child grows and learns as expected, picking up some skills sooner than others",
+          {says: "The child is developing within the usual range, or is catching up with everyday help",
            response: universal, x-near: "London: Level 1, matrix p5; Oxfordshire: Level 1, p20"}
         slightly-behind:
-          {says: "The child is a little behind in talking, moving or learning",
+          {says: "The child is behind in talking, moving or learning, and needs extra help",
            response: early-help, fact: additional-need, x-near: "London: Level 2, matrix p5; Oxfordshire: Level 2, p20"}
         little-play:
           {says: "The child gets few chances to play, talk or mix with other children",
@@ -107,13 +108,13 @@ thresholds:
           {says: "The child has special educational needs and relies on extra help to learn",
            response: early-help, fact: special-educational-needs, x-near: "London: Level 2, matrix p5; Oxfordshire: Level 2, p21"}
         extra-support:
-          {says: "The child has a mild or well-managed condition and needs some extra help from local services",
+          {says: "The child has a mild, well-managed or suspected condition and needs some extra help from local services",
            response: early-help, fact: additional-need, x-near: "London: Level 2, matrix p10; Oxfordshire: Level 2, p20"}
         several-services:
           {says: "The child's special needs cause difficulties both at home and at school or nursery",
            response: targeted-help, fact: additional-need, x-near: "Oxfordshire: Level 3, p21"}
         substantial-care:
-          {says: "A disabled child needs more daily care than the family can give without specialist help",
+          {says: "A disabled child needs specialist help with daily life, such as care at home, adaptations or short breaks",
            response: child-in-need, fact: disabled, x-near: "London: Level 3, matrix p10; Oxfordshire: Level 3, p20"}
         unsafe-care:
           {says: "Carers keep feeding, moving or leaving a disabled child in ways that could injure them",
@@ -130,7 +131,7 @@ thresholds:
       cite: *model
       indicators:
         odd-day-off:
-          {says: "The child takes part in suitable education or training, with the odd day off",
+          {says: "The child takes part in suitable education or training, with the odd day off or setback",
            response: universal, ages: "4+", x-near: "London: Level 1, matrix p5; Oxfordshire: Level 1, p21"}
         often-absent:
           {says: "The child misses at least 1 school day in 10, but attends most days",
@@ -168,10 +169,10 @@ thresholds:
       cite: *model
       indicators:
         passing-worries:
-          {says: "The child is sometimes sad or worried, and feels better with comfort",
+          {says: "The child is sad or worried for a short time, such as after a change or loss, and feels better with comfort",
            response: universal, x-near: "London: Level 1, matrix p4; Oxfordshire: Level 1, p22"}
         lasting-low-mood:
-          {says: "The child has been low or anxious for weeks but manages most daily activities",
+          {says: "The child has been low, anxious or worried about eating for weeks, but manages most daily activities",
            response: early-help, x-near: "London: Level 2, matrix p4; Oxfordshire: Level 2, p22"}
         grieving:
           {says: "The child is struggling after the death of someone close",
@@ -194,7 +195,7 @@ thresholds:
           {says: "The child severely limits what they eat and is losing weight",
            response: child-in-need, ages: "5+", fact: eating-disorder, x-near: "London: Level 3, matrix p4; Oxfordshire: Level 3, p20"}
         in-hospital:
-          {says: "The child is being treated in a mental health unit, and carers support this",
+          {says: "The child is in a mental health unit or about to leave one, and carers support the treatment",
            response: child-in-need, fact: in-mental-health-unit, x-near: "London: Level 4, matrix p4"}
         new-fear:
           {says: "The child has become frightened of a particular adult, or flinches or freezes near adults",
@@ -216,7 +217,7 @@ thresholds:
       cite: *model
       indicators:
         comfortable:
-          {says: "The child mostly feels good about who they are, though sometimes shy or unsure",
+          {says: "The child mostly feels good about who they are, though they may be shy, unsure or trying out a new look",
            response: universal, ages: "3+", x-near: "London: Level 1, matrix p4; Oxfordshire: Level 1, p23"}
         low-confidence:
           {says: "The child lacks confidence or often puts themselves down",
@@ -293,7 +294,7 @@ thresholds:
           {says: "The child keeps getting into trouble for disruptive, risky or anti-social behaviour",
            response: targeted-help, fact: additional-need, x-near: "London: Level 3, matrix p11; Oxfordshire: Level 3, p22"}
         repeat-offending:
-          {says: "The child carries a weapon, or keeps committing offences such as burglary, assault or car theft",
+          {says: "The child carries a weapon, or keeps being arrested or committing offences such as burglary or assault",
            response: child-in-need, ages: "10+", x-near: "London: Level 3, matrix p7; Oxfordshire: Level 3, p22"}
         family-afraid:
           {says: "The child keeps hurting people at home, and carers cannot stop it",
@@ -320,7 +321,7 @@ thresholds:
       cite: *model
       indicators:
         curious:
-          {says: "The child is curious about alcohol or drugs but does not use them",
+          {says: "The child is only curious about alcohol or drugs, or is 15 or over and has the odd small drink with their parents",
            response: universal, ages: "8+", x-near: "London: Level 1, matrix p9; Oxfordshire: Level 1, p20"}
         experimenting:
           {says: "The child has started to try alcohol or drugs with friends",
@@ -334,7 +335,7 @@ thresholds:
            if-younger: own-substance-use/under-13,
            response: targeted-help, ages: "13+", fact: child-misuses-substances, x-near: "London: Level 2, matrix p9; Oxfordshire: Level 3, p20"}
         health-affected:
-          {says: "The child's drinking or drug taking is making them unwell",
+          {says: "The child drinks or takes drugs most days, or it is making them unwell",
            response: child-in-need, fact: child-misuses-substances, x-near: "London: Level 3, matrix p9; Oxfordshire: Level 3, p20"}
         under-13:
           {says: "A child under 13 drinks alcohol or takes drugs",
@@ -344,7 +345,7 @@ thresholds:
            step: *doctor,
            response: child-protection, fact: child-misuses-substances, x-near: "London: Level 4, matrix p9; Oxfordshire: Level 4, p20"}
         given-by-adult:
-          {says: "An adult gives the child illegal drugs or gets them drunk",
+          {says: "An adult gives the child illegal drugs or someone else's sedatives, or gets them drunk",
            response: child-protection, fact: abuse, x-near: "Oxfordshire: Level 4, p30"}
         worse:
           {says: "Worse than any of these: alcohol or drugs put the child at risk of serious harm",
@@ -355,7 +356,7 @@ thresholds:
       cite: *model
       indicators:
         usual-questions:
-          {says: "The child's questions about bodies and relationships are usual for their age",
+          {says: "The child's curiosity about bodies and relationships is usual for their age",
            response: universal, x-near: "London: Level 1, matrix p6; Oxfordshire: Level 1, p20"}
         equal-relationship:
           {says: "A young person aged 16 or 17 has a safe, consenting relationship with someone of similar age",
@@ -374,6 +375,9 @@ thresholds:
         sexual-remarks:
           {says: "The child keeps making sexual remarks or jokes to others their age, without touching or threats",
            response: targeted-help, ages: "10+", if-younger: sexual-behaviour/repeated-behaviour}
+        young-parent-alone:
+          {says: "A young person aged 16 or 17 is a parent or expecting a baby, and has no family support or settled home",
+           response: child-in-need, ages: "16-17", if-younger: sexual-behaviour/pregnant-or-unsure}
         repeated-behaviour:
           {says: "The child keeps touching others sexually, or showing sexual behaviour well beyond their age",
            response: child-in-need, x-near: "London: Level 3, matrix p6; Oxfordshire: Level 3, p20"}
@@ -423,6 +427,9 @@ thresholds:
         everyday-bumps:
           {says: "The child has a recorded birthmark, or can crawl or walk and has small bumps or grazes that fit their play",
            response: universal, x-near: "London: Level 1, matrix p5"}
+        witnessed-accident:
+          {says: "A child who can walk had an accident in sport or play, which someone outside the family saw, and got the care they needed",
+           response: universal, ages: "1+"}
         avoidable-accident:
           {says: "The child has had one avoidable accident, the account fits and carers got any treatment needed",
            response: early-help, x-near: "London: Level 2, matrix p5; Oxfordshire: Level 2, p30"}
@@ -491,7 +498,7 @@ thresholds:
           {says: "The child is afraid to go home because of what someone there may do to them",
            response: child-protection, fact: signs-of-harm, x-near: "Oxfordshire: Level 4, p24"}
         worse:
-          {says: "Worse than any of these: the child is treated with violence or cruelty",
+          {says: "Worse than any of these: the child is treated with violence or cruelty, or someone threatens to kill them",
            response: child-protection, fact: abuse}
     sexual-abuse:
       name: "Sexual abuse"
@@ -511,7 +518,7 @@ thresholds:
           {says: "The child says that someone is sexually abusing them",
            response: child-protection, fact: sexual-abuse, x-near: "London: Level 4, matrix p6; Oxfordshire: Level 4, p24"}
         under-13:
-          {says: "A child under 13 is pregnant, or there are other signs that someone has involved them in sexual activity",
+          {says: "A child under 13 is pregnant, or has a sexually transmitted infection or other signs of sexual activity",
            response: child-protection, ages: "0-12", fact: sexual-abuse, x-near: "London: Level 4, matrix p6; Oxfordshire: Level 4, p24"}
         signs:
           {says: "The child's body, words or play suggest sexual abuse, or someone else reports it",
@@ -631,14 +638,11 @@ thresholds:
       cite: *model
       indicators:
         usual-use:
-          {says: "The child uses games and apps suited to their age, with occasional arguments about screen time",
+          {says: "The child uses games and apps suited to their age, and carers deal with the odd problem or argument",
            response: universal, ages: "3+", x-near: "London: Level 1, matrix p11; Oxfordshire: Level 1, p22"}
         unsuitable-content:
-          {says: "The child uses sites or games meant for older people, with no adult checking",
+          {says: "The child is often tired from time on screens, or uses sites or games meant for older people with no adult checking",
            response: early-help, ages: "3+", x-near: "London: Level 2, matrix p11; Oxfordshire: Level 2, p22"}
-        late-nights:
-          {says: "The child is often tired or irritable from too much time on screens",
-           response: early-help, ages: "3+"}
         takes-over:
           {says: "Gaming or social media has taken over, so the child misses school or has dropped their friends",
            response: targeted-help, ages: "5+", x-near: "London: Level 3, matrix p11; Oxfordshire: Level 3, p22"}
@@ -727,10 +731,10 @@ thresholds:
           {says: "A child under 16 says that an adult is their boyfriend or girlfriend",
            response: child-in-need, ages: "0-15", fact: exploitation}
         carries-for-others:
-          {says: "Someone gets the child to carry or hide drugs, weapons or money from crime",
+          {says: "Someone seems to be getting the child to carry, sell or hide drugs, weapons or money from crime",
            response: child-protection, fact: criminal-exploitation, x-near: "London: Level 4, matrix p7"}
         sexual-exploitation:
-          {says: "Someone uses gifts, debts or threats to draw the child into sexual activity",
+          {says: "Someone seems to be using gifts, debts or threats to draw the child into sexual activity",
            response: child-protection, fact: child-sexual-exploitation, x-near: "London: Level 4, matrix p12; Oxfordshire: Level 4, p24"}
         forced-work:
           {says: "The child is kept as a servant or forced to work for someone else's gain",
@@ -842,7 +846,7 @@ thresholds:
           {says: "The baby has been found sleeping somewhere unsafe several times",
            response: child-in-need, ages: "0-1", x-near: "London: Level 3 or 4, matrix p3; Oxfordshire: Level 4, p30"}
         needs-missed:
-          {says: "A parent often does not respond when the baby needs attention or comfort",
+          {says: "A parent often does not manage the baby's daily care, or respond when the baby needs comfort",
            response: child-in-need, ages: "0-1", fact: neglect, x-near: "London: Level 3, matrix p3; Oxfordshire: Level 3, p31"}
         withdrawal:
           {says: "The baby was born affected by the mother's drinking or drug misuse",
@@ -923,13 +927,13 @@ thresholds:
       cite: *model
       indicators:
         rows-and-makes-up:
-          {says: "Carers show affection and make up with the child after arguments",
+          {says: "Carers show affection, and the child soon settles after arguments or changes at home",
            response: universal, x-near: "London: Level 1, matrix p3; Oxfordshire: Level 1, p31"}
         strained:
           {says: "A carer and the child argue often and struggle to make up",
            response: early-help, x-near: "London: Level 2, matrix p6; Oxfordshire: Level 2, p24"}
         family-change:
-          {says: "The child is unsettled by a separation, a new step-family or a brother's or sister's needs",
+          {says: "The child is struggling with a separation, a new step-family, or a relative's illness, absence or needs",
            response: early-help, x-near: "Oxfordshire: Level 2, p35"}
         often-critical:
           {says: "A carer often shouts at or criticises the child, and seldom praises them",
@@ -975,6 +979,9 @@ thresholds:
         lasting-effects:
           {says: "The abuse has ended and the abuser has no contact, but it still affects the family's daily life",
            response: targeted-help, fact: domestic-abuse}
+        severe-effects:
+          {says: "The abuse has ended, but the child is badly traumatised or their carer cannot meet their needs",
+           response: child-in-need, fact: domestic-abuse}
         sees-or-hears:
           {says: "The child sees or hears a carer being threatened, controlled or hurt by a partner or relative",
            response: child-in-need, fact: domestic-abuse, x-near: "London: Level 3, matrix p10; Oxfordshire: Level 3, p30"}
@@ -1028,7 +1035,7 @@ thresholds:
           {says: "An adult who lives with a child under 5 drinks heavily or has an untreated addiction",
            response: child-in-need, ages: "0-4", fact: substance-misuse-in-the-family}
         relapse:
-          {says: "The child's main carer has gone back to heavy drinking or drug use",
+          {says: "A parent or carer has gone back to heavy drinking or drug use",
            response: child-in-need, fact: substance-misuse-in-the-family}
         unable-to-care:
           {says: "The only adult in charge is too affected by alcohol or drugs to look after the child",
@@ -1062,7 +1069,7 @@ thresholds:
            step: *find-out,
            response: targeted-help, fact: mental-health-problems-in-the-family}
         care-often-missed:
-          {says: "A carer's mental illness often leaves gaps in the child's care, and nobody steps in",
+          {says: "A carer's mental illness or stays in hospital often leave gaps in the child's care",
            response: child-in-need, fact: mental-health-problems-in-the-family, x-near: "London: Level 3, matrix p4; Oxfordshire: Level 3, p28"}
         suicidal-thoughts:
           {says: "A carer self-harms or talks of suicide, with no plan that you know of",
@@ -1097,7 +1104,7 @@ thresholds:
           {says: "An ill or disabled carer struggles with many everyday tasks, but the child is fed, clean and supervised",
            response: targeted-help, fact: illness-in-the-family, x-near: "London: Level 2, matrix p10; Oxfordshire: Level 3, p28"}
         care-often-missed:
-          {says: "The child often misses meals, washing or school because an ill or disabled carer lacks help",
+          {says: "A carer's illness, frailty or disability often leaves gaps in the child's care, or holds back their development",
            response: child-in-need, fact: illness-in-the-family, x-near: "London: Level 3, matrix p10; Oxfordshire: Level 3, p28"}
         dying:
           {says: "The child's only carer is terminally ill",
@@ -1130,7 +1137,7 @@ thresholds:
           {says: "Someone who may be a risk to children is in touch with the family, but is never alone with the child",
            response: child-in-need, fact: person-posing-a-risk, x-near: "Oxfordshire: Level 3, p35"}
         known-danger:
-          {says: "Someone known to have abused children lives with the child or sees them unsupervised",
+          {says: "Someone who has abused children, or is under investigation for it, lives with the child or sees them unsupervised",
            response: child-protection, fact: person-posing-a-risk, x-near: "London: Level 4, matrix p6; Oxfordshire: Level 4, p35"}
         position-of-trust:
           {says: "Someone reports that an adult who works or volunteers with children has harmed the child",
@@ -1175,12 +1182,12 @@ thresholds:
           {says: "Worse than any of these: crime at home puts the child at risk of serious harm",
            response: child-protection}
     who-cares:
-      name: "Who the child lives with, and the courts"
+      name: "Who the child lives with, family breakdown and the courts"
       group: Home life
       cite: *model
       indicators:
         settled:
-          {says: "The child has settled carers, even if they live between 2 homes",
+          {says: "The child has settled carers, even if they live between 2 homes or have short stays with relatives",
            response: universal, x-near: "London: Level 1, matrix p3; Oxfordshire: Level 1, p33"}
         with-relatives:
           {says: "The child lives safely with close relatives, who need some support",
@@ -1192,10 +1199,10 @@ thresholds:
           {says: "The child is staying 28 days or more with someone who is not close family or a council foster carer",
            response: child-in-need, ages: "0-15", fact: privately-fostered, x-near: "London: Level 3, matrix p4"}
         near-breakdown:
-          {says: "The child is still at home, but carers say that they cannot go on looking after them",
+          {says: "The child is still at home, but carers say that they cannot go on or that the family is close to breaking down",
            response: child-in-need, fact: significant-welfare-concern, x-near: "London: Level 3, matrix p6; Oxfordshire: Level 4, p24"}
         homeless-16-or-17:
-          {says: "The young person has left home and has nowhere safe to stay",
+          {says: "A young person aged 16 or 17 is homeless or about to be, even if friends put them up for now",
            if-younger: who-cares/worse,
            response: child-in-need, ages: "16-17", fact: homeless-at-16-or-17, x-near: "London: Level 4, matrix p6; Oxfordshire: Level 4, p21"}
         arrived-alone:
@@ -1205,20 +1212,20 @@ thresholds:
           {says: "The child is passed between homes, with no steady carer",
            response: child-in-need, x-near: "London: Level 3, matrix p11; Oxfordshire: Level 3, p33"}
         care-needed-soon:
-          {says: "The child's only carer will soon be in hospital or prison, and nobody can take over",
+          {says: "The child is safe for now, but will soon have nobody to look after them, such as when a carer is in hospital or prison",
            response: child-in-need, fact: significant-welfare-concern}
         court-request:
           {says: "A court has asked the council to report on the child's welfare or circumstances",
            step: "Send the court's order to children's social care today, with the date that the report is due.",
            response: child-in-need}
         in-custody:
-          {says: "The child is in custody, or is about to leave it",
+          {says: "The child is in custody or on remand, or is about to be released",
            response: child-in-need, ages: "10+"}
         abandoned:
           {says: "Carers have left or thrown out the child, and nobody is looking after them",
            response: child-protection, fact: nobody-to-care, x-near: "London: Level 4, matrix p6; Oxfordshire: Level 4, p33"}
         carer-unavailable:
-          {says: "The child's only carer has died or is in hospital or custody, and nobody can take over",
+          {says: "The child's only carer has died or is in hospital or custody, and nobody can take over today",
            response: child-protection, fact: nobody-to-care, x-near: "London: Level 4, matrix p6; Oxfordshire: Level 4, p33"}
         sleeping-rough:
           {says: "The child is sleeping rough or staying with strangers, without a carer",
@@ -1273,11 +1280,8 @@ thresholds:
           {says: "Low income, debt or losing work is putting the family under strain",
            response: early-help, x-near: "Oxfordshire: Level 2, p37"}
         goes-without:
-          {says: "Debt or low income means that the family often cannot afford food or heating",
+          {says: "Debt, gambling or low income means that the family often cannot afford food or heating",
            response: targeted-help, fact: additional-need, x-near: "Oxfordshire: Level 3, p37"}
-        gambling:
-          {says: "Gambling by someone at home is using up money that the family needs",
-           response: targeted-help}
         no-means:
           {says: "The family has nothing to live on and cannot claim benefits because of immigration status",
            response: child-in-need, fact: significant-welfare-concern, x-near: "London: Level 3, matrix p11; Oxfordshire: Level 4, p37"}
@@ -1293,7 +1297,7 @@ thresholds:
       cite: *model
       indicators:
         joins-in:
-          {says: "The family knows people nearby and uses local services when needed",
+          {says: "The family knows people nearby or is settling in well, and uses local services when needed",
            response: universal, x-near: "London: Level 1, matrix p11; Oxfordshire: Level 1, p38"}
         hard-to-reach-services:
           {says: "Language, transport or being new to the area makes it hard for the family to use services",
@@ -1302,14 +1306,11 @@ thresholds:
           {says: "The child has few chances to join clubs, groups or activities",
            response: early-help, x-near: "Oxfordshire: Level 2, p32"}
         feels-unsafe:
-          {says: "The family sometimes feels unsafe or unwelcome where they live",
+          {says: "The family sometimes feels unsafe or unwelcome, or the child is still upset after a crime or hate incident nearby",
            response: early-help, x-near: "London: Level 2, matrix p11; Oxfordshire: Level 2, p38"}
         uncertain-status:
           {says: "Waiting for an asylum or immigration decision is putting the family under strain",
            response: early-help, x-near: "London: Level 2, matrix p11; Oxfordshire: Level 2, p35"}
-        victim-of-crime:
-          {says: "The child is still upset after a crime or hate incident outside the home, and carers are supportive",
-           response: early-help}
         cut-off:
           {says: "The family has no support and uses almost no services, so the child misses out",
            response: targeted-help, x-near: "London: Level 3, matrix p11; Oxfordshire: Level 3, p38"}
@@ -1377,10 +1378,10 @@ thresholds:
           {says: "The family has 3 or more separate difficulties, which need help from different services",
            response: targeted-help}
         home-from-care:
-          {says: "The child has come home from care in the past year",
+          {says: "The child is about to come home from care, or did so in the past year",
            response: child-in-need, fact: returned-from-care, x-near: "Oxfordshire: Level 4, p29"}
         no-better:
-          {says: "The same worries about the child's care keep returning despite help from several services",
+          {says: "Serious problems, or concerns about the child's care, continue after months of targeted early help or help from several services",
            response: child-in-need, x-near: "London: Level 3, matrix p12; Oxfordshire: Level 3b, p12"}
         help-refused:
           {says: "Carers keep turning down help that the child needs, and things are getting worse",

@@ -92,3 +92,14 @@ thresholds:
       count: {of: *adult-risks, different: true, from: child-in-need, at-least: 3}
       response: child-in-need
       cite: *model
+    # Each sign leads to a referral by itself. An observer seldom sees the exploitation, so together they are enough to suspect it.
+    signs-of-exploitation:
+      name: 3 or more different signs of exploitation in 3 months
+      count:
+        of: [exploitation/unexplained-phones, exploitation/targeted, exploitation/adults-homes, exploitation/older-partner, missing/*]
+        different: true
+        from: child-in-need
+        at-least: 3
+        months: 3
+      response: child-protection
+      cite: *model
