@@ -13,7 +13,8 @@ SAFEGUARD_DEFINE_QUARK (additions_quark, "safeguard-added-fields")
 static const GPtrArray *
 peek_additions (const SafeguardKind *kind, SafeguardPolicy *policy)
 {
-  if (kind->is_about_child)
+  /* Concerns and incidents get their fields from other sections. */
+  if (kind->needs_review != NULL)
     return NULL;
   if (g_object_get_qdata (G_OBJECT (policy), additions_quark ()) == NULL)
     {

@@ -43,8 +43,7 @@ static const SafeguardItemParts danger_step = {
 static const SafeguardItemParts harm_step = {
     .id = "check-for-harm",
     .name = "Check for a new concern about a child",
-    .to_do_label = "Check whether an entry is a new concern about a child. If so, tell children's "
-                   "social care today.",
+    .to_do_label = "If an entry shows a new concern about a child, tell children's social care.",
     .why = "An entry may describe harm to a child.",
     .urgency = SAFEGUARD_URGENCY_TODAY,
 };
@@ -134,7 +133,9 @@ ask_for_note (SafeguardResult *result, SafeguardEvent *event)
 {
   const GPtrArray *versions = safeguard_history_get_versions (result->context.history);
 
-  for (guint i = versions->len; i-- > 0 && versions->pdata[i] != event;)
+  for (guint i = versions->len; i-- > 0
+                                && !g_str_equal (safeguard_event_get_id (versions->pdata[i]),
+                                                 safeguard_event_get_id (event));)
     if (safeguard_event_is_note (versions->pdata[i])
         && safeguard_history_find (result->context.history,
                                    safeguard_event_get_id (versions->pdata[i]))

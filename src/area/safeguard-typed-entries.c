@@ -211,6 +211,47 @@ add_row (SafeguardResult *result, const SafeguardTypedEntries *self, SafeguardEv
     }
 }
 
+/* The position of the field that has a number for @use in @row, or -1. */
+static int
+find_number (const SafeguardTypedEntries *self, guint row, SafeguardYearUse use, double *number)
+{
+  for (guint i = 0; i < self->type->n_fields; i++)
+    if (self->type->fields[i].use == use)
+      {
+        SafeguardListingCell cell = safeguard_listing_read_cell (self->table, row, i + 1);
+
+        *number = cell.number;
+        return cell.has_number ? (int)i : -1;
+      }
+
+  return -1;
+}
+
+/* The report gives these as shares, so a part that exceeds its whole must be a typo. */
+static void
+check_shares (SafeguardResult *result, const SafeguardTypedEntries *self, guint row)
+{
+  static const SafeguardYearUse shares[][2] = {
+      {SAFEGUARD_USE_AUDIT_GOOD, SAFEGUARD_USE_AUDIT_CASES},
+      {SAFEGUARD_USE_COURSE_RESPONDED, SAFEGUARD_USE_COURSE_SURVEYED},
+      {SAFEGUARD_USE_COURSE_CHANGED, SAFEGUARD_USE_COURSE_RESPONDED},
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (shares); i++)
+    {
+      double n_part = 0, n_whole = 0;
+      int part = find_number (self, row, shares[i][0], &n_part);
+      int whole = find_number (self, row, shares[i][1], &n_whole);
+
+      if (part >= 0 && whole >= 0 && n_part > n_whole)
+        safeguard_result_take_warning (
+            result,
+            g_strdup_printf ("In entry %s, \"%s\" is more than \"%s\". Check both numbers.",
+                             safeguard_event_get_id (self->events->pdata[row]),
+                             self->type->fields[part].name, self->type->fields[whole].name));
+    }
+}
+
 static void
 take_entries (SafeguardResult *result, const SafeguardTypedEvent *type, GPtrArray *events)
 {
@@ -226,7 +267,10 @@ take_entries (SafeguardResult *result, const SafeguardTypedEvent *type, GPtrArra
   *self = (SafeguardTypedEntries){type, events, new_table (type, type->id, type->title)};
   g_ptr_array_add (all, self);
   for (guint i = 0; i < events->len; i++)
-    add_row (result, self, events->pdata[i]);
+    {
+      add_row (result, self, events->pdata[i]);
+      check_shares (result, self, i);
+    }
 }
 
 static void

@@ -9,7 +9,6 @@
 #include "safeguard-composer-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-paper-writers-private.h"
-#include "safeguard-policy-layouts-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-record-sections-private.h"
 #include "safeguard-wording-private.h"
@@ -188,18 +187,6 @@ check_wording (const SafeguardDocumentType *type, SafeguardResult *result, GErro
   return safeguard_issue_log_check (log, error);
 }
 
-/* A wrong name in a pack's document can be the reason why the record does not offer it. */
-static gboolean
-check_names (const char *document, SafeguardResult *result, GError **error)
-{
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-
-  safeguard_layouts_check_names (safeguard_policy_peek_layers (result->context.policy), document,
-                                 log);
-
-  return safeguard_issue_log_check (log, error);
-}
-
 /* Sets @id to the party that @to means, if the document is addressed to one. */
 static gboolean
 check_to (const SafeguardDocumentType *type,
@@ -262,7 +249,7 @@ safeguard_documents_make (SafeguardResult *result,
                           SafeguardDocumentInfo **made,
                           GError **error)
 {
-  if (!check_names (choice->name, result, error))
+  if (!safeguard_pack_document_check_ready (choice->name, result, error))
     return NULL;
 
   g_autoptr (GArray) offered = list_types (result);

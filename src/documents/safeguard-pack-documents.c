@@ -4,6 +4,7 @@
 
 #include "safeguard-layouts-private.h"
 #include "safeguard-name-key-private.h"
+#include "safeguard-policy-layouts-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-proceeding-private.h"
 #include "safeguard-typed-entries-private.h"
@@ -181,13 +182,54 @@ allows (const SafeguardNode *layout, const char *key, const char *value)
          || g_strcmp0 (safeguard_node_say (layout, key), value) == 0;
 }
 
+static gboolean
+is_for_record (const SafeguardNode *layout, SafeguardResult *result)
+{
+  const SafeguardProceedingRuling *process
+      = safeguard_result_find_part (result, SAFEGUARD_TYPE_WORKSTREAM_RULING);
+
+  return allows (layout, "kind", result->kind->name)
+         && allows (layout, "process",
+                    process != NULL ? safeguard_procedure_get_id (process->procedure) : "");
+}
+
+static gboolean
+lacks_table (const SafeguardNode *layout, SafeguardResult *result)
+{
+  return safeguard_node_say (layout, "needs") != NULL
+         && find_table (result, layout, "needs") == NULL;
+}
+
+gboolean
+safeguard_pack_document_check_ready (const char *name, SafeguardResult *result, GError **error)
+{
+  const SafeguardLayers *layers = safeguard_policy_peek_layers (result->context.policy);
+  g_autoptr (GPtrArray) layouts = safeguard_layouts_list (layers);
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+
+  safeguard_layouts_check_names (layers, name, log);
+  if (!safeguard_issue_log_check (log, error))
+    return FALSE;
+  for (guint i = 0; i < layouts->len; i++)
+    {
+      const SafeguardNode *layout = layouts->pdata[i];
+
+      if (g_str_equal (layout->key, name) && is_for_record (layout, result)
+          && lacks_table (layout, result))
+        return safeguard_field_error_with_remedy (
+            error, SAFEGUARD_ERROR_WRONG_VALUE, "name", "Add those entries first.",
+            "'%s' needs the table '%s', but the record has no entries for it", name,
+            safeguard_node_say (layout, "needs"));
+    }
+
+  return TRUE;
+}
+
 void
 safeguard_pack_documents_list (SafeguardResult *result, GArray *out)
 {
   g_autoptr (GPtrArray) layouts
       = safeguard_layouts_list (safeguard_policy_peek_layers (result->context.policy));
-  const SafeguardProceedingRuling *process
-      = safeguard_result_find_part (result, SAFEGUARD_TYPE_WORKSTREAM_RULING);
 
   for (guint i = 0; i < layouts->len; i++)
     {
@@ -199,11 +241,8 @@ safeguard_pack_documents_list (SafeguardResult *result, GArray *out)
              .compose = compose,
              .layout = layout};
 
-      if (safeguard_node_say (layout, "name") != NULL && allows (layout, "kind", result->kind->name)
-          && allows (layout, "process",
-                     process != NULL ? safeguard_procedure_get_id (process->procedure) : "")
-          && (safeguard_node_get (layout, "needs") == NULL
-              || find_table (result, layout, "needs") != NULL))
+      if (safeguard_node_say (layout, "name") != NULL && is_for_record (layout, result)
+          && !lacks_table (layout, result))
         g_array_append_val (out, type);
     }
 }

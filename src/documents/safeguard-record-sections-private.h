@@ -27,3 +27,7 @@ void safeguard_pack_document_list_subjects (const SafeguardNode *layout,
 void safeguard_pack_document_check (const SafeguardNode *layout,
                                     SafeguardResult *result,
                                     SafeguardIssueLog *log);
+/* Fails if @name is a pack's document that has a wrong name in it, or needs a table that the record
+ * lacks. */
+gboolean
+safeguard_pack_document_check_ready (const char *name, SafeguardResult *result, GError **error);

@@ -3374,6 +3374,7 @@ governance:
       cite: {document: arrangements, section: Governance arrangements, paragraph: Practice Improvement Partnership}
     guidance-communicated:
       name: Send practitioner bulletins and seven-minute guides to the whole partnership
+      note: this is the group's part in the partnership's communications
       of: [practice-improvement]
       set: functions
       cite: {document: arrangements, section: Governance arrangements, paragraph: Practice Improvement Partnership}

@@ -19,3 +19,5 @@ SafeguardPolicy *safeguard_policy_compile_with (SafeguardLayers *layers,
 void safeguard_layers_drop_outlines (SafeguardLayers *layers);
 /* The pack with the processes that libsafeguard suggests. */
 SafeguardPack *safeguard_model_peek_processes (void);
+/* Checks that each `adds-to` for a process names an act of the area or of the model. */
+void safeguard_layers_check_added_acts (const SafeguardLayers *layers, SafeguardIssueLog *log);

@@ -4,6 +4,8 @@
 
 #include "safeguard-amendment-private.h"
 #include "safeguard-model-left-out-private.h"
+#include "safeguard-nearest-private.h"
+#include "safeguard-record-names-private.h"
 #include "safeguard-topics-private.h"
 
 #define PROCEDURES "governance.procedures"
@@ -120,16 +122,73 @@ safeguard_policy_with_processes (SafeguardPolicy *self, GError **error)
   return safeguard_policy_on ((SafeguardPolicy *)kept, layers);
 }
 
-/* Whether a layer above @layer gives stages to a process called @id. */
+static void
+add_act_ids (SafeguardPack *pack, GStrvBuilder *out)
+{
+  const SafeguardNode *procedures = safeguard_pack_find (pack, PROCEDURES);
+
+  if (procedures == NULL)
+    return;
+  SAFEGUARD_NODE_FOREACH (procedure, procedures)
+    if (safeguard_node_get (procedure, "acts") != NULL)
+      SAFEGUARD_NODE_FOREACH (act, safeguard_node_get (procedure, "acts"))
+        {
+          const char *id = act->key != NULL ? act->key : safeguard_node_say (act, "id");
+
+          if (id != NULL && !has_alias (act, "opened"))
+            g_strv_builder_add (out, id);
+        }
+}
+
+void
+safeguard_layers_check_added_acts (const SafeguardLayers *layers, SafeguardIssueLog *log)
+{
+  /* The governance rules report any other problem in this section. */
+  g_autoptr (SafeguardIssueLog) others = safeguard_issue_log_new (FALSE);
+  g_autoptr (GArray) rules = safeguard_layers_collect (layers, "governance.events", others);
+
+  for (guint i = 0; i < rules->len; i++)
+    {
+      const SafeguardNode *node = g_array_index (rules, SafeguardRule, i).node;
+      const char *act = safeguard_node_say (node, "adds-to");
+
+      if (act == NULL || g_strcmp0 (safeguard_node_say (node, "kind"), "process") != 0)
+        continue;
+
+      g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+      g_auto (GStrv) built_in = safeguard_record_names_list_events ("process");
+
+      g_strv_builder_addv (builder, (const char **)built_in);
+      add_act_ids (safeguard_model_peek_processes (), builder);
+      for (guint j = 0; j < safeguard_layers_get_n_packs (layers); j++)
+        add_act_ids (safeguard_layers_get_pack (layers, j), builder);
+
+      g_auto (GStrv) ids = g_strv_builder_end (builder);
+      const char *table = g_array_index (rules, SafeguardRule, i).id;
+
+      if (!g_strv_contains ((const char *const *)ids, act))
+        safeguard_node_complain (safeguard_node_get (node, "adds-to"), log,
+                                 SAFEGUARD_ERROR_WRONG_VALUE,
+                                 safeguard_nearest (act, (const char *const *)ids),
+                                 "no process records the event '%.60s'", act);
+      else if (g_strv_contains ((const char *const *)ids, table))
+        safeguard_node_complain (
+            node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+            "'%.60s' needs another id, because an event of a process has this one", table);
+    }
+}
+
+/* Whether another layer gives stages to a process called @id. A lower layer counts too, so that
+ * adopting an old edition cannot weaken today's national process. */
 static gboolean
 is_redefined (const SafeguardLayers *layers, guint layer, const char *id)
 {
-  while (++layer < safeguard_layers_get_n_packs (layers))
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
     {
       const SafeguardNode *procedures
-          = safeguard_pack_find (safeguard_layers_get_pack (layers, layer), PROCEDURES);
+          = safeguard_pack_find (safeguard_layers_get_pack (layers, i), PROCEDURES);
 
-      if (procedures != NULL)
+      if (i != layer && procedures != NULL)
         SAFEGUARD_NODE_FOREACH (own, procedures)
           if (safeguard_node_get (own, "stages") != NULL
               && (g_strcmp0 (own->key, id) == 0 || has_alias (own, id)))

@@ -280,6 +280,7 @@ compile_rooms (SafeguardPolicy *self, SafeguardIssueLog *log)
     }
   compile_particulars (self, log);
   safeguard_timescales_tell_switched_off (self->timescales, log);
+  safeguard_layers_check_added_acts (self->layers, log);
 }
 
 /* What the rooms stand on; FALSE if it has an error. */

@@ -181,7 +181,8 @@ safeguard_typed_event_forbid (const SafeguardTypedEvent *self,
 static void
 read_owner (SafeguardTypedEvent *self, SafeguardIssueLog *log)
 {
-  static const char *const kinds[] = {"partnership", "meeting", "fund", "audit", "risk", NULL};
+  static const char *const kinds[]
+      = {"partnership", "meeting", "fund", "audit", "risk", "dispute", "process", NULL};
   const SafeguardNode *kind = safeguard_node_get (self->node, "kind");
   int position = kind != NULL ? safeguard_node_as_choice (kind, kinds, log) : 0;
 
@@ -193,7 +194,10 @@ read_owner (SafeguardTypedEvent *self, SafeguardIssueLog *log)
   const SafeguardNode *event = position > 0 ? safeguard_node_require (self->node, "adds-to", log)
                                             : safeguard_node_get (self->node, "adds-to");
 
-  if (safeguard_node_as_choice (event, (const char *const *)events, log) >= 0)
+  /* Only the policy knows the suggested processes, so it checks the names of their acts. */
+  if (g_str_equal (kinds[position], "process")
+          ? safeguard_node_as_id (event, log) != NULL
+          : safeguard_node_as_choice (event, (const char *const *)events, log) >= 0)
     {
       self->kind = kinds[position];
       self->adds_to = event->text;

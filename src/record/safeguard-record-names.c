@@ -10,12 +10,16 @@
 
 static const struct
 {
-  const char *kind, *tables;
-  const char *events; /* NULL if the packs define them */
+  const char *kind;
+  const char *tables, *events; /* each may be NULL */
 } kinds[] = {
     {"concern", "chronology"},
     {"incident", "children councils returns"},
-    {"dispute", "stages"},
+    {"dispute", "stages",
+     "acknowledged adviser-commissioned adviser-reported at-risk at-risk-ended decided escalated "
+     "immediate-risk immediate-risk-ended mediated partners-split paused raised redated reopened "
+     "resolved responded resumed withdrawn"},
+    {"process", NULL, "opened"},
     {"meeting", "attendance decisions matters-arising",
      "action-reviewed apologies arrived attended cancelled decision decision-confirmed discussion "
      "interest-declared item left opened planned signed-off vote"},
@@ -55,7 +59,7 @@ safeguard_record_names_list_tables (const char *kind)
   g_autoptr (GString) names = g_string_new (COMMON_TABLES);
 
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
-    if (kind == NULL || g_str_equal (kinds[i].kind, kind))
+    if ((kind == NULL || g_str_equal (kinds[i].kind, kind)) && kinds[i].tables != NULL)
       g_string_append_printf (names, " %s", kinds[i].tables);
 
   return g_strsplit (names->str, " ", -1);

@@ -2,6 +2,7 @@
 """The fields that a pack adds to built-in events, to a process's opening, and to a concern's events."""
 import json
 import pathlib
+import re
 import tempfile
 import unittest
 from datetime import date
@@ -22,6 +23,8 @@ HISTORIES = {
               ('return-requested', {'agencies': ['police'], 'due': '2026-12-20'}),
               ('return-received', {'by': 'police', 'voice': 'Met'}),
               ('moderated', {'agency': 'police', 'voice': 'Not met'})],
+    'dispute': [('raised', {'by': 'school', 'parties': ['school', 'police']}), ('escalated', {})],
+    'process': [('opened', {'process': 'training'}), ('training-held', {'attended': 9})],
     'risk': [('raised', {'what': 'Vacancies', 'likelihood': 2, 'impact': 2}), ('reviewed', {})],
     'partnership': [('opened', {}), ('priority-set', {'priority': 'Neglect'})]}
 
@@ -117,8 +120,10 @@ class BuiltInEvents(unittest.TestCase):
     def test_a_pack_can_name_every_built_in_event_and_table(self):
         """If this fails, add the name to src/record/safeguard-record-names.c."""
         def built_in(kind):
+            if kind == 'process':
+                return ['opened', 'note', 'training-evaluated']
             return [name for name in make(PLAIN, kind).list_event_types()
-                    if name != 'step-done' and not name.startswith('trainer') and not name.endswith('-reported')]
+                    if not re.fullmatch('step-done|imported|trainer.*|.*-reported', name)]
 
         area = add_to_all(built_in, remark=REMARK)
         for kind in HISTORIES:
@@ -135,6 +140,7 @@ class BuiltInEvents(unittest.TestCase):
         day = {'name': 'Day', 'type': 'date', 'due-for': 'opened'}
         for id_, keys, name in (('own', {'kind': 'meeting', 'adds-to': 'opend'}, 'opend'),
                                 ('own', {'kind': 'meting', 'adds-to': 'opened'}, 'meting'),
+                                ('own', {'kind': 'process', 'adds-to': 'training-hled'}, 'training-hled'),
                                 ('own', {'kind': 'fund'}, 'adds-to'), ('appointed', {}, 'adds-to'),
                                 ('attendance', {'kind': 'meeting', 'adds-to': 'attended'}, 'attendance'),
                                 ('own', {'fields': {'day': day}}, 'due-for'), ('own', {'register': 'posts'}, 'posts'),

@@ -10,6 +10,7 @@ import unittest
 from datetime import date
 
 import safeguard
+from results import not_empty
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 STOCKPORT_2010 = safeguard.Area.open('stockport', now='2011-01-10T12:00')
@@ -40,11 +41,12 @@ def process(area, name, *events, **opened):
 
 
 def to_do(record):
-    return {item.act: item for item in record.evaluate().checklist if item.state in ('due', 'overdue')}
+    return {item.act: item for item in not_empty(record.evaluate()).checklist if item.state in ('due', 'overdue')}
 
 
 def advice(record):
-    return ' '.join(item.to_do_label for item in record.evaluate().checklist if item.state in ('due', 'overdue'))
+    return ' '.join(item.to_do_label for item in not_empty(record.evaluate()).checklist
+                    if item.state in ('due', 'overdue'))
 
 
 def due(record):
@@ -380,6 +382,7 @@ class Systems(unittest.TestCase):
         self.assert_found(SALFORD, 'directory', 'Stakeholder Directory', 'section 3.2')
 
     def test_communications(self):
+        self.assert_found(STOCKPORT, 'communications', 'bulletins', 'Governance arrangements')
         self.assert_found(CHESHIRE, 'communications', 'communication strategy', 'section 3.7')
         self.assert_found(STOCKPORT_2017, 'communications', 'communication', 'Communication Sub Group')
 

@@ -6,6 +6,7 @@ import unittest
 from datetime import date
 
 import safeguard
+from results import not_empty
 
 PACK = """
 safeguard-pack: 1
@@ -79,7 +80,7 @@ def rows(record, table):
 
 
 def to_do(record):
-    return [(item.act, item.due) for item in record.evaluate().checklist if item.state in ('due', 'overdue')]
+    return [(item.act, item.due) for item in not_empty(record.evaluate()).checklist if item.state in ('due', 'overdue')]
 
 
 class FieldTest(unittest.TestCase):
@@ -129,6 +130,21 @@ class FieldTest(unittest.TestCase):
     def test_an_areas_own_process_is_not_merged_with_our_outline(self):
         area = load(PACK.replace('hull', 'salford').replace('    campaign:', '    training:'), 'salford')
         self.assertEqual(to_do(process('training', area)), [('stall-held', None)])
+
+    def test_an_adopted_outline_does_not_change_a_national_process(self):
+        for edition, name in ('2010', 'child-death-review'), ('2017', 'allegation'):
+            area = load(PACK.split('governance:')[0].replace('hull', 'stockport')
+                        + f'adopts: {{edition: stockport-{edition}, by: the executive}}', 'stockport')
+            own, national = ([item.to_do_label for item in process(name, one).evaluate().checklist]
+                             for one in (area, AREA))
+            self.assertGreater(len(own), 3)
+            self.assertEqual(own, national)
+
+    def test_a_part_that_exceeds_its_whole_is_queried(self):
+        for good in 5, 6:
+            record = process('audit')
+            record.add('audit-conducted', cases=5, good=good)
+            self.assertEqual('Check both numbers' in ' '.join(record.evaluate().summary.notices), good > 5)
 
     def test_a_review_can_have_fields(self):
         area = open_area('governance:', """reviews:
@@ -273,6 +289,10 @@ class DocumentTest(unittest.TestCase):
         for table in 'stall-held', 'actions', 'training-held':
             record = process(area=open_area('fields: [cost, heard]', 'table: ' + table))
             self.assertIn(b'Latest stall', record.document('campaign-report', 'html'))
+
+    def test_a_document_says_which_table_it_needs(self):
+        with self.assertRaisesRegex(safeguard.Error, "the table 'actions'"):
+            process().document('action-plan')
 
     def test_a_wrong_subject_is_named(self):
         record = process(area=open_area('process: campaign', 'needs: stall-held\n    for-each: plase'))

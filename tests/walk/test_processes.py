@@ -26,7 +26,11 @@ class ProcessWalk(unittest.TestCase):
             act = next(act for act in acts if done.count(act) < 2)
             self.assertIn(act, [step.act for step in result.next_steps])
             fields = fill(record.describe(act), today, rng, 1)
-            record.add(act, {name: value for name, value in fields.items() if name != 'by'})
+            fields.pop('by', None)
+            # A part cannot exceed its whole.
+            fields.update({name: 5 for name in ('cases', 'good', 'surveyed', 'responded', 'changed-practice')
+                           if isinstance(fields.get(name), int)})
+            record.add(act, fields)
             done.append(act)
         self.assertTrue(done)
         self.assertNotIn('event-not-counted', [finding.code for finding in result.findings])
