@@ -5,6 +5,7 @@ import unittest
 
 import safeguard
 from safeguard import Area
+from results import not_empty
 
 AREA = Area.open('rutland', now='2026-12-28')
 START = '2026-06-01'
@@ -30,7 +31,7 @@ def rows(result, table, *columns):
 
 
 def states(result):
-    return {item.id: item.state for item in result.checklist if item.section == 'Actions'}
+    return {item.id: item.state for item in not_empty(result).checklist if item.section == 'Actions'}
 
 
 def make_meeting(*agencies):

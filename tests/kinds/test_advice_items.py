@@ -4,6 +4,7 @@ import unittest
 
 import safeguard
 from advice import NO_HARM, NOW, concern, list_signs
+from results import not_empty
 
 APPROVED = {'covers': ['e1'], 'approved-by': 'team manager', 'reason': 'The checks found no harm'}
 
@@ -13,7 +14,7 @@ def on(day, act='facts', **fields):
 
 
 def items(record):
-    return {item.id: item for item in record.evaluate().checklist}
+    return {item.id: item for item in not_empty(record.evaluate()).checklist}
 
 
 def list_open(record):
@@ -136,7 +137,7 @@ class AdviceItemsTest(unittest.TestCase):
         record.add('referral-received')
         before = record.evaluate().summary.headline
         record.add('referral-decided')
-        self.assertNotEqual(record.evaluate().summary.headline, before)
+        self.assertNotIn(record.evaluate().summary.headline, (before, '', None))
 
     def test_a_conference_overtakes_the_discussion_of_earlier_reports(self):
         record = concern(on(1, significant_harm=True, child_protection_plan=True), on(1, 'referral-received'))
@@ -172,7 +173,7 @@ class AdviceItemsTest(unittest.TestCase):
 
 
 def list_steps(*events):
-    return [step.checklist_id for step in concern(*events).evaluate().summary.steps]
+    return [step.checklist_id for step in not_empty(concern(*events).evaluate()).summary.steps]
 
 
 class MovingOnTest(unittest.TestCase):

@@ -8,16 +8,17 @@ import unittest
 from datetime import date
 
 from safeguard import Area, Door
+from results import not_empty
 
 PARTNERS = ('local-authority', 'health', 'police')
 
 
 def items(record, at=None):
-    return {item.id: item for item in record.evaluate(at).checklist}
+    return {item.id: item for item in not_empty(record.evaluate(at)).checklist}
 
 
 def steps(record, at=None):
-    return [step.checklist_id for step in record.evaluate(at).summary.steps]
+    return [step.checklist_id for step in not_empty(record.evaluate(at)).summary.steps]
 
 
 def meeting_of(agencies, start='2026-11-10', body='executive'):

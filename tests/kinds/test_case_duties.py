@@ -5,6 +5,7 @@ import tempfile
 import unittest
 
 import safeguard
+from results import not_empty
 
 NOW = '2026-12-30T12:00'
 AREA = safeguard.Area.open('rutland', now=NOW)
@@ -33,7 +34,7 @@ class Case:
         return self.record.evaluate(at=self.day + 'T16:00')
 
     def items(self, *states):
-        return {item.id.split('@')[0]: item for item in self.result.checklist if item.state in states}
+        return {item.id.split('@')[0]: item for item in not_empty(self.result).checklist if item.state in states}
 
     @property
     def tasks(self):

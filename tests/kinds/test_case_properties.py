@@ -209,6 +209,7 @@ class Properties(unittest.TestCase):
             for run in range(20):
                 with self.subTest(check.__name__, run=run):
                     child, fault = check(f'{check.__name__} {run}')
+                    self.assertTrue(child.log and child.record.evaluate().summary.headline)
                     self.assertFalse(fault, child.log)
 
 

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import safeguard
 import yaml
+from results import not_empty
 
 ROOT = Path(__file__).resolve().parents[2]
 OVERLAY = {'safeguard-pack': 1, 'id': 'trial', 'title': 'Invented rules', 'overlays': 'rutland',
@@ -49,7 +50,7 @@ class Case:
 
     @property
     def tasks(self):
-        return {item.id: item for item in self.result.checklist if item.state in ('due', 'overdue')}
+        return {item.id: item for item in not_empty(self.result).checklist if item.state in ('due', 'overdue')}
 
     @property
     def urgent(self):
@@ -167,6 +168,7 @@ class Stages(unittest.TestCase):
         case = Case(abuse=True)
         case.add('referral-received')
         case.add('strategy-discussion', enquiry=False)
+        self.assertIn('assessment', case.tasks)
         self.assertEqual(case.urgent, set())
         self.assertNotIn('initial-conference', case.tasks)
 

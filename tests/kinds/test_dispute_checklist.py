@@ -6,6 +6,7 @@ import unittest
 from pathlib import Path
 
 import safeguard
+from results import not_empty
 
 AREA = safeguard.Area.open('rutland', now='2026-11-05')
 OVERLAY = '''safeguard-pack: 1
@@ -40,7 +41,7 @@ def raised(area=AREA, **fields):
 
 
 def items(record):
-    return {item.id: item for item in record.evaluate().checklist}
+    return {item.id: item for item in not_empty(record.evaluate()).checklist}
 
 
 def first_step(record):

@@ -8,6 +8,7 @@ import re
 import unittest
 
 from safeguard import Area
+from results import not_empty
 
 
 def event(name, **fields):
@@ -58,7 +59,7 @@ def play(history):
 # What must be true.
 
 def open_items(result):
-    return [item for item in result.checklist if item.state in ('due', 'overdue')]
+    return [item for item in not_empty(result).checklist if item.state in ('due', 'overdue')]
 
 
 def step_of(item):

@@ -44,7 +44,8 @@ class HonestAnswersTest(unittest.TestCase):
         fields = concern(area=area).describe('facts')['properties']
         del fields['happened-again']  # It is about a record's entries, not the child.
         flags = [name for name, field in fields.items() if ['yes'] in [one['enum'] for one in field.get('oneOf', [])]]
-        lower = []
+        truths, lower = list(truths), []
+        self.assertTrue(flags and truths)
         for truth in truths:
             whole, answers = {**dict.fromkeys(flags, False), **truth}, dict.fromkeys(known, True)
             while True:

@@ -8,6 +8,7 @@ import tempfile
 import unittest
 
 import safeguard
+from results import not_empty
 
 TODAY = '2026-11-10'
 AREA = safeguard.Area.open('rutland', now=TODAY + 'T18:00')
@@ -41,11 +42,11 @@ def summary(record):
 
 
 def due(record):
-    return {clock.id: str(clock.due) for clock in record.evaluate().due}
+    return {clock.id: str(clock.due) for clock in not_empty(record.evaluate()).due}
 
 
 def to_do(record):
-    return {item.id for item in record.evaluate().checklist if item.state in ('due', 'overdue')}
+    return {item.id for item in not_empty(record.evaluate()).checklist if item.state in ('due', 'overdue')}
 
 
 def offered(record):
@@ -127,6 +128,7 @@ class ChangedReviews(unittest.TestCase):
     def test_publishing_an_owed_report_after_closure_is_not_a_breach(self):
         result = make('incident', *self.WRITTEN, event('review-closed', 7),
                       event('local-review-published', 9)).evaluate()
+        self.assertTrue(result.findings)
         self.assertNotIn('act-after-closure', {finding.code for finding in result.findings})
 
     def test_a_national_review_is_discussed(self):

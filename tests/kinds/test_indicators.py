@@ -8,6 +8,7 @@ import unittest
 from pathlib import Path
 
 import safeguard
+from results import not_empty
 
 NOW = '2026-12-22T12:00'
 AREA = safeguard.Area.open('rutland', now=NOW)
@@ -44,7 +45,7 @@ def make(*events, area=AREA):
 
 
 def open_acts(record):
-    return [item.act for item in record.evaluate().checklist if item.state in ('due', 'overdue')]
+    return [item.act for item in not_empty(record.evaluate()).checklist if item.state in ('due', 'overdue')]
 
 
 def with_overlay(text, council='rutland'):

@@ -8,6 +8,7 @@ import unittest
 
 import safeguard
 from advice import NO_HARM, NOW, concern, list_signs, summarise
+from results import not_empty
 
 DOOR = safeguard.Door()
 RULED_OUT = {**NO_HARM, 'at': '2026-12-10'}
@@ -162,7 +163,7 @@ def contacts(*days):
 
 
 def list_items(record, rule):
-    return [item for item in record.evaluate().checklist if item.id.startswith(rule)]
+    return [item for item in not_empty(record.evaluate()).checklist if item.id.startswith(rule)]
 
 
 def list_states(record, rule):

@@ -5,6 +5,7 @@ import re
 import unittest
 
 import safeguard
+from results import not_empty
 
 AREA = safeguard.Area.open('rutland', now='2026-10-01')
 PARTNERS = 'council-delegate', 'health-delegate', 'police-delegate'
@@ -23,7 +24,7 @@ def cells(table, *columns):
 
 
 def open_steps(record, at=None):
-    return [item.id for item in record.evaluate(at).checklist if item.state in ('due', 'overdue')]
+    return [item.id for item in not_empty(record.evaluate(at)).checklist if item.state in ('due', 'overdue')]
 
 
 class Schedule(unittest.TestCase):

@@ -4,6 +4,7 @@ import functools
 import unittest
 
 import safeguard
+from results import not_empty
 
 open_area = functools.cache(safeguard.Area)
 
@@ -15,7 +16,7 @@ def start(area='rutland', opened='2026-04-01', now='2026-12-01'):
 
 
 def items(record):
-    return {item.subject: (item.state, str(item.due)) for item in record.evaluate().checklist}
+    return {item.subject: (item.state, str(item.due)) for item in not_empty(record.evaluate()).checklist}
 
 
 def codes(record):

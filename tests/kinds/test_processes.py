@@ -6,6 +6,7 @@ import unittest
 from datetime import date
 
 import safeguard
+from results import not_empty
 
 SUGGESTED = 'remedies', 'task-and-finish', 'audit', 'policy-review', 'information-request'
 OWN_PACK = """
@@ -41,7 +42,7 @@ def process(name, *events, **options):
 
 
 def to_do(record, *at):
-    return {item.act: item for item in record.evaluate(*at).checklist if item.state in ('due', 'overdue')}
+    return {item.act: item for item in not_empty(record.evaluate(*at)).checklist if item.state in ('due', 'overdue')}
 
 
 def score(number):

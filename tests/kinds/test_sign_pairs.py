@@ -43,6 +43,8 @@ class SignPairsTest(unittest.TestCase):
     maxDiff = None
 
     def check(self, cases):
+        cases = list(cases)
+        self.assertTrue(cases)
         self.assertEqual([(case, loss) for case in cases for loss in find_losses(*case)], [])
 
     def test_every_pair(self):

@@ -6,6 +6,7 @@ import unittest
 from datetime import date, timedelta
 
 import safeguard
+from results import not_empty
 
 NOW = '2026-12-22T12:00'
 AREA = safeguard.Area.open('rutland', now=NOW)
@@ -33,11 +34,15 @@ def make(script):
 
 
 def due(script):
-    return [(clock.id, str(clock.due_day)) for clock in make(script).evaluate().due if clock.due_day]
+    return [(clock.id, str(clock.due_day)) for clock in not_empty(make(script).evaluate()).due if clock.due_day]
+
+
+def by_id(result):
+    return {item.id: item for item in result.checklist}
 
 
 def items(record, at=None):
-    return {item.id: item for item in record.evaluate(at).checklist}
+    return by_id(not_empty(record.evaluate(at)))
 
 
 def random_events(seed):
@@ -54,7 +59,9 @@ class Events(unittest.TestCase):
 
     def test_events_of_funds_and_meetings_are_only_accepted(self):
         for act in ('contribution-due', 'contribution-received', 'executive-met', 'annual-report-published'):
-            self.assertNotIn(act, make(f'{act} 12-01').list_event_types())
+            types = make(f'{act} 12-01').list_event_types()
+            self.assertIn('referral-received', types)
+            self.assertNotIn(act, types)
 
     def test_danger_lasts_until_it_is_recorded_as_over(self):
         for script, danger in (('', True), ('case-closed 12-02', True), ('immediate-danger-ended 12-02', False),
@@ -194,7 +201,7 @@ class Duties(unittest.TestCase):
         for script in scripts:
             record, starts = make(script), {}
             for event in record.current_events:
-                for item in (item for item in items(record).values() if item.started_by):
+                for item in (item for item in by_id(record.evaluate()).values() if item.started_by):
                     self.assertEqual(starts.setdefault(item.id, item.started_by), item.started_by, (item.id, script))
                 record.retract(event['id'], 'Wrong record')
 
@@ -231,12 +238,13 @@ class Duties(unittest.TestCase):
                           'initial-conference/prepare@e1', 'section-47-enquiry'])
 
     def test_an_open_item_never_disappears(self):
+        listed = 0
         for seed in range(60):
             record, before = make(''), {}
             with self.subTest(seed=seed):
                 for event in random_events(seed):
                     record.add(event['type'], at=event['at'])
-                    after = items(record, event['at'] + 'T00:00')
+                    after = by_id(record.evaluate(event['at'] + 'T00:00'))
                     for old in (item for item in before.values() if item.state in OPEN):
                         # A conference takes over the work of a plan that was entered before it on the same date.
                         same = (item for item in after.values() if event['type'] == 'initial-conference-held'
@@ -245,11 +253,13 @@ class Duties(unittest.TestCase):
                         self.assertTrue(new and (new.state in OPEN or new.ended_by or new.ended_because),
                                         (old.id, [(one['type'], one['at']) for one in record.current_events]))
                     before = after
+            listed += len(before)
+        self.assertGreater(listed, 60)
 
     def test_the_order_of_entry_does_not_change_how_steps_ended(self):
         def list_endings(events):
             record = make(','.join(f'{event["type"]} {event["at"][5:]} id=x{i}' for i, event in events))
-            return {(item.act, item.state, item.started_by, item.ended_by) for item in items(record).values()}
+            return {(item.act, item.state, item.started_by, item.ended_by) for item in record.evaluate().checklist}
 
         for seed in range(20):
             # Reports are left out, because only a decision that is entered later answers one.
