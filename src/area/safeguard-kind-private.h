@@ -42,6 +42,9 @@ typedef struct
   /* In an evaluation, the events about actions that were taken out of @history; or NULL. */
   GPtrArray *action_events;
   GPtrArray *notes; /* the same for plain notes, in date order */
+  /* Only in the evaluation of an incident. Otherwise 0. */
+  SafeguardDayNumber incident_day; /* the date by which it was known */
+  gboolean has_harm;               /* a death or serious harm is recorded */
 } SafeguardContext;
 
 typedef struct

@@ -36,9 +36,21 @@ gboolean safeguard_words_suggest_danger (const char *text);
 /* Whether @text plainly says that a child is in danger now. If @is_history, as in an agency's
  * return, words with no tense or date are about the past. */
 gboolean safeguard_words_state_present_danger (const char *text, gboolean is_history);
-/* Whether all the danger in @text, which was written on @written, had happened by @known. */
-gboolean
-safeguard_words_recount_danger (const char *text, const GDate *known, const GDate *written);
+
+typedef enum
+{
+  SAFEGUARD_DANGER_DATE_NONE,    /* the text describes no danger */
+  SAFEGUARD_DANGER_DATE_EARLIER, /* it dates all the danger on or before the incident */
+  SAFEGUARD_DANGER_DATE_NEW,     /* some of the danger is later, or has no date */
+  SAFEGUARD_N_DANGER_DATES,
+} SafeguardDangerDate;
+
+/* Reads @text, which was @written about an incident that was @known by that date. Danger counts
+ * even if it is over. If @counts_harm, so does any harm that has a later date. */
+SafeguardDangerDate safeguard_words_date_danger (const char *text,
+                                                 const GDate *known,
+                                                 const GDate *written,
+                                                 gboolean counts_harm);
 /* Returns the words that say that a child is at risk, or NULL. (transfer full) */
 char *safeguard_words_find_at_risk (const char *text);
 /* Returns @text with spaces in place of "no" wherever "no response" means that an agency has not

@@ -434,16 +434,18 @@ read_date (const GMatchInfo *match, const GDate *written)
   return g_date_get_julian (&date);
 }
 
-static gboolean
-is_recounted (const char *sentence, const GDate *known, const GDate *written)
+/* The latest Julian day that @plain can refer to, or 0 if it has no date. */
+static guint32
+find_latest_date (const char *plain, const GDate *known, const GDate *written)
 {
   SafeguardPattern *const dates[] = {&PATTERN_DATE, &PATTERN_DATE_IN_FIGURES, &PATTERN_YEAR};
-  g_autofree char *plain = normalise (sentence);
-  guint32 latest = 0;
+  guint32 today = g_date_get_julian (written);
+  guint32 latest = has (plain, &PATTERN_RECENTLY)          ? today
+                   : has (plain, &PATTERN_BY_THE_INCIDENT) ? g_date_get_julian (known)
+                   : has (plain, &PATTERN_BEFORE_THIS_YEAR)
+                       ? today - g_date_get_day_of_year (written)
+                       : 0;
 
-  if (has (plain, &PATTERN_JUST_NOW) || has (plain, &PATTERN_STILL_NEWS)
-      || has (plain, &PATTERN_WEEKDAY) || has (plain, &PATTERN_OTHER_CHILD))
-    return FALSE;
   for (guint i = 0; i < G_N_ELEMENTS (dates); i++)
     {
       g_autoptr (GMatchInfo) match = NULL;
@@ -453,15 +455,64 @@ is_recounted (const char *sentence, const GDate *known, const GDate *written)
         latest = MAX (latest, read_date (match, written));
     }
 
-  return latest != 0 ? latest <= g_date_get_julian (known) && has (plain, &PATTERN_PAST_TENSE)
-                     : has (plain, &PATTERN_HARM_DONE);
+  return latest;
 }
 
-gboolean
-safeguard_words_recount_danger (const char *text, const GDate *known, const GDate *written)
+/* Whether @plain is only about what had happened by @known. @otherwise is for words with no date.
+ */
+static gboolean
+is_earlier (const char *plain, const GDate *known, const GDate *written, gboolean otherwise)
 {
-  if (g_date_compare (written, known) < 0 || safeguard_words_state_present_danger (text, TRUE))
+  if (has (plain, &PATTERN_STILL_NEWS) || has (plain, &PATTERN_OTHER_CHILD))
     return FALSE;
+
+  guint32 latest = find_latest_date (plain, known, written);
+
+  return latest != 0 ? latest <= g_date_get_julian (known)
+                     : otherwise && has (plain, &PATTERN_PAST_TENSE);
+}
+
+/* Whether @text says that something at least this serious is happening, or has happened. */
+static gboolean
+reports (const char *text, SafeguardLeadsTo severity)
+{
+  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = taken->pdata[i];
+
+      if ((one->said == SAFEGUARD_SAID_PRESENT || one->said == SAFEGUARD_SAID_PAST)
+          && one->meaning->leads_to >= severity)
+        return TRUE;
+    }
+
+  return says (text, &PATTERN_IN_DANGER_OF) || says (text, &PATTERN_PAST_EMERGENCY);
+}
+
+static void
+append_present_clauses (GString *out, const char *sentence)
+{
+  g_autofree char *plain = blank_out (normalise (sentence), &PATTERN_CONJUNCTION);
+  g_auto (GStrv) clauses = g_strsplit (plain, ",", -1);
+
+  for (guint i = 0; clauses[i] != NULL; i++)
+    if (has (clauses[i], &PATTERN_PRESENT_TENSE))
+      g_string_append_printf (out, "%s. ", clauses[i]);
+}
+
+SafeguardDangerDate
+safeguard_words_date_danger (const char *text,
+                             const GDate *known,
+                             const GDate *written,
+                             gboolean counts_harm)
+{
+  gboolean has_danger = reports (text, SAFEGUARD_LEADS_TO_DANGER);
+
+  if (!has_danger && !counts_harm)
+    return SAFEGUARD_DANGER_DATE_NONE;
+  if (has_danger && safeguard_words_state_present_danger (text, TRUE))
+    return SAFEGUARD_DANGER_DATE_NEW;
 
   g_autofree char *whole = g_strdup (text);
 
@@ -471,29 +522,32 @@ safeguard_words_recount_danger (const char *text, const GDate *known, const GDat
       c[1] = '/';
 
   g_auto (GStrv) sentences = g_strsplit_set (whole, ".;!?\n", -1);
-  g_autoptr (GString) rest = g_string_new (NULL);
-  gboolean has_history = FALSE, is_all_past = is_recounted (whole, known, written);
+  g_autofree char *all = normalise (whole);
+  g_autoptr (GString) rest = g_string_new (NULL), later = g_string_new (NULL);
+  /* A sentence with no date can take its time, or its child, from another. */
+  gboolean is_all_earlier = is_earlier (all, known, written, g_date_compare (written, known) <= 0);
+  gboolean has_history = FALSE;
 
   for (guint i = 0; sentences[i] != NULL; i++)
     {
-      /* A sentence with no date can take its time, or its child, from another. */
-      if (!is_recounted (sentences[i], known, written)
-          || (!says (sentences[i], &PATTERN_PAST) && !is_all_past))
+      g_autofree char *plain = normalise (sentences[i]);
+
+      if (is_earlier (plain, known, written, is_all_earlier))
         {
-          g_string_append_printf (rest, "%s. ", sentences[i]);
+          has_history = TRUE;
+          append_present_clauses (rest, sentences[i]);
           continue;
         }
-
-      g_autofree char *plain = blank_out (normalise (sentences[i]), &PATTERN_CONJUNCTION);
-      g_auto (GStrv) clauses = g_strsplit (plain, ",", -1);
-
-      has_history = TRUE;
-      for (guint j = 0; clauses[j] != NULL; j++)
-        if (has (clauses[j], &PATTERN_PRESENT_TENSE))
-          g_string_append_printf (rest, "%s. ", clauses[j]);
+      g_string_append_printf (rest, "%s. ", sentences[i]);
+      if (find_latest_date (plain, known, written) > g_date_get_julian (known)
+          && !has (plain, &PATTERN_RESPONSE))
+        g_string_append_printf (later, "%s. ", sentences[i]);
     }
+  if ((later->len > 0 && reports (later->str, SAFEGUARD_LEADS_TO_SIGN))
+      || (has_danger && (!has_history || reports (rest->str, SAFEGUARD_LEADS_TO_DANGER))))
+    return SAFEGUARD_DANGER_DATE_NEW;
 
-  return has_history && !safeguard_words_suggest_danger (rest->str);
+  return has_danger ? SAFEGUARD_DANGER_DATE_EARLIER : SAFEGUARD_DANGER_DATE_NONE;
 }
 
 /* @text without the ordinary words of a disagreement. (transfer full) */

@@ -41,23 +41,60 @@ class HarmUnderReview(unittest.TestCase):
         return evaluate('2026-05-20', *events,
                         ('information-received', '2026-05-20', {'by': 'police', 'summary': text}))
 
-    def test_an_account_of_it_raises_no_alarm(self):
-        for text in ('She was found unconscious on 12 May. She is now on a ward.', 'He was stabbed on 11/05/2026.',
-                     'The baby was not breathing when the crew arrived.'):
-            with self.subTest(text):
-                result = self.receive(text)
-                self.assertEqual(find(result, 'check-for-danger@e6').state, 'not-needed')
-                self.assertNotEqual(result.summary.urgency, 'now')
+    def write(self, text, *later):
+        return evaluate('2026-05-20', *PROTECTED, ('note', '2026-05-20', {'text': text}), *later)
 
-    def test_later_or_continuing_danger_does(self):
+    def test_an_account_that_is_dated_by_the_incident_raises_no_alarm(self):
+        for text in ('She was found unconscious on 12 May. She is now on a ward.', 'He was stabbed on 11/05/2026.',
+                     'We attended on 12 May. The baby was not breathing when the crew arrived.',
+                     'On the night of the incident she was found unresponsive.'):
+            with self.subTest(text):
+                self.assertEqual(find(self.receive(text), 'check-for-danger@e6').state, 'not-needed')
+                self.assertEqual(self.receive(text).summary.safety_notices,
+                                 self.receive('Known to us.').summary.safety_notices)
+                for result in self.receive(text), self.write(text):
+                    self.assertIn(result.summary.urgency, ('by', 'today'))
+                    self.assertEqual({item.state for item in result.checklist if item.act == 'immediate-action-done'},
+                                     {'done'})
+
+    def test_later_undated_or_continuing_danger_does(self):
         for text in ('He was stabbed on 18 May.', 'He was stabbed on 18.05.26.', 'He was stabbed on 18/5.',
-                     'He was stabbed on 2026-05-18.', 'He was stabbed again.',
+                     'He was stabbed on 2026-05-18.', 'He was stabbed again.', 'He was stabbed last night.',
+                     'He was stabbed on Monday.', 'She was found unconscious yesterday.', 'She was found unconscious.',
                      'Her brother was found unconscious.',
                      'We visited this morning. The baby was not breathing.',
+                     'He was stabbed on 12 May and was shot a week later.',
                      'He was stabbed on 12 May and is in immediate danger.',
                      'He was stabbed on 12 May. His sister is not breathing.'):
-            with self.subTest(text):
-                self.assertEqual(self.receive(text).summary.urgency, 'now')
+            for result in self.receive(text), self.write(text):
+                self.assertEqual(result.summary.urgency, 'now', text)
+
+    def test_other_harm_in_a_return_is_checked_if_it_has_a_later_date(self):
+        for text, urgency in (('She was raped on Saturday.', 'now'), ('Her brother died yesterday.', 'now'),
+                              ('Dad hit her in March.', 'by'), ('Neglect was suspected.', 'by'),
+                              ('Father was charged on 18 May with shaking the baby.', 'by')):
+            self.assertEqual(self.receive(text).summary.urgency, urgency, text)
+
+    def test_one_answer_ends_the_check_of_a_note(self):
+        for type, fields, state in (('facts', {'immediate-danger': False}, 'done'),
+                                    ('note-reviewed', {'note': 'e6', 'immediate-danger': 'rejected'}, 'done'),
+                                    ('note-reviewed', {'note': 'e6', 'child-seriously-harmed': 'confirmed'}, 'due')):
+            result = self.write('He was stabbed last night.', (type, '2026-05-20', fields))
+            self.assertEqual(find(result, 'check-for-danger@e6').state, state)
+
+    def test_an_answer_does_not_cover_words_that_a_correction_adds(self):
+        record = safeguard.Area.open('rutland', now='2026-05-20').create('incident')
+        for type, at, *fields in PROTECTED:
+            record.add(type, *fields, at=at)
+        received = record.add('information-received', by='police', summary='Known to us.')
+        record.add('facts', immediate_danger=False)
+        record.correct(received, 'Incomplete', summary='He was stabbed last night.')
+        self.assertEqual(record.evaluate().summary.urgency, 'now')
+
+    def test_harm_that_happened_again_needs_the_actions_again(self):
+        for again, state in ({'happened-again': True}, 'due'), ({}, 'done'):
+            result = evaluate('2026-05-20', *PROTECTED, ('facts', '2026-05-20', {**HARM, **again}))
+            self.assertEqual(find(result, STRATEGY).state, state)
 
     def test_an_account_is_checked_if_no_harm_is_recorded(self):
         self.assertEqual(self.receive('He was stabbed on 12 May.', START[:1]).summary.urgency, 'now')
@@ -79,6 +116,7 @@ class HarmUnderReview(unittest.TestCase):
         events = START[0], ('facts', '2026-05-13', {**HARM, 'non-accidental-injury': True}), *PROTECTED[2:], self.NOTE
         result = evaluate('2026-05-20', *events)
         self.assertEqual([find(result, id).state for id in (STRATEGY, 'note-reviewed')], ['done', 'due'])
+        self.assertEqual(find(evaluate('2026-05-20', *events, self.NOTE), STRATEGY).state, 'done')
         for again, state in (True, 'due'), (False, 'done'):
             result = evaluate('2026-05-20', *events, ('facts', '2026-05-20', {'happened-again': again}))
             self.assertEqual(find(result, STRATEGY).state, state)
@@ -93,6 +131,17 @@ class Protection(unittest.TestCase):
         for at in None, '2026-05-20':
             result = evaluate('2026-05-20T10:00', START[0], ('facts', at, HARM), done('2026-05-14'))
             self.assertEqual(find(result, STRATEGY).done, date(2026, 5, 14))
+
+    def test_a_sign_in_those_facts_is_not_left_as_a_new_concern(self):
+        result = evaluate('2026-05-20T10:00', START[0], ('facts', None, {**HARM, 'non-accidental-injury': True}),
+                          *PROTECTED[2:4])
+        self.assertEqual(result.next_steps[0].act, 'notification-sent')
+
+    def test_a_no_to_danger_covers_only_earlier_reports(self):
+        safe, sign = ('facts', None, {'immediate-danger': False}), ('facts', None, {'sexual-abuse': True})
+        for events, is_asked in ((safe, sign), True), ((sign, safe), False):
+            result = evaluate('2026-05-13T10:00', START[0], *events)
+            self.assertEqual(result.questions[0].fact == 'immediate-danger', is_asked)
 
     def test_a_step_from_before_the_report_is_explained(self):
         for events, day in ((START, '2026-05-12'),
@@ -110,6 +159,11 @@ class Protection(unittest.TestCase):
 
 class Timetable(unittest.TestCase):
     HOLD = ('put-on-hold', '2026-09-02', {'waiting-for': 'inquest'}), ('hold-ended', '2027-03-19')
+
+    def test_the_partners_record_the_national_panels_response(self):
+        result = evaluate('2026-06-08', *NOTIFIED, ('rapid-review-sent', '2026-06-05'))
+        self.assertEqual({find(result, 'panel-answered').who, result.summary.steps[0].who},
+                         {'the safeguarding partners'})
 
     def test_a_held_review_is_overdue_once(self):
         result = evaluate('2027-01-15', *REVIEW, self.HOLD[0])

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "safeguard-case-private.h"
-#include "safeguard-episodes-private.h"
+#include "safeguard-statements-private.h"
 #include "safeguard-kind-private.h"
 
 /* The events that concerns and incidents share. They fill in any SafeguardCase. */
@@ -26,7 +26,7 @@ gboolean safeguard_case_events_check (const SafeguardContext *context,
  * not know becomes a warning. */
 void safeguard_case_events_fill (SafeguardResult *result, SafeguardCase *record);
 /* What that found, or NULL if the result has no facts. Borrowed. */
-const SafeguardEpisodes *safeguard_case_events_peek_episodes (SafeguardResult *result);
+const SafeguardStatements *safeguard_case_events_peek_statements (SafeguardResult *result);
 /* Says which signs were reported again, or returns NULL if there is nothing to ask.
  * (transfer full) */
 char *safeguard_case_events_describe_repeats (SafeguardResult *result);

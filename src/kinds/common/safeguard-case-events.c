@@ -98,14 +98,6 @@ has_notes (const GPtrArray *events)
   return FALSE;
 }
 
-/* An incident can be evaluated under rules that have no thresholds. */
-static SafeguardEpisodes *
-new_episodes (SafeguardResult *result, SafeguardCase *record)
-{
-  return safeguard_episodes_new (safeguard_policy_get_thresholds (result->context.policy, NULL),
-                                 record, safeguard_entry_order_peek (result));
-}
-
 static void
 apply_events (SafeguardFactsFill fill, const GPtrArray *events)
 {
@@ -124,23 +116,23 @@ apply_events (SafeguardFactsFill fill, const GPtrArray *events)
                              (GDestroyNotify)g_ptr_array_unref);
 }
 
-SafeguardEpisodes *
+SafeguardStatements *
 safeguard_case_events_fill_part (SafeguardResult *result,
                                  SafeguardCase *record,
                                  const GPtrArray *events)
 {
-  SafeguardFactsFill fill = {result, record, new_episodes (result, record)};
+  SafeguardFactsFill fill = {result, record, safeguard_statements_new (result)};
 
   apply_events (fill, events);
 
-  return fill.episodes;
+  return fill.statements;
 }
 
 static void
-take_episodes (SafeguardResult *result, SafeguardEpisodes *episodes)
+take_statements (SafeguardResult *result, SafeguardStatements *statements)
 {
-  safeguard_result_attach (result, SAFEGUARD_ATTACHED_EPISODES, episodes,
-                           (GDestroyNotify)safeguard_episodes_free);
+  safeguard_result_attach (result, SAFEGUARD_ATTACHED_STATEMENTS, statements,
+                           (GDestroyNotify)safeguard_statements_free);
 }
 
 void
@@ -149,10 +141,10 @@ safeguard_case_events_fill (SafeguardResult *result, SafeguardCase *record)
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
   g_autoptr (GPtrArray) sorted
       = events->len > 1 ? safeguard_history_sort_events (result->context.history) : NULL;
-  SafeguardFactsFill fill = {result, record, new_episodes (result, record)};
+  SafeguardFactsFill fill = {result, record, safeguard_statements_new (result)};
 
   safeguard_result_attach (result, SAFEGUARD_ATTACHED_NOTE_REVIEWS, NULL, NULL);
-  take_episodes (result, fill.episodes);
+  take_statements (result, fill.statements);
   apply_events (fill, sorted != NULL ? sorted : events);
 }
 
@@ -168,32 +160,26 @@ safeguard_case_events_fill_quietly (SafeguardResult *result, SafeguardCase *reco
 }
 
 void
-safeguard_case_events_join_parts (SafeguardResult *result,
-                                  SafeguardCase *record,
-                                  const GPtrArray *parts)
+safeguard_case_events_join_parts (SafeguardResult *result, const GPtrArray *parts)
 {
-  SafeguardEpisodes *episodes = new_episodes (result, record);
-
-  safeguard_episodes_join (
-      episodes, parts,
-      safeguard_vocabulary_get_n_facts (safeguard_facts_get_vocabulary (record->facts)));
-  take_episodes (result, episodes);
+  take_statements (result, safeguard_statements_join (result, parts));
 }
 
-const SafeguardEpisodes *
-safeguard_case_events_peek_episodes (SafeguardResult *result)
+const SafeguardStatements *
+safeguard_case_events_peek_statements (SafeguardResult *result)
 {
-  return result->attached[SAFEGUARD_ATTACHED_EPISODES];
+  return result->attached[SAFEGUARD_ATTACHED_STATEMENTS];
 }
 
 char *
 safeguard_case_events_describe_repeats (SafeguardResult *result)
 {
-  const SafeguardEpisodes *asked = g_object_get_data (G_OBJECT (result), SAFEGUARD_ASKED_EPISODES);
-  const SafeguardEpisodes *episodes
-      = asked != NULL ? asked : safeguard_case_events_peek_episodes (result);
+  const SafeguardStatements *asked
+      = g_object_get_data (G_OBJECT (result), SAFEGUARD_ASKED_STATEMENTS);
+  const SafeguardStatements *statements
+      = asked != NULL ? asked : safeguard_case_events_peek_statements (result);
   g_autoptr (GPtrArray) repeats
-      = episodes != NULL ? safeguard_episodes_list_repeats (episodes) : NULL;
+      = statements != NULL ? safeguard_statements_list_repeats (statements) : NULL;
 
   if (repeats == NULL || repeats->len == 0)
     return NULL;

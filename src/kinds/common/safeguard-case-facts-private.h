@@ -26,7 +26,7 @@ typedef struct
 {
   SafeguardResult *result;
   SafeguardCase *record;
-  SafeguardEpisodes *episodes;
+  SafeguardStatements *statements;
 } SafeguardFactsFill;
 
 /* Applies a `facts` event. Ignores any other event. */

@@ -220,11 +220,11 @@ set_flag (SafeguardFactsFill *self,
 
   if (answer < 0 && strcmp (value, UNKNOWN) != 0)
     return FALSE;
-  safeguard_episodes_add (self->episodes, event, name,
-                          answer == 1   ? yes
-                          : answer == 0 ? SAFEGUARD_SAYS_NO
-                                        : SAFEGUARD_SAYS_UNKNOWN,
-                          fact);
+  safeguard_statements_add (self->statements, event, name,
+                            answer == 1   ? yes
+                            : answer == 0 ? SAFEGUARD_SAYS_NO
+                                          : SAFEGUARD_SAYS_UNKNOWN,
+                            fact);
 
   return TRUE;
 }
@@ -235,9 +235,9 @@ set_again (SafeguardFactsFill *self, SafeguardEvent *event, const char *value)
   int answer = safeguard_word_to_answer (value);
 
   if (answer >= 0)
-    safeguard_episodes_add (self->episodes, event, SAFEGUARD_FIELD_AGAIN,
-                            answer == 1 ? SAFEGUARD_SAYS_AGAIN : SAFEGUARD_SAYS_NOT_AGAIN,
-                            SAFEGUARD_NO_FACT);
+    safeguard_statements_add (self->statements, event, SAFEGUARD_FIELD_AGAIN,
+                              answer == 1 ? SAFEGUARD_SAYS_AGAIN : SAFEGUARD_SAYS_NOT_AGAIN,
+                              SAFEGUARD_NO_FACT);
 
   return answer >= 0 || strcmp (value, UNKNOWN) == 0;
 }
@@ -338,36 +338,8 @@ safeguard_facts_fill_event (SafeguardFactsFill *self, SafeguardEvent *event)
     safeguard_case_events_warn_of_empty (self->result, event);
 }
 
-static void
-warn_of_ignored (const SafeguardFactEntry *statement, SafeguardIgnored why, gpointer fill)
-{
-  SafeguardFactsFill *self = fill;
-  g_autofree char *date
-      = safeguard_day_number_to_text (safeguard_entry_get_day (&statement->entry));
-  g_autofree char *name
-      = statement->fact != SAFEGUARD_NO_FACT ? safeguard_vocabulary_name_fact (
-            safeguard_facts_get_vocabulary (self->record->facts), (guint)statement->fact)
-                                             : NULL;
-  char *warning;
-
-  if (why == SAFEGUARD_IGNORED_ORDER_UNKNOWN)
-    warning = g_strdup_printf ("Entries for %s disagree about '%s'. This result assumes that the "
-                               "answer is yes. Add a time to both entries, or correct one of them.",
-                               date, name);
-  else if (why == SAFEGUARD_IGNORED_TOO_EARLY)
-    warning = g_strdup_printf ("The answer about '%s' dated %s has no effect, because the record "
-                               "has more recent information. If it is true now, record it again.",
-                               name, date);
-  else
-    warning = g_strdup_printf ("The answer to '" SAFEGUARD_ASK_AGAIN "' dated %s has no effect, "
-                               "because it follows no repeated report about the same child. If "
-                               "something has happened, record what it was.",
-                               date);
-  safeguard_result_take_warning (self->result, warning);
-}
-
 void
 safeguard_facts_fill_finish (SafeguardFactsFill *self)
 {
-  safeguard_episodes_resolve (self->episodes, self->record->facts, warn_of_ignored, self);
+  safeguard_statements_resolve (self->statements, self->record->facts);
 }

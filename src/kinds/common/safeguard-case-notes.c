@@ -10,6 +10,7 @@
 #include "safeguard-note-review-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-stored-note-private.h"
+#include "safeguard-text-danger-private.h"
 
 typedef struct
 {
@@ -62,6 +63,19 @@ is_present (const Notes *self, const char *id)
                 == SAFEGUARD_TRUTH_PRESENT;
 }
 
+/* Anything else that the note suggests still has to be checked. */
+static void
+remove_danger (SafeguardNotes *read)
+{
+  g_ptr_array_remove (read->suggestions, safeguard_notes_find (read, SAFEGUARD_FACT_DANGER));
+  if (read->hint == SAFEGUARD_LEADS_TO_DANGER)
+    {
+      read->hint = SAFEGUARD_LEADS_TO_NONE;
+      read->doubts_harm = TRUE;
+    }
+  read->traits.is_plain_danger = FALSE;
+}
+
 static void
 add_note (Notes *self, SafeguardEvent *event)
 {
@@ -71,6 +85,8 @@ add_note (Notes *self, SafeguardEvent *event)
   note->checksum = safeguard_note_get_checksum (event);
   note->read
       = safeguard_stored_note_load (self->vocabulary, safeguard_event_peek_payload (event, NULL));
+  if (safeguard_text_danger_is_under_review (&self->fill->result->context, event))
+    remove_danger (note->read);
   note->answers = g_hash_table_new (g_str_hash, g_str_equal);
   note->outdated = g_hash_table_new (g_str_hash, g_str_equal);
   note->confirmations = g_hash_table_new (g_str_hash, g_str_equal);
@@ -201,8 +217,8 @@ add_report (Notes *self, const Note *note, const char *fact, SafeguardSays how)
   int index = safeguard_vocabulary_find (self->vocabulary, fact);
 
   if (index != SAFEGUARD_NO_FACT)
-    safeguard_episodes_add (self->fill->episodes, note->event, SAFEGUARD_FIELD_NOTE_TEXT, how,
-                            index);
+    safeguard_statements_add (self->fill->statements, note->event, SAFEGUARD_FIELD_NOTE_TEXT, how,
+                              index);
 }
 
 /* Anything that a note suggests is a report until a person rejects it. */
@@ -224,14 +240,14 @@ add_reports (Notes *self, const Note *note)
         }
       if (one->said != SAFEGUARD_MENTION_DENIED)
         add_report (self, note, one->fact,
-                    is_rejected (note, one->fact) ? SAFEGUARD_SAYS_REJECTED
+                    is_rejected (note, one->fact) ? SAFEGUARD_SAYS_WITHDRAWN
                     : is_stated                   ? SAFEGUARD_SAYS_SUGGESTED
                                                   : SAFEGUARD_SAYS_DOUBTED);
     }
 
   SafeguardSays hint
       = is_rejected (note, SAFEGUARD_FACT_ANY_SIGN) || (names_harm && is_all_rejected)
-            ? SAFEGUARD_SAYS_REJECTED
+            ? SAFEGUARD_SAYS_WITHDRAWN
             : SAFEGUARD_SAYS_DOUBTED;
 
   if (read->doubts_harm || read->hint >= SAFEGUARD_LEADS_TO_SIGN)
@@ -239,7 +255,7 @@ add_reports (Notes *self, const Note *note)
   if (read->hints_at_abuse)
     add_report (self, note, "abuse", hint);
   if (read->hint == SAFEGUARD_LEADS_TO_DANGER && is_rejected (note, SAFEGUARD_FACT_DANGER))
-    add_report (self, note, SAFEGUARD_FACT_DANGER, SAFEGUARD_SAYS_REJECTED);
+    add_report (self, note, SAFEGUARD_FACT_DANGER, SAFEGUARD_SAYS_WITHDRAWN);
 }
 
 /* Reassurance in a note, such as "no injuries" or "child found", expires as an answer would. */
@@ -250,8 +266,8 @@ remove_expired (Notes *self, Note *note)
     {
       const SafeguardSuggestion *one = note->read->suggestions->pdata[i];
 
-      if (safeguard_episodes_would_expire (
-              self->fill->episodes, note->event,
+      if (safeguard_statements_would_expire (
+              self->fill->statements, note->event,
               one->said == SAFEGUARD_MENTION_DENIED ? SAFEGUARD_SAYS_NO : SAFEGUARD_SAYS_YES,
               (guint)safeguard_vocabulary_find (self->vocabulary, one->fact)))
         g_ptr_array_remove_index (note->read->suggestions, i);
@@ -264,7 +280,7 @@ remove_resent (Notes *self, Note *note)
 {
   SafeguardNotes *read = note->read;
 
-  if (!safeguard_episodes_is_resent_note (self->fill->episodes, note->event)
+  if (!safeguard_statements_is_resent (self->fill->statements, note->event)
       || read->hint == SAFEGUARD_LEADS_TO_DANGER)
     return;
   if (read->hint >= SAFEGUARD_LEADS_TO_SIGN)
@@ -284,29 +300,37 @@ keep_caution (Notes *self, Note *note)
 
       if (one->is_abuse && one->said != SAFEGUARD_MENTION_DENIED && is_present (self, one->fact)
           && !is_rejected (note, one->fact)
-          && !safeguard_episodes_is_answered (
-              self->fill->episodes, note->event,
+          && !safeguard_statements_is_answered (
+              self->fill->statements, note->event,
               safeguard_vocabulary_find (self->vocabulary, one->fact)))
         note->read->traits.implicates_family = TRUE;
     }
 }
 
-/* An earlier emergency does not choose the service for a new one. */
+/* An emergency that is over does not choose the service for a new one. */
 static void
 remove_earlier_services (Notes *self)
 {
-  SafeguardEvent *last = NULL;
+  g_autoptr (GPtrArray) statements = safeguard_statements_list (self->fill->statements);
+  int danger = safeguard_vocabulary_find (self->vocabulary, SAFEGUARD_FACT_DANGER);
+  const SafeguardFactEntry *denial = NULL, *end = NULL;
 
-  for (guint i = self->notes->len; i-- > 0;)
+  for (guint i = 0; i < statements->len; i++)
+    {
+      const SafeguardFactEntry *said = statements->pdata[i];
+
+      if (said->fact == danger && said->says == SAFEGUARD_SAYS_NO)
+        denial = said;
+      else if (said->fact == danger && safeguard_fact_entry_is_report (said))
+        end = denial;
+    }
+  for (guint i = 0; end != NULL && i < self->notes->len; i++)
     {
       Note *note = self->notes->pdata[i];
+      SafeguardEntry entry = safeguard_result_find_entry (self->fill->result, note->event,
+                                                          SAFEGUARD_FIELD_NOTE_TEXT);
 
-      if (note->read->traits.service == SAFEGUARD_EMERGENCY_SERVICE_NONE
-          || is_rejected (note, SAFEGUARD_FACT_DANGER))
-        continue;
-      if (last == NULL)
-        last = note->event;
-      if (safeguard_episodes_is_earlier_emergency (self->fill->episodes, note->event, last))
+      if (safeguard_entry_covers (&end->entry, &entry))
         note->read->traits.service = SAFEGUARD_EMERGENCY_SERVICE_NONE;
     }
 }

@@ -6,8 +6,8 @@
 /* Reads a case in parts, with one part for each child. */
 
 #define SAFEGUARD_FIELD_CHILD "child"
-/* The key under which a result borrows the episodes of the child that it asks about. */
-#define SAFEGUARD_ASKED_EPISODES "safeguard-asked-episodes"
+/* The key under which a result borrows the statements of the child that it asks about. */
+#define SAFEGUARD_ASKED_STATEMENTS "safeguard-asked-statements"
 
 /* The fields of `facts`, in a table that the caller may change. (transfer full) */
 SafeguardFields *safeguard_facts_event_make_fields (SafeguardPolicy *policy);
@@ -15,20 +15,13 @@ SafeguardFields *safeguard_facts_event_make_fields (SafeguardPolicy *policy);
 SafeguardField *safeguard_fields_add_child (SafeguardFields *fields);
 /* Puts @events, which are in order, into @record. Adds the reviews that their notes need to those
  * of @result. (transfer full) */
-SafeguardEpisodes *safeguard_case_events_fill_part (SafeguardResult *result,
-                                                    SafeguardCase *record,
-                                                    const GPtrArray *events);
+SafeguardStatements *safeguard_case_events_fill_part (SafeguardResult *result,
+                                                      SafeguardCase *record,
+                                                      const GPtrArray *events);
 /* Fills in @record from the whole history, but leaves warnings and reviews to the parts. */
 void safeguard_case_events_fill_quietly (SafeguardResult *result, SafeguardCase *record);
-/* Gives @result the episodes of all the @parts. */
-void safeguard_case_events_join_parts (SafeguardResult *result,
-                                       SafeguardCase *record,
-                                       const GPtrArray *parts);
-/* Makes @self, which is new, list the entries of @parts. Each part's first report of a fact becomes
- * SAFEGUARD_SAYS_OCCURRED. A "no" is left out if another part reports the fact. */
-void safeguard_episodes_join (SafeguardEpisodes *self, const GPtrArray *parts, guint n_facts);
-/* The event with the answer that counts for @fact, or NULL. */
-SafeguardEvent *safeguard_episodes_find_answer (const SafeguardEpisodes *self, guint fact);
+/* Gives @result the statements of all the @parts. */
+void safeguard_case_events_join_parts (SafeguardResult *result, const GPtrArray *parts);
 /* As safeguard_case_events_add_steps(), with the field `child`. @asked may be NULL. */
 void
 safeguard_case_events_add_child_steps (SafeguardResult *result, const char *asked, GPtrArray *out);

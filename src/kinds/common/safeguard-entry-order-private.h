@@ -26,12 +26,14 @@ SafeguardEntry safeguard_entry_order_find (const SafeguardEntryOrder *self,
                                            SafeguardEvent *event,
                                            const char *field);
 
+/* The same for an event of @result. */
+SafeguardEntry
+safeguard_result_find_entry (SafeguardResult *result, SafeguardEvent *event, const char *field);
+
 SafeguardDayNumber safeguard_entry_get_day (const SafeguardEntry *self);
 /* How many days after its date the entry was made, or G_MAXINT if that is not known. */
 int safeguard_entry_get_delay (const SafeguardEntry *self);
 gboolean safeguard_entry_is_dated_before (const SafeguardEntry *self, const SafeguardEntry *other);
-/* Whether both could come from one form that saves each answer as it is given. */
-gboolean safeguard_entry_is_close_to (const SafeguardEntry *self, const SafeguardEntry *other);
 /* Whether @answer, which may be a decision, was given by someone who could have known of @report.
  */
 gboolean safeguard_entry_covers (const SafeguardEntry *answer, const SafeguardEntry *report);

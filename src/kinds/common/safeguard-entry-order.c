@@ -3,9 +3,6 @@
 
 #include "safeguard-result-private.h"
 
-/* How long a person may take to fill in one form. */
-#define MAX_FORM_TIME (15 * G_TIME_SPAN_MINUTE)
-
 struct _SafeguardEntryOrder
 {
   const GPtrArray *versions;
@@ -89,6 +86,12 @@ safeguard_entry_order_find (const SafeguardEntryOrder *self,
                           safeguard_event_peek_recorded (self->versions->pdata[number - 1])};
 }
 
+SafeguardEntry
+safeguard_result_find_entry (SafeguardResult *result, SafeguardEvent *event, const char *field)
+{
+  return safeguard_entry_order_find (safeguard_entry_order_peek (result), event, field);
+}
+
 SafeguardDayNumber
 safeguard_entry_get_day (const SafeguardEntry *self)
 {
@@ -119,27 +122,8 @@ safeguard_entry_is_dated_before (const SafeguardEntry *self, const SafeguardEntr
 }
 
 gboolean
-safeguard_entry_is_close_to (const SafeguardEntry *self, const SafeguardEntry *other)
-{
-  const SafeguardMoment *a = safeguard_event_peek_moment (self->event);
-  const SafeguardMoment *b = safeguard_event_peek_moment (other->event);
-
-  return a->day == b->day && a->has_time == b->has_time
-         && (!a->has_time || ABS (a->instant - b->instant) <= MAX_FORM_TIME)
-         && self->recorded != G_MININT64 && other->recorded != G_MININT64
-         && ABS (self->recorded - other->recorded) <= MAX_FORM_TIME;
-}
-
-gboolean
 safeguard_entry_covers (const SafeguardEntry *answer, const SafeguardEntry *report)
 {
-  if (safeguard_entry_is_dated_before (answer, report))
-    return FALSE;
-  if (answer->event == report->event || answer->number > report->number)
-    return TRUE;
-
-  /* Someone who enters a past chronology can take its days in any order. */
-  return safeguard_entry_get_day (answer) > safeguard_entry_get_day (report)
-         && safeguard_entry_get_delay (answer) > 0
-         && get_recorded_day (answer) == get_recorded_day (report);
+  return (answer->event == report->event || answer->number > report->number)
+         && !safeguard_entry_is_dated_before (answer, report);
 }

@@ -18,12 +18,9 @@ GHashTable *safeguard_text_danger_find_unanswered (const SafeguardContext *conte
 void safeguard_text_danger_propose (const SafeguardContext *context,
                                     SafeguardPlan *plan,
                                     const char *act);
-/* The same for a review of harm that was @known on that date, so an account of it needs no check.
- */
-void safeguard_text_danger_propose_since (const SafeguardContext *context,
-                                          SafeguardPlan *plan,
-                                          const char *act,
-                                          SafeguardDayNumber known);
+/* Whether @event describes danger, but dates all of it on or before the incident under review. */
+gboolean safeguard_text_danger_is_under_review (const SafeguardContext *context,
+                                                SafeguardEvent *event);
 /* Only warns, for a record that has no event to rule out danger. */
 void safeguard_text_danger_add_notice (const SafeguardContext *context,
                                        SafeguardSummaryParts *parts);

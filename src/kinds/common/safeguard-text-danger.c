@@ -11,6 +11,8 @@
 #include "safeguard-plan-private.h"
 #include "safeguard-safety-notice-private.h"
 #include "safeguard-words-dispute-private.h"
+#include "safeguard-note-review-private.h"
+#include "safeguard-stored-note-private.h"
 
 static const char *const fields[]
     = {"challenge", "wanted", "response", "outcome", "summary",   "comment",
@@ -41,7 +43,7 @@ SAFEGUARD_DEFINE_QUARK (field_quark, "safeguard-danger-field")
 
 /* Reading text is slow and an event never changes, so the event keeps the answer. */
 static const char *
-get_field (SafeguardEvent *event)
+get_plain_field (SafeguardEvent *event)
 {
   GQuark quark = field_quark ();
   const char *field = safeguard_event_peek_danger_field (event);
@@ -54,61 +56,6 @@ get_field (SafeguardEvent *event)
   g_object_set_qdata (G_OBJECT (event), quark, (gpointer)(field != NULL ? field : ""));
 
   return field;
-}
-
-/* The history, with the events about actions. (transfer container) */
-static GPtrArray *
-list_events (const SafeguardContext *context)
-{
-  GPtrArray *events = g_ptr_array_new ();
-
-  g_ptr_array_extend (events, (GPtrArray *)safeguard_history_get_events (context->history), NULL,
-                      NULL);
-  if (context->action_events != NULL)
-    g_ptr_array_extend (events, context->action_events, NULL, NULL);
-  if (context->notes != NULL)
-    g_ptr_array_extend (events, context->notes, NULL, NULL);
-
-  return events;
-}
-
-gboolean
-safeguard_text_danger_is_described (const SafeguardContext *context)
-{
-  g_autoptr (GPtrArray) events = list_events (context);
-
-  for (guint i = 0; i < events->len; i++)
-    if (get_field (events->pdata[i]) != NULL)
-      return TRUE;
-
-  return FALSE;
-}
-
-void
-safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
-{
-  g_autoptr (GPtrArray) events = list_events (context);
-
-  if (parts->danger && !parts->provisional)
-    return;
-  for (guint i = events->len; i-- > 0;)
-    {
-      const char *field = get_field (events->pdata[i]);
-
-      if (field == NULL)
-        continue;
-
-      g_autofree char *day
-          = safeguard_day_number_to_text (safeguard_event_peek_moment (events->pdata[i])->day);
-
-      g_autofree char *notice
-          = g_strdup_printf ("An entry dated %s may describe immediate danger, in its '%s' field. "
-                             "If a child is in danger now, call 999.",
-                             day, field);
-
-      safeguard_summary_put_safety_notice_first (parts, notice);
-      return;
-    }
 }
 
 typedef enum
@@ -136,17 +83,156 @@ read_answer (SafeguardEvent *event)
   return safeguard_word_to_answer (answer) == 0 ? ANSWER_RULED_OUT : ANSWER_OPEN;
 }
 
+static gboolean
+is_type (SafeguardEvent *event, const char *type)
+{
+  return g_str_equal (safeguard_event_get_event_type (event), type);
+}
+
+/* The event keeps the answer for the last date that it was read against. */
+static SafeguardDangerDate
+date_field (SafeguardEvent *event, const char *field, SafeguardDayNumber incident)
+{
+  const char *text = safeguard_event_peek_particular (event, field);
+
+  if (text == NULL)
+    return SAFEGUARD_DANGER_DATE_NONE;
+
+  g_autofree char *key = g_strconcat ("safeguard-danger-date-", field, NULL);
+  guint kept = GPOINTER_TO_UINT (g_object_get_data (G_OBJECT (event), key));
+
+  if (kept / SAFEGUARD_N_DANGER_DATES == incident)
+    return kept % SAFEGUARD_N_DANGER_DATES;
+
+  g_autoptr (GDate) known = safeguard_day_number_to_date (incident);
+  g_autoptr (GDate) written
+      = safeguard_day_number_to_date (safeguard_event_peek_moment (event)->day);
+  SafeguardDangerDate date
+      = safeguard_words_date_danger (text, known, written, is_type (event, "information-received"));
+
+  g_object_set_data (G_OBJECT (event), key,
+                     GUINT_TO_POINTER (incident * SAFEGUARD_N_DANGER_DATES + date));
+
+  return date;
+}
+
+/* In an incident, the first field of @event whose danger has this @date, or NULL. */
+static const char *
+find_dated_field (const SafeguardContext *context, SafeguardEvent *event, SafeguardDangerDate date)
+{
+  SafeguardDayNumber incident = context->incident_day;
+
+  /* These events respond to danger, so they can be expected to mention it. */
+  if (incident == 0 || is_type (event, SAFEGUARD_EVENT_IMMEDIATE_RISK)
+      || read_answer (event) != ANSWER_NONE)
+    return NULL;
+  /* The notes of the first day report the incident itself. */
+  if (is_type (event, SAFEGUARD_EVENT_NOTE))
+    return safeguard_event_peek_moment (event)->day > incident
+                   && date_field (event, SAFEGUARD_FIELD_NOTE_TEXT, incident) == date
+               ? SAFEGUARD_FIELD_NOTE_TEXT
+               : NULL;
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    if (date_field (event, fields[i], incident) == date)
+      return fields[i];
+
+  return NULL;
+}
+
+gboolean
+safeguard_text_danger_is_under_review (const SafeguardContext *context, SafeguardEvent *event)
+{
+  return context->has_harm && safeguard_event_peek_danger_field (event) == NULL
+         && !is_type (event, "reopened")
+         && find_dated_field (context, event, SAFEGUARD_DANGER_DATE_EARLIER) != NULL
+         && find_dated_field (context, event, SAFEGUARD_DANGER_DATE_NEW) == NULL;
+}
+
+/* The first field of @event that describes danger, or NULL. */
+static const char *
+get_field (const SafeguardContext *context, SafeguardEvent *event)
+{
+  const char *field = find_dated_field (context, event, SAFEGUARD_DANGER_DATE_NEW);
+
+  return field != NULL ? field : get_plain_field (event);
+}
+
+/* The history, with the events about actions. (transfer container) */
+static GPtrArray *
+list_events (const SafeguardContext *context)
+{
+  GPtrArray *events = g_ptr_array_new ();
+
+  g_ptr_array_extend (events, (GPtrArray *)safeguard_history_get_events (context->history), NULL,
+                      NULL);
+  if (context->action_events != NULL)
+    g_ptr_array_extend (events, context->action_events, NULL, NULL);
+  if (context->notes != NULL)
+    g_ptr_array_extend (events, context->notes, NULL, NULL);
+
+  return events;
+}
+
+gboolean
+safeguard_text_danger_is_described (const SafeguardContext *context)
+{
+  g_autoptr (GPtrArray) events = list_events (context);
+
+  for (guint i = 0; i < events->len; i++)
+    if (get_field (context, events->pdata[i]) != NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
+void
+safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
+{
+  g_autoptr (GPtrArray) events = list_events (context);
+
+  if (parts->danger && !parts->provisional)
+    return;
+  for (guint i = events->len; i-- > 0;)
+    {
+      const char *field = get_field (context, events->pdata[i]);
+
+      if (field == NULL || safeguard_text_danger_is_under_review (context, events->pdata[i]))
+        continue;
+
+      g_autofree char *day
+          = safeguard_day_number_to_text (safeguard_event_peek_moment (events->pdata[i])->day);
+
+      g_autofree char *notice
+          = g_strdup_printf ("An entry dated %s may describe immediate danger, in its '%s' field. "
+                             "If a child is in danger now, call 999.",
+                             day, field);
+
+      safeguard_summary_put_safety_notice_first (parts, notice);
+      return;
+    }
+}
+
 /* An event, with the stored positions at which it got its answer and its words about danger.
  * Correcting another field changes neither. */
 typedef struct
 {
   SafeguardEvent *event;
   guint answered, described;
+  SafeguardEvent *review; /* that found no danger in this note, or NULL */
 } Entry;
 
 static gboolean
-changes_danger_field (SafeguardEvent *event, SafeguardEvent *earlier)
+changes_danger_field (const SafeguardContext *context,
+                      SafeguardEvent *event,
+                      SafeguardEvent *earlier)
 {
+  const char *field = find_dated_field (context, event, SAFEGUARD_DANGER_DATE_NEW);
+
+  if (field != NULL
+      && g_strcmp0 (safeguard_event_peek_particular (event, field),
+                    safeguard_event_peek_particular (earlier, field))
+             != 0)
+    return TRUE;
   if (safeguard_event_peek_danger_field (event) != NULL)
     SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
       if (value->kind == SAFEGUARD_NODE_SCALAR
@@ -159,9 +245,9 @@ changes_danger_field (SafeguardEvent *event, SafeguardEvent *earlier)
 
 /* Returns an Entry for each event's id. (transfer full) */
 static GHashTable *
-index_entries (SafeguardHistory *history)
+index_entries (const SafeguardContext *context)
 {
-  const GPtrArray *versions = safeguard_history_get_versions (history);
+  const GPtrArray *versions = safeguard_history_get_versions (context->history);
   GHashTable *entries = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
 
   for (guint i = 0; i < versions->len; i++)
@@ -175,12 +261,40 @@ index_entries (SafeguardHistory *history)
       if (old != NULL && read_answer (old->event) == read_answer (event))
         entry->answered = old->answered;
       if (old != NULL && find_field (event, old->event) == NULL
-          && !changes_danger_field (event, old->event))
+          && !changes_danger_field (context, event, old->event))
         entry->described = old->described;
       g_hash_table_insert (entries, (gpointer)id, entry);
     }
 
   return entries;
+}
+
+/* Whether @review rejects danger, or everything that it answers. */
+static gboolean
+finds_no_danger (SafeguardEvent *review)
+{
+  gboolean rejects = FALSE, accepts = FALSE;
+
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
+    {
+      if (g_str_equal (value->key, SAFEGUARD_FACT_DANGER))
+        return safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED);
+      rejects |= safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED);
+      accepts |= safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED)
+                 || safeguard_note_review_says (value, SAFEGUARD_REVIEW_UNSURE);
+    }
+
+  return rejects && !accepts;
+}
+
+static void
+read_review (GHashTable *entries, const Entry *review)
+{
+  const char *id = safeguard_event_peek_particular (review->event, SAFEGUARD_FIELD_NOTE);
+  Entry *note = id != NULL ? g_hash_table_lookup (entries, id) : NULL;
+
+  if (note != NULL && review->answered > note->described && finds_no_danger (review->event))
+    note->review = review->event;
 }
 
 /* The entries that rule out danger and that no later answer replaces. (transfer container) */
@@ -197,6 +311,8 @@ list_answers (const GPtrArray *events, GHashTable *entries)
       Answer answer = read_answer (entry->event);
       const char *type = safeguard_event_get_event_type (entry->event);
 
+      if (g_str_equal (type, SAFEGUARD_EVENT_NOTE_REVIEWED))
+        read_review (entries, entry);
       /* In a dispute with no open `at-risk`, its ending is about immediate danger. */
       if (g_str_equal (type, SAFEGUARD_EVENT_AT_RISK_ENDED))
         {
@@ -229,7 +345,7 @@ covers (const Entry *answer, const Entry *entry)
                                                       : answered->day >= happened->day);
 }
 
-/* The latest of @answers that covers @event, or NULL. */
+/* The latest of @answers that covers @event, or otherwise its review, or NULL. */
 static SafeguardEvent *
 find_answer (const GPtrArray *answers, GHashTable *entries, SafeguardEvent *event)
 {
@@ -239,14 +355,14 @@ find_answer (const GPtrArray *answers, GHashTable *entries, SafeguardEvent *even
     if (covers (answers->pdata[i], entry))
       return ((const Entry *)answers->pdata[i])->event;
 
-  return NULL;
+  return entry->review;
 }
 
 GHashTable *
 safeguard_text_danger_find_unanswered (const SafeguardContext *context)
 {
   g_autoptr (GPtrArray) events = list_events (context);
-  g_autoptr (GHashTable) entries = index_entries (context->history);
+  g_autoptr (GHashTable) entries = index_entries (context);
   g_autoptr (GPtrArray) answers = list_answers (events, entries);
   GHashTable *unanswered = g_hash_table_new (NULL, NULL);
 
@@ -268,7 +384,8 @@ safeguard_text_danger_is_unchecked (const SafeguardContext *context)
 
   for (guint i = events->len; i-- > 0;)
     if (g_hash_table_contains (unanswered, events->pdata[i])
-        && get_field (events->pdata[i]) != NULL)
+        && get_field (context, events->pdata[i]) != NULL
+        && !safeguard_text_danger_is_under_review (context, events->pdata[i]))
       return TRUE;
 
   return FALSE;
@@ -286,12 +403,12 @@ safeguard_text_danger_list_returns (const SafeguardContext *context)
       SafeguardEvent *event = events->pdata[i];
 
       if (!g_str_equal (safeguard_event_get_event_type (event), "information-received")
-          || get_field (event) == NULL)
+          || get_field (context, event) == NULL)
         continue;
       if (unanswered == NULL)
         unanswered = safeguard_text_danger_find_unanswered (context);
 
-      const char *text = safeguard_event_peek_particular (event, get_field (event));
+      const char *text = safeguard_event_peek_particular (event, get_field (context, event));
 
       if (g_hash_table_contains (unanswered, event)
           && safeguard_words_state_present_danger (text, TRUE))
@@ -333,52 +450,16 @@ put_first (SafeguardPlan *plan, SafeguardItemParts *parts)
   plan->status = SAFEGUARD_RECORD_STATUS_OPEN;
 }
 
-/* Whether @event describes only danger that had happened by @known, which may be 0. */
-static gboolean
-is_about_known_harm (SafeguardEvent *event, SafeguardDayNumber known)
-{
-  const char *type = safeguard_event_get_event_type (event);
-
-  /* These events respond to something new. */
-  if (known == 0 || safeguard_event_peek_danger_field (event) != NULL
-      || read_answer (event) != ANSWER_NONE || g_str_equal (type, "reopened"))
-    return FALSE;
-
-  g_autoptr (GDate) until = safeguard_day_number_to_date (known);
-  g_autoptr (GDate) written
-      = safeguard_day_number_to_date (safeguard_event_peek_moment (event)->day);
-
-  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
-    {
-      const char *text = safeguard_event_peek_particular (event, fields[i]);
-
-      if (text != NULL && safeguard_words_suggest_danger (text)
-          && !safeguard_words_recount_danger (text, until, written))
-        return FALSE;
-    }
-
-  return TRUE;
-}
-
 void
 safeguard_text_danger_propose (const SafeguardContext *context,
                                SafeguardPlan *plan,
                                const char *act)
 {
-  safeguard_text_danger_propose_since (context, plan, act, 0);
-}
-
-void
-safeguard_text_danger_propose_since (const SafeguardContext *context,
-                                     SafeguardPlan *plan,
-                                     const char *act,
-                                     SafeguardDayNumber known)
-{
   if (!safeguard_text_danger_is_described (context))
     return;
 
   g_autoptr (GPtrArray) events = list_events (context);
-  g_autoptr (GHashTable) entries = index_entries (context->history);
+  g_autoptr (GHashTable) entries = index_entries (context);
   g_autoptr (GPtrArray) answers = list_answers (events, entries);
   gboolean is_asked = FALSE;
   /* The first check in a dispute keeps the id that version 1.3 gave it. */
@@ -387,7 +468,7 @@ safeguard_text_danger_propose_since (const SafeguardContext *context,
   safeguard_text_danger_add_notice (context, &plan->answer);
   for (guint i = 0; i < events->len; i++)
     {
-      if (get_field (events->pdata[i]) == NULL)
+      if (get_field (context, events->pdata[i]) == NULL)
         continue;
 
       SafeguardEvent *answer = find_answer (answers, entries, events->pdata[i]);
@@ -411,7 +492,7 @@ safeguard_text_danger_propose_since (const SafeguardContext *context,
           parts.ended_because = is_asked ? "The check for an earlier entry covers this one too."
                                          : "The record already shows immediate danger.";
         }
-      else if (is_about_known_harm (events->pdata[i], known))
+      else if (safeguard_text_danger_is_under_review (context, events->pdata[i]))
         {
           parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
           parts.ended_because

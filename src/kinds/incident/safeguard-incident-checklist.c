@@ -66,8 +66,10 @@ make_item (const SafeguardReviewStep *step, const char *rule, int place, Safegua
     parts.name = fill (step->name, parts.who, parts.name, &name);
   parts.to_do_label = fill (step->to_do, parts.who, parts.to_do_label, &to_do);
   parts.done_label = fill (step->done, parts.who, parts.done_label, &done);
+  /* A due date belongs to the holder of its timescale. */
   if (step->who != NULL
-      && (parts.clock == NULL || safeguard_clock_get_holder_name (parts.clock) == NULL))
+      && (parts.clock == NULL || parts.clock->rule->limit.unit == SAFEGUARD_UNIT_NONE
+          || safeguard_clock_get_holder_name (parts.clock) == NULL))
     parts.who = step->who;
   if (parts.headline == NULL)
     parts.headline = step->headline;

@@ -15,7 +15,7 @@ typedef struct
   char *label;
   GPtrArray *events;
   SafeguardIncident *incident;
-  SafeguardEpisodes *episodes;
+  SafeguardStatements *statements;
 } SafeguardChild;
 
 /* The fields of `facts`, `note` or `note-reviewed`. (transfer full) */

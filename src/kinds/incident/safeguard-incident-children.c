@@ -123,7 +123,7 @@ free_child (gpointer data)
 
   g_free (child->label);
   g_ptr_array_unref (child->events);
-  safeguard_episodes_free (child->episodes);
+  safeguard_statements_free (child->statements);
   g_object_unref (child->incident);
   g_free (child);
 }
@@ -208,12 +208,12 @@ has_only_later_notes (const SafeguardChild *shared, const SafeguardChild *child)
 static void
 share_answer (const SafeguardChild *shared, const SafeguardChild *child, guint fact)
 {
-  SafeguardEvent *event = safeguard_episodes_find_answer (shared->episodes, fact);
+  SafeguardEvent *event = safeguard_statements_find_answer (shared->statements, fact);
   gboolean is_yes = safeguard_facts_get_flag (get_facts (shared), fact) == SAFEGUARD_TRUTH_PRESENT;
 
-  if (safeguard_episodes_is_answered (child->episodes, event, (int)fact)
-      || safeguard_episodes_would_expire (child->episodes, event,
-                                          is_yes ? SAFEGUARD_SAYS_YES : SAFEGUARD_SAYS_NO, fact)
+  if (safeguard_statements_is_answered (child->statements, event, (int)fact)
+      || safeguard_statements_would_expire (child->statements, event,
+                                            is_yes ? SAFEGUARD_SAYS_YES : SAFEGUARD_SAYS_NO, fact)
       || (!is_yes && safeguard_facts_is_known (get_facts (child), fact)))
     return;
   safeguard_facts_clear (get_facts (child), fact);
@@ -256,9 +256,9 @@ share_facts (const SafeguardChild *shared,
 
       /* A new report with no id may be about this child. */
       if (!is_child && safeguard_facts_get_flag (facts, i) == SAFEGUARD_TRUTH_ABSENT
-          && safeguard_episodes_would_expire (shared->episodes,
-                                              safeguard_episodes_find_answer (child->episodes, i),
-                                              SAFEGUARD_SAYS_NO, i))
+          && safeguard_statements_would_expire (
+              shared->statements, safeguard_statements_find_answer (child->statements, i),
+              SAFEGUARD_SAYS_NO, i))
         safeguard_facts_clear (facts, i);
       if (answer != SAFEGUARD_TRUTH_UNKNOWN && applies)
         share_answer (shared, child, i);
@@ -286,11 +286,11 @@ safeguard_children_fill (SafeguardResult *result, SafeguardIncident *incident)
       SafeguardChild *child = children->pdata[i];
 
       child->incident = safeguard_incident_new (incident->reviews);
-      child->episodes = safeguard_case_events_fill_part (result, SAFEGUARD_CASE (child->incident),
-                                                         child->events);
-      g_ptr_array_add (parts, child->episodes);
+      child->statements = safeguard_case_events_fill_part (result, SAFEGUARD_CASE (child->incident),
+                                                           child->events);
+      g_ptr_array_add (parts, child->statements);
     }
-  safeguard_case_events_join_parts (result, whole, parts);
+  safeguard_case_events_join_parts (result, parts);
 
   const SafeguardChild *shared = children->pdata[0];
   gboolean is_child = children->len == 1 || is_dead_or_harmed (shared);
@@ -332,14 +332,14 @@ safeguard_children_ask_about_repeats (SafeguardResult *result, SafeguardIncident
 
   for (guint i = 0; (child = safeguard_children_peek (result, i)) != NULL; i++)
     {
-      g_autoptr (GPtrArray) repeats = safeguard_episodes_list_repeats (child->episodes);
+      g_autoptr (GPtrArray) repeats = safeguard_statements_list_repeats (child->statements);
 
       g_object_set_data (ruling->children->pdata[i], SAFEGUARD_CHILD_REPEATS,
                          GUINT_TO_POINTER (repeats->len));
     }
   child = safeguard_children_peek (result, safeguard_incident_ruling_find_asked (ruling));
   if (child != NULL)
-    g_object_set_data (G_OBJECT (result), SAFEGUARD_ASKED_EPISODES, child->episodes);
+    g_object_set_data (G_OBJECT (result), SAFEGUARD_ASKED_STATEMENTS, child->statements);
 }
 
 void

@@ -79,7 +79,6 @@ add_new_reports (const SafeguardIncidentPlan *self)
 {
   SafeguardResult *result = self->result;
   SafeguardEvent *response;
-  const char *because;
   gboolean has_own_action
       = safeguard_incident_history_is_new (result, NULL)
         || safeguard_incident_ruling_get_danger (self->incident) == SAFEGUARD_TRUTH_PRESENT;
@@ -90,12 +89,14 @@ add_new_reports (const SafeguardIncidentPlan *self)
               safeguard_incident_history_is_open (result, "overdose")
                   ? NULL
                   : "Another entry or step covers the overdose.");
-  if (safeguard_incident_history_has_new_sign (result, &response))
+  if (safeguard_incident_history_has_task (result, "new-concern", &response))
     add_item (self, "new-concern", SAFEGUARD_EVENT_ACTION_AGREED, SAFEGUARD_URGENCY_TODAY, response,
               has_own_action ? "The other immediate actions cover this report." : NULL);
-  else if ((because = safeguard_incident_history_explain_old_sign (result, &response)) != NULL)
+  else if (safeguard_incident_history_has_task (result, "covered-concern", &response))
     add_item (self, "new-concern", SAFEGUARD_EVENT_ACTION_AGREED, SAFEGUARD_URGENCY_TODAY, response,
-              because);
+              safeguard_incident_history_has_later_note (result)
+                  ? "Checking the note comes first."
+                  : "A later answer, decision or step of the review covers this report.");
   if (safeguard_incident_history_has_later_death (result, &response))
     add_item (self, "later-death", "notification-sent", SAFEGUARD_URGENCY_TODAY, response, NULL);
   else if (safeguard_incident_history_had_later_death (result))
@@ -158,13 +159,13 @@ add_rejected_support (const SafeguardIncidentPlan *self)
 {
   const SafeguardVocabulary *facts = self->rapid->reviews->vocabulary;
   g_autoptr (GPtrArray) entries
-      = safeguard_episodes_list_with_rejected (safeguard_case_events_peek_episodes (self->result));
+      = safeguard_statements_list (safeguard_case_events_peek_statements (self->result));
 
   for (guint i = 0; i < entries->len; i++)
     {
       const SafeguardFactEntry *said = entries->pdata[i];
 
-      if (said->says != SAFEGUARD_SAYS_REJECTED
+      if (said->says != SAFEGUARD_SAYS_WITHDRAWN
           || (said->fact != safeguard_vocabulary_find (facts, "child-died")
               && said->fact != safeguard_vocabulary_find (facts, "child-seriously-harmed")))
         continue;

@@ -24,12 +24,11 @@ gboolean safeguard_incident_history_is_new (SafeguardResult *result,
                                             const SafeguardIncidentAct *act);
 /* The result for the facts and those actions, without the review. NULL if there are none. */
 SafeguardRuling *safeguard_incident_history_get_first_answer (SafeguardResult *result);
-/* Why a sign that was once new no longer is, or NULL if there was no such sign. */
-const char *safeguard_incident_history_explain_old_sign (SafeguardResult *result,
-                                                         SafeguardEvent **response);
-/* Whether a new sign of harm was reported. @response gets the first action since then, or NULL. */
-gboolean safeguard_incident_history_has_new_sign (SafeguardResult *result,
-                                                  SafeguardEvent **response);
+/* Whether any report has called for the protective @step. @response gets the event that ended its
+ * last task, or NULL. */
+gboolean safeguard_incident_history_has_task (SafeguardResult *result,
+                                              const char *step,
+                                              SafeguardEvent **response);
 /* Whether a child who was notified as harmed has since died. @told gets the later notification that
  * covers the death, or NULL. */
 gboolean safeguard_incident_history_has_later_death (SafeguardResult *result,
@@ -46,7 +45,5 @@ gboolean *safeguard_incident_history_list_once_needed (SafeguardResult *result);
  * review covers the last one. (transfer container) */
 GPtrArray *safeguard_incident_history_list_harm (SafeguardResult *result, gboolean *is_reviewed);
 
-/* The date by which the death or serious harm was known, or 0 if neither is recorded. */
-SafeguardDayNumber safeguard_incident_history_get_harm_day (SafeguardResult *result);
 /* Whether a note that nobody has checked came after a completed action. */
 gboolean safeguard_incident_history_has_later_note (SafeguardResult *result);

@@ -11,12 +11,14 @@
 #include "safeguard-thresholds-private.h"
 #include "safeguard-unused-events-private.h"
 #include "safeguard-protective-steps-private.h"
+#include "safeguard-note-review-private.h"
+#include "safeguard-stored-note-private.h"
+#include "safeguard-text-danger-private.h"
 
 #define AWARE "authority-aware"
 #define NOTIFIED "notification-sent"
 #define NOT_MET "criteria-not-met"
 #define CLOSED "review-closed"
-#define NEW_CONCERN "new-concern"
 #define OVERDOSE "overdose"
 #define DIED "child-died"
 #define HARMED "child-seriously-harmed"
@@ -24,7 +26,6 @@
 #define REVIEWED                                                                                   \
   "rapid-review-sent", "panel-answered", "review-written", "local-review-published", IMPORTED_REVIEW
 #define DECIDED NOT_MET, NOTIFIED, "review-undertaken"
-#define RESPONDED SAFEGUARD_EVENT_ACTION_AGREED, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE
 #define TYPES(...) ((const char *const[]){__VA_ARGS__, NULL})
 
 /* These describe the incident itself, so a form or a note often repeats them. */
@@ -36,7 +37,6 @@ typedef struct
   SafeguardReviews *reviews;
   SafeguardIncidentRuling *facts; /* the result without any events or clocks */
   SafeguardIncidentReports *reports;
-  SafeguardIncidentReports *checked; /* the same without unchecked notes, if there are any */
   gboolean has_later_note;
   SafeguardProtectiveSteps *protection;
   GPtrArray *events;        /* in the order in which they happened */
@@ -65,7 +65,6 @@ free_history (gpointer data)
 
   g_object_unref (self->facts);
   safeguard_incident_reports_free (self->reports);
-  g_clear_pointer (&self->checked, safeguard_incident_reports_free);
   g_ptr_array_unref (self->events);
   g_hash_table_unref (self->outdated);
   g_ptr_array_unref (self->new_acts);
@@ -98,7 +97,8 @@ is_one_of (const History *self, SafeguardEvent *event, const char *const *types)
 static gboolean
 covers (const History *self, SafeguardEvent *event, SafeguardReportTime time)
 {
-  return safeguard_incident_reports_are_covered (self->reports, time, event);
+  return time.position < safeguard_result_find_entry (self->result, event, NULL).number
+         && safeguard_moment_compare (&time.at, safeguard_event_peek_moment (event)) <= 0;
 }
 
 /* The first event of one of @types that covers @time, or NULL. */
@@ -139,10 +139,19 @@ get_reports (const History *self, const char *id)
   return fact != SAFEGUARD_NO_FACT ? self->reports->facts[fact] : (SafeguardFactReports){0};
 }
 
-static gboolean
-is_report (const SafeguardFactEntry *said)
+/* Returns NULL after the last one. */
+static const SafeguardIncidentReport *
+get_report (const History *self, guint index)
 {
-  return said->says != SAFEGUARD_SAYS_NO && said->says != SAFEGUARD_SAYS_UNKNOWN;
+  const GArray *all = self->reports->all;
+
+  return index < all->len ? &g_array_index (all, SafeguardIncidentReport, index) : NULL;
+}
+
+static gboolean
+is_from (const SafeguardIncidentReport *report, const char *type)
+{
+  return g_str_equal (safeguard_event_get_event_type (report->said->entry.event), type);
 }
 
 static gboolean
@@ -180,63 +189,39 @@ is_in_criteria (const History *self, guint fact)
 
 /* Every report of a sign counts. A repeated fact of the criteria describes the same incident, until
  * its review has been sent or closed. */
-static SafeguardReportTime
-get_time (const History *self, guint fact)
+static gboolean
+counts (const History *self, const SafeguardIncidentReport *report)
 {
-  const SafeguardFactReports *reports = &self->reports->facts[fact];
-  SafeguardReportTime time = reports->changed;
-  gboolean is_sign = !is_in_criteria (self, fact);
+  guint fact = (guint)report->said->fact;
 
-  if (is_sign)
-    safeguard_report_time_add (&time, reports->noted);
-  if (is_sign
-      || (self->ending != NULL && g_strv_contains (harm_facts, get_id (self, fact))
-          && !covers (self, self->ending, reports->answered)))
-    safeguard_report_time_add (&time, reports->answered);
+  if (!report->applies || report->is_change)
+    return report->applies;
+  if (!is_in_criteria (self, fact))
+    return !is_from (report, SAFEGUARD_EVENT_NOTE_REVIEWED);
 
-  return time;
+  return is_from (report, SAFEGUARD_EVENT_FACTS) && self->ending != NULL
+         && g_strv_contains (harm_facts, get_id (self, fact))
+         && !covers (self, self->ending, report->time);
 }
 
 /* The first report of harm to @child, or otherwise their first entry. */
 static SafeguardReportTime
 get_child_time (const History *self, const SafeguardChild *child)
 {
-  g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (child->episodes);
-  SafeguardEntry first = safeguard_episodes_find_entry (child->episodes, child->events->pdata[0]);
+  g_autoptr (GPtrArray) entries = safeguard_statements_list (child->statements);
+  SafeguardEntry first = safeguard_result_find_entry (self->result, child->events->pdata[0], NULL);
 
   /* A sibling may have been recorded as unharmed at first. */
   for (guint i = entries->len; i-- > 0;)
     {
       const SafeguardFactEntry *said = entries->pdata[i];
 
-      if (is_report (said)
+      if (safeguard_fact_entry_is_report (said)
           && g_strv_contains (TYPES (DIED, HARMED), get_id (self, (guint)said->fact)))
         first = said->entry;
     }
 
   return get_entry_time (first);
-}
-
-static SafeguardReportTime
-get_act_time (const History *self, const SafeguardIncidentAct *act)
-{
-  SafeguardReportTime time = {0};
-  gboolean is_override = act->even_if != NULL && act->unless != NULL
-                         && safeguard_table_is_met (act->unless, self->facts->facts);
-
-  for (guint i = 0; i < count_facts (self); i++)
-    if (is_reported (self, i)
-        && (safeguard_table_uses (act->when, i) || is_sign_for (self, act->when, i)
-            || (is_override && g_strv_contains (act->even_if, get_id (self, i)))))
-      safeguard_report_time_add (&time, get_time (self, i));
-  /* What was done for the first child does not cover one who was reported afterwards. */
-  for (guint i = 1; i < safeguard_incident_ruling_count_children (self->facts); i++)
-    if (safeguard_children_peek (self->result, i)->id != NULL
-        && safeguard_incident_ruling_calls_for (self->facts->children->pdata[i], act))
-      safeguard_report_time_add (&time,
-                                 get_child_time (self, safeguard_children_peek (self->result, i)));
-
-  return time;
 }
 
 /* --- decisions */
@@ -281,11 +266,17 @@ get_criteria_time (const History *self, SafeguardDayNumber *start)
                    || (state == SAFEGUARD_ROW_STATE_YES
                        && safeguard_table_uses (criterion->table, fact))))
             continue;
-          safeguard_report_time_add (&time, get_time (self, fact));
-          safeguard_report_time_add (&time, self->reports->facts[fact].reviewed);
+
           /* Harm that is reported again may be new, and the decision already contradicts it. */
-          if (state == SAFEGUARD_ROW_STATE_YES && g_strv_contains (harm_facts, get_id (self, fact)))
-            safeguard_report_time_add (&time, self->reports->facts[fact].answered);
+          gboolean counts_repeats = state == SAFEGUARD_ROW_STATE_YES
+                                    && g_strv_contains (harm_facts, get_id (self, fact));
+          const SafeguardIncidentReport *report;
+
+          for (guint j = 0; (report = get_report (self, j)) != NULL; j++)
+            if ((guint)report->said->fact == fact && report->applies
+                && (counts (self, report) || is_from (report, SAFEGUARD_EVENT_NOTE_REVIEWED)
+                    || (counts_repeats && is_from (report, SAFEGUARD_EVENT_FACTS))))
+              safeguard_report_time_add (&time, report->time);
           latest = MAX (latest, since);
           if ((met == 0 || since < met) && is_met_on (self, criterion, since))
             met = since;
@@ -426,7 +417,7 @@ find_first_death (const History *self, guint index)
       if (own.facts->states[index] != SAFEGUARD_ROW_STATE_YES)
         continue;
       own.reports = safeguard_incident_reports_new (
-          self->result->context.history, safeguard_children_peek (self->result, i)->episodes,
+          self->result->context.history, safeguard_children_peek (self->result, i)->statements,
           own.facts->facts);
 
       SafeguardEvent *told;
@@ -543,7 +534,7 @@ get_met_time (const History *self, guint index, guint row)
     return time;
 
   SafeguardIncidentReports *reports = safeguard_incident_reports_new (
-      self->result->context.history, safeguard_children_peek (self->result, index)->episodes,
+      self->result->context.history, safeguard_children_peek (self->result, index)->statements,
       child->facts);
 
   for (guint i = 0; i < count_facts (self); i++)
@@ -670,93 +661,10 @@ is_new (const History *self, SafeguardReportTime time)
   return !covers (self, self->progress, time);
 }
 
-static void
-find_new_acts (History *self, SafeguardResult *result)
-{
-  g_autoptr (SafeguardRapidReview) rapid = NULL;
-
-  for (guint i = 0; i < self->reviews->acts->len; i++)
-    {
-      SafeguardIncidentAct *act = self->reviews->acts->pdata[i];
-
-      if (!safeguard_incident_ruling_calls_for (self->facts, act)
-          || !is_new (self, get_act_time (self, act)))
-        continue;
-      if (rapid == NULL)
-        rapid = safeguard_rapid_review_new (result);
-
-      SafeguardEvent *done = g_hash_table_lookup (rapid->done, act->id);
-
-      if (done == NULL || safeguard_protective_steps_is_open (self->protection, act->id))
-        g_ptr_array_add (self->new_acts, act);
-    }
-}
-
-/* An action that a later report overtook needs no notice. One that could never count does. */
-static void
-explain_early_actions (const History *self)
-{
-  if (find_first (self, TYPES (SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE)) == NULL)
-    return;
-
-  g_autoptr (SafeguardRapidReview) rapid = safeguard_rapid_review_new (self->result);
-
-  for (guint i = 0; i < self->reviews->acts->len; i++)
-    {
-      const SafeguardIncidentAct *act = self->reviews->acts->pdata[i];
-      SafeguardEvent *done = g_hash_table_lookup (rapid->done, act->id);
-
-      if (done == NULL || !safeguard_incident_ruling_calls_for (self->facts, act)
-          || !safeguard_protective_steps_is_open (self->protection, act->id)
-          || self->has_later_note)
-        continue;
-
-      SafeguardReportTime entered = {.position = get_act_time (self, act).position};
-
-      if (covers (self, done, entered))
-        safeguard_unused_events_add (self->result, done,
-                                     "it is dated before the report that calls for it");
-      else if (entered.position <= self->reports->first_position)
-        safeguard_unused_events_add (self->result, done,
-                                     "it was entered before the facts that call for it");
-    }
-}
-
-static gboolean
-has_later_note (const History *self)
-{
-  if (self->checked == NULL)
-    return FALSE;
-
-  g_autoptr (SafeguardRapidReview) rapid = safeguard_rapid_review_new (self->result);
-
-  for (guint i = 0; i < self->reviews->acts->len; i++)
-    {
-      SafeguardEvent *done = g_hash_table_lookup (
-          rapid->done, ((SafeguardIncidentAct *)self->reviews->acts->pdata[i])->id);
-
-      if (done != NULL && !covers (self, done, self->checked->unchecked))
-        return TRUE;
-    }
-
-  return FALSE;
-}
-
 gboolean
 safeguard_incident_history_has_later_note (SafeguardResult *result)
 {
   return get_history (result)->has_later_note;
-}
-
-SafeguardDayNumber
-safeguard_incident_history_get_harm_day (SafeguardResult *result)
-{
-  const History *self = get_history (result);
-  SafeguardDayNumber harmed = get_reports (self, HARMED).since;
-  SafeguardDayNumber day = harmed != 0 ? harmed : get_reports (self, DIED).since;
-  SafeguardEvent *aware = find_first (self, TYPES (AWARE));
-
-  return aware != NULL ? MIN (day, get_day (aware)) : day;
 }
 
 /* Leaves only the new actions for @incident to list. */
@@ -790,80 +698,212 @@ is_sign_of_harm (SafeguardResult *result, guint fact)
 }
 
 gboolean
-safeguard_incident_history_has_new_sign (SafeguardResult *result, SafeguardEvent **response)
+safeguard_incident_history_has_task (SafeguardResult *result,
+                                     const char *step,
+                                     SafeguardEvent **response)
 {
-  *response = safeguard_protective_steps_find_end (get_history (result)->protection, NEW_CONCERN);
+  *response = safeguard_protective_steps_find_end (get_history (result)->protection, step);
 
-  return *response != NULL || safeguard_incident_history_is_open (result, NEW_CONCERN);
+  return *response != NULL || safeguard_incident_history_is_open (result, step);
+}
+
+/* The set of notes that still have a question to answer. (transfer full) */
+static GHashTable *
+find_unchecked (const History *self)
+{
+  const GPtrArray *reviews = self->result->attached[SAFEGUARD_ATTACHED_NOTE_REVIEWS];
+  GHashTable *notes = g_hash_table_new (NULL, NULL);
+  const SafeguardIncidentReport *report;
+
+  for (guint i = 0; reviews != NULL && i < reviews->len; i++)
+    {
+      const char *id = safeguard_fields_find (reviews->pdata[i], SAFEGUARD_FIELD_NOTE)->preset;
+
+      g_hash_table_add (notes, safeguard_history_find (self->result->context.history, id));
+    }
+  for (guint i = 0; (report = get_report (self, i)) != NULL; i++)
+    if (report->said->is_repeat && is_from (report, SAFEGUARD_EVENT_NOTE))
+      g_hash_table_add (notes, report->said->entry.event);
+
+  return notes;
+}
+
+/* What is needed while the reports are given to the engine. */
+typedef struct
+{
+  GHashTable *unchecked;            /* a set of notes */
+  GHashTable *done;                 /* from an immediate action to its last event */
+  SafeguardEvent *aware, *decision; /* the first of each, or NULL */
+} Reading;
+
+static gboolean
+is_unchecked (const History *self, const Reading *reading, const SafeguardFactEntry *said)
+{
+  return g_hash_table_contains (reading->unchecked, said->entry.event) && !said->is_again
+         && self->reports->facts[said->fact].confirmed < said->entry.number;
+}
+
+/* The first facts describe the incident itself, however late they were entered. */
+static void
+call_for (const History *self,
+          const Reading *reading,
+          const char *step,
+          SafeguardReportTime time,
+          gboolean is_unconfirmed)
+{
+  if (time.position <= self->reports->first_position && reading->aware != NULL
+      && get_day (reading->aware) <= time.at.day)
+    time.at = safeguard_moment_from_day (get_day (reading->aware));
+  safeguard_protective_steps_add_report (self->protection, step, time,
+                                         is_unconfirmed ? SAFEGUARD_REPORT_UNCHECKED : 0);
 }
 
 static void
-report_signs (const History *self)
+report_note (History *self, const Reading *reading, SafeguardEvent *note)
 {
-  SafeguardReportTime time = {0};
+  SafeguardReportTime time = get_entry_time (
+      safeguard_result_find_entry (self->result, note, SAFEGUARD_FIELD_NOTE_TEXT));
 
-  for (guint i = 0; i < count_facts (self); i++)
-    if (is_reported (self, i) && is_new (self, get_time (self, i))
-        && is_sign_of_harm (self->result, i))
-      safeguard_report_time_add (&time, get_time (self, i));
-  safeguard_protective_steps_add_report (self->protection, NEW_CONCERN, time, 0);
+  for (guint i = 0; i < self->reviews->acts->len; i++)
+    {
+      const SafeguardIncidentAct *act = self->reviews->acts->pdata[i];
+      SafeguardEvent *done = g_hash_table_lookup (reading->done, act->id);
+
+      self->has_later_note |= done != NULL && !covers (self, done, time);
+    }
+  if (safeguard_stored_note_get_news (safeguard_event_peek_payload (note, NULL))
+          != SAFEGUARD_NEWS_ROUTINE
+      && !safeguard_text_danger_is_under_review (&self->result->context, note))
+    call_for (self, reading, "worrying-note", time, TRUE);
+}
+
+/* Returns the time of all the reports that call for @act. */
+static SafeguardReportTime
+report_act (const History *self, const Reading *reading, const SafeguardIncidentAct *act)
+{
+  SafeguardReportTime all = {0};
+  const SafeguardIncidentReport *report;
+  gboolean is_override = act->even_if != NULL && act->unless != NULL
+                         && safeguard_table_is_met (act->unless, self->facts->facts);
+
+  for (guint i = 0; (report = get_report (self, i)) != NULL; i++)
+    {
+      guint fact = (guint)report->said->fact;
+
+      if ((safeguard_table_uses (act->when, fact) || is_sign_for (self, act->when, fact)
+           || (is_override && g_strv_contains (act->even_if, get_id (self, fact))))
+          && counts (self, report))
+        {
+          call_for (self, reading, act->id, report->time,
+                    is_unchecked (self, reading, report->said));
+          safeguard_report_time_add (&all, report->time);
+        }
+    }
+  /* What was done for the first child does not cover one who was reported afterwards. */
+  for (guint i = 1; i < safeguard_incident_ruling_count_children (self->facts); i++)
+    if (safeguard_children_peek (self->result, i)->id != NULL
+        && safeguard_incident_ruling_calls_for (self->facts->children->pdata[i], act))
+      {
+        SafeguardReportTime time = get_child_time (self, safeguard_children_peek (self->result, i));
+
+        call_for (self, reading, act->id, time, FALSE);
+        safeguard_report_time_add (&all, time);
+      }
+
+  return all;
 }
 
 static void
-report_act (const History *self, const SafeguardIncidentAct *act)
+report_sign (const History *self, const Reading *reading, const SafeguardIncidentReport *report)
 {
-  SafeguardReportTime time = get_act_time (self, act);
-  SafeguardEvent *aware
-      = time.position <= self->reports->first_position ? find_first (self, TYPES (AWARE)) : NULL;
-
-  /* The first facts describe the incident itself, however late they were entered. */
-  if (aware != NULL && get_day (aware) <= time.at.day)
-    time.at = safeguard_moment_from_day (get_day (aware));
-  safeguard_protective_steps_add_report (self->protection, act->id, time, 0);
-  safeguard_protective_steps_add_report (self->protection, act->id, self->reports->worrying,
-                                         SAFEGUARD_REPORT_UNCHECKED);
+  if (!is_sign_of_harm (self->result, (guint)report->said->fact))
+    return;
+  if (counts (self, report) && is_new (self, report->time)
+      && !(self->has_later_note && is_unchecked (self, reading, report->said)))
+    call_for (self, reading, "new-concern", report->time, FALSE);
+  else if (report->time.at.day > get_day (self->events->pdata[0])
+           || (reading->decision != NULL && !covers (self, reading->decision, report->time)))
+    call_for (self, reading, "covered-concern", report->time, FALSE);
 }
 
 static void
-report_overdose (const History *self)
+report_overdose (const History *self, const SafeguardIncidentReport *report)
 {
-  SafeguardReportTime time = get_reports (self, OVERDOSE).answered;
+  if (!report->applies || !is_from (report, SAFEGUARD_EVENT_FACTS)
+      || !g_str_equal (get_id (self, (guint)report->said->fact), OVERDOSE))
+    return;
+
   SafeguardFactReports death = get_reports (self, DIED);
 
   /* An overdose that is reported after a death may be another child's. */
-  gboolean is_untreated = self->facts->children != NULL
-                              ? safeguard_incident_ruling_has_open_overdose (self->facts)
-                              : get_reports (self, "seen-at-hospital").since == 0
-                                    && (death.since == 0 || death.changed.position < time.position);
+  gboolean is_untreated
+      = self->facts->children != NULL
+            ? safeguard_incident_ruling_has_open_overdose (self->facts)
+            : get_reports (self, "seen-at-hospital").since == 0
+                  && (death.since == 0 || death.changed.position < report->time.position);
 
   if (is_untreated)
-    safeguard_protective_steps_add_report (self->protection, OVERDOSE, time, 0);
+    safeguard_protective_steps_add_report (self->protection, OVERDOSE, report->time, 0);
 }
 
+/* An action that a later report overtook needs no notice. One that could never count does. */
+static void
+explain_early_action (const History *self, SafeguardEvent *done, guint position)
+{
+  if (covers (self, done, (SafeguardReportTime){.position = position}))
+    safeguard_unused_events_add (self->result, done,
+                                 "it is dated before the report that calls for it");
+  else if (position <= self->reports->first_position)
+    safeguard_unused_events_add (self->result, done,
+                                 "it was entered before the facts that call for it");
+}
+
+/* Gives each report and event to the engine, and finds the actions that are new. */
 static void
 follow_protection (History *self)
 {
+  const GPtrArray *acts = self->reviews->acts;
+  g_autoptr (SafeguardRapidReview) rapid = safeguard_rapid_review_new (self->result);
+  g_autoptr (GHashTable) unchecked = find_unchecked (self);
+  g_autofree SafeguardReportTime *times = g_new (SafeguardReportTime, acts->len);
+  Reading reading = {unchecked, rapid->done, find_first (self, TYPES (AWARE)),
+                     find_first (self, TYPES (DECIDED, REVIEWED, CLOSED))};
+  const SafeguardIncidentReport *report;
+
   self->protection = safeguard_protective_steps_new (self->reviews);
-
-  History checked = *self;
-
-  if (self->checked != NULL)
-    checked.reports = self->checked;
-  for (guint i = 0; i < self->reviews->acts->len; i++)
-    report_act (&checked, self->reviews->acts->pdata[i]);
-  report_signs (self->has_later_note ? &checked : self);
-  report_overdose (self);
   for (guint i = 0; i < self->events->len; i++)
     {
       SafeguardEvent *event = self->events->pdata[i];
 
+      if (g_hash_table_contains (unchecked, event))
+        report_note (self, &reading, event);
       safeguard_protective_steps_add_event (
-          self->protection, safeguard_episodes_find_entry (self->reports->episodes, event),
+          self->protection, safeguard_result_find_entry (self->result, event, NULL),
           event == self->imported_review
               ? "reviewed"
               : safeguard_rapid_review_get_type_of (self->reviews, event));
     }
+  for (guint i = 0; i < acts->len; i++)
+    times[i] = report_act (self, &reading, acts->pdata[i]);
+  for (guint i = 0; (report = get_report (self, i)) != NULL; i++)
+    {
+      report_sign (self, &reading, report);
+      report_overdose (self, report);
+    }
   safeguard_protective_steps_follow (self->protection, self->result->context.at);
+  for (guint i = 0; i < acts->len; i++)
+    {
+      SafeguardIncidentAct *act = acts->pdata[i];
+      SafeguardEvent *done = g_hash_table_lookup (rapid->done, act->id);
+
+      if (!safeguard_incident_ruling_calls_for (self->facts, act)
+          || (done != NULL && !safeguard_protective_steps_is_open (self->protection, act->id)))
+        continue;
+      if (is_new (self, times[i]))
+        g_ptr_array_add (self->new_acts, act);
+      if (done != NULL && !self->has_later_note)
+        explain_early_action (self, done, times[i].position);
+    }
 }
 
 gboolean
@@ -906,77 +946,42 @@ safeguard_incident_history_is_reviewed (SafeguardResult *result)
 
 /* --- facts that no longer apply */
 
-gboolean
-safeguard_incident_history_once_had (SafeguardResult *result, const char *id)
+/* Whether any report of the fact @id is not covered by @event, which may be NULL. */
+static gboolean
+was_reported_after (const History *self, const char *id, SafeguardEvent *event)
 {
-  const History *self = get_history (result);
-  g_autoptr (GPtrArray) entries = safeguard_episodes_list_with_rejected (self->reports->episodes);
   int fact = safeguard_vocabulary_find (self->reviews->vocabulary, id);
+  const SafeguardIncidentReport *report;
 
-  for (guint i = 0; i < entries->len; i++)
-    if (((SafeguardFactEntry *)entries->pdata[i])->fact == fact && is_report (entries->pdata[i]))
+  for (guint i = 0; (report = get_report (self, i)) != NULL; i++)
+    if (report->said->fact == fact && (event == NULL || !covers (self, event, report->time)))
       return TRUE;
 
   return FALSE;
 }
 
 gboolean
+safeguard_incident_history_once_had (SafeguardResult *result, const char *id)
+{
+  return was_reported_after (get_history (result), id, NULL);
+}
+
+gboolean
 safeguard_incident_history_had_later_death (SafeguardResult *result)
 {
   const History *self = get_history (result);
-  g_autoptr (GPtrArray) entries = safeguard_episodes_list_with_rejected (self->reports->episodes);
   SafeguardEvent *notified = find_first (self, TYPES (NOTIFIED));
 
-  for (guint i = 0; notified != NULL && i < entries->len; i++)
-    {
-      const SafeguardFactEntry *said = entries->pdata[i];
-
-      if (is_report (said) && g_str_equal (get_id (self, (guint)said->fact), DIED)
-          && !covers (self, notified, get_entry_time (said->entry)))
-        return get_reports (self, DIED).since == 0;
-    }
-
-  return FALSE;
-}
-
-const char *
-safeguard_incident_history_explain_old_sign (SafeguardResult *result, SafeguardEvent **response)
-{
-  const History *self = get_history (result);
-  g_autoptr (GPtrArray) entries = safeguard_episodes_list_with_rejected (self->reports->episodes);
-  SafeguardEvent *decision = find_first (self, TYPES (DECIDED, REVIEWED, CLOSED));
-  SafeguardReportTime latest = {0};
-  gboolean still_applies = FALSE;
-
-  for (guint i = 0; i < entries->len; i++)
-    {
-      const SafeguardFactEntry *said = entries->pdata[i];
-      SafeguardReportTime time = get_entry_time (said->entry);
-      gboolean was_new = time.at.day > get_day (self->events->pdata[0])
-                         || (decision != NULL && !covers (self, decision, time));
-
-      if (!was_new || !is_report (said) || !is_sign_of_harm (result, (guint)said->fact))
-        continue;
-      safeguard_report_time_add (&latest, time);
-      still_applies
-          |= said->says != SAFEGUARD_SAYS_REJECTED && is_reported (self, (guint)said->fact);
-    }
-  if (latest.at.day == 0)
-    return NULL;
-  *response = find_covering (self, TYPES (RESPONDED), latest);
-
-  if (still_applies && self->has_later_note)
-    return "Checking the note comes first.";
-
-  return still_applies ? "A later decision or step of the review covers this report."
-                       : "The recorded facts no longer call for this.";
+  return notified != NULL && get_reports (self, DIED).since == 0
+         && was_reported_after (self, DIED, notified);
 }
 
 GPtrArray *
 safeguard_incident_history_list_harm (SafeguardResult *result, gboolean *is_reviewed)
 {
   const History *self = get_history (result);
-  g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (self->reports->episodes);
+  g_autoptr (GPtrArray) entries
+      = safeguard_statements_list (safeguard_case_events_peek_statements (result));
   SafeguardEvent *end = find_end (self);
   GPtrArray *events = g_ptr_array_new ();
   gboolean is_known[2] = {FALSE, FALSE};
@@ -989,19 +994,20 @@ safeguard_incident_history_list_harm (SafeguardResult *result, gboolean *is_revi
       const char *id = get_id (self, (guint)said->fact);
       gboolean *was_known = &is_known[g_str_equal (id, DIED)];
 
-      if (!g_strv_contains (TYPES (DIED, HARMED), id) || said->says == SAFEGUARD_SAYS_UNKNOWN)
+      if (!g_strv_contains (TYPES (DIED, HARMED), id) || said->says == SAFEGUARD_SAYS_UNKNOWN
+          || said->says == SAFEGUARD_SAYS_WITHDRAWN)
         continue;
 
       gboolean is_late
           = end != NULL && events->len > 0 && !covers (self, end, get_entry_time (said->entry));
 
-      if (is_report (said) && (!*was_known || is_late)
+      if (safeguard_fact_entry_is_report (said) && (!*was_known || is_late)
           && (events->len == 0 || events->pdata[events->len - 1] != event))
         {
           g_ptr_array_add (events, event);
           *is_reviewed &= !is_late;
         }
-      *was_known = is_report (said);
+      *was_known = safeguard_fact_entry_is_report (said);
     }
 
   return events;
@@ -1018,7 +1024,7 @@ mark_held (const History *self, const GPtrArray *entries, gboolean *needed)
 
       safeguard_facts_clear (facts, (guint)said->fact);
       if (said->says != SAFEGUARD_SAYS_UNKNOWN)
-        safeguard_facts_set_flag (facts, (guint)said->fact, is_report (said), NULL);
+        safeguard_facts_set_flag (facts, (guint)said->fact, said->says != SAFEGUARD_SAYS_NO, NULL);
       if (i + 1 < entries->len
           && ((SafeguardFactEntry *)entries->pdata[i + 1])->entry.event == said->entry.event)
         continue;
@@ -1034,11 +1040,14 @@ mark_held (const History *self, const GPtrArray *entries, gboolean *needed)
 
 /* Rejecting a suggestion can start an action as well as end one. */
 static void
-mark_needed (const History *self, const SafeguardEpisodes *episodes, gboolean *needed)
+mark_needed (const History *self, const SafeguardStatements *statements, gboolean *needed)
 {
-  g_autoptr (GPtrArray) kept = safeguard_episodes_list_entries (episodes);
-  g_autoptr (GPtrArray) all = safeguard_episodes_list_with_rejected (episodes);
+  g_autoptr (GPtrArray) kept = g_ptr_array_new ();
+  g_autoptr (GPtrArray) all = safeguard_statements_list (statements);
 
+  for (guint i = 0; i < all->len; i++)
+    if (((SafeguardFactEntry *)all->pdata[i])->says != SAFEGUARD_SAYS_WITHDRAWN)
+      g_ptr_array_add (kept, all->pdata[i]);
   mark_held (self, kept, needed);
   if (all->len > kept->len)
     mark_held (self, all, needed);
@@ -1052,8 +1061,8 @@ safeguard_incident_history_list_once_needed (SafeguardResult *result)
   const SafeguardChild *child;
 
   for (guint i = 0; (child = safeguard_children_peek (result, i)) != NULL; i++)
-    mark_needed (self, child->episodes, needed);
-  mark_needed (self, self->reports->episodes, needed);
+    mark_needed (self, child->statements, needed);
+  mark_needed (self, safeguard_case_events_peek_statements (result), needed);
 
   return needed;
 }
@@ -1098,8 +1107,7 @@ safeguard_incident_history_read (SafeguardResult *result,
   self->reviews = facts->reviews;
   self->facts = facts;
   self->reports = safeguard_incident_reports_new (
-      result->context.history, safeguard_case_events_peek_episodes (result), facts->facts);
-  self->checked = safeguard_incident_reports_new_checked (result, facts->facts);
+      result->context.history, safeguard_case_events_peek_statements (result), facts->facts);
   self->events = safeguard_history_sort_events (result->context.history);
 
   g_autoptr (GPtrArray) undone = remove_reopened (self);
@@ -1121,10 +1129,7 @@ safeguard_incident_history_read (SafeguardResult *result,
   SafeguardEvent *end = find_end (self);
 
   self->progress = end != NULL ? end : find_first (self, TYPES (DECIDED));
-  self->has_later_note = has_later_note (self);
   follow_protection (self);
-  find_new_acts (self, result);
-  explain_early_actions (self);
   if (self->new_acts->len == 0)
     return TRUE;
 

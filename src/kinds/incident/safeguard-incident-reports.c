@@ -3,9 +3,6 @@
 #include "safeguard-incident-reports-private.h"
 
 #include "safeguard-case-events-private.h"
-#include "safeguard-fields-private.h"
-#include "safeguard-note-review-private.h"
-#include "safeguard-stored-note-private.h"
 
 static gboolean
 is_type (SafeguardEvent *event, const char *type)
@@ -69,22 +66,6 @@ is_undated (SafeguardEvent *event)
          && ABS (recorded - at->instant) < G_TIME_SPAN_MINUTE;
 }
 
-static void
-read_report (SafeguardFactReports *reports, const SafeguardFactEntry *said, guint position)
-{
-  SafeguardEvent *event = said->entry.event;
-  SafeguardReportTime time = {*safeguard_event_peek_moment (event), position};
-
-  safeguard_report_time_add (is_type (event, SAFEGUARD_EVENT_FACTS)  ? &reports->answered
-                             : is_type (event, SAFEGUARD_EVENT_NOTE) ? &reports->noted
-                                                                     : &reports->reviewed,
-                             time);
-  if (reports->since == 0 || said->says == SAFEGUARD_SAYS_OCCURRED)
-    safeguard_report_time_add (&reports->changed, time);
-  if (reports->since == 0)
-    reports->since = time.at.day;
-}
-
 static int
 compare_days (gconstpointer a, gconstpointer b)
 {
@@ -92,20 +73,42 @@ compare_days (gconstpointer a, gconstpointer b)
          - (int)safeguard_entry_get_day (&(*(const SafeguardFactEntry *const *)b)->entry);
 }
 
-/* Sorts @entries. */
-static SafeguardIncidentReports *
-read_entries (SafeguardHistory *history,
-              const SafeguardEpisodes *episodes,
-              GPtrArray *entries,
-              const SafeguardFacts *facts)
+static void
+add_report (SafeguardIncidentReports *self,
+            const SafeguardFactEntry *said,
+            guint position,
+            gboolean is_present)
 {
+  SafeguardFactReports *fact = &self->facts[said->fact];
+  SafeguardIncidentReport report = {said,
+                                    {*safeguard_event_peek_moment (said->entry.event), position},
+                                    is_present && safeguard_fact_entry_is_report (said),
+                                    fact->since == 0 || said->is_again || said->is_first};
+
+  g_array_append_val (self->all, report);
+  if (!report.applies)
+    return;
+  if (report.is_change)
+    safeguard_report_time_add (&fact->changed, report.time);
+  if (fact->since == 0)
+    fact->since = report.time.at.day;
+  if (said->says <= SAFEGUARD_SAYS_CONFIRMED)
+    fact->confirmed = MAX (fact->confirmed, said->entry.number);
+}
+
+SafeguardIncidentReports *
+safeguard_incident_reports_new (SafeguardHistory *history,
+                                const SafeguardStatements *statements,
+                                const SafeguardFacts *facts)
+{
+  g_autoptr (GPtrArray) entries = safeguard_statements_list (statements);
   SafeguardIncidentReports *self = g_new0 (SafeguardIncidentReports, 1);
   const GPtrArray *versions = safeguard_history_get_versions (history);
   guint first = 0;
 
   self->facts = g_new0 (SafeguardFactReports,
                         safeguard_vocabulary_get_n_facts (safeguard_facts_get_vocabulary (facts)));
-  self->episodes = episodes;
+  self->all = g_array_new (FALSE, FALSE, sizeof (SafeguardIncidentReport));
   while (first < versions->len
          && !safeguard_is_case_event (safeguard_event_get_event_type (versions->pdata[first])))
     first++;
@@ -127,117 +130,10 @@ read_entries (SafeguardHistory *history,
           if (reports->changed.position < position)
             reports->since = 0;
         }
-      else if (said->says != SAFEGUARD_SAYS_UNKNOWN
-               && safeguard_facts_get_flag (facts, (guint)said->fact) == SAFEGUARD_TRUTH_PRESENT)
-        read_report (reports, said, position == first ? self->first_position : position);
+      else if (said->says != SAFEGUARD_SAYS_UNKNOWN)
+        add_report (self, said, position == first ? self->first_position : position,
+                    safeguard_facts_get_flag (facts, (guint)said->fact) == SAFEGUARD_TRUTH_PRESENT);
     }
-
-  return self;
-}
-
-SafeguardIncidentReports *
-safeguard_incident_reports_new (SafeguardHistory *history,
-                                const SafeguardEpisodes *episodes,
-                                const SafeguardFacts *facts)
-{
-  g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (episodes);
-
-  return read_entries (history, episodes, entries, facts);
-}
-
-static SafeguardReportTime
-get_time (SafeguardEntry entry)
-{
-  return (SafeguardReportTime){*safeguard_event_peek_moment (entry.event), entry.number - 1};
-}
-
-/* The number of the last entry to say that harm has happened again, or 0. */
-static guint
-find_again (SafeguardHistory *history, const SafeguardEpisodes *episodes)
-{
-  const GPtrArray *events = safeguard_history_get_events (history);
-  guint last = 0;
-
-  for (guint i = 0; i < events->len; i++)
-    {
-      const char *answer
-          = safeguard_event_peek_particular (events->pdata[i], SAFEGUARD_FIELD_AGAIN);
-
-      if (answer != NULL && safeguard_word_to_answer (answer) == 1)
-        last = MAX (last, safeguard_episodes_find_entry (episodes, events->pdata[i]).number);
-    }
-
-  return last;
-}
-
-/* The set of notes that still have a question to answer. (transfer full) */
-static GHashTable *
-find_unchecked (SafeguardResult *result, const SafeguardEpisodes *episodes)
-{
-  const GPtrArray *reviews = result->attached[SAFEGUARD_ATTACHED_NOTE_REVIEWS];
-  g_autoptr (GPtrArray) repeats = safeguard_episodes_list_repeats (episodes);
-  const SafeguardFactEntry *repeat = repeats->len > 0 ? repeats->pdata[0] : NULL;
-  GHashTable *notes = g_hash_table_new (NULL, NULL);
-
-  for (guint i = 0; reviews != NULL && i < reviews->len; i++)
-    {
-      const char *id = safeguard_fields_find (reviews->pdata[i], SAFEGUARD_FIELD_NOTE)->preset;
-
-      g_hash_table_add (notes, safeguard_history_find (result->context.history, id));
-    }
-  if (repeat != NULL && is_type (repeat->entry.event, SAFEGUARD_EVENT_NOTE))
-    g_hash_table_add (notes, repeat->entry.event);
-
-  return notes;
-}
-
-static void
-add_unchecked (gpointer note, gpointer value, gpointer data)
-{
-  SafeguardIncidentReports *self = data;
-  SafeguardReportTime time = get_time (safeguard_entry_order_find (
-      safeguard_episodes_peek_order (self->episodes), note, SAFEGUARD_FIELD_NOTE_TEXT));
-
-  safeguard_report_time_add (&self->unchecked, time);
-  if (safeguard_stored_note_get_news (safeguard_event_peek_payload (note, NULL))
-      != SAFEGUARD_NEWS_ROUTINE)
-    safeguard_report_time_add (&self->worrying, time);
-}
-
-SafeguardIncidentReports *
-safeguard_incident_reports_new_checked (SafeguardResult *result, const SafeguardFacts *facts)
-{
-  const SafeguardEpisodes *episodes = safeguard_case_events_peek_episodes (result);
-  g_autoptr (GHashTable) notes = find_unchecked (result, episodes);
-
-  if (g_hash_table_size (notes) == 0)
-    return NULL;
-
-  g_autoptr (GPtrArray) entries = safeguard_episodes_list_entries (episodes);
-  g_autoptr (GPtrArray) checked = g_ptr_array_new ();
-  g_autofree guint *confirmed
-      = g_new0 (guint, safeguard_vocabulary_get_n_facts (safeguard_facts_get_vocabulary (facts)));
-  guint again = find_again (result->context.history, episodes);
-
-  for (guint i = 0; i < entries->len; i++)
-    {
-      const SafeguardFactEntry *said = entries->pdata[i];
-
-      if (said->says == SAFEGUARD_SAYS_CONFIRMED || said->says == SAFEGUARD_SAYS_YES)
-        confirmed[said->fact] = said->entry.number;
-    }
-  for (guint i = 0; i < entries->len; i++)
-    {
-      SafeguardFactEntry *said = entries->pdata[i];
-
-      if (!g_hash_table_contains (notes, said->entry.event)
-          || MAX (again, confirmed[said->fact]) > said->entry.number)
-        g_ptr_array_add (checked, said);
-    }
-
-  SafeguardIncidentReports *self = read_entries (result->context.history, episodes, checked, facts);
-
-  g_hash_table_foreach (notes, add_unchecked, self);
 
   return self;
 }
@@ -245,15 +141,7 @@ safeguard_incident_reports_new_checked (SafeguardResult *result, const Safeguard
 void
 safeguard_incident_reports_free (SafeguardIncidentReports *self)
 {
+  g_array_unref (self->all);
   g_free (self->facts);
   g_free (self);
-}
-
-gboolean
-safeguard_incident_reports_are_covered (const SafeguardIncidentReports *self,
-                                        SafeguardReportTime time,
-                                        SafeguardEvent *event)
-{
-  return time.position < safeguard_episodes_find_entry (self->episodes, event).number
-         && safeguard_moment_compare (&time.at, safeguard_event_peek_moment (event)) <= 0;
 }

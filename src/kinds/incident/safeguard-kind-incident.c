@@ -22,6 +22,7 @@
 #include "safeguard-stored-note-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-vote-event-private.h"
+#include "safeguard-note-review-private.h"
 
 #define AWARE "authority-aware"
 #define NOTIFYING "notify-serious-incident"
@@ -292,6 +293,40 @@ follow (SafeguardReviews *reviews,
 }
 
 static gboolean
+records_harm (SafeguardEvent *event)
+{
+  static const char *const facts[] = {"child-died", "child-seriously-harmed", NULL};
+
+  for (const char *const *id = facts; *id != NULL; id++)
+    {
+      const char *answer = safeguard_event_peek_particular (event, *id);
+
+      if (answer != NULL
+          && (safeguard_word_to_answer (answer) == 1
+              || g_str_equal (answer, SAFEGUARD_REVIEW_CONFIRMED)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Free text is read against this date, to tell the harm under review from new danger. */
+static void
+date_incident (SafeguardContext *context)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+
+  context->incident_day = find_day (events, context->at.day);
+  for (guint i = 0; i < events->len; i++)
+    if (records_harm (events->pdata[i]))
+      {
+        context->has_harm = TRUE;
+        context->incident_day
+            = MIN (context->incident_day, safeguard_event_peek_moment (events->pdata[i])->day);
+      }
+}
+
+static gboolean
 evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
 {
   SafeguardReviews *reviews = safeguard_policy_get_reviews (context->policy, error);
@@ -308,6 +343,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GDateTime) at = safeguard_moment_to_clock (&SAFEGUARD_RULING (result)->at);
 
+  date_incident (&result->context);
   safeguard_children_fill (result, incident);
   if (!safeguard_incident_history_read (result, incident, error))
     return FALSE;
@@ -520,8 +556,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   warn_of_unused_events (result, plan);
   explain_danger (result, parts);
   explain_questions (result, parts);
-  safeguard_text_danger_propose_since (context, plan, SAFEGUARD_EVENT_FACTS,
-                                       safeguard_incident_history_get_harm_day (result));
+  safeguard_text_danger_propose (context, plan, SAFEGUARD_EVENT_FACTS);
 }
 
 /* --- steps */
