@@ -120,7 +120,7 @@ find_fact_of_step (SafeguardJourney *self, const SafeguardStepEntry *entry)
 {
   const char *fact = find_fact (self, entry->id);
 
-  for (guint i = 0; fact == NULL && i < G_N_ELEMENTS (entry->also); i++)
+  for (guint i = 0; fact == NULL && entry->also != NULL && entry->also[i] != NULL; i++)
     fact = find_fact (self, entry->also[i]);
 
   return fact != NULL ? fact : entry->id;

@@ -471,20 +471,17 @@ is_covered_by_record (const Finder *self, const char *timescale)
 {
   static const struct
   {
-    const char *timescale;
+    const char *data;
     guint32 held;
   } kept[] = {
-      {"referral-decision", SAFEGUARD_HELD_DECISIONS},
-      {"strategy-discussion", SAFEGUARD_HELD_ENQUIRIES},
-      {"section-47-enquiry", SAFEGUARD_HELD_ENQUIRIES},
-      {"core-group", SAFEGUARD_HELD_CORE_GROUPS},
-      {SAFEGUARD_TIMESCALE_PROTECTED, SAFEGUARD_HELD_ENQUIRIES},
-      {SAFEGUARD_TIMESCALE_MOVED_IN, 1u << SAFEGUARD_CASE_KNOWS_CONFERENCES},
-      {SAFEGUARD_TIMESCALE_MOVED_OUT, 1u << SAFEGUARD_CASE_KNOWS_CONFERENCES},
+      {"decisions", SAFEGUARD_HELD_DECISIONS},
+      {"enquiries", SAFEGUARD_HELD_ENQUIRIES},
+      {"core-groups", SAFEGUARD_HELD_CORE_GROUPS},
+      {"conferences", 1u << SAFEGUARD_CASE_KNOWS_CONFERENCES},
   };
 
   for (guint i = 0; self->journey->held != 0 && i < G_N_ELEMENTS (kept); i++)
-    if (strcmp (kept[i].timescale, timescale) == 0)
+    if (safeguard_journey_timescale_has (timescale, "needs", kept[i].data))
       return (self->journey->held & kept[i].held) != 0;
 
   return TRUE;
@@ -500,10 +497,10 @@ was_done_by_now (const Finder *self, const char *timescale, guint strand)
 
   if (found == NULL)
     return FALSE;
-  if (strcmp (timescale, "section-47-enquiry") == 0)
+  if (safeguard_journey_timescale_has (timescale, "shown-by", "end-of-episode"))
     return found->to != 0;
 
-  return strcmp (timescale, "referral-decision") == 0
+  return safeguard_journey_timescale_has (timescale, "shown-by", "later-work")
          && safeguard_event_index_went_on (self->turns, strand);
 }
 
@@ -581,18 +578,9 @@ outlasts_strand (const SafeguardPathwayEvent *start)
 static const SafeguardPathwayEvent *
 find_closure (Finder *self, const SafeguardTimescaleRule *rule, guint from, guint until)
 {
-  static const char *const of_care[]
-      = {"initial-health-assessment", "review-health-assessment", NULL};
-  static const char *const of_case[] = {"pre-birth-assessment",
-                                        "private-fostering-visit",
-                                        "private-fostering-visit-in-the-first-year",
-                                        "private-fostering-visit-later",
-                                        "return-home-interview",
-                                        "young-carers-assessment",
-                                        NULL};
-  gboolean is_of_care = g_strv_contains (of_care, rule->id);
+  gboolean is_of_care = safeguard_journey_timescale_has (rule->id, "ends-with", "care");
 
-  if (!is_of_care && !g_strv_contains (of_case, rule->id))
+  if (!is_of_care && !safeguard_journey_timescale_has (rule->id, "ends-with", "case"))
     return NULL;
   if (from + 1 < self->open_from || from >= self->open_until)
     self->open_from = self->open_until = from + 1;

@@ -60,13 +60,13 @@ typedef enum
 #define SAFEGUARD_EVENT_MOVED_IN "transferred-in"
 #define SAFEGUARD_EVENT_MOVED_OUT "transferred-out"
 
-/* A type of event. The packs' timescales refer to its id. */
+/* A type of event, from src/packs/defaults/journey.yaml. The packs' timescales refer to its id. */
 typedef struct
 {
   const char *id;
   SafeguardStep step;
   const char *name;
-  const char *also[12];
+  const char *const *also; /* or NULL */
 } SafeguardStepEntry;
 
 /* Finds a step by its id or everyday name, or returns NULL. */
@@ -84,3 +84,5 @@ const char *safeguard_step_name_event (const char *id);
 const char *const *safeguard_step_get_ids (void);
 /* All the names of all the steps. Borrowed. */
 SafeguardNames *safeguard_step_peek_names (void);
+/* Whether journey.yaml gives the timescale @id this @value for @key. */
+gboolean safeguard_journey_timescale_has (const char *id, const char *key, const char *value);

@@ -826,7 +826,7 @@ find_step (SafeguardPathway *way, const char *type, const SafeguardMoment *at)
 static void
 add_event (SafeguardPathway *way, SafeguardEvent *event, SafeguardHarmWatch *harm, GArray *waiting)
 {
-  static const SafeguardStepEntry other = {NULL, SAFEGUARD_STEP_OTHER, NULL, {NULL}};
+  static const SafeguardStepEntry other = {NULL, SAFEGUARD_STEP_OTHER, NULL, NULL};
   const char *type = safeguard_event_get_event_type (event);
   const SafeguardMoment *at = safeguard_event_peek_moment (event);
   const SafeguardStepEntry *entry = find_step (way, type, at);

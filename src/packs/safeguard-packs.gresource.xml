@@ -95,6 +95,8 @@
     <file alias="record-steps.yaml">defaults/record-steps.yaml</file>
     <file alias="report-contents.yaml">defaults/report-contents.yaml</file>
     <file alias="review-checklist.yaml">defaults/review-checklist.yaml</file>
+    <file alias="journey.yaml">defaults/journey.yaml</file>
+    <file alias="review-terms.yaml">defaults/review-terms.yaml</file>
     <file alias="advice-review.yaml">defaults/advice-review.yaml</file>
     <file alias="rules-document.yaml">defaults/rules-document.yaml</file>
   </gresource>

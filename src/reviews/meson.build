@@ -18,6 +18,7 @@ safeguard_sources += files(
   'safeguard-review-ruling.c',
   'safeguard-review-steps.c',
   'safeguard-review-summary.c',
+  'safeguard-review-terms.c',
   'safeguard-review.c',
   'safeguard-reviews-check.c',
   'safeguard-reviews-compile.c',

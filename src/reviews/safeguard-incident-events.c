@@ -5,11 +5,7 @@
 #include "safeguard-names-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-timescale-rule-private.h"
-
-/* Any incident can record awareness, the notification and the rapid review, even if no timescale in
- * this policy counts from them. */
-static const char *const common_events[]
-    = {"authority-aware", "partners-aware", "notification-sent", "review-undertaken", NULL};
+#include "safeguard-review-terms-private.h"
 
 static void
 add_ids (GPtrArray *ids, const char *const *more)
@@ -24,7 +20,7 @@ safeguard_reviews_list_incident_events (SafeguardReviews *self)
 {
   GPtrArray *ids = g_ptr_array_new ();
 
-  add_ids (ids, common_events);
+  add_ids (ids, safeguard_review_group ("always-allowed"));
   for (guint i = 0; i < self->criteria->len; i++)
     {
       char **clocks = ((SafeguardCriterion *)g_ptr_array_index (self->criteria, i))->clocks;
@@ -79,7 +75,7 @@ char *
 safeguard_reviews_understand_event (SafeguardReviews *self, const char *said, GError **error)
 {
   /* Stored records may have the id of any event of the policy. */
-  if (g_strv_contains (common_events, said)
+  if (safeguard_review_group_has ("always-allowed", said)
       || safeguard_timescales_check_event (self->timescales, said, NULL, NULL))
     return g_strdup (said);
   /* Matching names is slow, and these ids are not names for anything else. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Combines the rulings on the children in one incident. */
 #include "safeguard-incident-subjects-private.h"
+#include "safeguard-review-terms-private.h"
 
 guint
 safeguard_incident_ruling_count_children (SafeguardIncidentRuling *self)
@@ -87,9 +88,7 @@ safeguard_incident_ruling_has_open_overdose (SafeguardIncidentRuling *self)
     {
       const SafeguardFacts *facts = safeguard_incident_ruling_peek_child (self, i)->facts;
 
-      if (safeguard_incident_facts_have (facts, "overdose")
-          && !safeguard_incident_facts_have (facts, "seen-at-hospital")
-          && !safeguard_incident_facts_have (facts, "child-died"))
+      if (safeguard_incident_facts_have_state (facts, "untreated-overdose"))
         return TRUE;
     }
 

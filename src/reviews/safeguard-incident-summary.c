@@ -8,6 +8,7 @@
 #include "safeguard-safety-notice-private.h"
 #include "safeguard-summary-step-private.h"
 #include "safeguard-whom-to-ring-private.h"
+#include "safeguard-review-terms-private.h"
 
 #include <string.h>
 
@@ -264,8 +265,7 @@ summarise_facts (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 static gboolean
 is_dead_or_harmed (const SafeguardIncidentRuling *self)
 {
-  return truth_of (self, "child-died") == SAFEGUARD_TRUTH_PRESENT
-         || truth_of (self, "child-seriously-harmed") == SAFEGUARD_TRUTH_PRESENT;
+  return safeguard_incident_facts_have_state (self->facts, "dead-or-harmed");
 }
 
 void

@@ -4,6 +4,7 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-incident-review-private.h"
+#include "safeguard-review-terms-private.h"
 
 #define PUBLISHED "local-review-published"
 
@@ -109,32 +110,22 @@ safeguard_local_review_is_independent (const SafeguardLocalReview *self)
 
 /* --- the timetable */
 
-static gboolean
-has_happened (SafeguardReviewRuling *self, const char *act)
-{
-  return safeguard_review_ruling_count (self, act) > 0;
-}
-
 gboolean
 safeguard_review_ruling_awaits_publication (SafeguardReviewRuling *self)
 {
-  return has_happened (self, "local-review-decided") && !has_happened (self, PUBLISHED)
-         && !has_happened (self, "publication-withheld");
+  return safeguard_review_ruling_has_state (self, "awaits-publication");
 }
 
 gboolean
 safeguard_review_ruling_must_send_report (SafeguardReviewRuling *self)
 {
-  return has_happened (self, "publication-withheld") && !has_happened (self, PUBLISHED)
-         && !has_happened (self, SAFEGUARD_EVENT_REPORT_SENT);
+  return safeguard_review_ruling_has_state (self, "must-send-report");
 }
 
 gboolean
 safeguard_review_ruling_is_under_way (SafeguardReviewRuling *self)
 {
-  return safeguard_review_ruling_awaits_publication (self)
-         || (has_happened (self, "learning-review-decided")
-             && !has_happened (self, "learning-review-completed"));
+  return safeguard_review_ruling_has_state (self, "under-way");
 }
 
 SafeguardClock *
@@ -227,13 +218,7 @@ safeguard_review_ruling_has_only_actions_left (SafeguardReviewRuling *self)
     if (safeguard_summary_is_owed (clocks->pdata[i]))
       return FALSE;
 
-  /* The Panel can still ask for a local review that the partners decided against. */
-  return !safeguard_review_ruling_is_under_way (self)
-         && !safeguard_review_ruling_must_send_report (self)
-         && (has_happened (self, "local-review-decided")
-             || has_happened (self, "learning-review-completed")
-             || (has_happened (self, "no-review-decided")
-                 && has_happened (self, "panel-answered")));
+  return safeguard_review_ruling_has_state (self, "concluded");
 }
 
 /* A review with actions ends when the last one is signed off, and not before. */

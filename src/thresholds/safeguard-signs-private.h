@@ -64,8 +64,6 @@ safeguard_signs_add_next (const SafeguardSigns *self, const SafeguardFacts *fact
 /* Whether @fact says how one occurrence of @sign ended, as "seen at hospital" does for an overdose.
  * Either can be SAFEGUARD_NO_FACT, which matches any. */
 gboolean safeguard_signs_is_outcome (const SafeguardSigns *self, int fact, int sign);
-/* Whether "no" to @fact can lower the response to a sign. */
-gboolean safeguard_signs_can_rule_out_harm (const SafeguardSigns *self, guint fact);
 
 /* Who may decide on a sign. */
 typedef enum

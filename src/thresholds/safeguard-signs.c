@@ -546,16 +546,6 @@ safeguard_signs_is_outcome (const SafeguardSigns *self, int fact, int sign)
   return FALSE;
 }
 
-gboolean
-safeguard_signs_can_rule_out_harm (const SafeguardSigns *self, guint fact)
-{
-  for (guint i = 0; i < self->kinds->len; i++)
-    if (g_array_index (self->kinds, Pair, i).other == fact)
-      return TRUE;
-
-  return is_among (self, fact, self->ask_words);
-}
-
 static void
 add_others (const GArray *pairs, const SafeguardFacts *facts, GArray *out)
 {

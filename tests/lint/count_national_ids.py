@@ -11,7 +11,7 @@ from typing import Any
 import yaml
 
 # Lower this when C names fewer.
-MAX_IDS = 455
+MAX_IDS = 331
 LOADER = getattr(yaml, 'CSafeLoader', yaml.SafeLoader)
 
 

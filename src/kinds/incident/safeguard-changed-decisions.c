@@ -7,9 +7,7 @@
 #include "safeguard-local-review-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-timescales-private.h"
-
-static const char *const decisions[]
-    = {"local-review-decided", "learning-review-decided", "no-review-decided", NULL};
+#include "safeguard-review-terms-private.h"
 
 GHashTable *
 safeguard_review_index_replaced (SafeguardReviewRuling *review)
@@ -73,7 +71,7 @@ safeguard_review_accept_repeats (SafeguardResult *result, SafeguardReviewRuling 
         }
       if ((was_owed && !is_repeat)
           || (has_outcome && g_str_equal (act, SAFEGUARD_EVENT_PANEL_ANSWERED))
-          || (is_repeat && disagrees && g_strv_contains (decisions, act))
+          || (is_repeat && disagrees && safeguard_review_group_has ("decides-further-review", act))
           || (is_repeat && has_improvement && g_str_equal (act, "improvements-considered")))
         g_array_remove_index (remarks, i);
     }
@@ -191,15 +189,11 @@ end_waiting_report (const SafeguardIncidentPlan *self, const char *ended_by)
 void
 safeguard_incident_propose_called_off (const SafeguardIncidentPlan *self)
 {
-  static const char *const local[]
-      = {"local-review-decided", "local-review-commissioned", "review-written", NULL};
-  static const char *const learning[]
-      = {"learning-review-decided", "learning-review-commissioned", NULL};
-
   if (g_hash_table_size (self->rapid->replaced) == 0)
     return;
 
-  const char *local_end = find_ending (self, local), *learning_end = find_ending (self, learning);
+  const char *local_end = find_ending (self, safeguard_review_group ("starts-local-review"));
+  const char *learning_end = find_ending (self, safeguard_review_group ("starts-learning-review"));
 
   for (guint i = 0; i < self->process->progress->n_acts; i++)
     {
@@ -267,11 +261,12 @@ safeguard_panel_answer_add_steps (const SafeguardRapidReview *rapid, GPtrArray *
     {
       const char *type = safeguard_event_get_event_type (rapid->events->pdata[i]);
 
-      is_decided |= g_strv_contains (decisions, type);
+      is_decided |= safeguard_review_group_has ("decides-further-review", type);
       if (g_str_equal (type, SAFEGUARD_EVENT_PANEL_ANSWERED))
         outcome = safeguard_event_peek_particular (rapid->events->pdata[i], "outcome");
     }
 
+  const char *const *decisions = safeguard_review_group ("decides-further-review");
   gboolean disagrees = g_strcmp0 (outcome, "disagrees") == 0;
 
   for (guint i = 0; disagrees && !is_decided && decisions[i] != NULL; i++)

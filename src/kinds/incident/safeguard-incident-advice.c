@@ -14,6 +14,7 @@
 #include "safeguard-summary-caveats-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-worded-item-private.h"
+#include "safeguard-review-terms-private.h"
 
 #define RISK_ENDED "immediate-risk-ended"
 #define PARTS(item) safeguard_checklist_item_peek_parts (item)
@@ -697,8 +698,8 @@ static gboolean
 has_review_begun (const SafeguardIncidentPlan *self)
 {
   return self->is_past_first_steps
-         || safeguard_rapid_review_find (self->rapid, "notification-sent") != NULL
-         || safeguard_rapid_review_find (self->rapid, "review-undertaken") != NULL;
+         || safeguard_incident_has_listed_act (self, safeguard_review_group ("begins-review"),
+                                               FALSE);
 }
 
 /* Whether an open action that makes a child safe has the flag @key in the packs. */

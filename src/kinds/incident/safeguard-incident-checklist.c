@@ -13,6 +13,7 @@
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-review-returns-private.h"
 #include "safeguard-stage-private.h"
+#include "safeguard-review-terms-private.h"
 
 #define CLOSED "review-closed"
 #define N_ORDERS (SAFEGUARD_REVIEW_STEP_MAX_ORDER + 1)
@@ -253,15 +254,12 @@ safeguard_incident_has_listed_act (const SafeguardIncidentPlan *self,
 static gboolean
 follows_decision (const SafeguardIncidentPlan *self, const SafeguardActRule *act)
 {
-  static const char *const decisions[]
-      = {"no-review-decided", "learning-review-decided", "local-review-decided", NULL};
-
   for (guint i = self->rapid->events->len; i-- > 0;)
     {
       const char *type = safeguard_rapid_review_get_type_of (self->rapid->reviews,
                                                              self->rapid->events->pdata[i]);
 
-      if (g_strv_contains (decisions, type))
+      if (safeguard_review_group_has ("decides-further-review", type))
         return safeguard_positions_contain (
             act->after, (guint)safeguard_procedure_find_act (self->process->procedure, type, NULL));
     }

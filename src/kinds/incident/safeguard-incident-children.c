@@ -7,17 +7,12 @@
 #include "safeguard-note-review-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-stored-note-private.h"
+#include "safeguard-review-terms-private.h"
 
 #define KEPT_AS "incident/facts"
 #define CHILDREN "safeguard-children"
 #define MAX_CHILDREN 100
 #define MAX_ID_LENGTH 64
-
-/* These are about the incident, even if the same entries describe a child with no id. */
-static const char *const incident_facts[]
-    = {"abuse-or-neglect-known-or-suspected", "in-area", NULL};
-/* These lower the response, so they are never assumed of several children. */
-static const char *const personal_facts[] = {"death-expected", "seen-at-hospital", NULL};
 
 /* --- events */
 
@@ -177,9 +172,7 @@ is_dead_or_harmed (const SafeguardChild *child)
 
   safeguard_reviews_add_shown (child->incident->reviews, facts);
 
-  return safeguard_incident_facts_have (facts, "child-died")
-         || safeguard_incident_facts_have (facts, "child-seriously-harmed")
-         || safeguard_incident_facts_have (facts, "overdose");
+  return safeguard_incident_facts_have_state (facts, "separate-child");
 }
 
 static gboolean
@@ -249,10 +242,11 @@ share_facts (const SafeguardChild *shared,
 
       SafeguardTruth answer = safeguard_facts_get_flag (get_facts (shared), i);
       gboolean is_yes = answer == SAFEGUARD_TRUTH_PRESENT;
-      gboolean applies
-          = !is_child ? is_only_child || !is_yes || !g_strv_contains (personal_facts, fact->id)
-            : is_yes  ? g_strv_contains (incident_facts, fact->id)
-                      : g_str_equal (fact->id, SAFEGUARD_FACT_DANGER);
+      gboolean applies = !is_child
+                             ? is_only_child || !is_yes
+                                   || !safeguard_review_group_has ("about-one-child", fact->id)
+                         : is_yes ? safeguard_review_group_has ("about-every-child", fact->id)
+                                  : g_str_equal (fact->id, SAFEGUARD_FACT_DANGER);
 
       /* A new report with no id may be about this child. */
       if (!is_child && safeguard_facts_get_flag (facts, i) == SAFEGUARD_TRUTH_ABSENT

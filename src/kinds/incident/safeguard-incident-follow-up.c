@@ -5,6 +5,7 @@
 #include "safeguard-case-events-private.h"
 #include "safeguard-incident-children-private.h"
 #include "safeguard-review-checklist-private.h"
+#include "safeguard-review-terms-private.h"
 
 /* The item is open unless @response completed it, or it ended for the reason @because. */
 static void
@@ -166,8 +167,7 @@ add_rejected_support (const SafeguardIncidentPlan *self)
       const SafeguardFactEntry *said = entries->pdata[i];
 
       if (said->says != SAFEGUARD_SAYS_WITHDRAWN
-          || (said->fact != safeguard_vocabulary_find (facts, "child-died")
-              && said->fact != safeguard_vocabulary_find (facts, "child-seriously-harmed")))
+          || !safeguard_review_group_has ("harm", safeguard_vocabulary_get_ids (facts)[said->fact]))
         continue;
 
       const char *report = safeguard_event_get_id (said->entry.event);
@@ -227,8 +227,7 @@ safeguard_incident_describe_decisions (const SafeguardIncidentPlan *self)
   SafeguardReviewRuling *review = self->review;
   SafeguardDayNumber outdated = safeguard_incident_history_get_outdated (self->result);
 
-  if (safeguard_review_ruling_count (review, "rapid-review-sent") > 0
-      || safeguard_review_ruling_count (review, "criteria-not-met") > 0)
+  if (safeguard_review_ruling_has_state (review, "criteria-settled"))
     return;
   if (outdated != 0)
     {
@@ -239,8 +238,7 @@ safeguard_incident_describe_decisions (const SafeguardIncidentPlan *self)
                                         "cover facts that were recorded later.",
                                         date));
     }
-  if (safeguard_review_ruling_count (review, "criteria-met") > 0
-      && safeguard_review_ruling_count (review, "notification-sent") == 0
+  if (safeguard_review_ruling_has_state (review, "awaits-notification")
       && safeguard_incident_ruling_rules_out (self->incident, NULL))
     safeguard_summary_add_notice (
         parts,

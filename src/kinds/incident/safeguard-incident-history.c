@@ -14,6 +14,7 @@
 #include "safeguard-note-review-private.h"
 #include "safeguard-stored-note-private.h"
 #include "safeguard-text-danger-private.h"
+#include "safeguard-review-terms-private.h"
 
 #define AWARE "authority-aware"
 #define NOTIFIED "notification-sent"
@@ -23,13 +24,7 @@
 #define DIED "child-died"
 #define HARMED "child-seriously-harmed"
 #define IMPORTED_REVIEW SAFEGUARD_EVENT_IMPORTED
-#define REVIEWED                                                                                   \
-  "rapid-review-sent", "panel-answered", "review-written", "local-review-published", IMPORTED_REVIEW
-#define DECIDED NOT_MET, NOTIFIED, "review-undertaken"
 #define TYPES(...) ((const char *const[]){__VA_ARGS__, NULL})
-
-/* These describe the incident itself, so a form or a note often repeats them. */
-static const char *const harm_facts[] = {DIED, HARMED, "abuse-or-neglect-known-or-suspected", NULL};
 
 typedef struct
 {
@@ -200,7 +195,7 @@ counts (const History *self, const SafeguardIncidentReport *report)
     return !is_from (report, SAFEGUARD_EVENT_NOTE_REVIEWED);
 
   return is_from (report, SAFEGUARD_EVENT_FACTS) && self->ending != NULL
-         && g_strv_contains (harm_facts, get_id (self, fact))
+         && safeguard_review_group_has ("describes-incident", get_id (self, fact))
          && !covers (self, self->ending, report->time);
 }
 
@@ -217,7 +212,7 @@ get_child_time (const History *self, const SafeguardChild *child)
       const SafeguardFactEntry *said = entries->pdata[i];
 
       if (safeguard_fact_entry_is_report (said)
-          && g_strv_contains (TYPES (DIED, HARMED), get_id (self, (guint)said->fact)))
+          && safeguard_review_group_has ("harm", get_id (self, (guint)said->fact)))
         first = said->entry;
     }
 
@@ -261,15 +256,16 @@ get_criteria_time (const History *self, SafeguardDayNumber *start)
           SafeguardDayNumber since = self->reports->facts[fact].since;
 
           if (!is_reported (self, fact)
-              || !(g_strv_contains (harm_facts, get_id (self, fact))
+              || !(safeguard_review_group_has ("describes-incident", get_id (self, fact))
                    || is_sign_for (self, criterion->table, fact)
                    || (state == SAFEGUARD_ROW_STATE_YES
                        && safeguard_table_uses (criterion->table, fact))))
             continue;
 
           /* Harm that is reported again may be new, and the decision already contradicts it. */
-          gboolean counts_repeats = state == SAFEGUARD_ROW_STATE_YES
-                                    && g_strv_contains (harm_facts, get_id (self, fact));
+          gboolean counts_repeats
+              = state == SAFEGUARD_ROW_STATE_YES
+                && safeguard_review_group_has ("describes-incident", get_id (self, fact));
           const SafeguardIncidentReport *report;
 
           for (guint j = 0; (report = get_report (self, j)) != NULL; j++)
@@ -323,21 +319,24 @@ overrule_decisions (History *self, SafeguardResult *result)
 static void
 find_outdated (History *self)
 {
-  if (find_first (self, TYPES (NOT_MET, CLOSED)) == NULL)
+  if (find_first (self, safeguard_review_group ("ends-duties")) == NULL)
     return;
 
   SafeguardDayNumber start;
   SafeguardReportTime time = get_criteria_time (self, &start);
   SafeguardEvent *reviewed
-      = find_first (self, TYPES (NOTIFIED)) != NULL ? find_first (self, TYPES (REVIEWED)) : NULL;
-  SafeguardEvent *accepted = find_first (self, TYPES ("criteria-met", NOTIFIED));
+      = find_first (self, TYPES (NOTIFIED)) != NULL
+            ? find_first (self, safeguard_review_group ("completes-rapid-review"))
+            : NULL;
+  SafeguardEvent *accepted = find_first (self, safeguard_review_group ("accepts-criteria"));
 
   /* Whatever follows a completed rapid review did not remove a duty. */
   for (guint i = 0; i < self->events->len && self->events->pdata[i] != reviewed; i++)
     {
       SafeguardEvent *event = self->events->pdata[i];
 
-      if (!is_one_of (self, event, TYPES (NOT_MET, CLOSED)) || covers (self, event, time))
+      if (!is_one_of (self, event, safeguard_review_group ("ends-duties"))
+          || covers (self, event, time))
         continue;
       g_hash_table_add (self->outdated, event);
       self->last_outdated = get_day (event);
@@ -480,8 +479,7 @@ delay_awareness (const SafeguardClock *clock, SafeguardDayNumber start)
     {
       const char *type = safeguard_event_get_event_type (events->pdata[i]);
 
-      if (get_day (events->pdata[i]) < start
-          && g_strv_contains (TYPES (AWARE, "partners-aware"), type))
+      if (get_day (events->pdata[i]) < start && safeguard_review_group_has ("awareness", type))
         safeguard_record_append_at (record, type, &moment, NULL);
       else
         safeguard_record_store (record, events->pdata[i]);
@@ -608,8 +606,7 @@ safeguard_incident_propose_further_deaths (const SafeguardIncidentPlan *self)
 
         if (!criterion->rapid_review && criterion->clocks != NULL
             && g_strcmp0 (criterion->clocks[0], clock->rule->id) == 0
-            && g_strv_contains (TYPES ("notify-looked-after-death", "notify-care-leaver-death"),
-                                clock->rule->id))
+            && safeguard_review_group_has ("for-each-death", clock->rule->id))
           add_further_deaths (self, row, clock);
       }
 }
@@ -641,7 +638,7 @@ static SafeguardEvent *
 find_end (const History *self)
 {
   for (guint i = 0; i < self->events->len; i++)
-    if (is_one_of (self, self->events->pdata[i], TYPES (REVIEWED, CLOSED))
+    if (is_one_of (self, self->events->pdata[i], safeguard_review_group ("ends-immediate-actions"))
         && !g_hash_table_contains (self->outdated, self->events->pdata[i]))
       return self->events->pdata[i];
 
@@ -822,7 +819,8 @@ report_sign (const History *self, const Reading *reading, const SafeguardInciden
       && !(self->has_later_note && is_unchecked (self, reading, report->said)))
     call_for (self, reading, "new-concern", report->time, FALSE);
   else if (report->time.at.day > get_day (self->events->pdata[0])
-           || (reading->decision != NULL && !covers (self, reading->decision, report->time)))
+           || (reading->decision != NULL && !covers (self, reading->decision, report->time))
+           || (self->ending != NULL && !covers (self, self->ending, report->time)))
     call_for (self, reading, "covered-concern", report->time, FALSE);
 }
 
@@ -867,7 +865,7 @@ follow_protection (History *self)
   g_autoptr (GHashTable) unchecked = find_unchecked (self);
   g_autofree SafeguardReportTime *times = g_new (SafeguardReportTime, acts->len);
   Reading reading = {unchecked, rapid->done, find_first (self, TYPES (AWARE)),
-                     find_first (self, TYPES (DECIDED, REVIEWED, CLOSED))};
+                     find_first (self, safeguard_review_group ("decides-criteria"))};
   const SafeguardIncidentReport *report;
 
   self->protection = safeguard_protective_steps_new (self->reviews);
@@ -994,7 +992,7 @@ safeguard_incident_history_list_harm (SafeguardResult *result, gboolean *is_revi
       const char *id = get_id (self, (guint)said->fact);
       gboolean *was_known = &is_known[g_str_equal (id, DIED)];
 
-      if (!g_strv_contains (TYPES (DIED, HARMED), id) || said->says == SAFEGUARD_SAYS_UNKNOWN
+      if (!safeguard_review_group_has ("harm", id) || said->says == SAFEGUARD_SAYS_UNKNOWN
           || said->says == SAFEGUARD_SAYS_WITHDRAWN)
         continue;
 
@@ -1118,7 +1116,7 @@ safeguard_incident_history_read (SafeguardResult *result,
     self->imported_review = import;
   self->outdated = g_hash_table_new (NULL, NULL);
   self->new_acts = g_ptr_array_new ();
-  self->ending = find_first (self, TYPES (REVIEWED, CLOSED));
+  self->ending = find_first (self, safeguard_review_group ("ends-immediate-actions"));
   g_object_set_qdata_full (G_OBJECT (result), history_quark (), self, free_history);
   find_outdated (self);
   /* Without the decision that led to it, the closure would look out of order. */
@@ -1128,7 +1126,8 @@ safeguard_incident_history_read (SafeguardResult *result,
 
   SafeguardEvent *end = find_end (self);
 
-  self->progress = end != NULL ? end : find_first (self, TYPES (DECIDED));
+  self->progress
+      = end != NULL ? end : find_first (self, safeguard_review_group ("decides-criteria"));
   follow_protection (self);
   if (self->new_acts->len == 0)
     return TRUE;

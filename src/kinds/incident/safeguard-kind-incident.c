@@ -23,6 +23,7 @@
 #include "safeguard-text-danger-private.h"
 #include "safeguard-vote-event-private.h"
 #include "safeguard-note-review-private.h"
+#include "safeguard-review-terms-private.h"
 
 #define AWARE "authority-aware"
 #define NOTIFYING "notify-serious-incident"
@@ -295,9 +296,7 @@ follow (SafeguardReviews *reviews,
 static gboolean
 records_harm (SafeguardEvent *event)
 {
-  static const char *const facts[] = {"child-died", "child-seriously-harmed", NULL};
-
-  for (const char *const *id = facts; *id != NULL; id++)
+  for (const char *const *id = safeguard_review_group ("harm"); *id != NULL; id++)
     {
       const char *answer = safeguard_event_peek_particular (event, *id);
 

@@ -6,6 +6,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-incident-plan-private.h"
 #include "safeguard-review-checklist-private.h"
+#include "safeguard-review-terms-private.h"
 
 #define COMMISSIONED "local-review-commissioned"
 #define REPORT_SENT SAFEGUARD_EVENT_REPORT_SENT
@@ -194,8 +195,7 @@ restore_commissioning (const SafeguardIncidentPlan *self)
   if (old == NULL || safeguard_incident_item_is_pending (PARTS (old))
       || g_hash_table_size (self->rapid->replaced) == 0
       || find_open_state (self->review) != SAFEGUARD_ITEM_STATE_DUE
-      || safeguard_review_ruling_count (self->review, COMMISSIONED) > 0
-      || safeguard_review_ruling_count (self->review, "review-written") > 0)
+      || safeguard_review_ruling_has_state (self->review, "commissioned"))
     return;
 
   SafeguardItemParts parts = *PARTS (old);

@@ -9,6 +9,7 @@
 #include "safeguard-ids-private.h"
 #include "safeguard-kind-meeting-private.h"
 #include "safeguard-review-changes-private.h"
+#include "safeguard-review-terms-private.h"
 
 const char *const safeguard_rapid_review_types[]
     = {SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE, SAFEGUARD_EVENT_INFORMATION_REQUESTED,
@@ -94,9 +95,6 @@ add_field (SafeguardFields *fields,
 void
 safeguard_rapid_review_add_fields (SafeguardFields *fields)
 {
-  static const char *const findings[]
-      = {"improvements-considered", "good-practice-recognised", "learning-shared", NULL};
-
   if (strcmp (fields->type, SAFEGUARD_EVENT_INFORMATION_REQUESTED) == 0)
     {
       add_field (fields, "agencies", "Which agencies were asked?", SAFEGUARD_FIELD_TEXTS,
@@ -135,7 +133,7 @@ safeguard_rapid_review_add_fields (SafeguardFields *fields)
       safeguard_field_add_choice (outcome, "national-review",
                                   "It is considering a national review");
     }
-  else if (safeguard_ids_contain (findings, fields->type))
+  else if (safeguard_review_group_has ("findings", fields->type))
     add_field (fields, "what", "Details", SAFEGUARD_FIELD_TEXT,
                "This goes into the rapid review's report.");
   else

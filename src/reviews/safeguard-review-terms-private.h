@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-reviews-private.h"
+
+/* Reads src/packs/defaults/review-terms.yaml. Each name must be in that file. */
+
+/* The ids in the group @name. Borrowed. */
+const char *const *safeguard_review_group (const char *name);
+gboolean safeguard_review_group_has (const char *name, const char *id);
+gboolean safeguard_review_ruling_has_state (SafeguardReviewRuling *self, const char *name);
+gboolean safeguard_incident_facts_have_state (const SafeguardFacts *facts, const char *name);
