@@ -175,6 +175,11 @@ class Timetable(unittest.TestCase):
             for id in 'local-review-signed-off', 'report-shared-with-family', 'report-sent-before-publication':
                 self.assertEqual(find(result, id).state, state, id)
 
+    def test_an_overdue_report_is_written_before_it_is_published(self):
+        for packs in ADOPTED, None:
+            result = evaluate('2027-03-25', *REVIEW, *self.HOLD, packs=packs)
+            self.assertEqual(result.next_steps[0].act, 'review-written')
+
     def test_local_steps_count_back_from_the_latest_plan(self):
         plans = (('publication-planned', '2027-03-22', {'date': '2027-06-16'}),
                  ('publication-planned', '2027-03-24', {'date': '2027-07-21'}))
@@ -197,7 +202,8 @@ class Timetable(unittest.TestCase):
 
     def test_cheshire_west_calls_the_partners_unless_a_child_needs_protection(self):
         form = 'case-review-form-submitted', '2019-10-07'
-        for more, act in ((), 'teleconference-held'), ([('facts', '2019-10-07', HARM)], 'immediate-action-done'):
+        for more, act in (((), 'teleconference-held'), ([('authority-aware', '2019-10-07')], 'teleconference-held'),
+                          ([('facts', '2019-10-07', HARM)], 'immediate-action-done')):
             result = evaluate('2019-10-08', form, *more, area='cheshire-west-and-chester', packs=None)
             self.assertEqual(result.next_steps[0].act, act)
 

@@ -225,7 +225,9 @@ word_items (const SafeguardIncidentPlan *self, Advice *advice)
           || safeguard_incident_waits_for_hold (self, safeguard_incident_item_get_rule (item)))
         continue;
       word_item (self, advice, step, item);
-      if (step == asked && safeguard_incident_item_is_pending (PARTS (item)))
+      /* A step that waits for the draft has lost the date that the headline gives. */
+      if (step == asked && safeguard_incident_item_is_pending (PARTS (item))
+          && !(safeguard_incident_item_is_retimed (item) && PARTS (item)->due == 0))
         advice->asked = item;
     }
 }
@@ -253,6 +255,17 @@ put_first (SafeguardChecklistItem *item, SafeguardUrgency urgency)
   parts.urgency = MAX (parts.urgency, urgency);
   parts.is_minor = FALSE;
   safeguard_checklist_item_set_parts (item, &parts);
+}
+
+/* An item with no date would otherwise be ranked after any that has one. */
+static void
+rank_by (SafeguardChecklistItem *item, SafeguardDayNumber day)
+{
+  SafeguardItemParts parts = *PARTS (item);
+
+  parts.rank_day = day;
+  if (parts.due == 0)
+    safeguard_checklist_item_set_parts (item, &parts);
 }
 
 /* The first open item whose `comes-first` is @when, or NULL. */
@@ -357,8 +370,9 @@ bring_forward (const SafeguardIncidentPlan *self, SafeguardChecklistItem *goal, 
           || (last->due != 0 && parts.due > last->due)
           || (parts.due != 0 && !parts.suggested && parts.due <= today)
           || (is_urgent
-              && (first_stage == self->rapid_stage || parts.advice_place == 0
-                  || parts.subject != NULL)))
+              && (first_stage == self->rapid_stage || parts.subject != NULL
+                  || (parts.advice_place == 0
+                      && !safeguard_review_step_is (self->changes, parts.id, "essential")))))
         continue;
       if (day == 0 || parts.due <= day)
         {
@@ -430,8 +444,11 @@ word_undecided (const SafeguardIncidentPlan *self, const Advice *advice)
   SafeguardChecklistItem *item = safeguard_incident_find_item (self, "notification-sent");
 
   if (item == NULL || self->phase != SAFEGUARD_ITEM_STATE_LATER
-      || self->process->progress->stage > 0 || !safeguard_item_parts_is_open (PARTS (item))
-      || PARTS (item)->clock == NULL || PARTS (item)->clock->dates.due.day == 0
+      || (self->process->progress->stage > 0 && self->process->progress->stage <= self->rapid_stage)
+      || safeguard_incident_has_listed_act (self, safeguard_review_group ("accepts-criteria"),
+                                            FALSE)
+      || !safeguard_item_parts_is_open (PARTS (item)) || PARTS (item)->clock == NULL
+      || PARTS (item)->clock->dates.due.day == 0
       || safeguard_incident_ruling_get_notifiable (self->incident) == SAFEGUARD_ANSWER_YES)
     return;
 
@@ -531,6 +548,8 @@ set_headline (const SafeguardIncidentPlan *self, const Advice *advice)
 
   if (earlier == find_leading (self, "always"))
     put_first (earlier, SAFEGUARD_URGENCY_TODAY);
+  else if (advice->asked != NULL && earlier == find_leading (self, "unless-urgent"))
+    rank_by (earlier, PARTS (advice->asked)->due);
 
   const SafeguardItemParts *first = PARTS (earlier);
   gboolean keeps_reason = first->urgency < SAFEGUARD_URGENCY_NOW && advice->asked != NULL

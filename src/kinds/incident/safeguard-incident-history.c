@@ -850,7 +850,8 @@ explain_early_action (const History *self, SafeguardEvent *done, guint position)
 {
   if (covers (self, done, (SafeguardReportTime){.position = position}))
     safeguard_unused_events_add (self->result, done,
-                                 "it is dated before the report that calls for it");
+                                 "it is dated before the report that calls for it. If the facts "
+                                 "were known earlier, correct their date");
   else if (position <= self->reports->first_position)
     safeguard_unused_events_add (self->result, done,
                                  "it was entered before the facts that call for it");

@@ -242,7 +242,7 @@ family-engaged:
   {order: 100, do: Invite the family to take part in the review., done: Family involved, in-summary: true, on-hold: waits}
 review-written:
   {order: 200, stage: local-review, do: Make sure the report is written., done: Report written, in-summary: true,
-   short: Make sure the report is written, on-hold: waits}
+   short: Make sure the report is written, essential: true, on-hold: waits}
 local-review-signed-off:
   {order: 130, stage: publication, do: Get the report signed off., done: Report signed off, on-hold: waits,
    waits-for: [review-written, report-shared-with-family, report-sent-before-publication]}
