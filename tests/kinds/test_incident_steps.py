@@ -61,7 +61,7 @@ class HarmUnderReview(unittest.TestCase):
         for text in ('He was stabbed on 18 May.', 'He was stabbed on 18.05.26.', 'He was stabbed on 18/5.',
                      'He was stabbed on 2026-05-18.', 'He was stabbed again.', 'He was stabbed last night.',
                      'He was stabbed on Monday.', 'She was found unconscious yesterday.', 'She was found unconscious.',
-                     'Her brother was found unconscious.',
+                     'Her brother was found unconscious.', 'After the assault on 12 May, she was found unconscious.',
                      'We visited this morning. The baby was not breathing.',
                      'He was stabbed on 12 May and was shot a week later.',
                      'He was stabbed on 12 May and is in immediate danger.',
@@ -81,6 +81,7 @@ class HarmUnderReview(unittest.TestCase):
                                     ('note-reviewed', {'note': 'e6', 'child-seriously-harmed': 'confirmed'}, 'due')):
             result = self.write('He was stabbed last night.', (type, '2026-05-20', fields))
             self.assertEqual(find(result, 'check-for-danger@e6').state, state)
+            self.assertEqual('may describe' in str(result.summary.notices), state == 'due')
 
     def test_an_answer_does_not_cover_words_that_a_correction_adds(self):
         record = safeguard.Area.open('rutland', now='2026-05-20').create('incident')

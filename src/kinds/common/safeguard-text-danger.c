@@ -192,11 +192,18 @@ safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSumm
 
   if (parts->danger && !parts->provisional)
     return;
+
+  /* A review lasts for months, so its notice ends with the check. */
+  g_autoptr (GHashTable) unanswered
+      = context->incident_day != 0 ? safeguard_text_danger_find_unanswered (context) : NULL;
+
   for (guint i = events->len; i-- > 0;)
     {
       const char *field = get_field (context, events->pdata[i]);
 
-      if (field == NULL || safeguard_text_danger_is_under_review (context, events->pdata[i]))
+      if (field == NULL
+          || (unanswered != NULL && !g_hash_table_contains (unanswered, events->pdata[i]))
+          || safeguard_text_danger_is_under_review (context, events->pdata[i]))
         continue;
 
       g_autofree char *day
