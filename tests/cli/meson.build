@@ -8,7 +8,7 @@ cli_env = environment({
   'SAFEGUARD_WORKBOOKS': xlsx_dep.found().to_string(),
   'SAFEGUARD_SOURCE_ROOT': meson.project_source_root(),
 } + no_installed_packs)
-# These start hundreds of processes or read very large files, which is too slow under the sanitizers.
+# These start hundreds of processes or read very large files, which is too slow for ./run test and the sanitizers.
 many_questions = ['as_printed', 'overlays', 'documents', 'conformance', 'large', 'news', 'policies', 'screens', 'search', 'who']
 foreach name : ['adoption', 'answers', 'areas_held', 'as_printed', 'assurance', 'authors', 'beside', 'check', 'circumstances', 'confirming_notes', 'conformance', 'contact', 'danger', 'dates', 'delayed', 'diary', 'dispute_notes', 'documents', 'extracts', 'first_days', 'fund', 'fund_budget', 'fund_files', 'model_fund', 'gaps', 'governance', 'indicator_table', 'installed', 'journey', 'journey_notes', 'keeping_records',
   'lapsed', 'large', 'law', 'levels', 'model', 'model_governance', 'model_questions', 'near_names', 'news', 'note_requests', 'overlays', 'owed', 'own_rules', 'partnerships', 'pinned', 'place_search', 'places', 'planner', 'policies', 'proceedings', 'progress', 'questions', 'reading', 'refusals', 'replacing', 'routes', 'safe_advice', 'said_in_packs', 'screens', 'search', 'serve', 'short_packs', 'shown', 'signed', 'spellings', 'stored_records', 'suggested_dates', 'summaries', 'to_check', 'tonight', 'usage', 'what_was_done', 'who', 'written']
@@ -16,7 +16,7 @@ foreach name : ['adoption', 'answers', 'areas_held', 'as_printed', 'assurance', 
     args: [files('test_' + name + '.py')],
     depends: safeguard_cli,
     env: cli_env,
-    suite: many_questions.contains(name) ? ['cli', 'many-questions'] : 'cli',
+    suite: many_questions.contains(name) ? ['cli', 'many-questions', 'extended'] : 'cli',
     timeout: 300,
     # The longest begin first, so that none runs alone at the end.
     priority: many_questions.contains(name) ? 10 : 0,

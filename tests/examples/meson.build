@@ -63,7 +63,7 @@ if get_option('b_sanitize') == 'none'
       args: [files('test_' + name + '.py')],
       depends: example_depends,
       env: example_env,
-      suite: 'examples',
+      suite: ['examples', 'extended'],
       timeout: 300,
       priority: 10,
     )

@@ -144,7 +144,7 @@ endif
 test('reference-pages', python, args: [files('../../doc/reference.py'), '--check'], depends: libsafeguard,
   env: language_env, suite: 'languages', timeout: 120)
 test('event-types', python, args: files('test_event_types.py'), depends: libsafeguard, env: language_env,
-  suite: 'languages', timeout: 120)
+  suite: ['languages', 'extended'], timeout: 120)
 input_env = records_env
 input_env.set('SAFEGUARD', safeguard_cli.full_path())
 test('languages-input', python, args: files('test_input.py'), depends: language_programs + records_needs + [safeguard_cli],

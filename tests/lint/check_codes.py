@@ -14,12 +14,15 @@ FINDINGS = re.compile(r'^FINDING \("([a-z-]+)"', re.M)
 PHRASES = re.compile(r'^PHRASE \("(?:(?:term)-)?([a-z-]+)"', re.M)
 # Released codes stay in the registry after their last use.
 RETIRED = {'needs-time'}
+SPELLINGS = (r'SAFEGUARD_ERROR_\w+', '"[a-z0-9-]+"', "'[a-z0-9-]+'", r'code: [a-z0-9-]+\n')
 TEXTS = {'.c', '.h', '.py', '.js', '.json', '.yaml'}
 
 
 def read(folder):
-    return '\n'.join(path.read_text(errors='replace') for path in sorted(folder.rglob('*'))
+    """Returns everything in the folder's files that could be the spelling of a code."""
+    text = '\n'.join(path.read_text(errors='replace') for path in sorted(folder.rglob('*'))
                      if path.suffix in TEXTS and 'corpus' not in path.relative_to(folder).parts)
+    return {spelling for pattern in SPELLINGS for spelling in re.findall(pattern, text)}
 
 
 def main(root):

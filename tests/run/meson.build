@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # The script ./run, tried on a tiny project.
 test('run', python, args: files('test_run.py'), env: {'SAFEGUARD_SOURCE_ROOT': meson.project_source_root()},
-  suite: 'run', timeout: 180)
+  suite: ['run', 'extended'], timeout: 180)

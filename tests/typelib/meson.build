@@ -15,6 +15,6 @@ test('typelib-called', python,
 test('python-stub', python,
   args: [files('check_stub.py'), python_stub],
   env: python_env,
-  suite: 'python',
+  suite: ['python', 'extended'],
   timeout: 120,
 )
