@@ -83,12 +83,26 @@ make_id (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char 
 
 /* --- tasks that share an item */
 
+/* A note and its confirmation need one response. Returns the note that @task responds to, or NULL.
+ */
+static const SafeguardConcernEntry *
+get_note (const SafeguardCaseTask *task)
+{
+  const SafeguardWorry *worry = (const SafeguardWorry *)task->report;
+
+  if (worry == NULL || !task->step->is_response || task->step->is_single
+      || g_strcmp0 (task->act, SAFEGUARD_EVENT_STEP_DONE) == 0)
+    return NULL;
+  return worry->entry->of_note == worry ? worry->entry : worry->entry->reviews;
+}
+
 static guint
 hash_task (gconstpointer task)
 {
   const SafeguardCaseTask *self = task;
 
-  return g_direct_hash (self->queue) ^ (self->step->is_single ? 0 : g_direct_hash (self->ended_by));
+  return g_direct_hash (self->queue) ^ (31 * g_direct_hash (get_note (self)))
+         ^ (self->step->is_single ? 0 : g_direct_hash (self->ended_by));
 }
 
 static gboolean
@@ -96,13 +110,16 @@ share_item (gconstpointer a, gconstpointer b)
 {
   const SafeguardCaseTask *one = a, *other = b;
 
-  return one->queue == other->queue && (one->step->is_single || one->ended_by == other->ended_by);
+  return one->queue == other->queue && get_note (one) == get_note (other)
+         && (one->step->is_single || one->ended_by == other->ended_by);
 }
 
 static gboolean
 can_share (const SafeguardCaseTask *task)
 {
   return task->step->is_single
+         || (task->report != NULL && !safeguard_concern_shows_clock (task)
+             && get_note (task) != NULL)
          || (task->report != NULL && task->clock == NULL && !task->step->is_response
              && !task->step->is_for_each_report);
 }
@@ -140,7 +157,8 @@ add_task (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char
 
   if (item != NULL
       && (task->ended_by != NULL
-          || (item->task->ended_by == NULL && item->task->urgency >= task->urgency)))
+          || (item->task->ended_by == NULL && item->task->urgency >= task->urgency
+              && get_note (task) == NULL)))
     return;
   safeguard_concern_word_task (self, task, &parts);
   if (item != NULL)
@@ -191,17 +209,19 @@ safeguard_concern_items_add_tasks (SafeguardConcernItems *self)
   for (guint i = 0; i < tasks->len; i++)
     {
       const SafeguardCaseTask *task = tasks->pdata[i];
+      const SafeguardCaseTask *first = can_share (task) ? g_hash_table_lookup (firsts, task) : task;
 
       if ((task->timescale == NULL || task->timescale->kind != SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE)
-          && (!can_share (task) || g_hash_table_lookup (firsts, task) == task))
-        add_task (self, task, make_id (self, task, first_starts));
+          && (first == task || (get_note (task) != NULL && task->urgency >= first->urgency)))
+        add_task (self, task, make_id (self, first, first_starts));
     }
   for (guint i = 0; i < tasks->len; i++)
     {
       const SafeguardCaseTask *task = tasks->pdata[i];
-      SafeguardDraftItem *item = task->ended_by == NULL && can_share (task)
-                                     ? g_hash_table_lookup (self->open, task->queue->item)
-                                     : NULL;
+      SafeguardDraftItem *item
+          = task->ended_by == NULL && can_share (task) && get_note (task) == NULL
+                ? g_hash_table_lookup (self->open, task->queue->item)
+                : NULL;
 
       if (item != NULL && !item->parts.is_minor)
         item->parts.urgency = MAX (item->parts.urgency, task->urgency);
