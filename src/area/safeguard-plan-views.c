@@ -89,6 +89,19 @@ take_step (const SafeguardPlan *plan, GPtrArray *offered, const char *act)
   return g_ptr_array_steal_index (offered, offered->len - 1);
 }
 
+static void
+offer_advice (const SafeguardPlan *plan, GPtrArray *steps)
+{
+  if (safeguard_next_steps_find (steps, SAFEGUARD_EVENT_STEP_DONE, NULL))
+    return;
+
+  g_autoptr (SafeguardFields) fields = safeguard_step_done_describe (plan);
+  const GPtrArray *choices = safeguard_fields_find (fields, SAFEGUARD_FIELD_STEP)->choices;
+
+  if (choices != NULL && choices->len > 0)
+    safeguard_result_add_step (plan->result, steps, fields, NULL);
+}
+
 GPtrArray *
 safeguard_plan_list_steps (SafeguardResult *result)
 {
@@ -114,6 +127,7 @@ safeguard_plan_list_steps (SafeguardResult *result)
       g_ptr_array_add (steps, step);
     }
   g_ptr_array_extend_and_steal (steps, offered);
+  offer_advice (plan, steps);
   /* Programs written for 1.3 expect the review of a note first. The advice depends on it. */
   for (guint i = 0, n = 0; i < steps->len; i++)
     if (g_str_equal (safeguard_next_step_get_act (steps->pdata[i]), SAFEGUARD_EVENT_NOTE_REVIEWED))

@@ -31,6 +31,15 @@ safeguard_step_done_describe (const SafeguardPlan *plan)
       safeguard_field_add_choice (
           step, item->id, safeguard_checklist_item_get_to_do_label (plan->ranked->pdata[i]));
     }
+  /* Nobody has to record advice, but they can. */
+  for (guint i = 0; plan != NULL && i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+      if (item->state == SAFEGUARD_ITEM_STATE_ADVICE && takes_step_done (item))
+        safeguard_field_add_choice (
+            step, item->id, safeguard_checklist_item_get_to_do_label (plan->items->pdata[i]));
+    }
   safeguard_fields_add (fields, "by", "Who did this?", SAFEGUARD_FIELD_TEXT);
 
   return fields;

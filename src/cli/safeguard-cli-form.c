@@ -5,6 +5,8 @@
 /* A longer list is shown only on request. */
 #define MAX_CHOICES_SHOWN 15
 
+#define POUNDS_HINT "or pounds, such as £1,250.50"
+
 JsonObject *
 safeguard_cli_get_choices (JsonObject *field)
 {
@@ -47,12 +49,22 @@ print_titles (JsonObject *all, JsonObject *schema, SafeguardPage *page)
 
       if (schema != NULL && is_required (schema, name->data))
         g_string_append (text, " (required)");
+      if (g_str_equal (name->data, "pence"))
+        g_string_append (text, ", " POUNDS_HINT);
       if (choices != one)
         g_string_append (text, " (a list)");
       for (guint i = 0; i < safeguard_json_length (choices, "oneOf"); i++)
         g_string_append_printf (text, "%s%s", i == 0 ? " Choices: " : ", ",
                                 get_choice_id (safeguard_json_element (choices, "oneOf", i)));
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, label, text->str);
+      for (guint i = 0; i < safeguard_json_length (choices, "offered"); i++)
+        {
+          JsonObject *choice = safeguard_json_element (choices, "offered", i);
+          g_autofree char *id = g_strdup_printf ("  %-30s ", get_choice_id (choice));
+
+          safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, id,
+                                    safeguard_json_text (choice, "title"));
+        }
     }
 }
 
@@ -65,6 +77,12 @@ safeguard_cli_print_schemas (SafeguardCommand *command, JsonObject *answer, Safe
     {
       safeguard_page_heading (page, "Likely next events");
       print_titles (safeguard_json_object (answer, "likely"), NULL, page);
+      if (!command->explain)
+        {
+          safeguard_page_line (page, SAFEGUARD_TONE_FAINT,
+                               "To list every type of event, add --explain.");
+          return;
+        }
       safeguard_page_heading (page, "Other events");
     }
   print_titles (schema != NULL ? safeguard_json_object (schema, "properties")
@@ -161,7 +179,8 @@ prompt (const char *name, JsonObject *field, gboolean is_needed)
                                        : is_needed    ? "required"
                                                       : "optional",
                                        choices != field ? "; separate several with commas" : "",
-                                       is_long ? "; ? for the choices" : "", NULL);
+                                       is_long ? "; ? for the choices" : "",
+                                       g_str_equal (name, "pence") ? "; " POUNDS_HINT : "", NULL);
   char *typed;
 
   putchar ('\n');

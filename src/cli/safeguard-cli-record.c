@@ -544,7 +544,7 @@ const SafeguardCliVerb safeguard_cli_new = {
 
 static const GOptionEntry add_entries[] = {
     {"list", 0, 0, G_OPTION_ARG_NONE, &options.list,
-     "list the record's types of event, or the fields of TYPE", NULL},
+     "list the likely events (all with --explain), or TYPE's fields", NULL},
     {NULL},
 };
 
@@ -560,7 +560,7 @@ const SafeguardCliVerb safeguard_cli_add = {
                "The field 'at' says when it happened (default: now).\n\n"
                "Examples:\n"
                "  safeguard new concern c1.json --area leeds\n"
-               "  safeguard add c1.json facts at=yesterday neglect=yes\n"
+               "  safeguard add c1.json facts record-keeper=teacher at=yesterday neglect=yes\n"
                "  safeguard add c1.json referral-received --list",
     .options = {OPTIONS, add_entries},
     .run = run_add,

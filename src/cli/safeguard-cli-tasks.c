@@ -140,7 +140,7 @@ copy_choices (JsonObject *schema, JsonObject *step)
       JsonObject *other = safeguard_cli_get_choices (safeguard_json_object (offered, name->data));
 
       if (safeguard_json_length (field, "oneOf") == 0 && safeguard_json_length (other, "oneOf") > 0)
-        json_object_set_member (field, "oneOf", json_object_dup_member (other, "oneOf"));
+        json_object_set_member (field, "offered", json_object_dup_member (other, "oneOf"));
     }
 }
 

@@ -21,7 +21,7 @@ _safeguard_words() {
   elif [[ $command == new && ${#typed[@]} == 1 ]]; then
     printf '%s\n' concern incident dispute meeting fund audit risk partnership process
   elif [[ $command == add && ${#typed[@]} == 2 ]]; then
-    "$program" add --list -- "$file" | sed -nE 's/^([a-z0-9-]+) .*/\1/p'
+    "$program" add --list --explain -- "$file" | sed -nE 's/^([a-z0-9-]+) .*/\1/p'
   elif [[ $command == add && ${#typed[@]} -gt 2 ]]; then
     "$program" add --list -- "$file" "${typed[2]}" | sed -nE 's/^([a-z0-9-]+) .*/\1=/p'
   elif [[ ${#typed[@]} == 1 && ($command != report || -n $current) ]]; then

@@ -98,13 +98,14 @@ class Numbers(RecordTest):
 
     def test_a_school_records_its_tasks(self):
         self.new('concern', 'facts record-keeper=teacher abuse=yes immediate-danger=no')
-        likely, others = self.text('add', 'r.json', '--list').split('Other events')
+        likely, others = self.text('add', 'r.json', '--list', '--explain').split('Other events')
+        self.assertEqual(self.text('add', 'r.json', '--list').splitlines()[:-1], likely.rstrip().splitlines())
         self.assertEqual(['referral-sent' in likely, 'core-group-held' in likely, 'core-group-held' in others],
                          [True, False, True])
         self.assertEqual(re.findall(r'\[\d\]', self.text('show', 'r.json')), ['[1]'], 'advice has no number')
         self.assertNotIn('[1]', self.text('show', 'r.json', '--at', 'tomorrow'))
         self.add('1 by=lead')
-        self.assertIn('no-further-action', self.text('add', 'r.json', '--list').split('Other events')[0])
+        self.assertIn('no-further-action', self.text('add', 'r.json', '--list'))
         self.add('no-further-action')
         number, step = self.number_of('step-done')
         self.assertIn(step, self.text('add', 'r.json', 'step-done', '--list'))
@@ -112,6 +113,24 @@ class Numbers(RecordTest):
         self.assertEqual([(event['type'], event.get('step'), event.get('by')) for event in self.events()[1:]],
                          [('referral-sent', None, 'lead'), ('no-further-action', None, None),
                           ('step-done', step, None)])
+
+    def test_advice_is_offered_until_it_is_recorded(self):
+        self.new('concern', 'facts reporter=teacher abuse=yes immediate-danger=no')
+        self.assertIn('tell-lead@e1', self.text('add', 'r.json', 'step-done', '--list'))
+        self.add('step-done step=tell-lead@e1')
+        states = {item['id']: item['state'] for item in self.answer('show', 'r.json', '--checklist')['checklist']}
+        self.assertEqual((states['tell-lead@e1'], states['refer@e1']), ('done', 'due'))
+        self.assertNotIn('tell-lead', self.text('add', 'r.json', 'step-done', '--list'))
+
+    def test_a_note_and_its_confirmation_need_one_referral(self):
+        def referrals():
+            return [(item['id'], item['state']) for item in self.answer('show', 'r.json', '--checklist')['checklist']
+                    if item['act'] == 'referral-sent']
+        self.new('concern', 'facts record-keeper=teacher', 'note text="He is neglected at home"',
+                 'note-reviewed note=e2 neglect=confirmed')
+        self.assertEqual(referrals(), [('refer@e2', 'due')])
+        self.add('1')
+        self.assertEqual(referrals(), [('refer@e2', 'done')])
 
     def test_a_number_cannot_end_danger(self):
         self.new('concern', 'facts immediate-danger=yes')
