@@ -158,6 +158,22 @@ class ConcernFormTest(unittest.TestCase):
                           'history', 'signs-of-harm', 'consent', 'level'])
         self.assertEqual(self.form(('observed', seen), area='rutland')['more_questions'], [])
 
+    def test_the_answer_so_far_decides_which_questions_are_relevant(self):
+        general = ['age', 'topics', 'adults', 'history', 'signs-of-harm']
+        for events, expected in (([], []), ([role('teacher'), ('facts', {'immediate-danger': 'no'})], []),
+                                 ([('facts', {'age': 7})], general),
+                                 ([('facts', {'young-carer': 'yes'})], [*general, 'consent']),
+                                 ([('facts', {'signs-of-harm': 'yes'})], ['age', 'signs']),
+                                 ([NEGLECT], ['age']), ([('facts', {'abuse': 'yes'})], ['age'])):
+            form = self.form(*events)
+            self.assertEqual([question['id'] for question in form['questions'] if question['relevant']],
+                             ['immediate-danger', *expected], events)
+            self.assertEqual(form['described'], bool(expected))
+
+    def test_the_first_entry_asks_about_danger_and_then_the_keeper(self):
+        step = self.evaluate('kent')['result']['next_steps'][0]
+        self.assertEqual(list(step['schema']['properties'])[:3], ['at', 'immediate-danger', 'record-keeper'])
+
     def test_danger_ends_the_questions(self):
         self.assertEqual(list(self.questions(('facts', {'immediate-danger': 'yes'}))), ['immediate-danger'])
 

@@ -38,7 +38,7 @@ task('a school writes three notes, refers, chases and challenges a refusal', () 
   await click(page, '#q-suggestion-neglect-q-yes');
   await press(page, 'Continue to the record');
   assert.notEqual(await page.locator('.sg-tag--advice').count(), 0);
-  assert.equal(await page.locator('li:has(.sg-tag--advice) button').count(), 0);
+  assert.equal(await page.locator('li:has(.sg-tag--advice) button').count(), await page.locator('.sg-tag--advice').count());
   await press(page, FIRST_STEP);
   await press(page, ADD);
   const referred = await savedRecord(page);
@@ -53,6 +53,8 @@ task('a school writes three notes, refers, chases and challenges a refusal', () 
   }
   await check('school-chasing');
   assert.deepEqual(await tasks(), ['chase-referral', 'note-reviewed', 'review-pattern/repeated-concerns']);
+  await press(later, FIRST_STEP);
+  await check('school-outcome');
   await press(later, 'No further action');
   await press(later, ADD);
   assert.deepEqual(await tasks(), ['challenge-decision']);

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, chooseArea, saved, start, type} from './browser.mjs';
-import {addReport, chooseEvent, entries, evaluate, openFile, savedRecord} from './concern.mjs';
+import {addReport, chooseEvent, entries, evaluate, openFile, openSigns, savedRecord} from './concern.mjs';
 import {checkScreen} from './task.mjs';
 
 let pages;
@@ -98,7 +98,7 @@ test('a reopened record sends only what changed, and a sign that is sent again i
   await answer(page, 'fact-overdose', 'unknown');
   await answer(page, 'fact-overdose', 'yes');
   assert.equal(await isDanger(), true);
-  await page.getByText('Choose from a list of signs').click();
+  await openSigns(page);
   await page.click('#q-signs-q-overdose');
   assert.equal(await isDanger(), false);
 });

@@ -41,3 +41,10 @@ export async function chooseEvent(page, name) {
   });
   await press(page, name);
 }
+
+export const showAll = page => press(page, 'Show all questions and lists');
+
+export async function openSigns(page) {
+  await showAll(page);
+  await page.getByText('Choose from a list of signs').click();
+}

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, start, type} from './browser.mjs';
-import {addReport, entries, evaluate, openFile, savedRecord} from './concern.mjs';
+import {addReport, entries, evaluate, openFile, openSigns, savedRecord, showAll} from './concern.mjs';
 
 let pages;
 before(async () => {
@@ -92,7 +92,7 @@ test('a confirmed fact stays in sight when its words are deleted', async () => {
 
 test('the list of signs and the suggestions agree', async () => {
   const page = await withNote(NEGLECT);
-  await page.click('text=Choose from a list of signs instead');
+  await openSigns(page);
   await page.check('#q-signs-q-neglect');
   await answered(page);
   assert.ok(await page.isChecked('#q-suggestion-neglect-q-yes'));
@@ -128,6 +128,7 @@ test('rejected danger comes back as soon as more is typed', async () => {
 test('a "no" from before the note hides nothing, and is asked again', async () => {
   for (const [fact, note] of [['immediate-danger', await inferredDanger()], ['signs-of-harm', await hintedHarm()]]) {
     const page = await pages.open('#concern');
+    await showAll(page);
     await answer(page, `fact-${fact}`, 'no');
     await type(page, '#q-known', note);
     assert.equal(await page.isChecked(`#q-fact-${fact}-q-no`), false);
@@ -167,9 +168,7 @@ test('the role is sent, and the public are given the helpline', async () => {
     await answered(page);
     const ruling = await assess({present: [NEGLECT], reporter});
     assert.equal(ruling.left_out, undefined);
-    // `assess` also enters the role as a contact to decide on. The app's only report is the note.
-    const steps = ruling.summary.steps.filter(step => reporter !== 'social-worker' || step.checklist_id !== 'decide-response@e1');
-    assert.deepEqual(await page.locator('.sg-steps strong').allInnerTexts(), steps.map(step => step.do), reporter);
+    assert.deepEqual(await page.locator('.sg-steps strong').allInnerTexts(), ruling.summary.steps.map(step => step.do), reporter);
     assert.equal(await page.locator('.sg-steps').getByText('0808 800 5000').count() > 0, ['parent', 'public'].includes(reporter), reporter);
   }
 });
@@ -186,7 +185,7 @@ test('the GOV.UK finder is a link, and nothing is requested', async () => {
 test('advice not to tell the family first is in bold', async () => {
   for (const [fact, bold] of [['sexual-abuse', 1], ['disabled', 0]]) {
     const page = await pages.open('#concern');
-    await page.click('text=Choose from a list of signs instead');
+    await openSigns(page);
     await page.check(`#q-signs-q-${fact}`);
     await answered(page);
     assert.equal(await page.locator('.sg-facts dd strong').count(), bold, fact);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import {after, before} from 'node:test';
 import {answered, chooseArea, press, saved, start, type} from './browser.mjs';
-import {addReport, entries, evaluate, savedRecord} from './concern.mjs';
+import {addReport, entries, evaluate, savedRecord, showAll} from './concern.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -33,6 +33,9 @@ task('a teacher in Watford has seen bruises', () => pages, async ({open, check, 
   await chooseArea(page, 'Watford');
   assert.equal(await page.locator(AMBER).count(), 0);
   assert.match(await card.innerText(), new RegExp(`No answer yet[^]*${HERTFORDSHIRE}[^]*designated safeguarding lead`));
+  const fields = () => page.locator('.sg-two > :first-child :is(input, select, textarea)')
+    .evaluateAll(all => [...new Set(all.map(one => one.name || one.id))]);
+  assert.deepEqual(await fields(), ['q-fact-immediate-danger', 'q-reporter', 'q-area', 'q-known']);
   await check('concern-start');
 
   await type(page, '#q-known', 'I saw bruises on both his arms in PE. He would not say how he got them.');
@@ -47,11 +50,13 @@ task('a teacher in Watford has seen bruises', () => pages, async ({open, check, 
   assert.match(steps[1], /safeguarding lead/);
   assert.deepEqual([...new Set(await numbersToTap())], size === 'phone' ? ['tel:03001234043'] : []);
   assert.equal(await page.getByRole('button', {name: /judgement/}).count(), 0);
+  assert.ok((await fields()).includes('q-fact-age'));
+  assert.equal(await page.locator('[type=checkbox], [name=q-consent]').count(), 0);
   await check('concern-teacher');
 
   // At night the library has no number for the duty team, so it gives the others.
   await page.evaluate(() => window.passTime(12 * 60 * 60 * 1000));
-  await page.getByRole('group', {name: /any sign of harm/}).getByLabel('Yes').check();
+  await page.getByRole('group', {name: /likely to suffer significant harm/}).getByLabel('Yes').check();
   await answered(page);
   assert.match(await card.innerText(), new RegExp(`emergency duty team[^]*${HERTFORDSHIRE}[^]*${HELPLINE}`));
   assert.equal((await numbersToTap()).length, size === 'phone' ? 2 : 0);
@@ -64,6 +69,8 @@ task('a teacher picks what they have seen, and is challenged on a lower level', 
     await answered(page);
   };
   await tick('fact-immediate-danger', 'no');
+  await showAll(page);
+  await page.locator('#q-fact-age:focus').waitFor();
   await page.getByLabel('How old is the child?').fill('7');
   assert.equal(await page.locator('[type=checkbox]:visible').count(), 0);
   await page.click('#q-topics summary');

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, start, type} from './browser.mjs';
+import {openSigns, showAll} from './concern.mjs';
 
 let pages;
 before(async () => {
@@ -61,7 +62,7 @@ for (const [name, {ticks, known, input, urgency}] of Object.entries(CONCERNS)) {
 
 test('the signs to choose from, the signs of harm first', async () => {
   const page = await pages.open('#concern');
-  await page.click('text=Choose from a list of signs instead');
+  await openSigns(page);
   assert.deepEqual(await page.locator('.sg-q details[open] legend').allInnerTexts(),
     ['Signs of harm', 'Harm outside the home', 'Harmful practices', 'Needs and circumstances']);
   await page.getByLabel('Overdose or poisoning').check();
@@ -96,6 +97,7 @@ test('no order of answers ends lower, and "not known" is silence', async () => {
   const facts = ['immediate-danger=no', 'signs-of-harm=unknown', 'known'];
   for (const order of [[0, 1, 2], [2, 1, 0], [1, 2, 0]]) {
     const page = await pages.open('#concern');
+    await showAll(page);
     for (const one of order.map(index => facts[index])) {
       if (one === 'known') {
         await page.fill('#q-known', 'needs more than school can give\nflibbertigibbet');

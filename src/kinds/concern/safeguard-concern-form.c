@@ -23,7 +23,7 @@ typedef struct
   gboolean *is_entered;    /* by fact: an event gives it a value, which may be "unknown" */
   gboolean *is_reviewable; /* by fact: a review of some note can reject it */
   const char *reporter;    /* or NULL */
-  gboolean is_started;
+  gboolean is_started, is_described;
 } Form;
 
 static gboolean
@@ -46,6 +46,7 @@ read_facts (Form *self, SafeguardEvent *event)
                && strcmp (value->key, SAFEGUARD_FIELD_RECORDED_BY) != 0)
         {
           self->is_started = TRUE;
+          self->is_described |= strcmp (value->key, SAFEGUARD_FACT_DANGER) != 0;
           if (fact != SAFEGUARD_NO_FACT)
             self->is_entered[fact] = TRUE;
         }
@@ -324,6 +325,7 @@ safeguard_concern_form_write (SafeguardResult *result, SafeguardJson *json)
       if (is_facts || is_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED))
         read_facts (&self, events->pdata[i]);
       self.is_started |= !is_facts;
+      self.is_described |= !is_facts;
     }
   for (guint i = 0; i < n_facts; i++)
     is_entered[i] &= safeguard_facts_is_known (ruling->facts, i)
@@ -333,6 +335,7 @@ safeguard_concern_form_write (SafeguardResult *result, SafeguardJson *json)
 
   safeguard_json_begin_object (json);
   safeguard_json_add_boolean (json, "started", self.is_started);
+  safeguard_json_add_boolean (json, "described", self.is_described);
   safeguard_json_add_text (json, "reporter", self.reporter);
   safeguard_json_add_text (json, "keeper", safeguard_concern_peek_file (result)->keeper);
   safeguard_json_add_boolean (json, "decides",
@@ -348,6 +351,6 @@ safeguard_concern_form_write (SafeguardResult *result, SafeguardJson *json)
   write_signs (&self, json);
   write_contacts (&self, json);
   write_level (&self, json);
-  safeguard_concern_write_questions (result, json);
+  safeguard_concern_write_questions (result, self.is_described, json);
   safeguard_json_end_object (json);
 }

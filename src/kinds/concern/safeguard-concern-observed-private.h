@@ -42,7 +42,9 @@ void safeguard_observation_imply (const SafeguardObservation *seen,
 /* --- safeguard-concern-questions.c */
 
 /* Writes the member "questions". */
-void safeguard_concern_write_questions (SafeguardResult *result, SafeguardJson *json);
+void safeguard_concern_write_questions (SafeguardResult *result,
+                                        gboolean is_described,
+                                        SafeguardJson *json);
 
 /* --- safeguard-concern-referral.c */
 

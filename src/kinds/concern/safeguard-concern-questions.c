@@ -3,6 +3,7 @@
 #include "safeguard-concern-observed-private.h"
 
 #include "safeguard-concern-events-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-result-private.h"
 
 typedef struct
@@ -14,6 +15,7 @@ typedef struct
   GHashTable *chosen; /* the topics and indicators of the latest `observed` */
   GHashTable *asked;  /* the ids of the questions so far */
   gint64 youngest, oldest;
+  gboolean is_relevant; /* the questions that are being written */
 } Form;
 
 typedef struct
@@ -43,6 +45,7 @@ begin_question (Form *self, const Question *question)
   safeguard_json_add_text (self->json, "event", question->event);
   safeguard_json_add_text (self->json, "field", question->field);
   safeguard_json_add_text (self->json, "needs", question->needs);
+  safeguard_json_add_boolean (self->json, "relevant", self->is_relevant);
   safeguard_json_begin_list (self->json, "options");
 }
 
@@ -155,6 +158,11 @@ ask_harm (Form *self)
       ask_field (self, self->facts, ids[g_array_index (asks, guint, i)], NULL);
   if (!fact_is (self, SAFEGUARD_FACT_ANY_SIGN, SAFEGUARD_TRUTH_PRESENT))
     return;
+  self->is_relevant = TRUE;
+  for (guint i = 0; ids[i] != NULL; i++)
+    if (safeguard_signs_has (signs, i) && !g_hash_table_contains (self->asked, ids[i])
+        && fact_is (self, ids[i], SAFEGUARD_TRUTH_PRESENT))
+      self->is_relevant = FALSE;
   begin_question (self, &(Question){"signs", "Which of these apply?", NULL, "choices",
                                     SAFEGUARD_EVENT_FACTS, NULL, NULL});
   for (guint i = 0; ids[i] != NULL; i++)
@@ -289,14 +297,32 @@ has_chosen_harm (const Form *self, SafeguardResult *result)
   return FALSE;
 }
 
-static void
-ask_after_danger (Form *self, SafeguardResult *result)
+static gboolean
+is_open_question (SafeguardResult *result, const char *fact)
 {
+  g_autoptr (GListModel) questions = safeguard_ruling_get_questions (SAFEGUARD_RULING (result));
+
+  for (guint i = 0; i < g_list_model_get_n_items (questions); i++)
+    if (g_strcmp0 (safeguard_question_get_fact (safeguard_list_peek (questions, i)), fact) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+static void
+ask_after_danger (Form *self, SafeguardResult *result, gboolean is_described)
+{
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+  SafeguardAction action = safeguard_summary_get_action (summary);
+  /* Once harm is suspected, the general questions would only delay the referral. */
+  gboolean is_unsettled = is_described && action < SAFEGUARD_ACTION_REFER_TODAY;
   g_autoptr (SafeguardFields) details = safeguard_referral_details_describe ();
   g_autoptr (SafeguardFields) judgement
       = safeguard_judgement_event_describe (self->ruling->thresholds);
 
+  self->is_relevant = is_described;
   ask_age (self);
+  self->is_relevant = is_unsettled || g_hash_table_size (self->chosen) > 0;
   ask_topics (self, &topics_question, NULL);
   ask_topics (self, &adults_question, "adults");
   ask_descriptions (self, NULL);
@@ -310,9 +336,14 @@ ask_after_danger (Form *self, SafeguardResult *result)
                                         SAFEGUARD_EVENT_NOTE, "text", NULL});
       end_question (self);
     }
+  self->is_relevant
+      = is_unsettled || (is_described && is_open_question (result, SAFEGUARD_FACT_ANY_SIGN));
   if (!has_chosen_harm (self, result))
     ask_harm (self);
+  /* Only help that is voluntary depends on consent. */
+  self->is_relevant = is_unsettled && action >= SAFEGUARD_ACTION_EARLY_HELP;
   ask_field (self, details, "consent", NULL);
+  self->is_relevant = FALSE;
 
   const SafeguardField *level = safeguard_fields_find (judgement, "level");
 
@@ -344,7 +375,9 @@ ask_more (Form *self, SafeguardResult *result)
 }
 
 void
-safeguard_concern_write_questions (SafeguardResult *result, SafeguardJson *json)
+safeguard_concern_write_questions (SafeguardResult *result,
+                                   gboolean is_described,
+                                   SafeguardJson *json)
 {
   SafeguardLevelRuling *ruling = safeguard_result_get_concern (result);
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
@@ -353,7 +386,7 @@ safeguard_concern_write_questions (SafeguardResult *result, SafeguardJson *json)
   g_autoptr (GPtrArray) topics = g_ptr_array_new ();
   g_autoptr (GHashTable) chosen = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) asked = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  Form self = {json, ruling, facts, topics, chosen, asked, SAFEGUARD_AGE_UNBORN, G_MAXINT};
+  Form self = {json, ruling, facts, topics, chosen, asked, SAFEGUARD_AGE_UNBORN, G_MAXINT, TRUE};
   const SafeguardNode *latest = NULL;
 
   g_ptr_array_extend (topics, listed, NULL, NULL);
@@ -369,9 +402,10 @@ safeguard_concern_write_questions (SafeguardResult *result, SafeguardJson *json)
   ask_field (&self, facts, SAFEGUARD_FACT_DANGER, NULL);
   /* Somebody who chose a description by mistake must still be able to change it. */
   if (!is_emergency || latest != NULL)
-    ask_after_danger (&self, result);
+    ask_after_danger (&self, result, is_described);
   safeguard_json_end_array (json);
   safeguard_json_begin_list (json, "more_questions");
+  self.is_relevant = is_described;
   if (!is_emergency)
     ask_more (&self, result);
   safeguard_json_end_array (json);

@@ -17,6 +17,8 @@
 #include "safeguard-text-danger-private.h"
 #include "safeguard-concern-moves-private.h"
 
+#define ASK_KEEPER "Who keeps this record?"
+
 static gboolean
 is_judgement (const char *type)
 {
@@ -40,7 +42,7 @@ add_facts (SafeguardFields *fields, SafeguardPolicy *policy)
   static const char hint[] = "Write it as YYYY-MM-DD. A month, as YYYY-MM, is enough.";
 
   safeguard_fields_add_facts (fields, policy);
-  add_role (fields, SAFEGUARD_FIELD_KEEPER, "Who keeps this record?");
+  add_role (fields, SAFEGUARD_FIELD_KEEPER, ASK_KEEPER);
   safeguard_fields_add (fields, SAFEGUARD_FIELD_BIRTH, "When was the child born?",
                         SAFEGUARD_FIELD_TEXT)
       ->description
@@ -179,6 +181,16 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
   g_autoptr (SafeguardFields) facts = safeguard_facts_event_describe_step (result);
   g_autoptr (SafeguardFields) note = describe (context, SAFEGUARD_EVENT_NOTE, NULL);
 
+  /* The first entry says whose record it is, straight after the date and the question about danger.
+   */
+  if (safeguard_history_get_events (context->history)->len == 0)
+    {
+      guint last = facts->fields->len;
+
+      add_role (facts, SAFEGUARD_FIELD_KEEPER, ASK_KEEPER);
+      g_ptr_array_insert (facts->fields, (int)MIN (2, last),
+                          g_ptr_array_steal_index (facts->fields, last));
+    }
   safeguard_concern_add_review_steps (result, out);
   safeguard_result_add_step (result, out, facts, NULL);
   safeguard_result_add_step (result, out, note, NULL);

@@ -60,7 +60,7 @@ function roleQuestion({schema}) {
 function signsQuestion({result: {form}}) {
   const groups = [...new Set(form.signs.map(sign => sign.group))].map(name =>
     ({name, options: form.signs.filter(sign => sign.group === name).map(sign => ({value: sign.fact, label: sign.name}))}));
-  return {id: 'signs', kind: 'boxes', ask: 'Choose from a list of signs instead', groups};
+  return {id: 'signs', kind: 'boxes', ask: 'Choose from a list of signs', groups};
 }
 
 /**
@@ -88,12 +88,12 @@ function shortQuestion({id, ask, help: hint, event, field, options}, shown, conc
 
 /**
  * Returns the library's next questions, as far as the first that has a choice of answers. A number can be left empty.
- * There are none in an emergency.
+ * There are none in an emergency, or until the concern has been described.
  * @param {string[]} asked
  * @param {Concern} concern
  */
 function nextFacts(asked, {result}) {
-  const step = result.summary.danger ? null : result.result.next_steps.find(one => one.act === 'facts');
+  const step = result.summary.danger || !result.form.described ? null : result.result.next_steps.find(one => one.act === 'facts');
   const open = Object.entries(step?.schema.properties ?? {}).filter(([fact]) => !['at', 'reporter', 'record-keeper', ...asked].includes(fact));
   const last = open.findIndex(([, property]) => property.oneOf);
   return open.slice(0, last < 0 ? open.length : last + 1).map(([fact]) => fact);
@@ -135,7 +135,7 @@ function suggestionState({fact, state}, answers, {result}) {
  * The questions to ask if the library cannot make a record.
  * @param {import('./types').Tools} tools
  */
-export const plainQuestions = tools => ({first: [areaQuestion(tools)], rest: [noteQuestion(false)], isFinished: false});
+export const plainQuestions = tools => ({first: [areaQuestion(tools)], rest: [noteQuestion(false)], isFinished: false, hasMore: false});
 
 /**
  * Returns the questions that come before the earlier notes, and those that come after them.
@@ -144,15 +144,18 @@ export const plainQuestions = tools => ({first: [areaQuestion(tools)], rest: [no
  * @param {Concern} concern
  * @param {import('./types').Suggestion[]} suggested
  * @param {import('./types').Tools} tools
- * @returns {{first: Question[], rest: Question[], isFinished: boolean}}
+ * @param {boolean} wantsAll whether to include the questions that the library does not need
+ * @returns {{first: Question[], rest: Question[], isFinished: boolean, hasMore: boolean}}
  */
-export function concernQuestions(answers, shown, concern, suggested, tools) {
+export function concernQuestions(answers, shown, concern, suggested, tools, wantsAll) {
   const {result, schema, errors, note, record, keptRecord} = concern;
   const suggestions = suggested.map(one => ({...one, state: suggestionState(one, answers, concern)})).map(one =>
     ({...one, answer: {confirmed: 'yes', rejected: 'no', open: shown[FACT + one.fact] === 'unknown' ? 'unknown' : ''}[one.state]}));
   const placed = [DANGER, ...suggestions.map(one => one.fact), ...listOf(answers.signs)];
-  const short = result.form.questions.filter(({id}) => !placed.includes(id)).flatMap(question => shortQuestion(question, shown, concern));
-  const firstTopics = Math.max(0, short.findIndex(({kind}) => kind === 'groups'));
+  // A question stays once it has been answered, so that the answer can be changed.
+  const asked = result.form.questions.filter(({id, relevant}) => !placed.includes(id)
+    && (wantsAll || relevant || answers[id]?.length || FACT + id in answers || result.form.contradicted.includes(id)));
+  const hasSigns = wantsAll || asked.some(({id}) => id === 'signs') || [answers.signs, answers.unticked, shown.overruled].some(list => list?.length);
   const elsewhere = [...placed, ...result.form.questions.map(({id}) => id)];
   const answered = answeredFacts(shown).filter(fact => !elsewhere.includes(fact) && Object.hasOwn(schema.properties, fact));
   const next = nextFacts([...elsewhere, ...answered], concern);
@@ -164,16 +167,16 @@ export function concernQuestions(answers, shown, concern, suggested, tools) {
       areaQuestion(tools, hasMoved ? `This record has a judgement that was made under the rules for ${keptRecord.areaName}. Check it.` : null),
     ],
     rest: [
-      ...short.slice(0, firstTopics),
       noteQuestion(result.form.notes.some(one => one.id !== note.id), errors.known),
       ...result.suggested ? [/** @type {Question} */ ({id: 'suggestions', kind: 'suggestions', ask: '', hint: result.hint_words, suggestions})] : [],
       ...noteOf(answers) ? [...newConcernQuestion(concern), dateQuestion(concern)] : [],
-      ...short.slice(firstTopics),
-      signsQuestion(concern),
+      ...asked.flatMap(question => shortQuestion(question, shown, concern)),
+      ...hasSigns ? [signsQuestion(concern)] : [],
       ...answered.length + next.length > 0 ? [/** @type {Question} */ ({id: 'more', kind: 'heading', ask: 'More questions (optional)'})] : [],
       ...[...answered, ...next].map(fact => factQuestion(fact, shown, concern)),
     ],
-    isFinished: next.length === 0 && !result.summary.danger && suggestions.every(one => one.answer),
+    hasMore: !wantsAll,
+    isFinished: result.form.described && next.length === 0 && !result.summary.danger && suggestions.every(one => one.answer),
   };
 }
 

@@ -9,6 +9,7 @@ export interface FormQuestion {
   help: string | null;
   event: string;
   field: string | null;
+  relevant: boolean;
   options: {value: string; label: string; group: string | null}[];
 }
 
@@ -16,6 +17,7 @@ export interface FormQuestion {
 export interface ConcernForm {
   questions: FormQuestion[];
   started: boolean;
+  described: boolean;
   reporter: string | null;
   keeper: string | null;
   decides: boolean;

@@ -28,7 +28,7 @@ const FOLDED = [['Advice', ['advice']], ['Later steps', ['later']], ['Steps that
 export const isOpen = item => item.state === 'due' || item.state === 'overdue';
 
 /** @param {ChecklistItem} item */
-export const canRecord = item => item.act !== null && !['done', 'not-needed', 'advice'].includes(item.state);
+export const canRecord = item => item.act !== null && !['done', 'not-needed'].includes(item.state);
 
 /**
  * Opens the form that completes an item. It does not ask what the item already says, such as which agency replied.

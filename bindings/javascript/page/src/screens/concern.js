@@ -102,11 +102,13 @@ function show(tools, answers, earlier) {
   let rows = [];
   let latest = 0;
   let isClosed = false;
+  let wantsAll = false;
   let acting = Promise.resolve();
 
   const [first, rest, details] = [0, 1, 2].map(() => questionList(shown, changed, () => listOf(answers.signs).length > 0));
   const [notes, card, grounds, paper] = [0, 1, 2, 3].map(() => element('div', {}));
-  const finished = paragraph('There are no more questions. You can still add to your note.');
+  const finished = paragraph('The advice needs no more answers. You can still add to your note.');
+  const more = element('div', {hidden: true}, button('Show all questions and lists', () => showAll().catch(tools.fail)));
   const status = element('div', {role: 'status'});
   const pointer = answerPointer(tools);
   const keep = element('div', {class: 'sg-screen sg-keep', hidden: true},
@@ -130,7 +132,7 @@ function show(tools, answers, earlier) {
         tools.startAgain();
     }))),
     element('div', {class: 'sg-two'},
-      element('div', {class: 'sg-screen'}, first.node, notes, rest.node, finished, pointer.node),
+      element('div', {class: 'sg-screen'}, first.node, notes, rest.node, finished, more, pointer.node),
       element('div', {class: 'sg-two__answer'}, card, onward, grounds),
       element('div', {}, keep)),
     paper);
@@ -146,6 +148,14 @@ function show(tools, answers, earlier) {
     earlier = null;
     // A field can report its last words after the screen has closed.
     update().catch(tools.fail);
+  }
+
+  async function showAll() {
+    const before = new Set(rest.node.children);
+    wantsAll = true;
+    await update();
+    const added = [...rest.node.children].find(field => !before.has(field)) ?? rest.node;
+    /** @type {HTMLElement | null} */ (added.querySelector('summary, input, textarea'))?.focus();
   }
 
   /** @returns {Promise<Concern>} */
@@ -224,6 +234,7 @@ function show(tools, answers, earlier) {
     rest.show(questions.rest);
     details.show(recordQuestions(errors));
     finished.hidden = !questions.isFinished;
+    more.hidden = !questions.hasMore;
     keep.hidden = false;
   }
 
@@ -256,7 +267,9 @@ function show(tools, answers, earlier) {
   /** @param {Concern} concern @param {import('../concern-entries.js').Entries} others */
   function showConcern(concern, others) {
     const values = shownAnswers(answers, concern);
-    const questions = concernQuestions(answers, values, concern, others.suggested, tools);
+    const questions = concernQuestions(answers, values, concern, others.suggested, tools, wantsAll);
+    // A copy includes the saved answers to questions that are no longer asked.
+    const all = concernQuestions(answers, values, concern, others.suggested, tools, true);
     showErrors(problemsOf(concern.errors), {focus: false});
     showQuestions(values, questions, concern.errors);
     notes.replaceChildren(...earlierNotes(others));
@@ -265,7 +278,7 @@ function show(tools, answers, earlier) {
     const wasOpen = grounds.querySelector('details[open]') !== null;
     grounds.replaceChildren(hasAnswer ? restsOn(concern.result) : '');
     grounds.querySelector('details')?.toggleAttribute('open', wasOpen);
-    rows = [...recordRows(concern), ...entered([...questions.first, ...questions.rest], {...values, signs: listOf(answers.signs)}),
+    rows = [...recordRows(concern), ...entered([...all.first, ...all.rest], {...values, signs: listOf(answers.signs)}),
       ...entryRows(others)];
     paper.replaceChildren(concern.result.form.started ? forPaper(rows, concern.result, tools) : '');
     notesRead.set(answers, concern.note.text);

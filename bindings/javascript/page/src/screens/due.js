@@ -22,6 +22,7 @@ import {ownOfficer} from '../rules/in-use.js';
 // The concern screen asks for these together.
 const REPORTS = ['facts', 'note', 'note-reviewed', 'observed'];
 const DANGER = 'immediate-danger';
+const REFUSAL = 'no-further-action';
 
 /** @param {Clock} one @param {Clock | null} other */
 const isSame = (one, other) => one.id === other?.id && one.started === other.started;
@@ -41,6 +42,15 @@ function openJudgement(view, {schema, name = schema.title}) {
     schema: {...schema, properties: Object.fromEntries(Object.entries(schema.properties).filter(([field]) => field !== 'at'))}});
 }
 
+/**
+ * A refusal has its own event, and only that leads to a challenge.
+ * @param {RecordView} view
+ * @param {string} type of the form that is being opened
+ */
+const refusalOption = (view, type) => type === 'referral-decided' && view.evaluation.result.next_steps.some(step => step.act === REFUSAL)
+  ? [paragraph('If children’s social care will take no further action, record that instead.'),
+    button(view.schemas[REFUSAL].title, () => openEvent(view, REFUSAL))] : [];
+
 /** @type {NonNullable<import('../records/types').RecordScreen['open']>} */
 function open(view, type, item) {
   if (type === STEP_DONE)
@@ -55,7 +65,7 @@ function open(view, type, item) {
     view.openStep(type, {
       schema: view.evaluation.result.next_steps.find(step => step.act === type)?.schema,
       fixed: item?.fields,
-      intro: item?.due ? [paragraph(`${item.suggested ? 'Suggested date:' : 'Due'} ${dayInWords(item.due)}.`)] : [],
+      intro: [...item?.due ? [paragraph(`${item.suggested ? 'Suggested date:' : 'Due'} ${dayInWords(item.due)}.`)] : [], ...refusalOption(view, type)],
       apply: async (record, fields) => addEvent(record, (await starts).find(one => one.type === type) ?? {type, timescales: []},
         {...fields, ...item?.fields, ...view.author}, view.tools),
     });
