@@ -410,12 +410,12 @@ safeguard_text_danger_list_returns (const SafeguardContext *context)
       SafeguardEvent *event = events->pdata[i];
 
       if (!g_str_equal (safeguard_event_get_event_type (event), "information-received")
-          || get_field (context, event) == NULL)
+          || get_plain_field (event) == NULL)
         continue;
       if (unanswered == NULL)
         unanswered = safeguard_text_danger_find_unanswered (context);
 
-      const char *text = safeguard_event_peek_particular (event, get_field (context, event));
+      const char *text = safeguard_event_peek_particular (event, get_plain_field (event));
 
       if (g_hash_table_contains (unanswered, event)
           && safeguard_words_state_present_danger (text, TRUE))
