@@ -4,10 +4,17 @@
 
 #include <string.h>
 
+#include "safeguard-area-request-private.h"
+#include "safeguard-calendar-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-policy-private.h"
+#include "safeguard-timescales-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-summary-caveats-private.h"
 #include "safeguard-step-wording-private.h"
+
+/* A step with a later due date is only background for now. */
+#define MAX_DAYS_AHEAD 14
 
 /* (transfer full) (nullable) */
 static char *
@@ -36,11 +43,44 @@ say_when (const SafeguardItemParts *item, SafeguardDayNumber today)
                                 (char *)NULL);
 }
 
+/* Adds the last working day to @when, which it takes, if the deadline is not on one. A limit in
+ * hours is for services that do not close. */
+static char *
+add_working_day (const SafeguardContext *context, const SafeguardItemParts *item, char *when)
+{
+  if (item->urgency != SAFEGUARD_URGENCY_BY || item->stated_urgency >= SAFEGUARD_URGENCY_TODAY
+      || item->suggested || when == NULL
+      || (item->clock != NULL && item->clock->dates.due.has_time))
+    return when;
+
+  SafeguardCalendar *calendar
+      = safeguard_timescales_peek_calendar (safeguard_policy_peek_timescales (context->policy));
+  SafeguardDayNumber last = calendar != NULL && item->due != 0 ? safeguard_working_days_add (
+                                safeguard_calendar_peek_working_days (calendar), item->due + 1, -1)
+                                                               : 0;
+
+  if (last == item->due || last < context->at.day)
+    return when;
+
+  g_autofree char *start = when, *day = safeguard_day_number_to_text (last);
+
+  return g_strconcat (start, " (last working day: ", day, ")", NULL);
+}
+
+static gboolean
+can_wait (const SafeguardItemParts *item, SafeguardDayNumber today)
+{
+  if (item->due != 0)
+    return item->due > today + MAX_DAYS_AHEAD;
+
+  return item->stated_urgency == SAFEGUARD_URGENCY_UNKNOWN && item->advice_place == 0;
+}
+
 static SafeguardSummaryStep *
-make_step (SafeguardChecklistItem *item, SafeguardDayNumber today)
+make_step (SafeguardChecklistItem *item, const SafeguardContext *context)
 {
   const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (item);
-  g_autofree char *when = say_when (parts, today);
+  g_autofree char *when = add_working_day (context, parts, say_when (parts, context->at.day));
   /* A group's label names all its subjects, so the first must not seem to answer for the rest. */
   gboolean is_named = parts->group_label != NULL && g_strcmp0 (parts->who, parts->subject) == 0;
   SafeguardSummaryStep *step = safeguard_summary_step_new (
@@ -51,6 +91,9 @@ make_step (SafeguardChecklistItem *item, SafeguardDayNumber today)
                               : parts->who,
       when, parts->due, parts->contact);
 
+  step->is_advice = parts->state == SAFEGUARD_ITEM_STATE_ADVICE;
+  step->is_included = parts->is_included;
+  step->can_wait = can_wait (parts, context->at.day);
   step->anywhere = parts->anywhere;
   step->urgency = MAX (parts->urgency, parts->stated_urgency);
   step->checklist_id = g_strdup (parts->id);
@@ -88,14 +131,17 @@ is_in_summary (const SafeguardPlan *plan, const SafeguardItemParts *item)
 
 /* (transfer full) */
 static char *
-make_headline (const SafeguardSummaryStep *step)
+make_headline (const SafeguardSummaryStep *step, SafeguardTextLayout *layout)
 {
   const char *stop
       = g_str_has_suffix (step->act, ".") || g_str_has_suffix (step->act, "?") ? "" : ".";
 
-  return step->by != NULL && (step->due != 0 || step->urgency >= SAFEGUARD_URGENCY_TODAY)
-             ? g_strdup_printf ("%s%s Do this %s.", step->act, stop, step->by)
-             : g_strconcat (step->act, stop, NULL);
+  layout->headline_has_step = TRUE;
+  layout->headline_has_time
+      = step->by != NULL && (step->due != 0 || step->urgency >= SAFEGUARD_URGENCY_TODAY);
+
+  return layout->headline_has_time ? g_strdup_printf ("%s%s Do this %s.", step->act, stop, step->by)
+                                   : g_strconcat (step->act, stop, NULL);
 }
 
 static void
@@ -116,8 +162,10 @@ lead_with (const SafeguardPlan *plan,
                                            plan->result->kind->name, item->group, "source")
             : NULL;
 
-  take_text (&summary->headline, item->headline != NULL ? g_strdup (item->headline)
-                                                        : make_headline (summary->steps->pdata[0]));
+  take_text (&summary->headline, item->headline != NULL
+                                     ? g_strdup (item->headline)
+                                     : make_headline (summary->steps->pdata[0], &summary->layout));
+  summary->layout.headline_sums_up_step = item->clock != NULL;
   take_text (&summary->brief, g_strdup (item->brief));
   if (summary->family == NULL)
     summary->family = g_strdup (item->family);
@@ -224,8 +272,7 @@ safeguard_plan_summarise (const SafeguardPlan *self, SafeguardSummaryParts *summ
       if (!is_in_summary (self, item)
           || (item->group != NULL && !g_hash_table_add (groups, (gpointer)item->group)))
         continue;
-      g_ptr_array_add (summary->steps,
-                       make_step (self->ranked->pdata[i], self->result->context.at.day));
+      g_ptr_array_add (summary->steps, make_step (self->ranked->pdata[i], &self->result->context));
       use_advised_person (self, summary->steps->pdata[summary->steps->len - 1]);
       if (!safeguard_item_parts_is_open (item)
           && !(item->state == SAFEGUARD_ITEM_STATE_ADVICE
@@ -236,6 +283,8 @@ safeguard_plan_summarise (const SafeguardPlan *self, SafeguardSummaryParts *summ
       first = first != NULL ? first : item;
       summary->action = MAX (summary->action, item->action);
     }
+  summary->layout.is_short = self->result->kind->is_about_child && !summary->danger
+                             && !safeguard_area_is_for_request (self->result->context.area);
   if (summary->danger && !summary->provisional)
     date_danger (self, first, summary);
   if (has_hidden_overdue_item (self))

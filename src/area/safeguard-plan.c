@@ -19,7 +19,7 @@ typedef enum
   WHEN_TODAY,
   WHEN_THIS_WEEK,
   WHEN_SOON,  /* advice that has no due date */
-  WHEN_DATED, /* business that has a later date, even if that is only suggested */
+  WHEN_DATED, /* it has a later date, even if that is only suggested */
   WHEN_LATER,
 } When;
 
@@ -103,7 +103,7 @@ find_when (const SafeguardPlan *self, const SafeguardItemParts *parts)
     return WHEN_LATER;
   if (parts->urgency == SAFEGUARD_URGENCY_BY && day != 0 && day <= self->result->context.at.day + 7)
     return WHEN_THIS_WEEK;
-  if (!self->result->kind->is_about_child && day != 0
+  if (day != 0
       && (parts->urgency == SAFEGUARD_URGENCY_BY
           || (parts->urgency == SAFEGUARD_URGENCY_NEXT && parts->suggested)))
     return WHEN_DATED;

@@ -93,10 +93,10 @@ struct _SafeguardCaseTask
   SafeguardCaseQueue *queue;
   const SafeguardCaseEntry *entry, *ended_by;
   gboolean is_done;
-  SafeguardCaseReport *report;               /* or NULL */
-  const SafeguardAskedStep *asked;           /* or NULL */
-  SafeguardCasePeriod *period;               /* or NULL */
-  const char *text, *act, *limit, *suggests; /* each may be NULL */
+  SafeguardCaseReport *report;                     /* or NULL */
+  const SafeguardAskedStep *asked;                 /* or NULL */
+  SafeguardCasePeriod *period;                     /* or NULL */
+  const char *text, *who, *act, *limit, *suggests; /* each may be NULL */
   SafeguardUrgency urgency;
   SafeguardTimescaleRule *timescale; /* or NULL */
   SafeguardMoment from;              /* the start of that timescale */

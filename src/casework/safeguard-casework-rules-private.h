@@ -158,6 +158,7 @@ struct _SafeguardCaseworkAdvice
   const SafeguardNode *node;
   SafeguardWhen *when;
   GListModel *citations;
+  SafeguardUrgency urgency;
   SafeguardCaseworkAdvice *next;
 };
 
@@ -168,10 +169,10 @@ typedef struct
   const SafeguardCaseworkStage *stage;
   SafeguardTimescaleRule *timescale;
   SafeguardWhen *starts, *for_report, *unless, *done_by, *ended_by, *quiet, *unsure;
-  SafeguardWhen *limit_changes;
+  SafeguardWhen *revised_by, *stays_overdue, *included;
   SafeguardWhen *timescale_starts;
   SafeguardWhen *local_starts; /* the events that an area has added to a national timescale */
-  SafeguardWhenValue *text, *act, *urgency, *limit, *suggests;
+  SafeguardWhenValue *text, *who, *act, *urgency, *limit, *suggests;
   SafeguardCaseworkAdvice *advice;
   gboolean is_response, is_once, is_single, is_for_each_report, is_social_cares, is_implied,
       is_chased;

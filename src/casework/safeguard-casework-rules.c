@@ -120,8 +120,8 @@ check_types (const SafeguardNode *rule, SafeguardIssueLog *log)
                                       "once",    "single",    "each-report", "implied", "chased",
                                       "tick",    "answers",   "warns",       "contact", NULL};
   static const char *const texts[]
-      = {"name", "ask",   "says",     "ends", "item",      "in",        "done", "who",
-         "by",   "short", "headline", "why",  "if-warned", "date-from", "off",  NULL};
+      = {"name",  "ask",      "says", "ends",      "item",      "in",  "done", "by",
+         "short", "headline", "why",  "if-warned", "date-from", "off", NULL};
   guint errors = safeguard_issue_log_get_n_errors (log);
   gboolean flag;
 

@@ -78,6 +78,19 @@ read_values (SafeguardCaseworkRules *rules,
   return first;
 }
 
+static SafeguardUrgency
+read_advice_urgency (const SafeguardNode *advice, SafeguardIssueLog *log)
+{
+  static const char *const urgencies[] = {"next", "today", NULL};
+  const SafeguardNode *node = safeguard_node_get (advice, "urgency");
+
+  if (node == NULL)
+    return SAFEGUARD_URGENCY_UNKNOWN;
+
+  return safeguard_node_as_choice (node, urgencies, log) == 1 ? SAFEGUARD_URGENCY_TODAY
+                                                              : SAFEGUARD_URGENCY_NEXT;
+}
+
 static void
 read_advice (SafeguardCaseworkRules *rules, SafeguardCaseworkStep *step, SafeguardIssueLog *log)
 {
@@ -93,7 +106,7 @@ read_advice (SafeguardCaseworkRules *rules, SafeguardCaseworkStep *step, Safegua
         *last = safeguard_casework_rules_allocate (rules, sizeof (SafeguardCaseworkAdvice));
         **last = (SafeguardCaseworkAdvice){
             node, safeguard_when_read (rules, safeguard_node_get (node, "when"), log),
-            safeguard_casework_rules_cite (rules, node, log)};
+            safeguard_casework_rules_cite (rules, node, log), read_advice_urgency (node, log)};
         last = &(*last)->next;
       }
 }
@@ -204,8 +217,12 @@ safeguard_casework_step_compile (SafeguardCaseworkRules *rules,
   step->ended_by = safeguard_when_read (rules, safeguard_casework_rule_get (step, "ended-by"), log);
   step->quiet = safeguard_when_read (rules, safeguard_casework_rule_get (step, "quiet"), log);
   step->unsure = safeguard_when_read (rules, safeguard_casework_rule_get (step, "unsure"), log);
-  step->limit_changes
-      = safeguard_when_read (rules, safeguard_casework_rule_get (step, "limit-changes"), log);
+  step->revised_by
+      = safeguard_when_read (rules, safeguard_casework_rule_get (step, "revised-by"), log);
+  step->stays_overdue
+      = safeguard_when_read (rules, safeguard_casework_rule_get (step, "stays-overdue"), log);
+  step->included = safeguard_when_read (rules, safeguard_casework_rule_get (step, "included"), log);
+  step->who = read_values (rules, step, "who", log);
   step->text = read_values (rules, step, "do", log);
   step->act = read_values (rules, step, "act", log);
   step->urgency = read_values (rules, step, "urgency", log);

@@ -80,6 +80,17 @@ is_stopped (const SafeguardCasework *self, const char *item)
 }
 
 static gboolean
+stays_overdue (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  gint64 end = task->timescale != NULL
+                       && safeguard_casework_holds_for (self, task->step->stays_overdue, task)
+                   ? safeguard_casework_find_end (self, task)
+                   : 0;
+
+  return end != 0 && end <= safeguard_day_number_to_instant (self->at.day);
+}
+
+static gboolean
 is_over (const SafeguardCasework *self, const SafeguardCaseTask *task)
 {
   return (task->period != NULL && task->period->closed_by != NULL)
@@ -88,7 +99,8 @@ is_over (const SafeguardCasework *self, const SafeguardCaseTask *task)
          || (task->step->is_social_cares && safeguard_casework_is (self, SAFEGUARD_TERM_WAIT_ENDS))
          || (safeguard_casework_is (self, SAFEGUARD_TERM_ENDS_EVERYTHING)
              && is_stopped (self, task->queue->item))
-         || safeguard_casework_holds_for (self, task->step->ended_by, task);
+         || (safeguard_casework_holds_for (self, task->step->ended_by, task)
+             && !stays_overdue (self, task));
 }
 
 /* The only place where a task ends. */
@@ -245,6 +257,7 @@ start (SafeguardCasework *self,
       .period
       = step->stage != NULL ? g_queue_peek_tail (&self->periods[step->stage->rule.index]) : NULL,
       .text = choose (self, step->text, subject),
+      .who = choose (self, step->who, subject),
       .act = choose (self, step->act, subject),
       .limit = choose (self, step->limit, subject),
       .suggests = choose (self, step->suggests, subject),
@@ -337,8 +350,9 @@ restore (SafeguardCasework *self, const SafeguardCaseTask *last)
 
 /* An overdue task never gets more time. */
 static void
-change_limit (const SafeguardCasework *self, SafeguardCaseTask *task)
+revise (const SafeguardCasework *self, SafeguardCaseTask *task)
 {
+  task->text = choose (self, task->step->text, NULL);
   if (task->timescale == NULL)
     return;
 
@@ -362,9 +376,9 @@ start_for_entry (SafeguardCasework *self, const SafeguardCaseworkStep *step)
 
   if (last != NULL && last->entry == self->entry)
     return;
-  if (is_open && safeguard_casework_meets (self, step->limit_changes))
+  if (is_open && safeguard_casework_meets (self, step->revised_by))
     for (const GList *link = queue->tasks.head; link != NULL; link = link->next)
-      change_limit (self, link->data);
+      revise (self, link->data);
   if (!is_local && !(safeguard_casework_meets (self, step->starts) && allows (self, step, NULL)))
     {
       restore (self, last);

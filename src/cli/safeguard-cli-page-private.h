@@ -15,6 +15,7 @@ typedef struct
   guint32 continued;    /* bit n is set if line n, from 0, continues the question above it */
   guint n_advice_lines; /* the lines at the top that are never cut */
   gboolean shows_all_steps;
+  gboolean is_short; /* it follows the summary's `left_out` */
 } SafeguardPage;
 
 typedef enum

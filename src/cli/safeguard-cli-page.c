@@ -48,7 +48,7 @@ safeguard_page_open (SafeguardPage *self, FILE *stream)
   self->summarised = FALSE;
   self->continued = 0;
   self->n_advice_lines = 0;
-  self->shows_all_steps = FALSE;
+  self->shows_all_steps = self->is_short = FALSE;
   self->colour = isatty (fileno (stream)) && (no_colour == NULL || *no_colour == '\0')
                  && g_strcmp0 (g_getenv ("TERM"), "dumb") != 0;
 }

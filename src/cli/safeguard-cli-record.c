@@ -33,6 +33,7 @@ safeguard_cli_wants_events (void)
 static void
 print_result (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
+  page->is_short = !command->explain;
   safeguard_cli_print_summary (answer, page);
   if (safeguard_json_boolean (safeguard_json_object (answer, "result"), "provisional"))
     safeguard_page_field (page, "to confirm", "Add the event note-reviewed.");

@@ -26,6 +26,27 @@ say_step (JsonObject *step, const char *told)
   return g_string_free (text, FALSE);
 }
 
+/* The library says which parts keep a record's summary short. */
+static gboolean
+is_left_out (JsonObject *summary, const char *path, const SafeguardPage *page)
+{
+  for (guint i = 0; page->is_short && i < safeguard_json_length (summary, "left_out"); i++)
+    if (g_str_equal (
+            json_array_get_string_element (json_object_get_array_member (summary, "left_out"), i),
+            path))
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+is_element_left_out (JsonObject *summary, const char *list, guint i, const SafeguardPage *page)
+{
+  g_autofree char *path = g_strdup_printf ("%s/%u", list, i);
+
+  return is_left_out (summary, path, page);
+}
+
 /* A tight layout has only as much room for the name as a summary needs. */
 static void
 print_field (SafeguardPage *page, gboolean is_tight, const char *name, const char *value)
@@ -44,9 +65,12 @@ print_steps (JsonObject *summary, gboolean is_tight, SafeguardPage *page)
   guint n = safeguard_json_length (summary, "steps"), n_hidden = 0;
   JsonObject *first = n > 0 ? safeguard_json_element (summary, "steps", 0) : NULL;
 
-  print_field (page, is_tight, "do", safeguard_json_text (first, "do"));
+  /* People need a task's number to record it. */
+  if (safeguard_json_boolean (first, "is_numbered") || !is_left_out (summary, "steps/0/do", page))
+    print_field (page, is_tight, "do", safeguard_json_text (first, "do"));
   print_field (page, is_tight, "who", safeguard_json_text (first, "who"));
-  print_field (page, is_tight, "when", safeguard_json_text (first, "by"));
+  if (!is_left_out (summary, "steps/0/by", page))
+    print_field (page, is_tight, "when", safeguard_json_text (first, "by"));
   print_field (page, is_tight, "contact", safeguard_json_text (first, "contact"));
   for (guint i = 1; i < n; i++)
     {
@@ -54,7 +78,9 @@ print_steps (JsonObject *summary, gboolean is_tight, SafeguardPage *page)
       /* Whom to contact is said once. */
       g_autofree char *text = say_step (step, safeguard_json_text (first, "contact"));
 
-      if (safeguard_json_boolean (step, "hidden") && !page->shows_all_steps)
+      if ((safeguard_json_boolean (step, "hidden") && !page->shows_all_steps)
+          || (!safeguard_json_boolean (step, "is_numbered")
+              && is_element_left_out (summary, "steps", i, page)))
         n_hidden++;
       else
         print_field (page, is_tight, "then", text);
@@ -118,7 +144,7 @@ print_questions (JsonObject *answer, gboolean is_tight, SafeguardPage *page)
       JsonObject *question = safeguard_json_element (summary, "questions", i);
       const char *fact = safeguard_json_text (question, "fact");
 
-      if (is_suggested (answer, fact)
+      if (is_suggested (answer, fact) || is_element_left_out (summary, "questions", i, page)
           || (fact != NULL && g_strcmp0 (fact, safeguard_cli_find_hinted (answer)) == 0))
         continue;
       if (n == 0 && !is_tight && page->text->len > 0)
@@ -153,16 +179,20 @@ print_body (JsonObject *answer, gboolean is_tight, SafeguardPage *page)
     for (guint i = 0; i < safeguard_json_length (summary, "other_notices"); i++)
       print_field (page, is_tight, "note", get_notice (summary, "other_notices", i));
   for (guint i = 0; i < safeguard_json_length (summary, "rows"); i++)
-    if (!json_object_has_member (safeguard_json_element (summary, "rows", i), "hidden"))
+    if (!json_object_has_member (safeguard_json_element (summary, "rows", i), "hidden")
+        && !is_element_left_out (summary, "rows", i, page))
       print_field (page, is_tight,
                    safeguard_json_text (safeguard_json_element (summary, "rows", i), "name"),
                    safeguard_json_text (safeguard_json_element (summary, "rows", i), "text"));
-  print_field (page, is_tight, "family", safeguard_json_text (summary, "family"));
+  if (!is_left_out (summary, "family", page))
+    print_field (page, is_tight, "family", safeguard_json_text (summary, "family"));
   print_field (
       page, is_tight, "why",
       safeguard_json_text (summary, json_object_has_member (summary, "reason") ? "reason" : "why"));
-  print_field (page, is_tight, "rule", safeguard_json_text (summary, "rule"));
-  print_field (page, is_tight, "sources", safeguard_json_text (summary, "caveat"));
+  if (!is_left_out (summary, "rule", page))
+    print_field (page, is_tight, "rule", safeguard_json_text (summary, "rule"));
+  if (!is_left_out (summary, "caveat", page))
+    print_field (page, is_tight, "sources", safeguard_json_text (summary, "caveat"));
   page->n_advice_lines = safeguard_page_count_lines (page, 0);
   if (!json_object_has_member (answer, "suggested"))
     print_questions (answer, is_tight, page);

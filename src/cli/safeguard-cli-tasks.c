@@ -69,6 +69,7 @@ safeguard_cli_number_tasks (JsonObject *answer)
         g_string_append_printf (text, " [%u records: %s]", n,
                                 safeguard_json_text (task, "done_label"));
       json_object_set_string_member (step, "do", text->str);
+      json_object_set_boolean_member (step, "is_numbered", TRUE);
     }
 
   return n;

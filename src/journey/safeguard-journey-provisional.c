@@ -53,10 +53,11 @@ safeguard_journey_ruling_name_assumed (const SafeguardJourneyRuling *self)
   g_autofree char *what = safeguard_notes_describe (notes);
   const SafeguardHarmSign *sign = safeguard_journey_ruling_find_standing (self->confirmed);
   const char *name = sign != NULL ? sign->name : self->confirmed->way->harm_name;
-  g_autofree char *known
-      = name != NULL ? safeguard_phrase_fill ("summary-known", "facts", name, (char *)NULL) : NULL;
+  g_autofree char *known = name != NULL ? safeguard_phrase_fill ("summary-known", "when", "",
+                                                                 "facts", name, (char *)NULL)
+                                        : NULL;
 
-  return safeguard_phrase_fill (known != NULL ? "note-why-known" : "note-why", "known",
+  return safeguard_phrase_fill (known != NULL ? "note-why-known" : "note-why", "when", "", "known",
                                 known != NULL ? known : "", "what", what, (char *)NULL);
 }
 

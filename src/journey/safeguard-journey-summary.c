@@ -292,7 +292,7 @@ say_sign (const Screen *screen, const char *name, const SafeguardRule *duty)
   g_autofree char *known
       = screen->self->harm.assumes
             ? safeguard_journey_ruling_name_assumed (screen->self)
-            : safeguard_phrase_fill ("summary-known", "facts", name, (char *)NULL);
+            : safeguard_phrase_fill ("summary-known", "when", "", "facts", name, (char *)NULL);
   g_autoptr (GListModel) citations = duty != NULL ? safeguard_journeys_cite (duty) : NULL;
 
   return safeguard_summary_cite (known, citations);

@@ -8,6 +8,15 @@
 #include "safeguard-moment-private.h"
 #include "safeguard-reporter-private.h"
 
+/* What a summary's text can leave out. */
+typedef struct
+{
+  gboolean is_short;                             /* otherwise it leaves out nothing */
+  gboolean headline_has_step, headline_has_time; /* word for word */
+  gboolean headline_sums_up_step;
+  gboolean is_under_way; /* the level and the first questions are settled */
+} SafeguardTextLayout;
+
 /* A module fills this in, and the base class adds the common parts. Strings are owned, and may be
  * NULL. */
 typedef struct
@@ -35,6 +44,7 @@ typedef struct
   GPtrArray *row_names, *rows; /* of char *; NULL until the first row is added */
   GListModel *limits;          /* citations of a timescale that is unchecked in its newer edition */
   const char *officer; /* while steps are added: the designated officer's contact, or NULL */
+  SafeguardTextLayout layout;
 } SafeguardSummaryParts;
 
 void safeguard_summary_parts_init (SafeguardSummaryParts *self);

@@ -30,6 +30,8 @@ struct _SafeguardSummaryStep
   SafeguardUrgency urgency;
   SafeguardClock *clock;
   GListModel *citations;
+  gboolean is_advice, is_included;
+  gboolean can_wait; /* it is routine work, or is due weeks from now */
   char *checklist_id;
   SafeguardStepSource source;
 };

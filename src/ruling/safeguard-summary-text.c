@@ -1,27 +1,99 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-summary-private.h"
+/* Writes a summary as plain text, and chooses the lines that a short one leaves out. */
+#include "safeguard-summary-text-private.h"
 
 #include "safeguard-list-private.h"
 #include "safeguard-summary-rows-private.h"
-#include "safeguard-summary-reason-private.h"
-
-/* Writes a summary as plain text, with one line for each of the command's rows. */
+#include "safeguard-summary-step-private.h"
 
 #define WIDTH 16
+#define QUESTIONS "What could change this answer"
+#define MORE_STEPS "%u more %s on the checklist"
+
+/* Background is left out above the usual length, and detail above the longest. */
+#define USUAL_WORDS 90
+#define MAX_WORDS 160
+
+/* Lines are left out in this order. */
+typedef enum
+{
+  WORTH_NOTHING,
+  WORTH_BACKGROUND,
+  WORTH_LATER_STEP,
+  WORTH_QUESTION, /* the first of the details */
+  WORTH_ROW,
+  WORTH_STEP,
+  WORTH_FAMILY,
+  WORTH_SOURCE,
+  WORTH_ADVICE_FOR_TODAY,
+  WORTH_KEEPING,
+} Worth;
+
+typedef enum
+{
+  LINE_PLAIN,
+  LINE_STEP,
+  LINE_MORE_STEPS,
+  LINE_QUESTION,
+} LineKind;
+
+typedef struct
+{
+  const char *label; /* or NULL */
+  const char *text;
+  Worth worth;
+  const char *path; /* in the JSON, if it can be left out */
+  LineKind kind;
+  guint n_words;
+  gboolean is_left_out;
+} Line;
+
+typedef struct
+{
+  GArray *lines;
+  GPtrArray *strings;
+  guint n_words, n_more_steps, n_questions;
+} Page;
 
 static void
-add_row (GString *text, const char *name, const char *said)
+page_clear (Page *self)
 {
-  if (said == NULL)
+  g_array_unref (self->lines);
+  g_ptr_array_unref (self->strings);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Page, page_clear)
+
+static const char *
+keep (Page *page, char *text)
+{
+  g_ptr_array_add (page->strings, text);
+
+  return text;
+}
+
+static guint
+count_words (const char *text)
+{
+  guint n = 0;
+
+  for (; text != NULL && *text != '\0'; text++)
+    n += text[0] != ' ' && (text[1] == ' ' || text[1] == '\0');
+
+  return n;
+}
+
+/* --- the lines */
+
+static void
+add (Page *page, Line line)
+{
+  if (line.text == NULL)
     return;
-
-  gsize end = g_string_append (text, "  ")->len + WIDTH;
-
-  g_string_append (text, name);
-  while (text->len < end)
-    g_string_append_c (text, ' ');
-  g_string_append (text, said);
-  g_string_append_c (text, '\n');
+  line.n_words = count_words (line.label) + count_words (line.text);
+  page->n_words += line.n_words;
+  page->n_questions += line.kind == LINE_QUESTION;
+  g_array_append_val (page->lines, line);
 }
 
 /* Such as "Hold the review. (the council; by Tue 26 Jan 2027)". A contact that is already shown,
@@ -45,40 +117,177 @@ say_step (SafeguardSummaryStep *step, const char *told)
 }
 
 static void
-add_steps (SafeguardSummary *self, GString *text)
+add_first_step (Page *page, const SafeguardSummaryStep *step, const SafeguardTextLayout *layout)
 {
-  GListModel *steps = safeguard_summary_get_shown_steps (self);
-  guint n_hidden = g_list_model_get_n_items (safeguard_summary_get_steps (self))
-                   - g_list_model_get_n_items (steps);
-  const char *contact = NULL;
+  Worth worth = layout->headline_has_step ? WORTH_NOTHING
+                : layout->headline_sums_up_step && step->urgency < SAFEGUARD_URGENCY_TODAY
+                    ? WORTH_LATER_STEP
+                    : WORTH_KEEPING;
 
-  for (guint i = 0; i < g_list_model_get_n_items (steps); i++)
-    {
-      SafeguardSummaryStep *step = safeguard_list_peek (steps, i);
-      g_autofree char *then = i > 0 ? say_step (step, contact) : NULL;
+  add (page, (Line){"do", step->act, worth, "steps/0/do"});
+  add (page, (Line){"who", step->who, WORTH_KEEPING});
+  add (page, (Line){"when", step->by, layout->headline_has_time ? WORTH_NOTHING : WORTH_KEEPING,
+                    "steps/0/by"});
+  add (page, (Line){"contact", step->contact, WORTH_KEEPING});
+}
 
-      add_row (text, "then", then);
-      if (i > 0)
-        continue;
-      contact = safeguard_summary_step_get_contact (step);
-      add_row (text, "do", safeguard_summary_step_get_act (step));
-      add_row (text, "who", safeguard_summary_step_get_who (step));
-      add_row (text, "when", safeguard_summary_step_get_by (step));
-      add_row (text, "contact", contact);
-    }
-  if (n_hidden > 0)
-    g_string_append_printf (text, "  %-*s%u more %s on the checklist\n", WIDTH, "and", n_hidden,
-                            n_hidden == 1 ? "step" : "steps");
+static Worth
+rate_step (const SafeguardSummaryStep *step, const SafeguardSummaryStep *first)
+{
+  if (step->is_included)
+    return WORTH_NOTHING;
+  if (step->urgency >= SAFEGUARD_URGENCY_TODAY)
+    return step->is_advice && step->urgency == SAFEGUARD_URGENCY_TODAY ? WORTH_ADVICE_FOR_TODAY
+                                                                       : WORTH_KEEPING;
+  if (step->can_wait
+      || (step->due == 0 && !step->is_advice && first->urgency >= SAFEGUARD_URGENCY_TODAY))
+    return WORTH_LATER_STEP;
+
+  return WORTH_STEP;
 }
 
 static void
-add_notices (GString *text, const char *const *notices, gboolean as_rows)
+add_steps (Page *page, SafeguardSummary *summary)
 {
-  for (guint i = 0; notices[i] != NULL; i++)
-    if (as_rows)
-      add_row (text, "note", notices[i]);
-    else
-      g_string_append_printf (text, "%s\n", notices[i]);
+  const GPtrArray *steps = safeguard_list_peek_all (safeguard_summary_get_steps (summary));
+  const GPtrArray *shown = safeguard_list_peek_all (safeguard_summary_get_shown_steps (summary));
+
+  if (steps->len == 0)
+    return;
+
+  const SafeguardSummaryStep *first = steps->pdata[0];
+
+  add_first_step (page, first, safeguard_summary_peek_layout (summary));
+  for (guint i = 1, n = 1; n < shown->len; i++)
+    {
+      SafeguardSummaryStep *step = steps->pdata[i];
+
+      if (step != shown->pdata[n])
+        continue;
+      n++;
+      add (page,
+           (Line){"then", keep (page, say_step (step, first->contact)), rate_step (step, first),
+                  keep (page, g_strdup_printf ("steps/%u", i)), LINE_STEP});
+    }
+  page->n_more_steps = steps->len - shown->len;
+  add (page, (Line){.text = "", .worth = WORTH_KEEPING, .kind = LINE_MORE_STEPS});
+}
+
+static void
+add_notices (Page *page, const char *label, const char *const *notices)
+{
+  for (; *notices != NULL; notices++)
+    add (page, (Line){label, *notices, WORTH_KEEPING});
+}
+
+static void
+add_rows (Page *page, SafeguardSummary *summary)
+{
+  const char *const *names = safeguard_summary_get_row_names (summary);
+  Worth worth
+      = safeguard_summary_peek_layout (summary)->is_under_way ? WORTH_BACKGROUND : WORTH_ROW;
+
+  for (guint i = 0; names[i] != NULL; i++)
+    if (!safeguard_summary_is_row_hidden (summary, i))
+      add (page, (Line){names[i], safeguard_summary_peek_row (summary, i), worth,
+                        keep (page, g_strdup_printf ("rows/%u", i))});
+}
+
+/* A warning about the family always stays. */
+static void
+add_reasons (Page *page, SafeguardSummary *summary)
+{
+  SafeguardTellFamily tell = safeguard_summary_get_tell_family (summary);
+  Worth family = tell == SAFEGUARD_TELL_FAMILY_YES ? WORTH_FAMILY
+                 : tell == SAFEGUARD_TELL_FAMILY_NOT_STATED
+                         && safeguard_summary_get_urgency (summary) < SAFEGUARD_URGENCY_TODAY
+                     ? WORTH_BACKGROUND
+                     : WORTH_KEEPING;
+  Worth rule = safeguard_summary_get_basis (summary) <= SAFEGUARD_BASIS_GUIDANCE ? WORTH_BACKGROUND
+                                                                                 : WORTH_SOURCE;
+
+  add (page, (Line){"family", safeguard_summary_get_family (summary), family, "family"});
+  add (page, (Line){"why", safeguard_summary_peek_reason (summary), WORTH_KEEPING});
+  add (page, (Line){"rule", safeguard_summary_get_rule (summary), rule, "rule"});
+  add (page, (Line){"sources", safeguard_summary_get_caveat (summary),
+                    safeguard_summary_peek_layout (summary)->is_under_way ? WORTH_BACKGROUND
+                                                                          : WORTH_SOURCE,
+                    "caveat"});
+}
+
+static void
+add_questions (Page *page, SafeguardSummary *summary)
+{
+  const GPtrArray *questions = safeguard_list_peek_all (safeguard_summary_get_questions (summary));
+  Worth worth
+      = safeguard_summary_peek_layout (summary)->is_under_way ? WORTH_NOTHING : WORTH_QUESTION;
+
+  for (guint i = 0; i < questions->len; i++)
+    add (page, (Line){"?", safeguard_question_get_ask (questions->pdata[i]), worth,
+                      keep (page, g_strdup_printf ("questions/%u", i)), LINE_QUESTION});
+}
+
+/* --- leaving lines out */
+
+static guint
+measure (const Page *page)
+{
+  return page->n_words + (page->n_more_steps > 0 ? count_words ("and " MORE_STEPS) : 0)
+         + (page->n_questions > 0 ? count_words (QUESTIONS) : 0);
+}
+
+static void
+shorten (Page *page)
+{
+  for (Worth worth = WORTH_NOTHING; worth < WORTH_KEEPING; worth++)
+    {
+      guint limit = worth == WORTH_NOTHING ? 0 : worth < WORTH_QUESTION ? USUAL_WORDS : MAX_WORDS;
+
+      for (guint i = page->lines->len; i-- > 0 && measure (page) > limit;)
+        {
+          Line *line = &g_array_index (page->lines, Line, i);
+
+          if (line->worth != worth)
+            continue;
+          line->is_left_out = TRUE;
+          page->n_words -= line->n_words;
+          page->n_more_steps += line->kind == LINE_STEP;
+          page->n_questions -= line->kind == LINE_QUESTION;
+        }
+    }
+}
+
+static Page
+lay_out (SafeguardSummary *summary)
+{
+  Page page = {g_array_new (FALSE, FALSE, sizeof (Line)), g_ptr_array_new_with_free_func (g_free)};
+  gboolean has_steps = g_list_model_get_n_items (safeguard_summary_get_steps (summary)) > 0;
+
+  add (&page, (Line){NULL, safeguard_summary_get_headline (summary), WORTH_KEEPING});
+  add_notices (&page, NULL, safeguard_summary_get_safety_notices (summary));
+  add_steps (&page, summary);
+  add_notices (&page, has_steps ? "note" : NULL, safeguard_summary_get_other_notices (summary));
+  add_rows (&page, summary);
+  add_reasons (&page, summary);
+  add_questions (&page, summary);
+  if (safeguard_summary_peek_layout (summary)->is_short)
+    shorten (&page);
+
+  return page;
+}
+
+/* --- writing */
+
+void
+safeguard_summary_write_left_out (SafeguardSummary *self, SafeguardJson *json)
+{
+  g_auto (Page) page = lay_out (self);
+
+  safeguard_json_begin_list (json, "left_out");
+  for (guint i = 0; i < page.lines->len; i++)
+    if (g_array_index (page.lines, Line, i).is_left_out)
+      safeguard_json_put_text (json, g_array_index (page.lines, Line, i).path);
+  safeguard_json_end_array (json);
 }
 
 /**
@@ -88,7 +297,9 @@ add_notices (GString *text, const char *const *notices, gboolean as_rows)
  * Formats the summary as plain text, for example for a terminal or a message. To lay it out
  * yourself, use [method@Summary.get_headline] and the other getters.
  *
- * The text has the steps of [method@Summary.get_shown_steps], and counts the rest.
+ * The text has the steps of [method@Summary.get_shown_steps], and counts the rest. For a record
+ * about a child, a long text leaves out some of those steps and other lines. It always has the
+ * tasks for today, the notices, any warning about the family and the reason.
  *
  * Returns: (transfer full): the text, with a newline at the end of each line
  *
@@ -100,30 +311,24 @@ safeguard_summary_to_text (SafeguardSummary *self)
   g_return_val_if_fail (SAFEGUARD_IS_SUMMARY (self), NULL);
   g_return_val_if_fail (safeguard_summary_get_headline (self) != NULL, NULL);
 
-  gboolean has_steps = g_list_model_get_n_items (safeguard_summary_get_steps (self)) > 0;
-  GListModel *questions = safeguard_summary_get_questions (self);
-  const char *const *rows = safeguard_summary_get_row_names (self);
-  GString *text = g_string_new (safeguard_summary_get_headline (self));
+  g_auto (Page) page = lay_out (self);
+  GString *text = g_string_new (NULL);
+  guint n_asked = 0;
 
-  g_string_append_c (text, '\n');
-  add_notices (text, safeguard_summary_get_safety_notices (self), FALSE);
-  add_steps (self, text);
-  add_notices (text, safeguard_summary_get_other_notices (self), has_steps);
-  for (guint i = 0; rows[i] != NULL; i++)
-    if (!safeguard_summary_is_row_hidden (self, i))
-      add_row (text, rows[i], safeguard_summary_peek_row (self, i));
-  add_row (text, "family", safeguard_summary_get_family (self));
-  add_row (text, "why", safeguard_summary_peek_reason (self));
-  add_row (text, "rule", safeguard_summary_get_rule (self));
-  add_row (text, "sources", safeguard_summary_get_caveat (self));
-  if (g_list_model_get_n_items (questions) > 0)
-    g_string_append (text, "\nWhat could change this answer\n");
-  for (guint i = 0; i < g_list_model_get_n_items (questions); i++)
+  for (guint i = 0; i < page.lines->len; i++)
     {
-      const char *ask = safeguard_question_get_ask (safeguard_list_peek (questions, i));
+      const Line *line = &g_array_index (page.lines, Line, i);
 
-      if (ask != NULL)
-        g_string_append_printf (text, "  ? %s\n", ask);
+      if (line->is_left_out || (line->kind == LINE_MORE_STEPS && page.n_more_steps == 0))
+        continue;
+      if (line->kind == LINE_MORE_STEPS)
+        g_string_append_printf (text, "  %-*s" MORE_STEPS, WIDTH, "and", page.n_more_steps,
+                                page.n_more_steps == 1 ? "step" : "steps");
+      else if (line->kind == LINE_QUESTION)
+        g_string_append (text, n_asked++ == 0 ? "\n" QUESTIONS "\n  ? " : "  ? ");
+      else if (line->label != NULL)
+        g_string_append_printf (text, "  %-*s", WIDTH, line->label);
+      g_string_append_c (g_string_append (text, line->text), '\n');
     }
 
   return g_string_free (text, FALSE);

@@ -8,7 +8,7 @@
 #include "safeguard-nick-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-summary-questions-private.h"
-#include "safeguard-summary-reason-private.h"
+#include "safeguard-summary-text-private.h"
 #include "safeguard-summary-rows-private.h"
 #include "safeguard-summary-step-private.h"
 
@@ -115,6 +115,7 @@ struct _SafeguardSummary
   char **given_row_names; /* which @row_names points into, after any mark of a hidden row */
   GListModel *questions;  /* NULL until it is needed, if @ruling is set */
   SafeguardRuling *ruling;
+  SafeguardTextLayout layout;
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardSummary, safeguard_summary, G_TYPE_OBJECT)
@@ -318,6 +319,7 @@ safeguard_summary_new_take (SafeguardSummaryParts *parts, GListModel *questions)
   take_row_names (self, parts->row_names);
   self->rows = end_texts (parts->rows);
   self->questions = questions;
+  self->layout = parts->layout;
 
   return self;
 }
@@ -613,6 +615,12 @@ add_nick_or_null (SafeguardJson *builder, const char *name, GType type, int valu
   safeguard_json_add_text (builder, name, value != 0 ? safeguard_nick (type, value) : NULL);
 }
 
+const SafeguardTextLayout *
+safeguard_summary_peek_layout (SafeguardSummary *self)
+{
+  return &self->layout;
+}
+
 const char *
 safeguard_summary_peek_reason (SafeguardSummary *self)
 {
@@ -683,6 +691,8 @@ begin_json (SafeguardSummary *self, SafeguardJson *builder)
   safeguard_json_add_text (builder, "caveat", self->caveat);
   safeguard_json_add_list (builder, "questions", safeguard_summary_get_questions (self),
                            safeguard_question_write);
+  if (self->layout.is_short)
+    safeguard_summary_write_left_out (self, builder);
 }
 
 void

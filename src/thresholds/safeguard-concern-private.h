@@ -4,6 +4,12 @@
 #include "safeguard-case-private.h"
 #include "safeguard-thresholds-private.h"
 
+/* The dates of the first and last of some reports, or 0. */
+typedef struct
+{
+  SafeguardDayNumber first, last;
+} SafeguardReportDates;
+
 /* A stored record knows when each sign was reported and entered, which a concern does not. */
 typedef struct
 {
@@ -17,6 +23,7 @@ typedef struct
   SafeguardDayNumber reported; /* the date of the last report, or 0 */
   SafeguardLevel *suggested_level; /* or NULL */
   gboolean nothing_fits;           /* something was seen that no indicator describes */
+  SafeguardReportDates of_signs, of_notes;
 } SafeguardConcernHistory;
 
 struct _SafeguardConcern

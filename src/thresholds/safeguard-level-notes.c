@@ -228,8 +228,10 @@ say_why (SafeguardLevelRuling *self)
 
   g_autofree char *known = safeguard_level_ruling_name_known (self);
   g_autofree char *named = safeguard_notes_describe (notes);
+  g_autofree char *when = safeguard_report_dates_to_text (self->of_notes);
   g_autofree char *text = safeguard_phrase_fill (
-      known != NULL ? "note-why-known" : "note-why", "known", known != NULL ? known : "", "what",
+      known != NULL ? "note-why-known" : "note-why", "when", when, "known",
+      known != NULL ? known : "", "what",
       named != NULL ? named : safeguard_phrase ("note-possible-harm"), (char *)NULL);
 
   return safeguard_summary_cite (text, duty != NULL ? safeguard_duty_get_citations (duty) : NULL);

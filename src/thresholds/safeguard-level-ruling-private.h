@@ -31,6 +31,7 @@ struct _SafeguardLevelRuling
   guint64 *decided; /* the signs that a decision ended, as a set of flags; or NULL */
   SafeguardStartedClocks clocks;
   SafeguardDayNumber reported; /* as in SafeguardConcernHistory */
+  SafeguardReportDates of_signs, of_notes;
   SafeguardHarm harm;
   SafeguardDuty *duty;       /* worded for this case, or NULL if none is certain */
   GListModel *also_owed;     /* of SafeguardDuty: others that still apply */
@@ -125,6 +126,10 @@ const char *safeguard_level_ruling_peek_level_code (SafeguardLevelRuling *self);
 void safeguard_level_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *builder);
 /* Writes only the members needed to show the result in one line, and to sort it. */
 void safeguard_level_ruling_write_headline (SafeguardRuling *ruling, SafeguardJson *builder);
+#define SAFEGUARD_NOTICE_STILL_WORRIED "still-worried"
+
+/* Such as " on Mon 2 Mar 2026". It is empty if there are no dates. (transfer full) */
+char *safeguard_report_dates_to_text (SafeguardReportDates dates);
 /* "Reported: neglect", from the facts behind the duty; NULL if there are none. (transfer full) */
 char *safeguard_level_ruling_name_known (SafeguardLevelRuling *self);
 

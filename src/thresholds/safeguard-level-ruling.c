@@ -279,6 +279,8 @@ begin (SafeguardThresholds *thresholds,
     {
       g_set_object (&self->suggested_level, concern->history->suggested_level);
       self->nothing_fits = concern->history->nothing_fits;
+      self->of_signs = concern->history->of_signs;
+      self->of_notes = concern->history->of_notes;
     }
   self->reported = concern->history != NULL ? concern->history->reported : 0;
   self->match = g_malloc (safeguard_table_get_match_size (thresholds->table));

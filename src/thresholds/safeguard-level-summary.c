@@ -10,6 +10,7 @@
 #include "safeguard-own-steps-private.h"
 #include "safeguard-report-answer-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-summary-notices-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
 /* A concern's summary: the duty, with the wording that fits the known facts. */
@@ -299,6 +300,19 @@ find_level (SafeguardLevelRuling *self)
              : level;
 }
 
+char *
+safeguard_report_dates_to_text (SafeguardReportDates dates)
+{
+  if (dates.first == 0)
+    return g_strdup ("");
+
+  g_autofree char *first = safeguard_day_number_to_text (dates.first);
+  g_autofree char *last = safeguard_day_number_to_text (dates.last);
+
+  return dates.first == dates.last ? g_strconcat (" on ", first, NULL)
+                                   : g_strconcat (" between ", first, " and ", last, NULL);
+}
+
 /* Names the facts behind the duty, and any signs of harm. Absent facts are not reasons. Returns
  * NULL if there are none. (transfer full) */
 char *
@@ -330,8 +344,9 @@ safeguard_level_ruling_name_known (SafeguardLevelRuling *self)
 
   g_autofree char *names = safeguard_vocabulary_name_facts (
       safeguard_facts_get_vocabulary (self->facts), (const char *const *)known->pdata);
+  g_autofree char *when = safeguard_report_dates_to_text (self->of_signs);
 
-  return safeguard_phrase_fill ("summary-known", "facts", names, (char *)NULL);
+  return safeguard_phrase_fill ("summary-known", "when", when, "facts", names, (char *)NULL);
 }
 
 /* "Reported: needs unclear (Safeguarding Children in Stockport, ...)" */
@@ -576,7 +591,8 @@ static void
 add_still_worried (SafeguardSummaryParts *out)
 {
   if (out->audience != SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
-    safeguard_summary_add_notice (out, safeguard_phrase ("summary-worried"));
+    safeguard_summary_set_notice (out, SAFEGUARD_NOTICE_STILL_WORRIED,
+                                  safeguard_phrase ("summary-worried"));
 }
 
 gboolean

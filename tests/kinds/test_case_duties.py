@@ -66,6 +66,24 @@ def placed(**fields):
 
 
 class Referrer(unittest.TestCase):
+    def test_no_sign_gives_a_school_the_councils_work(self):
+        facts = AREA.create('concern').describe('facts')['properties']
+        signs = [name for name, field in facts.items() if field.get('oneOf') == facts['neglect']['oneOf']]
+        self.assertGreater(len(signs), 50)
+        for sign in signs:
+            case = Case('safeguarding-lead').add('facts', **{sign: True})
+            people = {item.who for item in case.tasks.values()}
+            people |= {item.who for item in case.add('referral-sent').tasks.values()}
+            self.assertTrue(people)
+            for who in people:
+                self.assertNotRegex(who, "^(children's social care|social worker|the council|the local authority)", sign)
+
+    def test_a_challenge_names_the_areas_own_stages(self):
+        case = Case('safeguarding-lead', safeguard.Area.open('leeds', now=NOW), neglect=True)
+        advice = case.add('referral-sent', 'no-further-action').advice['challenge-decision/how']
+        self.assertIn('The first line managers or safeguarding leads', advice.name)
+        self.assertIn('challenge-decision/how', case.shown)
+
     def test_a_school_has_only_its_own_tasks_until_closure(self):
         case = Case('safeguarding-lead', non_accidental_injury=True)
         self.assertEqual(case.tasks['refer'].act, 'referral-sent')
@@ -270,6 +288,54 @@ class Sources(unittest.TestCase):
             with self.subTest(step):
                 item = Case(keeper, **{fact: True}).tasks[step]
                 self.assertEqual((item.basis, bool(item.citations)), (basis, basis != 'model'))
+
+
+class Lasting(unittest.TestCase):
+    def test_dropping_an_assessment_with_the_child_unseen_needs_a_manager(self):
+        self.assertIn('manager-review', assessed(neglect=True).on('2025-03-20').add('case-closed').tasks)
+        self.assertIn('manager-review', assessed(neglect=True).add('assessment-started', 'no-further-action').tasks)
+        for case in assessed(neglect=True), assessed(neglect=True).on('2025-03-20').add('child-seen'):
+            self.assertEqual(case.add('no-further-action').result.status, 'closed')
+
+    def test_the_next_visit_comes_before_a_distant_conference(self):
+        shown = on_plan().add('core-group-held', 'child-seen').shown
+        self.assertEqual(shown[:2], ['plan-visit', 'first-review-conference'])
+
+    def test_a_routine_note_leaves_a_referrer_chasing(self):
+        case = Case('teacher', neglect=True).add('referral-sent')
+        before = case.shown
+        self.assertIn('chase-referral', before)
+        self.assertEqual(case.add('note', text='Left a message for the duty team.', new_concern=False).shown, before)
+
+    def test_the_birth_changes_who_is_seen(self):
+        case = assessed(date_of_birth=None, expected_birth='2025-04-10')
+        before = case.tasks['assessment/prepare']
+        after = case.on('2025-04-02').add('facts', date_of_birth='2025-04-01').tasks['assessment/prepare']
+        self.assertEqual((after.id, after.name), (before.id, assessed().tasks['assessment/prepare'].name))
+        self.assertNotEqual(after.name, before.name)
+
+    def test_only_a_visit_ends_an_overdue_visit(self):
+        for event in 'placement-made', 'lasting-placement-a-year-old':
+            case = placed().on('2025-05-01').add(event)
+            self.assertEqual(case.due('looked-after-visit'), '2025-04-17')
+            self.assertEqual(case.tasks['looked-after-visit'].state, 'overdue')
+            case.on('2025-05-02').add('looked-after-child-visited')
+            self.assertEqual([item.state for name, item in case.tasks.items() if 'visit' in name], ['due'])
+
+    def test_a_new_placement_replaces_a_visit_that_is_in_time(self):
+        case = placed().on('2025-04-17').add('placement-made')
+        self.assertEqual([name for name in case.tasks if 'visit' in name], ['looked-after-first-visit'])
+
+    def test_ending_early_help_does_not_offer_it_again(self):
+        case = Case('safeguarding-lead', additional_need=True).add('early-help-began')
+        case.on('2025-04-01').add('facts', bereaved=True).on('2025-07-01').add('early-help-ended')
+        self.assertTrue(case.result.checklist)
+        self.assertEqual((case.result.summary.action, case.shown), ('none', []))
+
+    def test_new_harm_on_a_plan_shows_legal_advice_and_the_household(self):
+        case = on_plan().add('core-group-held').on('2025-04-01').add('facts', non_accidental_injury=True)
+        for name in 'legal', 'household', 'child':
+            self.assertIn('strategy-discussion/' + name, case.shown)
 
 
 if __name__ == '__main__':

@@ -374,7 +374,7 @@ class Summaries(unittest.TestCase):
 
     def test_suspected_harm_is_not_called_known(self):
         summary = make('concern', yes('neglect'), 'significant-harm-suspected').result.summary
-        self.assertRegex(summary.why, 'Reported: significant harm')
+        self.assertRegex(summary.why, 'Reported .*: significant harm')
 
     def test_calling_999_is_not_credited_to_an_escalation_process(self):
         history = make('dispute', ('raised', {'priority': 'urgent'}), 'immediate-risk', overlay='limits.yaml')

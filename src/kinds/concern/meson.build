@@ -4,6 +4,7 @@ safeguard_sources += files(
   'safeguard-concern-answers.c',
   'safeguard-concern-assess.c',
   'safeguard-concern-chronology.c',
+  'safeguard-concern-context.c',
   'safeguard-concern-convert.c',
   'safeguard-concern-coverage.c',
   'safeguard-concern-dates.c',

@@ -8,6 +8,18 @@
 #include "safeguard-concern-judgement-private.h"
 #include "safeguard-lazy-table-private.h"
 
+static gboolean
+is_routine_note (const SafeguardWorry *worry)
+{
+  const char *said
+      = worry->details.notes != NULL
+            ? safeguard_event_peek_particular (worry->entry->entry.event, "new-concern")
+            : NULL;
+
+  return said != NULL && safeguard_word_to_answer (said) == 0
+         && worry->report.meaning.severity == SAFEGUARD_SEVERITY_NONE;
+}
+
 gboolean
 safeguard_worry_is_current (const SafeguardConcernFile *file, const SafeguardWorry *worry)
 {
@@ -15,7 +27,8 @@ safeguard_worry_is_current (const SafeguardConcernFile *file, const SafeguardWor
     return worry->details.facts != NULL;
   /* Once the child has help, a mild report waits for the next review. */
   return !safeguard_case_report_is_history (&worry->report)
-         && (!file->is_helped || safeguard_casework_has_work (file->casework, &worry->report)
+         && ((!file->is_helped && !is_routine_note (worry))
+             || safeguard_casework_has_work (file->casework, &worry->report)
              || (!worry->is_during_help && safeguard_worry_is (worry, SAFEGUARD_REPORT_CONFIRMED)
                  && worry->report.meaning.severity >= SAFEGUARD_SEVERITY_NEED));
 }
@@ -216,6 +229,20 @@ safeguard_concern_shows_clock (const SafeguardCaseTask *task)
                                  task->entry->type));
 }
 
+static void
+add_date (const SafeguardWorry *worry, SafeguardConcernHistory *history)
+{
+  SafeguardReportDates *dates
+      = worry->details.notes != NULL ? &history->of_notes : &history->of_signs;
+
+  if (worry->report.meaning.severity == SAFEGUARD_SEVERITY_NONE
+      || safeguard_worry_is (worry, SAFEGUARD_REPORT_FROM_JUDGEMENT))
+    return;
+  dates->last = worry->entry->entry.at.day;
+  if (dates->first == 0)
+    dates->first = dates->last;
+}
+
 static SafeguardLevelRuling *
 assess (const SafeguardConcernFile *file, const GPtrArray *worries, gboolean has_lasting)
 {
@@ -243,6 +270,8 @@ assess (const SafeguardConcernFile *file, const GPtrArray *worries, gboolean has
         add_judgement (file, worry->entry, concern, &decisions);
       else if (worry->report.meaning.severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM)
         history.reported = worry->entry->entry.at.day;
+      if (!safeguard_area_is_for_request (file->result->context.area))
+        add_date (worry, &history);
       if (worry->seen != NULL)
         g_array_append_vals (seen, worry->seen->data, worry->seen->len);
       if (unread == NULL && worry->details.is_unclear)

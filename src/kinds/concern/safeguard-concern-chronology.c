@@ -100,6 +100,51 @@ describe (SafeguardResult *result, SafeguardEvent *event, GHashTable *steps)
                                 : safeguard_event_peek_particular (event, "reason"));
 }
 
+/* The entry's own report of a need or harm, or NULL. */
+static const SafeguardWorry *
+find_worry (const SafeguardConcernEntry *entry)
+{
+  for (const SafeguardWorry *worry = entry != NULL ? entry->worries : NULL; worry != NULL;
+       worry = worry->next)
+    if (!worry->is_combined && worry->report.meaning.severity > SAFEGUARD_SEVERITY_NONE)
+      return worry;
+
+  return NULL;
+}
+
+/* A report is named after what it said, and not after its form. (transfer full) */
+static char *
+name_entry (SafeguardResult *result, SafeguardEvent *event, const SafeguardConcernEntry *entry)
+{
+  const char *type = safeguard_event_get_event_type (event);
+  gboolean is_worrying = find_worry (entry) != NULL;
+
+  if (g_str_equal (type, SAFEGUARD_EVENT_FACTS))
+    return g_strdup (is_worrying ? "Concern reported" : "Information recorded");
+  if (g_str_equal (type, SAFEGUARD_EVENT_NOTE))
+    return g_strdup (
+        is_worrying
+                || (entry != NULL && entry->of_note != NULL && entry->of_note->confirmation != NULL)
+            ? "Concern noted"
+            : "Note written");
+  if (g_str_equal (type, SAFEGUARD_EVENT_NOTE_REVIEWED))
+    return g_strdup (is_worrying ? "Concern confirmed" : "Note checked");
+
+  return safeguard_concern_name_event (result, type);
+}
+
+/* (transfer full) (nullable) */
+static char *
+describe_note (const SafeguardWorry *worry)
+{
+  if (worry == NULL || !safeguard_worry_is (worry, SAFEGUARD_REPORT_UNCHECKED))
+    return NULL;
+
+  g_autofree char *what = safeguard_worry_describe (worry);
+
+  return g_strconcat ("The note suggests ", what, " (not confirmed)", NULL);
+}
+
 SafeguardListing *
 safeguard_concern_make_chronology (SafeguardResult *result)
 {
@@ -129,16 +174,18 @@ safeguard_concern_make_chronology (SafeguardResult *result)
   for (guint i = 0; i < events->len; i++)
     {
       SafeguardEvent *event = events->pdata[order[i]];
-      g_autofree char *name
-          = safeguard_concern_name_event (result, safeguard_event_get_event_type (event));
-      const SafeguardCaseEntry *entry = g_hash_table_lookup (
+      const SafeguardConcernEntry *entry = g_hash_table_lookup (
           safeguard_concern_peek_file (result)->by_id, safeguard_event_get_id (event));
+      g_autofree char *name = name_entry (result, event, entry);
       g_autofree char *details = describe (result, event, steps);
 
+      if (details == NULL)
+        details = describe_note (find_worry (entry));
       safeguard_listing_put_day (table, safeguard_event_peek_moment (event)->day);
       safeguard_listing_put_text (table, name);
       safeguard_listing_put_text (
-          table, entry != NULL ? safeguard_casework_rule_get_text (entry->stage, "name") : NULL);
+          table,
+          entry != NULL ? safeguard_casework_rule_get_text (entry->entry.stage, "name") : NULL);
       safeguard_listing_put_text (table, safeguard_event_get_by (event));
       safeguard_listing_put_text (table, details);
       safeguard_listing_put_text (table, safeguard_event_get_event_type (event));

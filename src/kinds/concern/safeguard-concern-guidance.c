@@ -3,6 +3,10 @@
  * referral. */
 #include "safeguard-concern-items-private.h"
 #include "safeguard-concern-steps-private.h"
+#include "safeguard-phrase-private.h"
+
+/* Advice does not join a list for today that already has this many steps. */
+#define MAX_STEPS_TODAY 7
 
 #define KEEP(text) safeguard_concern_items_keep (self, text)
 
@@ -101,6 +105,9 @@ add_forecast (SafeguardConcernItems *self, const SafeguardSummaryStep *step)
   SafeguardItemParts parts = begin_item (self, step, worry, SAFEGUARD_ITEM_STATE_LATER);
   SafeguardDayNumber today = self->file->casework->at.day;
 
+  if (worry->is_during_help && safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE)
+      && self->file->casework->closure != NULL)
+    return NULL;
   if (!g_hash_table_contains (self->by_id, step->source.step->clock))
     parts.id = step->source.step->clock;
   else if (safeguard_worry_is (worry, SAFEGUARD_REPORT_PASSED_ON))
@@ -279,7 +286,7 @@ add_under (SafeguardConcernItems *self,
   parts.state = parts.is_forecast ? SAFEGUARD_ITEM_STATE_LATER : SAFEGUARD_ITEM_STATE_ADVICE;
   parts.act = parts.is_forecast ? NULL : SAFEGUARD_EVENT_STEP_DONE;
   parts.started_by = item->parts.started_by;
-  parts.task = item->parts.group;
+  parts.task = parts.stated_urgency != SAFEGUARD_URGENCY_NEXT ? item->parts.group : NULL;
   /* In an emergency, the summary leaves out social care's response, but must say how to get it. */
   if (self->plan->answer.danger && item->task->step->is_response && item->task->report != NULL
       && (item->task->report->meaning.flags & SAFEGUARD_REPORT_EMERGENCY) != 0)
@@ -349,6 +356,51 @@ add_timescale_advice (SafeguardConcernItems *self, SafeguardDraftItem *item)
     }
 }
 
+/* Advice must not hide work that is due this week. */
+static gboolean
+has_room_today (const SafeguardConcernItems *self)
+{
+  g_autoptr (GHashTable) steps = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      const SafeguardItemParts *item = self->items->pdata[i];
+
+      if (item->state == SAFEGUARD_ITEM_STATE_OVERDUE
+          || MAX (item->urgency, item->stated_urgency) >= SAFEGUARD_URGENCY_TODAY)
+        g_hash_table_add (steps, (gpointer)item->group);
+      else if (item->urgency == SAFEGUARD_URGENCY_BY
+               && item->due <= self->file->casework->at.day + 7)
+        return FALSE;
+    }
+
+  return g_hash_table_size (steps) < MAX_STEPS_TODAY;
+}
+
+static void
+add_own_advice (SafeguardConcernItems *self,
+                SafeguardDraftItem *item,
+                const SafeguardCaseworkAdvice *advice)
+{
+  SafeguardItemParts parts
+      = {.name = safeguard_concern_fill_context (self, safeguard_node_say (advice->node, "do")),
+         .citations = advice->citations};
+  const char *headline = safeguard_node_say (advice->node, "headline");
+
+  if (headline != NULL && item->parts.urgency == SAFEGUARD_URGENCY_BY && item->parts.by != NULL)
+    item->parts.headline = KEEP (
+        safeguard_template_fill (headline, (const char *const[]){"by", item->parts.by, NULL}));
+  if (advice->urgency == SAFEGUARD_URGENCY_NEXT)
+    parts.stated_urgency = SAFEGUARD_URGENCY_NEXT;
+  else if (advice->urgency == SAFEGUARD_URGENCY_TODAY
+           && item->parts.urgency >= SAFEGUARD_URGENCY_TODAY && has_room_today (self))
+    {
+      parts.stated_urgency = SAFEGUARD_URGENCY_TODAY;
+      parts.by = "today";
+    }
+  add_under (self, item, advice->node->key, parts);
+}
+
 static void
 add_task_advice (SafeguardConcernItems *self, SafeguardDraftItem *item)
 {
@@ -361,9 +413,7 @@ add_task_advice (SafeguardConcernItems *self, SafeguardDraftItem *item)
        advice = advice->next)
     if (advice->when == NULL
         || safeguard_casework_holds_for (self->file->casework, advice->when, task))
-      add_under (self, item, advice->node->key,
-                 (SafeguardItemParts){.name = safeguard_node_say (advice->node, "do"),
-                                      .citations = advice->citations});
+      add_own_advice (self, item, advice);
 }
 
 gboolean

@@ -51,3 +51,8 @@ SafeguardLimitScreen safeguard_concern_make_screen (SafeguardConcernItems *self,
 /* Gives the tasks their places in the plan's answer, and adds the advice. Returns whether the
  * answer's first step is still to do. */
 gboolean safeguard_concern_items_add_guidance (SafeguardConcernItems *self);
+
+/* --- safeguard-concern-context.c */
+
+/* Fills in {escalation} and {history}. @text may be NULL. */
+const char *safeguard_concern_fill_context (SafeguardConcernItems *self, const char *text);

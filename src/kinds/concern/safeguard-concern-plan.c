@@ -4,7 +4,9 @@
 #include "safeguard-concern-items-private.h"
 #include "safeguard-concern-steps-private.h"
 #include "safeguard-layers-place-private.h"
+#include "safeguard-area-request-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-summary-notices-private.h"
 #include "safeguard-summary-questions-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-worded-item-private.h"
@@ -59,7 +61,8 @@ add_notices (SafeguardConcernItems *self)
       if (!safeguard_casework_meets (self->file->casework, notice->when))
         continue;
 
-      const char *text = safeguard_casework_rule_get_text (notice, "says");
+      const char *text = safeguard_concern_fill_context (
+          self, safeguard_casework_rule_get_text (notice, "says"));
       const char *family = safeguard_concern_step_get (self->layers, notice->id, "family");
 
       /* This replaces an offer of voluntary help, but never a warning. */
@@ -75,7 +78,8 @@ add_notices (SafeguardConcernItems *self)
     }
 }
 
-/* A due date is no reason to wait if a child is at risk. A report's own answer already says so. */
+/* A due date is no reason to wait if a child is at risk. A report's own answer already says so,
+ * so after a report this is repeated only in the last week. */
 static void
 add_safety_notices (SafeguardConcernItems *self)
 {
@@ -98,7 +102,8 @@ add_safety_notices (SafeguardConcernItems *self)
           && (soonest == NULL || item->parts.due < soonest->parts.due))
         soonest = item;
     }
-  if (soonest == NULL)
+  if (soonest == NULL
+      || (self->file->first_report != 0 && soonest->parts.due > self->file->casework->at.day + 7))
     return;
 
   g_auto (SafeguardSummaryParts) words = {0};
@@ -244,6 +249,12 @@ write_answer (SafeguardConcernItems *self)
     plan->status = SAFEGUARD_RECORD_STATUS_CLOSED;
   else if (safeguard_casework_is (file->casework, SAFEGUARD_TERM_IS_PAUSED))
     plan->status = SAFEGUARD_RECORD_STATUS_ON_HOLD;
+  plan->answer.layout.is_under_way
+      = file->is_helped || (file->is_referred && plan->answer.action == SAFEGUARD_ACTION_REFER_NOW);
+  /* That step says the same. */
+  if (g_hash_table_contains (self->open, "rule-out-harm")
+      && !safeguard_area_is_for_request (file->result->context.area))
+    safeguard_summary_remove_notice (&plan->answer, SAFEGUARD_NOTICE_STILL_WORRIED);
   advise_on_family (self);
   if (file->current == NULL && g_strcmp0 (file->keeper, SAFEGUARD_ROLE_SOCIAL_WORKER) != 0)
     add_safety_notices (self);

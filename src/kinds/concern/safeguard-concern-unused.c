@@ -69,6 +69,10 @@ explain (const SafeguardConcernFile *file, const SafeguardCaseEntry *entry)
       && safeguard_moment_compare (&before->at, &entry->at) == 0)
     return "it is already recorded. Correct its date, or retract it";
 
+  /* Another agency records only what it hears of social care's work. */
+  if (safeguard_casework_is (file->casework, SAFEGUARD_TERM_WAITS))
+    return NULL;
+
   /* Only an event that meets a timescale with a limit needs an earlier step. */
   const GPtrArray *steps = file->rules->parts[SAFEGUARD_CASEWORK_STEPS];
   gboolean meets_timescale = FALSE, is_expected = FALSE, repeats = FALSE;

@@ -314,6 +314,7 @@ word_open (SafeguardConcernItems *self, const SafeguardCaseTask *task, Safeguard
 
   parts->urgency = task->urgency;
   parts->is_own_advice = TRUE;
+  parts->is_included = safeguard_casework_holds_for (casework, task->step->included, task);
   /* A referral can wait until later today, but once it is made, making the child safe cannot. */
   if (asked != NULL && asked->urgency == SAFEGUARD_URGENCY_NOW
       && safeguard_casework_is (casework, SAFEGUARD_TERM_HELD)
@@ -424,6 +425,8 @@ safeguard_concern_word_task (SafeguardConcernItems *self,
   parts->done_label = word (self, task, "done", asked != NULL ? asked->source.done : NULL);
   parts->who
       = asked == NULL && alone == NULL ? find_local_wording (self, task->step->item, "who") : NULL;
+  if (parts->who == NULL && safeguard_casework_rule_get_text (task->step, "who") == NULL)
+    parts->who = task->who;
   if (parts->who == NULL)
     parts->who = word (self, task, "who", asked != NULL && asked->who != NULL ? asked->who : alone);
   parts->citations = task->step->rule.citations != NULL || asked == NULL

@@ -237,6 +237,20 @@ casework:
     discussed: {from: [strategy-discussion], until: [episode-ends]}
     referred-repeatedly:  # A contact that becomes a referral counts once.
       {from: [contact-received, [referral-received, {none: [{in: contact}, {closed: contact}]}]], at-least: 3, months: 12}
+    referred-before:
+      from: [[referral-sent, {none: [held, {open: chase-referral}]}], [referral-received, {not: {is: sent}}]]
+      at-least: 2
+      history: "{count} referrals including this one"
+    had-early-help: {from: [{closed: early-help}], history: early help}
+    had-need-plan: {from: [{closed: need-plan}], history: a child in need plan}
+    had-enquiry: {from: [{closed: enquiry}], history: a section 47 enquiry}
+    had-protection-plan: {from: [{closed: protection-plan}], history: "a protection plan until {date}"}
+    had-care: {from: [{closed: care}], history: "in care until {date}"}
+    was-closed: {from: [episode-ends], history: "last closed on {date}"}
+    talked-over: {from: [{done: second-opinion}], until: [note, {reports: early-help}]}
+    # A referral that is decided and closed on one day was never assessed.
+    accepted: {from: [referral-decided, closure, early-help-began], at-least: 2, until: [referral-received]}
+    assessment-under-way: {from: [assessment-started], until: [referral-received]}
     newly-fostered: {from: [{opened: private-fostering}], until: [private-fostering-a-year-old], months: 12}
     settled: {from: [lasting-placement-a-year-old], until: [placement-made, {closed: care}]}
     away: {from: [transferred-out], until: [moved-in, referral-received]}
@@ -317,7 +331,7 @@ casework:
                looked-after-review-held, child-in-need-review-held]
     closure: [case-closed, no-further-action]
     taken-up: [referral-decided, assessment-started, investigated, plan-began, initial-conference-held]
-    decided: [investigated, reviewed, plan-began, closure, early-help-began, early-help-reviewed]
+    decided: [investigated, reviewed, plan-began, closure, early-help-began, early-help-reviewed, [early-help-ended, {closed: early-help}]]
     judged: [[judgement, by-social-care, considered], [signs-of-harm-decided, social-care-decides, considered]]
     judged-lower: [[judged, {not: {reports: possible-harm}}]]
     approved: [[{gives: approved-by}, {gives: reason}]]
@@ -355,7 +369,9 @@ casework:
 
     # What makes a decision doubtful.
     harm-left: [{open: strategy-discussion}, {open: decide-on-harm}, {open: check-note}]
-    child-unseen: [[{ended: see-in-assessment}, {not: {done: see-in-assessment}}, {any: [{closed: next-step}, {closed: need-plan}]}]]
+    child-unseen:
+      - [{ended: see-in-assessment}, {not: {done: see-in-assessment}},
+         {any: [{closed: next-step}, {closed: need-plan}, {is: assessment-under-way}, [{is: accepted}, insider]]}]
     later-care-review: [{type: looked-after-second-review-held}, {type: looked-after-later-review-held},
                         [looked-after-review-held, {any: [latest, {is: imported-in-care}]}, {not: {is: newly-in-care}},
                          {not: {type: looked-after-first-review-held}}]]
@@ -368,6 +384,9 @@ casework:
     voluntary: [{none: [warned, protected, in-emergency-protection, {unanswered: possible-harm}]}]
     assessing: [[{in: assessment}, {none: [{in: referral}, protected, harm-left]}]]
     concluding: [[assessing, {not: {open: see-in-assessment}}]]
+    assessed-without-approval: [[assessment-completed, {not: {gives: approved-by}}]]
+    new-need-plan: [[child-in-need-plan-began, {not: imported}]]
+    leaving-hospital: [[{is: at-hospital}, {none: [{open: strategy-discussion}, {open: decide-on-harm}]}]]
     left-care: [{closed: care}]
     left-protection-plan: [{closed: protection-plan}]
 
@@ -502,6 +521,9 @@ casework:
     case-closed: [{none: [[protected, {not: waits}], {open: call-999}, is-closed]}]
 
   notices:
+    history:
+      when: [[{is: referred-before}, {any: [{in: referral}, {open: chase-referral}, [{in: assessment}, {none: [planned, protected]}]]}]]
+      says: "History: {history}."
     enquiry-on-plan: {when: [[{in: enquiry}, on-plan]]}
     early-handover: {when: [[{is: handed-over}, {in: protection-plan}]]}
     without-plan: {when: [[{any: [{in: next-step}, {in: assessment}]}, {is: left-without-plan}, {not: planned}]]}
@@ -520,6 +542,9 @@ casework:
     after-decision:
       when: [[waits, {is: sent}, {none: [held, {open: chase-referral}, {unanswered: need}]}]]
       says: If you disagree with what children's social care decided, use the local escalation process.
+    discharge:
+      when: [[waits, {is: sent}, {is: at-hospital}, {none: [is-closed, {open: chase-referral}, {open: refer}]}]]
+      says: If the child is still in hospital, check that there is a safety plan before they are discharged.
     request-conference:
       when: [[waits, {is: no-conference}]]
       says: If you still have serious concerns, you can ask children's social care to hold a conference, and escalate if they refuse.
@@ -531,23 +556,25 @@ casework:
   # These steps of a first answer need no tick. Each is shown while its condition holds.
   advice:
     tell-lead:
-      - [{any: [{not: under-way}, outsider]},
+      - [{not: {is: talked-over}}, {any: [{not: {open: second-opinion}}, {not: {level: early-help}}, {unanswered: possible-harm}]},
+         {any: [{not: under-way}, outsider]},
          {any: [{not: [waits, {any: [held, {is: sent}]}]}, {open: refer}, {open: update-social-worker}, {open: chase-referral}]}]
-    write-down: [{not: held}]
+    write-down: &first-advice [{none: [held, {is: talked-over}, {is: sent}, {open: challenge-decision}]}]
     check-history: [{not: under-way}]
-    helpline: [{not: held}]
-    call-if-worried: [{not: held}]
+    helpline: *first-advice
+    call-if-worried: *first-advice
     watch: [always]
-    rule-out-harm: [{not: helped}]
+    rule-out-harm: [{none: [helped, {open: chase-referral}]}]
     check-parents-illness: [always]
-    ask-who-cares: [always]
-    ask-who-supplies: [always]
+    ask-who-cares: &unless-busy [{not: [held, harm-left]}]
+    ask-who-supplies: *unless-busy
+    treat-eating-disorder: [always]
     ask-what-happened: [always]
-    find-trusted-adult: [always]
+    find-trusted-adult: *unless-busy
     assess-parent-carer: [{not: waits}]
-    begin-enquiries: [[{open: strategy-discussion}, {not: {in: enquiry}}]]
+    begin-enquiries: [[{open: strategy-discussion}, {none: [waits, under-way]}]]
     consider-new-discussion: [{none: [harm-left, waits]}]
-    return-home-interview: [{not: {open: return-home-interview}}]
+    return-home-interview: [{none: [waits, {open: return-home-interview}]}]
 
   steps:
     # Any step of a first answer that is not listed below.
@@ -559,6 +586,8 @@ casework:
         - [{any: [investigated, judged, imported-later]}, part-of-response]
         - [decided-by-name, {any: [part-of-response, from-note]}]
         - [closed-down, answered, {not: outlasts-closure}]
+    # An enquiry finds this out.
+    ask-about-absence: {for: [[asked, usable]], ended-by: [{any: *no-longer-needed}, [{opened: enquiry}, {not: waits}]]}
     # This protects the victim, so an enquiry about the child does not replace it.
     refer-to-marac: {for: [[asked, usable]], ended-by: [withdrawn, [decided-by-name, from-note], [closed-down, answered]]}
     prevent-referral: {for: [[asked, {any: [usable, for-now]}]], ended-by: *no-longer-needed}
@@ -580,19 +609,32 @@ casework:
     review-suspects-contact: *councils
     assess-each-child: *councils
     apply-for-order: *councils
+    check-siblings: *councils
+    national-referral-mechanism: *councils
+    ask-about-education: *councils
     consult-home-council: *councils
     consult-responsible-council: *councils
 
     # Emergencies. No decision ends them.
     call-999: {for: [asked], act: facts, done-by: [withdrawn], each-report: true}
     get-medical-help: {for: [asked], ended-by: [withdrawn, [decided-by-name, from-note]], done-by: [seen-at-hospital]}
-    see-paediatrician: {for: [asked], done-by: [seen-by-childrens-doctor], ended-by: [withdrawn, [decided-by-name, from-note]]}
+    see-paediatrician:
+      for: [asked]
+      do: [{when: [waits], then: Make sure that children's social care has arranged for a paediatrician to see the baby.}]
+      who: &keeper-if-outside [{when: [waits], then: the person with the concern}]
+      done-by: [seen-by-childrens-doctor]
+      ended-by: [withdrawn, [decided-by-name, from-note]]
+    plan-for-baby:
+      for: [[asked, {any: [usable, for-now]}]]
+      do: [{when: [waits], then: Ask the social worker and midwife to make a safety plan for the baby.}]
+      who: *keeper-if-outside
+      ended-by: *no-longer-needed
     report-missing: {for: [asked], ended-by: [withdrawn, return-home-interview-held, [decided-by-name, from-note]]}
     report-online-abuse: {for: [asked], ended-by: *no-longer-needed}
     make-safe: {for: [[asked, usable, {none: [expected, outcome]}]], ended-by: *no-longer-needed}
     keep-child-with-you:
       for: [asked]
-      ended-by: [withdrawn, referral-received, investigated, judged, decided-by-name, [closed-down, answered]]
+      ended-by: [withdrawn, referral-received, referral-decided, investigated, judged, decided-by-name, [closed-down, answered]]
 
     # Responses. A report is unanswered while one of these is open.
     refer:
@@ -628,11 +670,13 @@ casework:
       contact: true
       done-by: [approach, referral-sent]
       ended-by: [[revised, from-note, {not: {level: possible-harm}}], [revised, {not: {level: early-help}}], investigated, judged,
+                 [{record-keeper: social-worker}, with-social-care],
                  [named, by-social-care], [{any: [referral-answered, [decided-by-name, {not: {done: manager-review}}]]}, {not: waits}]]
       advice:
         escalate:
           when: [[outsider, {any: [repeat, {is: referred-repeatedly}]}]]
           do: &say-escalate "If you are not satisfied with social care's response, escalate your concern."
+          urgency: today
           cite: *referrals
     call-social-care:
       response: true
@@ -668,16 +712,19 @@ casework:
         pass-on: &pass-on
           when: [[held, {none: [insider, outsider, passed-on]}]]
           do: If the child's social worker does not know yet, tell children's social care today.
-        discharge: {when: [[with-social-care, {is: at-hospital}, {not: in-emergency-protection}]], do: *say-discharge}
+        discharge: {when: [[with-social-care, {is: at-hospital}, {not: in-emergency-protection}]], do: *say-discharge, urgency: today}
         legal:
           when: [[with-social-care, {none: [in-emergency-protection, {in: care}]}, {any: [emergency, on-plan, {is: refusing}]}]]
           do: "Take legal advice if the child may need to be removed. Seek a court order, and use police powers only if that cannot wait."
+          urgency: today
           cite: *emergencies
         household:
           when: [[held, {none: [emergency, {in: enquiry}, {open: consider-other-children}]}]]
           do: &say-household "Check on other children in the home, and on every adult there, including new partners."
+          urgency: today
         child:
-          when: [[held, {none: [{is: unborn-child}, stopped, {open: see-in-assessment}, {open: see-in-enquiry}]}]]
+          when: [[held, {none: [emergency, {is: unborn-child}, stopped, {open: see-in-enquiry}]}]]
+          urgency: today
           do: "Speak to the child, and agree what the family can be told."
           cite: *discussion-tasks
     decide-on-harm:
@@ -685,6 +732,7 @@ casework:
       whose: social-care
       cite: *discussions
       for: [[confirmed, with-social-care, {level: possible-harm}, {none: [new-harm, outcome]}]]
+      included: [{open: strategy-discussion}]
       urgency: today
       do:
         - {when: [[repeat, planned]], then: "The report of {date} repeats known harm. Decide whether the plan covers it, or it needs a strategy discussion."}
@@ -722,7 +770,9 @@ casework:
       tick: true
       done-by: [[revised, {not: unchecked}], decided-by-name]
       ended-by: [investigated, [signs-of-harm-decided, judged], [judged, passed-on], referral-answered, imported-later, ruled-out]
-      advice: {pass-on: *pass-on}
+      advice:
+        pass-on: *pass-on
+        household: {when: [[held, {none: [emergency, {in: enquiry}, {open: strategy-discussion}, {open: decide-on-harm}]}]], do: *say-household}
     second-opinion:
       for: [[{any: [[set-aside, {not: helped}], [from-note, new-concern, {not: with-social-care}], [unclear, {none: [helped, is-closed]}]]},
              {none: [held, {level: possible-harm}]}]]
@@ -741,6 +791,7 @@ casework:
       response: true
       for: [[with-social-care, {not: {level: possible-harm}}, {none: [held, {in: contact}, from-judgement]},
              {any: [{level: need}, [{level: early-help}, {not: helped}], [asked, confirmed, {not: helped}, first-entry]]}]]
+      included: [{open: strategy-discussion}]
       ended-by: [referral-received, taken-up, assessment-completed, early-help-began, closure, decided-by-name,
                  [{any: [[revised, from-note], {reports: need}]}, {not: {level: early-help}}]]
     begin-early-help:
@@ -812,7 +863,8 @@ casework:
       why: A doubtful decision needs a manager's approval and a reason
       ended-by: [investigated, [approved, {not: harm-left}], {started: manager-review}]
       advice:
-        referrer: {do: &say-why "Tell the referrer why, and how to escalate if they disagree.", cite: *referrals}
+        escalate: {when: [outsider], do: *say-escalate, urgency: today, cite: *referrals}
+        referrer: {when: [{not: outsider}], do: &say-why "Tell the referrer why, and how to escalate if they disagree.", urgency: today, cite: *referrals}
     check-grounds:
       item: manager-review/grounds
       cite: *managers
@@ -831,7 +883,7 @@ casework:
       each-report: true
       ended-by: [withdrawn]
       advice:
-        referrer: {when: [{open: manager-review}], do: *say-why, cite: *referrals}
+        referrer: {when: [{open: manager-review}], do: *say-why, urgency: today, cite: *referrals}
     review-pattern:
       for: [asked]
       ended-by: [reviewed, case-closed, [closure, {not: held}], child-death-known]
@@ -839,6 +891,7 @@ casework:
         escalate:
           when: [[outsider, {any: [held, {is: referred-repeatedly}]}, {not: {open: update-social-worker}}]]
           do: *say-escalate
+          urgency: next
           cite: *referrals
         refusal:
           when: [[{is: refusing}, voluntary]]
@@ -873,7 +926,13 @@ casework:
     return-home-interview: {ended-by: [[case-closed, {not: held}]]}
     child-death-response: {once: true, urgency: now}
     child-death-notified: {once: true, whose: keeper}
-    review-after-death: {starts: [child-death-known], once: true, urgency: today, warns: true}
+    review-after-death:
+      starts: [child-death-known]
+      once: true
+      urgency: today
+      warns: true
+      do: [{when: [waits], then: Tell children's social care about any other children in the family.}]
+      who: *keeper-if-outside
     report-private-fostering: {for: [[asked, usable, {not: {in: private-fostering}}]], ended-by: *no-longer-needed}
     see-child: {for: [[asked, usable, {any: [for-today, {not: held}]}]], done-by: [child-seen], ended-by: *no-longer-needed}
 
@@ -892,6 +951,7 @@ casework:
       warns: true
       advice:
         legal: {do: Take legal advice. Police powers are only for when a court order cannot be sought in time., cite: *emergencies}
+        parents: {do: "Agree with the police who will keep the parents informed, and what they can safely be told."}
     emergency-protection-order: &order
       in: emergency-order
       once: true
@@ -987,7 +1047,7 @@ casework:
       by: as soon as you can
       ended-by: [referral-sent, referral-received, taken-up, early-help-began, case-closed]
       advice:
-        how: {do: "To challenge it, start a dispute record. That gives your area's stages, who to contact and by when."}
+        how: {do: "{escalation} A dispute record gives each stage and its dates.", urgency: next}
 
     # Referral, assessment and enquiry.
     contact-decision:
@@ -1016,11 +1076,11 @@ casework:
       do:
         - {when: [{is: unborn-child}], then: "Meet the parents, and see the baby after the birth."}
         - {then: "See the child, alone if possible."}
-      headline: See the child, alone if possible
       who: social worker or lead practitioner
       by: as soon as you can
       act: child-seen
       tick: true
+      revised-by: &birth [born, unborn-child, {gives: expected-birth}, {lapsed: pregnancy}]
       ended-by: [let-go, episode-ends, transferred-out, imported, child-death-known, [reviewed, {not: approval-offered}]]
       advice:
         family:
@@ -1044,6 +1104,15 @@ casework:
           when: [[assessing, {is: exploited}]]
           do: "Assess the people and places outside the home, and the risk to brothers and sisters."
           cite: *outside
+        support:
+          when: [{is: no-conference}]
+          do: &say-support "Discuss the enquiry's outcome with the family if that is safe, and offer support even if no harm was found."
+          urgency: next
+          cite: *no-harm
+        pre-birth:
+          when: [[{is: unborn-child}, {none: [{in: referral}, on-plan]}]]
+          do: Assess both parents and their history, and finish the pre-birth assessment well before the baby is due.
+          urgency: next
         approval: {when: [concluding], do: Ask a manager to approve the assessment., cite: *outcomes}
     initial-assessment: {in: assessment}
     core-assessment: {ended-by: [assessment-completed, episode-ends]}
@@ -1068,7 +1137,11 @@ casework:
       act: child-seen
       tick: true
       advice:
-        household: {do: &say-home "Check on other children and every adult in the home. Involve any absent parent, if that is safe."}
+        household:
+          do: &say-home "Check on other children and every adult in the home. Involve any absent parent, if that is safe."
+          when: [{not: {open: consider-other-children}}]
+          urgency: today
+        discharge: {when: [leaving-hospital], do: *say-discharge, urgency: today}
     section-47-enquiry:
       in: enquiry
       starts: [{opened: enquiry}]
@@ -1078,7 +1151,7 @@ casework:
       by: as soon as you can
       advice:
         household: {when: [{none: [{open: see-in-enquiry}, {open: initial-conference}]}], do: *say-home}
-        discharge: {when: [[{is: at-hospital}, {not: harm-left}]], do: *say-discharge}
+        discharge: {when: [[leaving-hospital, {not: {open: see-in-enquiry}}]], do: *say-discharge, urgency: next}
         family:
           when: [{not: warned}]
           do: "Explain the enquiry to the parents and hear their account, unless that puts the child at risk."
@@ -1092,6 +1165,7 @@ casework:
         prepare:
           when: [{in: enquiry}]
           do: "Decide whether a child protection conference is needed, and record your reasons."
+          headline: "Complete the enquiry. If a child protection conference is needed, hold it {by}."
           cite: *no-harm
         reports:
           when: [{not: {in: enquiry}}]
@@ -1136,10 +1210,10 @@ casework:
       advice:
         support:
           when: [{is: no-conference}]
-          do: "Discuss the enquiry's outcome with the family if that is safe, and offer support even if no harm was found."
+          do: *say-support
           cite: *no-harm
         approval:
-          when: [{started-with: assessment-completed}]
+          when: [{started-with: assessed-without-approval}]
           do: "Get a manager's approval, and tell the referrer what will happen."
           cite: *outcomes
         step-down:
@@ -1167,7 +1241,12 @@ casework:
       ended-by: [{done: transfer-in-conference}]
       advice: &before-review
         prepare: {do: "Invite everyone involved to the review conference, and ask for their reports.", cite: *review-reports}
-        legal: {when: [[plan-not-working, {not: harm-left}]], do: *say-legal, cite: *proceedings}
+        legal: {when: [[plan-not-working, {not: harm-left}]], do: *say-legal, urgency: next, cite: *proceedings}
+        birth:
+          when: [[{is: unborn-child}, {not: harm-left}]]
+          do: Agree a plan for the birth and for discharge. Take legal advice early if the baby may not be safe at home.
+          urgency: next
+        discharge: {when: [[leaving-hospital, at-home-on-plan, {not: {in: enquiry}}]], do: *say-discharge, urgency: next}
         network:
           when: [plan-not-working]
           do: "Offer a family group conference, if that is safe. The family can decline."
@@ -1184,7 +1263,10 @@ casework:
       starts: [{opened: protection-plan}, child-seen]
       once: true
       suggests: [{when: [records-visits], then: 10 working days}]
-      do: Visit the child as often as the protection plan says.
+      revised-by: *birth
+      do:
+        - {when: [{is: unborn-child}], then: Visit the parents as often as the protection plan says.}
+        - {then: Visit the child as often as the protection plan says.}
       done: Child seen
       who: lead social worker
       act: child-seen
@@ -1203,11 +1285,11 @@ casework:
       act: child-in-need-review-held
       advice:
         plan:
-          when: [[{started-with: child-in-need-plan-began}, {not: {open: need-plan-visit}}]]
+          when: [[{started-with: new-need-plan}, {not: {open: need-plan-visit}}]]
           do: &say-plan "Write the plan, saying who will do what, and ask a manager to approve it."
           cite: *outcomes
         voluntary:
-          when: [[voluntary, {started-with: child-in-need-plan-began}]]
+          when: [[voluntary, {started-with: new-need-plan}]]
           do: "The plan is voluntary, so ask for the family's consent."
         progress:
           when: [{started-with: child-in-need-review-held}]
@@ -1225,10 +1307,10 @@ casework:
       who: social worker or lead practitioner
       act: child-seen
       advice:
-        plan: {when: [{started-with: child-in-need-plan-began}], do: *say-plan, cite: *outcomes}
+        plan: {when: [{started-with: new-need-plan}], do: *say-plan, cite: *outcomes}
     early-help-visit:
       in: early-help
-      starts: [[child-seen, {not: held}]]
+      starts: [[child-seen, {not: held}], [{opened: early-help}, records-visits, {not: held}]]
       once: true
       suggests: 6 weeks
       do: See the child as often as the early help plan says.
@@ -1251,6 +1333,10 @@ casework:
           when: [[{started-with: early-help-began}, {not: warned}]]
           do: Early help needs the family's consent. Make the plan with them and the child.
           cite: *consent
+        step-up:
+          when: [[{not: held}, {any: [{is: refusing}, [{open: consider-need}, {open: review-pattern}]]}, {not: {unanswered: need}}]]
+          do: If early help is not making enough difference, refer the child to children's social care.
+          urgency: next
 
     # Care and private fostering.
     looked-after-first-visit:
@@ -1268,15 +1354,17 @@ casework:
       once: true
       unless: [{is: settled}]
       ended-by: [placement-made]
+      stays-overdue: [{in: care}]
       limit:  # Regulation 28(3) and (4). We take "the first review" to mean the first in this placement.
         - {when: [[{any: [{is: placed-provisionally}, {is: placed-before-assessment}]}, {not: {is: placement-reviewed}}]], then: 1 week}
         - {when: [{is: placed-provisionally}], then: 4 weeks}
-      limit-changes: [{gives: placement-type}, looked-after-review-held]
+      revised-by: [{gives: placement-type}, looked-after-review-held]
       advice: {placement: *placement, alone: *alone}
     looked-after-visit-in-a-lasting-placement:  # A record can begin here, with no start of care.
       whose: social-care
       once: true
       ended-by: [placement-made, ceased-to-be-looked-after, {closed: care}, {lapsed: care}, episode-ends]
+      stays-overdue: [placement-made]
       advice: {alone: *alone}
     looked-after-first-review:
       in: care

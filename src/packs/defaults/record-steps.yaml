@@ -136,7 +136,8 @@ concern:
      covered-by: handover-out}
   strategy-discussion/prepare:
     {done: Need for a section 47 enquiry decided, covered-by: begin-enquiries enquiries-in-protection section-47-enquiry}
-  return-home-interview/prepare: {done: Child asked what happened, covered-by: ask-what-happened}
+  # A strategy discussion agrees who will question the child.
+  return-home-interview/prepare: {done: Child asked what happened, covered-by: ask-what-happened strategy-discussion}
   lado-informed/prepare: {done: Children kept away from the person accused, covered-by: separate-from-accused}
   fgm-report/prepare: {done: Children's social care told, covered-by: refer new-information, ended-by: referral-received}
 
@@ -251,7 +252,7 @@ concern:
       keep-child-with-you listen-and-treat offer-help-again place-after-order place-after-police-protection
       refer-eating-disorder refer-if-declined refer-young-carer report-missing rule-out-harm safe-bed see-child
       see-paediatrician stay-with-child treat-as-child treat-eating-disorder visit-private-foster-home
-  under-protection: {family: Agree with the child's social worker what to tell the family.}
+  under-protection: {family: The child's social worker decides what to tell the family.}
   lasting-warning: {family: Tell the family only what children's social care has agreed is safe to share.}
   enquiry-on-plan:
     not-needed: The child already has a child protection plan.

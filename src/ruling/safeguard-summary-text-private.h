@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-summary-private.h"
+
+/* `why`, without the level, which has its own row. Borrowed, or NULL. */
+const char *safeguard_summary_peek_reason (SafeguardSummary *self);
+const SafeguardTextLayout *safeguard_summary_peek_layout (SafeguardSummary *self);
+
+/* Writes the member "left_out", so that a program can print the same text from JSON. */
+void safeguard_summary_write_left_out (SafeguardSummary *self, SafeguardJson *json);

@@ -1,0 +1,108 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A case's printed summary is short, keeps what matters, and says where its answer comes from."""
+import json
+import pathlib
+import statistics
+import unittest
+
+import safeguard
+from test_case_duties import Case, assessed, on_plan
+
+
+def ordinary_results():
+    for path in sorted((pathlib.Path(__file__).parent / 'ordinary').glob('*.json')):
+        history, record = json.loads(path.read_text()), None
+        for entry in history['entries']:
+            area = safeguard.Area.open(history['area'], now=entry['entered'])
+            record = area.load(record.to_json()) if record else area.create('concern')
+            fields = dict(entry['event'])
+            record.add(fields.pop('type'), fields)
+            yield record.evaluate()
+
+
+class Length(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.results = list(ordinary_results())
+
+    def test_ordinary_cases_are_quick_to_read(self):
+        words = [len(str(result.summary).split()) for result in self.results if not result.summary.danger]
+        print(f'{len(words)} summaries: median {statistics.median(words)} words, longest {max(words)}')
+        self.assertLessEqual(statistics.median(words), 90)
+        self.assertLessEqual(max(words), 160)
+
+    def test_urgent_tasks_notices_and_warnings_are_printed(self):
+        self.assertGreater(len(self.results), 200)
+        for result in self.results:
+            summary = result.summary
+            items = {item.id: item for item in result.checklist}
+            urgent = [step for step in summary.steps if items[step.checklist_id].urgency in ('now', 'today')]
+            # A strategy discussion decides on every report.
+            if any(items[step.checklist_id].act == 'strategy-discussion' for step in urgent):
+                urgent = [step for step in urgent if not step.checklist_id.startswith('decide-')]
+            warnings = [summary.family] if summary.tell_family in ('not-first', 'victim-only') else []
+            for text in (*(step.act for step in urgent), *summary.safety_notices, *summary.other_notices, *warnings):
+                self.assertIn(text, str(summary))
+
+    def test_json_names_what_is_left_out(self):
+        n_paths = 0
+        for result in self.results[::5]:
+            summary = json.loads(result.to_json())['summary']
+            paths = summary.get('left_out', [])
+            n_paths += len(paths)
+            for member in 'rule', 'family', 'caveat':
+                if summary[member]:
+                    self.assertEqual(summary[member] not in str(result.summary), member in paths)
+            printed = [n for n, step in enumerate(summary['steps']) if not step.get('hidden') and f'steps/{n}' not in paths]
+            self.assertEqual(str(result.summary).count('\n  then '), len(printed[1:]))
+        self.assertGreater(n_paths, 0)
+
+    def test_an_emergency_is_printed_whole(self):
+        summary = on_plan().add('facts', overdose=True).result.summary
+        self.assertTrue(summary.danger)
+        for text in (*(step.act for step in summary.steps), summary.family, summary.rule):
+            self.assertIn(text, str(summary))
+
+
+class Reasons(unittest.TestCase):
+    def test_why_has_the_date_of_the_report(self):
+        case = Case('teacher').on('2025-03-05').add('facts', neglect=True).on('2025-03-10')
+        self.assertIn('on Wed 5 Mar 2025', case.result.summary.why)
+        self.assertIn('Wed 5 Mar 2025 and Mon 10 Mar 2025', case.add('facts', sexual_abuse=True).result.summary.why)
+
+    def test_why_has_the_date_of_a_note(self):
+        case = Case('teacher').on('2025-03-05').add('note', text='He said that his dad hit him with a belt.')
+        self.assertIn('Wed 5 Mar 2025', case.on('2025-03-06').result.summary.why)
+
+    def test_a_further_referral_has_one_line_of_history(self):
+        self.assertEqual(assessed(neglect=True).result.summary.other_notices, [])
+        case = on_plan().on('2025-06-02').add('child-protection-plan-ended').on('2025-07-01').add('case-closed')
+        notice, = case.on('2026-02-02').add('referral-received').result.summary.other_notices
+        for part in '2 referrals', 'protection plan until Mon 2 Jun 2025', 'closed on Tue 1 Jul 2025':
+            self.assertIn(part, notice)
+
+    def test_a_referral_that_is_sent_and_then_received_counts_once(self):
+        case = Case('safeguarding-lead', neglect=True).add('referral-sent').on('2025-03-04').add('referral-received')
+        self.assertEqual(case.result.summary.other_notices, [])
+        case.add('no-further-action').on('2025-04-01').add('facts', neglect=True).add('referral-sent')
+        self.assertIn('2 referrals', case.result.summary.other_notices[0])
+
+    def test_a_deadline_at_a_weekend_gives_the_last_working_day(self):
+        # The review is due after three months. Friday 18 April 2025 was Good Friday.
+        for held, due, last in (('2025-01-27', 'Sun 27 Apr', 'Fri 25 Apr'), ('2025-01-20', 'Sun 20 Apr', 'Thu 17 Apr'),
+                                ('2025-01-28', 'Mon 28 Apr', None)):
+            case = Case().on(held).add('initial-conference-held', 'core-group-held').on('2025-04-10')
+            step, = (step for step in case.result.summary.steps if step.checklist_id == 'first-review-conference')
+            self.assertEqual(step.by, f'by {due} 2025' + (f' (last working day: {last} 2025)' if last else ''))
+
+    def test_a_chronology_says_what_was_reported(self):
+        case = Case('teacher').add('note', text='She has a cigarette burn on her arm.').add('facts', neglect=True)
+        table, = (table for table in case.result.tables if table.id == 'chronology')
+        _, note, facts = table.rows
+        self.assertEqual((note['event'], facts['event']), ('Concern noted', 'Concern reported'))
+        self.assertIn('injury', note['details'])
+        self.assertIn('neglect', facts['details'])
+
+
+if __name__ == '__main__':
+    unittest.main()
