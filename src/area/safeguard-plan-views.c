@@ -90,6 +90,23 @@ take_step (const SafeguardPlan *plan, GPtrArray *offered, const char *act)
 }
 
 static void
+offer_item (const SafeguardPlan *plan,
+            const SafeguardItemParts *item,
+            GPtrArray *offered,
+            GPtrArray *steps)
+{
+  if (!safeguard_item_parts_is_open (item) || safeguard_next_steps_find (steps, item->act, NULL))
+    return;
+
+  SafeguardNextStep *step = take_step (plan, offered, item->act);
+
+  if (step == NULL)
+    return;
+  safeguard_next_step_set_item (step, item->id, item->clock);
+  g_ptr_array_add (steps, step);
+}
+
+static void
 offer_advice (const SafeguardPlan *plan, GPtrArray *steps)
 {
   if (safeguard_next_steps_find (steps, SAFEGUARD_EVENT_STEP_DONE, NULL))
@@ -111,21 +128,16 @@ safeguard_plan_list_steps (SafeguardResult *result)
 
   result->kind->add_steps (&result->context, result, offered);
   safeguard_actions_add_steps (result, result->actions, offered);
-  for (guint i = 0; i < plan->ranked->len; i++)
+  /* The summary leaves out a minor task that can wait, so its step must not come first. */
+  for (guint i = 0; steps->len == 0 && i < plan->ranked->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
 
-      if (!safeguard_item_parts_is_open (item)
-          || safeguard_next_steps_find (steps, item->act, NULL))
-        continue;
-
-      SafeguardNextStep *step = take_step (plan, offered, item->act);
-
-      if (step == NULL)
-        continue;
-      safeguard_next_step_set_item (step, item->id, item->clock);
-      g_ptr_array_add (steps, step);
+      if (!item->is_minor || MAX (item->urgency, item->stated_urgency) >= SAFEGUARD_URGENCY_TODAY)
+        offer_item (plan, item, offered, steps);
     }
+  for (guint i = 0; i < plan->ranked->len; i++)
+    offer_item (plan, safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]), offered, steps);
   g_ptr_array_extend_and_steal (steps, offered);
   offer_advice (plan, steps);
   /* Programs written for 1.3 expect the review of a note first. The advice depends on it. */

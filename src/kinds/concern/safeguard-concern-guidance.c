@@ -97,6 +97,16 @@ begin_item (SafeguardConcernItems *self,
                               .group = step->rule};
 }
 
+static gboolean
+has_happened_since (const SafeguardConcernFile *file, const char *type, const SafeguardWorry *worry)
+{
+  for (guint i = 0; type != NULL && i < file->n_entries; i++)
+    if (g_strcmp0 (file->entries[i].entry.type, type) == 0
+        && safeguard_case_entry_covers (&file->entries[i].entry, &worry->report))
+      return TRUE;
+  return FALSE;
+}
+
 /* Its date assumes a referral on the day of the report, so it is shown only on that day. */
 static SafeguardDraftItem *
 add_forecast (SafeguardConcernItems *self, const SafeguardSummaryStep *step)
@@ -107,6 +117,9 @@ add_forecast (SafeguardConcernItems *self, const SafeguardSummaryStep *step)
 
   if (worry->is_during_help && safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE)
       && self->file->casework->closure != NULL)
+    return NULL;
+  /* Social care can act on its own report without recording a referral. */
+  if (self->file->is_referred && has_happened_since (self->file, step->event, worry))
     return NULL;
   if (!g_hash_table_contains (self->by_id, step->source.step->clock))
     parts.id = step->source.step->clock;
