@@ -447,6 +447,15 @@ process:
   actions-fed-on: {do: Pass the actions to the groups that will carry them out.}
   outcomes-reviewed: {do: Review the outcomes.}
   difference-determined: {do: Establish the impact.}
+  information-received: {do: Collect the information.}
+  accepted: {do: "Decide whether to accept the issue, and how to take it forward."}
+  action-completed: {do: Record each action when it is completed.}
+  plan-presented: {do: Ask each agency to present its plan.}
+  section-11-changes-shown: {do: Check that the agencies have made the changes.}
+  failing-found: {do: Decide whether the partner is falling short.}
+  action-plan-required: {do: Ask the partner for an action plan.}
+  action-plan-submitted: {do: Submit the action plan.}
+  remedied: {do: Check that the failings have been put right.}
   immediate-risk:
     {name: Act on the immediate risk, do: Call 999. Then tell children's social care., done: The immediate risk has ended,
      short: Call 999 now, who: anyone involved}
