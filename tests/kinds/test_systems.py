@@ -79,6 +79,7 @@ class Systems(unittest.TestCase):
         for one in events:
             type_, fields = (one, {}) if isinstance(one, str) else one
             self.assertIn(type_, to_do(record))
+            self.assertNotIn('Complete the step', advice(record))
             record.add(type_, fields)
         self.assertEqual(record.evaluate().status, 'closed')
 
@@ -232,6 +233,11 @@ class Systems(unittest.TestCase):
     def test_local_or_serious_case_review(self):
         reviews = dict(cells(REPORT.table('reviews'), 'what', 'number'))
         self.assertEqual(reviews['Local reviews in progress at year end'], 2)
+        # The source gives no notifications. One that is overdue does count as late.
+        self.assertIsNone(reviews['Of these, notified on time'])
+        late = make(STOCKPORT, 'incident', event('authority-aware', at='2019-11-04'),
+                    event('facts', at='2019-11-04', **HARM[1]))
+        self.assertEqual(cells(STOCKPORT.report([late], '2019-20').table('reviews'), 'number')[:2], [1, 0])
 
     def test_review_actions_and_moderation(self):
         record = make(STOCKPORT, 'incident', 'authority-aware', HARM, 'local-review-decided', ACTION,

@@ -313,6 +313,21 @@ class PriorityTest(unittest.TestCase):
         record.add('priority-ended', priority='Housing')
         self.assertIn('event-not-counted', [finding.code for finding in record.evaluate().findings])
 
+    def test_the_year_reports_an_unknown_priority(self):
+        def faults():
+            return [str(row) for row in AREA.year([record]).table('faults') if 'names a priority' in str(row)]
+
+        record = AREA.create('partnership')
+        record.add('action-agreed', action='A1', what='Update the leaflet', priority='neglct')
+        record.add('action-agreed', action='A2', what='Print the leaflet', priority='NEGLECT')
+        self.assertEqual(faults(), [])
+        record.add('priority-set', priority='Neglect')
+        fault, = faults()
+        self.assertRegex(fault, 'A1.*Neglect')
+        record.add('action-changed', action='A1', priority='Neglect')
+        self.assertEqual(faults(), [])
+        self.assertEqual([row['priority'] for row in AREA.year([record]).table('work-plan')], ['Neglect'] * 2)
+
 
 class YearTest(unittest.TestCase):
     def test_the_year_totals_only_its_own_events(self):

@@ -3,6 +3,7 @@
 #include "safeguard-office-typed-private.h"
 
 #include "safeguard-name-key-private.h"
+#include "safeguard-nearest-private.h"
 #include "safeguard-office-stored-private.h"
 
 GArray *
@@ -34,6 +35,32 @@ safeguard_year_records_list_priorities (const SafeguardYearRecords *self, Safegu
   return priorities;
 }
 
+/* The action keeps its own words, because the nearest priority is only a guess. */
+static void
+report_unknown (SafeguardYearRecords *self,
+                const SafeguardYearAction *action,
+                const GArray *priorities)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  g_string_printf (text,
+                   "%s%s names a priority that is not in the partnership's record. Correct the "
+                   "action, or record the priority",
+                   action->ref != NULL ? "action " : "an action",
+                   action->ref != NULL ? action->ref : "");
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearPriority, priority, priorities)
+    if (safeguard_nearly_spelt (action->priority, priority->name))
+      {
+        g_string_append_printf (text, ". The nearest is '%s'", priority->name);
+        break;
+      }
+
+  SafeguardYearRemark remark
+      = {action->at, SAFEGUARD_YEAR_REMARK_FAULT, g_string_chunk_insert (self->texts, text->str)};
+
+  g_array_append_val (self->remarks, remark);
+}
+
 void
 safeguard_year_records_match_priorities (SafeguardYearRecords *self)
 {
@@ -42,6 +69,10 @@ safeguard_year_records_match_priorities (SafeguardYearRecords *self)
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearPriority, priority, priorities)
     g_hash_table_add (names, (gpointer)priority->name);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearAction, action, self->actions)
+    if (priorities->len > 0 && action->priority != NULL
+        && !g_hash_table_contains (names, action->priority))
+      report_unknown (self, action, priorities);
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearAction, action, self->actions)
     {
       if (action->priority == NULL)

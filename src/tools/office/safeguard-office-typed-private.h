@@ -25,5 +25,6 @@ typedef struct
 /* The recorded priorities that applied at any time since @from. (transfer full) */
 GArray *safeguard_year_records_list_priorities (const SafeguardYearRecords *self,
                                                 SafeguardDayNumber from);
-/* Gives each priority one spelling in all actions, preferring that of the partnership's record. */
+/* Gives each priority one spelling in all actions, preferring that of the partnership's record.
+ * If that record has priorities, any other name is a fault. */
 void safeguard_year_records_match_priorities (SafeguardYearRecords *self);

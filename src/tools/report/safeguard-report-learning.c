@@ -86,9 +86,12 @@ find_gaps (const SafeguardReportMaking *self,
 {
   SafeguardDayNumber first = safeguard_year_incident_get_first_date (one);
   gboolean is_undated = first <= SAFEGUARD_SOME_DAY;
-  gboolean lacks_notified = one->notified != 0
-                            || judged->notification.timing == SAFEGUARD_YEAR_TIMING_NOT_KNOWN
-                            || safeguard_report_lacks_columns (self, "incidents", "notified");
+  /* A stored record with no notification shows that one is late only if its due date has passed. */
+  gboolean lacks_notified
+      = one->notified != 0
+        || (one->record != NULL && judged->notification.timing != SAFEGUARD_YEAR_TIMING_LATE)
+        || judged->notification.timing == SAFEGUARD_YEAR_TIMING_NOT_KNOWN
+        || safeguard_report_lacks_columns (self, "incidents", "notified");
   gboolean lacks_review = one->rapid_review <= SAFEGUARD_SOME_DAY
                           && (judged->rapid_review.timing == SAFEGUARD_YEAR_TIMING_NOT_KNOWN
                               || safeguard_report_lacks_columns (self, "incidents", "rapid"));
