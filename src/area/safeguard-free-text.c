@@ -127,7 +127,21 @@ ask_for_check (SafeguardResult *result,
     safeguard_result_take_safety_warning (result, make_warning (event, reading));
 }
 
-/* A concern's steps come from its notes and facts, so this warning lasts until a note is added. */
+static gboolean
+is_note_of_harm (SafeguardEvent *event)
+{
+  if (event == NULL || !safeguard_event_is_note (event))
+    return FALSE;
+
+  const SafeguardNode *text
+      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "text");
+
+  return text != NULL && text->kind == SAFEGUARD_NODE_SCALAR
+         && read_value (event, text) != READING_NOTHING;
+}
+
+/* A concern's steps come from its notes and facts, so this warning lasts until a later note
+ * describes harm. */
 static void
 ask_for_note (SafeguardResult *result, SafeguardEvent *event)
 {
@@ -136,10 +150,8 @@ ask_for_note (SafeguardResult *result, SafeguardEvent *event)
   for (guint i = versions->len; i-- > 0
                                 && !g_str_equal (safeguard_event_get_id (versions->pdata[i]),
                                                  safeguard_event_get_id (event));)
-    if (safeguard_event_is_note (versions->pdata[i])
-        && safeguard_history_find (result->context.history,
-                                   safeguard_event_get_id (versions->pdata[i]))
-               != NULL)
+    if (is_note_of_harm (safeguard_history_find (result->context.history,
+                                                 safeguard_event_get_id (versions->pdata[i]))))
       return;
 
   g_autofree char *warning = make_warning (event, READING_HARM);
@@ -165,7 +177,10 @@ safeguard_result_check_free_text (SafeguardResult *result, SafeguardEvent *event
                             NULL);
   if (reading == READING_HARM && result->kind->has_own_ticks)
     ask_for_note (result, event);
-  else if (reading == READING_HARM || (reading != READING_NOTHING && !result->kind->is_about_child))
+  else if (reading == READING_TOO_LONG && result->kind->has_own_ticks)
+    safeguard_result_take_safety_warning (result, make_warning (event, reading));
+  else if (reading != READING_NOTHING
+           && !(reading == READING_DANGER && result->kind->is_about_child))
     ask_for_check (result, event, value, reading);
 }
 
@@ -175,11 +190,19 @@ safeguard_free_text_propose (SafeguardPlan *plan)
   const GArray *checks = g_object_get_qdata (G_OBJECT (plan->result), danger_quark ());
   gboolean has_notice = FALSE;
 
-  for (guint i = 0; checks != NULL && i < checks->len; i++)
+  if (checks == NULL)
+    return;
+
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < checks->len; i++)
     {
       const Check *check = &g_array_index (checks, Check, i);
       SafeguardItemParts parts = *check->step;
 
+      /* Several tables can list the same field. */
+      if (!g_hash_table_add (seen, check->id))
+        continue;
       parts.id = check->id;
       parts.started_by = safeguard_event_get_id (check->event);
       parts.who = "anyone who reads this record";

@@ -207,7 +207,7 @@ add_row (SafeguardResult *result, const SafeguardTypedEntries *self, SafeguardEv
           result,
           g_strdup_printf ("The field '%s' of the event '%s' on %s has a value that the rules "
                            "do not allow. It is left out of totals until you correct it.",
-                           field->id, self->type->id, date));
+                           field->id, safeguard_event_get_event_type (event), date));
     }
 }
 
@@ -291,9 +291,11 @@ safeguard_typed_entries_read (SafeguardResult *result,
   take_entries (result, type, events);
 }
 
+/* The procedure ignores a repeat, and an act after closure, so the tables do too. */
 static guint
-count_before_closure (const SafeguardProgress *progress, guint act)
+count_used (const SafeguardProceedingRuling *ruling, guint act)
 {
+  const SafeguardProgress *progress = ruling->progress;
   guint n = progress->counts[act];
 
   for (guint i = 0; i < progress->remarks->len; i++)
@@ -304,10 +306,31 @@ count_before_closure (const SafeguardProgress *progress, guint act)
         n -= MIN (n, remark->times);
     }
 
-  return n;
+  return safeguard_procedure_get_act (ruling->procedure, act)->repeats ? n : MIN (n, 1);
 }
 
-/* The procedure ignores a repeat, and an act after closure, so the tables do too. */
+/* The fields of `adds-to` are read before the process is evaluated, so they have every entry. */
+static void
+drop_unused_additions (SafeguardResult *result, const SafeguardProceedingRuling *ruling)
+{
+  const GPtrArray *all = g_object_get_qdata (G_OBJECT (result), entries_quark ());
+
+  for (guint i = 0; all != NULL && i < all->len; i++)
+    {
+      SafeguardTypedEntries *self = all->pdata[i];
+      const SafeguardTypedEvent *type = self->type;
+      int act = g_strcmp0 (type->kind, "process") == 0
+                    ? safeguard_procedure_find_act (ruling->procedure, type->adds_to, NULL)
+                    : -1;
+
+      if (act < 0 || self->events->len <= count_used (ruling, (guint)act))
+        continue;
+      g_ptr_array_set_size (self->events, (int)count_used (ruling, (guint)act));
+      safeguard_listing_free (self->table);
+      self->table = safeguard_typed_entries_make_table (type, type->id, type->title, self->events);
+    }
+}
+
 static void
 read_acts (SafeguardResult *result, const SafeguardProceedingRuling *ruling)
 {
@@ -316,13 +339,13 @@ read_acts (SafeguardResult *result, const SafeguardProceedingRuling *ruling)
   g_autoptr (GPtrArray) all
       = typed->len > 0 ? safeguard_history_sort_events (result->context.history) : NULL;
 
+  drop_unused_additions (result, ruling);
   for (guint i = 0; i < typed->len; i++)
     {
       const SafeguardTypedEvent *type = typed->pdata[i];
       guint position = (guint)safeguard_procedure_find_act (procedure, type->id, NULL);
       const SafeguardActRule *act = safeguard_procedure_get_act (procedure, position);
-      guint n
-          = MIN (count_before_closure (ruling->progress, position), act->repeats ? G_MAXUINT : 1);
+      guint n = count_used (ruling, position);
       GPtrArray *events = g_ptr_array_new ();
 
       for (guint j = 0; j < all->len; j++)

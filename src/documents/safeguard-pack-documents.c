@@ -207,6 +207,7 @@ safeguard_pack_document_check_ready (const char *name, SafeguardResult *result, 
   g_autoptr (GPtrArray) layouts = safeguard_layouts_list (layers);
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
 
+  safeguard_layouts_check (layers, log);
   safeguard_layouts_check_names (layers, name, log);
   if (!safeguard_issue_log_check (log, error))
     return FALSE;

@@ -183,6 +183,7 @@ read_owner (SafeguardTypedEvent *self, SafeguardIssueLog *log)
 {
   static const char *const kinds[]
       = {"partnership", "meeting", "fund", "audit", "risk", "dispute", "process", NULL};
+  static const char *const reserved[] = {"erased", "imported", "retracted", "step-done", NULL};
   const SafeguardNode *kind = safeguard_node_get (self->node, "kind");
   int position = kind != NULL ? safeguard_node_as_choice (kind, kinds, log) : 0;
 
@@ -210,6 +211,9 @@ read_owner (SafeguardTypedEvent *self, SafeguardIssueLog *log)
     safeguard_node_complain (self->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                              "'%s' is a built-in event. To give it fields, name it in 'adds-to'",
                              self->id);
+  else if (g_strv_contains (reserved, self->id))
+    safeguard_node_complain (self->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "'%s' needs another id, because libsafeguard uses this one", self->id);
   safeguard_typed_event_forbid (
       self, (const char *const[]){"due-for", event != NULL ? "completes" : NULL, NULL}, log);
 }
@@ -221,6 +225,24 @@ has_register_key (const SafeguardTypedEvent *self)
          && self->fields[0].type == SAFEGUARD_TYPED_TEXT;
 }
 
+/* Another event whose table or register has @id, or NULL. */
+static const SafeguardTypedEvent *
+find_table_owner (const SafeguardTypedEvent *self, const GPtrArray *events, const char *id)
+{
+  for (guint i = 0; i < events->len; i++)
+    {
+      const SafeguardTypedEvent *other = events->pdata[i];
+
+      if (other != self
+          && (g_str_equal (other->id, id)
+              || g_strcmp0 (safeguard_node_say (other->node, "register"), id) == 0))
+        return other;
+    }
+
+  return NULL;
+}
+
+/* The register may be the model's, so a clash is reported at the other event. */
 static void
 check_register (const SafeguardTypedEvent *self, const GPtrArray *events, SafeguardIssueLog *log)
 {
@@ -235,9 +257,13 @@ check_register (const SafeguardTypedEvent *self, const GPtrArray *events, Safegu
     return;
 
   g_auto (GStrv) tables = safeguard_record_names_list_tables ("partnership");
+  const SafeguardTypedEvent *owner = find_table_owner (self, events, id);
 
-  if (g_strv_contains ((const char *const *)tables, id)
-      || safeguard_typed_events_find (events, id) != NULL)
+  if (owner != NULL)
+    safeguard_node_complain (
+        owner->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+        "'%.60s' needs another id, because the register of '%.60s' has this one", id, self->id);
+  else if (g_strv_contains ((const char *const *)tables, id) || g_str_equal (self->id, id))
     safeguard_node_complain (
         self->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
         "the register '%.60s' needs another id, because a table already has this one", id);
@@ -248,9 +274,35 @@ check_register (const SafeguardTypedEvent *self, const GPtrArray *events, Safegu
   else if (ending != NULL
            && (other == self || !has_register_key (other)
                || !g_str_equal (other->fields[0].id, self->fields[0].id)))
-    safeguard_node_complain (self->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
-                             "'%.60s' must be another event whose first field is '%.60s'", ending,
-                             self->fields[0].id);
+    safeguard_node_complain (other != NULL ? other->node : self->node, log,
+                             SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "'%.60s' takes someone off the register '%.60s', so it must be "
+                             "another event whose first field is '%.60s'",
+                             ending, id, self->fields[0].id);
+}
+
+/* Two tables can share an added field, but its event has only one form. */
+static void
+check_shared_fields (const GPtrArray *events, SafeguardIssueLog *log)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const SafeguardTypedEvent *event = events->pdata[i];
+
+      for (guint j = 0; event->adds_to != NULL && j < event->n_fields; j++)
+        {
+          const SafeguardTypedField *field = &event->fields[j];
+          char *key = g_strjoin ("/", event->kind, event->adds_to, field->id, NULL);
+          const SafeguardTypedField *other = g_hash_table_lookup (seen, key);
+
+          if (other != NULL && other->type != field->type)
+            reject (event->node, log, field->id,
+                    "is already added to this event with another type");
+          g_hash_table_insert (seen, key, (gpointer)field);
+        }
+    }
 }
 
 GPtrArray *
@@ -275,6 +327,7 @@ safeguard_typed_events_read_partnership (const SafeguardLayers *layers, Safeguar
     }
   for (guint i = 0; i < events->len; i++)
     check_register (events->pdata[i], events, log);
+  check_shared_fields (events, log);
 
   return events;
 }

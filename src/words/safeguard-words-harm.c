@@ -18,7 +18,8 @@ static SafeguardPattern person = {
     "child(?! (sexual|criminal|exploitation|abuse|neglect|protection|death|safeguarding))|"
     "(two|three|four|both|these|the|their) (children|kids)(?!\\S*s\\b)|(a|one) (parent|carer|teacher|family)|"
     "(year|month|week)s?[- ]old|\\d+ ?yo|y\\d+|(?-i:[A-Z][a-z]*), \\d\\d?|disclosed|alleged|told|said|"
-    "at home|hits?|hurts?|bruise[ds]?|abused|neglected|assaulted|raped|groomed|exploited"};
+    "at home|hits?|hurts?|bruise[ds]?|abused|neglected|assaulted|raped|groomed|exploited|"
+    "beat(s|en)|(punch|kick|slapp|smack|whipp|strangl|starv|scald|molest)ed|shaken|bitten|burn(s|t|ed)|welts"};
 /* clang-format on */
 
 static gboolean

@@ -117,6 +117,42 @@ class BuiltInEvents(unittest.TestCase):
         for kind in HISTORIES:
             self.assertEqual(make(AREA, kind, remark='The baby is not breathing.').evaluate().summary.urgency, 'now')
 
+    def test_a_process_counts_only_the_entries_that_it_used(self):
+        record = make(AREA, 'process', cost=5)
+        record.add('training-held', cost=7)
+        self.assertEqual(column(record, 'process-training-held', 'cost'), [500])
+        self.assertEqual(column(record, 'training-held', 'attended'), [9])
+
+    def test_a_wrong_kind_in_a_document_is_named(self):
+        area = open_with(**{'record-documents': {'own': {'name': 'Own', 'kind': 'rsik', 'sections': []}}})
+        with self.assertRaisesRegex(safeguard.Error, 'rsik'):
+            make(area, 'risk').document('own', 'html')
+
+    def test_a_listed_note_is_checked_once(self):
+        record = add_to_all(lambda kind: ['note'], text=REMARK).create('partnership')
+        note = record.add('note', text='The team saw cigarette burns on Mia.')
+        self.assertEqual([item.urgency for item in record.evaluate().checklist if item.started_by == note
+                          and item.act == 'step-done'], ['today'])
+
+    def test_text_that_is_too_long_to_check_is_reported(self):
+        text = 'All is well. ' * 16000
+        process, concern = make(AREA, 'process'), Concern.AREA.create('concern')
+        process.add('note', text=text)
+        concern.add('child-seen', remark=text)
+        for record in process, concern:
+            self.assertIn('too long', ' '.join(record.evaluate().summary.notices))
+        process.add('step-done', step=process.evaluate().summary.steps[0].checklist_id)
+        self.assertNotEqual(process.evaluate().summary.urgency, 'now')
+
+    def test_a_clash_is_reported_in_the_users_own_pack(self):
+        own = {'name': 'Own', 'fields': {'remark': REMARK}}
+        added, register = own | {'adds-to': 'opened'}, own | {'register': 'everyone'}
+        for events, name in (({'one': added, 'two': added | {'fields': {'remark': COST}}}, 'remark'),
+                             ({'one': register, 'two': register}, 'everyone'), ({'step-done': own}, 'step-done'),
+                             ({'trainer-left': own}, 'pool-of-trainers'), ({'pool-of-trainers': own}, 'register')):
+            with self.subTest(name), self.assertRaisesRegex(safeguard.Error, 'own.yaml.*' + name):
+                make(open_with(governance={'events': events}), 'partnership').evaluate()
+
     def test_a_pack_can_name_every_built_in_event_and_table(self):
         """If this fails, add the name to src/record/safeguard-record-names.c."""
         def built_in(kind):
@@ -196,6 +232,7 @@ class Concern(unittest.TestCase):
     def test_text_is_read_for_harm_and_danger(self):
         record = self.AREA.create('concern')
         record.add('child-seen', remark='My dad hits me with a belt.')
+        record.add('note', text='Lunch money was paid.')
         self.assertIn('harm to a child', ' '.join(record.evaluate().summary.notices))
         record.add('note', text='My dad hits me with a belt.')
         self.assertEqual(record.evaluate().summary.urgency, 'now')
