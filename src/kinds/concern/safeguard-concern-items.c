@@ -149,6 +149,15 @@ index_shared (const GPtrArray *tasks)
   return firsts;
 }
 
+/* The more urgent task words their item. In a tie, a confirmation replaces its note. */
+static gboolean
+takes_over (const SafeguardCaseTask *task, const SafeguardCaseTask *earlier)
+{
+  if (task->urgency != earlier->urgency)
+    return task->urgency > earlier->urgency;
+  return get_note (task) != NULL && get_note (task) == get_note (earlier);
+}
+
 static void
 add_task (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char *id)
 {
@@ -157,8 +166,7 @@ add_task (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char
 
   if (item != NULL
       && (task->ended_by != NULL
-          || (item->task->ended_by == NULL && item->task->urgency >= task->urgency
-              && get_note (task) == NULL)))
+          || (item->task->ended_by == NULL && !takes_over (task, item->task))))
     return;
   safeguard_concern_word_task (self, task, &parts);
   if (item != NULL)
@@ -212,7 +220,7 @@ safeguard_concern_items_add_tasks (SafeguardConcernItems *self)
       const SafeguardCaseTask *first = can_share (task) ? g_hash_table_lookup (firsts, task) : task;
 
       if ((task->timescale == NULL || task->timescale->kind != SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE)
-          && (first == task || (get_note (task) != NULL && task->urgency >= first->urgency)))
+          && (first == task || get_note (task) != NULL))
         add_task (self, task, make_id (self, first, first_starts));
     }
   for (guint i = 0; i < tasks->len; i++)

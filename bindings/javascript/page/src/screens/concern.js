@@ -107,7 +107,7 @@ function show(tools, answers, earlier) {
 
   const [first, rest, details] = [0, 1, 2].map(() => questionList(shown, changed, () => listOf(answers.signs).length > 0));
   const [notes, card, grounds, paper] = [0, 1, 2, 3].map(() => element('div', {}));
-  const finished = paragraph('The advice needs no more answers. You can still add to your note.');
+  const finished = paragraph('That is the last of the main questions. You can still add to your note.');
   const more = element('div', {hidden: true}, button('Show all questions and lists', () => showAll().catch(tools.fail)));
   const status = element('div', {role: 'status'});
   const pointer = answerPointer(tools);
