@@ -170,6 +170,13 @@ class ConcernFormTest(unittest.TestCase):
                              ['immediate-danger', *expected], events)
             self.assertEqual(form['described'], bool(expected))
 
+    def test_an_earlier_sign_does_not_hide_the_list_of_signs(self):
+        for between in ([], [('referral-sent', {})]):
+            form = self.form(('facts', {'neglect': 'yes'}), *between, ('facts', {'signs-of-harm': 'yes'}))
+            signs, = (question for question in form['questions'] if question['id'] == 'signs')
+            self.assertTrue(signs['relevant'], between)
+            self.assertIn('sexual-abuse', [option['value'] for option in signs['options']])
+
     def test_the_first_entry_asks_about_danger_and_then_the_keeper(self):
         step = self.evaluate('kent')['result']['next_steps'][0]
         self.assertEqual(list(step['schema']['properties'])[:3], ['at', 'immediate-danger', 'record-keeper'])

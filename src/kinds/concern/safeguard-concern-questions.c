@@ -158,11 +158,8 @@ ask_harm (Form *self)
       ask_field (self, self->facts, ids[g_array_index (asks, guint, i)], NULL);
   if (!fact_is (self, SAFEGUARD_FACT_ANY_SIGN, SAFEGUARD_TRUTH_PRESENT))
     return;
+  /* One known sign does not rule out a worse one, and no later question asks about these. */
   self->is_relevant = TRUE;
-  for (guint i = 0; ids[i] != NULL; i++)
-    if (safeguard_signs_has (signs, i) && !g_hash_table_contains (self->asked, ids[i])
-        && fact_is (self, ids[i], SAFEGUARD_TRUTH_PRESENT))
-      self->is_relevant = FALSE;
   begin_question (self, &(Question){"signs", "Which of these apply?", NULL, "choices",
                                     SAFEGUARD_EVENT_FACTS, NULL, NULL});
   for (guint i = 0; ids[i] != NULL; i++)
