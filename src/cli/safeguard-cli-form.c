@@ -47,10 +47,10 @@ print_titles (JsonObject *all, JsonObject *schema, SafeguardPage *page)
       g_autofree char *label = g_strdup_printf ("%-32s ", (char *)name->data);
       g_autoptr (GString) text = g_string_new (safeguard_json_text (one, "title"));
 
-      if (schema != NULL && is_required (schema, name->data))
-        g_string_append (text, " (required)");
       if (g_str_equal (name->data, "pence"))
         g_string_append (text, ", " POUNDS_HINT);
+      if (schema != NULL && is_required (schema, name->data))
+        g_string_append (text, " (required)");
       if (choices != one)
         g_string_append (text, " (a list)");
       for (guint i = 0; i < safeguard_json_length (choices, "oneOf"); i++)
