@@ -30,7 +30,7 @@ NOT_IN_FORMS = {
     'apologies': 'role', 'appointed': 'seat', 'delegated': 'seat', 'delegation-ended': 'seat',
     'facts': '* additional-needs age-dispute overdosed protective-factors sign-of-harm young-carers',
     'judgement': 'level-id level-name level-duty level-response', 'moderated': '*', 'note': 'suggested reading',
-    'note-reviewed': '*', 'observed': '* topics', 'opened': 'nobody-attended place chair',
+    'note-reviewed': '*', 'observed': '* note topics', 'opened': 'nobody-attended place chair',
     'referral-received': 'in-need',
     'reminder-sent': 'to', 'return-received': '*', 'signed-off': 'vote', 'signs-of-harm-decided': 'about',
     'stood-down': 'seat', 'substitute-named': 'seat', 'vote': '*', 'raised': 'score', 'reviewed': 'score',

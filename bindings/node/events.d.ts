@@ -283,7 +283,7 @@ interface Events extends
     'outcome' | 'reading' | 'source' | 'suggested', 'any'> & Record<'from-child' | 'new-concern', ['yes' | 'no' | '0' |
     '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'note-reviewed', Record<'*', 'any'>>,
-  Record<'observed', Record<'*' | 'topics', 'any'> & Record<'indicators', 'list'> & Record<'reporter', 'text'>>,
+  Record<'observed', Record<'*' | 'note' | 'topics', 'any'> & Record<'indicators', 'list'> & Record<'reporter', 'text'>>,
   Record<'opened', Record<'about' | 'body' | 'lowest-met' | 'name' | 'process', 'text'> & Record<'chair' |
     'nobody-attended' | 'place', 'any'> & Record<'grades' | 'parties' | 'standards', 'list'>>,
   Record<'organisation-joined', Record<'agency' | 'organisation' | 'succeeds', 'text'>>,

@@ -6,6 +6,7 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-note-age-private.h"
+#include "safeguard-readings-private.h"
 
 /* Adds people's own words to a case, as suggestions. */
 
@@ -135,8 +136,8 @@ safeguard_case_take_words (SafeguardCase *self, const char *text, GError **error
       return NULL;
     }
 
-  SafeguardNoteTraits traits;
-  g_autoptr (GPtrArray) taken = safeguard_words_read_note (text, &traits);
+  SafeguardNoteReading reading = safeguard_readings_read (self, text);
+  g_autoptr (GPtrArray) taken = reading.taken;
 
   if (!can_take (self, text, taken))
     {
@@ -144,7 +145,7 @@ safeguard_case_take_words (SafeguardCase *self, const char *text, GError **error
                            "none of these words match a fact in the policy");
       return NULL;
     }
-  add_reading (self, text, taken, &traits);
+  add_reading (self, text, taken, &reading.traits);
 
   return g_steal_pointer (&taken);
 }

@@ -8,6 +8,7 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-request-record-private.h"
 #include "safeguard-result-details-private.h"
+#include "safeguard-readings-private.h"
 
 /* The date that selects the editions: the requested one, or that of the last event. An impossible
  * date is reported when the events are read. */
@@ -426,6 +427,7 @@ find_type (SafeguardThresholds *thresholds, SafeguardEvent *event)
 
 static gboolean
 import_report (const SafeguardSubject *subject,
+               SafeguardJourney *journey,
                const Report *report,
                SafeguardAreaRecord *record,
                GError **error)
@@ -434,6 +436,7 @@ import_report (const SafeguardSubject *subject,
       safeguard_concern_new (safeguard_policy_get_thresholds (subject->policy, NULL)));
   const SafeguardNode *rejected = safeguard_node_get (subject->record, "rejected");
 
+  safeguard_readings_share (journey, read);
   if (!report->is_fact || !safeguard_case_add_present (read, report->text, NULL))
     safeguard_case_file_keep_note (read, report->text);
   /* read_rejected() has reported any that are unknown. */
@@ -478,7 +481,8 @@ evaluate_as_concern (const SafeguardSubject *subject, SafeguardJourney *journey,
   for (guint i = 0, next = 0; ok && (i < events->len || next < reports->len);)
     if (next < reports->len && g_array_index (reports, Report, next).first <= i)
       {
-        ok = import_report (subject, &g_array_index (reports, Report, next), record, error);
+        ok = import_report (subject, journey, &g_array_index (reports, Report, next), record,
+                            error);
         i = g_array_index (reports, Report, next++).end;
       }
     else

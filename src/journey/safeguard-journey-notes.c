@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-journey-private.h"
+#include "safeguard-readings-private.h"
 
 #include <string.h>
 
@@ -226,10 +227,10 @@ safeguard_journey_add_words (SafeguardJourney *self,
                              const SafeguardStepEntry *named,
                              const SafeguardMoment *at)
 {
-  SafeguardNoteTraits traits;
-  Note *note = note_new (self, at, safeguard_words_read_note (words, &traits));
+  SafeguardNoteReading reading = safeguard_readings_read (self, words);
+  Note *note = note_new (self, at, reading.taken);
 
-  note->traits = traits;
+  note->traits = reading.traits;
   if (named != NULL)
     name_step (self, note, words, named);
 

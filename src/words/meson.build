@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 words_sources = files(
   'safeguard-pattern.c',
+  'safeguard-readings.c',
   'safeguard-words-age.c',
   'safeguard-words-dispute.c',
   'safeguard-words-enquiry.c',

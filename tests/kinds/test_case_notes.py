@@ -8,6 +8,8 @@ import safeguard
 AREA = safeguard.Area.open('rutland', now='2026-12-09T12:00')
 KNOWN_HARM = 'Referral to the sexual abuse recovery service accepted. Wait is about eight weeks.'
 BROKEN_PLAN = 'Dad is back living in the house.'
+INCIDENT = 'She had fresh bruises on her arm today and said that her stepdad grabbed her last night.'
+SOUNDS_SERIOUS = 'Mum shouted at him at the gate and he cried.'
 URGENT = ('now', 'today')
 
 
@@ -49,6 +51,12 @@ class CaseNotes(unittest.TestCase):
         record.add('note-reviewed', note='n', sexual_abuse='confirmed')
         self.assertIn(record.evaluate().summary.urgency, URGENT)
 
+    def test_not_a_new_concern_outweighs_only_a_guess(self):
+        for news, urgencies in ('concern', ()), ('incident', ('today',)), ('emergency', ('now',)):
+            summary = with_news(open_case(BROKEN_PLAN, new_concern=False), {'open-case': news}).evaluate().summary
+            self.assertEqual(tuple(one for one in URGENT if summary.urgency == one), urgencies, news)
+        self.assertIn(open_case(INCIDENT, new_concern=False).evaluate().summary.urgency, URGENT)
+
     def test_a_broken_plan_is_checked_today(self):
         record = open_case(BROKEN_PLAN)
         self.assertEqual(record.evaluate().summary.urgency, 'today')
@@ -63,6 +71,57 @@ class CaseNotes(unittest.TestCase):
 
     def test_a_note_from_an_earlier_version_keeps_its_reading(self):
         self.assertIn(with_news(open_case(KNOWN_HARM), {}).evaluate().summary.urgency, URGENT)
+
+
+class IndicatorsForANote(unittest.TestCase):
+    def record(self, text=SOUNDS_SERIOUS, indicator='education/often-absent', **fields):
+        record = AREA.create('concern')
+        record.add('facts', age=8, reporter='teacher')
+        record.add('note', text=text, id='n')
+        record.add('observed', indicators=[indicator], id='o', **fields)
+        return record
+
+    def assert_referred(self, record, expected=True):
+        result = record.evaluate()
+        self.assertIn(result.summary.urgency, URGENT)
+        self.assertEqual(any(item.id == 'refer@n' and item.state == 'due' for item in result.checklist), expected)
+
+    def test_they_dismiss_a_hint_of_harm(self):
+        self.assert_referred(self.record(note='n'), False)
+
+    def test_other_indicators_do_not(self):
+        self.assert_referred(self.record())
+        self.assert_referred(self.record(indicator='nothing-fits', note='n'))
+
+    def test_a_stated_sign_still_counts(self):
+        self.assert_referred(self.record('He said his dad hit him with a belt.', note='n'))
+
+    def test_the_hint_returns_if_they_are_retracted(self):
+        record = self.record(note='n')
+        record.retract('o', 'Wrong child')
+        self.assert_referred(record)
+
+    def test_they_do_not_cover_words_that_were_added_later(self):
+        record = self.record('He was late.', note='n')
+        record.correct('n', 'Incomplete', text=SOUNDS_SERIOUS)
+        self.assert_referred(record)
+
+    def test_they_outlast_the_note(self):
+        record = self.record(note='n')
+        record.erase('n', 'Wrong child')
+        record.correct('o', 'Wrong role', reporter='nurse')
+        self.assertEqual(record.evaluate().summary.action, 'early-help')
+
+    def test_social_care_still_checks_possible_harm(self):
+        record = open_case(BROKEN_PLAN)
+        record.add('observed', indicators=['education/often-absent'], note='n')
+        self.assertEqual(record.evaluate().summary.urgency, 'today')
+
+    def test_the_note_must_exist(self):
+        for note in 'missing', 'e1':
+            with self.assertRaises(safeguard.Error) as caught:
+                self.record(note=note)
+            self.assertEqual(caught.exception.code, 'unknown-entry')
 
 
 if __name__ == '__main__':

@@ -223,16 +223,6 @@ class Schools(unittest.TestCase):
 
 
 class Notes(unittest.TestCase):
-    def test_indicators_review_a_note_that_only_sounded_serious(self):
-        for text, is_referred in (('Mum shouted at him at the gate and he cried.', False),
-                                  ('He said his dad hit him with a belt.', True)):
-            case = Case(keeper='teacher')
-            note = case.add('note', text=text)
-            self.assertIn(f'refer@{note}', case.urgent)
-            case.add('observed', indicators=['education/often-absent'])
-            self.assertEqual(f'refer@{note}' in case.urgent, is_referred)
-            self.assertTrue(case.urgent)
-
     def test_unread_notes_are_one_quiet_item(self):
         case = Case(neglect=True).reach_plan()
         tasks = set(case.tasks)

@@ -244,7 +244,7 @@ EVENTS = [
       'any': 'currency digest generated outcome reading source suggested',
       'yes|no': 'from-child new-concern'}),
     ('note-reviewed', {'any': '*'}),
-    ('observed', {'any': '* topics', 'list': 'indicators', 'text': 'reporter'}),
+    ('observed', {'any': '* note topics', 'list': 'indicators', 'text': 'reporter'}),
     ('opened',
      {'text': 'about body lowest-met name process',
       'any': 'chair nobody-attended place',

@@ -124,7 +124,7 @@ write_note (gpointer conversion, SafeguardJson *json)
 
   begin_event (self, SAFEGUARD_EVENT_NOTE, json);
   safeguard_json_add_text (json, SAFEGUARD_FIELD_NOTE_TEXT, self->text);
-  safeguard_stored_note_write (self->vocabulary, self->text, json);
+  safeguard_stored_note_write (self->vocabulary, self->text, self->read, json);
   safeguard_json_end_object (json);
 }
 

@@ -66,7 +66,8 @@ safeguard_case_events_complete (const SafeguardContext *context,
 
   if (!safeguard_stored_note_check (SAFEGUARD_FIELD_NOTE_TEXT, text, error))
     return FALSE;
-  safeguard_stored_note_write (safeguard_policy_peek_vocabulary (context->policy), text, json);
+  safeguard_stored_note_write (safeguard_policy_peek_vocabulary (context->policy), text, NULL,
+                               json);
 
   return TRUE;
 }

@@ -24,6 +24,12 @@ gboolean safeguard_note_review_complete (const SafeguardContext *context,
 gboolean safeguard_note_review_check (const SafeguardContext *context,
                                       SafeguardEvent *event,
                                       GError **error);
+/* Fails if @event names a note that the record does not have. A correction can keep the note that
+ * @replaced named. */
+gboolean safeguard_note_check_link (const SafeguardContext *context,
+                                    SafeguardEvent *event,
+                                    SafeguardEvent *replaced,
+                                    GError **error);
 /* The fields of a note. Only a concern asks whose words they are. (transfer full) */
 SafeguardFields *safeguard_note_event_describe (gboolean in_concern);
 /* The fact that confirms or rejects a hint of this severity, or NULL. */

@@ -161,6 +161,21 @@ find_note (const SafeguardContext *context, const char *id, GError **error)
 }
 
 gboolean
+safeguard_note_check_link (const SafeguardContext *context,
+                           SafeguardEvent *event,
+                           SafeguardEvent *replaced,
+                           GError **error)
+{
+  const char *id = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_NOTE);
+
+  return id == NULL
+         || (replaced != NULL
+             && g_strcmp0 (id, safeguard_event_peek_particular (replaced, SAFEGUARD_FIELD_NOTE))
+                    == 0)
+         || find_note (context, id, error) != NULL;
+}
+
+gboolean
 safeguard_note_review_complete (const SafeguardContext *context,
                                 const SafeguardNode *given,
                                 SafeguardJson *json,

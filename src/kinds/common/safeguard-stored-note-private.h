@@ -14,9 +14,11 @@
 
 /* Fails if @text is too long to read. @field is named in the error. */
 gboolean safeguard_stored_note_check (const char *field, const char *text, GError **error);
-/* Reads @text, and writes the members `suggested` and `reading`. */
+/* Reads @text, and writes the members `suggested` and `reading`. @owner is as for
+ * safeguard_readings_read(). */
 void safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
                                   const char *text,
+                                  gpointer owner,
                                   SafeguardJson *json);
 /* What the fields of a note's event suggest. If another program wrote the event without `reading`,
  * its text is read now. (transfer full) */

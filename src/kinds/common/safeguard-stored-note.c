@@ -9,6 +9,7 @@
 #include "safeguard-note-age-private.h"
 #include "safeguard-note-hint-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-readings-private.h"
 
 /* A shorter text that suggests nothing may be a code or a misspelt sign of harm. */
 #define MIN_WORDS 3
@@ -120,12 +121,13 @@ static gboolean
 read_part (SafeguardNotes *notes,
            const SafeguardVocabulary *vocabulary,
            const char *text,
+           gpointer owner,
            SafeguardNoteNews *news)
 {
-  SafeguardNoteNews own = SAFEGUARD_NEWS_UNKNOWN;
-  SafeguardNoteTraits traits;
-  g_autoptr (GPtrArray) taken
-      = safeguard_words_read_case_note (text, &traits, news != NULL ? &own : NULL);
+  SafeguardNoteReading reading = safeguard_readings_read (owner, text);
+  SafeguardNoteNews own = reading.news;
+  SafeguardNoteTraits traits = reading.traits;
+  g_autoptr (GPtrArray) taken = reading.taken;
   int fact = find_flag (vocabulary, text);
   int age = notes->age < 0 ? safeguard_words_read_age (text) : -1;
 
@@ -168,17 +170,18 @@ static gboolean
 read_text (SafeguardNotes *notes,
            const SafeguardVocabulary *vocabulary,
            const char *text,
+           gpointer owner,
            SafeguardNoteNews *news)
 {
   g_autofree char *whole = g_strstrip (g_strdup (text));
   g_auto (GStrv) items = split_list (vocabulary, text);
-  gboolean clear = read_part (notes, vocabulary, whole, news);
+  gboolean clear = read_part (notes, vocabulary, whole, owner, news);
 
   if (items == NULL)
     return clear;
   for (char **item = items; *item != NULL; item++)
     if (*g_strstrip (*item) != '\0')
-      clear &= read_part (notes, vocabulary, *item, news);
+      clear &= read_part (notes, vocabulary, *item, owner, news);
 
   return clear;
 }
@@ -221,11 +224,12 @@ write_suggestion (gpointer suggestion, SafeguardJson *json)
 void
 safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
                              const char *text,
+                             gpointer owner,
                              SafeguardJson *json)
 {
   g_autoptr (SafeguardNotes) note = safeguard_notes_new ();
   SafeguardNoteNews news = SAFEGUARD_NEWS_UNKNOWN;
-  gboolean clear = read_text (note, vocabulary, text, &news);
+  gboolean clear = read_text (note, vocabulary, text, owner, &news);
 
   safeguard_json_add_items (json, SAFEGUARD_FIELD_SUGGESTED, note->suggestions, write_suggestion);
   safeguard_json_set_name (json, SAFEGUARD_FIELD_READING);
@@ -289,7 +293,8 @@ safeguard_stored_note_is_unclear (const SafeguardVocabulary *vocabulary,
   g_auto (GStrv) items = split_list (vocabulary, text);
   g_autoptr (SafeguardNotes) note = safeguard_notes_new ();
 
-  return (items != NULL || !has_enough_words (text)) && !read_text (note, vocabulary, text, NULL);
+  return (items != NULL || !has_enough_words (text))
+         && !read_text (note, vocabulary, text, NULL, NULL);
 }
 
 SafeguardNoteNews
@@ -337,7 +342,7 @@ load_suggestion (SafeguardNotes *note,
   const char *fact = safeguard_node_say (stored, "fact");
 
   if (stored->kind == SAFEGUARD_NODE_SCALAR && find_flag (vocabulary, stored->text) >= 0)
-    read_part (note, vocabulary, stored->text, NULL);
+    read_part (note, vocabulary, stored->text, NULL, NULL);
   else if (fact != NULL)
     add_one (note, vocabulary,
              (SafeguardMeaning){fact, get_text (stored, "name", fact), get_severity (stored), fact,
@@ -382,7 +387,7 @@ safeguard_stored_note_load (const SafeguardVocabulary *vocabulary, const Safegua
   if (has_list && reading != NULL && reading->kind == SAFEGUARD_NODE_MAP)
     load_reading (note, vocabulary, reading);
   else
-    read_text (note, vocabulary, get_text (fields, SAFEGUARD_FIELD_NOTE_TEXT, ""), NULL);
+    read_text (note, vocabulary, get_text (fields, SAFEGUARD_FIELD_NOTE_TEXT, ""), NULL, NULL);
   if (has_list)
     SAFEGUARD_NODE_FOREACH (stored, suggested)
       load_suggestion (note, vocabulary, stored);
@@ -436,12 +441,15 @@ safeguard_stored_note_apply_news (SafeguardNotes *note,
   SafeguardLeadsTo highest = get_highest (note);
   SafeguardMeaning hint
       = {.name = safeguard_phrase ("note-possible-harm"), .leads_to = SAFEGUARD_LEADS_TO_SIGN};
+  int is_new = safeguard_word_to_answer (get_text (fields, "new-concern", ""));
 
+  /* The writer's "no" outweighs a guess, but not danger or a plain incident. */
+  if (news == SAFEGUARD_NEWS_CONCERN && is_new == 0)
+    news = SAFEGUARD_NEWS_ROUTINE;
   if (news == SAFEGUARD_NEWS_EMERGENCY)
     hint = (SafeguardMeaning){.name = "danger to the child", .leads_to = SAFEGUARD_LEADS_TO_DANGER};
   if (news >= SAFEGUARD_NEWS_CONCERN && highest < hint.leads_to)
     add_one (note, vocabulary, hint, SAFEGUARD_MENTION_STATED, NULL);
-  else if (news == SAFEGUARD_NEWS_ROUTINE && highest < SAFEGUARD_LEADS_TO_DANGER
-           && !get_flag (fields, "new-concern"))
+  else if (news == SAFEGUARD_NEWS_ROUTINE && highest < SAFEGUARD_LEADS_TO_DANGER && is_new != 1)
     doubt_all (note);
 }

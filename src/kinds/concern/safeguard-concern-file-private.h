@@ -197,7 +197,7 @@ safeguard_worry_awaits (const SafeguardConcernFile *file, const SafeguardWorry *
 /* --- safeguard-concern-notes.c */
 
 void safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
-/* Choosing indicators straight after a note, for the same date, counts as reviewing it. */
+/* Choosing indicators for a note counts as reviewing it. */
 void safeguard_concern_class_note (SafeguardConcernFile *file, const SafeguardConcernEntry *entry);
 gboolean safeguard_worry_is_unchecked (const SafeguardWorry *worry);
 void safeguard_worry_end_noted_fact (SafeguardConcernFile *file, SafeguardWorry *worry, int fact);

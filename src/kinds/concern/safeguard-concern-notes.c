@@ -141,22 +141,21 @@ safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry
 void
 safeguard_concern_class_note (SafeguardConcernFile *file, const SafeguardConcernEntry *entry)
 {
-  guint position = entry->entry.position;
-  const SafeguardConcernEntry *before
-      = position > 0 ? file->casework->entries->pdata[position - 1] : NULL;
-  SafeguardWorry *worry = before != NULL ? before->of_note : NULL;
+  const char *id = safeguard_event_peek_particular (entry->entry.event, SAFEGUARD_FIELD_NOTE);
+  const SafeguardConcernEntry *named = id != NULL ? g_hash_table_lookup (file->by_id, id) : NULL;
+  SafeguardWorry *worry = named != NULL ? named->of_note : NULL;
 
-  if (worry == NULL || before->entry.at.day != entry->entry.at.day
-      || !safeguard_case_entry_covers (&entry->entry, &worry->report)
-      || safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE)
+  if (worry == NULL || !safeguard_case_entry_covers (&entry->entry, &worry->report)
       || safeguard_observed_is_unmatched (entry->entry.event))
     return;
 
   SafeguardNotes *note = worry->details.notes;
   const char *guess = safeguard_hint_get_fact (note->hint);
 
-  /* What the note states still counts, and so does any sign of danger. */
-  if (note->hint == SAFEGUARD_LEADS_TO_SIGN && safeguard_notes_find (note, guess) == NULL)
+  /* What the note states still counts, and so does any sign of danger. Social care has to
+   * decide on possible harm itself. */
+  if (note->hint == SAFEGUARD_LEADS_TO_SIGN && safeguard_notes_find (note, guess) == NULL
+      && !safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE))
     safeguard_notes_reject (note, guess);
   worry->is_reviewed = TRUE;
   safeguard_worry_revise (file, worry, 0, TRUE);

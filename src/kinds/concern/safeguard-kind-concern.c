@@ -76,6 +76,8 @@ describe_report (SafeguardPolicy *policy, SafeguardThresholds *thresholds, const
 
       guint n_shown = is_observed ? fields->fields->len : G_MAXUINT;
 
+      if (is_observed)
+        safeguard_fields_add (fields, SAFEGUARD_FIELD_NOTE, "Which note?", SAFEGUARD_FIELD_TEXT);
       add_facts (fields, policy);
       for (guint i = n_shown; i < fields->fields->len; i++)
         ((SafeguardField *)fields->fields->pdata[i])->is_hidden
@@ -149,8 +151,9 @@ check (const SafeguardContext *context,
     return FALSE;
   if (event != NULL
       && g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_OBSERVED))
-    return safeguard_observed_check (event, safeguard_policy_get_thresholds (context->policy, NULL),
-                                     error);
+    return safeguard_note_check_link (context, event, replaced, error)
+           && safeguard_observed_check (
+               event, safeguard_policy_get_thresholds (context->policy, NULL), error);
   if (event == NULL || !is_judgement (safeguard_event_get_event_type (event)))
     return safeguard_case_events_check (context, event, replaced, error);
 

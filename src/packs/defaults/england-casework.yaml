@@ -756,9 +756,10 @@ casework:
           do: &say-legal "If the plan is not protecting the child, take legal advice about pre-proceedings."
           cite: *proceedings
         household: {when: [[held, {none: [repeat, emergency, {in: enquiry}, {open: strategy-discussion}]}]], do: *say-household}
+    # While a child is helped, a note that is not a new concern reaches this level only if it plainly reports harm.
     check-note:
       response: true
-      for: [[unchecked, with-social-care, {level: possible-harm}, {any: [{not: {denied: new-concern}}, urgent, {level: suspected-harm}]}],
+      for: [[unchecked, with-social-care, {level: possible-harm}, {any: [{not: {denied: new-concern}}, helped, urgent, {level: suspected-harm}]}],
             [from-note, with-social-care, new-concern]]
       urgency: [{when: [[urgent, held, {not: emergency}]], then: now}, {then: today}]
       do: Check whether the note of {date} reports new harm. If it does, confirm it. Otherwise, record your decision.

@@ -207,14 +207,15 @@ const writeFacts = (record, facts, author) => Object.keys(facts).length > 0 ? re
  * @param {Answers} answers
  * @param {Fields} facts
  * @param {Fields} author
+ * @param {string | null} note the id of the note on the same form
  * @returns {Promise<{record: AreaRecord, error?: string}>}
  */
-async function writeForm(record, answers, facts, author) {
+async function writeForm(record, answers, facts, author, note) {
   const topics = tickedTopics(answers);
   if (topics.length === 0)
     return {record: await writeFacts(record, facts, author)};
   try {
-    const added = await record.add('observed', {topics, indicators: tickedIndicators(answers), ...facts, ...author});
+    const added = await record.add('observed', {topics, indicators: tickedIndicators(answers), ...note ? {note} : {}, ...facts, ...author});
     // A description outweighs a "no" in its own entry. A "no" that was given after it can say that the danger is over.
     const later = Object.entries(facts).filter(([fact, answer]) => answer === 'no' && !listOf(answers.before).includes(fact));
     const counted = later.length > 0 ? (await evaluate(added)).form.answers : {};
@@ -281,7 +282,7 @@ async function build(answers, kept, reference, tools, cache) {
   // Whoever uses this screen keeps the record. A fact that a review confirms has been reported already.
   const form = await writeForm(reviewed.record, answers, {
     ...isNewRole ? {reporter, 'record-keeper': reporter} : {},
-    ...Object.fromEntries(Object.entries(facts).filter(([fact]) => !reviewed.confirmed.includes(fact)))}, author);
+    ...Object.fromEntries(Object.entries(facts).filter(([fact]) => !reviewed.confirmed.includes(fact)))}, author, written.note.id);
   if (form.error)
     errors.topics = form.error;
   let {record} = form;

@@ -37,7 +37,7 @@ const small = text => element('span', {class: 'sg-small sg-typed'}, text);
  */
 export function describeEvent(view, event) {
   // A review names its note by an id, which means nothing to a reader.
-  const hidden = event.type === 'note-reviewed' ? ['at', 'note'] : ['at'];
+  const hidden = ['note-reviewed', 'observed'].includes(event.type) ? ['at', 'note'] : ['at'];
   const lines = Object.entries(schemaOf(view, event.type).properties).filter(([name]) => !hidden.includes(name) && name in event)
     .map(([name, property]) => `${labelOf(property)} ${valueInWords(name, property, event[name])}`);
   return [...lines, ...event['recorded-by'] ? [`Entered by: ${event['recorded-by']}`] : []];
