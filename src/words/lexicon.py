@@ -23,6 +23,7 @@ phrases.txt    fact: phrase, phrase ...    in any order, with any ending, and ha
     ?fact and -fact mean the same as in frames.txt
 codes.txt      codes of records and short words; it says itself how it is read
 points.txt     sign, then its points in each of COLUMNS; zeros at the end are left out. See learn/README.md
+topics.txt     topic: word word ...        signs for open cases; "topic>" also affects the rest of its sentence
 spelling.txt   typed = meant
 not-slips.txt  words that are not mended
 facts.txt      the meanings; its heading describes the columns
@@ -47,7 +48,8 @@ COLUMNS = ('help', 'harm', 'grave', 'danger', 'explains', 'family', 'ambulance',
            'new-harm', 'new-danger')
 NO_POINTS = (0,) * len(COLUMNS)
 # "^+hit" is the stem "hit" at the start of a text, and "!+hit" is "hit" after a denial. See SAFEGUARD_PAIR_FIRST.
-MARKERS = {'^': 0xfffe, '!': 0xffff}
+# "-ed+kick" is "kicked", and "<+@hit" is a word of the topic "hit" after words about the past.
+MARKERS = {'<': 0xfffa, '-ed': 0xfffb, '-ing': 0xfffc, '-s': 0xfffd, '^': 0xfffe, '!': 0xffff}
 SHORT_FORMS_OF_NOT = ('isnt', 'arent', 'wasnt', 'werent')
 MOST_ELEMENTS = 12  # as SAFEGUARD_MOST_ELEMENTS
 SHORT = ((r"'ll", ' will'), (r"'re", ' are'), (r"'ve", ' have'), (r"'m ", ' am '), (r"'d ", ' had '))
@@ -178,6 +180,17 @@ class Lists:
                 if stems:
                     self.phrases.append((self.fact[fact.strip('?-! ')], flags_of(fact), numbers_for(words), stems))
         self.points = read_points(self.lines('points.txt'))
+        self.topics = self.read_topics()
+
+    def read_topics(self) -> dict[str, str]:
+        """Returns the topic of each stem. A topic is a stem too, with a name that nobody can type."""
+        topics: dict[str, str] = {}
+        for line in self.lines('topics.txt'):
+            name, _, words = line.partition(':')
+            for word in words.split():
+                if topics.setdefault(stem(word), f'@{name}') != f'@{name}':
+                    raise SystemExit(f'topics.txt: "{word}" has the same stem as a word in another topic')
+        return topics
 
     def take_signs_of(self, notes: Iterable[pathlib.Path]) -> None:
         text = ' '.join(path.read_text(encoding='utf-8') for path in notes)
@@ -187,7 +200,8 @@ class Lists:
 
     def stems(self) -> list[str]:
         in_points = {word for sign in self.points if ':' not in sign for word in sign.split('+')}.difference(MARKERS)
-        return sorted({part for *_, parts in self.phrases for part in parts} | in_points, key=str.encode)
+        in_topics = {*self.topics, *self.topics.values()}
+        return sorted({part for *_, parts in self.phrases for part in parts} | in_points | in_topics, key=str.encode)
 
     def signs(self) -> tuple[list[str], ...]:
         """The names of the signs, kind after kind as in SafeguardSignKind."""
@@ -338,6 +352,8 @@ def tables(lists: Lists) -> Iterator[str]:
     for place, (*_, parts) in enumerate(lists.phrases):
         hung[its_number[max(parts, key=len)]].append(place)
     yield from texts('stems', stems)
+    yield from numbers('guint16', 'topics',
+                       (its_number[lists.topics[one]] + 1 if one in lists.topics else 0 for one in stems))
     yield from groups('phrases', hung)
     yield from groups('phrase_stems', [[its_number[part] for part in parts] for *_, parts in lists.phrases])
     yield from numbers('guint8', 'phrase_meaning', (fact for fact, *_ in lists.phrases))
@@ -370,7 +386,7 @@ def tables(lists: Lists) -> Iterator[str]:
         yield f'  .{name} = {name.upper()},'
     for name in ('element_flags', 'part_from', 'frame_meaning', 'frame_flags', 'frame_from', 'phrase_meaning',
                  'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'pair_highs', 'pair_lows', 'meanings',
-                 'label_bits'):
+                 'label_bits', 'topics'):
         yield f'  .{name} = {name},'
     yield f'  .n_classes = {lists.n_classes}, .n_frames = {len(lists.frames)},'
     yield f'  .n_meanings = {len(lists.facts)},'

@@ -29,6 +29,7 @@ lexicon_lists = files(
   'lists/phrases.txt',
   'lists/points.txt',
   'lists/spelling.txt',
+  'lists/topics.txt',
 )
 safeguard_sources += words_sources
 safeguard_generated += custom_target('lexicon',

@@ -82,6 +82,11 @@ typedef enum
  * half. The first stem of a text, and a stem after a denial, have these high halves instead. */
 #define SAFEGUARD_PAIR_FIRST 0xfffeu
 #define SAFEGUARD_PAIR_DENIED 0xffffu
+/* So do a topic that follows words about the past, and a stem with one of these endings. */
+#define SAFEGUARD_PAIR_PAST 0xfffau
+#define SAFEGUARD_PAIR_ED 0xfffbu
+#define SAFEGUARD_PAIR_ING 0xfffcu
+#define SAFEGUARD_PAIR_S 0xfffdu
 
 /* Each sign has points in each of these columns, in the order of COLUMNS in lexicon.py. */
 typedef enum
@@ -112,6 +117,7 @@ typedef struct
   SafeguardGroups frames;  /* by their first label */
   SafeguardGroups phrases; /* by their longest stem */
   SafeguardGroups phrase_stems;
+  const guint16 *topics; /* for each stem, the stem that names its topic, plus 1; or 0 */
   const guint8 *element_flags;
   const guint64 *label_bits; /* of an element, as in SafeguardWord */
   const guint16 *part_from;  /* elements */

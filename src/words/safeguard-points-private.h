@@ -27,6 +27,10 @@ typedef struct
 SafeguardSpan safeguard_words_get_sentence (const SafeguardWords *words, guint from);
 SafeguardSigns
 safeguard_words_list_signs (const SafeguardWords *words, const GArray *found, SafeguardSpan span);
+/* Lists the signs for an open case. Topics and endings help to tell new harm from known harm. */
+SafeguardSigns safeguard_words_list_news_signs (const SafeguardWords *words,
+                                                const GArray *found,
+                                                SafeguardSpan span);
 /* Lists the signs of the words shortly before and after @span. */
 SafeguardSigns safeguard_words_list_signs_around (const SafeguardWords *words,
                                                   const GArray *found,
@@ -45,6 +49,9 @@ typedef struct
 
 SafeguardPoints
 safeguard_words_weigh (const SafeguardWords *words, const GArray *found, SafeguardSpan span);
+/* Use this for the two columns about open cases. Their points are half the size of the others. */
+SafeguardPoints
+safeguard_words_weigh_news (const SafeguardWords *words, const GArray *found, SafeguardSpan span);
 /* Weighs the words shortly before and after @span. */
 SafeguardPoints
 safeguard_words_weigh_around (const SafeguardWords *words, const GArray *found, SafeguardSpan span);

@@ -8,50 +8,73 @@
  *
  * The numbers are in points. learn/README.md says how they were chosen. */
 
-#define CONCERN_LIMIT (-14)
-#define INCIDENT_LIMIT 3
-#define EMERGENCY_LIMIT (-20)
-/* A part needs this many more points than the whole note, as it is read without its context. */
-#define PART_MARGIN 10
-/* This percentage of the note's score for harm as a first concern is added. */
-#define FIRST_CONCERN_PERCENT 20
-#define MIN_PART_WORDS 3
+#define CONCERN_LIMIT (-24)
+#define INCIDENT_LIMIT 20
+#define EMERGENCY_LIMIT (-50)
+/* A phrase needs this many points if it would not be referred as a first concern. */
+#define PHRASE_LIMIT 0
 /* A longer sentence is read in overlapping parts. */
-#define MAX_PART_WORDS 24
+#define MAX_PART_WORDS 32
+#define PARTS_PER_PASSAGE 3
 
 typedef struct
 {
   int harm, danger;
 } Scores;
 
-static void
-raise_scores (Scores *self, SafeguardPoints points, int margin)
+/* Of SafeguardSpan. A note without words has one empty part. (transfer full) */
+static GArray *
+list_parts (const SafeguardWords *words)
 {
-  self->harm = MAX (self->harm, points.of[SAFEGUARD_COLUMN_NEW_HARM] - margin);
-  self->danger = MAX (self->danger, points.of[SAFEGUARD_COLUMN_NEW_DANGER] - margin);
-}
+  GArray *parts = g_array_new (FALSE, TRUE, sizeof (SafeguardSpan));
 
-/* The highest score counts, so a long routine note cannot hide one serious sentence. */
-static Scores
-score_note (const SafeguardWords *words, const GArray *found)
-{
-  guint n = words->words->len;
-  Scores scores = {G_MININT, G_MININT};
-
-  raise_scores (&scores, safeguard_words_weigh (words, found, (SafeguardSpan){0, n}), 0);
-  for (SafeguardSpan sentence = {0, 0}; sentence.to < n;)
+  for (SafeguardSpan sentence = {0, 0}; sentence.to < words->words->len;)
     {
       sentence = safeguard_words_get_sentence (words, sentence.to);
       for (SafeguardSpan part = {sentence.from, 0}; part.to < sentence.to;
            part.from += MAX_PART_WORDS / 2)
         {
           part.to = MIN (part.from + MAX_PART_WORDS, sentence.to);
-          if (part.to - part.from >= MIN_PART_WORDS)
-            raise_scores (&scores, safeguard_words_weigh (words, found, part), PART_MARGIN);
+          g_array_append_val (parts, part);
         }
     }
 
-  return scores;
+  return g_array_set_size (parts, MAX (parts->len, 1));
+}
+
+/* The highest scores of any @n parts in a row. */
+static Scores
+score_worst (const SafeguardWords *words, const GArray *found, const GArray *parts, guint n)
+{
+  Scores worst = {G_MININT, G_MININT};
+
+  for (guint i = 0; i + n <= parts->len; i++)
+    {
+      SafeguardSpan span = {g_array_index (parts, SafeguardSpan, i).from,
+                            g_array_index (parts, SafeguardSpan, i + n - 1).to};
+      SafeguardPoints points = safeguard_words_weigh_news (words, found, span);
+
+      worst.harm = MAX (worst.harm, points.of[SAFEGUARD_COLUMN_NEW_HARM]);
+      worst.danger = MAX (worst.danger, points.of[SAFEGUARD_COLUMN_NEW_DANGER]);
+    }
+
+  return worst;
+}
+
+/* The worst sentence and the worst passage count equally. So the next sentence can show that harm
+ * is old, but no amount of routine text further away can hide it. */
+static Scores
+score_note (const SafeguardWords *words, const GArray *found)
+{
+  g_autoptr (GArray) parts = list_parts (words);
+  Scores sentence = score_worst (words, found, parts, 1);
+
+  if (parts->len == 1)
+    return sentence;
+
+  Scores passage = score_worst (words, found, parts, MIN (parts->len, PARTS_PER_PASSAGE));
+
+  return (Scores){(sentence.harm + passage.harm) / 2, (sentence.danger + passage.danger) / 2};
 }
 
 /* A death starts duties of its own, however calm the note is. */
@@ -70,27 +93,33 @@ states_death (const GArray *found)
   return FALSE;
 }
 
+static gboolean
+may_be_new (const GArray *found, const SafeguardTriage *triage, int harm)
+{
+  if (!triage->is_phrase)
+    return harm > CONCERN_LIMIT;
+  if (triage->level < SAFEGUARD_LEADS_TO_SIGN)
+    return harm > PHRASE_LIMIT;
+
+  /* A phrase has too few words to show that the harm that it states is old. */
+  return harm > CONCERN_LIMIT || safeguard_found_get_highest (found) >= SAFEGUARD_LEADS_TO_SIGN
+         || safeguard_found_get_highest (triage->in_sentences) >= SAFEGUARD_LEADS_TO_SIGN;
+}
+
 SafeguardNoteNews
 safeguard_words_find_news (const SafeguardWords *words,
                            const GArray *found,
                            const SafeguardTriage *triage)
 {
   Scores scores = score_note (words, found);
-
-  int harm = scores.harm + triage->score[SAFEGUARD_COLUMN_HARM] * FIRST_CONCERN_PERCENT / 100;
-  gboolean is_serious = triage->level >= SAFEGUARD_LEADS_TO_SIGN;
+  gboolean is_new = may_be_new (found, triage, scores.harm);
 
   if (triage->level == SAFEGUARD_LEADS_TO_DANGER
-      || (scores.danger > EMERGENCY_LIMIT && harm > CONCERN_LIMIT && !triage->is_phrase))
+      || (is_new && scores.danger > EMERGENCY_LIMIT && !triage->is_phrase))
     return SAFEGUARD_NEWS_EMERGENCY;
-  if (is_serious && harm > INCIDENT_LIMIT)
+  if (scores.harm > INCIDENT_LIMIT || (is_new && triage->level == SAFEGUARD_LEADS_TO_ENQUIRIES)
+      || states_death (found))
     return SAFEGUARD_NEWS_INCIDENT;
-  /* A phrase has too few words to show that harm is old, or to overrule the frames without a
-   * margin. */
-  if (triage->is_phrase)
-    return is_serious || scores.harm > CONCERN_LIMIT + PART_MARGIN ? SAFEGUARD_NEWS_CONCERN
-                                                                   : SAFEGUARD_NEWS_ROUTINE;
 
-  return harm > CONCERN_LIMIT || states_death (found) ? SAFEGUARD_NEWS_CONCERN
-                                                      : SAFEGUARD_NEWS_ROUTINE;
+  return is_new ? SAFEGUARD_NEWS_CONCERN : SAFEGUARD_NEWS_ROUTINE;
 }

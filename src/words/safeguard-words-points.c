@@ -66,6 +66,12 @@ safeguard_words_weigh (const SafeguardWords *words, const GArray *found, Safegua
 }
 
 SafeguardPoints
+safeguard_words_weigh_news (const SafeguardWords *words, const GArray *found, SafeguardSpan span)
+{
+  return add_up (safeguard_words_list_news_signs (words, found, span));
+}
+
+SafeguardPoints
 safeguard_words_weigh_around (const SafeguardWords *words, const GArray *found, SafeguardSpan span)
 {
   return add_up (safeguard_words_list_signs_around (words, found, span));

@@ -49,9 +49,65 @@ add_word (SafeguardSigns *self, const SafeguardWords *words, guint at, gboolean 
     }
 }
 
+/* "Hits" and "hitting" have one stem, but the ending says something about when it happened. */
 static void
-add_words (SafeguardSigns *self, const SafeguardWords *words, SafeguardSpan span)
+add_ending (SafeguardSigns *self, const SafeguardWords *words, const SafeguardWord *word)
 {
+  const char *written = words->letters->str + word->written;
+
+  if (g_str_has_suffix (written, "ed"))
+    add_pair (self, SAFEGUARD_PAIR_ED, word->stem);
+  else if (g_str_has_suffix (written, "ing"))
+    add_pair (self, SAFEGUARD_PAIR_ING, word->stem);
+  else if (g_str_has_suffix (written, "s"))
+    add_pair (self, SAFEGUARD_PAIR_S, word->stem);
+}
+
+/* What came earlier in a sentence, as the high halves of pairs. */
+typedef struct
+{
+  guint32 previous; /* the last word's topic, or otherwise its stem */
+  guint32 scope;    /* the last topic that affects the rest of the sentence, such as "if" */
+  gboolean is_denied;
+} Earlier;
+
+static void
+add_topic (SafeguardSigns *self,
+           const SafeguardWords *words,
+           guint at,
+           gboolean is_denied,
+           Earlier *earlier)
+{
+  const SafeguardWord *word = safeguard_words_get (words, at);
+  int topic = word->stem >= 0 ? LEX->topics[word->stem] - 1 : -1;
+  int general = topic >= 0 ? topic : word->stem;
+
+  if (word->pause == SAFEGUARD_PAUSE_END)
+    *earlier = (Earlier){0};
+  if (is_denied)
+    add_pair (self, SAFEGUARD_PAIR_DENIED, topic);
+  else
+    {
+      if (topic >= 0)
+        add (self, SAFEGUARD_SIGN_STEM, (guint)topic);
+      add_pair (self, earlier->scope, topic);
+    }
+  if (!is_denied || !earlier->is_denied)
+    add_pair (self, earlier->previous, general);
+  if (!word->is_small)
+    earlier->is_denied = is_denied;
+  earlier->previous = (guint32)(general + 1);
+  if (safeguard_words_measure (words, at, SAFEGUARD_CLASS_PAST) > 0)
+    earlier->scope = SAFEGUARD_PAIR_PAST;
+  else if (topic >= 0
+           && g_str_has_suffix ((const char *)LEX->stems.text + LEX->stems.at[topic], ">"))
+    earlier->scope = earlier->previous;
+}
+
+static void
+add_words (SafeguardSigns *self, const SafeguardWords *words, SafeguardSpan span, gboolean for_news)
+{
+  Earlier earlier = {0};
   int previous = -1, previous_main = -1;
   guint denied = 0, not_a_denial_to = 0;
   gboolean previous_is_denied = FALSE;
@@ -66,6 +122,10 @@ add_words (SafeguardSigns *self, const SafeguardWords *words, SafeguardSpan span
       gboolean is_denied = denied > 0 && !word->is_small;
 
       add_word (self, words, i, is_denied);
+      if (for_news)
+        add_topic (self, words, i, is_denied, &earlier);
+      if (for_news && !is_denied)
+        add_ending (self, words, word);
       /* In "no sign of sexual abuse", the pair "sexual abuse" must not score. */
       if (!is_denied || !previous_is_denied)
         {
@@ -145,12 +205,12 @@ safeguard_words_get_sentence (const SafeguardWords *words, guint from)
   return (SafeguardSpan){from, to};
 }
 
-SafeguardSigns
-safeguard_words_list_signs (const SafeguardWords *words, const GArray *found, SafeguardSpan span)
+static SafeguardSigns
+list_signs (const SafeguardWords *words, const GArray *found, SafeguardSpan span, gboolean for_news)
 {
   SafeguardSigns signs = {g_array_new (FALSE, FALSE, sizeof (guint32)), 0};
 
-  add_words (&signs, words, span);
+  add_words (&signs, words, span, for_news);
   add_found (&signs, found, span);
   if (span.from < span.to)
     add_pair (&signs, SAFEGUARD_PAIR_FIRST, safeguard_words_get (words, span.from)->stem);
@@ -162,6 +222,20 @@ safeguard_words_list_signs (const SafeguardWords *words, const GArray *found, Sa
   remove_repeats (signs.keys);
 
   return signs;
+}
+
+SafeguardSigns
+safeguard_words_list_signs (const SafeguardWords *words, const GArray *found, SafeguardSpan span)
+{
+  return list_signs (words, found, span, FALSE);
+}
+
+SafeguardSigns
+safeguard_words_list_news_signs (const SafeguardWords *words,
+                                 const GArray *found,
+                                 SafeguardSpan span)
+{
+  return list_signs (words, found, span, TRUE);
 }
 
 SafeguardSigns
@@ -177,7 +251,7 @@ safeguard_words_list_signs_around (const SafeguardWords *words,
 
   for (guint i = 0; i < G_N_ELEMENTS (sides); i++)
     {
-      add_words (&signs, words, sides[i]);
+      add_words (&signs, words, sides[i], FALSE);
       add_found (&signs, found, sides[i]);
     }
   remove_repeats (signs.keys);

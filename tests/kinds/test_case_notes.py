@@ -69,6 +69,15 @@ class CaseNotes(unittest.TestCase):
         record.add('note-reviewed', note='n', immediate_danger='rejected', signs_of_harm='rejected')
         self.assertNotIn(record.evaluate().summary.urgency, URGENT)
 
+    def test_the_death_of_a_sibling_is_not_the_death_of_the_child(self):
+        for text, has_died in (('Sibling died', False), ('His sister died in hospital.', False),
+                               ('Death of a sibling.', False), ('Two brothers died in a fire.', True),
+                               ('The baby died today, and her brother died last year.', True)):
+            record = open_case(text)
+            facts = {one['fact'] for one in json.loads(record.to_json())['events'][-1]['suggested']}
+            self.assertEqual('child-died' in facts, has_died, text)
+            self.assertIn(record.evaluate().summary.urgency, URGENT, text)
+
     def test_a_note_from_an_earlier_version_keeps_its_reading(self):
         self.assertIn(with_news(open_case(KNOWN_HARM), {}).evaluate().summary.urgency, URGENT)
 

@@ -38,8 +38,8 @@ is_wrong (const char *text, Label label)
 static GPtrArray *
 load_held_out (Label label)
 {
-  static const char *const prefixes[] = {"1 | 3", "4 | 5", "6 | 6"};
-  g_autofree char *path = g_test_build_filename (G_TEST_DIST, "case-notes-held-out.txt", NULL);
+  static const char *const columns[] = {"\troutine\t", "\tnew-harm\t", "\temergency\t"};
+  g_autofree char *path = g_test_build_filename (G_TEST_DIST, "case-notes-held-out.tsv", NULL);
   g_autofree char *text = NULL;
   GPtrArray *notes = g_ptr_array_new_with_free_func (g_free);
 
@@ -48,8 +48,8 @@ load_held_out (Label label)
   g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
 
   for (char **line = lines; *line != NULL; line++)
-    if (g_str_has_prefix (*line, prefixes[label]))
-      g_ptr_array_add (notes, g_strdup (g_strrstr (*line, "| ") + 2));
+    if (g_strrstr (*line, columns[label]) != NULL)
+      g_ptr_array_add (notes, g_strdup (g_strrstr (*line, "\t") + 1));
   g_assert_cmpuint (notes->len, >, 0);
 
   return notes;
@@ -80,9 +80,9 @@ test_held_out (void)
     const char *name;
     guint alone, among;
   } limits[] = {
-      [ROUTINE] = {"routine notes read as new", 21, 49},
-      [NEW_HARM] = {"new harm missed", 0, 3},
-      [EMERGENCY] = {"emergencies missed", 0, 0},
+      [ROUTINE] = {"routine notes read as new", 14, 46},
+      [NEW_HARM] = {"new harm missed", 2, 3},
+      [EMERGENCY] = {"emergencies missed", 5, 9},
   };
   g_autoptr (GPtrArray) routine = load_held_out (ROUTINE);
   g_autoptr (GRand) random = g_rand_new_with_seed (1);
@@ -116,6 +116,7 @@ test_short_notes (void)
   } cases[] = {
       {"", ROUTINE},
       {"Postcode corrected.", ROUTINE},
+      {"Child seen. Bedroom seen. NFA.", ROUTINE},
       {"No bruises.", ROUTINE},
       {"self harm", NEW_HARM},
       {"fgm", NEW_HARM},

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-points-private.h"
+#include "learn.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -15,7 +15,6 @@
  * Each column of points is a logistic regression. The same notes and lists always give the same
  * points. README.md describes the labels and the method. */
 
-#define LEX (&safeguard_lexicon)
 #define POINTS_PER_UNIT 10
 #define PASSES 20
 /* Each run sees the notes differently. Their average changes less when a note or a frame changes.
@@ -23,37 +22,23 @@
 #define RUNS 4
 /* The share of the signs that the learner sees in each example. */
 #define SEEN 0.5
-#define SEEN_FOR_NEWS 0.35
 #define RATE 0.2
 #define SHRINK 0.002
 #define FIRST_SQUARES 0.3
 /* A sentence with more than this weight for harm sounds worrying. */
 #define WORRYING (-1.5)
-#define MIN_SENTENCE_WORDS 3
 #define SENTENCE_WEIGHT 0.3
-#define SENTENCE_WEIGHT_FOR_NEWS 0.7
 /* Ordinary sentences are joined until they have this many bytes. */
 #define MAX_NEWS 150
-
-/* The scale of the labels. */
-enum
-{
-  LABEL_RECORD = 1,
-  LABEL_EARLY_HELP = 2,
-  LABEL_REFER_TODAY = 4,
-  LABEL_REFER_NOW = 5,
-  LABEL_EMERGENCY = 6,
-};
 
 /* To keep the tables small, a sign loses its points in a column unless their square, times the
  * number of notes with the sign, reaches this. */
 static const guint min_worth[SAFEGUARD_N_COLUMNS] = {
-    [SAFEGUARD_COLUMN_HELP] = 170,      [SAFEGUARD_COLUMN_HARM] = 19,
-    [SAFEGUARD_COLUMN_GRAVE] = 400,     [SAFEGUARD_COLUMN_DANGER] = 60,
-    [SAFEGUARD_COLUMN_EXPLAINS] = 110,  [SAFEGUARD_COLUMN_FAMILY] = 90,
-    [SAFEGUARD_COLUMN_AMBULANCE] = 24,  [SAFEGUARD_COLUMN_POLICE] = 24,
-    [SAFEGUARD_COLUMN_FIRE] = 24,       [SAFEGUARD_COLUMN_NEW_HARM] = 19,
-    [SAFEGUARD_COLUMN_NEW_DANGER] = 90,
+    [SAFEGUARD_COLUMN_HELP] = 170,     [SAFEGUARD_COLUMN_HARM] = 19,
+    [SAFEGUARD_COLUMN_GRAVE] = 400,    [SAFEGUARD_COLUMN_DANGER] = 60,
+    [SAFEGUARD_COLUMN_EXPLAINS] = 110, [SAFEGUARD_COLUMN_FAMILY] = 90,
+    [SAFEGUARD_COLUMN_AMBULANCE] = 24, [SAFEGUARD_COLUMN_POLICE] = 24,
+    [SAFEGUARD_COLUMN_FIRE] = 24,
 };
 
 /* The signs of some words, by their numbers in the Lesson. */
@@ -254,15 +239,14 @@ add_response (GArray *examples, const Note *note, guint label)
     add_example (examples, note, &note->whole, note->least >= label);
 }
 
-/* The reader also scores each sentence alone, so it has to know what ordinary ones look like.
- * They come from the notes below @label. */
+/* The reader also scores each sentence alone, so it has to know what ordinary ones look like. */
 static void
-add_ordinary_sentences (GArray *examples, const Note *note, guint label, double weight)
+add_ordinary_sentences (GArray *examples, const Note *note)
 {
-  for (guint i = 0; i < note->sentences->len && note->most < label; i++)
+  for (guint i = 0; i < note->sentences->len && note->most < LABEL_EARLY_HELP; i++)
     {
-      Example example
-          = {&g_array_index (note->sentences, Sentence, i).alone, weight * note->weight, FALSE};
+      Example example = {&g_array_index (note->sentences, Sentence, i).alone,
+                         SENTENCE_WEIGHT * note->weight, FALSE};
 
       g_array_append_val (examples, example);
     }
@@ -309,14 +293,14 @@ add_examples (const Lesson *self, GArray *examples, const Note *note, SafeguardC
       break;
     case SAFEGUARD_COLUMN_HARM:
       add_response (examples, note, LABEL_REFER_TODAY);
-      add_ordinary_sentences (examples, note, LABEL_EARLY_HELP, SENTENCE_WEIGHT);
+      add_ordinary_sentences (examples, note);
       break;
     case SAFEGUARD_COLUMN_GRAVE:
       add_response (examples, note, LABEL_REFER_NOW);
       break;
     case SAFEGUARD_COLUMN_DANGER:
       add_response (examples, note, LABEL_EMERGENCY);
-      add_ordinary_sentences (examples, note, LABEL_EARLY_HELP, SENTENCE_WEIGHT);
+      add_ordinary_sentences (examples, note);
       break;
     case SAFEGUARD_COLUMN_EXPLAINS:
       add_explanation (examples, note, self->weights[SAFEGUARD_COLUMN_HARM]);
@@ -335,13 +319,7 @@ add_examples (const Lesson *self, GArray *examples, const Note *note, SafeguardC
       add_service (examples, note, 'f');
       break;
     case SAFEGUARD_COLUMN_NEW_HARM:
-      add_response (examples, note, LABEL_REFER_TODAY);
-      add_ordinary_sentences (examples, note, LABEL_REFER_TODAY, SENTENCE_WEIGHT_FOR_NEWS);
-      break;
     case SAFEGUARD_COLUMN_NEW_DANGER:
-      add_response (examples, note, LABEL_EMERGENCY);
-      add_ordinary_sentences (examples, note, LABEL_REFER_TODAY, SENTENCE_WEIGHT_FOR_NEWS);
-      break;
     case SAFEGUARD_N_COLUMNS:
       g_assert_not_reached ();
     }
@@ -354,7 +332,6 @@ typedef struct
   double *weights;
   double *squares; /* the sum of each weight's squared gradients, which slows it down (AdaGrad) */
   guint64 random;
-  double share_seen;
 } Learner;
 
 static guint32
@@ -383,13 +360,13 @@ learn_example (Learner *self, const Example *example, guint32 *seen)
   guint n = 0;
 
   for (guint i = 0; i < text->signs->len; i++)
-    if (draw (self) < self->share_seen * G_MAXUINT32)
+    if (draw (self) < SEEN * G_MAXUINT32)
       {
         seen[n] = g_array_index (text->signs, guint32, i);
         sum += self->weights[seen[n++]];
       }
 
-  double chance = 1 / (1 + exp (-(self->weights[0] + text->scale * sum / self->share_seen)));
+  double chance = 1 / (1 + exp (-(self->weights[0] + text->scale * sum / SEEN)));
   double error = example->weight * (chance - example->is_yes);
 
   move_weight (self, 0, error);
@@ -400,12 +377,12 @@ learn_example (Learner *self, const Example *example, guint32 *seen)
 /* Adds the share of one run to @average: its weights over the second half of the passes. Shuffles
  * @examples. */
 static void
-learn (GArray *examples, guint n_signs, guint seed, double share_seen, double *average)
+learn (GArray *examples, guint n_signs, guint seed, double *average)
 {
   g_autofree double *weights = g_new0 (double, n_signs);
   g_autofree double *squares = g_new0 (double, n_signs);
   g_autofree guint32 *seen = g_new (guint32, n_signs);
-  Learner learner = {weights, squares, seed, share_seen};
+  Learner learner = {weights, squares, seed};
 
   for (guint pass = 0; pass < PASSES; pass++)
     {
@@ -423,12 +400,6 @@ learn (GArray *examples, guint n_signs, guint seed, double share_seen, double *a
     }
 }
 
-static gboolean
-is_for_news (SafeguardColumn column)
-{
-  return column >= SAFEGUARD_COLUMN_NEW_HARM;
-}
-
 static void
 learn_column (Lesson *self, SafeguardColumn column)
 {
@@ -437,8 +408,7 @@ learn_column (Lesson *self, SafeguardColumn column)
   for (guint i = 0; i < self->notes->len; i++)
     add_examples (self, examples, &g_array_index (self->notes, Note, i), column);
   for (guint run = 1; run <= RUNS; run++)
-    learn (examples, self->signs->len, run, is_for_news (column) ? SEEN_FOR_NEWS : SEEN,
-           self->weights[column]);
+    learn (examples, self->signs->len, run, self->weights[column]);
 }
 
 /* --- printing */
@@ -473,7 +443,7 @@ print_points (const Lesson *self)
 }
 
 static int
-learn_points (gboolean for_news)
+learn_points (void)
 {
   g_autoptr (GArray) notes = g_array_new (FALSE, FALSE, sizeof (Note));
   g_autoptr (GArray) signs = g_array_new (FALSE, FALSE, sizeof (Sign));
@@ -507,7 +477,7 @@ learn_points (gboolean for_news)
   for (guint column = 0; column < SAFEGUARD_N_COLUMNS; column++)
     {
       lesson.weights[column] = g_new0 (double, signs->len);
-      if (is_for_news (column) == for_news)
+      if (column < SAFEGUARD_COLUMN_NEW_HARM)
         learn_column (&lesson, column);
     }
   print_points (&lesson);
@@ -534,9 +504,9 @@ int
 main (int argc, char **argv)
 {
   if (argc == 2 && strcmp (argv[1], "points") == 0)
-    return learn_points (FALSE);
+    return learn_points ();
   if (argc == 2 && strcmp (argv[1], "news") == 0)
-    return learn_points (TRUE);
+    return learn_news ();
   if (argc == 2 && strcmp (argv[1], "slips") == 0)
     return find_slips ();
   fprintf (stderr, "usage: words-learn points|news|slips\n");

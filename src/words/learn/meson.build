@@ -2,6 +2,7 @@
 # What makes two of the lists anew, after a change of the others or of the notes: first
 # `ninja learn-not-slips`, which needs Debian's package wbritish, then `ninja learn-points`.
 learned_notes = files(
+  'notes/case-records.txt',
   'notes/community.txt',
   'notes/contrasts.txt',
   'notes/health.txt',
@@ -14,6 +15,7 @@ learned_notes = files(
 points_script = files('points.py')
 words_learn = executable('words-learn',
   'learn.c',
+  'news.c',
   words_sources,
   custom_target('lexicon-of-notes',
     output: 'safeguard-lexicon-of-notes.c',
