@@ -231,6 +231,16 @@ safeguard_ruling_find_proceeding (SafeguardRuling *ruling)
   return SAFEGUARD_IS_PROCEEDING_RULING (ruling) ? SAFEGUARD_PROCEEDING_RULING (ruling) : NULL;
 }
 
+/* A meeting that waits for later meetings' matters arising. A result is much larger than its
+ * input, so the input is read again. */
+typedef struct
+{
+  SafeguardKeptRecord *record;
+  guint position; /* in the series */
+  const SafeguardBeside *file;
+  const SafeguardNode *node; /* if @file is NULL */
+} WaitingMeeting;
+
 /* The records of one request, while they are evaluated. */
 typedef struct
 {
@@ -238,7 +248,8 @@ typedef struct
   SafeguardKeepFunc keep;
   gpointer data;
   GPtrArray *records;
-  GPtrArray *meetings; /* those of @records that wait for later meetings' matters arising */
+  SafeguardMeetingSeries *series;
+  GArray *meetings;    /* of WaitingMeeting */
   GHashTable *ids;     /* from an id to the interned area and kind of a stored record, or NULL */
   GHashTable *areas;   /* from a name to its SafeguardArea */
   GPtrArray *warnings; /* of SafeguardIssue */
@@ -251,7 +262,8 @@ static void
 batch_clear (Batch *self)
 {
   g_clear_pointer (&self->records, g_ptr_array_unref);
-  g_ptr_array_unref (self->meetings);
+  safeguard_meeting_series_free (self->series);
+  g_array_unref (self->meetings);
   g_hash_table_unref (self->ids);
   g_hash_table_unref (self->areas);
   g_ptr_array_unref (self->warnings);
@@ -305,8 +317,12 @@ name_stored (Batch *self, SafeguardKeptRecord *record, SafeguardResult *result, 
   return add_id (self, record->id, owner, error);
 }
 
+/* @file is NULL if @input is a node. */
 static gboolean
-add_stored (Batch *self, const SafeguardStoredInput *input, GError **error)
+add_stored (Batch *self,
+            const SafeguardStoredInput *input,
+            const SafeguardBeside *file,
+            GError **error)
 {
   g_autoptr (SafeguardAreaRecord) loaded
       = safeguard_stored_input_load (input, self->request, self->areas, error);
@@ -342,33 +358,16 @@ add_stored (Batch *self, const SafeguardStoredInput *input, GError **error)
     }
   if (!result->kind->has_agenda)
     return finish_record (self, record, error);
-  g_ptr_array_add (self->meetings, record);
 
-  return TRUE;
-}
+  WaitingMeeting meeting
+      = {record, safeguard_meeting_series_add (self->series, result), file, input->node};
 
-/* A list may have only some of the meetings, so a matter arising that matches none is not a fault.
- */
-static gboolean
-finish_meetings (Batch *self, GError **error)
-{
-  g_autoptr (GPtrArray) results = g_ptr_array_new ();
-
-  for (guint i = 0; i < self->meetings->len; i++)
-    g_ptr_array_add (results, ((SafeguardKeptRecord *)self->meetings->pdata[i])->ruling);
-
-  g_autoptr (GArray) followed = safeguard_meetings_follow_up (results);
-
-  for (guint i = 0; i < followed->len; i++)
-    {
-      SafeguardKeptRecord *record = self->meetings->pdata[i];
-
-      g_set_object (
-          &record->ruling,
-          SAFEGUARD_RULING (g_array_index (followed, SafeguardFollowedMeeting, i).result));
-      if (!finish_record (self, record, error))
-        return FALSE;
-    }
+  /* Nothing is left for a later meeting to complete or reopen. */
+  if (result->actions == NULL
+      && safeguard_result_get_status (result) == SAFEGUARD_RECORD_STATUS_CLOSED)
+    return finish_record (self, record, error);
+  g_array_append_val (self->meetings, meeting);
+  g_clear_object (&record->ruling);
 
   return TRUE;
 }
@@ -379,7 +378,7 @@ add_node (Batch *self, const SafeguardNode *node, GError **error)
   g_auto (SafeguardStoredInput) stored = {NULL};
 
   if (safeguard_stored_input_from_node (&stored, node))
-    return add_stored (self, &stored, error);
+    return add_stored (self, &stored, NULL, error);
 
   SafeguardKeptRecord *record = kept_record_new (self->request, node, error);
 
@@ -407,6 +406,40 @@ may_continue (const Batch *self, guint done, guint all, GError **error)
   safeguard_error_set (error, SAFEGUARD_ERROR_STOPPED, NULL, NULL, "the request was stopped");
 
   return FALSE;
+}
+
+/* A list may have only some of the meetings, so a matter arising that matches none is not a fault.
+ */
+static gboolean
+finish_meetings (Batch *self, GError **error)
+{
+  for (guint i = 0; i < self->meetings->len; i++)
+    {
+      const WaitingMeeting *meeting = &g_array_index (self->meetings, WaitingMeeting, i);
+      g_auto (SafeguardStoredInput) input = {NULL};
+
+      if (!may_continue (self, self->records->len - 1, self->records->len, error))
+        return FALSE;
+      if (meeting->file != NULL)
+        safeguard_stored_input_from_bytes (&input, meeting->file->name, meeting->file->bytes);
+      else
+        safeguard_stored_input_from_node (&input, meeting->node);
+
+      g_autoptr (SafeguardAreaRecord) loaded
+          = safeguard_stored_input_load (&input, self->request, self->areas, error);
+      g_autoptr (SafeguardResult) own
+          = loaded != NULL ? safeguard_stored_input_evaluate (&input, self->request, loaded, error)
+                           : NULL;
+
+      if (own == NULL)
+        return FALSE;
+      meeting->record->ruling = SAFEGUARD_RULING (
+          safeguard_meeting_series_follow_up (self->series, meeting->position, own));
+      if (!finish_record (self, meeting->record, error))
+        return FALSE;
+    }
+
+  return TRUE;
 }
 
 /* Removes any trace of a record that failed. There were @n_before records before it. */
@@ -479,7 +512,7 @@ try_file (Batch *self, const SafeguardBeside *file, GError **error)
                                      "the record is empty or could not be opened");
   else if (!safeguard_stored_input_from_bytes (&stored, file->name, file->bytes))
     document = safeguard_document_read_record (file->name, text, length, &failure);
-  else if (add_stored (self, &stored, &failure))
+  else if (add_stored (self, &stored, file, &failure))
     return TRUE;
   if (document == NULL)
     return set_aside (self, n_before, safeguard_unreadable_new (self->request, file, NULL, failure),
@@ -579,7 +612,7 @@ add_all (Batch *self, GError **error)
       if (!safeguard_stored_input_from_bytes (&stored, text->name, text->bytes))
         g_array_append_vals (others, text, 1);
       else if (!may_continue (self, i, request->n_beside, error)
-               || !add_stored (self, &stored, error))
+               || !add_stored (self, &stored, text, error))
         return FALSE;
     }
 
@@ -598,7 +631,8 @@ safeguard_request_judge_each (SafeguardRequest *request,
          .keep = keep,
          .data = data,
          .records = g_ptr_array_new_with_free_func ((GDestroyNotify)kept_record_free),
-         .meetings = g_ptr_array_new (),
+         .series = safeguard_meeting_series_new (),
+         .meetings = g_array_new (FALSE, FALSE, sizeof (WaitingMeeting)),
          .ids = g_hash_table_new (g_str_hash, g_str_equal),
          .areas = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref),
          .warnings = g_ptr_array_new_with_free_func (g_object_unref)};

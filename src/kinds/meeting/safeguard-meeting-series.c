@@ -13,43 +13,100 @@
 
 typedef struct
 {
-  SafeguardFollowedMeeting *out;
+  const char *area;
   SafeguardDayNumber day;
-  SafeguardAreaRecord *copy; /* NULL until it gets an entry */
-  GArray *decisions;         /* of SafeguardMeetingDecision; NULL until one is confirmed */
-  GError *error;
+  GPtrArray *actions; /* their references */
+  GPtrArray *matters; /* about this meeting, oldest first */
+  GPtrArray *faults;
 } Meeting;
 
 typedef struct
 {
   Meeting *from;
-  SafeguardEvent *event;
+  SafeguardMoment at;
+  const char *meeting, *action, *what, *status, *due;
 } Matter;
 
-static const char *
-get_field (const Matter *matter, const char *name)
+struct _SafeguardMeetingSeries
 {
-  return safeguard_event_peek_particular (matter->event, name);
+  GStringChunk *texts;
+  GPtrArray *meetings;
+  GHashTable *by_id; /* from an id to an array of meetings */
+  GArray *matters;
+  gboolean is_matched;
+};
+
+static void
+free_meeting (gpointer data)
+{
+  Meeting *self = data;
+
+  g_ptr_array_unref (self->actions);
+  g_ptr_array_unref (self->matters);
+  g_ptr_array_unref (self->faults);
+  g_free (self);
 }
 
-static SafeguardDayNumber
-get_day (const Matter *matter)
+SafeguardMeetingSeries *
+safeguard_meeting_series_new (void)
 {
-  return safeguard_event_peek_moment (matter->event)->day;
+  SafeguardMeetingSeries *self = g_new0 (SafeguardMeetingSeries, 1);
+
+  self->texts = g_string_chunk_new (1024);
+  self->meetings = g_ptr_array_new_with_free_func (free_meeting);
+  self->by_id = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL,
+                                          (GDestroyNotify)g_ptr_array_unref);
+  self->matters = g_array_new (FALSE, FALSE, sizeof (Matter));
+
+  return self;
 }
 
-static int
-compare_matters (gconstpointer a, gconstpointer b)
+void
+safeguard_meeting_series_free (SafeguardMeetingSeries *self)
 {
-  return (int)get_day (a) - (int)get_day (b);
+  g_array_unref (self->matters);
+  g_hash_table_unref (self->by_id);
+  g_ptr_array_unref (self->meetings);
+  g_string_chunk_free (self->texts);
+  g_free (self);
+}
+
+/* --- adding meetings */
+
+static char *
+keep (SafeguardMeetingSeries *self, const char *text)
+{
+  return text != NULL ? g_string_chunk_insert_const (self->texts, text) : NULL;
 }
 
 static void
-list_matters (Meeting *meeting, GArray *matters)
+add_matter (SafeguardMeetingSeries *self, Meeting *from, SafeguardEvent *event)
 {
-  SafeguardResult *result = meeting->out->result;
-  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  Matter matter = {from,
+                   *safeguard_event_peek_moment (event),
+                   keep (self, safeguard_event_peek_particular (event, "meeting")),
+                   keep (self, safeguard_event_peek_particular (event, "action")),
+                   keep (self, safeguard_event_peek_particular (event, "what")),
+                   keep (self, safeguard_event_peek_particular (event, "status")),
+                   keep (self, safeguard_event_peek_particular (event, "due"))};
 
+  g_array_append_val (self->matters, matter);
+}
+
+guint
+safeguard_meeting_series_add (SafeguardMeetingSeries *self, SafeguardResult *result)
+{
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  const GPtrArray *actions = result->actions != NULL ? result->actions->actions : NULL;
+  char *id = keep (self, result->context.id);
+  Meeting *meeting = g_new (Meeting, 1);
+
+  *meeting = (Meeting){keep (self, safeguard_area_get_id (result->context.area)),
+                       safeguard_meeting_read_schedule (result).start.day, g_ptr_array_new (),
+                       g_ptr_array_new (), g_ptr_array_new_with_free_func (g_free)};
+  for (guint i = 0; actions != NULL && i < actions->len; i++)
+    g_ptr_array_add (meeting->actions,
+                     keep (self, ((SafeguardPlanAction *)actions->pdata[i])->reference));
   for (guint i = 0; i < events->len; i++)
     {
       SafeguardMeetingEventType type = safeguard_meeting_event_get_type_of (events->pdata[i]);
@@ -57,40 +114,94 @@ list_matters (Meeting *meeting, GArray *matters)
       if (type == SAFEGUARD_MEETING_ACTION_REVIEWED
           || (type == SAFEGUARD_MEETING_DECISION_CONFIRMED
               && safeguard_meeting_can_confirm (result, events->pdata[i])))
-        g_array_append_vals (matters, &(Matter){meeting, events->pdata[i]}, 1);
+        add_matter (self, meeting, events->pdata[i]);
     }
+  if (!g_hash_table_contains (self->by_id, id))
+    g_hash_table_insert (self->by_id, id, g_ptr_array_new ());
+  g_ptr_array_add (g_hash_table_lookup (self->by_id, id), meeting);
+  g_ptr_array_add (self->meetings, meeting);
+
+  return self->meetings->len - 1;
 }
 
-static const SafeguardPlanAction *
-find_action (const Meeting *meeting, const char *reference)
-{
-  const SafeguardActionPlan *plan = meeting->out->result->actions;
+/* --- matching matters to meetings */
 
-  return plan != NULL ? g_hash_table_lookup (plan->by_reference, reference) : NULL;
+static gboolean
+has_action (const Meeting *meeting, const char *reference)
+{
+  for (guint i = 0; i < meeting->actions->len; i++)
+    if (safeguard_action_reference_equal (meeting->actions->pdata[i], reference))
+      return TRUE;
+
+  return FALSE;
 }
 
 /* An id may be used again in a later year, or in another area. */
 static Meeting *
 find_earlier (GHashTable *by_id, const Matter *matter)
 {
-  const GPtrArray *named = g_hash_table_lookup (by_id, get_field (matter, "meeting"));
-  const char *area = safeguard_area_get_id (matter->from->out->result->context.area);
-  const char *action = get_field (matter, "action");
+  const GPtrArray *named = g_hash_table_lookup (by_id, matter->meeting);
   Meeting *found = NULL;
 
   for (guint i = 0; named != NULL && i < named->len; i++)
     {
       Meeting *one = named->pdata[i];
 
-      if (one != matter->from && one->day <= get_day (matter)
-          && (found == NULL || one->day > found->day)
-          && g_str_equal (safeguard_area_get_id (one->out->result->context.area), area)
-          && (action == NULL || find_action (one, action) != NULL))
+      if (one != matter->from && one->day <= matter->at.day
+          && (found == NULL || one->day > found->day) && g_str_equal (one->area, matter->from->area)
+          && (matter->action == NULL || has_action (one, matter->action)))
         found = one;
     }
 
   return found;
 }
+
+static void
+report_unmatched (const Matter *matter)
+{
+  g_ptr_array_add (
+      matter->from->faults,
+      matter->action != NULL
+          ? g_strdup_printf (
+              "no earlier meeting has the action %s/%s, so its progress is not counted",
+              matter->meeting, matter->action)
+          : g_strdup_printf (
+              "a confirmation matches no decision of meeting %s, so it is not counted",
+              matter->meeting));
+}
+
+static int
+compare_matters (gconstpointer a, gconstpointer b)
+{
+  return (int)((const Matter *)a)->at.day - (int)((const Matter *)b)->at.day;
+}
+
+static void
+match (SafeguardMeetingSeries *self)
+{
+  self->is_matched = TRUE;
+  g_array_sort (self->matters, compare_matters);
+  for (guint i = 0; i < self->matters->len; i++)
+    {
+      Matter *matter = &g_array_index (self->matters, Matter, i);
+      Meeting *earlier = find_earlier (self->by_id, matter);
+
+      if (earlier != NULL)
+        g_ptr_array_add (earlier->matters, matter);
+      else
+        report_unmatched (matter);
+    }
+}
+
+/* --- following up one meeting */
+
+typedef struct
+{
+  SafeguardResult *result;
+  SafeguardAreaRecord *copy; /* NULL until it gets an entry */
+  GArray *decisions;         /* of SafeguardMeetingDecision; NULL until one is confirmed */
+  GError *error;
+} FollowUp;
 
 typedef struct
 {
@@ -109,7 +220,7 @@ write_entry (gpointer item, SafeguardJson *json)
                                    {"due", entry->due}};
 
   safeguard_json_begin_object (json);
-  safeguard_json_add_moment (json, "at", safeguard_event_peek_moment (entry->matter->event));
+  safeguard_json_add_moment (json, "at", &entry->matter->at);
   for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
     if (fields[i][1] != NULL)
       safeguard_json_add_text (json, fields[i][0], fields[i][1]);
@@ -117,9 +228,9 @@ write_entry (gpointer item, SafeguardJson *json)
 }
 
 static void
-add_entry (Meeting *self, Entry entry)
+add_entry (FollowUp *self, Entry entry)
 {
-  const SafeguardResult *result = self->out->result;
+  const SafeguardResult *result = self->result;
 
   if (self->copy == NULL && self->error == NULL)
     {
@@ -133,10 +244,10 @@ add_entry (Meeting *self, Entry entry)
 }
 
 static void
-review_action (Meeting *self, const Matter *matter)
+review_action (FollowUp *self, const Matter *matter)
 {
-  const char *status = get_field (matter, "status");
-  Entry entry = {.action = get_field (matter, "action"), .matter = matter};
+  const char *status = matter->status;
+  Entry entry = {.action = matter->action, .matter = matter};
 
   if (g_strcmp0 (status, "completed") == 0)
     entry.type = SAFEGUARD_PLAN_EVENT_COMPLETED;
@@ -147,34 +258,33 @@ review_action (Meeting *self, const Matter *matter)
       /* This also reopens an action that its owner had marked as completed. */
       entry.type = SAFEGUARD_PLAN_EVENT_MODERATED;
       entry.outcome = "returned";
-      entry.due = get_field (matter, "due");
+      entry.due = matter->due;
     }
   add_entry (self, entry);
 }
 
 /* Returns FALSE if @matter names a decision that the meeting did not agree. */
 static gboolean
-confirm_decisions (Meeting *self, const Matter *matter)
+confirm_decisions (FollowUp *self, const Matter *matter)
 {
-  const char *what = get_field (matter, "what");
+  const char *what = matter->what;
   gboolean is_found = what == NULL, has_more = FALSE;
 
   if (self->decisions == NULL)
-    self->decisions = safeguard_meeting_list_decisions (self->out->result);
+    self->decisions = safeguard_meeting_list_decisions (self->result);
   for (guint i = 0; i < self->decisions->len; i++)
     {
       SafeguardMeetingDecision *one = &g_array_index (self->decisions, SafeguardMeetingDecision, i);
       gboolean is_named
           = what == NULL || safeguard_name_matches (one->what, what, SAFEGUARD_NAME_OF_PERSON);
 
-      if (is_named && one->is_in_doubt
-          && (one->confirmed == 0 || one->confirmed > get_day (matter)))
+      if (is_named && one->is_in_doubt && (one->confirmed == 0 || one->confirmed > matter->at.day))
         {
           g_autofree char *step = safeguard_item_make_id (
               SAFEGUARD_VOTE_STEP_CONFIRM, safeguard_event_get_id (one->event), NULL);
 
           add_entry (self, (Entry){SAFEGUARD_EVENT_STEP_DONE, .step = step, .matter = matter});
-          one->confirmed = get_day (matter);
+          one->confirmed = matter->at.day;
         }
       is_found |= is_named && one->is_agreed;
       has_more |= one->is_agreed && one->is_in_doubt && one->confirmed == 0;
@@ -186,83 +296,42 @@ confirm_decisions (Meeting *self, const Matter *matter)
   return is_found;
 }
 
-static void
-apply (GHashTable *by_id, const Matter *matter)
+SafeguardResult *
+safeguard_meeting_series_follow_up (SafeguardMeetingSeries *self,
+                                    guint position,
+                                    SafeguardResult *result)
 {
-  Meeting *earlier = find_earlier (by_id, matter);
-  const char *id = get_field (matter, "meeting"), *action = get_field (matter, "action");
-  GPtrArray *faults = matter->from->out->faults;
+  const Meeting *meeting = self->meetings->pdata[position];
+  FollowUp work = {result};
+  SafeguardResult *followed = NULL;
 
-  if (action != NULL && earlier != NULL)
-    review_action (earlier, matter);
-  else if (action != NULL)
-    g_ptr_array_add (
-        faults,
-        g_strdup_printf ("no earlier meeting has the action %s/%s, so its progress is not counted",
-                         id, action));
-  else if (earlier == NULL || !confirm_decisions (earlier, matter))
-    g_ptr_array_add (
-        faults, g_strdup_printf (
-                    "a confirmation matches no decision of meeting %s, so it is not counted", id));
-}
-
-static void
-finish (Meeting *self)
-{
-  g_autoptr (SafeguardResult) result
-      = self->copy != NULL && self->error == NULL ? safeguard_area_record_evaluate_at (
-            self->copy, self->out->result->context.at, G_MAXINT64, &self->error)
-                                                  : NULL;
-
-  if (result != NULL)
-    g_set_object (&self->out->result, result);
-  if (self->error != NULL)
-    g_ptr_array_add (self->out->faults,
-                     g_strdup_printf ("later meetings' matters arising are not counted (%s)",
-                                      g_strdelimit (self->error->message, "\n", ' ')));
-  g_clear_error (&self->error);
-  g_clear_object (&self->copy);
-  g_clear_pointer (&self->decisions, g_array_unref);
-}
-
-static void
-clear_followed (gpointer data)
-{
-  SafeguardFollowedMeeting *self = data;
-
-  g_object_unref (self->result);
-  g_ptr_array_unref (self->faults);
-}
-
-GArray *
-safeguard_meetings_follow_up (const GPtrArray *results)
-{
-  GArray *all = g_array_new (FALSE, FALSE, sizeof (SafeguardFollowedMeeting));
-  g_autofree Meeting *meetings = g_new0 (Meeting, results->len);
-  g_autoptr (GArray) matters = g_array_new (FALSE, FALSE, sizeof (Matter));
-  g_autoptr (GHashTable) by_id = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL,
-                                                           (GDestroyNotify)g_ptr_array_unref);
-
-  g_array_set_size (all, results->len);
-  g_array_set_clear_func (all, clear_followed);
-  for (guint i = 0; i < results->len; i++)
+  if (!self->is_matched)
+    match (self);
+  for (guint i = 0; i < meeting->matters->len; i++)
     {
-      SafeguardResult *result = results->pdata[i];
+      const Matter *matter = meeting->matters->pdata[i];
 
-      meetings[i].out = &g_array_index (all, SafeguardFollowedMeeting, i);
-      *meetings[i].out = (SafeguardFollowedMeeting){g_object_ref (result),
-                                                    g_ptr_array_new_with_free_func (g_free)};
-      meetings[i].day = safeguard_meeting_read_schedule (result).start.day;
-      if (!g_hash_table_contains (by_id, result->context.id))
-        g_hash_table_insert (by_id, (char *)result->context.id, g_ptr_array_new ());
-      g_ptr_array_add (g_hash_table_lookup (by_id, result->context.id), &meetings[i]);
-      list_matters (&meetings[i], matters);
+      if (matter->action != NULL)
+        review_action (&work, matter);
+      else if (!confirm_decisions (&work, matter))
+        report_unmatched (matter);
     }
-  g_array_sort (matters, compare_matters);
-  for (guint i = 0; i < matters->len; i++)
-    apply (by_id, &g_array_index (matters, Matter, i));
-  for (guint i = 0; i < results->len; i++)
-    finish (&meetings[i]);
+  if (work.copy != NULL && work.error == NULL)
+    followed = safeguard_area_record_evaluate_at (work.copy, result->context.at, G_MAXINT64,
+                                                  &work.error);
+  if (work.error != NULL)
+    g_ptr_array_add (meeting->faults,
+                     g_strdup_printf ("later meetings' matters arising are not counted (%s)",
+                                      g_strdelimit (work.error->message, "\n", ' ')));
+  g_clear_error (&work.error);
+  g_clear_object (&work.copy);
+  g_clear_pointer (&work.decisions, g_array_unref);
 
-  return all;
+  return followed != NULL ? followed : g_object_ref (result);
+}
+
+const GPtrArray *
+safeguard_meeting_series_peek_faults (SafeguardMeetingSeries *self, guint position)
+{
+  return ((const Meeting *)self->meetings->pdata[position])->faults;
 }

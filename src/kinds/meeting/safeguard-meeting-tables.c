@@ -252,7 +252,8 @@ safeguard_meeting_list_decisions (SafeguardResult *result)
   for (guint i = 0, n = 0; i < events->len; i++)
     {
       SafeguardMeetingEventType type = safeguard_meeting_event_get_type_of (events->pdata[i]);
-      SafeguardVoteRuling *vote = type == SAFEGUARD_MEETING_VOTE ? votes->pdata[n++] : NULL;
+      SafeguardVoteRuling *vote
+          = type == SAFEGUARD_MEETING_VOTE && n < votes->len ? votes->pdata[n++] : NULL;
 
       if (vote == NULL && type != SAFEGUARD_MEETING_DECISION)
         continue;

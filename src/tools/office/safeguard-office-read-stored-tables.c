@@ -479,25 +479,28 @@ evaluate (SafeguardYearRecords *self, SafeguardYearStored *stored, SafeguardDayN
 static void
 follow_up_meetings (SafeguardYearRecords *self)
 {
-  g_autoptr (GPtrArray) meetings = g_ptr_array_new (), results = g_ptr_array_new ();
+  g_autoptr (GPtrArray) meetings = g_ptr_array_new ();
+  g_autoptr (SafeguardMeetingSeries) series = safeguard_meeting_series_new ();
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
     if (stored->result != NULL && stored->result->kind->has_agenda)
       {
         g_ptr_array_add (meetings, stored);
-        g_ptr_array_add (results, stored->result);
+        safeguard_meeting_series_add (series, stored->result);
       }
-
-  g_autoptr (GArray) followed = safeguard_meetings_follow_up (results);
-
-  for (guint i = 0; i < followed->len; i++)
+  for (guint i = 0; i < meetings->len; i++)
     {
-      const SafeguardFollowedMeeting *one = &g_array_index (followed, SafeguardFollowedMeeting, i);
       SafeguardYearStored *stored = meetings->pdata[i];
+      g_autoptr (SafeguardResult) own = stored->result;
 
-      g_set_object (&stored->result, one->result);
-      for (guint j = 0; j < one->faults->len; j++)
-        add_fault (self, stored, one->faults->pdata[j], FALSE);
+      stored->result = safeguard_meeting_series_follow_up (series, i, own);
+    }
+  for (guint i = 0; i < meetings->len; i++)
+    {
+      const GPtrArray *faults = safeguard_meeting_series_peek_faults (series, i);
+
+      for (guint j = 0; j < faults->len; j++)
+        add_fault (self, meetings->pdata[i], faults->pdata[j], FALSE);
     }
 }
 
