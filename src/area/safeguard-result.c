@@ -171,6 +171,25 @@ add_questions (SafeguardRuling *ruling, GPtrArray *out)
         safeguard_question_new (SAFEGUARD_FIELD_AGAIN, SAFEGUARD_ASK_AGAIN, NULL, to, FALSE));
 }
 
+/* "Has it happened again?" waits until the child is safe, and any note has been checked. */
+static gboolean
+has_earlier_check (SafeguardResult *self)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (self)->ranked;
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      if (safeguard_item_parts_is_open (item)
+          && (item->urgency == SAFEGUARD_URGENCY_NOW
+              || g_strcmp0 (item->act, "note-reviewed") == 0))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 static void
 summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
 {
@@ -183,7 +202,7 @@ summarise (SafeguardRuling *ruling, SafeguardSummaryParts *parts)
   g_autofree char *repeats = describe_repeats (self);
 
   safeguard_summary_add_notice (parts, self->shown_notice);
-  if (repeats != NULL)
+  if (repeats != NULL && (parts->danger || !has_earlier_check (self)))
     g_ptr_array_add (parts->notices, g_strconcat (SAFEGUARD_ASK_AGAIN " ", repeats, NULL));
   /* Otherwise the summary would credit the area's own document, whatever its subject. */
   if (ruling->lead == NULL && parts->rule == NULL)

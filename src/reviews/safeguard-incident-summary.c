@@ -152,7 +152,7 @@ ask_what_happened (const SafeguardIncidentRuling *self, SafeguardSummaryParts *o
   out->headline = g_strdup (safeguard_phrase (!is_known     ? unknown
                                               : is_answered ? "summary-ask-of-leaving-care"
                                                             : "summary-ask-of-care"));
-  safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-danger"));
+  safeguard_summary_add_danger_reminder (out);
   safeguard_summary_add_step (out,
                               safeguard_phrase (!is_known     ? "summary-incident-step"
                                                 : is_answered ? "summary-leaving-care-step"
@@ -242,7 +242,7 @@ summarise_facts (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   if (is_anything_left_to_do (self))
     out->action = SAFEGUARD_ACTION_REFER_NOW;
   if (danger != SAFEGUARD_TRUTH_ABSENT && has_immediate_action (self))
-    safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-danger"));
+    safeguard_summary_add_danger_reminder (out);
 
   const SafeguardScreen *screen = safeguard_screens_show (self->reviews->screens, &subject, out);
 

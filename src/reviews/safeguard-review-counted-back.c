@@ -147,6 +147,14 @@ add_step (SafeguardProceedingRuling *self,
   g_set_object (&SAFEGUARD_SUMMARY_STEP (out->steps->pdata[out->steps->len - 1])->clock, clock);
 }
 
+/* Many records leave out the draft, so only a hold shows that a late report is not yet written. */
+static gboolean
+waits_for_draft (SafeguardProceedingRuling *self, const Pair *pair, SafeguardClock *earlier)
+{
+  return (guint)self->progress->stage < pair->stage && self->progress->holds.all->len > 0
+         && earlier->dates.due.day <= SAFEGUARD_RULING (self)->at.day;
+}
+
 static void
 add_earlier_step (SafeguardProceedingRuling *self,
                   const Pair *pair,
@@ -154,7 +162,9 @@ add_earlier_step (SafeguardProceedingRuling *self,
                   SafeguardSummaryParts *out)
 {
   const char *act = safeguard_node_say (safeguard_limit_find_act (pair->rule), "do");
-  g_autofree char *by = safeguard_summary_say_by (earlier);
+  g_autofree char *by = waits_for_draft (self, pair, earlier)
+                            ? g_strdup ("as soon as it is written and signed off")
+                            : safeguard_summary_say_by (earlier);
 
   add_step (self, pair, earlier, act != NULL ? act : pair->rule->name, by, earlier->dates.due.day,
             out);
@@ -199,8 +209,9 @@ lead_with_earlier (SafeguardProceedingRuling *self,
   gboolean is_late = safeguard_limit_is_late (earlier);
   gboolean is_written = (guint)self->progress->stage >= pair->stage;
   g_autofree char *by = safeguard_summary_say_by (earlier);
-  g_autofree char *later_by = say_later_by (
-      pair, is_late ? find_first_allowed (self, pair, today) : 0, " if the above is done today");
+  g_autofree char *later_by
+      = say_later_by (pair, is_late ? find_first_allowed (self, pair, today) : 0,
+                      waits_for_draft (self, pair, earlier) ? "" : " if the above is done today");
 
   safeguard_summary_keep_steps (out, 0);
   if (!is_written)
@@ -214,8 +225,15 @@ lead_with_earlier (SafeguardProceedingRuling *self,
   tell_why (pair, out);
   out->urgency
       = is_late || earlier->dates.due.day == today ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_BY;
+  if (waits_for_draft (self, pair, earlier))
+    {
+      g_free (out->headline);
+      g_free (out->brief);
+      out->headline = g_strdup ("Finish the report, and then send it to the national panel.");
+      out->brief = g_strdup ("Finish the report");
+    }
   /* A planned date does not make an overdue duty any less urgent. */
-  if (!is_late && safeguard_limit_is_late (pair->later))
+  if ((!is_late || waits_for_draft (self, pair, earlier)) && safeguard_limit_is_late (pair->later))
     {
       g_autofree char *headline = g_steal_pointer (&out->headline);
 

@@ -3,6 +3,11 @@
 
 #include "safeguard-summary-private.h"
 
+/* The id of the general reminder to call 999, which a more specific notice can replace. */
+#define SAFEGUARD_NOTICE_DANGER_REMINDER "danger-reminder"
+
+void safeguard_summary_add_danger_reminder (SafeguardSummaryParts *self);
+
 /* Adds a safety notice in front of all the other notices. */
 static inline void
 safeguard_summary_put_safety_notice_first (SafeguardSummaryParts *self, const char *notice)

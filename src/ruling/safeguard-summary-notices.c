@@ -4,6 +4,8 @@
 #include "safeguard-summary-notices-private.h"
 
 #include "safeguard-summary-caveats-private.h"
+#include "safeguard-phrase-private.h"
+#include "safeguard-safety-notice-private.h"
 
 static void
 free_kind (gpointer kind)
@@ -34,6 +36,15 @@ add_with_kind (SafeguardSummaryParts *self, const char *notice, SafeguardNoticeK
     self->notice_kinds = g_hash_table_new_full (NULL, NULL, NULL, free_kind);
   g_hash_table_insert (self->notice_kinds, self->notices->pdata[position],
                        g_memdup2 (&kind, sizeof kind));
+}
+
+void
+safeguard_summary_add_danger_reminder (SafeguardSummaryParts *self)
+{
+  add_with_kind (
+      self, safeguard_phrase ("summary-danger"),
+      (SafeguardNoticeKind){.is_about_safety = TRUE,
+                            .id = g_intern_static_string (SAFEGUARD_NOTICE_DANGER_REMINDER)});
 }
 
 void

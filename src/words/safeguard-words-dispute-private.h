@@ -41,7 +41,8 @@ typedef enum
 {
   SAFEGUARD_DANGER_DATE_NONE,    /* the text describes no danger */
   SAFEGUARD_DANGER_DATE_EARLIER, /* it dates all the danger on or before the incident */
-  SAFEGUARD_DANGER_DATE_NEW,     /* some of the danger is later, or has no date */
+  SAFEGUARD_DANGER_DATE_UNDATED, /* it is all in the past, and may be the incident */
+  SAFEGUARD_DANGER_DATE_NEW,     /* some of the danger is later, or may still be happening */
   SAFEGUARD_N_DANGER_DATES,
 } SafeguardDangerDate;
 

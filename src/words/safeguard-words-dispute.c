@@ -458,18 +458,10 @@ find_latest_date (const char *plain, const GDate *known, const GDate *written)
   return latest;
 }
 
-/* Whether @plain is only about what had happened by @known. @otherwise is for words with no date.
- */
 static gboolean
-is_earlier (const char *plain, const GDate *known, const GDate *written, gboolean otherwise)
+is_news (const char *plain)
 {
-  if (has (plain, &PATTERN_STILL_NEWS) || has (plain, &PATTERN_OTHER_CHILD))
-    return FALSE;
-
-  guint32 latest = find_latest_date (plain, known, written);
-
-  return latest != 0 ? latest <= g_date_get_julian (known)
-                     : otherwise && has (plain, &PATTERN_PAST_TENSE);
+  return has (plain, &PATTERN_STILL_NEWS) || has (plain, &PATTERN_OTHER_CHILD);
 }
 
 /* Whether @text says that something at least this serious is happening, or has happened. */
@@ -490,16 +482,67 @@ reports (const char *text, SafeguardLeadsTo severity)
   return says (text, &PATTERN_IN_DANGER_OF) || says (text, &PATTERN_PAST_EMERGENCY);
 }
 
+/* If @past is given, the clauses before its first match count as the present too. */
 static void
-append_present_clauses (GString *out, const char *sentence)
+append_present_clauses (GString *out, const char *sentence, SafeguardPattern *past)
 {
   g_autofree char *plain = blank_out (normalise (sentence), &PATTERN_CONJUNCTION);
   g_auto (GStrv) clauses = g_strsplit (plain, ",", -1);
+  gboolean is_past = past == NULL;
 
   for (guint i = 0; clauses[i] != NULL; i++)
-    if (has (clauses[i], &PATTERN_PRESENT_TENSE))
-      g_string_append_printf (out, "%s. ", clauses[i]);
+    {
+      is_past = is_past || has (clauses[i], past);
+      if (!is_past || has (clauses[i], &PATTERN_PRESENT_TENSE))
+        g_string_append_printf (out, "%s. ", clauses[i]);
+    }
 }
+
+/* Whether the danger in @sentences had all happened by @known. A sentence with no date counts as
+ * earlier if it has @past, which may be NULL. */
+static gboolean
+is_all_earlier (char **sentences, const GDate *known, const GDate *written, SafeguardPattern *past)
+{
+  g_autoptr (GString) rest = g_string_new (NULL);
+  gboolean has_history = FALSE;
+
+  for (; *sentences != NULL; sentences++)
+    {
+      g_autofree char *plain = normalise (*sentences);
+      guint32 date = find_latest_date (plain, known, written);
+
+      if (is_news (plain)
+          || (date != 0 ? date > g_date_get_julian (known) : past == NULL || !has (plain, past)))
+        g_string_append_printf (rest, "%s. ", *sentences);
+      else
+        {
+          has_history = TRUE;
+          append_present_clauses (rest, *sentences, date == 0 ? past : NULL);
+        }
+    }
+
+  return has_history && !reports (rest->str, SAFEGUARD_LEADS_TO_DANGER);
+}
+
+static gboolean
+has_later_harm (char **sentences, const GDate *known, const GDate *written)
+{
+  g_autoptr (GString) later = g_string_new (NULL);
+
+  for (; *sentences != NULL; sentences++)
+    {
+      g_autofree char *plain = normalise (*sentences);
+
+      if (find_latest_date (plain, known, written) > g_date_get_julian (known)
+          && !has (plain, &PATTERN_RESPONSE))
+        g_string_append_printf (later, "%s. ", *sentences);
+    }
+
+  return later->len > 0 && reports (later->str, SAFEGUARD_LEADS_TO_SIGN);
+}
+
+/* A record has only the date when the incident became known. An older date is background. */
+#define MAX_DAYS_UNKNOWN 7
 
 SafeguardDangerDate
 safeguard_words_date_danger (const char *text,
@@ -522,32 +565,27 @@ safeguard_words_date_danger (const char *text,
       c[1] = '/';
 
   g_auto (GStrv) sentences = g_strsplit_set (whole, ".;!?\n", -1);
-  g_autofree char *all = normalise (whole);
-  g_autoptr (GString) rest = g_string_new (NULL), later = g_string_new (NULL);
-  /* A sentence with no date can take its time, or its child, from another. */
-  gboolean is_all_earlier = is_earlier (all, known, written, g_date_compare (written, known) <= 0);
-  gboolean has_history = FALSE;
 
-  for (guint i = 0; sentences[i] != NULL; i++)
-    {
-      g_autofree char *plain = normalise (sentences[i]);
-
-      if (is_earlier (plain, known, written, is_all_earlier))
-        {
-          has_history = TRUE;
-          append_present_clauses (rest, sentences[i]);
-          continue;
-        }
-      g_string_append_printf (rest, "%s. ", sentences[i]);
-      if (find_latest_date (plain, known, written) > g_date_get_julian (known)
-          && !has (plain, &PATTERN_RESPONSE))
-        g_string_append_printf (later, "%s. ", sentences[i]);
-    }
-  if ((later->len > 0 && reports (later->str, SAFEGUARD_LEADS_TO_SIGN))
-      || (has_danger && (!has_history || reports (rest->str, SAFEGUARD_LEADS_TO_DANGER))))
+  if (has_later_harm (sentences, known, written))
     return SAFEGUARD_DANGER_DATE_NEW;
+  if (!has_danger)
+    return SAFEGUARD_DANGER_DATE_NONE;
 
-  return has_danger ? SAFEGUARD_DANGER_DATE_EARLIER : SAFEGUARD_DANGER_DATE_NONE;
+  /* A sentence with no date can take its time, or its child, from another. */
+  g_autofree char *all = normalise (whole);
+  guint32 latest = find_latest_date (all, known, written), incident = g_date_get_julian (known);
+  gboolean has_news = is_news (all) || latest > incident;
+  gboolean is_about_incident
+      = !has_news
+        && (g_date_compare (written, known) <= 0 || latest + MAX_DAYS_UNKNOWN >= incident);
+
+  if (is_all_earlier (sentences, known, written, is_about_incident ? &PATTERN_PAST_TENSE : NULL))
+    return SAFEGUARD_DANGER_DATE_EARLIER;
+
+  return !has_news && !has (all, &PATTERN_FRESH_REPORT)
+                 && is_all_earlier (sentences, known, written, &PATTERN_ACCOUNT)
+             ? SAFEGUARD_DANGER_DATE_UNDATED
+             : SAFEGUARD_DANGER_DATE_NEW;
 }
 
 /* @text without the ordinary words of a disagreement. (transfer full) */

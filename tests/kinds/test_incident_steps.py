@@ -62,12 +62,40 @@ class HarmUnderReview(unittest.TestCase):
                      'He was stabbed on 2026-05-18.', 'He was stabbed again.', 'He was stabbed last night.',
                      'He was stabbed on Monday.', 'She was found unconscious yesterday.', 'She was found unconscious.',
                      'Her brother was found unconscious.', 'After the assault on 12 May, she was found unconscious.',
+                     'Known to us in 2024. He was stabbed.',
+                     'Referred in March. Mum rang, he collapsed and stopped breathing.',
+                     'Seen on 12 May. Baby unresponsive, ambulance called.',
                      'We visited this morning. The baby was not breathing.',
                      'He was stabbed on 12 May and was shot a week later.',
                      'He was stabbed on 12 May and is in immediate danger.',
                      'He was stabbed on 12 May. His sister is not breathing.'):
             for result in self.receive(text), self.write(text):
                 self.assertEqual(result.summary.urgency, 'now', text)
+
+    def test_an_undated_account_in_a_note_is_checked_without_an_emergency(self):
+        for text in 'She was found unconscious.', 'He was stabbed in the park.':
+            result = self.write(text)
+            self.assertEqual((result.summary.danger, result.summary.steps[0].checklist_id),
+                             (False, 'check-for-danger@e6'))
+            self.assertEqual({item.state for item in result.checklist if item.act == 'immediate-action-done'}, {'done'})
+            for answer in (('facts', '2026-05-20', {'immediate-danger': True}),
+                           ('note-reviewed', '2026-05-20', {'note': 'e6', 'immediate-danger': 'confirmed'})):
+                self.assertTrue(self.write(text, answer).summary.danger)
+
+    def test_the_period_under_review_is_not_a_report_of_danger(self):
+        summary = self.write('The review will cover the year before he was stabbed.').summary
+        self.assertIn(summary.urgency, ('by', 'today'))
+
+    def test_a_note_of_an_emergency_still_says_to_call_999(self):
+        for text in ('He has been stabbed.', 'Baby unresponsive, an ambulance was called.',
+                     'Mum rang and said the baby was not breathing.', 'Her brother was found unconscious.',
+                     'She was found on the floor and is not breathing.'):
+            self.assertTrue(self.write(text).summary.danger, text)
+
+    def test_a_check_has_one_notice_and_a_short_summary(self):
+        for result in self.write('He was stabbed last night.'), self.receive('He was stabbed last night.'):
+            self.assertEqual(len(result.summary.safety_notices), 1)
+            self.assertLessEqual(len(str(result.summary).split()), 160)
 
     def test_other_harm_in_a_return_is_checked_if_it_has_a_later_date(self):
         for text, urgency in (('She was raped on Saturday.', 'now'), ('Her brother died yesterday.', 'now'),
@@ -144,6 +172,14 @@ class Protection(unittest.TestCase):
             result = evaluate('2026-05-13T10:00', START[0], *events)
             self.assertEqual(result.questions[0].fact == 'immediate-danger', is_asked)
 
+    def test_a_no_that_is_timed_before_any_yes_does_not_end_danger(self):
+        for yeses, no, danger in ((['T14:00'], 'T09:00', True), (['T14:00', ''], 'T09:00', True),
+                                  (['T14:00', '', 'T08:00'], 'T09:00', True), (['T14:00', ''], 'T15:00', False),
+                                  ([''], '', False)):
+            answers = [('facts', '2026-05-13' + time, {'immediate-danger': True}) for time in yeses]
+            result = evaluate('2026-05-14', *answers, ('facts', '2026-05-13' + no, {'immediate-danger': False}))
+            self.assertEqual(result.summary.danger, danger, (yeses, no))
+
     def test_a_step_from_before_the_report_is_explained(self):
         for events, day in ((START, '2026-05-12'),
                             ((*START, ('facts', '2026-05-19', {'non-accidental-injury': True})), '2026-05-14')):
@@ -180,6 +216,20 @@ class Timetable(unittest.TestCase):
         for packs in ADOPTED, None:
             result = evaluate('2027-03-25', *REVIEW, *self.HOLD, packs=packs)
             self.assertEqual(result.next_steps[0].act, 'review-written')
+
+    def test_the_reviews_own_summary_does_not_send_an_unwritten_report_today(self):
+        for draft, is_today in ([], False), ([('review-written', '2027-03-24')], True):
+            summary = evaluate('2027-03-25', *REVIEW, *self.HOLD, *draft, packs=None).review.summary
+            sending, = (step for step in summary.steps if step.act.startswith('Send the full report'))
+            self.assertEqual(['today' in text for text in (summary.headline, sending.by)], [is_today] * 2)
+
+    def test_a_plan_after_a_hold_does_not_ask_for_every_step_today(self):
+        plan = 'publication-planned', '2027-03-22', {'date': '2027-07-21'}
+        for packs in ADOPTED, None:
+            for draft in [], [('review-written', '2027-03-24')]:
+                summary = evaluate('2027-03-25', *REVIEW, *self.HOLD, plan, *draft, packs=packs).summary
+                self.assertEqual({step.by == 'today' for step in summary.steps if 'report' in step.act}, {False})
+                self.assertLessEqual(len(str(summary).split()), 160)
 
     def test_local_steps_count_back_from_the_latest_plan(self):
         plans = (('publication-planned', '2027-03-22', {'date': '2027-06-16'}),

@@ -197,8 +197,8 @@ safeguard_case_events_describe_repeats (SafeguardResult *result)
   g_autofree char *date
       = safeguard_moment_to_text (safeguard_event_peek_moment (first->entry.event));
 
-  return g_strdup_printf ("An entry dated %s repeats an earlier report: %s. This advice treats it "
-                          "as new. Answer no only if nothing new has happened.",
+  return g_strdup_printf ("An entry dated %s repeats an earlier report: %s. "
+                          "Answer no only if nothing new has happened.",
                           date, names);
 }
 

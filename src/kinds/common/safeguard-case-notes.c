@@ -85,7 +85,7 @@ add_note (Notes *self, SafeguardEvent *event)
   note->checksum = safeguard_note_get_checksum (event);
   note->read
       = safeguard_stored_note_load (self->vocabulary, safeguard_event_peek_payload (event, NULL));
-  if (safeguard_text_danger_is_under_review (&self->fill->result->context, event))
+  if (safeguard_text_danger_is_account (&self->fill->result->context, event))
     remove_danger (note->read);
   note->answers = g_hash_table_new (g_str_hash, g_str_equal);
   note->outdated = g_hash_table_new (g_str_hash, g_str_equal);

@@ -18,6 +18,7 @@ struct _SafeguardStatements
   GPtrArray *reports;  /* those of harm or danger */
   GPtrArray *repeats;  /* those still to ask about */
   GHashTable *answers; /* from a fact to its latest answer */
+  GHashTable *timed;   /* from a fact to its latest "yes" that has a time, until it is denied */
   GHashTable *resent;  /* a set of events */
 };
 
@@ -33,6 +34,7 @@ safeguard_statements_new (SafeguardResult *result)
   self->reports = g_ptr_array_new ();
   self->repeats = g_ptr_array_new ();
   self->answers = g_hash_table_new (NULL, NULL);
+  self->timed = g_hash_table_new (NULL, NULL);
   self->resent = g_hash_table_new (NULL, NULL);
 
   return self;
@@ -45,6 +47,7 @@ safeguard_statements_free (SafeguardStatements *self)
   g_ptr_array_unref (self->reports);
   g_ptr_array_unref (self->repeats);
   g_hash_table_unref (self->answers);
+  g_hash_table_unref (self->timed);
   g_hash_table_unref (self->resent);
   g_free (self);
 }
@@ -293,9 +296,16 @@ static void
 read_answer (SafeguardStatements *self, Statement *said, GHashTable *known)
 {
   const Statement *old = g_hash_table_lookup (self->answers, KEY (said->fact));
+  const Statement *timed = g_hash_table_lookup (self->timed, KEY (said->fact));
 
-  if (old != NULL && !replaces (self, said, old))
+  /* Repeating a "yes" with only a date must not let an earlier "no" end it. */
+  if ((old != NULL && !replaces (self, said, old))
+      || (timed != NULL && !replaces (self, said, timed)))
     return;
+  if (is_denial (said))
+    g_hash_table_remove (self->timed, KEY (said->fact));
+  else if (safeguard_event_peek_moment (said->entry.event)->has_time)
+    g_hash_table_insert (self->timed, KEY (said->fact), said);
   g_hash_table_insert (self->answers, KEY (said->fact), said);
   if (is_denial (said))
     g_hash_table_remove (known, KEY (said->fact));

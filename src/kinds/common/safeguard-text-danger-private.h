@@ -18,9 +18,9 @@ GHashTable *safeguard_text_danger_find_unanswered (const SafeguardContext *conte
 void safeguard_text_danger_propose (const SafeguardContext *context,
                                     SafeguardPlan *plan,
                                     const char *act);
-/* Whether @event describes danger, but dates all of it on or before the incident under review. */
-gboolean safeguard_text_danger_is_under_review (const SafeguardContext *context,
-                                                SafeguardEvent *event);
+/* Whether @event describes danger, but all of it is past and may be the incident under review. It
+ * still gets a check unless it has a date. */
+gboolean safeguard_text_danger_is_account (const SafeguardContext *context, SafeguardEvent *event);
 /* Only warns, for a record that has no event to rule out danger. */
 void safeguard_text_danger_add_notice (const SafeguardContext *context,
                                        SafeguardSummaryParts *parts);

@@ -10,6 +10,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-safety-notice-private.h"
+#include "safeguard-summary-notices-private.h"
 #include "safeguard-words-dispute-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-stored-note-private.h"
@@ -116,7 +117,7 @@ date_field (SafeguardEvent *event, const char *field, SafeguardDayNumber inciden
   return date;
 }
 
-/* In an incident, the first field of @event whose danger has this @date, or NULL. */
+/* In an incident, the first field of @event whose danger has this @date or a later one, or NULL. */
 static const char *
 find_dated_field (const SafeguardContext *context, SafeguardEvent *event, SafeguardDangerDate date)
 {
@@ -129,18 +130,18 @@ find_dated_field (const SafeguardContext *context, SafeguardEvent *event, Safegu
   /* The notes of the first day report the incident itself. */
   if (is_type (event, SAFEGUARD_EVENT_NOTE))
     return safeguard_event_peek_moment (event)->day > incident
-                   && date_field (event, SAFEGUARD_FIELD_NOTE_TEXT, incident) == date
+                   && date_field (event, SAFEGUARD_FIELD_NOTE_TEXT, incident) >= date
                ? SAFEGUARD_FIELD_NOTE_TEXT
                : NULL;
   for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
-    if (date_field (event, fields[i], incident) == date)
+    if (date_field (event, fields[i], incident) >= date)
       return fields[i];
 
   return NULL;
 }
 
 gboolean
-safeguard_text_danger_is_under_review (const SafeguardContext *context, SafeguardEvent *event)
+safeguard_text_danger_is_account (const SafeguardContext *context, SafeguardEvent *event)
 {
   return context->has_harm && safeguard_event_peek_danger_field (event) == NULL
          && !is_type (event, "reopened")
@@ -148,11 +149,19 @@ safeguard_text_danger_is_under_review (const SafeguardContext *context, Safeguar
          && find_dated_field (context, event, SAFEGUARD_DANGER_DATE_NEW) == NULL;
 }
 
+/* Whether @event describes danger, but dates all of it on or before the incident under review. */
+static gboolean
+is_under_review (const SafeguardContext *context, SafeguardEvent *event)
+{
+  return safeguard_text_danger_is_account (context, event)
+         && find_dated_field (context, event, SAFEGUARD_DANGER_DATE_UNDATED) == NULL;
+}
+
 /* The first field of @event that describes danger, or NULL. */
 static const char *
 get_field (const SafeguardContext *context, SafeguardEvent *event)
 {
-  const char *field = find_dated_field (context, event, SAFEGUARD_DANGER_DATE_NEW);
+  const char *field = find_dated_field (context, event, SAFEGUARD_DANGER_DATE_UNDATED);
 
   return field != NULL ? field : get_plain_field (event);
 }
@@ -185,8 +194,9 @@ safeguard_text_danger_is_described (const SafeguardContext *context)
   return FALSE;
 }
 
-void
-safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
+/* If @is_headline, the summary already says to call 999 for it. */
+static void
+add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts, gboolean is_headline)
 {
   g_autoptr (GPtrArray) events = list_events (context);
 
@@ -203,20 +213,30 @@ safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSumm
 
       if (field == NULL
           || (unanswered != NULL && !g_hash_table_contains (unanswered, events->pdata[i]))
-          || safeguard_text_danger_is_under_review (context, events->pdata[i]))
+          || is_under_review (context, events->pdata[i]))
         continue;
 
       g_autofree char *day
           = safeguard_day_number_to_text (safeguard_event_peek_moment (events->pdata[i])->day);
 
+      g_autofree char *place = is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE)
+                                   ? NULL
+                                   : g_strdup_printf (", in its '%s' field", field);
       g_autofree char *notice
-          = g_strdup_printf ("An entry dated %s may describe immediate danger, in its '%s' field. "
-                             "If a child is in danger now, call 999.",
-                             day, field);
+          = g_strdup_printf ("%s dated %s may describe immediate danger%s.%s",
+                             place != NULL ? "An entry" : "A note", day, place != NULL ? place : "",
+                             is_headline ? "" : " If a child is in danger now, call 999.");
 
+      safeguard_summary_remove_notice (parts, SAFEGUARD_NOTICE_DANGER_REMINDER);
       safeguard_summary_put_safety_notice_first (parts, notice);
       return;
     }
+}
+
+void
+safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
+{
+  add_notice (context, parts, FALSE);
 }
 
 /* An event, with the stored positions at which it got its answer and its words about danger.
@@ -233,7 +253,7 @@ changes_danger_field (const SafeguardContext *context,
                       SafeguardEvent *event,
                       SafeguardEvent *earlier)
 {
-  const char *field = find_dated_field (context, event, SAFEGUARD_DANGER_DATE_NEW);
+  const char *field = find_dated_field (context, event, SAFEGUARD_DANGER_DATE_UNDATED);
 
   if (field != NULL
       && g_strcmp0 (safeguard_event_peek_particular (event, field),
@@ -392,7 +412,7 @@ safeguard_text_danger_is_unchecked (const SafeguardContext *context)
   for (guint i = events->len; i-- > 0;)
     if (g_hash_table_contains (unanswered, events->pdata[i])
         && get_field (context, events->pdata[i]) != NULL
-        && !safeguard_text_danger_is_under_review (context, events->pdata[i]))
+        && !is_under_review (context, events->pdata[i]))
       return TRUE;
 
   return FALSE;
@@ -434,7 +454,7 @@ static const SafeguardItemParts check = {
     .done_label = "Immediate danger ruled out",
     .headline = "Check now whether a child is in danger, and call 999 if so.",
     .brief = "Now: check whether a child is in danger",
-    .why = "An entry may describe immediate danger, and nobody has ruled it out since.",
+    .why = "Nobody has ruled out the possible danger.",
     .who = "anyone who reads this record",
     .state = SAFEGUARD_ITEM_STATE_DUE,
     .urgency = SAFEGUARD_URGENCY_NOW,
@@ -449,7 +469,10 @@ put_first (SafeguardPlan *plan, SafeguardItemParts *parts)
     {
       SafeguardItemParts other = *safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
 
-      if (other.advice_place++ != 0)
+      /* Checking for danger means reading the note, so a printed summary asks only once. */
+      other.is_included |= g_str_equal (other.id, SAFEGUARD_EVENT_NOTE_REVIEWED);
+      other.advice_place += other.advice_place != 0;
+      if (other.advice_place != 0 || other.is_included)
         safeguard_checklist_item_set_parts (plan->items->pdata[i], &other);
     }
   parts->advice_place = 1;
@@ -472,7 +495,6 @@ safeguard_text_danger_propose (const SafeguardContext *context,
   /* The first check in a dispute keeps the id that version 1.3 gave it. */
   const char *older_id = g_str_equal (plan->result->kind->name, "dispute") ? "check-danger" : NULL;
 
-  safeguard_text_danger_add_notice (context, &plan->answer);
   for (guint i = 0; i < events->len; i++)
     {
       if (get_field (context, events->pdata[i]) == NULL)
@@ -499,7 +521,7 @@ safeguard_text_danger_propose (const SafeguardContext *context,
           parts.ended_because = is_asked ? "The check for an earlier entry covers this one too."
                                          : "The record already shows immediate danger.";
         }
-      else if (safeguard_text_danger_is_under_review (context, events->pdata[i]))
+      else if (is_under_review (context, events->pdata[i]))
         {
           parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
           parts.ended_because
@@ -512,4 +534,5 @@ safeguard_text_danger_propose (const SafeguardContext *context,
         }
       safeguard_plan_add (plan, &parts);
     }
+  add_notice (context, &plan->answer, is_asked && plan->result->kind->is_about_child);
 }

@@ -383,7 +383,8 @@ bring_forward (const SafeguardIncidentPlan *self, SafeguardChecklistItem *goal, 
       if (is_deadline)
         parts.urgency
             = MAX (parts.urgency, is_urgent ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_BY);
-      if (is_urgent)
+      /* An overdue review's steps keep the dates that count back from its plan. */
+      if (is_urgent && (last->due <= today || parts.due <= today))
         parts.by = "today";
       safeguard_checklist_item_set_parts (items->pdata[i], &parts);
     }
@@ -428,6 +429,10 @@ rank_companions (const SafeguardIncidentPlan *self)
 
       if (other == NULL || PARTS (other)->advice_place == 0
           || !safeguard_item_parts_is_open (PARTS (other)))
+        continue;
+      /* A late review is urgent, but its report is not due to be sent before the planned date. */
+      if (PARTS (other)->urgency >= SAFEGUARD_URGENCY_TODAY
+          && PARTS (other)->due > self->result->context.at.day)
         continue;
       parts.advice_place = MAX (PARTS (other)->advice_place, 2);
       parts.urgency = MAX (parts.urgency, PARTS (other)->urgency);
@@ -571,7 +576,9 @@ set_headline (const SafeguardIncidentPlan *self, const Advice *advice)
     take_text (&answer->brief,
                safeguard_summary_shorten (first->brief != NULL ? first->brief : start));
   if (!keeps_reason && first->urgency >= SAFEGUARD_URGENCY_TODAY && first->why != NULL)
-    take_text (&answer->why, safeguard_summary_cite (first->why, first->citations));
+    /* A timescale's reason already has its source. */
+    take_text (&answer->why,
+               safeguard_summary_cite (first->why, first->clock == NULL ? first->citations : NULL));
   if (!keeps_reason && is_immediate_action (first) && first->why != NULL
       && g_list_model_get_n_items (first->citations) > 0)
     safeguard_summary_set_rule (answer, self->layers, first->citations, NULL, NULL);

@@ -108,6 +108,8 @@ add_new_reports (const SafeguardIncidentPlan *self)
         self, "note-after-action",
         (SafeguardItemParts){SAFEGUARD_EVENT_NOTE_REVIEWED, .section = SAFEGUARD_SECTION_IMMEDIATE,
                              .state = SAFEGUARD_ITEM_STATE_DUE,
+                             /* For a note that only repeats a sign, a notice asks the same. */
+                             .is_included = !safeguard_case_events_need_review (result),
                              .act = safeguard_case_events_need_review (result)
                                         ? SAFEGUARD_EVENT_NOTE_REVIEWED
                                         : SAFEGUARD_EVENT_FACTS,

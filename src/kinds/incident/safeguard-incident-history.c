@@ -770,7 +770,7 @@ report_note (History *self, const Reading *reading, SafeguardEvent *note)
     }
   if (safeguard_stored_note_get_news (safeguard_event_peek_payload (note, NULL))
           != SAFEGUARD_NEWS_ROUTINE
-      && !safeguard_text_danger_is_under_review (&self->result->context, note))
+      && !safeguard_text_danger_is_account (&self->result->context, note))
     call_for (self, reading, "worrying-note", time, TRUE);
 }
 
