@@ -44,6 +44,7 @@ typedef struct
   const char *task;        /* for advice: the group of the task that it follows, or NULL */
   gboolean anywhere;       /* it applies outside England too */
   gboolean is_minor;       /* left out, unless it is overdue or for today */
+  gboolean is_key;         /* among the last that a printed summary leaves out */
   gboolean is_included;    /* in another open item */
   gboolean is_forecast;    /* shown although it waits for an earlier step */
   guint advice_place;      /* from 1, among the steps of the plan's answer; otherwise 0 */

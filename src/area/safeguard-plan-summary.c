@@ -93,6 +93,7 @@ make_step (SafeguardChecklistItem *item, const SafeguardContext *context)
 
   step->is_advice = parts->state == SAFEGUARD_ITEM_STATE_ADVICE;
   step->is_included = parts->is_included;
+  step->is_key = parts->is_key;
   step->can_wait = can_wait (parts, context->at.day);
   step->anywhere = parts->anywhere;
   step->urgency = MAX (parts->urgency, parts->stated_urgency);
@@ -165,7 +166,10 @@ lead_with (const SafeguardPlan *plan,
   take_text (&summary->headline, item->headline != NULL
                                      ? g_strdup (item->headline)
                                      : make_headline (summary->steps->pdata[0], &summary->layout));
-  summary->layout.headline_sums_up_step = item->clock != NULL;
+  /* A timescale's headline is its step in fewer words. */
+  summary->layout.headline_has_step
+      |= item->clock != NULL && item->clock->rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY
+         && item->urgency == SAFEGUARD_URGENCY_BY && item->is_own_advice;
   take_text (&summary->brief, g_strdup (item->brief));
   if (summary->family == NULL)
     summary->family = g_strdup (item->family);

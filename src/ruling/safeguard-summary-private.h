@@ -11,9 +11,8 @@
 /* What a summary's text can leave out. */
 typedef struct
 {
-  gboolean is_short;                             /* otherwise it leaves out nothing */
-  gboolean headline_has_step, headline_has_time; /* word for word */
-  gboolean headline_sums_up_step;
+  gboolean is_short; /* otherwise it leaves out nothing */
+  gboolean headline_has_step, headline_has_time;
   gboolean is_under_way; /* the level and the first questions are settled */
 } SafeguardTextLayout;
 

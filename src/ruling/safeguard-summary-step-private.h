@@ -30,7 +30,7 @@ struct _SafeguardSummaryStep
   SafeguardUrgency urgency;
   SafeguardClock *clock;
   GListModel *citations;
-  gboolean is_advice, is_included;
+  gboolean is_advice, is_key, is_included;
   gboolean can_wait; /* it is routine work, or is due weeks from now */
   char *checklist_id;
   SafeguardStepSource source;

@@ -25,7 +25,7 @@ typedef enum
   WORTH_STEP,
   WORTH_FAMILY,
   WORTH_SOURCE,
-  WORTH_ADVICE_FOR_TODAY,
+  WORTH_KEY_ADVICE,
   WORTH_KEEPING,
 } Worth;
 
@@ -119,12 +119,9 @@ say_step (SafeguardSummaryStep *step, const char *told)
 static void
 add_first_step (Page *page, const SafeguardSummaryStep *step, const SafeguardTextLayout *layout)
 {
-  Worth worth = layout->headline_has_step ? WORTH_NOTHING
-                : layout->headline_sums_up_step && step->urgency < SAFEGUARD_URGENCY_TODAY
-                    ? WORTH_LATER_STEP
-                    : WORTH_KEEPING;
 
-  add (page, (Line){"do", step->act, worth, "steps/0/do"});
+  add (page, (Line){"do", step->act, layout->headline_has_step ? WORTH_NOTHING : WORTH_KEEPING,
+                    "steps/0/do"});
   add (page, (Line){"who", step->who, WORTH_KEEPING});
   add (page, (Line){"when", step->by, layout->headline_has_time ? WORTH_NOTHING : WORTH_KEEPING,
                     "steps/0/by"});
@@ -137,8 +134,10 @@ rate_step (const SafeguardSummaryStep *step, const SafeguardSummaryStep *first)
   if (step->is_included)
     return WORTH_NOTHING;
   if (step->urgency >= SAFEGUARD_URGENCY_TODAY)
-    return step->is_advice && step->urgency == SAFEGUARD_URGENCY_TODAY ? WORTH_ADVICE_FOR_TODAY
+    return step->is_advice && step->urgency == SAFEGUARD_URGENCY_TODAY ? WORTH_KEY_ADVICE
                                                                        : WORTH_KEEPING;
+  if (step->is_key)
+    return WORTH_KEY_ADVICE;
   if (step->can_wait
       || (step->due == 0 && !step->is_advice && first->urgency >= SAFEGUARD_URGENCY_TODAY))
     return WORTH_LATER_STEP;
@@ -161,13 +160,14 @@ add_steps (Page *page, SafeguardSummary *summary)
   for (guint i = 1, n = 1; n < shown->len; i++)
     {
       SafeguardSummaryStep *step = steps->pdata[i];
+      Worth worth = rate_step (step, first);
 
       if (step != shown->pdata[n])
         continue;
       n++;
-      add (page,
-           (Line){"then", keep (page, say_step (step, first->contact)), rate_step (step, first),
-                  keep (page, g_strdup_printf ("steps/%u", i)), LINE_STEP});
+      add (page, (Line){"then", keep (page, say_step (step, first->contact)),
+                        i == 1 && step->is_advice ? MAX (worth, WORTH_STEP) : worth,
+                        keep (page, g_strdup_printf ("steps/%u", i)), LINE_STEP});
     }
   page->n_more_steps = steps->len - shown->len;
   add (page, (Line){.text = "", .worth = WORTH_KEEPING, .kind = LINE_MORE_STEPS});
@@ -198,7 +198,9 @@ static void
 add_reasons (Page *page, SafeguardSummary *summary)
 {
   SafeguardTellFamily tell = safeguard_summary_get_tell_family (summary);
-  Worth family = tell == SAFEGUARD_TELL_FAMILY_YES ? WORTH_FAMILY
+  gboolean is_under_way = safeguard_summary_peek_layout (summary)->is_under_way;
+  Worth family = tell == SAFEGUARD_TELL_FAMILY_YES
+                     ? (is_under_way ? WORTH_BACKGROUND : WORTH_FAMILY)
                  : tell == SAFEGUARD_TELL_FAMILY_NOT_STATED
                          && safeguard_summary_get_urgency (summary) < SAFEGUARD_URGENCY_TODAY
                      ? WORTH_BACKGROUND
@@ -210,9 +212,7 @@ add_reasons (Page *page, SafeguardSummary *summary)
   add (page, (Line){"why", safeguard_summary_peek_reason (summary), WORTH_KEEPING});
   add (page, (Line){"rule", safeguard_summary_get_rule (summary), rule, "rule"});
   add (page, (Line){"sources", safeguard_summary_get_caveat (summary),
-                    safeguard_summary_peek_layout (summary)->is_under_way ? WORTH_BACKGROUND
-                                                                          : WORTH_SOURCE,
-                    "caveat"});
+                    is_under_way ? WORTH_BACKGROUND : WORTH_SOURCE, "caveat"});
 }
 
 static void

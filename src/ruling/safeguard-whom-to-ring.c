@@ -369,6 +369,9 @@ safeguard_whom_to_ring_say_return (SafeguardDayNumber until, const SafeguardMome
 {
   if (until == at->day + 1)
     return g_strdup ("tomorrow");
+  if (until > at->day && until <= at->day + 3
+      && safeguard_day_number_weekday (until) == G_DATE_MONDAY)
+    return g_strdup ("Monday");
   return until == at->day ? g_strdup (safeguard_phrase ("ring-this-morning"))
                           : safeguard_day_number_to_text (until);
 }

@@ -57,6 +57,17 @@ class Length(unittest.TestCase):
             self.assertEqual(str(result.summary).count('\n  then '), len(printed[1:]))
         self.assertGreater(n_paths, 0)
 
+    def test_legal_advice_is_printed_after_a_year_on_a_plan(self):
+        case = on_plan().add('core-group-held').on('2026-03-02').add('review-conference-held', 'child-seen')
+        self.assertEqual(list(case.advice), ['review-conference/prepare'])
+        self.assertIn(case.on('2026-03-20').advice['review-conference/legal'].name, str(case.result.summary))
+
+    def test_a_referral_comes_before_routine_early_help(self):
+        case = Case('safeguarding-lead').add('early-help-began').on('2025-05-01')
+        case.add('facts', overdose=True, seen_at_hospital=True).add('referral-sent')
+        self.assertNotIn('early-help-visit', case.shown)
+        self.assertIn(case.advice['chase-referral/discharge'].name, str(case.result.summary))
+
     def test_an_emergency_is_printed_whole(self):
         summary = on_plan().add('facts', overdose=True).result.summary
         self.assertTrue(summary.danger)

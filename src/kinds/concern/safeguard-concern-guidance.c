@@ -126,6 +126,8 @@ add_forecast (SafeguardConcernItems *self, const SafeguardSummaryStep *step)
   else if (safeguard_worry_is (worry, SAFEGUARD_REPORT_PASSED_ON))
     return NULL;
   parts.is_forecast = TRUE;
+  if (safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_WAITS))
+    parts.group_label = KEEP (g_strconcat (SAFEGUARD_WAITING_FOR, step->act, NULL));
   parts.rank_day = step->due;
   parts.citations = step->clock != NULL ? step->clock->rule->citations : NULL;
   if (worry->report.entry->at.day == today && step->due >= today)
@@ -397,7 +399,8 @@ add_own_advice (SafeguardConcernItems *self,
 {
   SafeguardItemParts parts
       = {.name = safeguard_concern_fill_context (self, safeguard_node_say (advice->node, "do")),
-         .citations = advice->citations};
+         .citations = advice->citations,
+         .is_key = advice->urgency != SAFEGUARD_URGENCY_UNKNOWN};
   const char *headline = safeguard_node_say (advice->node, "headline");
 
   if (headline != NULL && item->parts.urgency == SAFEGUARD_URGENCY_BY && item->parts.by != NULL)

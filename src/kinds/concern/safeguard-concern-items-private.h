@@ -4,6 +4,8 @@
 #include "safeguard-concern-file-private.h"
 #include "safeguard-limit-screen-private.h"
 
+#define SAFEGUARD_WAITING_FOR "Waiting for children's social care: "
+
 /* An item before it goes on the checklist. */
 typedef struct
 {

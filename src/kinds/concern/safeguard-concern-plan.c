@@ -250,7 +250,8 @@ write_answer (SafeguardConcernItems *self)
   else if (safeguard_casework_is (file->casework, SAFEGUARD_TERM_IS_PAUSED))
     plan->status = SAFEGUARD_RECORD_STATUS_ON_HOLD;
   plan->answer.layout.is_under_way
-      = file->is_helped || (file->is_referred && plan->answer.action == SAFEGUARD_ACTION_REFER_NOW);
+      = safeguard_casework_is (file->casework, SAFEGUARD_TERM_WORK_HAS_BEGUN)
+        || (file->is_referred && plan->answer.action == SAFEGUARD_ACTION_REFER_NOW);
   /* That step says the same. */
   if (g_hash_table_contains (self->open, "rule-out-harm")
       && !safeguard_area_is_for_request (file->result->context.area))

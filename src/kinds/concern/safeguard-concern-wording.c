@@ -314,6 +314,7 @@ word_open (SafeguardConcernItems *self, const SafeguardCaseTask *task, Safeguard
 
   parts->urgency = task->urgency;
   parts->is_own_advice = TRUE;
+  parts->is_key = task->step->urgency != NULL && task->urgency != SAFEGUARD_URGENCY_UNKNOWN;
   parts->is_included = safeguard_casework_holds_for (casework, task->step->included, task);
   /* A referral can wait until later today, but once it is made, making the child safe cannot. */
   if (asked != NULL && asked->urgency == SAFEGUARD_URGENCY_NOW
@@ -387,10 +388,10 @@ word_as_awaited (SafeguardConcernItems *self,
 {
   parts->state = SAFEGUARD_ITEM_STATE_LATER;
   parts->is_forecast = task->step->is_response || task->asked != NULL
+                       || (task->step->is_implied && parts->due == 0)
                        || parts->due >= self->file->casework->at.day;
-  parts->group_label
-      = KEEP (g_strconcat ("Waiting for children's social care: ",
-                           parts->to_do_label != NULL ? parts->to_do_label : parts->name, NULL));
+  parts->group_label = KEEP (g_strconcat (
+      SAFEGUARD_WAITING_FOR, parts->to_do_label != NULL ? parts->to_do_label : parts->name, NULL));
   parts->citations = parts->clock != NULL ? parts->clock->rule->citations : parts->citations;
   parts->clock = NULL;
 }

@@ -251,6 +251,8 @@ casework:
     # A referral that is decided and closed on one day was never assessed.
     accepted: {from: [referral-decided, closure, early-help-began], at-least: 2, until: [referral-received]}
     assessment-under-way: {from: [assessment-started], until: [referral-received]}
+    seen-since-report: {from: [child-seen], until: [{reports: early-help}]}
+    newly-on-plan: {from: [{opened: protection-plan}], months: 12}
     newly-fostered: {from: [{opened: private-fostering}], until: [private-fostering-a-year-old], months: 12}
     settled: {from: [lasting-placement-a-year-old], until: [placement-made, {closed: care}]}
     away: {from: [transferred-out], until: [moved-in, referral-received]}
@@ -267,7 +269,8 @@ casework:
     under-order: {from: [care-order-made, {placement-type: parent-interim-order}], until: [{closed: care}]}
     sent: {from: [referral-sent], until: [{started: challenge-decision}, plan-began, case-closed]}
     no-conference: {from: [conference-not-required], until: [investigated, initial-conference-held, plan-began, closure]}
-    at-hospital: {from: [seen-at-hospital, seen-by-childrens-doctor, in-mental-health-unit, [{denied: unborn-child}, protected]], until: [episode-ends], months: 1}
+    at-hospital: {from: [seen-at-hospital, seen-by-childrens-doctor, in-mental-health-unit, [{denied: unborn-child}, protected]],
+                  until: [episode-ends, conference-not-required, initial-conference-held], months: 1}
     exploited: {from: [exploitation, child-sexual-exploitation, criminal-exploitation, modern-slavery], until: [episode-ends]}
     refusing: {from: [help-refused, access-refused], until: [{denied: help-refused}, episode-ends, plan-began]}
     long-on-plan: {from: [review-conference-held], at-least: 2, until: [{closed: protection-plan}]}
@@ -303,6 +306,7 @@ casework:
     held: [planned, investigating, {in: referral}, {in: assessment}, {in: next-step}, {in: police-protection},
            {in: emergency-order}, {in: private-fostering}]
     helped: [held, {in: early-help}]
+    work-has-begun: [helped, [{is: sent}, {none: [{open: refer}, {open: weigh-harm}]}]]
     on-plan: [{in: protection-plan}, {is: child-protection-plan}]
     under-way: [[held, {not: {in: referral}}]]
     adult: [{age: {at-least: 18}}]
@@ -380,7 +384,8 @@ casework:
     # When advice applies.
     in-emergency-protection: [{in: police-protection}, {in: emergency-order}]
     at-home-on-plan: [[on-plan, {none: [{in: care}, in-emergency-protection]}]]
-    plan-not-working: [[at-home-on-plan, {any: [{is: long-on-plan}, {is: on-plan-again}, {is: refusing}]}]]
+    plan-not-working: [[at-home-on-plan, {any: [{is: long-on-plan}, [{in: protection-plan}, {not: {is: newly-on-plan}}],
+                                                 {is: on-plan-again}, {is: refusing}]}]]
     voluntary: [{none: [warned, protected, in-emergency-protection, {unanswered: possible-harm}]}]
     assessing: [[{in: assessment}, {none: [{in: referral}, protected, harm-left]}]]
     concluding: [[assessing, {not: {open: see-in-assessment}}]]
@@ -545,6 +550,9 @@ casework:
     discharge:
       when: [[waits, {is: sent}, {is: at-hospital}, {none: [is-closed, {open: chase-referral}, {open: refer}]}]]
       says: If the child is still in hospital, check that there is a safety plan before they are discharged.
+    conference-report:
+      when: [[waits, {in: conference}, {not: {in: enquiry}}]]
+      says: If a conference is called, send your agency's report beforehand, and attend.
     request-conference:
       when: [[waits, {is: no-conference}]]
       says: If you still have serious concerns, you can ask children's social care to hold a conference, and escalate if they refuse.
@@ -564,7 +572,7 @@ casework:
     helpline: *first-advice
     call-if-worried: *first-advice
     watch: [always]
-    rule-out-harm: [{none: [helped, {open: chase-referral}]}]
+    rule-out-harm: [{none: [helped, {is: seen-since-report}, {open: chase-referral}]}]
     check-parents-illness: [always]
     ask-who-cares: &unless-busy [{not: [held, harm-left]}]
     ask-who-supplies: *unless-busy
@@ -609,9 +617,9 @@ casework:
     review-suspects-contact: *councils
     assess-each-child: *councils
     apply-for-order: *councils
-    check-siblings: *councils
-    national-referral-mechanism: *councils
     ask-about-education: *councils
+    check-siblings: {whose: social-care, for: [[asked, usable]], ended-by: *no-longer-needed, included: [{open: review-after-death}]}
+    national-referral-mechanism: *councils
     consult-home-council: *councils
     consult-responsible-council: *councils
 
@@ -735,6 +743,7 @@ casework:
       included: [{open: strategy-discussion}]
       urgency: today
       do:
+        - {when: [child-death-known], then: "Decide whether abuse or neglect is suspected. If it is, hold a strategy discussion."}
         - {when: [[repeat, planned]], then: "The report of {date} repeats known harm. Decide whether the plan covers it, or it needs a strategy discussion."}
         - {when: [under-way, {not: asked}], then: "Decide whether the report of {date} needs a strategy discussion."}
       done: Report considered
@@ -754,6 +763,7 @@ casework:
         legal:
           when: [[at-home-on-plan, {not: {open: strategy-discussion}}]]
           do: &say-legal "If the plan is not protecting the child, take legal advice about pre-proceedings."
+          urgency: next
           cite: *proceedings
         household: {when: [[held, {none: [repeat, emergency, {in: enquiry}, {open: strategy-discussion}]}]], do: *say-household}
     # While a child is helped, a note that is not a new concern reaches this level only if it plainly reports harm.
@@ -887,6 +897,7 @@ casework:
         referrer: {when: [{open: manager-review}], do: *say-why, urgency: today, cite: *referrals}
     review-pattern:
       for: [asked]
+      urgency: [{when: [{none: [planned, investigating, {in: early-help}]}], then: next}]
       ended-by: [reviewed, case-closed, [closure, {not: held}], child-death-known]
       advice:
         escalate:
@@ -923,7 +934,7 @@ casework:
     lado-informed: &report {whose: keeper, for: [asked], starts: [], ended-by: [withdrawn, [decided-by-name, from-note]]}
     fgm-report: *report
     missing-from-school: {whose: keeper}
-    private-fostering-notice: {whose: keeper}
+    private-fostering-notice: {whose: keeper, ended-by: [private-fostering-visited]}
     return-home-interview: {ended-by: [[case-closed, {not: held}]]}
     child-death-response: {once: true, urgency: now}
     child-death-notified: {once: true, whose: keeper}
@@ -951,8 +962,8 @@ casework:
       starts: [{opened: police-protection}]
       warns: true
       advice:
-        legal: {do: Take legal advice. Police powers are only for when a court order cannot be sought in time., cite: *emergencies}
-        parents: {do: "Agree with the police who will keep the parents informed, and what they can safely be told."}
+        legal: {do: Take legal advice. Police powers are only for when a court order cannot be sought in time., urgency: today, cite: *emergencies}
+        parents: {do: "Agree with the police who will keep the parents informed, and what they can safely be told.", urgency: today}
     emergency-protection-order: &order
       in: emergency-order
       once: true
@@ -1032,11 +1043,14 @@ casework:
       done-by: [referral-decided, no-further-action]
       ended-by: [taken-up, {closed: referral}, assessment-completed, child-death-known]
       advice:
+        tonight:
+          when: [[waits, {open: strategy-discussion}, {none: [{is: at-hospital}, {is: unborn-child}, stopped, {open: keep-child-with-you}]}]]
+          do: If the child may not be safe at home tonight, call for an answer before they leave.
         escalate:
           when: [waits, {is: sent}]
           do: "If you get no answer or disagree with it, use the local escalation process."
           cite: *referrals
-        discharge: {when: [[{is: at-hospital}, {any: [waits, {not: harm-left}]}, {not: {open: refer}}]], do: *say-discharge}
+        discharge: {when: [[{is: at-hospital}, {any: [waits, {not: harm-left}]}, {not: {open: refer}}]], do: *say-discharge, urgency: next}
     challenge-decision:
       cite: *referrals
       starts: [[no-further-action, {any: [[waits, left-social-care], [{is: sent}, {not: insider}]]}]]
@@ -1045,6 +1059,7 @@ casework:
       short: Accept or challenge the decision
       done: Decision accepted or challenged
       who: the person who made the referral
+      urgency: next
       by: as soon as you can
       ended-by: [referral-sent, referral-received, taken-up, early-help-began, case-closed]
       advice:
@@ -1303,7 +1318,10 @@ casework:
       starts: [[{opened: need-plan}, records-visits], child-seen]
       once: true
       suggests: 20 working days
-      do: Visit the child as often as the child in need plan says.
+      revised-by: *birth
+      do:
+        - {when: [{is: unborn-child}], then: Visit the parents as often as the child in need plan says.}
+        - {then: Visit the child as often as the child in need plan says.}
       done: Child seen
       who: social worker or lead practitioner
       act: child-seen
@@ -1313,6 +1331,7 @@ casework:
       in: early-help
       starts: [[child-seen, {not: held}], [{opened: early-help}, records-visits, {not: held}]]
       once: true
+      quiet: [{open: chase-referral}, investigating]
       suggests: 6 weeks
       do: See the child as often as the early help plan says.
       done: Child seen
