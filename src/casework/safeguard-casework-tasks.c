@@ -470,10 +470,10 @@ find_step (const SafeguardCaseworkRules *rules, const SafeguardAskedStep *asked)
       const SafeguardCaseworkStep *step
           = safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_STEPS, ids[i]);
 
-      if (advice != NULL && !advice->is_off)
-        return NULL;
       if (step != NULL && (step->rule.is_off || safeguard_casework_rule_get (step, "for") != NULL))
         return step;
+      if (advice != NULL && !advice->is_off)
+        return NULL;
     }
   return rules->other;
 }

@@ -104,7 +104,8 @@ void
 safeguard_cli_print_notices (JsonObject *summary, const char *group, SafeguardPage *page)
 {
   for (guint i = 0; i < safeguard_json_length (summary, group); i++)
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", get_notice (summary, group, i));
+    if (!is_element_left_out (summary, group, i, page))
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "", get_notice (summary, group, i));
 }
 
 static gboolean

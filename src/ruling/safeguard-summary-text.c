@@ -174,6 +174,17 @@ add_steps (Page *page, SafeguardSummary *summary)
 }
 
 static void
+add_safety_notices (Page *page, SafeguardSummary *summary)
+{
+  const char *const *notices = safeguard_summary_get_safety_notices (summary);
+  const char *repeated = safeguard_summary_peek_layout (summary)->repeated_notice;
+
+  for (guint i = 0; notices[i] != NULL; i++)
+    add (page, (Line){NULL, notices[i], notices[i] == repeated ? WORTH_NOTHING : WORTH_KEEPING,
+                      keep (page, g_strdup_printf ("safety_notices/%u", i))});
+}
+
+static void
 add_notices (Page *page, const char *label, const char *const *notices)
 {
   for (; *notices != NULL; notices++)
@@ -264,7 +275,7 @@ lay_out (SafeguardSummary *summary)
   gboolean has_steps = g_list_model_get_n_items (safeguard_summary_get_steps (summary)) > 0;
 
   add (&page, (Line){NULL, safeguard_summary_get_headline (summary), WORTH_KEEPING});
-  add_notices (&page, NULL, safeguard_summary_get_safety_notices (summary));
+  add_safety_notices (&page, summary);
   add_steps (&page, summary);
   add_notices (&page, has_steps ? "note" : NULL, safeguard_summary_get_other_notices (summary));
   add_rows (&page, summary);
@@ -298,8 +309,8 @@ safeguard_summary_write_left_out (SafeguardSummary *self, SafeguardJson *json)
  * yourself, use [method@Summary.get_headline] and the other getters.
  *
  * The text has the steps of [method@Summary.get_shown_steps], and counts the rest. For a record
- * about a child, a long text leaves out some of those steps and other lines. It always has the
- * tasks for today, the notices, any warning about the family and the reason.
+ * about a child, a long text leaves out some of those steps and other lines. Apart from repeats, it
+ * keeps the tasks for today, the notices, any warning about the family and the reason.
  *
  * Returns: (transfer full): the text, with a newline at the end of each line
  *

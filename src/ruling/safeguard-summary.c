@@ -8,6 +8,7 @@
 #include "safeguard-nick-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-summary-questions-private.h"
+#include "safeguard-safety-notice-private.h"
 #include "safeguard-summary-text-private.h"
 #include "safeguard-summary-rows-private.h"
 #include "safeguard-summary-step-private.h"
@@ -228,6 +229,9 @@ group_notices (SafeguardSummary *self, SafeguardSummaryParts *parts)
     {
       const SafeguardNoticeKind *kind = safeguard_summary_peek_notice_kind (parts, i);
 
+      if (parts->layout.repeats_reminder
+          && g_strcmp0 (kind->id, SAFEGUARD_NOTICE_DANGER_REMINDER) == 0)
+        parts->layout.repeated_notice = parts->notices->pdata[i];
       if (kind->caveat == NULL)
         *(kind->is_about_safety ? safety++ : others++) = parts->notices->pdata[i];
       else if (*kind->caveat != '\0' && !g_strv_contains (caveats, kind->caveat))

@@ -97,7 +97,7 @@ class Numbers(RecordTest):
         return re.search(r'\[(\d+)\] ' + re.escape(step['do']), shown)[1], step['checklist_id']
 
     def test_a_school_records_its_tasks(self):
-        self.new('concern', 'facts record-keeper=teacher abuse=yes immediate-danger=no')
+        self.new('concern', 'facts record-keeper=teacher neglect=yes immediate-danger=no')
         likely, others = self.text('add', 'r.json', '--list', '--explain').split('Other events')
         self.assertEqual(self.text('add', 'r.json', '--list').splitlines()[:-1], likely.rstrip().splitlines())
         self.assertEqual(['referral-sent' in likely, 'core-group-held' in likely, 'core-group-held' in others],
@@ -115,7 +115,7 @@ class Numbers(RecordTest):
                           ('step-done', step, None)])
 
     def test_advice_is_offered_until_it_is_recorded(self):
-        self.new('concern', 'facts reporter=teacher abuse=yes immediate-danger=no')
+        self.new('concern', 'facts reporter=teacher neglect=yes immediate-danger=no')
         self.assertIn('tell-lead@e1', self.text('add', 'r.json', 'step-done', '--list'))
         self.add('step-done step=tell-lead@e1')
         states = {item['id']: item['state'] for item in self.answer('show', 'r.json', '--checklist')['checklist']}

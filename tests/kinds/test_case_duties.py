@@ -76,7 +76,7 @@ class Referrer(unittest.TestCase):
             people |= {item.who for item in case.add('referral-sent').tasks.values()}
             self.assertTrue(people)
             for who in people:
-                self.assertNotRegex(who, "^(children's social care|social worker|the council|the local authority)", sign)
+                self.assertNotRegex(who, "^(children's social care|social worker|the (council|local authority))", sign)
 
     def test_a_challenge_names_the_areas_own_stages(self):
         case = Case('safeguarding-lead', safeguard.Area.open('leeds', now=NOW), neglect=True)
@@ -291,6 +291,15 @@ class Sources(unittest.TestCase):
 
 
 class Lasting(unittest.TestCase):
+    def test_accepting_a_referral_does_not_answer_a_serious_note(self):
+        case = Case().add('referral-received').add('note', text='He said that his dad hit him with a belt last night.')
+        self.assertIn('check-note', case.add('referral-decided').tasks)
+
+    def test_a_teacher_who_refers_suspected_harm_still_tells_the_lead(self):
+        case = Case('teacher', abuse=True).add('referral-sent')
+        self.assertEqual(list(case.add('step-done', step=case.tasks['tell-lead'].id).tasks), ['chase-referral'])
+        self.assertNotIn('tell-lead', case.shown)
+
     def test_dropping_an_assessment_with_the_child_unseen_needs_a_manager(self):
         self.assertIn('manager-review', assessed(neglect=True).on('2025-03-20').add('case-closed').tasks)
         self.assertIn('manager-review', assessed(neglect=True).add('assessment-started', 'no-further-action').tasks)

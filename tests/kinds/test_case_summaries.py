@@ -53,7 +53,8 @@ class Length(unittest.TestCase):
             for member in 'rule', 'family', 'caveat':
                 if summary[member]:
                     self.assertEqual(summary[member] not in str(result.summary), member in paths)
-            printed = [n for n, step in enumerate(summary['steps']) if not step.get('hidden') and f'steps/{n}' not in paths]
+            printed = [n for n, step in enumerate(summary['steps'])
+                       if not step.get('hidden') and f'steps/{n}' not in paths]
             self.assertEqual(str(result.summary).count('\n  then '), len(printed[1:]))
         self.assertGreater(n_paths, 0)
 
@@ -77,7 +78,7 @@ class Length(unittest.TestCase):
 
 class Reasons(unittest.TestCase):
     def test_why_has_the_date_of_the_report(self):
-        case = Case('teacher').on('2025-03-05').add('facts', neglect=True).on('2025-03-10')
+        case = Case('teacher', young_carer=True).on('2025-03-05').add('facts', neglect=True).on('2025-03-10')
         self.assertIn('on Wed 5 Mar 2025', case.result.summary.why)
         self.assertIn('Wed 5 Mar 2025 and Mon 10 Mar 2025', case.add('facts', sexual_abuse=True).result.summary.why)
 

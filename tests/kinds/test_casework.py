@@ -218,6 +218,7 @@ class Schools(unittest.TestCase):
         case = Case(keeper='teacher', abuse=True)
         case.add('referral-sent')
         self.assertIn('tell-lead@e1', [item.id for item in case.result.checklist])
+        case.add('step-done', step='tell-lead@e1')
         case.add('referral-decided')
         self.assertEqual({item.state for item in case.result.checklist}, {'done', 'later'})
 

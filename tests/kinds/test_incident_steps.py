@@ -50,7 +50,8 @@ class HarmUnderReview(unittest.TestCase):
                      'On the night of the incident she was found unresponsive.'):
             with self.subTest(text):
                 self.assertEqual(find(self.receive(text), 'check-for-danger@e6').state, 'not-needed')
-                self.assertEqual(self.receive(text).summary.safety_notices,
+                earlier = 'information-received', '2026-05-20', {'by': 'school', 'summary': text}
+                self.assertEqual(self.receive('Known to us.', (*PROTECTED, earlier)).summary.safety_notices,
                                  self.receive('Known to us.').summary.safety_notices)
                 for result in self.receive(text), self.write(text):
                     self.assertIn(result.summary.urgency, ('by', 'today'))
@@ -94,7 +95,7 @@ class HarmUnderReview(unittest.TestCase):
 
     def test_a_check_has_one_notice_and_a_short_summary(self):
         for result in self.write('He was stabbed last night.'), self.receive('He was stabbed last night.'):
-            self.assertEqual(len(result.summary.safety_notices), 1)
+            self.assertEqual(sum(notice in str(result.summary) for notice in result.summary.safety_notices), 1)
             self.assertLessEqual(len(str(result.summary).split()), 160)
 
     def test_other_harm_in_a_return_is_checked_if_it_has_a_later_date(self):

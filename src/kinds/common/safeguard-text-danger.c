@@ -194,16 +194,16 @@ safeguard_text_danger_is_described (const SafeguardContext *context)
   return FALSE;
 }
 
-/* If @is_headline, the summary already says to call 999 for it. */
-static void
-add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts, gboolean is_headline)
+void
+safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
 {
   g_autoptr (GPtrArray) events = list_events (context);
 
   if (parts->danger && !parts->provisional)
     return;
 
-  /* A review lasts for months, so its notice ends with the check. */
+  /* A review lasts for months, so its notice ends with the check. If no check is needed, it ends
+   * with the next entry. */
   g_autoptr (GHashTable) unanswered
       = context->incident_day != 0 ? safeguard_text_danger_find_unanswered (context) : NULL;
 
@@ -213,7 +213,8 @@ add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts, gbool
 
       if (field == NULL
           || (unanswered != NULL && !g_hash_table_contains (unanswered, events->pdata[i]))
-          || is_under_review (context, events->pdata[i]))
+          || (is_under_review (context, events->pdata[i])
+              && (i + 1 < events->len || get_plain_field (events->pdata[i]) == NULL)))
         continue;
 
       g_autofree char *day
@@ -222,21 +223,14 @@ add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts, gbool
       g_autofree char *place = is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE)
                                    ? NULL
                                    : g_strdup_printf (", in its '%s' field", field);
-      g_autofree char *notice
-          = g_strdup_printf ("%s dated %s may describe immediate danger%s.%s",
-                             place != NULL ? "An entry" : "A note", day, place != NULL ? place : "",
-                             is_headline ? "" : " If a child is in danger now, call 999.");
+      g_autofree char *notice = g_strdup_printf (
+          "%s dated %s may describe immediate danger%s. If a child is in danger now, call 999.",
+          place != NULL ? "An entry" : "A note", day, place != NULL ? place : "");
 
-      safeguard_summary_remove_notice (parts, SAFEGUARD_NOTICE_DANGER_REMINDER);
+      parts->layout.repeats_reminder = TRUE;
       safeguard_summary_put_safety_notice_first (parts, notice);
       return;
     }
-}
-
-void
-safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
-{
-  add_notice (context, parts, FALSE);
 }
 
 /* An event, with the stored positions at which it got its answer and its words about danger.
@@ -534,5 +528,5 @@ safeguard_text_danger_propose (const SafeguardContext *context,
         }
       safeguard_plan_add (plan, &parts);
     }
-  add_notice (context, &plan->answer, is_asked && plan->result->kind->is_about_child);
+  safeguard_text_danger_add_notice (context, &plan->answer);
 }

@@ -229,18 +229,33 @@ safeguard_concern_shows_clock (const SafeguardCaseTask *task)
                                  task->entry->type));
 }
 
-static void
-add_date (const SafeguardWorry *worry, SafeguardConcernHistory *history)
+/* The reason names any signs of harm, and otherwise the needs. An old emergency gets its date in a
+ * notice. */
+static SafeguardReportDates
+find_dates (const GPtrArray *worries, gboolean of_notes)
 {
-  SafeguardReportDates *dates
-      = worry->details.notes != NULL ? &history->of_notes : &history->of_signs;
+  SafeguardReportDates dates = {0};
+  SafeguardSeverity highest = SAFEGUARD_SEVERITY_NONE;
 
-  if (worry->report.meaning.severity == SAFEGUARD_SEVERITY_NONE
-      || safeguard_worry_is (worry, SAFEGUARD_REPORT_FROM_JUDGEMENT))
-    return;
-  dates->last = worry->entry->entry.at.day;
-  if (dates->first == 0)
-    dates->first = dates->last;
+  for (guint i = 0; i < worries->len; i++)
+    {
+      const SafeguardWorry *worry = worries->pdata[i];
+      SafeguardSeverity severity
+          = MIN (worry->report.meaning.severity, SAFEGUARD_SEVERITY_POSSIBLE_HARM);
+
+      if ((worry->details.notes != NULL) != of_notes || severity == SAFEGUARD_SEVERITY_NONE
+          || severity < highest || worry->is_combined
+          || safeguard_worry_is (worry, SAFEGUARD_REPORT_FROM_JUDGEMENT))
+        continue;
+      if (safeguard_worry_is (worry, SAFEGUARD_REPORT_EMERGENCY))
+        return (SafeguardReportDates){0};
+      dates.last = worry->entry->entry.at.day;
+      if (severity > highest)
+        dates.first = dates.last;
+      highest = severity;
+    }
+
+  return dates;
 }
 
 static SafeguardLevelRuling *
@@ -254,6 +269,11 @@ assess (const SafeguardConcernFile *file, const GPtrArray *worries, gboolean has
   SafeguardConcernHistory history = {covers, is_danger_over, &decisions, file->is_referred};
   gboolean needs_enquiry = FALSE;
 
+  if (!safeguard_area_is_for_request (file->result->context.area))
+    {
+      history.of_signs = find_dates (worries, FALSE);
+      history.of_notes = find_dates (worries, TRUE);
+    }
   fill_facts (file, worries, record->facts);
   if (has_lasting)
     safeguard_concern_add_lasting (file, record->facts, G_MAXUINT);
@@ -270,8 +290,6 @@ assess (const SafeguardConcernFile *file, const GPtrArray *worries, gboolean has
         add_judgement (file, worry->entry, concern, &decisions);
       else if (worry->report.meaning.severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM)
         history.reported = worry->entry->entry.at.day;
-      if (!safeguard_area_is_for_request (file->result->context.area))
-        add_date (worry, &history);
       if (worry->seen != NULL)
         g_array_append_vals (seen, worry->seen->data, worry->seen->len);
       if (unread == NULL && worry->details.is_unclear)

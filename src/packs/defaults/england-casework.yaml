@@ -253,6 +253,7 @@ casework:
     assessment-under-way: {from: [assessment-started], until: [referral-received]}
     seen-since-report: {from: [child-seen], until: [{reports: early-help}]}
     newly-on-plan: {from: [{opened: protection-plan}], months: 12}
+    challenged: {from: [{done: challenge-decision}], until: [referral-sent, approach, taken-up, early-help-began, case-closed]}
     newly-fostered: {from: [{opened: private-fostering}], until: [private-fostering-a-year-old], months: 12}
     settled: {from: [lasting-placement-a-year-old], until: [placement-made, {closed: care}]}
     away: {from: [transferred-out], until: [moved-in, referral-received]}
@@ -553,6 +554,9 @@ casework:
     conference-report:
       when: [[waits, {in: conference}, {not: {in: enquiry}}]]
       says: If a conference is called, send your agency's report beforehand, and attend.
+    follow-up-challenge:
+      when: [{is: challenged}]
+      says: If you challenged the decision, keep escalating until it is resolved. Record any new decision here.
     request-conference:
       when: [[waits, {is: no-conference}]]
       says: If you still have serious concerns, you can ask children's social care to hold a conference, and escalate if they refuse.
@@ -561,7 +565,7 @@ casework:
       says: The child has moved. Tell the council for the area where they are now about this report.
       safety: true
 
-  # These steps of a first answer need no tick. Each is shown while its condition holds.
+  # These steps of a first answer need no tick. Each is shown while its condition holds, unless a step makes it a task.
   advice:
     tell-lead:
       - [{not: {is: talked-over}}, {any: [{not: {open: second-opinion}}, {not: {level: early-help}}, {unanswered: possible-harm}]},
@@ -594,6 +598,10 @@ casework:
         - [{any: [investigated, judged, imported-later]}, part-of-response]
         - [decided-by-name, {any: [part-of-response, from-note]}]
         - [closed-down, answered, {not: outlasts-closure}]
+    # A manager would chase this for suspected harm. For anything less it is advice.
+    tell-lead:
+      for: [[asked, confirmed, {level: suspected-harm}, {none: [held, with-social-care, emergency]}]]
+      ended-by: [withdrawn, {record-keeper: safeguarding-lead}, {reporter: safeguarding-lead}, approach, taken-up, judged, imported, closure]
     # An enquiry finds this out.
     ask-about-absence: {for: [[asked, usable]], ended-by: [{any: *no-longer-needed}, [{opened: enquiry}, {not: waits}]]}
     # This protects the victim, so an enquiry about the child does not replace it.
@@ -780,7 +788,8 @@ casework:
       act: report-decided
       tick: true
       done-by: [[revised, {not: unchecked}], decided-by-name]
-      ended-by: [investigated, [signs-of-harm-decided, judged], [judged, passed-on], referral-answered, imported-later, ruled-out]
+      ended-by: [investigated, [signs-of-harm-decided, judged], [judged, passed-on], imported-later, ruled-out,
+                 [referral-answered, {not: {level: suspected-harm}}]]
       advice:
         pass-on: *pass-on
         household: {when: [[held, {none: [emergency, {in: enquiry}, {open: strategy-discussion}, {open: decide-on-harm}]}]], do: *say-household}
@@ -1181,7 +1190,7 @@ casework:
         prepare:
           when: [{in: enquiry}]
           do: "Decide whether a child protection conference is needed, and record your reasons."
-          headline: "Complete the enquiry. If a child protection conference is needed, hold it {by}."
+          headline: "If the enquiry shows that a child protection conference is needed, hold it {by}"
           cite: *no-harm
         reports:
           when: [{not: {in: enquiry}}]
