@@ -98,8 +98,50 @@ class IndicatorsForANote(unittest.TestCase):
     def test_they_dismiss_a_hint_of_harm(self):
         self.assert_referred(self.record(note='n'), False)
 
-    def test_other_indicators_do_not(self):
-        self.assert_referred(self.record())
+    def form(self, entries, text=SOUNDS_SERIOUS):
+        chosen = {'indicators': ['education/often-absent']}
+        events = {
+            'n': ('note', {'text': text}), 'other-note': ('note', {'text': 'He was late.'}),
+            'o': ('observed', chosen), 'other': ('observed', chosen), 'older': ('observed', {**chosen, 'at': '2026-12-08'}),
+            'colleague': ('observed', {**chosen, 'recorded-by': 'Nurse'}),
+            'facts': ('facts', {'age': 8}), 'consent': ('referral-details', {'consent': 'given'}),
+        }
+        record = AREA.create('concern')
+        record.add('facts', age=8, reporter='teacher')
+        for name in entries.split():
+            record.add(events[name][0], {**events[name][1], 'id': name})
+        return record
+
+    def test_one_form_needs_no_link(self):
+        for entries in 'n o', 'o n', 'n facts o', 'o facts n', 'other-note other n o', 'other other-note o n':
+            with self.subTest(entries):
+                record = self.form(entries)
+                self.assert_referred(record, False)
+                self.assertIn('second-opinion@n', [item.id for item in record.evaluate().checklist if item.state == 'due'])
+                record.retract('o', 'Wrong child')
+                self.assert_referred(record)
+                self.assert_referred(self.form(entries, 'He said his dad hit him with a belt.'))
+                self.assertTrue(self.form(entries, 'He is not breathing.').evaluate().summary.danger)
+
+    def test_separate_forms_lower_nothing(self):
+        for entries in 'n older', 'older n', 'n colleague', 'n consent o', 'other-note o n', 'n other-note o':
+            with self.subTest(entries):
+                self.assert_referred(self.form(entries))
+
+    def test_changes_do_not_give_indicators_to_other_words(self):
+        for entries in 'other-note o n', 'n other-note o':
+            record = self.form(entries)
+            record.retract('other-note', 'Wrong child')
+            self.assert_referred(record)
+        for entries in 'n o', 'o n':
+            record = self.form(entries, 'He was late.')
+            record.correct('n', 'Incomplete', text=SOUNDS_SERIOUS)
+            self.assert_referred(record)
+            record.erase('n', 'Remove a name', only_replaced=True)
+            self.assert_referred(record)
+
+    def test_nothing_fits_is_not_a_review(self):
+        self.assert_referred(self.record(indicator='nothing-fits'))
         self.assert_referred(self.record(indicator='nothing-fits', note='n'))
 
     def test_a_stated_sign_still_counts(self):

@@ -22,10 +22,12 @@ def read(name):
         return list(csv.DictReader(file, delimiter='\t', quoting=csv.QUOTE_NONE))
 
 
-def evaluate(row):
+def evaluate(row, note=None):
     record = AREA.create('concern', 'c-1')
     age = {'unborn-child': 'yes'} if row['age'] == 'unborn' else {'age': int(row['age'])}
     record.add('facts', {**age, **dict.fromkeys(row.get('yes', '').split(), 'yes')})
+    if note:
+        record.add('note', text=note)
     record.add('observed', {'indicators': row['indicators'].split()})
     return record.evaluate()
 
@@ -63,6 +65,13 @@ class TrialTest(unittest.TestCase):
         print('Right:', dict(right), 'Referred:', dict(referred))
         self.assertEqual(total, dict.fromkeys('1234', 25))
         self.assertGreaterEqual(sum(right.values()), 90)
+        self.assertEqual(referred['4'], 25)
+
+    def test_the_description_as_a_note(self):
+        referred = collections.Counter(row['level'] for row in read('indicator-levels.tsv')
+                                       if evaluate(row, row['description']).summary.action not in NOT_REFERRED)
+        print('Referred with a note:', dict(referred))
+        self.assertLessEqual(referred['1'] + referred['2'], 1)
         self.assertEqual(referred['4'], 25)
 
 

@@ -37,6 +37,7 @@ struct _SafeguardConcernEntry
   SafeguardConcernEntry *reviews; /* the note that it reviews, or NULL */
   SafeguardWorry *worries, *of_note;
   gboolean is_first, follows_note;
+  gboolean has_indicators; /* it is a note, and they were on the same form */
 };
 
 /* A report, with the details that give it its meaning. */
@@ -198,6 +199,10 @@ safeguard_worry_awaits (const SafeguardConcernFile *file, const SafeguardWorry *
 
 void safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
 /* Choosing indicators for a note counts as reviewing it. */
+void safeguard_worry_class_note (SafeguardWorry *worry);
+/* Finds the notes that were entered next to indicators, as one form. */
+void safeguard_concern_pair_notes (SafeguardConcernFile *file);
+/* Applies the indicators in @entry to the note that it names, if any. */
 void safeguard_concern_class_note (SafeguardConcernFile *file, const SafeguardConcernEntry *entry);
 gboolean safeguard_worry_is_unchecked (const SafeguardWorry *worry);
 void safeguard_worry_end_noted_fact (SafeguardConcernFile *file, SafeguardWorry *worry, int fact);

@@ -155,6 +155,7 @@ add_entries (SafeguardConcernFile *self)
   for (guint i = 0; i < events->len; i++)
     add_entry (self, events->pdata[i]);
   number_converted_entries (self);
+  safeguard_concern_pair_notes (self);
   for (guint i = 0; i < events->len; i++)
     {
       SafeguardConcernEntry *entry = &self->entries[i];

@@ -139,16 +139,8 @@ safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry
 }
 
 void
-safeguard_concern_class_note (SafeguardConcernFile *file, const SafeguardConcernEntry *entry)
+safeguard_worry_class_note (SafeguardWorry *worry)
 {
-  const char *id = safeguard_event_peek_particular (entry->entry.event, SAFEGUARD_FIELD_NOTE);
-  const SafeguardConcernEntry *named = id != NULL ? g_hash_table_lookup (file->by_id, id) : NULL;
-  SafeguardWorry *worry = named != NULL ? named->of_note : NULL;
-
-  if (worry == NULL || !safeguard_case_entry_covers (&entry->entry, &worry->report)
-      || safeguard_observed_is_unmatched (entry->entry.event))
-    return;
-
   SafeguardNotes *note = worry->details.notes;
   const char *guess = safeguard_hint_get_fact (note->hint);
 
@@ -158,7 +150,71 @@ safeguard_concern_class_note (SafeguardConcernFile *file, const SafeguardConcern
       && !safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE))
     safeguard_notes_reject (note, guess);
   worry->is_reviewed = TRUE;
+}
+
+void
+safeguard_concern_class_note (SafeguardConcernFile *file, const SafeguardConcernEntry *entry)
+{
+  const char *id = safeguard_event_peek_particular (entry->entry.event, SAFEGUARD_FIELD_NOTE);
+  const SafeguardConcernEntry *named = id != NULL ? g_hash_table_lookup (file->by_id, id) : NULL;
+  SafeguardWorry *worry = named != NULL ? named->of_note : NULL;
+
+  if (worry == NULL || !safeguard_case_entry_covers (&entry->entry, &worry->report)
+      || safeguard_observed_is_unmatched (entry->entry.event))
+    return;
+  safeguard_worry_class_note (worry);
   safeguard_worry_revise (file, worry, 0, TRUE);
+}
+
+static gboolean
+is_one_form (SafeguardEvent *note, SafeguardEvent *observed)
+{
+  return safeguard_event_is_of_type (note, SAFEGUARD_EVENT_NOTE)
+         && safeguard_event_is_of_type (observed, SAFEGUARD_EVENT_OBSERVED)
+         && safeguard_event_peek_particular (observed, SAFEGUARD_FIELD_NOTE) == NULL
+         && safeguard_event_peek_moment (note)->day == safeguard_event_peek_moment (observed)->day
+         && g_strcmp0 (safeguard_event_peek_particular (note, SAFEGUARD_FIELD_RECORDED_BY),
+                       safeguard_event_peek_particular (observed, SAFEGUARD_FIELD_RECORDED_BY))
+                == 0;
+}
+
+/* Takes two entries as they were first made. Returns whether they were one form. */
+static gboolean
+pair_entries (SafeguardConcernFile *file, SafeguardEvent *note, SafeguardEvent *observed)
+{
+  if (!is_one_form (note, observed))
+    return FALSE;
+
+  SafeguardConcernEntry *written = g_hash_table_lookup (file->by_id, safeguard_event_get_id (note));
+  const SafeguardConcernEntry *chosen
+      = g_hash_table_lookup (file->by_id, safeguard_event_get_id (observed));
+
+  if (written != NULL && chosen != NULL)
+    written->has_indicators = written->entry.at.day == chosen->entry.at.day
+                              && !safeguard_observed_is_unmatched (chosen->entry.event);
+  return TRUE;
+}
+
+/* Retracted entries take part, so that their indicators do not pass to another note. */
+void
+safeguard_concern_pair_notes (SafeguardConcernFile *file)
+{
+  const GPtrArray *versions = safeguard_history_get_versions (file->result->context.history);
+  const SafeguardEntryOrder *order = safeguard_entry_order_peek (file->result);
+  SafeguardEvent *previous = NULL;
+
+  for (guint i = 0; i < versions->len; i++)
+    {
+      SafeguardEvent *event = versions->pdata[i];
+      gboolean is_correction = safeguard_entry_order_find (order, event, NULL).number != i + 1;
+
+      if (is_correction
+          || (previous != NULL
+              && (pair_entries (file, previous, event) || pair_entries (file, event, previous))))
+        previous = NULL;
+      else if (!safeguard_event_is_of_type (event, SAFEGUARD_EVENT_FACTS))
+        previous = event;
+    }
 }
 
 static gboolean

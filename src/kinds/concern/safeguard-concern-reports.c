@@ -510,6 +510,9 @@ report_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
     safeguard_concern_set_truth (worry->details.facts, file->danger, SAFEGUARD_TRUTH_ABSENT);
   worry->details.notes = entry->note;
   worry->details.is_unclear = is_unclear (file, entry);
+  /* Indicators say nothing about words that a correction has added since. */
+  if (entry->has_indicators && entry->reported == entry->entry.entered)
+    safeguard_worry_class_note (worry);
   safeguard_worry_add (file, worry);
 }
 
