@@ -82,10 +82,12 @@ ask_field (Form *self, const SafeguardFields *fields, const char *name, const ch
   if (field == NULL || !g_hash_table_add (self->asked, g_strdup (field->name)))
     return;
 
-  const char *kind = field->type == SAFEGUARD_FIELD_INTEGER  ? "number"
-                     : field->type == SAFEGUARD_FIELD_TEXT   ? "text"
-                     : field->type == SAFEGUARD_FIELD_ANSWER ? "yes-no"
-                                                             : "choice";
+  const char *kind
+      = field->type == SAFEGUARD_FIELD_INTEGER ? "number"
+        : field->type == SAFEGUARD_FIELD_TEXT  ? "text"
+        : field->type == SAFEGUARD_FIELD_ANSWER || field->type == SAFEGUARD_FIELD_BOOLEAN
+            ? "yes-no"
+            : "choice";
 
   begin_question (self, &(Question){field->name, field->title, field->description, kind,
                                     fields->type, field->name, needs});
@@ -328,10 +330,14 @@ ask_after_danger (Form *self, SafeguardResult *result, gboolean is_described)
   ask_descriptions (self, "history");
   if (safeguard_observed_find_unmatched (result) != NULL)
     {
+      g_autoptr (SafeguardFields) note
+          = result->kind->describe (&result->context, SAFEGUARD_EVENT_NOTE, NULL);
+
       begin_question (self, &(Question){"note", "What have you seen or heard?",
                                         "Use your own words. Do not include names.", "text",
                                         SAFEGUARD_EVENT_NOTE, "text", NULL});
       end_question (self);
+      ask_field (self, note, "new-concern", "note");
     }
   self->is_relevant
       = is_unsettled || (is_described && is_open_question (result, SAFEGUARD_FACT_ANY_SIGN));

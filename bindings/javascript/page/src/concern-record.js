@@ -268,7 +268,7 @@ async function build(answers, kept, reference, tools, cache) {
   const isNewRole = reporter !== '' && reporter !== kept?.reporter;
   const at = String(answers.written ?? tools.now());
   const corrected = await correctUnticked(start, listOf(answers.unticked).filter(fact => kept?.facts[fact] === 'yes'), author);
-  const noteSchema = kept && noteOf(answers) ? await once(cache, `note ${area}`, () => start.describe('note')) : null;
+  const noteSchema = noteOf(answers) ? await once(cache, `note ${area}`, () => start.describe('note')) : null;
   const noteFields = {at, ...isNewRole ? {reporter} : {}, ...answers[NEW_CONCERN] ? {[NEW_CONCERN]: answers[NEW_CONCERN]} : {}, ...author};
   const written = await unlessRejected(() => writeNote(corrected, noteOf(answers), noteFields), 'text', rejected => {
     errors.known = rejected.code === 'too-large' ? TOO_LONG : capitalised(rejected.message);
