@@ -190,7 +190,7 @@ test_bundled (void)
 
   g_assert_cmpuint (g_strv_length (names), >, 10);
   /* And the list of authorities, the model and five files of defaults. */
-  g_assert_cmpuint (g_strv_length (names) + 7, ==, g_variant_n_children (images));
+  g_assert_cmpuint (g_strv_length (names) + 9, ==, g_variant_n_children (images));
   for (guint i = 0; names[i] != NULL; i++)
     check_bundled (images, "packs", names[i]);
   check_bundled (images, "authorities", "england.yaml");

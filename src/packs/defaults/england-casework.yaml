@@ -906,7 +906,7 @@ casework:
         referrer: {when: [{open: manager-review}], do: *say-why, urgency: today, cite: *referrals}
     review-pattern:
       for: [asked]
-      urgency: [{when: [{none: [planned, investigating, {in: early-help}]}], then: next}]
+      urgency: [{when: [{not: helped}], then: next}]
       ended-by: [reviewed, case-closed, [closure, {not: held}], child-death-known]
       advice:
         escalate:
