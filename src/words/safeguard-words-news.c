@@ -10,7 +10,9 @@
 
 #define CONCERN_LIMIT (-24)
 #define INCIDENT_LIMIT 20
-#define EMERGENCY_LIMIT (-50)
+#define EMERGENCY_LIMIT (-60)
+/* Sudden illness can be an emergency without sounding like harm. It needs this many points. */
+#define DANGER_ALONE_LIMIT (-30)
 /* A phrase needs this many points if it would not be referred as a first concern. */
 #define PHRASE_LIMIT 0
 /* A longer sentence is read in overlapping parts. */
@@ -113,9 +115,10 @@ safeguard_words_find_news (const SafeguardWords *words,
 {
   Scores scores = score_note (words, found);
   gboolean is_new = may_be_new (found, triage, scores.harm);
+  int danger_limit = is_new ? EMERGENCY_LIMIT : DANGER_ALONE_LIMIT;
 
   if (triage->level == SAFEGUARD_LEADS_TO_DANGER
-      || (is_new && scores.danger > EMERGENCY_LIMIT && !triage->is_phrase))
+      || (scores.danger > danger_limit && !triage->is_phrase))
     return SAFEGUARD_NEWS_EMERGENCY;
   if (scores.harm > INCIDENT_LIMIT || (is_new && triage->level == SAFEGUARD_LEADS_TO_ENQUIRIES)
       || states_death (found))

@@ -80,9 +80,9 @@ test_held_out (void)
     const char *name;
     guint alone, among;
   } limits[] = {
-      [ROUTINE] = {"routine notes read as new", 14, 46},
+      [ROUTINE] = {"routine notes read as new", 10, 44},
       [NEW_HARM] = {"new harm missed", 2, 3},
-      [EMERGENCY] = {"emergencies missed", 5, 9},
+      [EMERGENCY] = {"emergencies missed", 0, 1},
   };
   g_autoptr (GPtrArray) routine = load_held_out (ROUTINE);
   g_autoptr (GRand) random = g_rand_new_with_seed (1);

@@ -2,6 +2,7 @@
 # What makes two of the lists anew, after a change of the others or of the notes: first
 # `ninja learn-not-slips`, which needs Debian's package wbritish, then `ninja learn-points`.
 learned_notes = files(
+  'notes/case-emergencies.txt',
   'notes/case-records.txt',
   'notes/community.txt',
   'notes/contrasts.txt',

@@ -27,7 +27,8 @@ static const struct
 {
   guint label;
   double min_worth;
-} columns[] = {{LABEL_REFER_TODAY, 170}, {LABEL_EMERGENCY, 1000}};
+  double yes_weight; /* emergencies are few, and missing one costs the most */
+} columns[] = {{LABEL_REFER_TODAY, 170, 1}, {LABEL_EMERGENCY, 800, 4}};
 
 #define N_NEWS_COLUMNS G_N_ELEMENTS (columns)
 
@@ -175,8 +176,9 @@ learn_example (Lesson *self, const Example *example, guint column, gboolean is_y
 
   double slope = 1 / sqrt (1 + G_PI / 8 * noise * squares);
   double chance = 1 / (1 + exp (-slope * (always->value + example->scale * sum)));
-  double error = example->weight * (chance - is_yes);
-  double penalty = example->weight * chance * (1 - chance) * slope * noise;
+  double cost = example->weight * (is_yes ? columns[column].yes_weight : 1);
+  double error = cost * (chance - is_yes);
+  double penalty = cost * chance * (1 - chance) * slope * noise;
 
   move_weight (always, error);
   for (guint i = 0; i < example->signs->len; i++)

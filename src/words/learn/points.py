@@ -22,8 +22,10 @@ Points = dict[str, tuple[int, ...]]
 LINE = re.compile(r'([0-6]) \| ([0-6]) \| ([-nv?]) \| ([-apf?]) \| [^|]+ \| (.+)')
 # How much each file counts in each command of LEARN. The short notes are many, but are less like real notes.
 WEIGHTS: dict[str, dict[str, float]] = {
-    'points': {'short.txt': 0.4, 'indicators.txt': 1.5, 'open-cases.txt': 0, 'case-records.txt': 0, 'others': 1},
-    'news': {'short.txt': 0.2, 'indicators.txt': 0.2, 'open-cases.txt': 2, 'case-records.txt': 3, 'others': 0.5},
+    'points': {'short.txt': 0.4, 'indicators.txt': 1.5, 'open-cases.txt': 0, 'case-records.txt': 0,
+               'case-emergencies.txt': 0, 'others': 1},
+    'news': {'short.txt': 0.2, 'indicators.txt': 0.2, 'open-cases.txt': 2, 'case-records.txt': 3,
+             'case-emergencies.txt': 3, 'others': 0.5},
 }
 # Another processor may round differently.
 TOLERANCE = 2
