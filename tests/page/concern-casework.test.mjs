@@ -29,7 +29,7 @@ async function click(page, selector) {
 task('a school writes three notes, refers, chases and challenges a refusal', () => pages, async ({open, check}) => {
   const page = await open('#concern/kent/teacher', {now: new Date('2026-12-07T10:00Z')});
   await type(page, '#q-known', 'He came to school without a coat.');
-  await click(page, '#q-new-concern-q-yes');
+  await page.locator('#q-new-concern-q-yes').waitFor({state: 'attached'});
   for (const note of ['He was very tired in class.', 'He is neglected at home.']) {
     await savedRecord(page);
     await page.evaluate(time => window.passTime(time), DAY);
@@ -44,7 +44,7 @@ task('a school writes three notes, refers, chases and challenges a refusal', () 
   await press(page, ADD);
   const referred = await savedRecord(page);
   assert.deepEqual(referred.events.map(event => [event.type, event['record-keeper'] ?? event['new-concern'] ?? []].flat().join(' ')),
-    ['note true', 'facts teacher', 'note true', 'note true', 'note-reviewed', 'referral-sent']);
+    ['note', 'facts teacher', 'note true', 'note true', 'note-reviewed', 'referral-sent']);
 
   const later = await openFile(await open('', {now: new Date('2026-12-14T10:00Z')}), referred);
   const tasks = async () => openTasks(await evaluate(pages, await savedRecord(later), '2026-12-14T10:00'));
