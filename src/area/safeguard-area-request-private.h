@@ -29,6 +29,3 @@ gboolean safeguard_area_record_import_event (SafeguardAreaRecord *self,
  * counts. The result's own time has no day. (transfer full) */
 SafeguardResult *
 safeguard_area_record_evaluate_untimed (SafeguardAreaRecord *self, gint64 known, GError **error);
-
-/* Whether it was opened to answer one request, so that its records are not kept. */
-gboolean safeguard_area_is_for_request (SafeguardArea *self);

@@ -202,12 +202,6 @@ safeguard_area_set_not_understood (SafeguardArea *self, GPtrArray *texts)
   self->not_understood = g_ptr_array_ref (texts);
 }
 
-gboolean
-safeguard_area_is_for_request (SafeguardArea *self)
-{
-  return self->has_one_policy;
-}
-
 const GPtrArray *
 safeguard_area_peek_not_understood (SafeguardArea *self)
 {

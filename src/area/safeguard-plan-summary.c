@@ -4,7 +4,6 @@
 
 #include <string.h>
 
-#include "safeguard-area-request-private.h"
 #include "safeguard-calendar-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-policy-private.h"
@@ -287,8 +286,7 @@ safeguard_plan_summarise (const SafeguardPlan *self, SafeguardSummaryParts *summ
       first = first != NULL ? first : item;
       summary->action = MAX (summary->action, item->action);
     }
-  summary->layout.is_short = self->result->kind->is_about_child && !summary->danger
-                             && !safeguard_area_is_for_request (self->result->context.area);
+  summary->layout.is_short = self->result->kind->is_about_child && !summary->danger;
   if (summary->danger && !summary->provisional)
     date_danger (self, first, summary);
   if (has_hidden_overdue_item (self))

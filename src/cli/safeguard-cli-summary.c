@@ -145,7 +145,7 @@ print_questions (JsonObject *answer, gboolean is_tight, SafeguardPage *page)
       JsonObject *question = safeguard_json_element (summary, "questions", i);
       const char *fact = safeguard_json_text (question, "fact");
 
-      if (is_suggested (answer, fact) || is_element_left_out (summary, "questions", i, page)
+      if (is_suggested (answer, fact) || is_left_out (summary, "questions", page)
           || (fact != NULL && g_strcmp0 (fact, safeguard_cli_find_hinted (answer)) == 0))
         continue;
       if (n == 0 && !is_tight && page->text->len > 0)
@@ -178,7 +178,8 @@ print_body (JsonObject *answer, gboolean is_tight, SafeguardPage *page)
     safeguard_cli_print_notices (summary, "other_notices", page);
   else
     for (guint i = 0; i < safeguard_json_length (summary, "other_notices"); i++)
-      print_field (page, is_tight, "note", get_notice (summary, "other_notices", i));
+      if (!is_element_left_out (summary, "other_notices", i, page))
+        print_field (page, is_tight, "note", get_notice (summary, "other_notices", i));
   for (guint i = 0; i < safeguard_json_length (summary, "rows"); i++)
     if (!json_object_has_member (safeguard_json_element (summary, "rows", i), "hidden")
         && !is_element_left_out (summary, "rows", i, page))

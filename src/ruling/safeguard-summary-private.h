@@ -14,8 +14,8 @@ typedef struct
   gboolean is_short; /* otherwise it leaves out nothing */
   gboolean headline_has_step, headline_has_time;
   gboolean is_under_way;       /* the level and the first questions are settled */
-  gboolean repeats_reminder;   /* another notice also says when to call 999 */
-  const char *repeated_notice; /* that reminder, once the summary is made */
+  const char *repeated_id;     /* of a notice that another line repeats; a static string or NULL */
+  const char *repeated_notice; /* that notice, once the summary is made */
 } SafeguardTextLayout;
 
 /* A module fills this in, and the base class adds the common parts. Strings are owned, and may be

@@ -7,5 +7,6 @@
 const char *safeguard_summary_peek_reason (SafeguardSummary *self);
 const SafeguardTextLayout *safeguard_summary_peek_layout (SafeguardSummary *self);
 
-/* Writes the member "left_out", so that a program can print the same text from JSON. */
+/* Writes the member "left_out", so that a program that prints the JSON can leave out the same
+ * lines. */
 void safeguard_summary_write_left_out (SafeguardSummary *self, SafeguardJson *json);

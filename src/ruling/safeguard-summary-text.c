@@ -20,8 +20,7 @@ typedef enum
   WORTH_NOTHING,
   WORTH_BACKGROUND,
   WORTH_LATER_STEP,
-  WORTH_QUESTION, /* the first of the details */
-  WORTH_ROW,
+  WORTH_ROW, /* the first of the details */
   WORTH_STEP,
   WORTH_FAMILY,
   WORTH_SOURCE,
@@ -34,7 +33,6 @@ typedef enum
   LINE_PLAIN,
   LINE_STEP,
   LINE_MORE_STEPS,
-  LINE_QUESTION,
 } LineKind;
 
 typedef struct
@@ -52,7 +50,7 @@ typedef struct
 {
   GArray *lines;
   GPtrArray *strings;
-  guint n_words, n_more_steps, n_questions;
+  guint n_words, n_more_steps;
 } Page;
 
 static void
@@ -92,7 +90,6 @@ add (Page *page, Line line)
     return;
   line.n_words = count_words (line.label) + count_words (line.text);
   page->n_words += line.n_words;
-  page->n_questions += line.kind == LINE_QUESTION;
   g_array_append_val (page->lines, line);
 }
 
@@ -174,21 +171,18 @@ add_steps (Page *page, SafeguardSummary *summary)
 }
 
 static void
-add_safety_notices (Page *page, SafeguardSummary *summary)
+add_notices (Page *page,
+             const char *member,
+             const char *label,
+             const char *const *notices,
+             const char *repeated)
 {
-  const char *const *notices = safeguard_summary_get_safety_notices (summary);
-  const char *repeated = safeguard_summary_peek_layout (summary)->repeated_notice;
-
   for (guint i = 0; notices[i] != NULL; i++)
-    add (page, (Line){NULL, notices[i], notices[i] == repeated ? WORTH_NOTHING : WORTH_KEEPING,
-                      keep (page, g_strdup_printf ("safety_notices/%u", i))});
-}
-
-static void
-add_notices (Page *page, const char *label, const char *const *notices)
-{
-  for (; *notices != NULL; notices++)
-    add (page, (Line){label, *notices, WORTH_KEEPING});
+    if (notices[i] == repeated)
+      add (page, (Line){label, repeated, WORTH_NOTHING,
+                        keep (page, g_strdup_printf ("%s/%u", member, i))});
+    else
+      add (page, (Line){label, notices[i], WORTH_KEEPING});
 }
 
 static void
@@ -226,25 +220,12 @@ add_reasons (Page *page, SafeguardSummary *summary)
                     is_under_way ? WORTH_BACKGROUND : WORTH_SOURCE, "caveat"});
 }
 
-static void
-add_questions (Page *page, SafeguardSummary *summary)
-{
-  const GPtrArray *questions = safeguard_list_peek_all (safeguard_summary_get_questions (summary));
-  Worth worth
-      = safeguard_summary_peek_layout (summary)->is_under_way ? WORTH_NOTHING : WORTH_QUESTION;
-
-  for (guint i = 0; i < questions->len; i++)
-    add (page, (Line){"?", safeguard_question_get_ask (questions->pdata[i]), worth,
-                      keep (page, g_strdup_printf ("questions/%u", i)), LINE_QUESTION});
-}
-
 /* --- leaving lines out */
 
 static guint
 measure (const Page *page)
 {
-  return page->n_words + (page->n_more_steps > 0 ? count_words ("and " MORE_STEPS) : 0)
-         + (page->n_questions > 0 ? count_words (QUESTIONS) : 0);
+  return page->n_words + (page->n_more_steps > 0 ? count_words ("and " MORE_STEPS) : 0);
 }
 
 static void
@@ -252,7 +233,7 @@ shorten (Page *page)
 {
   for (Worth worth = WORTH_NOTHING; worth < WORTH_KEEPING; worth++)
     {
-      guint limit = worth == WORTH_NOTHING ? 0 : worth < WORTH_QUESTION ? USUAL_WORDS : MAX_WORDS;
+      guint limit = worth == WORTH_NOTHING ? 0 : worth < WORTH_ROW ? USUAL_WORDS : MAX_WORDS;
 
       for (guint i = page->lines->len; i-- > 0 && measure (page) > limit;)
         {
@@ -263,7 +244,6 @@ shorten (Page *page)
           line->is_left_out = TRUE;
           page->n_words -= line->n_words;
           page->n_more_steps += line->kind == LINE_STEP;
-          page->n_questions -= line->kind == LINE_QUESTION;
         }
     }
 }
@@ -272,15 +252,17 @@ static Page
 lay_out (SafeguardSummary *summary)
 {
   Page page = {g_array_new (FALSE, FALSE, sizeof (Line)), g_ptr_array_new_with_free_func (g_free)};
+  const char *repeated = safeguard_summary_peek_layout (summary)->repeated_notice;
   gboolean has_steps = g_list_model_get_n_items (safeguard_summary_get_steps (summary)) > 0;
 
   add (&page, (Line){NULL, safeguard_summary_get_headline (summary), WORTH_KEEPING});
-  add_safety_notices (&page, summary);
+  add_notices (&page, "safety_notices", NULL, safeguard_summary_get_safety_notices (summary),
+               repeated);
   add_steps (&page, summary);
-  add_notices (&page, has_steps ? "note" : NULL, safeguard_summary_get_other_notices (summary));
+  add_notices (&page, "other_notices", has_steps ? "note" : NULL,
+               safeguard_summary_get_other_notices (summary), repeated);
   add_rows (&page, summary);
   add_reasons (&page, summary);
-  add_questions (&page, summary);
   if (safeguard_summary_peek_layout (summary)->is_short)
     shorten (&page);
 
@@ -298,7 +280,35 @@ safeguard_summary_write_left_out (SafeguardSummary *self, SafeguardJson *json)
   for (guint i = 0; i < page.lines->len; i++)
     if (g_array_index (page.lines, Line, i).is_left_out)
       safeguard_json_put_text (json, g_array_index (page.lines, Line, i).path);
+  if (safeguard_summary_peek_layout (self)->is_under_way)
+    safeguard_json_put_text (json, "questions");
   safeguard_json_end_array (json);
+}
+
+/* A short summary has as many questions as fit after its @n_words. */
+static void
+append_questions (GString *text, SafeguardSummary *summary, guint n_words)
+{
+  const SafeguardTextLayout *layout = safeguard_summary_peek_layout (summary);
+
+  if (layout->is_short && layout->is_under_way)
+    return;
+
+  const GPtrArray *questions = safeguard_list_peek_all (safeguard_summary_get_questions (summary));
+
+  n_words += count_words (QUESTIONS);
+  for (guint i = 0; i < questions->len; i++)
+    {
+      const char *ask = safeguard_question_get_ask (questions->pdata[i]);
+
+      n_words += 1 + count_words (ask);
+      if (layout->is_short && n_words > MAX_WORDS)
+        return;
+      if (i == 0)
+        g_string_append (text, "\n" QUESTIONS "\n");
+      if (ask != NULL)
+        g_string_append_printf (text, "  ? %s\n", ask);
+    }
 }
 
 /**
@@ -324,7 +334,6 @@ safeguard_summary_to_text (SafeguardSummary *self)
 
   g_auto (Page) page = lay_out (self);
   GString *text = g_string_new (NULL);
-  guint n_asked = 0;
 
   for (guint i = 0; i < page.lines->len; i++)
     {
@@ -335,12 +344,11 @@ safeguard_summary_to_text (SafeguardSummary *self)
       if (line->kind == LINE_MORE_STEPS)
         g_string_append_printf (text, "  %-*s" MORE_STEPS, WIDTH, "and", page.n_more_steps,
                                 page.n_more_steps == 1 ? "step" : "steps");
-      else if (line->kind == LINE_QUESTION)
-        g_string_append (text, n_asked++ == 0 ? "\n" QUESTIONS "\n  ? " : "  ? ");
       else if (line->label != NULL)
         g_string_append_printf (text, "  %-*s", WIDTH, line->label);
       g_string_append_c (g_string_append (text, line->text), '\n');
     }
+  append_questions (text, self, measure (&page));
 
   return g_string_free (text, FALSE);
 }

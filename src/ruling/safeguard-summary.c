@@ -8,7 +8,6 @@
 #include "safeguard-nick-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-summary-questions-private.h"
-#include "safeguard-safety-notice-private.h"
 #include "safeguard-summary-text-private.h"
 #include "safeguard-summary-rows-private.h"
 #include "safeguard-summary-step-private.h"
@@ -229,8 +228,7 @@ group_notices (SafeguardSummary *self, SafeguardSummaryParts *parts)
     {
       const SafeguardNoticeKind *kind = safeguard_summary_peek_notice_kind (parts, i);
 
-      if (parts->layout.repeats_reminder
-          && g_strcmp0 (kind->id, SAFEGUARD_NOTICE_DANGER_REMINDER) == 0)
+      if (kind->id != NULL && g_strcmp0 (kind->id, parts->layout.repeated_id) == 0)
         parts->layout.repeated_notice = parts->notices->pdata[i];
       if (kind->caveat == NULL)
         *(kind->is_about_safety ? safety++ : others++) = parts->notices->pdata[i];

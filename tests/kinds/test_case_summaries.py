@@ -41,7 +41,10 @@ class Length(unittest.TestCase):
             if any(items[step.checklist_id].act == 'strategy-discussion' for step in urgent):
                 urgent = [step for step in urgent if not step.checklist_id.startswith('decide-')]
             warnings = [summary.family] if summary.tell_family in ('not-first', 'victim-only') else []
-            for text in (*(step.act for step in urgent), *summary.safety_notices, *summary.other_notices, *warnings):
+            # The step that rules out harm also says to tell children's social care.
+            is_repeated = any(name.startswith('rule-out-harm') for name in items)
+            notices = [text for text in summary.other_notices if not (is_repeated and 'Still worried' in text)]
+            for text in (*(step.act for step in urgent), *summary.safety_notices, *notices, *warnings):
                 self.assertIn(text, str(summary))
 
     def test_json_names_what_is_left_out(self):

@@ -189,7 +189,7 @@ test_bundled (void)
       safeguard_packs_get_resource (), "/org/safeguard/packs", G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
 
   g_assert_cmpuint (g_strv_length (names), >, 10);
-  /* And the list of authorities, the model and five files of defaults. */
+  /* And the list of authorities, the model and seven files of defaults. */
   g_assert_cmpuint (g_strv_length (names) + 9, ==, g_variant_n_children (images));
   for (guint i = 0; names[i] != NULL; i++)
     check_bundled (images, "packs", names[i]);

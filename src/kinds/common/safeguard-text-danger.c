@@ -227,7 +227,7 @@ safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSumm
           "%s dated %s may describe immediate danger%s. If a child is in danger now, call 999.",
           place != NULL ? "An entry" : "A note", day, place != NULL ? place : "");
 
-      parts->layout.repeats_reminder = TRUE;
+      parts->layout.repeated_id = SAFEGUARD_NOTICE_DANGER_REMINDER;
       safeguard_summary_put_safety_notice_first (parts, notice);
       return;
     }

@@ -229,10 +229,20 @@ safeguard_concern_shows_clock (const SafeguardCaseTask *task)
                                  task->entry->type));
 }
 
+/* A converted file has one date for everything, which may not be when a sign was reported. */
+static gboolean
+has_own_date (const SafeguardConcernFile *file, SafeguardEvent *event)
+{
+  return event != NULL
+         && safeguard_entry_order_find (safeguard_entry_order_peek (file->result), event, NULL)
+                    .recorded
+                != G_MININT64;
+}
+
 /* The reason names any signs of harm, and otherwise the needs. An old emergency gets its date in a
  * notice. */
 static SafeguardReportDates
-find_dates (const GPtrArray *worries, gboolean of_notes)
+find_dates (const SafeguardConcernFile *file, const GPtrArray *worries, gboolean of_notes)
 {
   SafeguardReportDates dates = {0};
   SafeguardSeverity highest = SAFEGUARD_SEVERITY_NONE;
@@ -247,7 +257,8 @@ find_dates (const GPtrArray *worries, gboolean of_notes)
           || severity < highest || worry->is_combined
           || safeguard_worry_is (worry, SAFEGUARD_REPORT_FROM_JUDGEMENT))
         continue;
-      if (safeguard_worry_is (worry, SAFEGUARD_REPORT_EMERGENCY))
+      if (safeguard_worry_is (worry, SAFEGUARD_REPORT_EMERGENCY)
+          || !has_own_date (file, worry->entry->entry.event))
         return (SafeguardReportDates){0};
       dates.last = worry->entry->entry.at.day;
       if (severity > highest)
@@ -269,11 +280,8 @@ assess (const SafeguardConcernFile *file, const GPtrArray *worries, gboolean has
   SafeguardConcernHistory history = {covers, is_danger_over, &decisions, file->is_referred};
   gboolean needs_enquiry = FALSE;
 
-  if (!safeguard_area_is_for_request (file->result->context.area))
-    {
-      history.of_signs = find_dates (worries, FALSE);
-      history.of_notes = find_dates (worries, TRUE);
-    }
+  history.of_signs = find_dates (file, worries, FALSE);
+  history.of_notes = find_dates (file, worries, TRUE);
   fill_facts (file, worries, record->facts);
   if (has_lasting)
     safeguard_concern_add_lasting (file, record->facts, G_MAXUINT);

@@ -4,9 +4,7 @@
 #include "safeguard-concern-items-private.h"
 #include "safeguard-concern-steps-private.h"
 #include "safeguard-layers-place-private.h"
-#include "safeguard-area-request-private.h"
 #include "safeguard-phrase-private.h"
-#include "safeguard-summary-notices-private.h"
 #include "safeguard-summary-questions-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-worded-item-private.h"
@@ -253,9 +251,8 @@ write_answer (SafeguardConcernItems *self)
       = safeguard_casework_is (file->casework, SAFEGUARD_TERM_WORK_HAS_BEGUN)
         || (file->is_referred && plan->answer.action == SAFEGUARD_ACTION_REFER_NOW);
   /* That step says the same. */
-  if (g_hash_table_contains (self->open, "rule-out-harm")
-      && !safeguard_area_is_for_request (file->result->context.area))
-    safeguard_summary_remove_notice (&plan->answer, SAFEGUARD_NOTICE_STILL_WORRIED);
+  if (g_hash_table_contains (self->open, "rule-out-harm"))
+    plan->answer.layout.repeated_id = SAFEGUARD_NOTICE_STILL_WORRIED;
   advise_on_family (self);
   if (file->current == NULL && g_strcmp0 (file->keeper, SAFEGUARD_ROLE_SOCIAL_WORKER) != 0)
     add_safety_notices (self);
