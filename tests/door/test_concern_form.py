@@ -196,7 +196,8 @@ class ConcernFormTest(unittest.TestCase):
     def test_follow_up_questions(self):
         for seen in {'topics': ['nothing-fits']}, {'topics': ['housing'], 'indicators': ['nothing-fits']}:
             self.assertIn('note', self.questions(('observed', seen)))
-            asked, = (one for one in self.form(('observed', seen), area='rutland')['questions'] if one['needs'] == 'note')
+            asked, = (one for one in self.form(('observed', seen), area='rutland')['questions']
+                      if one['needs'] == 'note')
             self.assertEqual((asked['event'], asked['field'], asked['kind']), ('note', 'new-concern', 'yes-no'))
             self.assertEqual([option['value'] for option in asked['options']], ['yes', 'no'])
         well = ('observed', {'indicators': ['health-care/usual-illnesses']}), ('facts', {'signs-of-harm': 'no'})

@@ -102,7 +102,8 @@ class IndicatorsForANote(unittest.TestCase):
         chosen = {'indicators': ['education/often-absent']}
         events = {
             'n': ('note', {'text': text}), 'other-note': ('note', {'text': 'He was late.'}),
-            'o': ('observed', chosen), 'other': ('observed', chosen), 'older': ('observed', {**chosen, 'at': '2026-12-08'}),
+            'o': ('observed', chosen), 'other': ('observed', chosen),
+            'older': ('observed', {**chosen, 'at': '2026-12-08'}),
             'colleague': ('observed', {**chosen, 'recorded-by': 'Nurse'}),
             'facts': ('facts', {'age': 8}), 'consent': ('referral-details', {'consent': 'given'}),
         }
@@ -117,7 +118,8 @@ class IndicatorsForANote(unittest.TestCase):
             with self.subTest(entries):
                 record = self.form(entries)
                 self.assert_referred(record, False)
-                self.assertIn('second-opinion@n', [item.id for item in record.evaluate().checklist if item.state == 'due'])
+                self.assertIn('second-opinion@n',
+                              [item.id for item in record.evaluate().checklist if item.state == 'due'])
                 record.retract('o', 'Wrong child')
                 self.assert_referred(record)
                 self.assert_referred(self.form(entries, 'He said his dad hit him with a belt.'))

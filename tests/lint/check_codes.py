@@ -19,9 +19,12 @@ TEXTS = {'.c', '.h', '.py', '.js', '.json', '.yaml'}
 
 
 def read(folder):
-    """Returns everything in the folder's files that could be the spelling of a code."""
-    text = '\n'.join(path.read_text(errors='replace') for path in sorted(folder.rglob('*'))
+    return '\n'.join(path.read_text(errors='replace') for path in sorted(folder.rglob('*'))
                      if path.suffix in TEXTS and 'corpus' not in path.relative_to(folder).parts)
+
+
+def find_spellings(text):
+    """Returns everything that could be the spelling of a code."""
     return {spelling for pattern in SPELLINGS for spelling in re.findall(pattern, text)}
 
 
@@ -29,7 +32,7 @@ def main(root):
     root = pathlib.Path(root)
     errors = (root / 'src/base/safeguard-error-registry.def').read_text()
     findings = '\n'.join(path.read_text() for path in sorted((root / 'src/ruling').glob('safeguard-findings-*.def')))
-    source, tests = read(root / 'src'), read(root / 'tests')
+    source, tests = find_spellings(read(root / 'src')), find_spellings(read(root / 'tests'))
     names = [(code, (f'SAFEGUARD_ERROR_{name}', f'"{code}"', f"'{code}'",
                      f'code: {code}\n'))
              for name, code in ERRORS.findall(errors)]
