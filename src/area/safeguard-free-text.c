@@ -137,7 +137,8 @@ is_note_of_harm (SafeguardEvent *event)
       = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "text");
 
   return text != NULL && text->kind == SAFEGUARD_NODE_SCALAR
-         && read_value (event, text) != READING_NOTHING;
+         && read_value (event, text) != READING_NOTHING
+         && read_value (event, text) != READING_TOO_LONG;
 }
 
 /* A concern's steps come from its notes and facts, so this warning lasts until a later note

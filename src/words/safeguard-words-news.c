@@ -83,12 +83,14 @@ score_note (const SafeguardWords *words, const GArray *found)
 static gboolean
 states_death (const GArray *found)
 {
+  static const char *const deaths[] = {"child-died", "sibling-died", NULL};
+
   for (guint i = 0; i < found->len; i++)
     {
       const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
 
       if (one->said == SAFEGUARD_SAID_PRESENT
-          && g_str_equal (safeguard_lexicon.meanings[one->meaning].id, "child-died"))
+          && g_strv_contains (deaths, safeguard_lexicon.meanings[one->meaning].id))
         return TRUE;
     }
 

@@ -69,9 +69,13 @@ class CaseNotes(unittest.TestCase):
         record.add('note-reviewed', note='n', immediate_danger='rejected', signs_of_harm='rejected')
         self.assertNotIn(record.evaluate().summary.urgency, URGENT)
 
+    def test_the_death_of_a_sibling_is_never_routine(self):
+        self.assertIn(open_case('Her baby brother died last night.').evaluate().summary.urgency, URGENT)
+
     def test_the_death_of_a_sibling_is_not_the_death_of_the_child(self):
         for text, has_died in (('Sibling died', False), ('His sister died in hospital.', False),
                                ('Death of a sibling.', False), ('Two brothers died in a fire.', True),
+                               ('He and his brother died in a fire.', True), ('The girl and her twin died', True),
                                ('The baby died today, and her brother died last year.', True)):
             record = open_case(text)
             facts = {one['fact'] for one in json.loads(record.to_json())['events'][-1]['suggested']}

@@ -90,6 +90,8 @@ class HarmUnderReview(unittest.TestCase):
     def test_a_note_of_an_emergency_still_says_to_call_999(self):
         for text in ('He has been stabbed.', 'Baby unresponsive, an ambulance was called.',
                      'Mum rang and said the baby was not breathing.', 'Her brother was found unconscious.',
+                     'She was not breathing, CPR in progress', 'She was stabbed, bleeding heavily',
+                     'He was found unconscious, ambulance coming',
                      'She was found on the floor and is not breathing.'):
             self.assertTrue(self.write(text).summary.danger, text)
 

@@ -190,8 +190,10 @@ pair_entries (SafeguardConcernFile *file, SafeguardEvent *note, SafeguardEvent *
       = g_hash_table_lookup (file->by_id, safeguard_event_get_id (observed));
 
   if (written != NULL && chosen != NULL)
-    written->has_indicators = written->entry.at.day == chosen->entry.at.day
-                              && !safeguard_observed_is_unmatched (chosen->entry.event);
+    written->has_indicators
+        = written->entry.at.day == chosen->entry.at.day
+          && safeguard_event_peek_particular (chosen->entry.event, SAFEGUARD_FIELD_NOTE) == NULL
+          && !safeguard_observed_is_unmatched (chosen->entry.event);
   return TRUE;
 }
 
