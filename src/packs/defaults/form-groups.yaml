@@ -63,7 +63,7 @@ stages:
   partnership:
     Members and posts: [appointed, delegat*, substitute-named, stood-down, organisation-joined]
     Duties and scrutiny: [duty-done, requested, submitted, evidenced, scrutinised]
-    Priorities and reports: [priority-*, "*-reported", trainer-*]
+    Priorities and reports: [priority-*, "*-reported", trainer*]
   any:
     Danger to a child: [immediate-risk*]
     Actions: [action-agreed, action-*, actions-*]
