@@ -55,7 +55,8 @@ for (const [name, {ticks, known, input, urgency}] of Object.entries(CONCERNS)) {
       await page.check(`#q-fact-${fact}-q-${answer}`);
     const {summary} = await pages.program.ask({...COMMON, verb: 'assess', policy: 'leeds', input});
     assert.equal(summary.urgency, urgency);
-    await says(page, summary);
+    // The page keeps a record, so it knows the note's date.
+    await says(page, {...summary, why: summary.why?.replace('your note,', 'your note on Thu 24 Dec 2026,')});
     assert.deepEqual(page.troubles, []);
   });
 }
