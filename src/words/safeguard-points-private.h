@@ -85,6 +85,7 @@ char *safeguard_triage_limit_routine (SafeguardTriage *self, const char *text, G
 gboolean safeguard_triage_supports (const SafeguardTriage *self, const SafeguardMeaning *meaning);
 /* Returns the highest response that a stated frame leads to. */
 SafeguardLeadsTo safeguard_found_get_highest (const GArray *found);
+gboolean safeguard_found_states_death (const GArray *found);
 
 /* --- traits */
 

@@ -80,17 +80,15 @@ score_note (const SafeguardWords *words, const GArray *found)
 }
 
 /* A death starts duties of its own, however calm the note is. */
-static gboolean
-states_death (const GArray *found)
+gboolean
+safeguard_found_states_death (const GArray *found)
 {
-  static const char *const deaths[] = {"child-died", "sibling-died", NULL};
-
   for (guint i = 0; i < found->len; i++)
     {
       const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
 
       if (one->said == SAFEGUARD_SAID_PRESENT
-          && g_strv_contains (deaths, safeguard_lexicon.meanings[one->meaning].id))
+          && g_strcmp0 (safeguard_lexicon.meanings[one->meaning].fact, "child-died") == 0)
         return TRUE;
     }
 
@@ -123,7 +121,7 @@ safeguard_words_find_news (const SafeguardWords *words,
       || (scores.danger > danger_limit && !triage->is_phrase))
     return SAFEGUARD_NEWS_EMERGENCY;
   if (scores.harm > INCIDENT_LIMIT || (is_new && triage->level == SAFEGUARD_LEADS_TO_ENQUIRIES)
-      || states_death (found))
+      || safeguard_found_states_death (found))
     return SAFEGUARD_NEWS_INCIDENT;
 
   return is_new ? SAFEGUARD_NEWS_CONCERN : SAFEGUARD_NEWS_ROUTINE;

@@ -97,8 +97,11 @@ safeguard_words_get_traits (const SafeguardWords *words,
   SafeguardPoints worst
       = safeguard_words_weigh (words, found, triage->source[SAFEGUARD_COLUMN_HARM]);
 
+  /* After a death, who speaks to the family has to be agreed first. */
   traits->implicates_family
-      = MAX (whole.of[SAFEGUARD_COLUMN_FAMILY], worst.of[SAFEGUARD_COLUMN_FAMILY]) > FAMILY_LIMIT;
+      = safeguard_found_states_death (found)
+        || MAX (whole.of[SAFEGUARD_COLUMN_FAMILY], worst.of[SAFEGUARD_COLUMN_FAMILY])
+               > FAMILY_LIMIT;
   if (triage->level < SAFEGUARD_LEADS_TO_DANGER)
     return;
   traits->service = get_service (words, &whole);

@@ -467,7 +467,7 @@ gboolean
 safeguard_triage_supports (const SafeguardTriage *self, const SafeguardMeaning *meaning)
 {
   /* A death starts duties of its own, however calm the note is. */
-  if (strcmp (meaning->id, "child-died") == 0)
+  if (g_strcmp0 (meaning->fact, "child-died") == 0)
     return TRUE;
   /* Poisoning needs a doctor even if it was some time ago and the child seems well. */
   if (strcmp (meaning->id, "overdose") == 0)
