@@ -83,6 +83,20 @@ class HarmUnderReview(unittest.TestCase):
                            ('note-reviewed', '2026-05-20', {'note': 'e6', 'immediate-danger': 'confirmed'})):
                 self.assertTrue(self.write(text, answer).summary.danger)
 
+    def test_the_reason_for_a_decision_is_about_the_incident(self):
+        def check(type, reason, *events):
+            result = evaluate('2026-05-20', *events, (type, '2026-05-20', {'reason': reason}))
+            return [item.state for item in result.checklist if item.id.startswith('check-for-danger')]
+
+        for type, events in (('criteria-met', START), ('notification-sent', START), ('local-review-decided', NOTIFIED),
+                             ('no-review-decided', NOTIFIED)):
+            self.assertEqual(check(type, 'She was found unconscious.', *events), ['not-needed'], type)
+            for reason in 'Her brother was stabbed.', 'He was stabbed last night.', 'She is not breathing.':
+                self.assertEqual(check(type, reason, *events), ['due'], (type, reason))
+        self.assertEqual(check('learning-shared', 'She was found unconscious.', *NOTIFIED), ['due'])
+        # With no harm recorded, there is nothing for the words to repeat.
+        self.assertEqual(check('notification-sent', 'She was found unconscious.', START[0]), ['due'])
+
     def test_the_period_under_review_is_not_a_report_of_danger(self):
         summary = self.write('The review will cover the year before he was stabbed.').summary
         self.assertIn(summary.urgency, ('by', 'today'))

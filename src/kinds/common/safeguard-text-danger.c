@@ -9,6 +9,7 @@
 #include "safeguard-ids-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-plan-private.h"
+#include "safeguard-review-terms-private.h"
 #include "safeguard-safety-notice-private.h"
 #include "safeguard-summary-notices-private.h"
 #include "safeguard-words-dispute-private.h"
@@ -149,12 +150,15 @@ safeguard_text_danger_is_account (const SafeguardContext *context, SafeguardEven
          && find_dated_field (context, event, SAFEGUARD_DANGER_DATE_NEW) == NULL;
 }
 
-/* Whether @event describes danger, but dates all of it on or before the incident under review. */
+/* Whether @event describes danger, but dates all of it on or before the incident under review. The
+ * reason for a decision about that incident needs no date. */
 static gboolean
 is_under_review (const SafeguardContext *context, SafeguardEvent *event)
 {
   return safeguard_text_danger_is_account (context, event)
-         && find_dated_field (context, event, SAFEGUARD_DANGER_DATE_UNDATED) == NULL;
+         && (safeguard_review_group_has ("decides-about-incident",
+                                         safeguard_event_get_event_type (event))
+             || find_dated_field (context, event, SAFEGUARD_DANGER_DATE_UNDATED) == NULL);
 }
 
 /* The first field of @event that describes danger, or NULL. */

@@ -854,7 +854,8 @@ explain_early_action (const History *self, SafeguardEvent *done, guint position)
                                  "were known earlier, correct their date");
   else if (position <= self->reports->first_position)
     safeguard_unused_events_add (self->result, done,
-                                 "it was entered before the facts that call for it");
+                                 "it was entered before the facts that call for it. If it covers "
+                                 "them, record it again");
 }
 
 /* Gives each report and event to the engine, and finds the actions that are new. */
