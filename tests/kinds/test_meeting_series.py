@@ -141,6 +141,29 @@ class MattersArising(unittest.TestCase):
             self.assertEqual(cells(AREA.report([first, second]).table('oversight'), 'number'), [(taken,)])
             self.assertEqual(('M1',) in cells(AREA.year([first, second]).table('tasks'), 'ref'), taken < 2)
 
+    def test_only_the_same_group_or_one_above_it_confirms_a_decision(self):
+        def meet(id, day, body, *agencies):
+            record = AREA.create('meeting', id)
+            record.add('opened', at=day, body=body)
+            for agency in agencies:
+                record.add('attended', at=day, person=agency, agency=agency)
+            return record
+
+        subgroup, unlisted = 'quality-assurance', 'Training subgroup'
+        for earlier, later, counts in ((subgroup, subgroup, True), (subgroup, 'executive', True),
+                                       (subgroup, 'lead-partners-group', True), (unlisted, unlisted, True),
+                                       (unlisted, 'executive', True), (subgroup, 'practice-improvement', False),
+                                       ('executive', subgroup, False), ('executive', unlisted, False),
+                                       ('lead-partners-group', 'executive', False)):
+            first = meet('M1', '2026-04-07', earlier, 'health')
+            first.add('decision', at='2026-04-07', what='Adopt the toolkit')
+            second = meet('M2', '2026-06-09', later, 'local-authority', 'health', 'police')
+            second.add('decision-confirmed', at='2026-06-09', meeting='M1')
+            year = AREA.year([first, second])
+            self.assertEqual((cells(year.table('decisions'), 'vote') == [('confirmed',)],
+                              cells(year.table('faults'), 'kind').count(('fault',))),
+                             (counts, int(not counts)), (earlier, later))
+
 
 class Interests(unittest.TestCase):
     def test_a_partner_who_stands_aside_does_not_block_the_others(self):
@@ -200,6 +223,16 @@ class OtherPapers(unittest.TestCase):
             self.assertEqual(len(AREA.year([dispute]).answer['overview']['dangers']), 1)
             dispute.add('immediate-risk-ended')
             self.assertEqual(AREA.year([dispute]).answer['overview']['dangers'], [])
+
+    def test_a_note_of_danger_in_a_risk_gets_one_check(self):
+        risk = AREA.create('risk')
+        risk.add('raised', what='Too few trainers', score=4)
+        risk.add('closed')
+        risk.add('note', text='The baby is not breathing.')
+        step, = open_steps(risk)
+        self.assertEqual((risk.evaluate().summary.urgency, risk.evaluate().status), ('now', 'open'))
+        risk.add('step-done', step=step)
+        self.assertEqual((open_steps(risk), AREA.year([risk]).answer['overview']['dangers']), ([], []))
 
     def test_a_letter_about_money_mentions_999_only_for_danger(self):
         for about, expected in ('money', False), ('The unpaid contribution', False), ('A refused referral', True):

@@ -8,6 +8,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-kind-meeting-private.h"
 #include "safeguard-meeting-business-private.h"
+#include "safeguard-meeting-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-vote-steps-private.h"
 
@@ -15,6 +16,8 @@ typedef struct
 {
   const char *area;
   SafeguardDayNumber day;
+  GPtrArray *groups;  /* the id of its group, if known, and then of each group above that */
+  gboolean is_senior; /* it is an executive or a board */
   GPtrArray *actions; /* their references */
   GPtrArray *matters; /* about this meeting, oldest first */
   GPtrArray *faults;
@@ -41,6 +44,7 @@ free_meeting (gpointer data)
 {
   Meeting *self = data;
 
+  g_ptr_array_unref (self->groups);
   g_ptr_array_unref (self->actions);
   g_ptr_array_unref (self->matters);
   g_ptr_array_unref (self->faults);
@@ -93,6 +97,23 @@ add_matter (SafeguardMeetingSeries *self, Meeting *from, SafeguardEvent *event)
   g_array_append_val (self->matters, matter);
 }
 
+static void
+read_group (SafeguardMeetingSeries *self, Meeting *meeting, const SafeguardMeeting *held)
+{
+  static const char *const senior[] = {"executive", "board", "partnership", NULL};
+  const SafeguardBody *body = held->body;
+
+  meeting->is_senior = body->kind != NULL && g_strv_contains (senior, body->kind);
+  /* Equal strings are kept once, so a loop in the rules ends here. */
+  while (body != NULL && !g_ptr_array_find (meeting->groups, keep (self, body->id), NULL))
+    {
+      g_ptr_array_add (meeting->groups, keep (self, body->id));
+      body = body->reports_to != NULL
+                 ? safeguard_governance_find_body (held->governance, body->reports_to, NULL)
+                 : NULL;
+    }
+}
+
 guint
 safeguard_meeting_series_add (SafeguardMeetingSeries *self, SafeguardResult *result)
 {
@@ -101,9 +122,16 @@ safeguard_meeting_series_add (SafeguardMeetingSeries *self, SafeguardResult *res
   char *id = keep (self, result->context.id);
   Meeting *meeting = g_new (Meeting, 1);
 
-  *meeting = (Meeting){keep (self, safeguard_area_get_id (result->context.area)),
-                       safeguard_meeting_read_schedule (result).start.day, g_ptr_array_new (),
-                       g_ptr_array_new (), g_ptr_array_new_with_free_func (g_free)};
+  *meeting = (Meeting){
+      .area = keep (self, safeguard_area_get_id (result->context.area)),
+      .day = safeguard_meeting_read_schedule (result).start.day,
+      .groups = g_ptr_array_new (),
+      .actions = g_ptr_array_new (),
+      .matters = g_ptr_array_new (),
+      .faults = g_ptr_array_new_with_free_func (g_free),
+  };
+  if (safeguard_result_get_meeting (result) != NULL)
+    read_group (self, meeting, safeguard_result_get_meeting (result)->meeting);
   for (guint i = 0; actions != NULL && i < actions->len; i++)
     g_ptr_array_add (meeting->actions,
                      keep (self, ((SafeguardPlanAction *)actions->pdata[i])->reference));
@@ -170,6 +198,17 @@ report_unmatched (const Matter *matter)
               matter->meeting));
 }
 
+/* A group can confirm its own decisions, and those of a group below it. Rules often leave out who a
+ * subgroup reports to, so an executive or a board can confirm any that are not from above it. */
+static gboolean
+may_confirm (const Meeting *later, const Meeting *earlier)
+{
+  return later->groups->len == 0 || earlier->groups->len == 0
+         || g_ptr_array_find (earlier->groups, later->groups->pdata[0], NULL)
+         || (later->is_senior
+             && !g_ptr_array_find (later->groups, earlier->groups->pdata[0], NULL));
+}
+
 static int
 compare_matters (gconstpointer a, gconstpointer b)
 {
@@ -186,10 +225,16 @@ match (SafeguardMeetingSeries *self)
       Matter *matter = &g_array_index (self->matters, Matter, i);
       Meeting *earlier = find_earlier (self->by_id, matter);
 
-      if (earlier != NULL)
+      if (earlier == NULL)
+        report_unmatched (matter);
+      else if (matter->action != NULL || may_confirm (matter->from, earlier))
         g_ptr_array_add (earlier->matters, matter);
       else
-        report_unmatched (matter);
+        g_ptr_array_add (
+            matter->from->faults,
+            g_strdup_printf ("the decisions of meeting %s must be confirmed by the same "
+                             "group or one above it, so this confirmation is not counted",
+                             matter->meeting));
     }
 }
 

@@ -535,7 +535,12 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   end_escalation (&self, NULL, NULL);
   end_review (&self, NULL, NULL);
   safeguard_plan_sort_worded (plan, 0);
-  safeguard_text_danger_propose (context, plan, types[NO_DANGER].id);
+
+  /* A note has its own check. */
+  SafeguardContext without_notes = *context;
+
+  without_notes.notes = NULL;
+  safeguard_text_danger_propose (&without_notes, plan, types[NO_DANGER].id);
 }
 
 static void
