@@ -36,6 +36,14 @@ def rows_of(results, name):
             for row in result.find_table(name).rows]
 
 
+def read_agenda(year):
+    with tempfile.TemporaryDirectory() as folder:
+        path = pathlib.Path(folder, 'agenda.docx')
+        year.to_docx(path)
+        with zipfile.ZipFile(path) as paper:
+            return paper.read('word/document.xml').decode()
+
+
 def meeting(id, day, *roles):
     record = AREA.create('meeting', id)
     record.add('opened', at=day, body='executive')
@@ -143,12 +151,9 @@ class Papers(unittest.TestCase):
         self.assertIn('Serious incidents identified","*"', str(public['reviews']))
 
     def test_the_agenda_and_minutes_ask_only_for_what_is_not_recorded(self):
-        with tempfile.TemporaryDirectory() as folder:
-            path = pathlib.Path(folder, 'agenda.docx')
-            YEAR.to_docx(path)
-            agenda = path.read_bytes()
-        for paper in agenda, RECORDS['E11'].document('minutes'):
-            text = zipfile.ZipFile(io.BytesIO(paper)).read('word/document.xml').decode()
+        minutes = zipfile.ZipFile(io.BytesIO(RECORDS['E11'].document('minutes'))).read('word/document.xml').decode()
+        self.assertIn('Disagreement with the police', read_agenda(YEAR))
+        for text in read_agenda(YEAR), minutes:
             self.assertIn('Training contract', text)
             self.assertNotIn('[', text)
 
@@ -182,6 +187,39 @@ class Papers(unittest.TestCase):
         held = meeting('M1', '2026-06-09', 'education-member')
         names = [{row['agency'] for row in AREA.year(files).table('attendance')} for files in ([held], [held, sheet])]
         self.assertIn('School', names[0] & names[1])
+
+
+class Warnings(unittest.TestCase):
+    def test_danger_in_any_record_leads_the_summary_and_the_agenda(self):
+        calm = [RECORDS['E11']]
+        headline = AREA.year(calm).answer['summary']['headline']
+        self.assertNotIn('999', read_agenda(YEAR))
+        for kind in 'incident', 'dispute', 'meeting', 'fund', 'audit', 'risk', 'process', 'partnership':
+            record = AREA.create(kind, 'X1')
+            record.add('note', text='The baby is not breathing.')
+            year = AREA.year([*calm, record])
+            danger, = year.answer['overview']['dangers']
+            self.assertEqual(year.answer['summary']['headline'], f'A child may be in danger. {headline}', kind)
+            self.assertIn(danger, read_agenda(year).split('Welcome')[0], kind)
+
+    def test_an_immediate_action_needs_attention_until_it_is_done(self):
+        incident = AREA.create('incident', 'X1')
+        incident.add('facts', child_seriously_harmed=True, abuse_or_neglect_known_or_suspected=True, in_area=True)
+        for is_open in True, False:
+            summary = AREA.year([incident]).answer['summary']
+            self.assertEqual(('needs attention' in summary['headline'],
+                              'Incidents with immediate actions still to do: X1.' in summary['notices']),
+                             (is_open, is_open))
+            for action in 'other-children', 'strategy-discussion':
+                incident.add('immediate-action-done', action=action)
+
+    def test_a_fund_with_no_pledge_has_no_unpaid_one(self):
+        fund = AREA.create('fund')
+        fund.add('note', text='The fund starts in April.')
+        self.assertIn(('fund',), cells(AREA.year([fund]).table('tasks'), 'kind'))
+        self.assertNotIn('Unpaid', str(AREA.year([fund]).answer['summary']))
+        fund.add('pledged', from_='police', pence=1000)
+        self.assertIn('Unpaid pledges with no due date: Police.', AREA.year([fund]).answer['summary']['notices'])
 
 
 if __name__ == '__main__':

@@ -45,6 +45,20 @@ class Agreement(unittest.TestCase):
                         compared += self.compare(history)
             self.assertGreater(compared, 0)
 
+    def test_every_open_step_is_a_task_in_any_year(self):
+        for kind in 'dispute', 'meeting', 'fund', 'audit', 'partnership', 'risk', 'process':
+            rng, compared = random.Random(kind), 0
+            for setting in SETTINGS[:2] + SETTINGS[6:8]:
+                for history in [history for history in walk(setting, kind, rng) if history.entries][::3]:
+                    history = history.later(rng.choice((0, 400, 800)))
+                    year = safeguard.Year(history.stored.encode(), on=str(history.today), door=door_of(setting))
+                    own = [(item.to_do_label.rstrip('.'), item.state)
+                           for item in history.record.evaluate(f'{history.today}T23:59').checklist
+                           if item.state in OPEN and item.act != 'action-completed']
+                    self.assertCountEqual(cells(year.table('tasks'), 'what', 'state'), own, str(history))
+                    compared += len(own)
+            self.assertGreater(compared, 0, kind)
+
     def test_a_dispute_is_closed_until_it_is_reopened(self):
         record = safeguard.Area.open('rutland', now='2026-09-10').create('dispute', 'D1')
         record.add('raised', at='2026-06-01', by='school', parties=['school', 'police'])

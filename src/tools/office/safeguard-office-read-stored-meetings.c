@@ -422,13 +422,17 @@ evaluate (SafeguardOffice *self, const SafeguardLoadedRecord *loaded, GArray *al
       stored.result = g_steal_pointer (&result);
       g_array_append_val (all, stored);
     }
-  /* A vote can be taken outside a meeting. */
-  else if (safeguard_result_find_table (result, "decisions") != NULL
-           || safeguard_result_find_table (result, "actions") != NULL)
-    safeguard_office_count_stored (self, loaded, result, NULL);
   else
-    safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, (SafeguardCellPlace){loaded->file},
-                             "the meeting has not been opened, so it is not counted");
+    {
+      /* Its steps are still listed, and may include a check for danger. */
+      safeguard_office_count_stored (self, loaded, result, NULL);
+      /* A vote can be taken outside a meeting. */
+      if (safeguard_result_find_table (result, "decisions") == NULL
+          && safeguard_result_find_table (result, "actions") == NULL)
+        safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT,
+                                 (SafeguardCellPlace){loaded->file},
+                                 "the meeting has not been opened, so it is not counted");
+    }
 }
 
 void

@@ -4,6 +4,7 @@
 
 #include "safeguard-paper-writers-private.h"
 #include "safeguard-year-guesses-private.h"
+#include "safeguard-year-rules-private.h"
 
 #define PROMPT(text) SAFEGUARD_PROMPT_START text SAFEGUARD_PROMPT_END
 
@@ -59,7 +60,8 @@ add_item (SafeguardPaper *paper, const char *title, const char *lead, const char
   add_detail (details, "Lead", lead);
   add_detail (details, "Purpose", purpose);
   safeguard_paper_add_numbered_title (paper, title);
-  safeguard_paper_add_item_text (paper, details->str);
+  if (details->len > 0)
+    safeguard_paper_add_item_text (paper, details->str);
 }
 
 static void
@@ -88,6 +90,17 @@ add_heading (SafeguardPaper *paper, const SafeguardAgenda *agenda)
     safeguard_paper_add_notice (
         paper, "This agenda is provisional. Answer the questions about how the records were read, "
                "and then make it again.");
+}
+
+/* These cannot wait for the meeting. */
+static void
+add_dangers (SafeguardPaper *paper, const SafeguardYearAsked *asked)
+{
+  g_autoptr (GPtrArray) lines = g_ptr_array_new_with_free_func (g_free);
+
+  safeguard_year_tell_dangers (asked, lines, lines);
+  for (guint i = 0; i < lines->len; i++)
+    safeguard_paper_add_notice (paper, lines->pdata[i]);
 }
 
 static void
@@ -234,6 +247,7 @@ safeguard_year_write_agenda_docx (const SafeguardYearAsked *asked, GError **erro
 
   safeguard_agenda_find_missing_figures (&agenda);
   add_heading (paper, &agenda);
+  add_dangers (paper, asked);
   add_opening (paper, &agenda);
   add_actions (paper, &agenda);
   add_forward_plan (paper, &agenda);

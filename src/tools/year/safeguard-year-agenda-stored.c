@@ -23,6 +23,21 @@ add_row (SafeguardAgenda *self, SafeguardAgendaPart part, SafeguardAgendaItem it
   return GUINT_TO_POINTER (g_array_append_val (self->items[part], item)->len);
 }
 
+/* The table has "Police", but a sentence needs the record's own "the police". */
+static void
+append_respondents (GString *title, const SafeguardYearAsked *asked, SafeguardAreaRecord *record)
+{
+  /* The table of disputes reports a record that cannot be evaluated. */
+  g_autoptr (SafeguardResult) result = safeguard_year_evaluate_record (asked, record, NULL);
+  g_autoptr (SafeguardDisputeLog) log = result != NULL ? safeguard_dispute_log_new (result) : NULL;
+  const char *names = log != NULL && log->stages->len > 0
+                          ? g_array_index (log->stages, SafeguardDisputeStage, 0).respondents
+                          : NULL;
+
+  if (names != NULL)
+    g_string_append_printf (title, " with %s", names);
+}
+
 static void
 add_dispute (SafeguardAgenda *self,
              const SafeguardYearAsked *asked,
@@ -37,8 +52,7 @@ add_dispute (SafeguardAgenda *self,
 
   GString *title = g_string_new ("Disagreement");
 
-  if (dispute->with != NULL)
-    g_string_append_printf (title, " with %s", dispute->with);
+  append_respondents (title, asked, dispute->record);
   if (status.step > 0)
     g_string_append_printf (title, ", now at stage %d", status.step);
   g_hash_table_insert (

@@ -42,10 +42,11 @@ find_warning (SafeguardResult *result)
   return log->is_danger || needs_check ? SUGGESTED_IN_DISPUTE : log->is_at_risk ? AT_RISK : NONE;
 }
 
-void
+gboolean
 safeguard_year_tell_dangers (const SafeguardYearAsked *asked, GPtrArray *dangers, GPtrArray *lines)
 {
   GPtrArray *ids[NONE];
+  gboolean has_danger = FALSE;
 
   for (Warning i = 0; i < NONE; i++)
     ids[i] = g_ptr_array_new ();
@@ -59,6 +60,9 @@ safeguard_year_tell_dangers (const SafeguardYearAsked *asked, GPtrArray *dangers
   for (Warning i = 0; i < NONE; i++)
     {
       safeguard_year_tell_some (i == AT_RISK ? lines : dangers, headings[i], ids[i]);
+      has_danger |= i != AT_RISK && ids[i]->len > 0;
       g_ptr_array_unref (ids[i]);
     }
+
+  return has_danger;
 }

@@ -95,8 +95,9 @@ void safeguard_year_judge_stored_dispute (const SafeguardYearAsked *asked,
 gboolean safeguard_year_asks_for_dispute (const SafeguardYearAsked *asked,
                                           const SafeguardYearDispute *dispute);
 /* Adds sentences to @dangers for the stored records in which a child may be in danger, and one to
- * @lines for disputes in which a child is at risk. It ignores the owner and the group. */
-void
+ * @lines for disputes in which a child is at risk. It ignores the owner and the group. Returns
+ * whether it added any to @dangers. */
+gboolean
 safeguard_year_tell_dangers (const SafeguardYearAsked *asked, GPtrArray *dangers, GPtrArray *lines);
 /* Adds a sentence for the steps that are not listed as overdue only because of a gap in a sheet. */
 void safeguard_year_tell_incident_gaps (const SafeguardYearAsked *asked, GPtrArray *lines);

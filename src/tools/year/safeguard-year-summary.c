@@ -432,7 +432,8 @@ static char *
 make_headline (const SafeguardYearAsked *asked,
                const char *lead,
                const char *actions,
-               gboolean has_urgent)
+               gboolean has_urgent,
+               gboolean has_danger)
 {
   const SafeguardYearRecords *records = asked->records;
   /* Most deadlines of a stored record are not actions. */
@@ -446,8 +447,10 @@ make_headline (const SafeguardYearAsked *asked,
   if (statuses != NULL)
     SAFEGUARD_OFFICE_FOREACH (SafeguardYearDueStatus, status, statuses)
       n_overdue += status->is_overdue && !status->is_action && !status->is_uncertain;
-  if (has_urgent && lead == NULL && records->stored->len > 0
-      && records->actions->len + records->disputes->len == 0)
+  if (has_danger)
+    g_string_prepend (headline, "A child may be in danger. ");
+  else if (has_urgent && lead == NULL && records->stored->len > 0
+           && records->actions->len + records->disputes->len == 0)
     g_string_append (headline, "At least one record needs attention. ");
   g_string_append_printf (headline, "%s%s", lead != NULL ? " " : "", actions);
   if (n_overdue > 0)
@@ -468,7 +471,9 @@ safeguard_year_summarise (const SafeguardYearAsked *asked)
   GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
 
   g_ptr_array_add (lines, safeguard_year_say_scope (asked));
-  safeguard_year_tell_dangers (asked, lines, lines);
+
+  gboolean has_danger = safeguard_year_tell_dangers (asked, lines, lines);
+
   for (guint i = 0; i < owners->len; i++)
     g_ptr_array_add (of_owners, describe_owner (owners->pdata[i], counts.is_soon_uncertain));
   safeguard_year_add_hidden_items (asked->records, others);
@@ -477,7 +482,7 @@ safeguard_year_summarise (const SafeguardYearAsked *asked)
   g_autofree char *lead = safeguard_year_tell_late (asked, lines, others);
 
   /* So far, every line after the scope is urgent. */
-  g_ptr_array_insert (lines, 0, make_headline (asked, lead, actions, lines->len > 1));
+  g_ptr_array_insert (lines, 0, make_headline (asked, lead, actions, lines->len > 1, has_danger));
   safeguard_year_tell_incident_gaps (asked, lines);
   safeguard_year_add_table_summaries (asked, others);
   add_fitting (lines, asked->records, of_owners, others);

@@ -184,6 +184,7 @@ safeguard_year_tell_undated (const SafeguardYearAsked *asked, GPtrArray *urgent,
   g_autoptr (GArray) tasks = safeguard_year_find_tasks (asked);
   g_autoptr (GPtrArray) payers = g_ptr_array_new (), processes = g_ptr_array_new ();
   g_autoptr (GPtrArray) risks = g_ptr_array_new (), incidents = g_ptr_array_new ();
+  g_autoptr (GPtrArray) unprotected = g_ptr_array_new ();
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearTask, task, tasks)
     {
@@ -192,15 +193,19 @@ safeguard_year_tell_undated (const SafeguardYearAsked *asked, GPtrArray *urgent,
       if (!safeguard_item_parts_is_open (item))
         continue;
       if (is_kind (task->stored, "fund") && g_strcmp0 (item->act, "received") == 0 && item->due == 0
-          && task->owed.owner != NULL && !g_ptr_array_find (payers, task->owed.owner, NULL))
+          && item->subject != NULL && task->owed.owner != NULL
+          && !g_ptr_array_find (payers, task->owed.owner, NULL))
         g_ptr_array_add (payers, (char *)task->owed.owner);
       else if (is_kind (task->stored, "risk") && g_strcmp0 (item->act, "escalated") == 0)
         add_ref (risks, task);
       else if (is_kind (task->stored, "process") && item->urgency == SAFEGUARD_URGENCY_NOW)
         add_ref (processes, task);
       else if (is_kind (task->stored, "incident") && task->owed.due == 0)
-        add_ref (incidents, task);
+        add_ref (g_strcmp0 (item->act, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE) == 0 ? unprotected
+                                                                                   : incidents,
+                 task);
     }
+  safeguard_year_tell_some (urgent, "Incidents with immediate actions still to do", unprotected);
   safeguard_year_tell_some (urgent, "Processes with a step to do now", processes);
   safeguard_year_tell_some (lines, "Unpaid pledges with no due date", payers);
   safeguard_year_tell_some (lines, "Risks not yet escalated", risks);
