@@ -212,7 +212,10 @@ warns (const SafeguardCasework *self, const SafeguardCaseReport *report)
     return FALSE;
   if (report->n_responses > 0)
     return TRUE;
-  return !report->is_lifted && report->closed_by == NULL
+  return !report->is_lifted
+         && (report->closed_by == NULL
+             || (report->closed_by == self->closure
+                 && safeguard_casework_is (self, SAFEGUARD_TERM_CLOSURE_IN_DOUBT)))
          && (meaning->answer->names_warning
              || safeguard_casework_holds (self, self->rules->terms[SAFEGUARD_TERM_WARNING_LASTS],
                                           &(SafeguardWhenSubject){report, meaning}))

@@ -57,8 +57,8 @@ safeguard_journey_ruling_name_assumed (const SafeguardJourneyRuling *self)
                                                                  "facts", name, (char *)NULL)
                                         : NULL;
 
-  return safeguard_phrase_fill (known != NULL ? "note-why-known" : "note-why", "when", "", "known",
-                                known != NULL ? known : "", "what", what, (char *)NULL);
+  return safeguard_phrase_fill (known != NULL ? "note-why-known" : "note-why", "s", "", "when", "",
+                                "known", known != NULL ? known : "", "what", what, (char *)NULL);
 }
 
 static void

@@ -792,7 +792,7 @@ thresholds:
       done: Referral decided
   families:
     open: >-
-      Tell the parents what you will pass on and why, unless that could put anyone at risk. Do not wait for them to
+      Tell the parents what you will share and why, unless that could put anyone at risk. Do not wait for them to
       agree.
     quiet: Do not ask or tell the family first. It could put the child at risk.
     not-first: Do not ask or tell the parents first. Children's social care decides who tells them, and when.

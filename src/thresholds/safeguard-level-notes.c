@@ -230,7 +230,8 @@ say_why (SafeguardLevelRuling *self)
   g_autofree char *named = safeguard_notes_describe (notes);
   g_autofree char *when = safeguard_report_dates_to_text (self->of_notes);
   g_autofree char *text = safeguard_phrase_fill (
-      known != NULL ? "note-why-known" : "note-why", "when", when, "known",
+      known != NULL ? "note-why-known" : "note-why", "s",
+      self->of_notes.first != self->of_notes.last ? "s" : "", "when", when, "known",
       known != NULL ? known : "", "what",
       named != NULL ? named : safeguard_phrase ("note-possible-harm"), (char *)NULL);
 

@@ -538,7 +538,8 @@ may_wait (SafeguardLevelRuling *self, const SafeguardSummaryParts *out)
   const GPtrArray *steps = safeguard_duty_peek_steps (self->duty);
 
   if (out->urgency == SAFEGUARD_URGENCY_NOW || out->danger || self->is_answered
-      || calls_now (self->duty) || out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
+      || calls_now (self->duty) || out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
+      || (self->is_old_news && out->action < SAFEGUARD_ACTION_REFER_TODAY))
     return FALSE;
   for (guint i = 0; steps != NULL && i < steps->len; i++)
     if (((const SafeguardDutyStep *)g_ptr_array_index (steps, i))->contacts)
@@ -640,7 +641,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
 
   out->audience = safeguard_level_ruling_get_audience (self);
   say_headline (self, out);
-  if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED)
+  if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED && !self->is_old_news)
     safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-danger"));
   if (only_records)
     safeguard_summary_advise_record (out, self->thresholds->layers, contact,
@@ -649,7 +650,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
   else if (self->duty != NULL)
     summarise_duty (self, ring, contact, safeguard_level_ruling_peek_level_route (confirmed), out);
   advise (self, contact, out);
-  if (!only_records && out->urgency == SAFEGUARD_URGENCY_NEXT && !self->has_social_worker)
+  if (!only_records && out->urgency == SAFEGUARD_URGENCY_NEXT && !self->is_referred)
     add_still_worried (out);
   if (!only_records)
     safeguard_summary_address_audience (

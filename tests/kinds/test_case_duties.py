@@ -341,6 +341,56 @@ class Lasting(unittest.TestCase):
         self.assertTrue(case.result.checklist)
         self.assertEqual((case.result.summary.action, case.shown), ('none', []))
 
+    def test_a_refusal_of_suspected_harm_is_challenged_today_and_keeps_its_warning(self):
+        case = Case('nurse', forced_marriage=True).add('referral-sent').on('2025-03-04').add('no-further-action')
+        self.assertEqual(case.tasks['challenge-decision'].urgency, 'today')
+        self.assertEqual(case.result.summary.tell_family, 'not-first')
+        self.assertNotIn('challenge-decision/again', case.advice)
+        self.assertIn('challenge-decision/again', case.on('2025-04-01').add('referral-sent', 'no-further-action').advice)
+        case = Case('nurse', young_carer=True).add('referral-sent').on('2025-03-04').add('no-further-action')
+        self.assertEqual(case.tasks['challenge-decision'].urgency, 'next')
+
+    def test_early_help_does_not_ask_for_a_referral_that_was_sent(self):
+        case = Case('safeguarding-lead').add('early-help-began').on('2025-04-01').add('facts', help_refused=True)
+        self.assertIn('early-help-review/step-up', case.advice)
+        self.assertNotIn('early-help-review/step-up', case.add('referral-sent').advice)
+
+    def test_a_child_who_is_never_seen_alone(self):
+        case = assessed(neglect=True).add('child-seen', alone=False)
+        self.assertNotIn('assessment/alone', case.shown)
+        self.assertIn('assessment/alone', case.on('2025-03-17').add('child-seen', alone=False).shown)
+        self.assertNotIn('assessment/alone', case.on('2025-03-24').add('child-seen', alone=True).shown)
+        baby = assessed(date_of_birth='2024-11-01').add('child-seen', alone=False).on('2025-03-17')
+        self.assertNotIn('assessment/alone', baby.add('child-seen', alone=False).shown)
+
+    def test_harm_after_a_return_home_prompts_legal_advice(self):
+        case = placed().on('2025-03-20').add('ceased-to-be-looked-after').add('facts', neglect=True)
+        self.assertLessEqual({'decide-on-harm/legal-again', 'decide-next-step/going-home'}, set(case.shown))
+
+    def test_a_plan_that_ends_without_a_review_is_queried(self):
+        self.assertIn('decide-next-step/review', on_plan().on('2025-05-01').add('child-protection-plan-ended').shown)
+        case = on_plan().on('2025-06-02').add('review-conference-held', 'child-protection-plan-ended')
+        self.assertEqual(case.shown, ['decide-next-step', 'decide-next-step/step-down'])
+
+    def test_a_return_interview_ends_the_advice_about_it(self):
+        case = Case('safeguarding-lead', goes_missing=True).add('child-found-or-returned')
+        self.assertIn('ask-what-happened', case.advice)
+        self.assertNotIn('ask-what-happened', case.on('2025-03-04').add('return-home-interview-held').advice)
+        self.assertIn('ask-what-happened', case.on('2025-04-01').add('went-missing', 'child-found-or-returned').advice)
+        case = Case(goes_missing=True).add('child-found-or-returned').on('2025-03-04').add('return-home-interview-held')
+        self.assertNotIn('return-home-interview', case.shown)
+
+    def test_the_end_of_private_fostering_does_not_revive_its_report(self):
+        case = Case(privately_fostered=True).add('private-fostering-visited').on('2025-04-01').add('private-fostering-ended')
+        self.assertEqual((case.tasks, case.result.summary.action, case.result.summary.safety_notices), ({}, 'none', []))
+
+    def test_repeated_contacts_are_reviewed_before_the_next_decision(self):
+        case = Case()
+        for day in '2025-03-03', '2025-04-01':
+            case.on(day).add('contact-received', 'no-further-action')
+        case.on('2025-05-01').add('contact-received')
+        self.assertEqual(case.tasks['review-pattern/repeated-contacts'].urgency, 'today')
+
     def test_new_harm_on_a_plan_shows_legal_advice_and_the_household(self):
         case = on_plan().add('core-group-held').on('2025-04-01').add('facts', non_accidental_injury=True)
         for name in 'legal', 'household', 'child':

@@ -110,6 +110,44 @@ class Reasons(unittest.TestCase):
             step, = (step for step in case.result.summary.steps if step.checklist_id == 'first-review-conference')
             self.assertEqual(step.by, f'by {due} 2025' + (f' (last working day: {last} 2025)' if last else ''))
 
+    def test_why_names_the_sign_and_not_the_answers_that_came_with_it(self):
+        case = assessed(non_accidental_injury=True, seen_at_hospital=True).add('strategy-discussion', 'child-seen')
+        self.assertEqual(case.shown[0], 'medical-assessment')
+        self.assertIn('injury', case.result.summary.why)
+        self.assertNotIn('hospital', case.result.summary.why)
+
+    def test_an_older_report_does_not_hide_a_new_one(self):
+        case = on_plan().add('core-group-held').on('2025-04-09').add('facts', neglect=True)
+        case.on('2025-04-16').add('facts', self_harm=True)
+        self.assertIn(f'decide-on-harm@{case.last}', [step.checklist_id for step in case.result.summary.shown_steps])
+
+    def test_a_later_mild_note_does_not_hide_a_serious_one(self):
+        case = Case().add('contact-received').add('note', text='She said that her uncle hit her with a belt.')
+        serious = case.last
+        case.on('2025-03-04').add('note', text='He was late for school.', new_concern=True)
+        self.assertIn(f'check-note@{serious}', [step.checklist_id for step in case.result.summary.shown_steps])
+
+    def test_danger_is_asked_about_while_a_report_is_new(self):
+        def asks(case):
+            self.assertIn('decide-on-harm', case.tasks)
+            return any('999' in text for text in case.result.summary.safety_notices)
+
+        case = on_plan().add('core-group-held').on('2025-04-09').add('facts', neglect=True)
+        self.assertTrue(asks(case))
+        self.assertTrue(asks(case.on('2025-04-14')))
+        self.assertFalse(asks(case.add('core-group-held')))
+        # A report that is entered late is new too.
+        self.assertTrue(asks(case.on('2025-04-01').add('facts', domestic_abuse=True).on('2025-04-14')))
+
+    def test_a_school_waits_only_once_it_has_referred(self):
+        def says_waiting(case):
+            step, = (step for step in case.result.summary.steps if step.checklist_id.startswith('strategy-discussion'))
+            return step.act.startswith('Waiting')
+
+        case = Case('safeguarding-lead', sexual_abuse=True)
+        self.assertFalse(says_waiting(case))
+        self.assertTrue(says_waiting(case.add('referral-sent')))
+
     def test_a_chronology_says_what_was_reported(self):
         case = Case('teacher').add('note', text='She has a cigarette burn on her arm.').add('facts', neglect=True)
         table, = (table for table in case.result.tables if table.id == 'chronology')

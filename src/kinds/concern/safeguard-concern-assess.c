@@ -269,6 +269,23 @@ find_dates (const SafeguardConcernFile *file, const GPtrArray *worries, gboolean
   return dates;
 }
 
+/* Whether the last report to be entered has been followed by an entry about a later date. */
+static gboolean
+is_old_news (const SafeguardConcernFile *file, const GPtrArray *worries)
+{
+  const SafeguardCaseReport *last = NULL;
+
+  for (guint i = 0; i < worries->len; i++)
+    if (last == NULL || ((SafeguardCaseReport *)worries->pdata[i])->entered >= last->entered)
+      last = worries->pdata[i];
+  for (guint i = file->n_entries; last != NULL && i-- > 0;)
+    if (file->entries[i].entry.at.day > last->entry->at.day
+        && safeguard_case_entry_covers (&file->entries[i].entry, last))
+      return TRUE;
+
+  return FALSE;
+}
+
 static SafeguardLevelRuling *
 assess (const SafeguardConcernFile *file, const GPtrArray *worries, gboolean has_lasting)
 {
@@ -318,7 +335,8 @@ assess (const SafeguardConcernFile *file, const GPtrArray *worries, gboolean has
                                     SAFEGUARD_RULING (file->result)->at);
   SafeguardLevelRuling *advice = safeguard_level_ruling_peek_advice (ruling);
 
-  advice->has_social_worker = safeguard_casework_is (file->casework, SAFEGUARD_TERM_HELD);
+  advice->is_referred = safeguard_casework_is (file->casework, SAFEGUARD_TERM_REFERRED);
+  advice->is_old_news = is_old_news (file, worries);
   advice->is_judgement_overtaken = file->is_helped;
   advice->is_answered = file->is_referred;
   add_clocks (file, advice->clocks.clocks);

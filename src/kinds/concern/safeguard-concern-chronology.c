@@ -112,14 +112,15 @@ find_worry (const SafeguardConcernEntry *entry)
   return NULL;
 }
 
-/* A report is named after what it said, and not after its form. (transfer full) */
-static char *
-name_entry (SafeguardResult *result, SafeguardEvent *event, const SafeguardConcernEntry *entry)
+char *
+safeguard_concern_name_entry (SafeguardResult *result, SafeguardEvent *event)
 {
+  const SafeguardConcernEntry *entry = g_hash_table_lookup (
+      safeguard_concern_peek_file (result)->by_id, safeguard_event_get_id (event));
   const char *type = safeguard_event_get_event_type (event);
   gboolean is_worrying = find_worry (entry) != NULL;
 
-  if (g_str_equal (type, SAFEGUARD_EVENT_FACTS))
+  if (g_str_equal (type, SAFEGUARD_EVENT_FACTS) || g_str_equal (type, SAFEGUARD_EVENT_OBSERVED))
     return g_strdup (is_worrying ? "Concern reported" : "Information recorded");
   if (g_str_equal (type, SAFEGUARD_EVENT_NOTE))
     return g_strdup (
@@ -135,12 +136,12 @@ name_entry (SafeguardResult *result, SafeguardEvent *event, const SafeguardConce
 
 /* (transfer full) (nullable) */
 static char *
-describe_note (const SafeguardWorry *worry)
+describe_note (SafeguardResult *result, const SafeguardWorry *worry)
 {
   if (worry == NULL || !safeguard_worry_is (worry, SAFEGUARD_REPORT_UNCHECKED))
     return NULL;
 
-  g_autofree char *what = safeguard_worry_describe (worry);
+  g_autofree char *what = safeguard_worry_describe (safeguard_concern_peek_file (result), worry);
 
   return g_strconcat ("The note suggests ", what, " (not confirmed)", NULL);
 }
@@ -176,11 +177,11 @@ safeguard_concern_make_chronology (SafeguardResult *result)
       SafeguardEvent *event = events->pdata[order[i]];
       const SafeguardConcernEntry *entry = g_hash_table_lookup (
           safeguard_concern_peek_file (result)->by_id, safeguard_event_get_id (event));
-      g_autofree char *name = name_entry (result, event, entry);
+      g_autofree char *name = safeguard_concern_name_entry (result, event);
       g_autofree char *details = describe (result, event, steps);
 
       if (details == NULL)
-        details = describe_note (find_worry (entry));
+        details = describe_note (result, find_worry (entry));
       safeguard_listing_put_day (table, safeguard_event_peek_moment (event)->day);
       safeguard_listing_put_text (table, name);
       safeguard_listing_put_text (

@@ -78,6 +78,17 @@ describe_history (const SafeguardCasework *casework)
 }
 
 const char *
+safeguard_concern_say_awaited (SafeguardConcernItems *self, const char *step)
+{
+  /* Someone who reads that they are waiting may think that the referral has been made. */
+  const char *start = safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_REFERRED)
+                          ? "Waiting for children's social care: "
+                          : "For children's social care, once you refer: ";
+
+  return safeguard_concern_items_keep (self, g_strconcat (start, step, NULL));
+}
+
+const char *
 safeguard_concern_fill_context (SafeguardConcernItems *self, const char *text)
 {
   if (text == NULL || strchr (text, '{') == NULL)

@@ -281,7 +281,8 @@ offer_reports (const SafeguardConcernFile *file,
           continue;
 
         g_autofree char *date = safeguard_day_number_to_text (task->from.day);
-        g_autofree char *what = safeguard_worry_describe ((const SafeguardWorry *)task->report);
+        g_autofree char *what
+            = safeguard_worry_describe (file, (const SafeguardWorry *)task->report);
         g_autofree char *title = g_strdup_printf ("%s: %s", date, what);
 
         safeguard_field_add_choice (field, id, title);

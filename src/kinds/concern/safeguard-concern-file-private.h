@@ -233,7 +233,7 @@ gboolean safeguard_worry_is_current (const SafeguardConcernFile *file, const Saf
 /* --- safeguard-concern-wording.c */
 
 /* What was reported, in a few words. (transfer full) */
-char *safeguard_worry_describe (const SafeguardWorry *worry);
+char *safeguard_worry_describe (const SafeguardConcernFile *file, const SafeguardWorry *worry);
 
 /* --- safeguard-concern-unused.c */
 
@@ -250,5 +250,7 @@ void safeguard_concern_add_tables (const SafeguardContext *context,
                                    SafeguardResult *result,
                                    GPtrArray *out);
 /* (transfer full) */
+/* Names a report after what it said, and not after its form. (transfer full) */
+char *safeguard_concern_name_entry (SafeguardResult *result, SafeguardEvent *event);
 SafeguardListing *safeguard_concern_make_chronology (SafeguardResult *result);
 void safeguard_concern_add_times (SafeguardResult *result, GArray *times);

@@ -4,8 +4,6 @@
 #include "safeguard-concern-file-private.h"
 #include "safeguard-limit-screen-private.h"
 
-#define SAFEGUARD_WAITING_FOR "Waiting for children's social care: "
-
 /* An item before it goes on the checklist. */
 typedef struct
 {
@@ -56,5 +54,7 @@ gboolean safeguard_concern_items_add_guidance (SafeguardConcernItems *self);
 
 /* --- safeguard-concern-context.c */
 
+/* Words one of social care's steps for a record that another agency keeps. */
+const char *safeguard_concern_say_awaited (SafeguardConcernItems *self, const char *step);
 /* Fills in {escalation} and {history}. @text may be NULL. */
 const char *safeguard_concern_fill_context (SafeguardConcernItems *self, const char *text);

@@ -2,6 +2,7 @@
 /* Gives a concern's tasks their items and ids. Tasks that ask for the same thing share an item. */
 #include "safeguard-concern-items-private.h"
 #include "safeguard-concern-steps-private.h"
+#include "safeguard-lazy-table-private.h"
 
 const char *
 safeguard_concern_items_keep (SafeguardConcernItems *self, char *text)
@@ -158,6 +159,19 @@ takes_over (const SafeguardCaseTask *task, const SafeguardCaseTask *earlier)
   return get_note (task) != NULL && get_note (task) == get_note (earlier);
 }
 
+/* The most urgent item speaks for its step, then the most serious report, and then the latest. */
+static gboolean
+speaks_before (const SafeguardDraftItem *item, const SafeguardDraftItem *earlier)
+{
+  const SafeguardCaseReport *report = item->task->report, *other = earlier->task->report;
+
+  if (report == NULL || item->parts.due != 0)
+    return FALSE;
+  if (item->parts.urgency != earlier->parts.urgency)
+    return item->parts.urgency > earlier->parts.urgency;
+  return other == NULL || report->meaning.severity >= other->meaning.severity;
+}
+
 static void
 add_task (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char *id)
 {
@@ -176,11 +190,9 @@ add_task (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char
   if (task->ended_by != NULL)
     return;
 
-  /* The most urgent item speaks for its step, and then the latest report. */
   const SafeguardDraftItem *other = g_hash_table_lookup (self->open, task->queue->item);
 
-  if (other == NULL
-      || (task->report != NULL && parts.due == 0 && parts.urgency >= other->parts.urgency))
+  if (other == NULL || speaks_before (item, other))
     g_hash_table_insert (self->open, task->queue->item, item);
 }
 
@@ -203,6 +215,33 @@ hide_covered (SafeguardConcernItems *self, SafeguardDraftItem *item)
         continue;
       item->parts.is_minor = TRUE;
       item->parts.urgency = item->parts.stated_urgency = SAFEGUARD_URGENCY_NEXT;
+    }
+}
+
+/* The summary shows the first of a step's items, so an older report must not keep that place. */
+static void
+put_speakers_first (SafeguardConcernItems *self)
+{
+  g_autoptr (GHashTable) places = NULL;
+
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      SafeguardDraftItem *item = self->items->pdata[i];
+
+      if (!safeguard_item_parts_is_open (&item->parts) || item->task->report == NULL)
+        continue;
+
+      gpointer speaker = g_hash_table_lookup (self->open, item->task->queue->item);
+      gpointer *first = safeguard_lazy_table_lookup (places, speaker);
+
+      if (item != speaker && first == NULL)
+        g_hash_table_insert (safeguard_lazy_table_by_pointer (&places), speaker,
+                             &self->items->pdata[i]);
+      else if (item == speaker && first != NULL)
+        {
+          self->items->pdata[i] = *first;
+          *first = speaker;
+        }
     }
 }
 
@@ -237,4 +276,5 @@ safeguard_concern_items_add_tasks (SafeguardConcernItems *self)
   for (guint i = 0; i < self->items->len; i++)
     if (safeguard_item_parts_is_open (self->items->pdata[i]))
       hide_covered (self, self->items->pdata[i]);
+  put_speakers_first (self);
 }

@@ -27,6 +27,12 @@ use_stage (SafeguardConcernItems *self)
     safeguard_summary_remove_rows (answer);
 }
 
+static gboolean
+is_social_worker (const SafeguardConcernItems *self)
+{
+  return g_strcmp0 (self->file->keeper, SAFEGUARD_ROLE_SOCIAL_WORKER) == 0;
+}
+
 /* The strictest warning wins. */
 static void
 advise_on_family (SafeguardConcernItems *self)
@@ -40,7 +46,9 @@ advise_on_family (SafeguardConcernItems *self)
   if (warning != NULL && warning->is_decided && warning->n_responses == 0
       && self->file->current == NULL && answer->tell_family == SAFEGUARD_TELL_FAMILY_NOT_FIRST)
     safeguard_summary_set_family (
-        answer, safeguard_concern_step_get (self->layers, "lasting-warning", "family"),
+        answer,
+        safeguard_concern_step_get (self->layers, "lasting-warning",
+                                    is_social_worker (self) ? "family-in-social-care" : "family"),
         SAFEGUARD_TELL_FAMILY_NOT_FIRST);
   if (self->warning != NULL && answer->tell_family < SAFEGUARD_TELL_FAMILY_NOT_FIRST
       && !answer->danger)
@@ -254,7 +262,7 @@ write_answer (SafeguardConcernItems *self)
   if (g_hash_table_contains (self->open, "rule-out-harm"))
     plan->answer.layout.repeated_id = SAFEGUARD_NOTICE_STILL_WORRIED;
   advise_on_family (self);
-  if (file->current == NULL && g_strcmp0 (file->keeper, SAFEGUARD_ROLE_SOCIAL_WORKER) != 0)
+  if (file->current == NULL && !is_social_worker (self))
     add_safety_notices (self);
   add_notices (self);
   move_contacts (self);

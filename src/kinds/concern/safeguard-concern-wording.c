@@ -90,8 +90,7 @@ use_record_step (SafeguardConcernItems *self,
 static const char *
 say_entry (SafeguardConcernItems *self, const char *start, const SafeguardCaseEntry *entry)
 {
-  g_autofree char *name = safeguard_concern_name_event (
-      self->file->result, safeguard_event_get_event_type (entry->event));
+  g_autofree char *name = safeguard_concern_name_entry (self->file->result, entry->event);
   g_autofree char *day
       = safeguard_day_number_to_text (safeguard_event_peek_moment (entry->event)->day);
 
@@ -117,7 +116,7 @@ say_why (SafeguardConcernItems *self, const SafeguardCaseTask *task, GListModel 
     return task->entry->event != NULL ? say_entry (self, "", task->entry) : NULL;
 
   g_autofree char *date = safeguard_day_number_to_text (task->from.day);
-  g_autofree char *what = safeguard_worry_describe (worry);
+  g_autofree char *what = safeguard_worry_describe (self->file, worry);
   g_autofree char *text = g_strdup_printf (
       worry->details.notes != NULL ? "The note of %s suggests %s" : "Reported on %s: %s", date,
       what);
@@ -126,7 +125,7 @@ say_why (SafeguardConcernItems *self, const SafeguardCaseTask *task, GListModel 
 }
 
 char *
-safeguard_worry_describe (const SafeguardWorry *worry)
+safeguard_worry_describe (const SafeguardConcernFile *file, const SafeguardWorry *worry)
 {
   const SafeguardFacts *facts = worry->details.facts;
 
@@ -143,7 +142,8 @@ safeguard_worry_describe (const SafeguardWorry *worry)
   if (text != NULL)
     return text;
   SAFEGUARD_FACTS_FOREACH (fact, facts)
-    if (safeguard_concern_get_truth (facts, (int)fact) == SAFEGUARD_TRUTH_PRESENT)
+    if (safeguard_concern_get_truth (facts, (int)fact) == SAFEGUARD_TRUTH_PRESENT
+        && !safeguard_concern_is_outcome (file, fact))
       g_ptr_array_add (ids, (gpointer)safeguard_vocabulary_get_ids (
                                 safeguard_facts_get_vocabulary (facts))[fact]);
   g_ptr_array_add (ids, NULL);
@@ -390,8 +390,8 @@ word_as_awaited (SafeguardConcernItems *self,
   parts->is_forecast = task->step->is_response || task->asked != NULL
                        || (task->step->is_implied && parts->due == 0)
                        || parts->due >= self->file->casework->at.day;
-  parts->group_label = KEEP (g_strconcat (
-      SAFEGUARD_WAITING_FOR, parts->to_do_label != NULL ? parts->to_do_label : parts->name, NULL));
+  parts->group_label = safeguard_concern_say_awaited (
+      self, parts->to_do_label != NULL ? parts->to_do_label : parts->name);
   parts->citations = parts->clock != NULL ? parts->clock->rule->citations : parts->citations;
   parts->clock = NULL;
 }

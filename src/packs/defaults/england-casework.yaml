@@ -24,6 +24,7 @@ x-citations:
   - &referrals {document: working-together, paragraph: "151"}
   - &decisions {document: working-together, paragraph: "153"}
   - &responding {document: working-together, paragraph: "160"}
+  - &listening {document: working-together, paragraph: "161"}
   - &assessing {document: working-together, paragraph: "162"}
   - &managers {document: working-together, paragraph: "173"}
   - &plans {document: working-together, paragraph: "177"}
@@ -195,7 +196,8 @@ casework:
     review-health-assessment-completed: {}
     ceased-to-be-looked-after: {fields: *closing}
     private-fostering-notified: {also: [private-fostering-known]}
-    private-fostering-visited: {fields: {alone: *seen-alone}, waits-for: [private-fostering-notified], unless: [{in: private-fostering}]}
+    private-fostering-visited:
+      {name: Private fostering visit made, fields: {alone: *seen-alone}, waits-for: [private-fostering-notified], unless: [{in: private-fostering}]}
     private-fostering-a-year-old: {}
     private-fostering-ended: {name: Private fostering ended}
 
@@ -230,6 +232,7 @@ casework:
     reviewed-in-care: {from: [looked-after-review-held]}
     core-group-met: {from: [core-group-held]}
     harm-reported: {from: [{reports: possible-harm}, {opened: emergency-order}], until: [episode-ends]}
+    harm-referred: {from: [{reports: suspected-harm}], until: [case-closed, investigated, plan-began]}
     harm-denied: {from: [{denied: significant-harm}], until: [episode-ends]}
     ruled-out-informally:
       from: [[{denied: likely-significant-harm}, {any: [signs-of-harm, {is: harm-reported}]}, {not: social-care-knows}]]
@@ -252,9 +255,13 @@ casework:
     accepted: {from: [referral-decided, closure, early-help-began], at-least: 2, until: [referral-received]}
     assessment-under-way: {from: [assessment-started], until: [referral-received]}
     seen-since-report: {from: [child-seen], until: [{reports: early-help}]}
+    not-seen-alone:
+      {from: [[child-seen, {denied: alone}]], until: [[child-seen, {not: {denied: alone}}], episode-ends], at-least: 2}
+    plan-reviewed: {from: [review-conference-held, imported], until: [[{opened: protection-plan}, {not: imported}]]}
     newly-on-plan: {from: [{opened: protection-plan}], months: 12}
     challenged: {from: [{done: challenge-decision}], until: [referral-sent, approach, taken-up, early-help-began, case-closed]}
     newly-fostered: {from: [{opened: private-fostering}], until: [private-fostering-a-year-old], months: 12}
+    interviewed: {from: [return-home-interview-held], until: [went-missing, child-found-or-returned, {reports: possible-harm}]}
     settled: {from: [lasting-placement-a-year-old], until: [placement-made, {closed: care}]}
     away: {from: [transferred-out], until: [moved-in, referral-received]}
     handed-over: {from: [taken-over-elsewhere], until: [moved-in, {closed: protection-plan}]}
@@ -307,6 +314,7 @@ casework:
     held: [planned, investigating, {in: referral}, {in: assessment}, {in: next-step}, {in: police-protection},
            {in: emergency-order}, {in: private-fostering}]
     helped: [held, {in: early-help}]
+    referred: [held, {open: chase-referral}]
     work-has-begun: [helped, [{is: sent}, {none: [{open: refer}, {open: weigh-harm}]}]]
     on-plan: [{in: protection-plan}, {is: child-protection-plan}]
     under-way: [[held, {not: {in: referral}}]]
@@ -336,7 +344,8 @@ casework:
                looked-after-review-held, child-in-need-review-held]
     closure: [case-closed, no-further-action]
     taken-up: [referral-decided, assessment-started, investigated, plan-began, initial-conference-held]
-    decided: [investigated, reviewed, plan-began, closure, early-help-began, early-help-reviewed, [early-help-ended, {closed: early-help}]]
+    decided: [investigated, reviewed, plan-began, closure, early-help-began, early-help-reviewed, [early-help-ended, {closed: early-help}],
+              [private-fostering-ended, {closed: private-fostering}]]
     judged: [[judgement, by-social-care, considered], [signs-of-harm-decided, social-care-decides, considered]]
     judged-lower: [[judged, {not: {reports: possible-harm}}]]
     approved: [[{gives: approved-by}, {gives: reason}]]
@@ -351,6 +360,7 @@ casework:
     stopped: [{is: dead}]
     waits: [{is: kept-outside}]
     wait-ends: [[closure, waits]]
+    closure-in-doubt: [{open: challenge-decision}]
     is-paused: [{is: on-hold}]
 
     # What answers a report.
@@ -387,6 +397,8 @@ casework:
     at-home-on-plan: [[on-plan, {none: [{in: care}, in-emergency-protection]}]]
     plan-not-working: [[at-home-on-plan, {any: [{is: long-on-plan}, [{in: protection-plan}, {not: {is: newly-on-plan}}],
                                                  {is: on-plan-again}, {is: refusing}]}]]
+    protected-before: [[{any: [{is: had-care}, {is: had-protection-plan}]}, {none: [{in: care}, on-plan, in-emergency-protection]}]]
+    never-alone: [[{is: not-seen-alone}, {none: [{is: unborn-child}, {age: {under: 3}}]}]]
     voluntary: [{none: [warned, protected, in-emergency-protection, {unanswered: possible-harm}]}]
     assessing: [[{in: assessment}, {none: [{in: referral}, protected, harm-left]}]]
     concluding: [[assessing, {not: {open: see-in-assessment}}]]
@@ -581,12 +593,12 @@ casework:
     ask-who-cares: &unless-busy [{not: [held, harm-left]}]
     ask-who-supplies: *unless-busy
     treat-eating-disorder: [always]
-    ask-what-happened: [always]
+    ask-what-happened: [{none: [insider, {is: interviewed}]}]
     find-trusted-adult: *unless-busy
     assess-parent-carer: [{not: waits}]
     begin-enquiries: [[{open: strategy-discussion}, {none: [waits, under-way]}]]
     consider-new-discussion: [{none: [harm-left, waits]}]
-    return-home-interview: [{none: [waits, {open: return-home-interview}]}]
+    return-home-interview: [{none: [waits, {open: return-home-interview}, {is: interviewed}]}]
 
   steps:
     # Any step of a first answer that is not listed below.
@@ -645,7 +657,10 @@ casework:
       do: [{when: [waits], then: Ask the social worker and midwife to make a safety plan for the baby.}]
       who: *keeper-if-outside
       ended-by: *no-longer-needed
-    report-missing: {for: [asked], ended-by: [withdrawn, return-home-interview-held, [decided-by-name, from-note]]}
+    report-missing:
+      for: [asked]
+      who: [{when: [insider], then: "social worker, unless the parent or carer has called"}]
+      ended-by: [withdrawn, return-home-interview-held, [decided-by-name, from-note]]
     report-online-abuse: {for: [asked], ended-by: *no-longer-needed}
     make-safe: {for: [[asked, usable, {none: [expected, outcome]}]], ended-by: *no-longer-needed}
     keep-child-with-you:
@@ -730,7 +745,8 @@ casework:
           do: If the child's social worker does not know yet, tell children's social care today.
         discharge: {when: [[with-social-care, {is: at-hospital}, {not: in-emergency-protection}]], do: *say-discharge, urgency: today}
         legal:
-          when: [[with-social-care, {none: [in-emergency-protection, {in: care}]}, {any: [emergency, on-plan, {is: refusing}]}]]
+          when: [[with-social-care, {none: [in-emergency-protection, {in: care}]}, 
+                  {any: [emergency, on-plan, {is: refusing}, protected-before, investigating, [{kind: injury}, {age: {under: 1}}]]}]]
           do: "Take legal advice if the child may need to be removed. Seek a court order, and use police powers only if that cannot wait."
           urgency: today
           cite: *emergencies
@@ -772,6 +788,10 @@ casework:
           when: [[at-home-on-plan, {not: {open: strategy-discussion}}]]
           do: &say-legal "If the plan is not protecting the child, take legal advice about pre-proceedings."
           urgency: next
+          cite: *proceedings
+        legal-again:
+          when: [[protected-before, {not: {open: strategy-discussion}}]]
+          do: The child has been in care or on a protection plan before. If the same risk has returned, consider legal advice.
           cite: *proceedings
         household: {when: [[held, {none: [repeat, emergency, {in: enquiry}, {open: strategy-discussion}]}]], do: *say-household}
     # While a child is helped, a note that is not a new concern reaches this level only if it plainly reports harm.
@@ -872,7 +892,7 @@ casework:
       answers: true
       urgency: today
       do:
-        - {when: [harm-left], then: "Review the decision of {date}, because a report of possible harm has not been answered."}
+        - {when: [harm-left], then: "Review the decision of {date}, because it left a report of possible harm unanswered."}
         - {when: [{ended: strategy-discussion}], then: "Review the decision of {date} not to hold a strategy discussion."}
         - {when: [child-unseen], then: "Review the decision of {date}, because the record does not show that the child was seen."}
         - {then: "Review the decision of {date} against the earlier contacts and referrals."}
@@ -884,7 +904,7 @@ casework:
       ended-by: [investigated, [approved, {not: harm-left}], {started: manager-review}]
       advice:
         escalate: {when: [outsider], do: *say-escalate, urgency: today, cite: *referrals}
-        referrer: {when: [{not: outsider}], do: &say-why "Tell the referrer why, and how to escalate if they disagree.", urgency: today, cite: *referrals}
+        referrer: {when: [{not: outsider}], do: &say-why "Tell the referrer the reasons for that decision, and how to challenge it.", urgency: today, cite: *referrals}
     check-grounds:
       item: manager-review/grounds
       cite: *managers
@@ -903,11 +923,16 @@ casework:
       each-report: true
       ended-by: [withdrawn]
       advice:
-        referrer: {when: [{open: manager-review}], do: *say-why, urgency: today, cite: *referrals}
+        referrer: {when: [[{open: manager-review}, {not: outsider}]], do: *say-why, urgency: today, cite: *referrals}
+        escalate:
+          when: [[outsider, {none: [{open: challenge-decision}, {open: update-social-worker}, {open: manager-review}]}]]
+          do: *say-escalate
+          urgency: today
+          cite: *referrals
     review-pattern:
       for: [asked]
-      urgency: [{when: [{not: helped}], then: next}]
-      ended-by: [reviewed, case-closed, [closure, {not: held}], child-death-known]
+      urgency: [{when: [[{in: contact}, {not: waits}]], then: today}, {when: [{not: helped}], then: next}]
+      ended-by: [reviewed, case-closed, [closure, {not: held}], child-death-known, [waits, plan-began]]
       advice:
         escalate:
           when: [[outsider, {any: [held, {is: referred-repeatedly}]}, {not: {open: update-social-worker}}]]
@@ -979,7 +1004,7 @@ casework:
       date-from: until
       warns: true
       advice:
-        legal: {do: Take legal advice before applying for any further order., cite: *emergencies}
+        legal: {do: Take legal advice before applying for any further order., urgency: next, cite: *emergencies}
     emergency-protection-order-extension: *order
     enquiries-in-protection: {once: true, unless: [{in: enquiry}], urgency: now, warns: true, ended-by: [initial-conference-held]}
     consider-other-children:
@@ -1056,23 +1081,28 @@ casework:
           when: [[waits, {open: strategy-discussion}, {none: [{is: at-hospital}, {is: unborn-child}, stopped, {open: keep-child-with-you}]}]]
           do: If the child may not be safe at home tonight, call for an answer before they leave.
         escalate:
-          when: [waits, {is: sent}]
+          when: [waits, {is: sent}, {open: strategy-discussion}]
           do: "If you get no answer or disagree with it, use the local escalation process."
           cite: *referrals
         discharge: {when: [[{is: at-hospital}, {any: [waits, {not: harm-left}]}, {not: {open: refer}}]], do: *say-discharge, urgency: next}
     challenge-decision:
       cite: *referrals
-      starts: [[no-further-action, {any: [[waits, left-social-care], [{is: sent}, {not: insider}]]}]]
+      starts: [[no-further-action, {any: [[waits, left-social-care], [{is: sent}, {not: insider}],
+                                           [outsider, left-social-care, {is: harm-referred}, {not: harm-left}]]}]]
       once: true
       do: Ask why no action is being taken. If you are still concerned, challenge the decision under the local escalation process.
       short: Accept or challenge the decision
       done: Decision accepted or challenged
       who: the person who made the referral
-      urgency: next
+      urgency: [{when: [{is: harm-referred}], then: today}, {then: next}]
       by: as soon as you can
       ended-by: [referral-sent, referral-received, taken-up, early-help-began, case-closed]
       advice:
         how: {do: "{escalation} A dispute record gives each stage and its dates.", urgency: next}
+        again:
+          when: [{is: referred-before}]
+          do: You have referred this child before. Include the earlier referrals in any challenge, and involve your manager.
+          urgency: next
 
     # Referral, assessment and enquiry.
     contact-decision:
@@ -1089,7 +1119,8 @@ casework:
       done-by: [[no-further-action, stage-closed]]
       implied: true
       advice:
-        referrer: {do: *say-referrer, cite: *responding}
+        referrer: {when: [{not: {open: strategy-discussion}}], do: *say-referrer, urgency: next, cite: *responding}
+        informant: {when: [{open: strategy-discussion}], do: *say-referrer, cite: *responding}
     see-in-assessment:
       item: assessment/prepare
       formerly: [see-child]
@@ -1099,7 +1130,7 @@ casework:
                [{ended: see-in-enquiry}, reviewed, {none: [{done: see-in-enquiry}, {is: away}]}, held, {is: kept-by-social-care}]]
       once: true
       do:
-        - {when: [{is: unborn-child}], then: "Meet the parents, and see the baby after the birth."}
+        - {when: [{is: unborn-child}], then: "Meet each parent separately, and see the baby after the birth."}
         - {then: "See the child, alone if possible."}
       who: social worker or lead practitioner
       by: as soon as you can
@@ -1114,12 +1145,17 @@ casework:
         adults:
           when: [assessing]
           do: &say-adults "Check every adult in the home, including new partners. Involve any absent parent, if that is safe."
-        communication: {when: [[{is: disabled}, assessing]], do: Arrange any help that the child needs to communicate.,
-                        cite: {document: working-together, paragraph: "161"}}
+        communication: &communication
+          {when: [{is: disabled}], do: Arrange any help that the child needs to communicate., cite: *listening}
     assessment:
       in: assessment
       starts: [{opened: assessment}]
       advice:
+        alone:
+          when: [never-alone]
+          do: &say-alone "The child was not seen alone at the last visits. Speak to them alone, or record why you cannot."
+          urgency: next
+          cite: *listening
         adults: {when: [concluding], do: *say-adults}
         history:
           when: [concluding]
@@ -1167,6 +1203,7 @@ casework:
           when: [{not: {open: consider-other-children}}]
           urgency: today
         discharge: {when: [leaving-hospital], do: *say-discharge, urgency: today}
+        communication: *communication
     section-47-enquiry:
       in: enquiry
       starts: [{opened: enquiry}]
@@ -1181,11 +1218,19 @@ casework:
           when: [{not: warned}]
           do: "Explain the enquiry to the parents and hear their account, unless that puts the child at risk."
           cite: *enquiries
-        interview: {when: [warned], do: Agree with the police how the child and parents will be interviewed., cite: *joint-work}
+        interview:
+          when: [[warned, {not: {is: unborn-child}}]]
+          do: Agree with the police how the child and parents will be interviewed.
+          cite: *joint-work
+        mother:
+          when: [{is: unborn-child}]
+          do: "For the enquiry, see the mother alone if possible. Agree how to keep her and the baby safe."
+          urgency: next
     initial-conference:
       in: conference
       first-started-by: [section-47-enquiry-started]
       starts: [[{opened: conference}, {opened: enquiry}]]
+      do: [{when: [waits], then: "Hold a child protection conference, if the enquiry shows that one is needed."}]
       advice:
         prepare:
           when: [{in: enquiry}]
@@ -1245,9 +1290,14 @@ casework:
           when: [{started-with: left-protection-plan}]
           do: "Tell everyone invited to the first conference that the plan has ended, and agree what support continues."
           cite: *plan-ends
+        review:
+          when: [[{started-with: left-protection-plan}, {none: [{is: plan-reviewed}, {is: away}]}]]
+          do: The record shows no review conference. Check that one agreed to end the plan.
+          urgency: next
         going-home:
           when: [{started-with: left-care}]
           do: "If the child has gone home, check that they are safe there and plan the family's support."
+          urgency: next
           cite: *going-home
 
     # Plans.
@@ -1259,7 +1309,7 @@ casework:
       unsure: [[followed, {not: {is: core-group-met}}]]
       advice:
         lead: {do: Name the lead social worker and the core group's members., cite: *conferences}
-        plan: {do: "Turn the outline plan into a detailed one, and explain it to the child.", cite: *core-groups}
+        plan: {do: "Turn the outline plan into a detailed one, and explain it to the child and the parents.", cite: *core-groups}
     first-review-conference:
       in: protection-plan
       starts: *new-plan
@@ -1296,6 +1346,8 @@ casework:
       who: lead social worker
       act: child-seen
       cite: *protection-plans
+      advice:
+        alone: {when: [[never-alone, {not: {in: assessment}}]], do: *say-alone, urgency: next, cite: *listening}
     need-plan-review:
       whose: social-care
       cite: *reviews
@@ -1363,7 +1415,7 @@ casework:
           do: Early help needs the family's consent. Make the plan with them and the child.
           cite: *consent
         step-up:
-          when: [[{not: held}, {any: [{is: refusing}, [{open: consider-need}, {open: review-pattern}]]}, {not: {unanswered: need}}]]
+          when: [[{none: [held, {is: sent}]}, {any: [{is: refusing}, [{open: consider-need}, {open: review-pattern}]]}, {not: {unanswered: need}}]]
           do: If early help is not making enough difference, refer the child to children's social care.
           urgency: next
 

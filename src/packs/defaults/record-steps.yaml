@@ -57,6 +57,7 @@ concern:
     order: 20
     do: Tell your safeguarding lead.
     do-too: Tell your safeguarding lead as well. If you cannot reach them, do not wait.
+    headline: "Tell your safeguarding lead {when}"
     done: Safeguarding lead told
     who: you
     ended-by: referral-decided assessment-completed
@@ -253,7 +254,9 @@ concern:
       refer-eating-disorder refer-if-declined refer-young-carer report-missing rule-out-harm safe-bed see-child
       see-paediatrician stay-with-child treat-as-child treat-eating-disorder visit-private-foster-home
   under-protection: {family: The child's social worker decides what to tell the family.}
-  lasting-warning: {family: Tell the family only what children's social care has agreed is safe to share.}
+  lasting-warning:
+    family: Tell the family only what children's social care has agreed is safe to share.
+    family-in-social-care: Tell the family only what you and your manager have agreed is safe to share.
   enquiry-on-plan:
     not-needed: The child already has a child protection plan.
     notice: The child already has a protection plan. Ask the conference chair whether to bring the review conference forward.
