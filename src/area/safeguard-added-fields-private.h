@@ -16,5 +16,6 @@ void safeguard_added_fields_write_names (const SafeguardFields *fields,
                                          const SafeguardNode *given,
                                          SafeguardEvent *replaced,
                                          SafeguardJson *json);
-/* Gives a new @result their tables. Call it while its history still has the notes and actions. */
+/* Gives a new @result their tables, and checks the text of any field that the packs no longer have.
+ * Call it while its history still has the notes and actions. */
 void safeguard_added_fields_read (SafeguardResult *result);

@@ -273,11 +273,26 @@ take_entries (SafeguardResult *result, const SafeguardTypedEvent *type, GPtrArra
     }
 }
 
+/* A field of another type can have text from before the pack changed it. */
+static gboolean
+has_text (const SafeguardTypedField *field, SafeguardEvent *event)
+{
+  const char *text = safeguard_event_peek_particular (event, field->id);
+  double number;
+
+  if (text == NULL || field->type == SAFEGUARD_TYPED_TEXT)
+    return text != NULL;
+
+  return field->choices != NULL
+             ? safeguard_node_get (field->choices, text) == NULL && strchr (text, ' ') != NULL
+             : !read_number (field, text, &number);
+}
+
 static void
 check_text (SafeguardResult *result, const SafeguardTypedEvent *type, SafeguardEvent *event)
 {
   for (guint i = 0; i < type->n_fields; i++)
-    if (type->fields[i].type == SAFEGUARD_TYPED_TEXT && !type->fields[i].is_topic)
+    if (!type->fields[i].is_topic && has_text (&type->fields[i], event))
       safeguard_result_check_free_text (result, event, type->fields[i].id);
 }
 

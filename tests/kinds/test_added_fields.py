@@ -117,6 +117,23 @@ class BuiltInEvents(unittest.TestCase):
         for kind in HISTORIES:
             self.assertEqual(make(AREA, kind, remark='The baby is not breathing.').evaluate().summary.urgency, 'now')
 
+    def test_changing_a_field_does_not_hide_its_text(self):
+        for area in PLAIN, add_to_all(types_used, comments=REMARK), add_to_all(types_used, remark=COST):
+            for kind in HISTORIES:
+                for text, urgency in ('The baby is not breathing.', 'now'), ('My dad hits me with a belt.', 'today'):
+                    with self.subTest(kind, text=text):
+                        result = area.load(make(AREA, kind, remark=text).to_json()).evaluate()
+                        self.assertIn(urgency, [item.urgency for item in result.checklist
+                                                if item.started_by == 'e1' and item.state == 'due'])
+
+    def test_a_check_outlives_its_field(self):
+        record = AREA.create('risk')
+        record.add('raised', HISTORIES['risk'][0][1], remark='My dad hits me with a belt.')
+        step = record.evaluate().summary.steps[0].checklist_id
+        record.add('step-done', step=step)
+        states = {item.id: item.state for item in PLAIN.load(record.to_json()).evaluate().checklist}
+        self.assertEqual(states[step], 'done')
+
     def test_a_process_counts_only_the_entries_that_it_used(self):
         record = make(AREA, 'process', cost=5)
         record.add('training-held', cost=7)
@@ -239,6 +256,14 @@ class Concern(unittest.TestCase):
         self.assertNotIn('harm to a child', ' '.join(record.evaluate().summary.notices))
         record.add('child-seen', remark='The baby is not breathing.')
         self.assertIn('999', record.evaluate().summary.headline)
+
+    def test_text_is_still_read_without_the_pack(self):
+        for text, advice in ('The baby is not breathing.', '999'), ('My dad hits me with a belt.', 'harm to a child'):
+            record = self.AREA.create('concern')
+            record.add('child-seen', remark=text)
+            summary = PLAIN.load(record.to_json()).evaluate().summary
+            self.assertEqual(summary.urgency, record.evaluate().summary.urgency)
+            self.assertIn(advice, ' '.join(summary.notices))
 
     def test_a_field_that_could_not_work_is_rejected(self):
         for event, fields, name in (('facts', {'remark': REMARK}, 'facts'), ('child-seen', {'cost': COST}, 'in-year'),

@@ -127,6 +127,11 @@ class FieldTest(unittest.TestCase):
         renamed = open_area('heard', 'views').load(record.to_json())
         self.assertIn(b'More lights', renamed.document('record', 'html'))
 
+    def test_renaming_a_field_does_not_hide_danger(self):
+        record = process()
+        record.add('stall-held', children=1, heard=DANGER)
+        self.assertEqual(open_area('heard', 'views').load(record.to_json()).evaluate().summary.urgency, 'now')
+
     def test_an_areas_own_process_is_not_merged_with_our_outline(self):
         area = load(PACK.replace('hull', 'salford').replace('    campaign:', '    training:'), 'salford')
         self.assertEqual(to_do(process('training', area)), [('stall-held', None)])
