@@ -183,6 +183,33 @@ governance:""")
         record.add('stall-held', children=1)
         self.assertEqual(to_do(record), [('stall-held', None)])
 
+    def test_a_second_concern_needs_a_new_record(self):
+        for name, opening, ending in (('missing-education', 'child-not-located', 'child-located'),
+                                      ('missing-education', 'child-not-located', 'school-age-ended'),
+                                      ('marac', 'high-risk-identified', 'safety-plan-checked'),
+                                      ('encompass', 'incident-attended', 'school-notified'),
+                                      ('allegation', 'allegation-known', 'designated-officer-informed')):
+            with self.subTest(name, ending=ending):
+                record = process(name)
+                # These only give the first concern its date.
+                record.add(opening, at='2026-02-27')
+                record.add(opening, at='2026-03-01')
+                record.add(ending, at='2026-03-02')
+                before, status = to_do(record), record.evaluate().status
+                self.assertNotIn('step-done', dict(before))
+                record.retract(record.add(opening, at='2026-11-19'), 'Wrong child')
+                again = record.add(opening, at='2026-11-20')
+                result = record.evaluate()
+                step, = (item for item in result.checklist if item.act == 'step-done')
+                self.assertEqual((step.started_by, step.urgency, result.status), (again, 'today', 'open'))
+                self.assertIn(step.id, [one.checklist_id for one in result.summary.steps])
+                self.assertNotIn('Closed', result.summary.headline)
+                record.add('step-done', step=step.id)
+                self.assertEqual((to_do(record), record.evaluate().status), (before, status))
+        course = process('training')
+        course.add('training-planned')
+        self.assertEqual(to_do(course), [('training-held', None)])
+
     def test_danger_in_a_text_field_needs_a_check_even_after_closure(self):
         record = process()
         record.add('finished', at='2026-05-01')

@@ -2,5 +2,6 @@
 safeguard_sources += files(
   'safeguard-kind-process.c',
   'safeguard-process-opening.c',
+  'safeguard-process-restarts.c',
   'safeguard-process-rounds.c',
 )

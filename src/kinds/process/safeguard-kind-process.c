@@ -7,6 +7,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-policy-processes-private.h"
 #include "safeguard-process-opening-private.h"
+#include "safeguard-process-restarts-private.h"
 #include "safeguard-process-rounds-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-unused-acts-private.h"
@@ -667,7 +668,10 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
                            .done = find_day (events, 0),
                            .ended_by = opened != NULL ? safeguard_event_get_id (opened) : NULL});
   if (peek_ruling (result) != NULL)
-    propose_process (plan, peek_ruling (result));
+    {
+      propose_process (plan, peek_ruling (result));
+      safeguard_restarts_propose (plan, peek_ruling (result), opened);
+    }
   else if (opened != NULL)
     plan->answer.headline
         = g_strdup ("Correct the event 'opened', or load the pack that has this process.");
