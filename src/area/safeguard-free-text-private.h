@@ -8,6 +8,8 @@
 void safeguard_result_check_free_text (SafeguardResult *result,
                                        SafeguardEvent *event,
                                        const char *field);
+/* The notice for harm that nobody has checked, or NULL. (transfer full) */
+char *safeguard_free_text_dup_harm_notice (SafeguardResult *result);
 /* Adds those steps. */
 void safeguard_free_text_propose (SafeguardPlan *plan);
 /* The field of @event in which that check found danger, or NULL. */

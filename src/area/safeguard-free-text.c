@@ -185,11 +185,26 @@ safeguard_result_check_free_text (SafeguardResult *result, SafeguardEvent *event
     ask_for_check (result, event, value, reading);
 }
 
+char *
+safeguard_free_text_dup_harm_notice (SafeguardResult *result)
+{
+  const GArray *checks = g_object_get_qdata (G_OBJECT (result), danger_quark ());
+
+  for (guint i = 0; checks != NULL && i < checks->len; i++)
+    {
+      const Check *check = &g_array_index (checks, Check, i);
+
+      if (check->step == &harm_step && !is_done (result, check->id))
+        return make_warning (check->event, READING_HARM);
+    }
+
+  return NULL;
+}
+
 void
 safeguard_free_text_propose (SafeguardPlan *plan)
 {
   const GArray *checks = g_object_get_qdata (G_OBJECT (plan->result), danger_quark ());
-  gboolean has_notice = FALSE;
 
   if (checks == NULL)
     return;
@@ -210,12 +225,10 @@ safeguard_free_text_propose (SafeguardPlan *plan)
       parts.state = SAFEGUARD_ITEM_STATE_DUE;
       parts.anywhere = TRUE;
       safeguard_plan_add (plan, &parts);
-      if (check->step == &harm_step && !has_notice && !is_done (plan->result, check->id))
-        {
-          g_autofree char *warning = make_warning (check->event, READING_HARM);
-
-          safeguard_summary_add_safety_notice (&plan->answer, warning);
-          has_notice = TRUE;
-        }
     }
+
+  g_autofree char *notice = safeguard_free_text_dup_harm_notice (plan->result);
+
+  if (notice != NULL)
+    safeguard_summary_add_safety_notice (&plan->answer, notice);
 }

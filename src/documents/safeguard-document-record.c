@@ -4,6 +4,7 @@
 
 #include "safeguard-actions-private.h"
 #include "safeguard-added-fields-private.h"
+#include "safeguard-free-text-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-pack-fields-private.h"
@@ -44,6 +45,7 @@ safeguard_record_sections_begin (SafeguardComposer *self, const char *name)
   const GPtrArray *events = safeguard_history_get_events (self->context->history);
   g_autoptr (SafeguardSummary) summary
       = safeguard_ruling_get_summary (SAFEGUARD_RULING (self->result));
+  g_autofree char *harm = safeguard_free_text_dup_harm_notice (self->result);
   const char *subject = self->to_name;
 
   for (guint i = 0; subject == NULL && i < events->len; i++)
@@ -56,6 +58,8 @@ safeguard_record_sections_begin (SafeguardComposer *self, const char *name)
     safeguard_paper_add_notice (self->paper, safeguard_summary_get_headline (summary));
   for (guint i = 0; i < self->result->n_safety_warnings; i++)
     safeguard_paper_add_notice (self->paper, self->result->warnings->pdata[i]);
+  if (harm != NULL)
+    safeguard_paper_add_notice (self->paper, harm);
 }
 
 /* --- the history */
@@ -247,6 +251,20 @@ safeguard_record_sections_add_notes (SafeguardComposer *self)
   return has_notes;
 }
 
+/* An urgent step often has no date. */
+static const char *
+say_when (SafeguardComposer *self, const SafeguardItemParts *item)
+{
+  const char *due = safeguard_composer_date (self, item->due);
+
+  if (due != NULL)
+    return item->suggested ? safeguard_composer_fill (self, "suggested", "date", due) : due;
+  if (item->by != NULL || item->urgency < SAFEGUARD_URGENCY_TODAY)
+    return item->by;
+
+  return safeguard_composer_text (self, item->urgency == SAFEGUARD_URGENCY_NOW ? "now" : "today");
+}
+
 gboolean
 safeguard_record_sections_add_next_steps (SafeguardComposer *self)
 {
@@ -258,17 +276,13 @@ safeguard_record_sections_add_next_steps (SafeguardComposer *self)
   for (guint i = 0; i < items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
-      const char *due = safeguard_composer_date (self, item->due);
 
       if (!safeguard_item_parts_is_open (item))
         continue;
       safeguard_listing_put_text (table,
                                   safeguard_checklist_item_get_to_do_label (items->pdata[i]));
       safeguard_listing_put_text (table, safeguard_composer_capitalise (self, item->who));
-      safeguard_listing_put_text (
-          table, due == NULL       ? item->by
-                 : item->suggested ? safeguard_composer_fill (self, "suggested", "date", due)
-                                   : due);
+      safeguard_listing_put_text (table, say_when (self, item));
     }
 
   return take_table (self, table);

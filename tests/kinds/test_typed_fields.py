@@ -306,6 +306,15 @@ class DocumentTest(unittest.TestCase):
         self.assertNotIn('A park', page)
         self.assertNotIn('<b>', page)
 
+    def test_a_document_shows_harm_until_it_is_checked(self):
+        record = process('early-help')
+        record.add('early-help-assessed', needs='She says that her dad hits her with a belt.')
+        self.assertIn(b'harm to a child', record.document('early-help-plan', 'html'))
+        self.assertIn(b'>Today<', record.document('record', 'html'))
+        record.add('step-done', step=record.evaluate().summary.steps[0].checklist_id)
+        page = record.document('early-help-plan', 'html')
+        self.assertEqual((b'with a belt' in page, b'harm to a child' in page), (True, False))
+
     def test_a_wrong_layout_stops_only_the_document(self):
         for old, new, name in (('[cost, heard]', '[price]', 'price'), ('heading: Plans, ', '', 'heading'),
                                ('    sections:', '    x-sections:', 'sections'),
