@@ -2704,6 +2704,7 @@ governance:
           to-do: Agree a plan with the family, and record each action.
           stage: [work]
           expects: [early-help-assessed]
+          repeats: true
           table: Plan
           fields:
             goals: {name: What we want to achieve, type: text, required: true}
@@ -2721,6 +2722,7 @@ governance:
               name: How are things now?
               type: choice
               choices: {better: Better, the-same: The same, worse: Worse}
+              help: If things are worse, consider a referral to children's social care.
             progress: {name: Progress, type: text}
             review-on: {name: Date of the next review, type: date, due-for: early-help-reviewed}
           cite: *early-help
@@ -2741,6 +2743,7 @@ governance:
                 declined: The family declined help
                 moved: The family moved away
               required: true
+              help: If the family declined help or moved, consider whether the child's unmet needs call for a referral.
           cite: *early-help
     board-agreement:
       name: An agreement between boards

@@ -132,6 +132,22 @@ class FieldTest(unittest.TestCase):
         record.add('stall-held', children=1, heard=DANGER)
         self.assertEqual(open_area('heard', 'views').load(record.to_json()).evaluate().summary.urgency, 'now')
 
+    def test_a_plan_can_be_revised(self):
+        record = process('early-help')
+        record.add('early-help-assessed', at='2026-10-01', needs='Routines')
+        record.add('early-help-planned', at='2026-10-05', goals='Enough sleep')
+        record.add('early-help-planned', at='2026-11-02', goals='Arriving on time')
+        self.assertEqual(to_do(record), [('early-help-reviewed', date(2026, 12, 28))])
+        record.add('early-help-planned', at='2026-11-09', goals='Joining a club', review_on='2026-12-10')
+        self.assertEqual(to_do(record), [('early-help-reviewed', date(2026, 12, 10))])
+        page = record.document('early-help-plan', 'html')
+        self.assertEqual((b'Joining a club' in page, b'Enough sleep' in page), (True, False))
+
+        channel = process('channel')
+        for support in 'Mentoring', 'Counselling':
+            channel.add('channel-support-agreed', support=support)
+        self.assertEqual(len(rows(channel, 'channel-support-agreed')), 2)
+
     def test_an_areas_own_process_is_not_merged_with_our_outline(self):
         area = load(PACK.replace('hull', 'salford').replace('    campaign:', '    training:'), 'salford')
         self.assertEqual(to_do(process('training', area)), [('stall-held', None)])

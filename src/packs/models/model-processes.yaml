@@ -698,6 +698,7 @@ governance:
           to-do: Agree a plan with the family, and record each action.
           stage: [work]
           expects: [early-help-assessed]
+          repeats: true
           table: Plan
           fields:
             goals: {name: What we want to achieve, type: text, required: true}
@@ -715,6 +716,7 @@ governance:
               name: How are things now?
               type: choice
               choices: {better: Better, the-same: The same, worse: Worse}
+              help: If things are worse, consider a referral to children's social care.
             progress: {name: Progress, type: text}
             review-on: {name: Date of the next review, type: date, due-for: early-help-reviewed}
           cite: *early-help
@@ -735,6 +737,7 @@ governance:
                 declined: The family declined help
                 moved: The family moved away
               required: true
+              help: If the family declined help or moved, consider whether the child's unmet needs call for a referral.
           cite: *early-help
     channel:
       name: A Prevent referral and Channel support
@@ -774,6 +777,7 @@ governance:
           to-do: Ask for consent and agree the support, or close the case if there will be none.
           stage: [work]
           expects: [channel-panel-held]
+          repeats: true
           table: Support
           fields:
             support: {name: Support agreed, type: text, required: true}
@@ -1083,6 +1087,7 @@ governance:
                 moved-away: Moved away
                 missing-education: Missing education
               required: true
+              help: If the child is now missing education, start a record of that process too.
           cite: *home-education
     missing-education:
       name: Tracing a child who is missing education
