@@ -350,6 +350,30 @@ class Lasting(unittest.TestCase):
         case = Case('nurse', young_carer=True).add('referral-sent').on('2025-03-04').add('no-further-action')
         self.assertEqual(case.tasks['challenge-decision'].urgency, 'next')
 
+    def test_a_referrer_is_told_to_challenge_in_a_record_with_no_keeper(self):
+        case = Case(None, reporter='teacher', sexual_abuse=True).add('referral-received').on('2025-03-04')
+        self.assertLessEqual({'challenge-decision', 'manager-review'}, set(case.add('no-further-action').shown))
+        case = Case(None, reporter='teacher').add('referral-received').on('2025-03-04').add('no-further-action')
+        self.assertEqual((case.result.status, len(case.result.summary.other_notices)), ('closed', 1))
+
+    def test_a_referral_decision_does_not_hide_the_other_children(self):
+        case = Case(non_accidental_injury=True, person_posing_a_risk=True, seen_at_hospital=True).add('referral-received')
+        self.assertLessEqual({'referral-decision', 'strategy-discussion/household', 'strategy-discussion/discharge'},
+                             set(case.shown))
+        self.assertEqual(case.due('referral-decision'), '2025-03-04')
+
+    def test_forced_marriage_prompts_advice_on_an_order(self):
+        case = assessed(forced_marriage=True)
+        self.assertIn('strategy-discussion/order', case.advice)
+        self.assertIn('section-47-enquiry/order', case.add('strategy-discussion').shown)
+
+    def test_an_import_that_is_dated_after_a_review_gets_a_notice(self):
+        def warns(day):
+            case = Case().on('2026-10-01').add('looked-after-review-held').on(day).add('imported', stage='looked-after')
+            return any('import' in text for text in not_empty(case.on('2026-12-30').result).summary.other_notices)
+
+        self.assertEqual((warns('2026-12-30'), warns('2025-06-02')), (True, False))
+
     def test_early_help_does_not_ask_for_a_referral_that_was_sent(self):
         case = Case('safeguarding-lead').add('early-help-began').on('2025-04-01').add('facts', help_refused=True)
         self.assertIn('early-help-review/step-up', case.advice)

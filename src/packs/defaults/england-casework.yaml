@@ -280,6 +280,10 @@ casework:
     at-hospital: {from: [seen-at-hospital, seen-by-childrens-doctor, in-mental-health-unit, [{denied: unborn-child}, protected]],
                   until: [episode-ends, conference-not-required, initial-conference-held], months: 1}
     exploited: {from: [exploitation, child-sexual-exploitation, criminal-exploitation, modern-slavery], until: [episode-ends]}
+    harmful-practice-feared: {from: [harmful-practice, forced-marriage], until: [episode-ends]}
+    newly-accepted: {from: [[referral-decided, {closed: referral}]], until: [child-seen, note, {reports: early-help}, decided]}
+    turned-down: {from: [[no-further-action, left-social-care, {not: held}]], until: [approach, referral-sent, case-closed, early-help-began]}
+    import-misdated: {from: [[{stage: looked-after}, {is: reviewed-in-care}, {not: {is: had-care}}]], until: [looked-after-review-held, {closed: care}]}
     refusing: {from: [help-refused, access-refused], until: [{denied: help-refused}, episode-ends, plan-began]}
     long-on-plan: {from: [review-conference-held], at-least: 2, until: [{closed: protection-plan}]}
     on-plan-again: {from: [{opened: protection-plan}], at-least: 2}
@@ -559,7 +563,16 @@ casework:
     review-after-death: {when: [[stopped, {is: active-after-death}]]}
     after-decision:
       when: [[waits, {is: sent}, {none: [held, {open: chase-referral}, {unanswered: need}]}]]
-      says: If you disagree with what children's social care decided, use the local escalation process.
+      says: &say-disagree If you disagree with what children's social care decided, use the local escalation process.
+    tell-referrer:
+      when: [[is-closed, {is: turned-down}, {none: [outsider, {open: manager-review}]}]]
+      says: Check that the person who raised the concern has been told the decision, and why.
+    disagree:
+      when: [[is-closed, {is: turned-down}, outsider, {none: [waits, {is: sent}, {is: challenged}, {open: challenge-decision}, {open: manager-review}]}]]
+      says: *say-disagree
+    import-date:
+      when: [{is: import-misdated}]
+      says: A review is dated before the import, so these due dates may be wrong. Give the import the date when the child came into care.
     discharge:
       when: [[waits, {is: sent}, {is: at-hospital}, {none: [is-closed, {open: chase-referral}, {open: refer}]}]]
       says: If the child is still in hospital, check that there is a safety plan before they are discharged.
@@ -743,16 +756,20 @@ casework:
         pass-on: &pass-on
           when: [[held, {none: [insider, outsider, passed-on]}]]
           do: If the child's social worker does not know yet, tell children's social care today.
+        household:
+          when: [[held, {none: [emergency, {in: enquiry}, {open: consider-other-children}]}]]
+          do: &say-household "Check on other children in the home, and on every adult there, including new partners."
+          urgency: today
         discharge: {when: [[with-social-care, {is: at-hospital}, {not: in-emergency-protection}]], do: *say-discharge, urgency: today}
         legal:
-          when: [[with-social-care, {none: [in-emergency-protection, {in: care}]}, 
+          when: [[with-social-care, {none: [in-emergency-protection, {in: care}]},
                   {any: [emergency, on-plan, {is: refusing}, protected-before, investigating, [{kind: injury}, {age: {under: 1}}]]}]]
           do: "Take legal advice if the child may need to be removed. Seek a court order, and use police powers only if that cannot wait."
           urgency: today
           cite: *emergencies
-        household:
-          when: [[held, {none: [emergency, {in: enquiry}, {open: consider-other-children}]}]]
-          do: &say-household "Check on other children in the home, and on every adult there, including new partners."
+        order:
+          when: [[with-social-care, {is: harmful-practice-feared}, {not: {in: enquiry}}]]
+          do: &say-order "Take legal advice on a protection order for forced marriage or female genital mutilation, if either is a risk."
           urgency: today
         child:
           when: [[held, {none: [emergency, {is: unborn-child}, stopped, {open: see-in-enquiry}]}]]
@@ -903,7 +920,7 @@ casework:
       why: A doubtful decision needs a manager's approval and a reason
       ended-by: [investigated, [approved, {not: harm-left}], {started: manager-review}]
       advice:
-        escalate: {when: [outsider], do: *say-escalate, urgency: today, cite: *referrals}
+        escalate: {when: [[outsider, {not: {open: challenge-decision}}]], do: *say-escalate, urgency: today, cite: *referrals}
         referrer: {when: [{not: outsider}], do: &say-why "Tell the referrer the reasons for that decision, and how to challenge it.", urgency: today, cite: *referrals}
     check-grounds:
       item: manager-review/grounds
@@ -1088,7 +1105,7 @@ casework:
     challenge-decision:
       cite: *referrals
       starts: [[no-further-action, {any: [[waits, left-social-care], [{is: sent}, {not: insider}],
-                                           [outsider, left-social-care, {is: harm-referred}, {not: harm-left}]]}]]
+                                           [outsider, left-social-care, {is: harm-referred}]]}]]
       once: true
       do: Ask why no action is being taken. If you are still concerned, challenge the decision under the local escalation process.
       short: Accept or challenge the decision
@@ -1117,6 +1134,7 @@ casework:
       in: referral
       starts: [{opened: referral}]
       done-by: [[no-further-action, stage-closed]]
+      included: [{open: strategy-discussion}]
       implied: true
       advice:
         referrer: {when: [{not: {open: strategy-discussion}}], do: *say-referrer, urgency: next, cite: *responding}
@@ -1147,6 +1165,10 @@ casework:
           do: &say-adults "Check every adult in the home, including new partners. Involve any absent parent, if that is safe."
         communication: &communication
           {when: [{is: disabled}], do: Arrange any help that the child needs to communicate., cite: *listening}
+        referrer:
+          when: [[assessing, {is: newly-accepted}, {not: outsider}]]
+          do: Check that the referrer has been told the decision.
+          cite: *referrals
     assessment:
       in: assessment
       starts: [{opened: assessment}]
@@ -1222,6 +1244,7 @@ casework:
           when: [[warned, {not: {is: unborn-child}}]]
           do: Agree with the police how the child and parents will be interviewed.
           cite: *joint-work
+        order: {when: [{is: harmful-practice-feared}], do: *say-order, urgency: next}
         mother:
           when: [{is: unborn-child}]
           do: "For the enquiry, see the mother alone if possible. Agree how to keep her and the baby safe."
@@ -1367,7 +1390,7 @@ casework:
           cite: *outcomes
         voluntary:
           when: [[voluntary, {started-with: new-need-plan}]]
-          do: "The plan is voluntary, so ask for the family's consent."
+          do: "The plan is voluntary, so go through it with the family and ask for their consent."
         progress:
           when: [{started-with: child-in-need-review-held}]
           do: "Check that any improvement is enough and has lasted. If not, decide on further action."
