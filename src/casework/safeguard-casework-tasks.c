@@ -353,6 +353,8 @@ static void
 revise (const SafeguardCasework *self, SafeguardCaseTask *task)
 {
   task->text = choose (self, task->step->text, NULL);
+  if (task->step->act != NULL)
+    task->act = choose (self, task->step->act, NULL);
   if (task->timescale == NULL)
     return;
 

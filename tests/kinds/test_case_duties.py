@@ -356,6 +356,19 @@ class Lasting(unittest.TestCase):
         case = Case(None, reporter='teacher').add('referral-received').on('2025-03-04').add('no-further-action')
         self.assertEqual((case.result.status, len(case.result.summary.other_notices)), ('closed', 1))
 
+    def test_a_keeper_who_is_named_late_sends_the_referral(self):
+        record = AREA.create('concern')
+        record.add('note', text='He said that his dad hit him with a belt.')
+        record.add('facts', record_keeper='teacher')
+        acts = {step.act for step in record.evaluate().next_steps}
+        self.assertEqual(acts & {'referral-sent', 'referral-received', 'observed'}, {'referral-sent', 'observed'})
+
+    def test_a_referral_turns_keeping_the_child_into_advice(self):
+        case = Case('teacher').add('note', text='He said that his dad hit him with a belt.')
+        self.assertIn('keep-child-with-you', case.tasks)
+        self.assertNotIn('keep-child-with-you', case.add('referral-sent').tasks)
+        self.assertIn(case.advice['chase-referral/tonight'].name, str(case.result.summary))
+
     def test_a_referral_decision_does_not_hide_the_other_children(self):
         case = Case(non_accidental_injury=True, person_posing_a_risk=True, seen_at_hospital=True).add('referral-received')
         self.assertLessEqual({'referral-decision', 'strategy-discussion/household', 'strategy-discussion/discharge'},

@@ -446,6 +446,9 @@ safeguard_concern_word_task (SafeguardConcernItems *self,
   if (task->ended_by == NULL && self->file->casework->warning != NULL
       && safeguard_casework_rule_get (task->step, "if-warned") != NULL)
     parts->to_do_label = word (self, task, "if-warned", NULL);
+  /* Its instruction counts the open tasks. */
+  if (task->ended_by != NULL && task->step->is_single)
+    parts->to_do_label = parts->name;
   if (task->ended_by != NULL)
     word_ended (self, task, parts);
   else if (task->report == NULL && parts->clock != NULL

@@ -527,7 +527,8 @@ casework:
     resumed: [is-paused]
     contact-received: [{none: [helped, waits, {in: contact}]}]
     referral-sent: [[outsider, {not: held}]]
-    referral-received: [{not: held}]
+    referral-received: [{none: [held, waits]}]
+    observed: [waits]
     referral-decided: [[waits, {in: referral}]]
     no-further-action: [{open: chase-referral}]
     strategy-discussion: [[held, {not: {in: enquiry}}]]
@@ -678,7 +679,7 @@ casework:
     make-safe: {for: [[asked, usable, {none: [expected, outcome]}]], ended-by: *no-longer-needed}
     keep-child-with-you:
       for: [asked]
-      ended-by: [withdrawn, referral-received, referral-decided, investigated, judged, decided-by-name, [closed-down, answered]]
+      ended-by: [withdrawn, referral-sent, referral-received, referral-decided, investigated, judged, decided-by-name, [closed-down, answered]]
 
     # Responses. A report is unanswered while one of these is open.
     refer:
@@ -687,6 +688,7 @@ casework:
       formerly: [backdated-report]
       unless: [with-social-care, held]
       act: [{when: [waits], then: referral-sent}, {then: referral-received}]
+      revised-by: [{gives: record-keeper}]
       done-by: [approach, referral-sent]
       ended-by:
         - [{any: [taken-up, judged, imported-later]}, {any: [{not: waits}, investigated, by-social-care]}]
@@ -892,6 +894,7 @@ casework:
       for: [[unchecked, {not: [with-social-care, {level: possible-harm}]}, {any: [{not: {gives: new-concern}}, {level: possible-harm}]}]]
       quiet: [always]
       single: true
+      name: Notes to read
       do: "{count} note{s} to read"
       act: note-reviewed
       done-by: [[revised, {not: unchecked}], named]
@@ -1095,8 +1098,10 @@ casework:
       ended-by: [taken-up, {closed: referral}, assessment-completed, child-death-known]
       advice:
         tonight:
-          when: [[waits, {open: strategy-discussion}, {none: [{is: at-hospital}, {is: unborn-child}, stopped, {open: keep-child-with-you}]}]]
-          do: If the child may not be safe at home tonight, call for an answer before they leave.
+          when: [[waits, {any: [{open: strategy-discussion}, {is: harm-referred}]},
+                  {none: [{is: at-hospital}, {is: unborn-child}, stopped, {open: keep-child-with-you}]}]]
+          do: If the child may not be safe at home tonight, keep them with you and call for an answer.
+          urgency: next
         escalate:
           when: [waits, {is: sent}, {open: strategy-discussion}]
           do: "If you get no answer or disagree with it, use the local escalation process."
