@@ -43,13 +43,21 @@ safeguard_cli_change_save (JsonObject *self, SafeguardCommand *command, JsonObje
 
 /* --- numbered tasks */
 
+/* Whether the command's answer has the tasks that 'add' would count. */
+gboolean safeguard_cli_can_number_tasks (SafeguardCommand *command);
 /* Evaluates the command's file with its checklist, which the other functions need in @answer. */
 JsonObject *safeguard_cli_evaluate_tasks (SafeguardCommand *command);
-/* Puts a number in front of each open task in the summary, and returns how many there are. */
+/* The open tasks in the order of their numbers. The summary's come first. (transfer container) */
+GPtrArray *safeguard_cli_list_tasks (JsonObject *answer);
+/* Returns 0 unless one of @tasks has that id. */
+guint safeguard_cli_get_task_number (GPtrArray *tasks, const char *id);
+/* @task is from an earlier answer. */
+gboolean safeguard_cli_is_task_open (JsonObject *answer, JsonObject *task);
+/* Puts each task's number in front of its step in the summary. Returns the number of open tasks. */
 guint safeguard_cli_number_tasks (JsonObject *answer);
 /* The checklist item with that number. (transfer none) (nullable) */
 JsonObject *safeguard_cli_find_task (JsonObject *answer, guint64 number);
-/* The next step that adds @type. @task may be NULL. (transfer none) (nullable) */
+/* The next step that adds @type. It is @task's own, if there is one. (transfer none) (nullable) */
 JsonObject *safeguard_cli_find_step (JsonObject *answer, const char *type, JsonObject *task);
 /* Fills in the fields that @task and its step's @schema already know. @schema may be NULL. */
 void safeguard_cli_change_add_task (JsonObject *self, JsonObject *task, JsonObject *schema);
@@ -60,6 +68,7 @@ void safeguard_cli_fit_schemas (JsonObject *described, JsonObject *answer, const
 
 /* The part of @field that has the choices, under "oneOf". (transfer none) */
 JsonObject *safeguard_cli_get_choices (JsonObject *field);
+const char *safeguard_cli_get_choice_id (JsonObject *choice);
 /* Asks for the fields that complete @task, and saves them. Returns NULL if the user stops. */
 JsonObject *
 safeguard_cli_ask_for_task (SafeguardCommand *command, JsonObject *task, JsonObject *schema);

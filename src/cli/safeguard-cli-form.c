@@ -15,8 +15,8 @@ safeguard_cli_get_choices (JsonObject *field)
   return items != NULL ? items : field;
 }
 
-static const char *
-get_choice_id (JsonObject *choice)
+const char *
+safeguard_cli_get_choice_id (JsonObject *choice)
 {
   return json_array_get_string_element (json_object_get_array_member (choice, "enum"), 0);
 }
@@ -32,6 +32,21 @@ is_required (JsonObject *schema, const char *name)
       return !g_str_equal (name, "at");
 
   return FALSE;
+}
+
+/* @offered has the title for each id, and may be NULL. */
+static void
+print_offered (JsonObject *offered, SafeguardPage *page)
+{
+  g_autoptr (GList) ids = offered != NULL ? json_object_get_members (offered) : NULL;
+
+  for (const GList *id = ids; id != NULL; id = id->next)
+    {
+      g_autofree char *label = g_strdup_printf ("  %-30s ", (char *)id->data);
+
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, label,
+                                safeguard_json_text (offered, id->data));
+    }
 }
 
 /* Lists types of event, or the fields of @schema if it is not NULL. */
@@ -54,17 +69,11 @@ print_titles (JsonObject *all, JsonObject *schema, SafeguardPage *page)
       if (choices != one)
         g_string_append (text, " (a list)");
       for (guint i = 0; i < safeguard_json_length (choices, "oneOf"); i++)
-        g_string_append_printf (text, "%s%s", i == 0 ? " Choices: " : ", ",
-                                get_choice_id (safeguard_json_element (choices, "oneOf", i)));
+        g_string_append_printf (
+            text, "%s%s", i == 0 ? " Choices: " : ", ",
+            safeguard_cli_get_choice_id (safeguard_json_element (choices, "oneOf", i)));
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, label, text->str);
-      for (guint i = 0; i < safeguard_json_length (choices, "offered"); i++)
-        {
-          JsonObject *choice = safeguard_json_element (choices, "offered", i);
-          g_autofree char *id = g_strdup_printf ("  %-30s ", get_choice_id (choice));
-
-          safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, id,
-                                    safeguard_json_text (choice, "title"));
-        }
+      print_offered (safeguard_json_object (choices, "offered"), page);
     }
 }
 
@@ -233,7 +242,8 @@ ask_field (Form *self, const char *name, JsonObject *field)
       if (choice != NULL)
         safeguard_cli_print_line (stdout, "  = %s", safeguard_json_text (choice, "title"));
       safeguard_cli_change_set (self->change, self->command, choice != NULL ? NULL : self->schema,
-                                name, choice != NULL ? get_choice_id (choice) : *value);
+                                name,
+                                choice != NULL ? safeguard_cli_get_choice_id (choice) : *value);
     }
   safeguard_cli_change_resolve_due (self->change, self->command, self->schema, NULL);
   /* A call to 999 must not wait for the rest of the form. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-record-tables-private.h"
 
+#include "safeguard-cli-change-private.h"
 #include "safeguard-cli-note-private.h"
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-record-private.h"
@@ -9,6 +10,8 @@
 #include "safeguard-cli-deadline-private.h"
 
 #define CHECKLIST "checklist"
+
+extern const SafeguardCliVerb safeguard_cli_show;
 
 static struct
 {
@@ -92,7 +95,7 @@ describe_date (SafeguardTable *checklist, guint row)
 }
 
 static void
-print_item (SafeguardTable *checklist, guint row, SafeguardPage *page)
+print_item (SafeguardTable *checklist, guint row, GPtrArray *tasks, SafeguardPage *page)
 {
   const char *state = safeguard_cli_get_cell (checklist, row, "state");
   const char *who = safeguard_cli_get_cell (checklist, row, "who");
@@ -103,7 +106,13 @@ print_item (SafeguardTable *checklist, guint row, SafeguardPage *page)
   g_autoptr (GString) text = g_string_new (safeguard_cli_get_cell (checklist, row, wording));
   gboolean is_overdue = g_str_equal (state, "overdue");
   gboolean is_open = is_overdue || g_str_equal (state, "due");
+  guint number
+      = is_open
+            ? safeguard_cli_get_task_number (tasks, safeguard_cli_get_cell (checklist, row, "id"))
+            : 0;
+  g_autofree char *prefix = number > 0 ? g_strdup_printf ("[%u] ", number) : g_strdup ("");
 
+  g_string_prepend (text, prefix);
   if (!is_open)
     who = NULL;
   if (who != NULL || date != NULL)
@@ -119,8 +128,9 @@ print_item (SafeguardTable *checklist, guint row, SafeguardPage *page)
 }
 
 static void
-print_checklist (SafeguardTable *checklist, SafeguardPage *page)
+print_checklist (SafeguardTable *checklist, JsonObject *answer, SafeguardPage *page)
 {
+  g_autoptr (GPtrArray) tasks = safeguard_cli_list_tasks (answer);
   const char *heading = NULL;
 
   if (safeguard_table_get_n_rows (checklist) == 0)
@@ -134,12 +144,12 @@ print_checklist (SafeguardTable *checklist, SafeguardPage *page)
       if (g_strcmp0 (section, heading) != 0)
         safeguard_page_heading (page, section);
       heading = section;
-      print_item (checklist, row, page);
+      print_item (checklist, row, tasks, page);
     }
 }
 
 static void
-print_tables (SafeguardCommand *command, SafeguardPage *page)
+print_tables (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   for (guint i = 0; i < tables->len; i++)
     {
@@ -149,7 +159,7 @@ print_tables (SafeguardCommand *command, SafeguardPage *page)
         continue;
       if (is_checklist (table))
         {
-          print_checklist (table, page);
+          print_checklist (table, answer, page);
           continue;
         }
 
@@ -172,13 +182,13 @@ print_text (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   /* If a child is in danger, the whole summary has been printed. */
   if (page->summarised)
     {
-      print_tables (command, page);
+      print_tables (command, answer, page);
       return;
     }
   safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
                             safeguard_json_text (summary, "headline"));
   safeguard_cli_print_notices (summary, "safety_notices", page);
-  print_tables (command, page);
+  print_tables (command, answer, page);
   if (caveat != NULL || safeguard_json_length (summary, "other_notices") > 0)
     safeguard_page_break (page);
   safeguard_cli_print_notices (summary, "other_notices", page);
@@ -279,6 +289,11 @@ static int
 show (SafeguardCommand *command)
 {
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
+
+  if (command->verb == &safeguard_cli_show && options.checklist
+      && safeguard_cli_can_number_tasks (command))
+    safeguard_json_add_boolean (request, "with-checklist", TRUE);
+
   g_autoptr (JsonNode) node = safeguard_command_answer (command, request, command->rest[0]);
   JsonObject *answer = json_node_get_object (node);
   g_autoptr (GError) error = NULL;

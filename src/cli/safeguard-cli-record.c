@@ -48,8 +48,9 @@ print_result (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
   if (!command->explain)
     safeguard_page_cut (page, has_hint ? 1 : n_below);
   if (has_hint)
-    safeguard_page_line (page, SAFEGUARD_TONE_FAINT,
-                         "To record a numbered task, use 'safeguard add FILE NUMBER'.");
+    safeguard_page_line (
+        page, SAFEGUARD_TONE_FAINT,
+        "To record a task, use 'safeguard add FILE NUMBER'. --checklist shows them all.");
 }
 
 static void
@@ -68,8 +69,7 @@ show_file (SafeguardCommand *command, const char *path, const char *event_id)
   default_to_now (command);
 
   g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
-  /* 'add' counts the tasks as they are now. */
-  gboolean is_numbered = !command->json && command->at_is_default && command->known_on == NULL;
+  gboolean is_numbered = safeguard_cli_can_number_tasks (command);
 
   if (is_numbered)
     safeguard_json_add_boolean (request, "with-checklist", TRUE);
@@ -347,10 +347,16 @@ report_addition (SafeguardCommand *command, JsonObject *answer, JsonObject *task
     }
 
   const char *id = safeguard_json_text (answer, "event_id");
+
+  if (id == NULL || task == NULL)
+    return report_change (command, answer, NULL);
+
+  /* An event may not complete its task, such as a payment of part of a contribution. */
+  g_autoptr (JsonObject) after = safeguard_cli_evaluate_tasks (command);
   g_autofree char *done
-      = id != NULL && task != NULL
-            ? g_strdup_printf ("Added %s: %s", id, safeguard_json_text (task, "done_label"))
-            : NULL;
+      = safeguard_cli_is_task_open (after, task)
+            ? g_strdup_printf ("Added %s. The task is still open.", id)
+            : g_strdup_printf ("Added %s: %s", id, safeguard_json_text (task, "done_label"));
 
   return report_change (command, answer, done);
 }
@@ -392,8 +398,9 @@ reject_number (SafeguardCommand *command, JsonObject *current)
 
   return json_object_has_member (current, "error")
              ? safeguard_cli_print_answer (command, current, NULL)
-             : safeguard_command_misuse (command, "no open task has that number\n"
-                                                  "To see the numbers, use 'safeguard show FILE'.");
+             : safeguard_command_misuse (
+                 command, "no open task has that number\n"
+                          "To see the numbers, use 'safeguard show FILE --checklist'.");
 }
 
 static int

@@ -20,21 +20,71 @@ has_state (JsonObject *item, const char *state)
   return g_strcmp0 (safeguard_json_text (item, "state"), state) == 0;
 }
 
-/* The checklist item of a step in the summary, or NULL if it is not an open task. */
-static JsonObject *
-get_task (JsonObject *answer, JsonObject *step)
+static gboolean
+is_open (JsonObject *item)
 {
+  return has_state (item, "due") || has_state (item, "overdue");
+}
+
+static JsonObject *
+find_item (JsonObject *answer, const char *id)
+{
+  return find_in (answer, "checklist", "id", id);
+}
+
+/* @listed has the same items as @tasks. */
+static void
+add_if_task (GPtrArray *tasks, GHashTable *listed, JsonObject *item)
+{
+  if (is_open (item) && safeguard_json_text (item, "act") != NULL
+      && g_hash_table_add (listed, item))
+    g_ptr_array_add (tasks, item);
+}
+
+GPtrArray *
+safeguard_cli_list_tasks (JsonObject *answer)
+{
+  JsonObject *summary = safeguard_json_object (answer, "summary");
+  GPtrArray *tasks = g_ptr_array_new ();
+
   /* Someone who has called 999 must not record by accident that the danger is over. */
-  if (safeguard_json_boolean (safeguard_json_object (answer, "summary"), "danger"))
-    return NULL;
+  if (safeguard_json_boolean (summary, "danger"))
+    return tasks;
 
-  JsonObject *item
-      = find_in (answer, "checklist", "id", safeguard_json_text (step, "checklist_id"));
+  g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
 
-  return (has_state (item, "due") || has_state (item, "overdue"))
-                 && safeguard_json_text (item, "act") != NULL
-             ? item
-             : NULL;
+  for (guint i = 0; i < safeguard_json_length (summary, "steps"); i++)
+    add_if_task (
+        tasks, listed,
+        find_item (answer, safeguard_json_text (safeguard_json_element (summary, "steps", i),
+                                                "checklist_id")));
+  for (guint i = 0; i < safeguard_json_length (answer, "checklist"); i++)
+    add_if_task (tasks, listed, safeguard_json_element (answer, "checklist", i));
+
+  return tasks;
+}
+
+guint
+safeguard_cli_get_task_number (GPtrArray *tasks, const char *id)
+{
+  for (guint i = 0; i < tasks->len; i++)
+    if (g_strcmp0 (safeguard_json_text (tasks->pdata[i], "id"), id) == 0)
+      return i + 1;
+
+  return 0;
+}
+
+gboolean
+safeguard_cli_is_task_open (JsonObject *answer, JsonObject *task)
+{
+  return is_open (find_item (answer, safeguard_json_text (task, "id")));
+}
+
+/* 'add' counts the tasks as they are now. */
+gboolean
+safeguard_cli_can_number_tasks (SafeguardCommand *command)
+{
+  return !command->json && command->at_is_default && command->known_on == NULL;
 }
 
 JsonObject *
@@ -51,19 +101,20 @@ guint
 safeguard_cli_number_tasks (JsonObject *answer)
 {
   JsonObject *summary = safeguard_json_object (answer, "summary");
-  guint n = 0;
+  g_autoptr (GPtrArray) tasks = safeguard_cli_list_tasks (answer);
 
   for (guint i = 0; i < safeguard_json_length (summary, "steps"); i++)
     {
       JsonObject *step = safeguard_json_element (summary, "steps", i);
-      JsonObject *task = get_task (answer, step);
+      guint n = safeguard_cli_get_task_number (tasks, safeguard_json_text (step, "checklist_id"));
 
-      if (task == NULL)
+      if (n == 0)
         continue;
 
+      JsonObject *task = tasks->pdata[n - 1];
       g_autoptr (GString) text = g_string_new (NULL);
 
-      g_string_printf (text, "[%u] %s", ++n, safeguard_json_text (step, "do"));
+      g_string_printf (text, "[%u] %s", n, safeguard_json_text (step, "do"));
       /* The step may be to chase an agency, but only its reply completes the task. */
       if (has_state (task, "overdue") && safeguard_json_text (task, "subject") != NULL)
         g_string_append_printf (text, " [%u records: %s]", n,
@@ -72,23 +123,15 @@ safeguard_cli_number_tasks (JsonObject *answer)
       json_object_set_boolean_member (step, "is_numbered", TRUE);
     }
 
-  return n;
+  return tasks->len;
 }
 
 JsonObject *
 safeguard_cli_find_task (JsonObject *answer, guint64 number)
 {
-  JsonObject *summary = safeguard_json_object (answer, "summary");
+  g_autoptr (GPtrArray) tasks = safeguard_cli_list_tasks (answer);
 
-  for (guint i = 0, n = 0; i < safeguard_json_length (summary, "steps"); i++)
-    {
-      JsonObject *task = get_task (answer, safeguard_json_element (summary, "steps", i));
-
-      if (task != NULL && ++n == number)
-        return task;
-    }
-
-  return NULL;
+  return number > 0 && number <= tasks->len ? tasks->pdata[number - 1] : NULL;
 }
 
 JsonObject *
@@ -126,6 +169,22 @@ safeguard_cli_change_add_task (JsonObject *self, JsonObject *task, JsonObject *s
     }
 }
 
+/* Adds the choices in @other that @field does not offer yet. */
+static void
+offer_choices (JsonObject *field, JsonObject *other)
+{
+  if (!json_object_has_member (field, "offered"))
+    json_object_set_object_member (field, "offered", json_object_new ());
+  for (guint i = 0; i < safeguard_json_length (other, "oneOf"); i++)
+    {
+      JsonObject *choice = safeguard_json_element (other, "oneOf", i);
+
+      json_object_set_string_member (safeguard_json_object (field, "offered"),
+                                     safeguard_cli_get_choice_id (choice),
+                                     safeguard_json_text (choice, "title"));
+    }
+}
+
 /* A step's form has the choices that depend on the record, such as its open tasks. */
 static void
 copy_choices (JsonObject *schema, JsonObject *step)
@@ -141,7 +200,7 @@ copy_choices (JsonObject *schema, JsonObject *step)
       JsonObject *other = safeguard_cli_get_choices (safeguard_json_object (offered, name->data));
 
       if (safeguard_json_length (field, "oneOf") == 0 && safeguard_json_length (other, "oneOf") > 0)
-        json_object_set_member (field, "offered", json_object_dup_member (other, "oneOf"));
+        offer_choices (field, other);
     }
 }
 
@@ -149,11 +208,17 @@ void
 safeguard_cli_fit_schemas (JsonObject *described, JsonObject *answer, const char *type)
 {
   JsonObject *all = safeguard_json_object (described, "schemas");
+  JsonObject *schema = safeguard_json_object (described, "schema");
   JsonObject *result = safeguard_json_object (answer, "result");
 
-  if (safeguard_json_object (described, "schema") != NULL)
-    copy_choices (safeguard_json_object (described, "schema"),
-                  safeguard_cli_find_step (answer, type, NULL));
+  /* Several steps can add one type of event, such as the review of each note. */
+  for (guint i = 0; schema != NULL && i < safeguard_json_length (result, "next_steps"); i++)
+    {
+      JsonObject *step = safeguard_json_element (result, "next_steps", i);
+
+      if (g_strcmp0 (safeguard_json_text (step, "act"), type) == 0)
+        copy_choices (schema, step);
+    }
   if (all == NULL || safeguard_json_length (result, "next_steps") == 0)
     return;
 

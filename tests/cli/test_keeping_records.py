@@ -132,6 +132,36 @@ class Numbers(RecordTest):
         self.add('1')
         self.assertEqual(referrals(), [('refer@e2', 'done')])
 
+    def test_the_checklist_numbers_every_open_task(self):
+        self.new('incident', 'authority-aware', 'notification-sent',
+                 'facts child-seriously-harmed=yes in-area=yes abuse-or-neglect-known-or-suspected=yes')
+        answer = self.answer('show', 'r.json', '--checklist')
+        tasks = [item for item in answer['checklist'] if item['state'] in ('due', 'overdue') and item['act']]
+        shown = ' '.join(self.text('show', 'r.json', '--checklist').split())
+        numbers = {item['act']: re.search(r'\[(\d+)\] ' + re.escape(item['to_do_label']), shown)[1] for item in tasks}
+        self.assertEqual(sorted(map(int, re.findall(r'\[(\d+)\]', shown))), list(range(1, len(tasks) + 1)))
+        self.assertEqual(numbers['rapid-review-sent'], self.number_of('rapid-review-sent')[0])
+        self.assertNotIn('facts-gathered', [step['checklist_id'] for step in answer['summary']['steps']])
+        self.add(numbers['facts-gathered'])
+        self.assertEqual(self.events()[-1]['type'], 'facts-gathered')
+        self.assertRegex(self.text('show', 'r.json', '--checklist', '--at', 'tomorrow'), r'^[^[]*  due  [^[]*$')
+
+    def test_a_task_that_stays_open_is_not_reported_as_done(self):
+        self.new('fund', 'pledged from=police pence=£2,000', 'contribution-requested from=police')
+        last_lines = [self.text('add', 'r.json', self.number_of('received')[0], 'pence=£1,000').splitlines()[-1]
+                      for _ in range(2)]
+        self.assertEqual(last_lines[0], 'Added e3. The task is still open.')
+        self.assertRegex(last_lines[1], '^Added e4: ')
+
+    def test_every_note_to_review_is_offered(self):
+        self.new('concern', 'note text="He had no coat"', 'note text="He is neglected at home"')
+        self.assertEqual(re.findall(r'^  (e\d) ', self.text('add', 'r.json', 'note-reviewed', '--list'), re.M),
+                         ['e1', 'e2'])
+
+    def test_a_missing_field_points_to_the_list(self):
+        self.new('concern', 'facts neglect=yes')
+        self.assert_refused(('add', 'r.json', 'step-done'), 'missing-key', '--list')
+
     def test_a_number_cannot_end_danger(self):
         self.new('concern', 'facts immediate-danger=yes')
         status, out, _ = self.run_command('add', 'r.json', '1')
@@ -160,6 +190,7 @@ class Numbers(RecordTest):
         self.new('fund', 'received from=health pence=£1,250.50', 'received from=police pence=£12')
         for amount in ('£', '£1.005', '£12 DR'):
             self.assert_refused(('add', 'r.json', 'received', 'from=health', f'pence={amount}'), 'wrong-type')
+        self.assert_refused(('add', 'r.json', 'received', 'from=health', 'pence=12.50'), 'wrong-type', 'their sign')
         self.assertEqual([event['pence'] for event in self.events()], [125050, 1200])
 
 
