@@ -44,7 +44,7 @@ task('a school writes three notes, refers, chases and challenges a refusal', () 
   await press(page, ADD);
   const referred = await savedRecord(page);
   assert.deepEqual(referred.events.map(event => [event.type, event['record-keeper'] ?? event['new-concern'] ?? []].flat().join(' ')),
-    ['note', 'facts teacher', 'note true', 'note true', 'note-reviewed', 'referral-sent']);
+    ['facts teacher', 'note', 'note true', 'note true', 'note-reviewed', 'referral-sent']);
 
   const later = await openFile(await open('', {now: new Date('2026-12-14T10:00Z')}), referred);
   const tasks = async () => openTasks(await evaluate(pages, await savedRecord(later), '2026-12-14T10:00'));
@@ -63,6 +63,20 @@ task('a school writes three notes, refers, chases and challenges a refusal', () 
   await press(later, ADD);
   assert.equal(await later.innerText('.sg-done'), 'Recorded: Decision accepted or challenged');
   assert.deepEqual(await tasks(), []);
+});
+
+test('a school whose first note is serious records that it sent a referral', async () => {
+  for (const date of ['', 'yesterday']) {
+    const page = await pages.open('#concern/derby/teacher');
+    await type(page, '#q-known', 'She said her stepdad hits her with a belt.');
+    await type(page, '#q-noted', date);
+    await press(page, 'Continue to the record');
+    await press(page, FIRST_STEP);
+    await press(page, ADD);
+    const record = await savedRecord(page);
+    assert.deepEqual(record.events.map(event => event.type), ['facts', 'note', 'referral-sent'], date);
+    assert.deepEqual(openTasks(await evaluate(pages, record)).filter(id => ['chase-referral', 'find-out'].includes(id)), ['chase-referral'], date);
+  }
 });
 
 test('one form answers a repeated report', async () => {

@@ -188,10 +188,11 @@ test('an older file keeps the date of its note, and a fact that these rules do n
       'fact:immediate-danger': 'no'}});
   assert.ok(await page.isChecked('#q-suggestion-neglect-q-no'));
   const record = await savedRecord(page);
-  assert.equal(record.events[0].at.slice(0, 16), '2026-11-02T09:15');
-  assert.deepEqual(entries(record), [{type: 'note', text: NEGLECT, reporter: 'nurse'}, {type: 'note', text: 'locked in a shed'},
-    {type: 'note-reviewed', note: 'e1', neglect: 'rejected'},
-    {type: 'facts', reporter: 'nurse', 'record-keeper': 'nurse', 'immediate-danger': 'no', disabled: 'yes'}]);
+  assert.equal(record.events[1].at.slice(0, 16), '2026-11-02T09:15');
+  assert.deepEqual(entries(record), [{type: 'facts', reporter: 'nurse', 'record-keeper': 'nurse'},
+    {type: 'note', text: NEGLECT, reporter: 'nurse'}, {type: 'note', text: 'locked in a shed'},
+    {type: 'note-reviewed', note: 'e2', neglect: 'rejected'},
+    {type: 'facts', 'immediate-danger': 'no', disabled: 'yes'}]);
 });
 
 test('a step that is recorded with the due dates is still there on the concern screen', async () => {

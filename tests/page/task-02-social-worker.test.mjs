@@ -70,9 +70,10 @@ task('a duty social worker wants Kent’s level, and a record', () => pages, asy
   assert.equal(name, 'concern-K-2041-2026-12-24.json');
   assert.deepEqual([record['safeguard-record'], record.kind, record.id, record.area], [1, 'concern', 'K-2041', 'kent']);
   assert.deepEqual(entries(record), [
+    {type: 'facts', reporter: 'social-worker', 'record-keeper': 'social-worker', ...by},
     {type: 'note', text: NOTE, reporter: 'social-worker', ...by},
-    {type: 'note-reviewed', note: 'e1', neglect: 'confirmed', ...by},
-    {type: 'facts', reporter: 'social-worker', 'record-keeper': 'social-worker', 'likely-significant-harm': 'yes', ...by},
+    {type: 'note-reviewed', note: 'e2', neglect: 'confirmed', ...by},
+    {type: 'facts', 'likely-significant-harm': 'yes', ...by},
     {type: 'judgement', level: '3', by: 'social worker', reason: REASON, ...by, 'level-id': 'intensive-support',
       'level-name': 'Intensive Support', 'level-duty': 'section-17', 'level-response': 'child-in-need', 'approval-offered': true}]);
   const command = JSON.parse(execFileSync(process.env.SAFEGUARD, ['assess', await pages.file(name, text), '--at', '2026-12-24T05:40', '--json']));

@@ -266,22 +266,27 @@ async function build(answers, kept, reference, tools, cache) {
   const reporter = role === '' || role === kept?.reporter || (await described).properties.reporter?.oneOf?.some(choice => choice.enum[0] === role)
     ? role : '';
   const isNewRole = reporter !== '' && reporter !== kept?.reporter;
-  const at = String(answers.written ?? tools.now());
+  const now = tools.now();
+  const at = String(answers.written ?? now);
   const corrected = await correctUnticked(start, listOf(answers.unticked).filter(fact => kept?.facts[fact] === 'yes'), author);
+  // Whoever uses this screen keeps the record. That is entered before a note, because it decides which tasks the note starts.
+  // A note with an earlier date never changes who kept a saved record then.
+  const keeper = isNewRole ? {reporter, 'record-keeper': reporter} : {};
+  const prepared = noteOf(answers) ? await writeFacts(corrected, keeper, {...author, at: kept ? now : at}) : corrected;
   const noteSchema = noteOf(answers) ? await once(cache, `note ${area}`, () => start.describe('note')) : null;
   const noteFields = {at, ...isNewRole ? {reporter} : {}, ...answers[NEW_CONCERN] ? {[NEW_CONCERN]: answers[NEW_CONCERN]} : {}, ...author};
-  const written = await unlessRejected(() => writeNote(corrected, noteOf(answers), noteFields), 'text', rejected => {
+  const written = await unlessRejected(() => writeNote(prepared, noteOf(answers), noteFields), 'text', rejected => {
     errors.known = rejected.code === 'too-large' ? TOO_LONG : capitalised(rejected.message);
-    return {record: corrected, note: NO_NOTE};
+    return {record: prepared, note: NO_NOTE};
   });
   const {facts, others, errors: wrong} = await readFacts(answers, described, tools);
   const said = verdicts(answers, facts, kept !== null);
   // A fact from another area's rules may be a sign of harm here too, so it is kept in words.
   const noted = others.length > 0 ? await written.record.add('note', {text: others.join(', '), ...author}) : written.record;
   const reviewed = await writeReviews(noted, said, author);
-  // Whoever uses this screen keeps the record. A fact that a review confirms has been reported already.
+  // A fact that a review confirms has been reported already.
   const form = await writeForm(reviewed.record, answers, {
-    ...isNewRole ? {reporter, 'record-keeper': reporter} : {},
+    ...noteOf(answers) ? {} : keeper,
     ...Object.fromEntries(Object.entries(facts).filter(([fact]) => !reviewed.confirmed.includes(fact)))}, author, written.note.id);
   if (form.error)
     errors.topics = form.error;
