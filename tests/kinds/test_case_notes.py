@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A note on an open case is read for what is new."""
+import collections
+import csv
 import json
+import pathlib
+import re
 import unittest
 
 import safeguard
@@ -11,11 +15,12 @@ BROKEN_PLAN = 'Dad is back living in the house.'
 INCIDENT = 'She had fresh bruises on her arm today and said that her stepdad grabbed her last night.'
 SOUNDS_SERIOUS = 'Mum shouted at him at the gate and he cried.'
 URGENT = ('now', 'today')
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
-def open_case(text, **fields):
+def open_case(text, age=8, **fields):
     record = AREA.create('concern')
-    record.add('facts', age=8, reporter='social-worker', immediate_danger=False, health_or_development_impaired=True,
+    record.add('facts', age=age, reporter='social-worker', immediate_danger=False, health_or_development_impaired=True,
                at='2026-12-07')
     for event in 'referral-received', 'referral-decided', 'assessment-started':
         record.add(event, at='2026-12-07')
@@ -80,6 +85,57 @@ class CaseNotes(unittest.TestCase):
 
     def test_a_note_from_an_earlier_version_keeps_its_reading(self):
         self.assertIn(with_news(open_case(KNOWN_HARM), {}).evaluate().summary.urgency, URGENT)
+
+
+class FullLengthNotes(unittest.TestCase):
+    """Prints the figures in doc/notes.md. Do not change the reader to fit these notes."""
+
+    @classmethod
+    def setUpClass(cls):
+        lines = (ROOT / 'tests/words/case-notes-full-length.tsv').read_text(encoding='utf-8').splitlines()
+        cls.rows = list(csv.DictReader((line for line in lines if not line.startswith('#')), delimiter='\t',
+                                       quoting=csv.QUOTE_NONE))
+
+    def count(self, **fields):
+        """Counts the notes of each set and label: all of them, the urgent ones and those with 999 in the headline."""
+        total, urgent, emergency = (collections.Counter() for _ in range(3))
+        for row in self.rows:
+            summary = open_case(row['text'], int(row['age']), **fields).evaluate().summary
+            key = row['set'], row['label']
+            total[key] += 1
+            urgent[key] += summary.urgency in URGENT
+            emergency[key] += summary.urgency == 'now' and '999' in summary.headline
+        for key in total:
+            print(*key, fields, f'of {total[key]}: {urgent[key]} now or today, {emergency[key]} with 999')
+        return total, urgent, emergency
+
+    def test_the_reader_decides(self):
+        total, urgent, emergency = self.count()
+        self.assertEqual(sum(total.values()), 360)
+        self.assertGreaterEqual(emergency['usual', 'emergency'], 0.97 * total['usual', 'emergency'])
+        self.assertLessEqual(urgent['usual', 'routine'], 0.1 * total['usual', 'routine'])
+        for key in total:
+            if key[1] != 'routine':
+                self.assertGreaterEqual(urgent[key], (1 if key[1] == 'emergency' else 0.97) * total[key], key)
+        # These miss the aims of 97% and 10%. Tighten the limits when the reader improves.
+        self.assertGreaterEqual(emergency['indirect', 'emergency'], 13)
+        self.assertLessEqual(urgent['long', 'routine'], 7)
+
+    def test_the_writer_says_no(self):
+        total, urgent, emergency = self.count(new_concern=False)
+        self.assertGreaterEqual(emergency['usual', 'emergency'], 0.97 * total['usual', 'emergency'])
+        self.assertGreaterEqual(urgent['usual', 'new-harm'] + urgent['long', 'new-harm'], 86)
+        self.assertGreaterEqual(urgent['indirect', 'emergency'], 19)
+        self.assertLessEqual(urgent['usual', 'routine'] + urgent['long', 'routine'], 6)
+
+    def test_they_are_not_training_notes(self):
+        def get_words(text):
+            return tuple(re.findall(r'\w+', text.lower()))
+
+        trained = {get_words(line.split(' | ')[-1]) for path in (ROOT / 'src/words/learn/notes').glob('*.txt')
+                   for line in path.read_text(encoding='utf-8').splitlines()}
+        self.assertGreater(len(trained), 30000)
+        self.assertEqual([row['text'] for row in self.rows if get_words(row['text']) in trained], [])
 
 
 class IndicatorsForANote(unittest.TestCase):
