@@ -271,6 +271,7 @@ async function build(answers, kept, reference, tools, cache) {
   const corrected = await correctUnticked(start, listOf(answers.unticked).filter(fact => kept?.facts[fact] === 'yes'), author);
   // Whoever uses this screen keeps the record. That is entered before a note, because it decides which tasks the note starts.
   // A note with an earlier date never changes who kept a saved record then.
+  /** @type {Fields} */
   const keeper = isNewRole ? {reporter, 'record-keeper': reporter} : {};
   const prepared = noteOf(answers) ? await writeFacts(corrected, keeper, {...author, at: kept ? now : at}) : corrected;
   const noteSchema = noteOf(answers) ? await once(cache, `note ${area}`, () => start.describe('note')) : null;
