@@ -50,7 +50,7 @@ print_result (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
   if (has_hint)
     safeguard_page_line (
         page, SAFEGUARD_TONE_FAINT,
-        "To record a task, use 'safeguard add FILE NUMBER'. --checklist shows them all.");
+        "Record a task with 'safeguard add FILE NUMBER'. 'show --checklist' lists all.");
 }
 
 static void
