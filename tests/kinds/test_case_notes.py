@@ -62,6 +62,22 @@ class CaseNotes(unittest.TestCase):
             self.assertEqual(tuple(one for one in URGENT if summary.urgency == one), urgencies, news)
         self.assertIn(open_case(INCIDENT, new_concern=False).evaluate().summary.urgency, URGENT)
 
+    def test_a_clerical_note_reopens_nothing(self):
+        def after_closure(text, **fields):
+            record = open_case('Visit booked.', new_concern=False)
+            record.add('assessment-completed')
+            record.add('case-closed', reason='Needs met')
+            record.add('note', text=text, **fields)
+            return record.evaluate().summary
+
+        for text in ('Category corrected from neglect to emotional abuse for the census return.',
+                     'Copy of child protection conference minutes sent to new GP.',
+                     KNOWN_HARM):
+            self.assertEqual(after_closure(text, new_concern=False).action, 'none', text)
+        self.assertIn(after_closure(KNOWN_HARM).urgency, URGENT)
+        self.assertIn(after_closure(INCIDENT, new_concern=False).urgency, URGENT)
+        self.assertEqual(after_closure('He is not breathing.', new_concern=False).action, 'emergency')
+
     def test_a_broken_plan_is_checked_today(self):
         record = open_case(BROKEN_PLAN)
         self.assertEqual(record.evaluate().summary.urgency, 'today')

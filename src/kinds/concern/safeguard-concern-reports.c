@@ -496,6 +496,15 @@ is_from_file_without_danger (const SafeguardConcernFile *file, const SafeguardCo
                 == G_MININT64;
 }
 
+/* After closure, only the writer can say that the harm in a note is already known. */
+static gboolean
+is_about_closed_case (const SafeguardConcernFile *file, const SafeguardConcernEntry *note)
+{
+  const char *said = safeguard_event_peek_particular (note->entry.event, "new-concern");
+
+  return file->casework->closure != NULL && said != NULL && safeguard_word_to_answer (said) == 0;
+}
+
 static void
 report_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
 {
@@ -503,7 +512,8 @@ report_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
       = safeguard_worry_new (file, entry, SAFEGUARD_REPORT_FROM_NOTE);
 
   worry->details.facts = safeguard_facts_new (file->thresholds->vocabulary);
-  if (worry->is_during_help && safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE))
+  if ((worry->is_during_help || is_about_closed_case (file, entry))
+      && safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE))
     safeguard_stored_note_apply_news (entry->note, file->thresholds->vocabulary,
                                       safeguard_event_peek_payload (entry->entry.event, NULL));
   if (is_from_file_without_danger (file, entry))
