@@ -151,7 +151,7 @@ struct _SafeguardCasework
   GPtrArray *changed; /* the reports that it adds or revises */
   GPtrArray *touched; /* the tasks whose report or stage it changes */
 
-  GPtrArray *undecided, *unclosed; /* of reports */
+  GPtrArray *undecided, *unclosed, *unlifted; /* of reports */
   GHashTable *known; /* from a kind or a sign to when each severity was first entered */
   GHashTable *ticks;
   GPtrArray *timers; /* the tasks that can run out */

@@ -119,6 +119,7 @@ safeguard_casework_add_report (SafeguardCasework *self, SafeguardCaseReport *rep
   g_ptr_array_add (self->reports, report);
   g_ptr_array_add (self->undecided, report);
   g_ptr_array_add (self->unclosed, report);
+  g_ptr_array_add (self->unlifted, report);
   g_ptr_array_add (self->changed, report);
 }
 
@@ -181,6 +182,22 @@ settle (SafeguardCasework *self, GPtrArray *reports, gboolean closes)
   g_ptr_array_set_size (reports, (int)n);
 }
 
+static void
+lift_warnings (SafeguardCasework *self)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < self->unlifted->len; i++)
+    {
+      SafeguardCaseReport *report = self->unlifted->pdata[i];
+
+      report->is_lifted = safeguard_case_entry_covers (self->entry, report);
+      if (!report->is_lifted)
+        self->unlifted->pdata[n++] = report;
+    }
+  g_ptr_array_set_size (self->unlifted, (int)n);
+}
+
 void
 safeguard_casework_settle_reports (SafeguardCasework *self)
 {
@@ -197,9 +214,7 @@ safeguard_casework_settle_reports (SafeguardCasework *self)
   if (closes || safeguard_casework_is (self, SAFEGUARD_TERM_CARERS_CHANGE))
     g_hash_table_remove_all (self->known);
   if (safeguard_casework_is (self, SAFEGUARD_TERM_WARNING_ENDS))
-    for (guint i = 0; i < self->unclosed->len; i++)
-      ((SafeguardCaseReport *)self->unclosed->pdata[i])->is_lifted
-          |= safeguard_case_entry_covers (self->entry, self->unclosed->pdata[i]);
+    lift_warnings (self);
 }
 
 /* Caution about a note or a judgement that names no kind of harm ends when it is answered. */
@@ -213,9 +228,6 @@ warns (const SafeguardCasework *self, const SafeguardCaseReport *report)
   if (report->n_responses > 0)
     return TRUE;
   return !report->is_lifted
-         && (report->closed_by == NULL
-             || (report->closed_by == self->closure
-                 && safeguard_casework_is (self, SAFEGUARD_TERM_CLOSURE_IN_DOUBT)))
          && (meaning->answer->names_warning
              || safeguard_casework_holds (self, self->rules->terms[SAFEGUARD_TERM_WARNING_LASTS],
                                           &(SafeguardWhenSubject){report, meaning}))

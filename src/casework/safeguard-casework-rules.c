@@ -30,25 +30,13 @@ static const struct
     {"steps", sizeof (SafeguardCaseworkStep), safeguard_pack_casework_step_keys},
 };
 
-static const char *const term_ids[SAFEGUARD_N_TERMS] = {"decided",
-                                                        "episode-ends",
-                                                        "ends-everything",
-                                                        "stopped",
-                                                        "waits",
-                                                        "wait-ends",
-                                                        "carers-change",
-                                                        "warning-lasts",
-                                                        "warning-ends",
-                                                        "is-paused",
-                                                        "social-care-knows",
-                                                        "for-social-worker",
-                                                        "hands-over",
-                                                        "held",
-                                                        "helped",
-                                                        "referred",
-                                                        "closure-in-doubt",
-                                                        "work-has-begun",
-                                                        "social-care-decides"};
+static const char *const term_ids[SAFEGUARD_N_TERMS]
+    = {"decided",           "episode-ends",       "ends-everything", "stopped",      "waits",
+       "wait-ends",         "carers-change",      "warning-lasts",   "warning-ends", "is-paused",
+       "social-care-knows", "for-social-worker",  "hands-over",      "held",         "helped",
+       "referred",
+
+       "work-has-begun",    "social-care-decides"};
 
 gpointer
 safeguard_casework_rules_find (const SafeguardCaseworkRules *self,

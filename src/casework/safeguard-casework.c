@@ -37,6 +37,7 @@ safeguard_casework_new (const SafeguardCaseworkRules *rules,
   self->touched = g_ptr_array_new ();
   self->undecided = g_ptr_array_new ();
   self->unclosed = g_ptr_array_new ();
+  self->unlifted = g_ptr_array_new ();
   self->timers = g_ptr_array_new ();
   self->known = g_hash_table_new (g_str_hash, g_str_equal);
   self->ticks = g_hash_table_new (g_str_hash, g_str_equal);
@@ -62,6 +63,7 @@ safeguard_casework_free (SafeguardCasework *self)
   g_ptr_array_unref (self->touched);
   g_ptr_array_unref (self->undecided);
   g_ptr_array_unref (self->unclosed);
+  g_ptr_array_unref (self->unlifted);
   g_ptr_array_unref (self->timers);
   g_ptr_array_unref (self->blocks);
   g_hash_table_unref (self->known);

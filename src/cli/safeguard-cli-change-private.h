@@ -49,8 +49,10 @@ gboolean safeguard_cli_can_number_tasks (SafeguardCommand *command);
 JsonObject *safeguard_cli_evaluate_tasks (SafeguardCommand *command);
 /* The open tasks in the order of their numbers. The summary's come first. (transfer container) */
 GPtrArray *safeguard_cli_list_tasks (JsonObject *answer);
-/* Returns 0 unless one of @tasks has that id. */
-guint safeguard_cli_get_task_number (GPtrArray *tasks, const char *id);
+/* From each task's id to its number. (transfer container) */
+GHashTable *safeguard_cli_index_tasks (GPtrArray *tasks);
+/* Returns 0 unless a task has that id. */
+guint safeguard_cli_get_task_number (GHashTable *numbers, const char *id);
 /* @task is from an earlier answer. */
 gboolean safeguard_cli_is_task_open (JsonObject *answer, JsonObject *task);
 /* Puts each task's number in front of its step in the summary. Returns the number of open tasks. */

@@ -95,7 +95,7 @@ describe_date (SafeguardTable *checklist, guint row)
 }
 
 static void
-print_item (SafeguardTable *checklist, guint row, GPtrArray *tasks, SafeguardPage *page)
+print_item (SafeguardTable *checklist, guint row, GHashTable *numbers, SafeguardPage *page)
 {
   const char *state = safeguard_cli_get_cell (checklist, row, "state");
   const char *who = safeguard_cli_get_cell (checklist, row, "who");
@@ -108,7 +108,7 @@ print_item (SafeguardTable *checklist, guint row, GPtrArray *tasks, SafeguardPag
   gboolean is_open = is_overdue || g_str_equal (state, "due");
   guint number
       = is_open
-            ? safeguard_cli_get_task_number (tasks, safeguard_cli_get_cell (checklist, row, "id"))
+            ? safeguard_cli_get_task_number (numbers, safeguard_cli_get_cell (checklist, row, "id"))
             : 0;
   g_autofree char *prefix = number > 0 ? g_strdup_printf ("[%u] ", number) : g_strdup ("");
 
@@ -131,6 +131,7 @@ static void
 print_checklist (SafeguardTable *checklist, JsonObject *answer, SafeguardPage *page)
 {
   g_autoptr (GPtrArray) tasks = safeguard_cli_list_tasks (answer);
+  g_autoptr (GHashTable) numbers = safeguard_cli_index_tasks (tasks);
   const char *heading = NULL;
 
   if (safeguard_table_get_n_rows (checklist) == 0)
@@ -144,7 +145,7 @@ print_checklist (SafeguardTable *checklist, JsonObject *answer, SafeguardPage *p
       if (g_strcmp0 (section, heading) != 0)
         safeguard_page_heading (page, section);
       heading = section;
-      print_item (checklist, row, tasks, page);
+      print_item (checklist, row, numbers, page);
     }
 }
 

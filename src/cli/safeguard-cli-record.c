@@ -353,6 +353,10 @@ report_addition (SafeguardCommand *command, JsonObject *answer, JsonObject *task
 
   /* An event may not complete its task, such as a payment of part of a contribution. */
   g_autoptr (JsonObject) after = safeguard_cli_evaluate_tasks (command);
+
+  if (after == NULL)
+    return report_change (command, answer, NULL);
+
   g_autofree char *done
       = safeguard_cli_is_task_open (after, task)
             ? g_strdup_printf ("Added %s. The task is still open.", id)

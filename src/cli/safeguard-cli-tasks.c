@@ -64,14 +64,22 @@ safeguard_cli_list_tasks (JsonObject *answer)
   return tasks;
 }
 
-guint
-safeguard_cli_get_task_number (GPtrArray *tasks, const char *id)
+GHashTable *
+safeguard_cli_index_tasks (GPtrArray *tasks)
 {
-  for (guint i = 0; i < tasks->len; i++)
-    if (g_strcmp0 (safeguard_json_text (tasks->pdata[i], "id"), id) == 0)
-      return i + 1;
+  GHashTable *numbers = g_hash_table_new (g_str_hash, g_str_equal);
 
-  return 0;
+  for (guint i = 0; i < tasks->len; i++)
+    g_hash_table_insert (numbers, (gpointer)safeguard_json_text (tasks->pdata[i], "id"),
+                         GUINT_TO_POINTER (i + 1));
+
+  return numbers;
+}
+
+guint
+safeguard_cli_get_task_number (GHashTable *numbers, const char *id)
+{
+  return id != NULL ? GPOINTER_TO_UINT (g_hash_table_lookup (numbers, id)) : 0;
 }
 
 gboolean
@@ -102,11 +110,12 @@ safeguard_cli_number_tasks (JsonObject *answer)
 {
   JsonObject *summary = safeguard_json_object (answer, "summary");
   g_autoptr (GPtrArray) tasks = safeguard_cli_list_tasks (answer);
+  g_autoptr (GHashTable) numbers = safeguard_cli_index_tasks (tasks);
 
   for (guint i = 0; i < safeguard_json_length (summary, "steps"); i++)
     {
       JsonObject *step = safeguard_json_element (summary, "steps", i);
-      guint n = safeguard_cli_get_task_number (tasks, safeguard_json_text (step, "checklist_id"));
+      guint n = safeguard_cli_get_task_number (numbers, safeguard_json_text (step, "checklist_id"));
 
       if (n == 0)
         continue;

@@ -50,7 +50,7 @@ struct _SafeguardLevelRuling
   gboolean is_answered; /* a referral, an enquiry, a conference or a closure covers every report */
   gboolean is_judgement_overtaken; /* by a later referral, enquiry or conference */
   gboolean is_referred;            /* children's social care has the case open, or a referral */
-  gboolean is_old_news;            /* the record has moved on since the latest report */
+  gboolean has_moved_on;           /* work on a later date has followed the last report */
 
   /* A concern with a note is assessed twice. This result uses only confirmed facts, and gives the
    * level and the harm. The cautious one also assumes what the note suggests, and gives the advice.

@@ -539,7 +539,7 @@ may_wait (SafeguardLevelRuling *self, const SafeguardSummaryParts *out)
 
   if (out->urgency == SAFEGUARD_URGENCY_NOW || out->danger || self->is_answered
       || calls_now (self->duty) || out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
-      || (self->is_old_news && out->action < SAFEGUARD_ACTION_REFER_TODAY))
+      || self->has_moved_on)
     return FALSE;
   for (guint i = 0; steps != NULL && i < steps->len; i++)
     if (((const SafeguardDutyStep *)g_ptr_array_index (steps, i))->contacts)
@@ -641,7 +641,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
 
   out->audience = safeguard_level_ruling_get_audience (self);
   say_headline (self, out);
-  if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED && !self->is_old_news)
+  if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED && !self->has_moved_on)
     safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-danger"));
   if (only_records)
     safeguard_summary_advise_record (out, self->thresholds->layers, contact,

@@ -346,7 +346,12 @@ class Lasting(unittest.TestCase):
         self.assertEqual(case.tasks['challenge-decision'].urgency, 'today')
         self.assertEqual(case.result.summary.tell_family, 'not-first')
         self.assertNotIn('challenge-decision/again', case.advice)
-        self.assertIn('challenge-decision/again', case.on('2025-04-01').add('referral-sent', 'no-further-action').advice)
+        case.add('step-done', step=case.tasks['challenge-decision'].id)
+        self.assertEqual(case.result.summary.tell_family, 'not-first')
+        self.assertEqual(case.on('2025-04-01').add('referral-sent').result.summary.tell_family, 'not-first')
+        self.assertIn('challenge-decision/again', case.add('no-further-action').advice)
+        self.assertEqual(case.result.summary.tell_family, 'not-first')
+        self.assertEqual(case.add('case-closed').result.summary.tell_family, 'not-stated')
         case = Case('nurse', young_carer=True).add('referral-sent').on('2025-03-04').add('no-further-action')
         self.assertEqual(case.tasks['challenge-decision'].urgency, 'next')
 
@@ -364,10 +369,11 @@ class Lasting(unittest.TestCase):
         self.assertEqual(acts & {'referral-sent', 'referral-received', 'observed'}, {'referral-sent', 'observed'})
 
     def test_a_referral_turns_keeping_the_child_into_advice(self):
-        case = Case('teacher').add('note', text='He said that his dad hit him with a belt.')
-        self.assertIn('keep-child-with-you', case.tasks)
-        self.assertNotIn('keep-child-with-you', case.add('referral-sent').tasks)
-        self.assertIn(case.advice['chase-referral/tonight'].name, str(case.result.summary))
+        for keeper in 'teacher', None:
+            case = Case(keeper, reporter='teacher').add('note', text='He said that his dad hit him with a belt.')
+            self.assertIn('keep-child-with-you', case.tasks)
+            self.assertNotIn('keep-child-with-you', case.add('referral-sent').tasks)
+            self.assertIn(case.advice['chase-referral/tonight'].name, str(case.result.summary))
 
     def test_a_referral_decision_does_not_hide_the_other_children(self):
         case = Case(non_accidental_injury=True, person_posing_a_risk=True, seen_at_hospital=True).add('referral-received')
@@ -391,11 +397,21 @@ class Lasting(unittest.TestCase):
         case = Case('safeguarding-lead').add('early-help-began').on('2025-04-01').add('facts', help_refused=True)
         self.assertIn('early-help-review/step-up', case.advice)
         self.assertNotIn('early-help-review/step-up', case.add('referral-sent').advice)
+        case.add('referral-decided').on('2025-10-01').add('facts', help_refused=True)
+        self.assertIn('early-help-review/step-up', case.advice)
+
+    def test_harm_that_was_challenged_does_not_colour_a_later_need(self):
+        case = Case('teacher', sexual_abuse=True).add('referral-sent', 'no-further-action')
+        case.add('step-done', step=case.tasks['challenge-decision'].id)
+        case.on('2026-06-01').add('facts', young_carer=True).add('referral-sent')
+        self.assertIn('chase-referral', case.tasks)
+        self.assertNotIn('chase-referral/tonight', case.advice)
 
     def test_a_child_who_is_never_seen_alone(self):
         case = assessed(neglect=True).add('child-seen', alone=False)
         self.assertNotIn('assessment/alone', case.shown)
         self.assertIn('assessment/alone', case.on('2025-03-17').add('child-seen', alone=False).shown)
+        self.assertIn('assessment/alone', case.on('2025-03-20').add('child-seen').shown)
         self.assertNotIn('assessment/alone', case.on('2025-03-24').add('child-seen', alone=True).shown)
         baby = assessed(date_of_birth='2024-11-01').add('child-seen', alone=False).on('2025-03-17')
         self.assertNotIn('assessment/alone', baby.add('child-seen', alone=False).shown)
@@ -420,6 +436,8 @@ class Lasting(unittest.TestCase):
     def test_the_end_of_private_fostering_does_not_revive_its_report(self):
         case = Case(privately_fostered=True).add('private-fostering-visited').on('2025-04-01').add('private-fostering-ended')
         self.assertEqual((case.tasks, case.result.summary.action, case.result.summary.safety_notices), ({}, 'none', []))
+        case = Case(privately_fostered=True).add('private-fostering-visited').on('2025-04-01').add('facts', young_carer=True)
+        self.assertIn('consider-need', case.add('private-fostering-ended').tasks)
 
     def test_repeated_contacts_are_reviewed_before_the_next_decision(self):
         case = Case()

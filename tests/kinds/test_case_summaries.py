@@ -135,16 +135,21 @@ class Reasons(unittest.TestCase):
         case = on_plan().add('core-group-held').on('2025-04-09').add('facts', neglect=True)
         self.assertTrue(asks(case))
         self.assertTrue(asks(case.on('2025-04-14')))
+        self.assertTrue(asks(case.add('facts', date_of_birth='2017-06-02')))
         self.assertFalse(asks(case.add('core-group-held')))
         # A report that is entered late is new too.
         self.assertTrue(asks(case.on('2025-04-01').add('facts', domestic_abuse=True).on('2025-04-14')))
+
+    def test_danger_is_asked_about_until_harm_is_referred(self):
+        case = Case('teacher', neglect=True, immediate_danger=None).on('2025-03-04').add('child-seen')
+        self.assertTrue(any('999' in text for text in case.result.summary.safety_notices))
 
     def test_a_school_waits_only_once_it_has_referred(self):
         def says_waiting(case):
             step, = (step for step in case.result.summary.steps if step.checklist_id.startswith('strategy-discussion'))
             return step.act.startswith('Waiting')
 
-        case = Case('safeguarding-lead', sexual_abuse=True)
+        case = Case('safeguarding-lead', young_carer=True).add('referral-sent').on('2025-03-04').add('facts', sexual_abuse=True)
         self.assertFalse(says_waiting(case))
         self.assertTrue(says_waiting(case.add('referral-sent')))
 

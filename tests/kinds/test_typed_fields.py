@@ -226,6 +226,17 @@ governance:""")
         course.add('training-planned')
         self.assertEqual(to_do(course), [('training-held', None)])
 
+    def test_a_second_concern_is_counted_from_the_first_and_not_from_the_record(self):
+        record = process('missing-education')
+        record.add('child-not-located', at='2026-01-05')
+        record.add('child-located', at='2026-01-10')
+        record.add('child-not-located', at='2026-03-01')
+        self.assertIn('step-done', dict(to_do(record)))
+        record = process('allegation')
+        record.add('allegation-known', at='2026-03-02')
+        self.assertIn('designated-officer-informed', dict(to_do(record)))
+        self.assertNotIn('step-done', dict(to_do(record)))
+
     def test_danger_in_a_text_field_needs_a_check_even_after_closure(self):
         record = process()
         record.add('finished', at='2026-05-01')

@@ -269,17 +269,27 @@ find_dates (const SafeguardConcernFile *file, const GPtrArray *worries, gboolean
   return dates;
 }
 
-/* Whether the last report to be entered has been followed by an entry about a later date. */
+/* Whether work on a later date has followed the last report to be entered. Harm is new until
+ * children's social care has it. */
 static gboolean
-is_old_news (const SafeguardConcernFile *file, const GPtrArray *worries)
+has_moved_on (const SafeguardConcernFile *file, const GPtrArray *worries)
 {
   const SafeguardCaseReport *last = NULL;
 
   for (guint i = 0; i < worries->len; i++)
-    if (last == NULL || ((SafeguardCaseReport *)worries->pdata[i])->entered >= last->entered)
-      last = worries->pdata[i];
+    {
+      const SafeguardWorry *worry = worries->pdata[i];
+
+      if (worry->report.meaning.severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM
+          && !safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE))
+        return FALSE;
+      if (last == NULL || worry->report.entered >= last->entered)
+        last = &worry->report;
+    }
   for (guint i = file->n_entries; last != NULL && i-- > 0;)
     if (file->entries[i].entry.at.day > last->entry->at.day
+        && !safeguard_event_is_of_type (file->entries[i].entry.event, SAFEGUARD_EVENT_FACTS)
+        && file->entries[i].note == NULL
         && safeguard_case_entry_covers (&file->entries[i].entry, last))
       return TRUE;
 
@@ -336,7 +346,7 @@ assess (const SafeguardConcernFile *file, const GPtrArray *worries, gboolean has
   SafeguardLevelRuling *advice = safeguard_level_ruling_peek_advice (ruling);
 
   advice->is_referred = safeguard_casework_is (file->casework, SAFEGUARD_TERM_REFERRED);
-  advice->is_old_news = is_old_news (file, worries);
+  advice->has_moved_on = has_moved_on (file, worries);
   advice->is_judgement_overtaken = file->is_helped;
   advice->is_answered = file->is_referred;
   add_clocks (file, advice->clocks.clocks);

@@ -78,12 +78,15 @@ describe_history (const SafeguardCasework *casework)
 }
 
 const char *
-safeguard_concern_say_awaited (SafeguardConcernItems *self, const char *step)
+safeguard_concern_say_awaited (SafeguardConcernItems *self,
+                               const char *step,
+                               gboolean is_for_report)
 {
   /* Someone who reads that they are waiting may think that the referral has been made. */
-  const char *start = safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_REFERRED)
-                          ? "Waiting for children's social care: "
-                          : "For children's social care, once you refer: ";
+  const char *start
+      = !is_for_report || safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_REFERRED)
+            ? "Waiting for children's social care: "
+            : "For children's social care, once you tell them: ";
 
   return safeguard_concern_items_keep (self, g_strconcat (start, step, NULL));
 }

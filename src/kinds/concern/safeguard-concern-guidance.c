@@ -127,7 +127,7 @@ add_forecast (SafeguardConcernItems *self, const SafeguardSummaryStep *step)
     return NULL;
   parts.is_forecast = TRUE;
   if (safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_WAITS))
-    parts.group_label = safeguard_concern_say_awaited (self, step->act);
+    parts.group_label = safeguard_concern_say_awaited (self, step->act, TRUE);
   parts.rank_day = step->due;
   parts.citations = step->clock != NULL ? step->clock->rule->citations : NULL;
   if (worry->report.entry->at.day == today && step->due >= today)

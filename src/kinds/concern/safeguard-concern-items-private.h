@@ -55,6 +55,8 @@ gboolean safeguard_concern_items_add_guidance (SafeguardConcernItems *self);
 /* --- safeguard-concern-context.c */
 
 /* Words one of social care's steps for a record that another agency keeps. */
-const char *safeguard_concern_say_awaited (SafeguardConcernItems *self, const char *step);
+const char *safeguard_concern_say_awaited (SafeguardConcernItems *self,
+                                           const char *step,
+                                           gboolean is_for_report);
 /* Fills in {escalation} and {history}. @text may be NULL. */
 const char *safeguard_concern_fill_context (SafeguardConcernItems *self, const char *text);

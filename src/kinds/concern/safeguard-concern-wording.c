@@ -394,7 +394,7 @@ word_as_awaited (SafeguardConcernItems *self,
                        || (task->step->is_implied && parts->due == 0)
                        || parts->due >= self->file->casework->at.day;
   parts->group_label = safeguard_concern_say_awaited (
-      self, parts->to_do_label != NULL ? parts->to_do_label : parts->name);
+      self, parts->to_do_label != NULL ? parts->to_do_label : parts->name, task->report != NULL);
   parts->citations = parts->clock != NULL ? parts->clock->rule->citations : parts->citations;
   parts->clock = NULL;
 }

@@ -19,6 +19,31 @@ has_urgent_step (const SafeguardProceedingRuling *ruling)
   return FALSE;
 }
 
+/* The last date on which @opening can still describe the first concern. */
+static SafeguardDayNumber
+find_first_concern (const SafeguardProcedure *procedure,
+                    const GPtrArray *events,
+                    SafeguardEvent *opened,
+                    const SafeguardActRule *opening)
+{
+  SafeguardDayNumber first_opening = G_MAXINT, first_step = G_MAXINT;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
+      const SafeguardActRule *act
+          = safeguard_acts_find (procedure, safeguard_event_get_event_type (event));
+
+      if (act == opening && event != opened)
+        first_opening = MIN (first_opening, day);
+      else if (act != NULL && act != opening)
+        first_step = MIN (first_step, day);
+    }
+
+  return MIN (first_step, MAX (first_opening, safeguard_event_peek_moment (opened)->day));
+}
+
 void
 safeguard_restarts_propose (SafeguardPlan *plan,
                             const SafeguardProceedingRuling *ruling,
@@ -30,12 +55,15 @@ safeguard_restarts_propose (SafeguardPlan *plan,
 
   if (opening == NULL || opening->repeats || !has_urgent_step (ruling))
     return;
+
+  SafeguardDayNumber first = find_first_concern (ruling->procedure, events, opened, opening);
+
   for (guint i = 0; i < events->len; i++)
     {
       SafeguardEvent *event = events->pdata[i];
       SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
 
-      if (day <= safeguard_event_peek_moment (opened)->day
+      if (day <= first || event == opened
           || safeguard_acts_find (ruling->procedure, safeguard_event_get_event_type (event))
                  != opening)
         continue;

@@ -232,7 +232,7 @@ casework:
     reviewed-in-care: {from: [looked-after-review-held]}
     core-group-met: {from: [core-group-held]}
     harm-reported: {from: [{reports: possible-harm}, {opened: emergency-order}], until: [episode-ends]}
-    harm-referred: {from: [{reports: suspected-harm}], until: [case-closed, investigated, plan-began]}
+    harm-referred: {from: [{reports: suspected-harm}], until: [case-closed, investigated, plan-began, [{reports: early-help}, {is: challenged}]]}
     harm-denied: {from: [{denied: significant-harm}], until: [episode-ends]}
     ruled-out-informally:
       from: [[{denied: likely-significant-harm}, {any: [signs-of-harm, {is: harm-reported}]}, {not: social-care-knows}]]
@@ -256,7 +256,7 @@ casework:
     assessment-under-way: {from: [assessment-started], until: [referral-received]}
     seen-since-report: {from: [child-seen], until: [{reports: early-help}]}
     not-seen-alone:
-      {from: [[child-seen, {denied: alone}]], until: [[child-seen, {not: {denied: alone}}], episode-ends], at-least: 2}
+      {from: [[child-seen, {denied: alone}]], until: [[child-seen, alone], episode-ends], at-least: 2}
     plan-reviewed: {from: [review-conference-held, imported], until: [[{opened: protection-plan}, {not: imported}]]}
     newly-on-plan: {from: [{opened: protection-plan}], months: 12}
     challenged: {from: [{done: challenge-decision}], until: [referral-sent, approach, taken-up, early-help-began, case-closed]}
@@ -276,6 +276,7 @@ casework:
     placement-reviewed: {from: [looked-after-review-held], until: [placement-made]}
     under-order: {from: [care-order-made, {placement-type: parent-interim-order}], until: [{closed: care}]}
     sent: {from: [referral-sent], until: [{started: challenge-decision}, plan-began, case-closed]}
+    sent-since-report: {from: [referral-sent], until: [{reports: early-help}, help-refused, access-refused, decided]}
     no-conference: {from: [conference-not-required], until: [investigated, initial-conference-held, plan-began, closure]}
     at-hospital: {from: [seen-at-hospital, seen-by-childrens-doctor, in-mental-health-unit, [{denied: unborn-child}, protected]],
                   until: [episode-ends, conference-not-required, initial-conference-held], months: 1}
@@ -318,7 +319,7 @@ casework:
     held: [planned, investigating, {in: referral}, {in: assessment}, {in: next-step}, {in: police-protection},
            {in: emergency-order}, {in: private-fostering}]
     helped: [held, {in: early-help}]
-    referred: [held, {open: chase-referral}]
+    referred: [[{any: [held, {open: chase-referral}]}, {none: [{open: refer}, {open: weigh-harm}, {open: update-social-worker}]}]]
     work-has-begun: [helped, [{is: sent}, {none: [{open: refer}, {open: weigh-harm}]}]]
     on-plan: [{in: protection-plan}, {is: child-protection-plan}]
     under-way: [[held, {not: {in: referral}}]]
@@ -349,7 +350,7 @@ casework:
     closure: [case-closed, no-further-action]
     taken-up: [referral-decided, assessment-started, investigated, plan-began, initial-conference-held]
     decided: [investigated, reviewed, plan-began, closure, early-help-began, early-help-reviewed, [early-help-ended, {closed: early-help}],
-              [private-fostering-ended, {closed: private-fostering}]]
+              [private-fostering-ended, {closed: private-fostering}, {not: {open: consider-need}}]]
     judged: [[judgement, by-social-care, considered], [signs-of-harm-decided, social-care-decides, considered]]
     judged-lower: [[judged, {not: {reports: possible-harm}}]]
     approved: [[{gives: approved-by}, {gives: reason}]]
@@ -364,7 +365,6 @@ casework:
     stopped: [{is: dead}]
     waits: [{is: kept-outside}]
     wait-ends: [[closure, waits]]
-    closure-in-doubt: [{open: challenge-decision}]
     is-paused: [{is: on-hold}]
 
     # What answers a report.
@@ -384,7 +384,7 @@ casework:
     usable: [confirmed, {not: held}]
     carers-change: [placement-made, {closed: care}]
     warning-lasts: [[from-record, {level: possible-harm}]]
-    warning-ends: [[warning-lifted, {any: [social-care-decides, investigated, [reviewed, held]]}]]
+    warning-ends: [[warning-lifted, {any: [social-care-decides, investigated, [reviewed, held]]}], [episode-ends, {not: {open: challenge-decision}}]]
 
     # What makes a decision doubtful.
     harm-left: [{open: strategy-discussion}, {open: decide-on-harm}, {open: check-note}]
@@ -885,6 +885,7 @@ casework:
     act-on-indicator: {for: [asked], by: today, ended-by: [investigated, [reviewed, {not: {started-with: under-way}}], named, closure]}
     consider-need:
       for: [[confirmed, from-record, helped, {level: early-help}, {none: [{level: possible-harm}, known, {in: referral}]}]]
+      unless: [{opened: private-fostering}]
       quiet: [always]
       do: Take the need reported on {date} into the assessment or plan.
       done: New need considered
@@ -1098,7 +1099,7 @@ casework:
       ended-by: [taken-up, {closed: referral}, assessment-completed, child-death-known]
       advice:
         tonight:
-          when: [[waits, {any: [{open: strategy-discussion}, {is: harm-referred}]},
+          when: [[{any: [waits, [outsider, {is: sent}]]}, {any: [{open: strategy-discussion}, {is: harm-referred}]},
                   {none: [{is: at-hospital}, {is: unborn-child}, stopped, {open: keep-child-with-you}]}]]
           do: If the child may not be safe at home tonight, keep them with you and call for an answer.
           urgency: next
@@ -1180,7 +1181,7 @@ casework:
       advice:
         alone:
           when: [never-alone]
-          do: &say-alone "The child was not seen alone at the last visits. Speak to them alone, or record why you cannot."
+          do: &say-alone "The child was not seen alone on two or more visits. Speak to them alone, or record why you cannot."
           urgency: next
           cite: *listening
         adults: {when: [concluding], do: *say-adults}
@@ -1443,7 +1444,7 @@ casework:
           do: Early help needs the family's consent. Make the plan with them and the child.
           cite: *consent
         step-up:
-          when: [[{none: [held, {is: sent}]}, {any: [{is: refusing}, [{open: consider-need}, {open: review-pattern}]]}, {not: {unanswered: need}}]]
+          when: [[{none: [held, {is: sent-since-report}]}, {any: [{is: refusing}, [{open: consider-need}, {open: review-pattern}]]}, {not: {unanswered: need}}]]
           do: If early help is not making enough difference, refer the child to children's social care.
           urgency: next
 
