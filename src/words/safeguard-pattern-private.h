@@ -16,3 +16,5 @@ typedef struct
 GRegex *safeguard_pattern_compile (SafeguardPattern *self);
 /* Returns the first match, or NULL. (transfer full) */
 char *safeguard_pattern_find (SafeguardPattern *self, const char *text);
+/* Returns @text with @replacement in place of each match. (transfer full) */
+char *safeguard_pattern_replace (SafeguardPattern *self, const char *text, const char *replacement);

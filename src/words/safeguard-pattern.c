@@ -30,3 +30,12 @@ safeguard_pattern_find (SafeguardPattern *self, const char *text)
              ? g_match_info_fetch (match, 0)
              : NULL;
 }
+
+char *
+safeguard_pattern_replace (SafeguardPattern *self, const char *text, const char *replacement)
+{
+  char *replaced = g_regex_replace_literal (safeguard_pattern_compile (self), text, -1, 0,
+                                            replacement, 0, NULL);
+
+  return replaced != NULL ? replaced : g_strdup (text);
+}

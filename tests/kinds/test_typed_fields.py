@@ -292,6 +292,33 @@ class NoteTest(unittest.TestCase):
             record.add('note', text=text)
             self.assertEqual({act for act, _ in to_do(record)}, {'stall-held', *['step-done'] * is_harm}, text)
 
+    def steps_for(self, text):
+        """The acts that are due when @text is in a note, and when it is in a text field."""
+        note, field = process(), process()
+        note.add('note', text=text)
+        field.add('stall-held', at='2026-04-01', children=1, heard=text)
+        return [[act for act, _ in to_do(record)] for record in (note, field)]
+
+    def test_a_finding_about_practice_needs_no_check(self):
+        quiet = self.steps_for('Papers were sent.')
+        self.assertTrue(quiet[0])
+        for text in ('The voice of the child was clear in 14 of 20 cases.',
+                     'The response to domestic abuse needs to improve.',
+                     'Staff need more confidence in asking about sexual abuse.',
+                     'Referrals for girls at risk of exploitation rose by 15%.',
+                     'The chair said that criminal exploitation remains a priority.'):
+            self.assertEqual(self.steps_for(text), quiet, text)
+
+    def test_a_finding_about_practice_does_not_hide_a_child(self):
+        for text in ('The response to domestic abuse needs to improve. One boy is being beaten by his stepfather.',
+                     'The voice of the child was clear: she said that her dad hits her.',
+                     'The voice of the child revealed sexual abuse.', 'Recognition of neglect was slow for Maya.',
+                     'Amy is 9. The response to domestic abuse needs to improve.',
+                     'The child was seen with a black eye in 2 of 5 visits.',
+                     'Attendance fell to 60% because of neglect.', 'The audit found that Kai is self-harming.',
+                     'In 1 of 20 cases we found sexual abuse with no referral.'):
+            self.assertEqual(['step-done' in acts for acts in self.steps_for(text)], [True, True], text)
+
     def test_harm_in_a_text_field_keeps_a_process_open(self):
         record = process()
         record.add('stall-held', at='2026-04-01', children=1, heard='My dad hits me with a belt.')
