@@ -46,12 +46,20 @@ typedef enum
   SAFEGUARD_N_DANGER_DATES,
 } SafeguardDangerDate;
 
+typedef enum
+{
+  SAFEGUARD_ENTRY_TEXT_OTHER,
+  SAFEGUARD_ENTRY_TEXT_RETURN,   /* from an agency */
+  SAFEGUARD_ENTRY_TEXT_DECISION, /* the reason for a decision about the incident */
+} SafeguardEntryText;
+
 /* Reads @text, which was @written about an incident that was @known by that date. Danger counts
- * even if it is over. If @counts_harm, so does any harm that has a later date. */
+ * even if it is over. In a return, so does a threat, and harm that is later, is going on or is to
+ * another child. */
 SafeguardDangerDate safeguard_words_date_danger (const char *text,
                                                  const GDate *known,
                                                  const GDate *written,
-                                                 gboolean counts_harm);
+                                                 SafeguardEntryText kind);
 /* Returns the words that say that a child is at risk, or NULL. (transfer full) */
 char *safeguard_words_find_at_risk (const char *text);
 /* Returns @text with spaces in place of "no" wherever "no response" means that an agency has not

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "safeguard-pattern-private.h"
+#include "safeguard-words-harm-private.h"
+#include "safeguard-words-news-private.h"
 #include "safeguard-words-private.h"
 
 /* How many bytes around an escalation are searched for its subject, its object and a denial. */
@@ -99,11 +101,8 @@ says (const char *text, SafeguardPattern *pattern)
 static char *
 blank_out (char *plain, SafeguardPattern *pattern)
 {
-  char *rest
-      = g_regex_replace_literal (safeguard_pattern_compile (pattern), plain, -1, 0, ",", 0, NULL);
+  char *rest = safeguard_pattern_replace (pattern, plain, ",");
 
-  if (rest == NULL)
-    return plain;
   g_free (plain);
 
   return rest;
@@ -544,15 +543,86 @@ has_later_harm (char **sentences, const GDate *known, const GDate *written)
 /* A record has only the date when the incident became known. An older date is background. */
 #define MAX_DAYS_UNKNOWN 7
 
+/* How @text would be read as a note on an open case. */
+static SafeguardNoteNews
+read_news (const char *text)
+{
+  SafeguardNoteTraits traits;
+  SafeguardNoteNews news;
+
+  g_ptr_array_unref (safeguard_words_read_case_note (text, &traits, &news));
+
+  return news;
+}
+
+/* Whether @sentence reports harm that is going on, rather than the injuries under review. A clause
+ * with no tense takes it from the clause before. */
+static gboolean
+has_current_harm (const char *sentence, gboolean is_earlier)
+{
+  g_autofree char *plain = blank_out (normalise (sentence), &PATTERN_CONJUNCTION);
+  g_auto (GStrv) clauses = g_strsplit (plain, ",", -1);
+  g_autoptr (GString) current = g_string_new (NULL);
+  gboolean is_current = FALSE;
+
+  for (guint i = 0; clauses[i] != NULL; i++)
+    {
+      if (!is_earlier && has (clauses[i], &PATTERN_NEW_HARM))
+        is_current = TRUE;
+      else if (has (clauses[i], &PATTERN_FINDING))
+        is_current = FALSE;
+      else if (has (clauses[i], &PATTERN_PRESENT_TENSE) || has (clauses[i], &PATTERN_HABIT))
+        is_current = TRUE;
+      else if (has (clauses[i], &PATTERN_PAST_TENSE))
+        is_current = FALSE;
+      if (is_current)
+        g_string_append_printf (current, "%s,", clauses[i]);
+    }
+
+  return current->len > 0 && read_news (current->str) != SAFEGUARD_NEWS_ROUTINE
+         && safeguard_words_suggest_harm (current->str) && safeguard_words_suggest_harm (sentence);
+}
+
+/* Whether @text reports a threat, harm to another child or harm that is going on. None of these
+ * needs a later date to show that it is not the harm under review. */
+static gboolean
+has_other_harm (const char *text, char **sentences, const GDate *known, const GDate *written)
+{
+  gboolean may_be_new = read_news (text) != SAFEGUARD_NEWS_ROUTINE;
+  gboolean is_other_child = FALSE;
+
+  for (; *sentences != NULL; sentences++)
+    {
+      g_autofree char *plain = normalise (*sentences);
+      guint32 date = find_latest_date (plain, known, written);
+      gboolean is_background = date != 0 && date + MAX_DAYS_UNKNOWN < g_date_get_julian (known)
+                               && !has (plain, &PATTERN_NEW_HARM);
+      gboolean is_earlier = date != 0 && date <= g_date_get_julian (known);
+      /* "We saw her brother. He has bruises." */
+      gboolean is_same_child
+          = is_other_child && may_be_new && !is_earlier && !has (plain, &PATTERN_THE_CHILD);
+
+      is_other_child = is_same_child || has (plain, &PATTERN_ANOTHER_CHILD)
+                       || (may_be_new && has (plain, &PATTERN_THE_CHILDREN));
+      if (has (plain, &PATTERN_THREAT) || (may_be_new && has_current_harm (*sentences, is_earlier))
+          || (is_other_child && !is_background
+              && (reports (*sentences, SAFEGUARD_LEADS_TO_SIGN)
+                  || read_news (*sentences) >= SAFEGUARD_NEWS_INCIDENT)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 SafeguardDangerDate
 safeguard_words_date_danger (const char *text,
                              const GDate *known,
                              const GDate *written,
-                             gboolean counts_harm)
+                             SafeguardEntryText kind)
 {
   gboolean has_danger = reports (text, SAFEGUARD_LEADS_TO_DANGER);
 
-  if (!has_danger && !counts_harm)
+  if (!has_danger && kind != SAFEGUARD_ENTRY_TEXT_RETURN)
     return SAFEGUARD_DANGER_DATE_NONE;
   if (has_danger && safeguard_words_state_present_danger (text, TRUE))
     return SAFEGUARD_DANGER_DATE_NEW;
@@ -566,7 +636,8 @@ safeguard_words_date_danger (const char *text,
 
   g_auto (GStrv) sentences = g_strsplit_set (whole, ".;!?\n", -1);
 
-  if (has_later_harm (sentences, known, written))
+  if (has_later_harm (sentences, known, written)
+      || (kind == SAFEGUARD_ENTRY_TEXT_RETURN && has_other_harm (text, sentences, known, written)))
     return SAFEGUARD_DANGER_DATE_NEW;
   if (!has_danger)
     return SAFEGUARD_DANGER_DATE_NONE;
@@ -582,8 +653,11 @@ safeguard_words_date_danger (const char *text,
   if (is_all_earlier (sentences, known, written, is_about_incident ? &PATTERN_PAST_TENSE : NULL))
     return SAFEGUARD_DANGER_DATE_EARLIER;
 
+  SafeguardPattern *account
+      = kind == SAFEGUARD_ENTRY_TEXT_DECISION ? &PATTERN_ACCOUNT_IN_A_DECISION : &PATTERN_ACCOUNT;
+
   return !has_news && !has (all, &PATTERN_FRESH_REPORT)
-                 && is_all_earlier (sentences, known, written, &PATTERN_ACCOUNT)
+                 && is_all_earlier (sentences, known, written, account)
              ? SAFEGUARD_DANGER_DATE_UNDATED
              : SAFEGUARD_DANGER_DATE_NEW;
 }

@@ -120,6 +120,51 @@ class HarmUnderReview(unittest.TestCase):
                               ('Father was charged on 18 May with shaking the baby.', 'by')):
             self.assertEqual(self.receive(text).summary.urgency, urgency, text)
 
+    def checks(self, result):
+        return [item.state for item in result.checklist if item.id.startswith('check-for-danger')]
+
+    def test_a_threat_or_new_harm_in_a_return_needs_no_later_date(self):
+        for text in ('Her brother is still at home with the stepfather and has new bruises.',
+                     'Father said on 12 May that he will kill the other children when he is released tomorrow.',
+                     'In March he threatened to hurt the twins.', 'Dad has made threats.',
+                     'Her brother was punched by his father.', 'We saw her brother. He has bruises.',
+                     'The baby was admitted on 12 May with a skull fracture. Her brother has bruises.',
+                     'Her brother, who was removed in 2022, has new bruises.',
+                     'Skeletal survey of the twin shows healing rib fractures.',
+                     'The boy has new injuries after contact with his father.',
+                     'Mother is still drinking heavily while caring for the toddler.'):
+            with self.subTest(text):
+                result = self.receive(text)
+                self.assertEqual((self.checks(result), result.summary.urgency), (['due'], 'now'))
+                received = 'information-received', '2026-05-20', {'by': 'police', 'summary': text}
+                answer = 'facts', '2026-05-20', {'immediate-danger': False}
+                self.assertEqual(self.checks(evaluate('2026-05-20', *PROTECTED, received, answer)), ['done'])
+                self.assertEqual(self.checks(evaluate('2026-05-20', *PROTECTED, answer, received)), ['due'])
+
+    def test_an_account_or_background_in_a_return_is_not_new_harm(self):
+        for text in ('The baby was admitted on 12 May with bruising to the face and a fractured skull.',
+                     'The baby has a fractured skull and rib fractures.', 'She is in hospital with serious injuries.',
+                     'Her brother is safe with his grandmother and has no injuries.',
+                     'Her brother was hit by his father in 2022.', 'He would hit her when he had been drinking.',
+                     'The family was threatened with eviction in January.', 'He has not made threats to kill.',
+                     'We have since reviewed our policy on bruising in babies who are not mobile.'):
+            self.assertEqual(self.receive(text).summary.urgency, 'by', text)
+
+    def test_a_reason_can_say_what_the_child_suffered(self):
+        def decide(reason):
+            return self.checks(evaluate('2026-05-20', *NOTIFIED,
+                                        ('local-review-decided', '2026-05-20', {'reason': reason})))
+
+        for reason in ('The baby suffered life-threatening injuries', 'The child sustained life threatening injuries.',
+                       'The injuries were life-threatening and abuse is suspected.'):
+            self.assertEqual(decide(reason), ['not-needed'], reason)
+        for reason in ('Her brother suffered life-threatening injuries.', 'He has sustained a stab wound to the chest.',
+                       'The baby suffered life-threatening injuries and is not breathing.',
+                       'She was found unconscious after a threat to her life.'):
+            self.assertEqual(decide(reason), ['due'], reason)
+        # Only a reason is taken to be about the incident.
+        self.assertTrue(self.write('The baby suffered life-threatening injuries').summary.danger)
+
     def test_one_answer_ends_the_check_of_a_note(self):
         for type, fields, state in (('facts', {'immediate-danger': False}, 'done'),
                                     ('note-reviewed', {'note': 'e6', 'immediate-danger': 'rejected'}, 'done'),

@@ -91,6 +91,18 @@ is_type (SafeguardEvent *event, const char *type)
   return g_str_equal (safeguard_event_get_event_type (event), type);
 }
 
+static SafeguardEntryText
+get_text_kind (SafeguardEvent *event)
+{
+  if (is_type (event, "information-received"))
+    return SAFEGUARD_ENTRY_TEXT_RETURN;
+
+  return safeguard_review_group_has ("decides-about-incident",
+                                     safeguard_event_get_event_type (event))
+             ? SAFEGUARD_ENTRY_TEXT_DECISION
+             : SAFEGUARD_ENTRY_TEXT_OTHER;
+}
+
 /* The event keeps the answer for the last date that it was read against. */
 static SafeguardDangerDate
 date_field (SafeguardEvent *event, const char *field, SafeguardDayNumber incident)
@@ -110,7 +122,7 @@ date_field (SafeguardEvent *event, const char *field, SafeguardDayNumber inciden
   g_autoptr (GDate) written
       = safeguard_day_number_to_date (safeguard_event_peek_moment (event)->day);
   SafeguardDangerDate date
-      = safeguard_words_date_danger (text, known, written, is_type (event, "information-received"));
+      = safeguard_words_date_danger (text, known, written, get_text_kind (event));
 
   g_object_set_data (G_OBJECT (event), key,
                      GUINT_TO_POINTER (incident * SAFEGUARD_N_DANGER_DATES + date));
@@ -156,8 +168,7 @@ static gboolean
 is_under_review (const SafeguardContext *context, SafeguardEvent *event)
 {
   return safeguard_text_danger_is_account (context, event)
-         && (safeguard_review_group_has ("decides-about-incident",
-                                         safeguard_event_get_event_type (event))
+         && (get_text_kind (event) == SAFEGUARD_ENTRY_TEXT_DECISION
              || find_dated_field (context, event, SAFEGUARD_DANGER_DATE_UNDATED) == NULL);
 }
 
