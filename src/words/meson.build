@@ -3,6 +3,7 @@ words_sources = files(
   'safeguard-pattern.c',
   'safeguard-readings.c',
   'safeguard-words-age.c',
+  'safeguard-words-danger.c',
   'safeguard-words-dispute.c',
   'safeguard-words-enquiry.c',
   'safeguard-words-find.c',

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include <glib.h>
+#include "safeguard-words-danger-private.h"
 
 /* Reads a note about a disagreement, using `lists/disputes.def`. Every result is a guess. */
 
@@ -31,35 +31,6 @@ const SafeguardDisputeSubject *safeguard_words_read_subject (const char *text);
 gboolean safeguard_words_are_only_business (const char *text);
 /* Whether @text names a sign of harm or danger, even to deny it. A hint is not enough. */
 gboolean safeguard_words_name_a_concern (const char *text);
-/* Whether @text may describe immediate danger. */
-gboolean safeguard_words_suggest_danger (const char *text);
-/* Whether @text plainly says that a child is in danger now. If @is_history, as in an agency's
- * return, words with no tense or date are about the past. */
-gboolean safeguard_words_state_present_danger (const char *text, gboolean is_history);
-
-typedef enum
-{
-  SAFEGUARD_DANGER_DATE_NONE,    /* the text describes no danger */
-  SAFEGUARD_DANGER_DATE_EARLIER, /* it dates all the danger on or before the incident */
-  SAFEGUARD_DANGER_DATE_UNDATED, /* it is all in the past, and may be the incident */
-  SAFEGUARD_DANGER_DATE_NEW,     /* some of the danger is later, or may still be happening */
-  SAFEGUARD_N_DANGER_DATES,
-} SafeguardDangerDate;
-
-typedef enum
-{
-  SAFEGUARD_ENTRY_TEXT_OTHER,
-  SAFEGUARD_ENTRY_TEXT_RETURN,   /* from an agency */
-  SAFEGUARD_ENTRY_TEXT_DECISION, /* the reason for a decision about the incident */
-} SafeguardEntryText;
-
-/* Reads @text, which was @written about an incident that was @known by that date. Danger counts
- * even if it is over. In a return, so does a threat, and harm that is later, is going on or is to
- * another child. */
-SafeguardDangerDate safeguard_words_date_danger (const char *text,
-                                                 const GDate *known,
-                                                 const GDate *written,
-                                                 SafeguardEntryText kind);
 /* Returns the words that say that a child is at risk, or NULL. (transfer full) */
 char *safeguard_words_find_at_risk (const char *text);
 /* Returns @text with spaces in place of "no" wherever "no response" means that an agency has not
