@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The business unit's year agrees with the checklist of each stored record."""
+import json
 import pathlib
 import random
 import runpy
@@ -7,11 +8,14 @@ import unittest
 from datetime import date
 
 import safeguard
+import yaml
 from history import DAY, LIMITS, OPEN, SETTINGS, door_of
 from user import walk
 
 COLUMNS = {'notification': 'notification-sent', 'rapid_review': 'rapid-review-sent',
            'local_review': 'local-review-published'}
+MODEL = yaml.safe_load((pathlib.Path(__file__).parents[2] / 'src/packs/models/model-processes.yaml').read_text())
+ABOUT_A_CHILD = {name for name, process in MODEL['governance']['procedures'].items() if process.get('about') == 'child'}
 
 
 class Agreement(unittest.TestCase):
@@ -21,7 +25,10 @@ class Agreement(unittest.TestCase):
         items = [item for item in history.record.evaluate(f'{history.today}T23:59').checklist
                  if item.due and not item.suggested
                  and (item.state in OPEN or item.state == 'later' and item.due >= history.today)]
-        deadlines = {item.due for item in items if item.due <= history.today + 28 * DAY}
+        # The year goes to many people, so it leaves out the actions of a process about a child.
+        is_private = any(event.get('process') in ABOUT_A_CHILD for event in json.loads(history.stored)['events'])
+        deadlines = {item.due for item in items if item.due <= history.today + 28 * DAY
+                     and not (is_private and item.act == 'action-completed')}
         self.assertEqual({row['due'] for row in year.table('late') if row['place']}, deadlines)
         for row in year.table('incidents'):
             for column, act in COLUMNS.items():

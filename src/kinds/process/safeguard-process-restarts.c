@@ -5,6 +5,7 @@
 
 #include "safeguard-act-keys-private.h"
 #include "safeguard-acts-private.h"
+#include "safeguard-imported-private.h"
 
 static gboolean
 has_urgent_step (const SafeguardProceedingRuling *ruling)
@@ -57,13 +58,14 @@ safeguard_restarts_propose (SafeguardPlan *plan,
     return;
 
   SafeguardDayNumber first = find_first_concern (ruling->procedure, events, opened, opening);
+  SafeguardEvent *imported = safeguard_imported_find (plan->result);
 
   for (guint i = 0; i < events->len; i++)
     {
       SafeguardEvent *event = events->pdata[i];
       SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
 
-      if (day <= first || event == opened
+      if (day <= first || event == opened || event == imported
           || safeguard_acts_find (ruling->procedure, safeguard_event_get_event_type (event))
                  != opening)
         continue;
