@@ -311,6 +311,14 @@ has_other_harm (const char *text, char **sentences, const GDate *known, const GD
   return FALSE;
 }
 
+static gboolean
+threatens_another_child (const char *text)
+{
+  g_autofree char *plain = normalise (text);
+
+  return has (plain, &PATTERN_THREAT) && has (plain, &PATTERN_ANOTHER_CHILD);
+}
+
 SafeguardDangerDate
 safeguard_words_date_danger (const char *text,
                              const GDate *known,
@@ -319,6 +327,8 @@ safeguard_words_date_danger (const char *text,
 {
   gboolean has_danger = reports (text, SAFEGUARD_LEADS_TO_DANGER);
 
+  if (kind == SAFEGUARD_ENTRY_TEXT_DECISION && threatens_another_child (text))
+    return SAFEGUARD_DANGER_DATE_NEW;
   if (!has_danger && kind != SAFEGUARD_ENTRY_TEXT_RETURN)
     return SAFEGUARD_DANGER_DATE_NONE;
   if (has_danger && safeguard_words_state_present_danger (text, TRUE))

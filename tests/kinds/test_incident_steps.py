@@ -160,7 +160,8 @@ class HarmUnderReview(unittest.TestCase):
             self.assertEqual(decide(reason), ['not-needed'], reason)
         for reason in ('Her brother suffered life-threatening injuries.', 'He has sustained a stab wound to the chest.',
                        'The baby suffered life-threatening injuries and is not breathing.',
-                       'She was found unconscious after a threat to her life.'):
+                       'She was found unconscious after a threat to her life.',
+                       'Father has threatened to kill the other children.'):
             self.assertEqual(decide(reason), ['due'], reason)
         # Only a reason is taken to be about the incident.
         self.assertTrue(self.write('The baby suffered life-threatening injuries').summary.danger)
