@@ -184,7 +184,7 @@ class MovingOnTest(unittest.TestCase):
                             (on(14, neglect=True), []), (on(14, 'contact-received'), [])):
             self.assertEqual(list_steps(facts, on(14, 'referral-received'), on(15, 'referral-decided')),
                              ['assessment/prepare@e2', 'assessment/prepare/family@e2', 'assessment/prepare/adults@e2',
-                              *more, 'assessment'])
+                              *more, 'assessment/prepare/referrer@e2', 'assessment'])
         self.assertEqual(list_steps(on(7, 'strategy-discussion'), on(9, 'section-47-enquiry-completed')),
                          ['initial-conference', 'initial-conference/reports@e1', 'initial-conference/advocate@e1'])
 

@@ -376,7 +376,8 @@ class Lasting(unittest.TestCase):
             self.assertIn(case.advice['chase-referral/tonight'].name, str(case.result.summary))
 
     def test_a_referral_decision_does_not_hide_the_other_children(self):
-        case = Case(non_accidental_injury=True, person_posing_a_risk=True, seen_at_hospital=True).add('referral-received')
+        case = Case(non_accidental_injury=True, person_posing_a_risk=True, seen_at_hospital=True)
+        case.add('referral-received')
         self.assertLessEqual({'referral-decision', 'strategy-discussion/household', 'strategy-discussion/discharge'},
                              set(case.shown))
         self.assertEqual(case.due('referral-decision'), '2025-03-04')
@@ -434,9 +435,11 @@ class Lasting(unittest.TestCase):
         self.assertNotIn('return-home-interview', case.shown)
 
     def test_the_end_of_private_fostering_does_not_revive_its_report(self):
-        case = Case(privately_fostered=True).add('private-fostering-visited').on('2025-04-01').add('private-fostering-ended')
+        case = Case(privately_fostered=True).add('private-fostering-visited').on('2025-04-01')
+        case.add('private-fostering-ended')
         self.assertEqual((case.tasks, case.result.summary.action, case.result.summary.safety_notices), ({}, 'none', []))
-        case = Case(privately_fostered=True).add('private-fostering-visited').on('2025-04-01').add('facts', young_carer=True)
+        case = Case(privately_fostered=True).add('private-fostering-visited').on('2025-04-01')
+        case.add('facts', young_carer=True)
         self.assertIn('consider-need', case.add('private-fostering-ended').tasks)
 
     def test_repeated_contacts_are_reviewed_before_the_next_decision(self):

@@ -149,7 +149,8 @@ class Reasons(unittest.TestCase):
             step, = (step for step in case.result.summary.steps if step.checklist_id.startswith('strategy-discussion'))
             return step.act.startswith('Waiting')
 
-        case = Case('safeguarding-lead', young_carer=True).add('referral-sent').on('2025-03-04').add('facts', sexual_abuse=True)
+        case = Case('safeguarding-lead', young_carer=True).add('referral-sent').on('2025-03-04')
+        case.add('facts', sexual_abuse=True)
         self.assertFalse(says_waiting(case))
         self.assertTrue(says_waiting(case.add('referral-sent')))
 

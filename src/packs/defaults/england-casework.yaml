@@ -402,6 +402,7 @@ casework:
     plan-not-working: [[at-home-on-plan, {any: [{is: long-on-plan}, [{in: protection-plan}, {not: {is: newly-on-plan}}],
                                                  {is: on-plan-again}, {is: refusing}]}]]
     protected-before: [[{any: [{is: had-care}, {is: had-protection-plan}]}, {none: [{in: care}, on-plan, in-emergency-protection]}]]
+    weighing-harm: [[harm-left, {not: {open: strategy-discussion}}]]
     never-alone: [[{is: not-seen-alone}, {none: [{is: unborn-child}, {age: {under: 3}}]}]]
     voluntary: [{none: [warned, protected, in-emergency-protection, {unanswered: possible-harm}]}]
     assessing: [[{in: assessment}, {none: [{in: referral}, protected, harm-left]}]]
@@ -1143,8 +1144,8 @@ casework:
       included: [{open: strategy-discussion}]
       implied: true
       advice:
-        referrer: {when: [{not: {open: strategy-discussion}}], do: *say-referrer, urgency: next, cite: *responding}
-        informant: {when: [{open: strategy-discussion}], do: *say-referrer, cite: *responding}
+        referrer: {when: [{not: weighing-harm}], do: *say-referrer, cite: *responding}
+        clarify: {when: [weighing-harm], do: *say-referrer, urgency: next, cite: *responding}
     see-in-assessment:
       item: assessment/prepare
       formerly: [see-child]
@@ -1174,6 +1175,7 @@ casework:
         referrer:
           when: [[assessing, {is: newly-accepted}, {not: outsider}]]
           do: Check that the referrer has been told the decision.
+          urgency: next
           cite: *referrals
     assessment:
       in: assessment
