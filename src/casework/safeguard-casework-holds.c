@@ -41,22 +41,29 @@ has_open_task (const SafeguardCasework *self,
   return FALSE;
 }
 
-/* Only the signs of harm count for `only`. */
+/* For `only`, a need does not count beside a kind of harm. */
 static gboolean
 has_kind (const SafeguardCaseReport *report, guint kind, gboolean only)
 {
   gboolean is_found = FALSE;
+  SafeguardSeverity own = SAFEGUARD_SEVERITY_NONE, others = SAFEGUARD_SEVERITY_NONE;
 
   for (guint i = 0; report->signs != NULL && i < report->signs->len; i++)
     {
       const SafeguardCaseSign *sign = &g_array_index (report->signs, SafeguardCaseSign, i);
 
       if (sign->kind != NULL && sign->kind->index == kind)
-        is_found = TRUE;
-      else if (only && sign->severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM)
-        return FALSE;
+        {
+          is_found = TRUE;
+          own = MAX (own, sign->severity);
+        }
+      else
+        others = MAX (others, sign->severity);
     }
-  return is_found;
+  return is_found
+         && (!only || others == SAFEGUARD_SEVERITY_NONE
+             || (others < SAFEGUARD_SEVERITY_POSSIBLE_HARM
+                 && own >= SAFEGUARD_SEVERITY_POSSIBLE_HARM));
 }
 
 static gboolean

@@ -31,12 +31,10 @@ static const struct
 };
 
 static const char *const term_ids[SAFEGUARD_N_TERMS]
-    = {"decided",           "episode-ends",       "ends-everything", "stopped",      "waits",
-       "wait-ends",         "carers-change",      "warning-lasts",   "warning-ends", "is-paused",
-       "social-care-knows", "for-social-worker",  "hands-over",      "held",         "helped",
-       "referred",
-
-       "work-has-begun",    "social-care-decides"};
+    = {"decided",           "episode-ends",      "ends-everything",    "stopped",      "waits",
+       "wait-ends",         "carers-change",     "warning-lasts",      "warning-ends", "is-paused",
+       "social-care-knows", "for-social-worker", "hands-over",         "held",         "helped",
+       "referred",          "work-has-begun",    "social-care-decides"};
 
 gpointer
 safeguard_casework_rules_find (const SafeguardCaseworkRules *self,

@@ -290,7 +290,7 @@ has_other_harm (const char *text, char **sentences, const GDate *known, const GD
 
   for (; *sentences != NULL; sentences++)
     {
-      g_autofree char *plain = normalise (*sentences);
+      g_autofree char *plain = blank_out (normalise (*sentences), &PATTERN_BIRTH);
       guint32 date = find_latest_date (plain, known, written);
       gboolean is_background = date != 0 && date + MAX_DAYS_UNKNOWN < g_date_get_julian (known)
                                && !has (plain, &PATTERN_NEW_HARM);
@@ -316,7 +316,8 @@ threatens_another_child (const char *text)
 {
   g_autofree char *plain = normalise (text);
 
-  return has (plain, &PATTERN_THREAT) && has (plain, &PATTERN_ANOTHER_CHILD);
+  return has (plain, &PATTERN_THREAT)
+         && (has (plain, &PATTERN_ANOTHER_CHILD) || has (plain, &PATTERN_THE_CHILDREN));
 }
 
 SafeguardDangerDate

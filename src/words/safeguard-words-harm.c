@@ -72,6 +72,7 @@ static SafeguardPattern particulars = {
     "(the|a) (family|home|household|house|flat|address|parents?|carers?)|parents|uncle|aunt|lodger|boyfriend|i|"
     "(" HARM ") (by|from|at|in) (an?|the|their)(?! (partnership|area|borough|county|city|workforce))|"
     "(is|are|remains?) (still |now |currently )?(at (\\w+ )?risk|unsafe|not safe|living with|experiencing|suffering)|"
+    "(is|are|was|were) (a )?victims? of|(heard|know|told) of|"
     "ongoing|happening|going on|getting worse|disclos\\w+|today|tonight|yesterday|last night|this (morning|afternoon|week)"};
 /* Words that often have a capital letter, and are not a person's name. */
 static SafeguardPattern not_a_name = {
@@ -83,7 +84,7 @@ static SafeguardPattern not_a_name = {
 static SafeguardPattern possible_name = {
     "(?-i:(?<=[a-z,] )[A-Z][a-z]+|[A-Z][a-z]+(?=['’,]| (had|and|who|will|may|can|did|\\w+s|\\w+ed)\\b))"};
 static SafeguardPattern named_person = {
-    "(?-i:[A-Z][a-z]+)(,? who)? ((is|was|has been|may be) (still |now )?(being|at (\\w+ )?risk|a victim|self[- ]harming|suicidal|"
+    "(?-i:[A-Z][a-z]+)(,? who)? ((is|was|has been|may be) (still |now )?(being(?! (inspected|reviewed|audited))|at (\\w+ )?risk|a victim|self[- ]harming|suicidal|"
     "missing|living with|left|going missing)|self[- ]harm(s|ed)|lives with|goes missing)"};
 /* clang-format on */
 

@@ -348,9 +348,12 @@ class Lasting(unittest.TestCase):
         self.assertNotIn('challenge-decision/again', case.advice)
         case.add('step-done', step=case.tasks['challenge-decision'].id)
         self.assertEqual(case.result.summary.tell_family, 'not-first')
+        self.assertEqual(case.add('no-further-action').result.summary.tell_family, 'not-first')
+        case.on('2025-03-05').add('facts', neglect=True)
         self.assertEqual(case.on('2025-04-01').add('referral-sent').result.summary.tell_family, 'not-first')
         self.assertIn('challenge-decision/again', case.add('no-further-action').advice)
         self.assertEqual(case.result.summary.tell_family, 'not-first')
+        self.assertEqual(case.tasks['challenge-decision'].urgency, 'today')
         self.assertEqual(case.add('case-closed').result.summary.tell_family, 'not-stated')
         case = Case('nurse', young_carer=True).add('referral-sent').on('2025-03-04').add('no-further-action')
         self.assertEqual(case.tasks['challenge-decision'].urgency, 'next')
@@ -441,6 +444,7 @@ class Lasting(unittest.TestCase):
         case = Case(privately_fostered=True).add('private-fostering-visited').on('2025-04-01')
         case.add('facts', young_carer=True)
         self.assertIn('consider-need', case.add('private-fostering-ended').tasks)
+        self.assertIn('consider-need', Case(privately_fostered=True, young_carer=True).tasks)
 
     def test_repeated_contacts_are_reviewed_before_the_next_decision(self):
         case = Case()

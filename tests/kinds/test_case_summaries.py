@@ -153,6 +153,9 @@ class Reasons(unittest.TestCase):
         case.add('facts', sexual_abuse=True)
         self.assertFalse(says_waiting(case))
         self.assertTrue(says_waiting(case.add('referral-sent')))
+        case = Case('teacher', child_died=True)
+        self.assertIn('refer', case.tasks)
+        self.assertEqual([step.act for step in case.result.summary.steps if step.act.startswith('Waiting')], [])
 
     def test_a_chronology_says_what_was_reported(self):
         case = Case('teacher').add('note', text='She has a cigarette burn on her arm.').add('facts', neglect=True)

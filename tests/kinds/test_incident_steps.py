@@ -130,6 +130,7 @@ class HarmUnderReview(unittest.TestCase):
                      'Her brother was punched by his father.', 'We saw her brother. He has bruises.',
                      'The baby was admitted on 12 May with a skull fracture. Her brother has bruises.',
                      'Her brother, who was removed in 2022, has new bruises.',
+                     'Her brother, born in 2022, has bruises.',
                      'Skeletal survey of the twin shows healing rib fractures.',
                      'The boy has new injuries after contact with his father.',
                      'Mother is still drinking heavily while caring for the toddler.'):
@@ -147,6 +148,7 @@ class HarmUnderReview(unittest.TestCase):
                      'Her brother is safe with his grandmother and has no injuries.',
                      'Her brother was hit by his father in 2022.', 'He would hit her when he had been drinking.',
                      'The family was threatened with eviction in January.', 'He has not made threats to kill.',
+                     'There were no death threats.', 'Father says he will get them back through the court.',
                      'We have since reviewed our policy on bruising in babies who are not mobile.'):
             self.assertEqual(self.receive(text).summary.urgency, 'by', text)
 
@@ -161,7 +163,8 @@ class HarmUnderReview(unittest.TestCase):
         for reason in ('Her brother suffered life-threatening injuries.', 'He has sustained a stab wound to the chest.',
                        'The baby suffered life-threatening injuries and is not breathing.',
                        'She was found unconscious after a threat to her life.',
-                       'Father has threatened to kill the other children.'):
+                       'Father has threatened to kill the other children.', 'He threatened to kill both children.',
+                       'The toddler ingested methadone, not breathing'):
             self.assertEqual(decide(reason), ['due'], reason)
         # Only a reason is taken to be about the incident.
         self.assertTrue(self.write('The baby suffered life-threatening injuries').summary.danger)

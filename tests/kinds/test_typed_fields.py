@@ -238,6 +238,11 @@ governance:""")
         self.assertEqual(record.evaluate().status, 'open')
         self.assertNotIn('step-done', dict(to_do(record)))
         record = process('allegation')
+        record.add('designated-officer-informed', at='2026-02-27')
+        record.add('allegation-known', at='2026-03-01')
+        self.assertEqual(record.evaluate().status, 'open')
+        self.assertNotIn('step-done', dict(to_do(record)))
+        record = process('allegation')
         record.add('allegation-known', at='2026-03-02')
         self.assertIn('designated-officer-informed', dict(to_do(record)))
         self.assertNotIn('step-done', dict(to_do(record)))
@@ -321,6 +326,7 @@ class NoteTest(unittest.TestCase):
                      'Amy is 9. The response to domestic abuse needs to improve.',
                      'The child was seen with a black eye in 2 of 5 visits.',
                      'Attendance fell to 60% because of neglect.', 'The audit found that Kai is self-harming.',
+                     'Some children here are victims of sexual abuse.', 'We heard of pupils who self-harm.',
                      'In 1 of 20 cases we found sexual abuse with no referral.'):
             self.assertEqual(['step-done' in acts for acts in self.steps_for(text)], [True, True], text)
 

@@ -82,9 +82,11 @@ safeguard_concern_say_awaited (SafeguardConcernItems *self,
                                const char *step,
                                gboolean is_for_report)
 {
+  const SafeguardCasework *casework = self->file->casework;
   /* Someone who reads that they are waiting may think that the referral has been made. */
   const char *start
-      = !is_for_report || safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_REFERRED)
+      = safeguard_casework_is (casework, SAFEGUARD_TERM_REFERRED)
+                || (!is_for_report && safeguard_casework_is (casework, SAFEGUARD_TERM_HELD))
             ? "Waiting for children's social care: "
             : "For children's social care, once you tell them: ";
 

@@ -42,7 +42,11 @@ find_first_concern (const SafeguardProcedure *procedure,
         first_step = MIN (first_step, day);
     }
 
-  return MIN (first_step, MAX (first_opening, safeguard_event_peek_moment (opened)->day));
+  SafeguardDayNumber start = safeguard_event_peek_moment (opened)->day;
+
+  if (first_opening > first_step)
+    return MAX (first_step, start);
+  return MIN (first_step, MAX (first_opening, start));
 }
 
 void

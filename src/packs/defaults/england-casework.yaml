@@ -232,7 +232,9 @@ casework:
     reviewed-in-care: {from: [looked-after-review-held]}
     core-group-met: {from: [core-group-held]}
     harm-reported: {from: [{reports: possible-harm}, {opened: emergency-order}], until: [episode-ends]}
-    harm-referred: {from: [{reports: suspected-harm}], until: [case-closed, investigated, plan-began, [{reports: early-help}, {is: challenged}]]}
+    harm-referred:
+      from: [{reports: suspected-harm}]
+      until: [case-closed, investigated, plan-began, [{reports: early-help}, {not: {reports: possible-harm}}, {is: challenged}]]
     harm-denied: {from: [{denied: significant-harm}], until: [episode-ends]}
     ruled-out-informally:
       from: [[{denied: likely-significant-harm}, {any: [signs-of-harm, {is: harm-reported}]}, {not: social-care-knows}]]
@@ -309,6 +311,7 @@ casework:
     injury:
       signs: ["*-injury", non-mobile-baby-with-bruise, injuries/*, discipline/leaves-a-mark, discipline/object-or-blow, discipline/baby-hit]
     sexual-abuse: {signs: [sexual-abuse, sexual-abuse/*]}
+    private-fostering: {signs: [privately-fostered]}
     emergency-protection: {signs: [in-police-protection, emergency-protection-order]}
 
   terms:
@@ -384,7 +387,8 @@ casework:
     usable: [confirmed, {not: held}]
     carers-change: [placement-made, {closed: care}]
     warning-lasts: [[from-record, {level: possible-harm}]]
-    warning-ends: [[warning-lifted, {any: [social-care-decides, investigated, [reviewed, held]]}], [episode-ends, {not: {open: challenge-decision}}]]
+    warning-ends: [[warning-lifted, {any: [social-care-decides, investigated, [reviewed, held]]}],
+                   [episode-ends, {none: [{open: challenge-decision}, [no-further-action, {any: [waits, {is: challenged}]}]]}]]
 
     # What makes a decision doubtful.
     harm-left: [{open: strategy-discussion}, {open: decide-on-harm}, {open: check-note}]
@@ -886,7 +890,7 @@ casework:
     act-on-indicator: {for: [asked], by: today, ended-by: [investigated, [reviewed, {not: {started-with: under-way}}], named, closure]}
     consider-need:
       for: [[confirmed, from-record, helped, {level: early-help}, {none: [{level: possible-harm}, known, {in: referral}]}]]
-      unless: [{opened: private-fostering}]
+      unless: [[{only: private-fostering}, {in: private-fostering}]]
       quiet: [always]
       do: Take the need reported on {date} into the assessment or plan.
       done: New need considered
@@ -1446,7 +1450,7 @@ casework:
           do: Early help needs the family's consent. Make the plan with them and the child.
           cite: *consent
         step-up:
-          when: [[{none: [held, {is: sent-since-report}]}, {any: [{is: refusing}, [{open: consider-need}, {open: review-pattern}]]}, {not: {unanswered: need}}]]
+          when: [[{none: [held, {is: sent-since-report}, {open: chase-referral}]}, {any: [{is: refusing}, [{open: consider-need}, {open: review-pattern}]]}, {not: {unanswered: need}}]]
           do: If early help is not making enough difference, refer the child to children's social care.
           urgency: next
 
