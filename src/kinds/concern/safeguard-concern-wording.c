@@ -357,8 +357,11 @@ word_open (SafeguardConcernItems *self, const SafeguardCaseTask *task, Safeguard
       && parts->stated_urgency < SAFEGUARD_URGENCY_NOW)
     parts->by = safeguard_plan_peek_due_today (self->plan);
   /* It is done with the step that includes it, which is for today. */
-  if (parts->is_included && parts->clock != NULL)
-    parts->stated_urgency = MAX (parts->stated_urgency, SAFEGUARD_URGENCY_TODAY);
+  if (parts->is_included && parts->clock != NULL && parts->due > casework->at.day)
+    {
+      parts->stated_urgency = SAFEGUARD_URGENCY_TODAY;
+      parts->by = "today";
+    }
   if (task->step->is_chased && parts->due != 0 && parts->due < casework->at.day)
     parts->urgency = SAFEGUARD_URGENCY_TODAY;
 
