@@ -1177,7 +1177,7 @@ casework:
         communication: &communication
           {when: [{is: disabled}], do: Arrange any help that the child needs to communicate., cite: *listening}
         referrer:
-          when: [[assessing, {is: newly-accepted}, {not: outsider}]]
+          when: [[assessing, {is: newly-accepted}, {none: [outsider, {open: assessment-overrun}]}]]
           do: Check that the referrer has been told the decision.
           urgency: next
           cite: *referrals
