@@ -290,7 +290,12 @@ has_other_harm (const char *text, char **sentences, const GDate *known, const GD
 
   for (; *sentences != NULL; sentences++)
     {
-      g_autofree char *plain = blank_out (normalise (*sentences), &PATTERN_BIRTH);
+      g_autofree char *plain = normalise (*sentences);
+
+      /* A child's year of birth does not date what is true of them now. */
+      if (has (plain, &PATTERN_PRESENT_TENSE))
+        plain = blank_out (plain, &PATTERN_BIRTH);
+
       guint32 date = find_latest_date (plain, known, written);
       gboolean is_background = date != 0 && date + MAX_DAYS_UNKNOWN < g_date_get_julian (known)
                                && !has (plain, &PATTERN_NEW_HARM);

@@ -72,7 +72,7 @@ static SafeguardPattern particulars = {
     "(the|a) (family|home|household|house|flat|address|parents?|carers?)|parents|uncle|aunt|lodger|boyfriend|i|"
     "(" HARM ") (by|from|at|in) (an?|the|their)(?! (partnership|area|borough|county|city|workforce))|"
     "(is|are|remains?) (still |now |currently )?(at (\\w+ )?risk|unsafe|not safe|living with|experiencing|suffering)|"
-    "(is|are|was|were) (a )?victims? of|(heard|know|told) of|"
+    "(?<!who )(is|are|was|were) (a )?victims? of|(heard|know|told) of|"
     "ongoing|happening|going on|getting worse|disclos\\w+|today|tonight|yesterday|last night|this (morning|afternoon|week)"};
 /* Words that often have a capital letter, and are not a person's name. */
 static SafeguardPattern not_a_name = {

@@ -130,7 +130,8 @@ class HarmUnderReview(unittest.TestCase):
                      'Her brother was punched by his father.', 'We saw her brother. He has bruises.',
                      'The baby was admitted on 12 May with a skull fracture. Her brother has bruises.',
                      'Her brother, who was removed in 2022, has new bruises.',
-                     'Her brother, born in 2022, has bruises.',
+                     'Her brother, born in 2022, has bruises.', 'Father has not denied planning to kill the twins.',
+                     'Father says he will get them back at court and kill them.',
                      'Skeletal survey of the twin shows healing rib fractures.',
                      'The boy has new injuries after contact with his father.',
                      'Mother is still drinking heavily while caring for the toddler.'):
@@ -148,6 +149,7 @@ class HarmUnderReview(unittest.TestCase):
                      'Her brother is safe with his grandmother and has no injuries.',
                      'Her brother was hit by his father in 2022.', 'He would hit her when he had been drinking.',
                      'The family was threatened with eviction in January.', 'He has not made threats to kill.',
+                     'An older sibling, born in 2018, was adopted because of neglect.',
                      'There were no death threats.', 'Father says he will get them back through the court.',
                      'We have since reviewed our policy on bruising in babies who are not mobile.'):
             self.assertEqual(self.receive(text).summary.urgency, 'by', text)
@@ -158,7 +160,8 @@ class HarmUnderReview(unittest.TestCase):
                                         ('local-review-decided', '2026-05-20', {'reason': reason})))
 
         for reason in ('The baby suffered life-threatening injuries', 'The child sustained life threatening injuries.',
-                       'The injuries were life-threatening and abuse is suspected.'):
+                       'The injuries were life-threatening and abuse is suspected.',
+                       'The child ingested methadone and neglect is suspected.'):
             self.assertEqual(decide(reason), ['not-needed'], reason)
         for reason in ('Her brother suffered life-threatening injuries.', 'He has sustained a stab wound to the chest.',
                        'The baby suffered life-threatening injuries and is not breathing.',

@@ -232,6 +232,10 @@ governance:""")
         record.add('child-located', at='2026-01-10')
         record.add('child-not-located', at='2026-03-01')
         self.assertIn('step-done', dict(to_do(record)))
+        record = process('missing-education')
+        record.add('child-located', at='2026-01-10')
+        record.add('child-not-located', at='2026-02-20')
+        self.assertIn('step-done', dict(to_do(record)))
         record = process('complex-safeguarding')
         record.add('risk-reviewed', at='2026-03-02', risk='medium')
         record.add('imported', at='2026-03-03', stage='work')
@@ -314,6 +318,7 @@ class NoteTest(unittest.TestCase):
         self.assertTrue(quiet[0])
         for text in ('The voice of the child was clear in 14 of 20 cases.',
                      'The response to domestic abuse needs to improve.',
+                     'The response to children who are victims of domestic abuse needs to improve.',
                      'Staff need more confidence in asking about sexual abuse.',
                      'Referrals for girls at risk of exploitation rose by 15%.',
                      'The chair said that criminal exploitation remains a priority.'):

@@ -22,7 +22,7 @@ has_urgent_step (const SafeguardProceedingRuling *ruling)
 
 /* The last date on which @opening can still describe the first concern. */
 static SafeguardDayNumber
-find_first_concern (const SafeguardProcedure *procedure,
+find_first_concern (const SafeguardProceedingRuling *ruling,
                     const GPtrArray *events,
                     SafeguardEvent *opened,
                     const SafeguardActRule *opening)
@@ -34,7 +34,7 @@ find_first_concern (const SafeguardProcedure *procedure,
       SafeguardEvent *event = events->pdata[i];
       SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
       const SafeguardActRule *act
-          = safeguard_acts_find (procedure, safeguard_event_get_event_type (event));
+          = safeguard_acts_find (ruling->procedure, safeguard_event_get_event_type (event));
 
       if (act == opening && event != opened)
         first_opening = MIN (first_opening, day);
@@ -44,7 +44,8 @@ find_first_concern (const SafeguardProcedure *procedure,
 
   SafeguardDayNumber start = safeguard_event_peek_moment (opened)->day;
 
-  if (first_opening > first_step)
+  /* A step can be dated before its record was opened, but a closure must not hide what follows. */
+  if (first_opening > first_step && ruling->progress->outcome == NULL)
     return MAX (first_step, start);
   return MIN (first_step, MAX (first_opening, start));
 }
@@ -61,7 +62,7 @@ safeguard_restarts_propose (SafeguardPlan *plan,
   if (opening == NULL || opening->repeats || !has_urgent_step (ruling))
     return;
 
-  SafeguardDayNumber first = find_first_concern (ruling->procedure, events, opened, opening);
+  SafeguardDayNumber first = find_first_concern (ruling, events, opened, opening);
   SafeguardEvent *imported = safeguard_imported_find (plan->result);
 
   for (guint i = 0; i < events->len; i++)
