@@ -345,6 +345,7 @@ class Lasting(unittest.TestCase):
         case = Case('nurse', forced_marriage=True).add('referral-sent').on('2025-03-04').add('no-further-action')
         self.assertEqual(case.tasks['challenge-decision'].urgency, 'today')
         self.assertEqual(case.result.summary.tell_family, 'not-first')
+        self.assertEqual(case.result.summary.steps[0].by, 'today')
         self.assertNotIn('challenge-decision/again', case.advice)
         case.add('step-done', step=case.tasks['challenge-decision'].id)
         self.assertEqual(case.result.summary.tell_family, 'not-first')

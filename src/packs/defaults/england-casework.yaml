@@ -1123,7 +1123,6 @@ casework:
       done: Decision accepted or challenged
       who: the person who made the referral
       urgency: [{when: [{is: harm-referred}], then: today}, {then: next}]
-      by: as soon as you can
       ended-by: [referral-sent, referral-received, taken-up, early-help-began, case-closed]
       advice:
         how: {do: "{escalation} A dispute record gives each stage and its dates.", urgency: next}
