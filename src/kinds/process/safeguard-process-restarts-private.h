@@ -4,8 +4,8 @@
 #include "safeguard-plan-private.h"
 #include "safeguard-proceeding-private.h"
 
-/* Asks for a new record each time that the act which opens the process is recorded on a later date
- * than @opened. Only a process with urgent steps gets this. */
+/* Asks for a new record if the act that opens the process is dated after the first concern, or
+ * after work on it began. Only a process with urgent steps gets this. */
 void safeguard_restarts_propose (SafeguardPlan *plan,
                                  const SafeguardProceedingRuling *ruling,
                                  SafeguardEvent *opened);
