@@ -71,3 +71,12 @@
  * Since: 1.5
  */
 #define SAFEGUARD_AVAILABLE_IN_1_5 SAFEGUARD_EXTERN
+
+/**
+ * SAFEGUARD_AVAILABLE_IN_1_6:
+ *
+ * Marks a symbol that was added in version 1.6 of the library.
+ *
+ * Since: 1.6
+ */
+#define SAFEGUARD_AVAILABLE_IN_1_6 SAFEGUARD_EXTERN

@@ -7,5 +7,6 @@
     <file alias="2026.12.26">2026.12.26.zip</file>
     <file alias="2026.12.27">2026.12.27.zip</file>
     <file alias="2026.12.30">2026.12.30.zip</file>
+    <file alias="2026.12.31">2026.12.31.zip</file>
   </gresource>
 </gresources>
