@@ -1081,6 +1081,7 @@ export namespace results {
     readonly due: readonly Clock[];
     readonly nextSteps: readonly NextStep[];
     readonly checklist: readonly ChecklistItem[];
+    readonly endedUndone: readonly ChecklistItem[];
     readonly tables: readonly Table[];
     readonly documents: readonly DocumentInfo[];
     readonly votes: readonly VoteRuling[];

@@ -29,6 +29,7 @@ module.exports = {
     ['due', 'LIST', 'LATER', 'Clock'],
     ['next_steps', 'LIST', 'LATER', 'NextStep'],
     ['checklist', 'LIST', 'LATER', 'ChecklistItem'],
+    ['ended_undone', 'LIST', 'LATER', 'ChecklistItem'],
     ['tables', 'LIST', 'LATER', 'Table'],
     ['documents', 'LIST', 'LATER', 'DocumentInfo'],
     ['votes', 'LIST', 'LATER', 'VoteRuling'],

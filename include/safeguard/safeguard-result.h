@@ -52,6 +52,9 @@ GListModel *safeguard_result_get_next_steps (SafeguardResult *self);
 SAFEGUARD_AVAILABLE_IN_1_3
 GListModel *safeguard_result_get_checklist (SafeguardResult *self);
 
+SAFEGUARD_AVAILABLE_IN_1_6
+GListModel *safeguard_result_get_ended_undone (SafeguardResult *self);
+
 SAFEGUARD_AVAILABLE_IN_1_3
 GListModel *safeguard_result_get_tables (SafeguardResult *self);
 

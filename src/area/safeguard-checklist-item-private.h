@@ -32,6 +32,7 @@ typedef struct
   const char *started_by;    /* the id of an event */
   const char *ended_by;      /* the id of an event */
   const char *ended_because; /* a sentence, for an item that ended without being done */
+  gboolean is_ended_undone;  /* see safeguard_result_get_ended_undone() */
   const char *finding;       /* the code of the finding that asks for it, if any; a static string */
 
   /* How the summary shows the item while it is open. */

@@ -50,6 +50,7 @@ struct _SafeguardResult
   GListModel *next_steps;
   GListModel *votes;
   GListModel *checklist;
+  GListModel *ended_undone;
   GListModel *tables;
 };
 

@@ -91,6 +91,7 @@ safeguard_result_finalize (GObject *object)
   g_clear_object (&self->next_steps);
   g_clear_object (&self->votes);
   g_clear_object (&self->checklist);
+  g_clear_object (&self->ended_undone);
   g_clear_object (&self->tables);
   g_free (self->shown_notice);
   g_clear_pointer (&self->plan, safeguard_plan_free);
@@ -584,6 +585,41 @@ safeguard_result_get_checklist (SafeguardResult *self)
   g_return_val_if_fail (IS_USABLE (self), NULL);
 
   return peek_list (self, &self->checklist, SAFEGUARD_TYPE_CHECKLIST_ITEM, list_checklist);
+}
+
+static GPtrArray *
+list_ended_undone (SafeguardResult *self)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (self)->items;
+  GPtrArray *ended = g_ptr_array_new ();
+
+  for (guint i = 0; i < items->len; i++)
+    if (safeguard_checklist_item_peek_parts (items->pdata[i])->is_ended_undone)
+      g_ptr_array_add (ended, g_object_ref (items->pdata[i]));
+
+  return ended;
+}
+
+/**
+ * safeguard_result_get_ended_undone:
+ * @self: a result
+ *
+ * Gets the urgent or statutory tasks that ended without being recorded as done, in the latest
+ * episode of a child's case. It leaves out a task that an entry replaced, such as a plan's next
+ * visit when the plan ends. The list is empty unless the record is a concern.
+ *
+ * To bring a task back, add the event `step-reopened` with the item's id as its `step`.
+ *
+ * Returns: (transfer none): a list of [class@ChecklistItem]
+ *
+ * Since: 1.6
+ */
+GListModel *
+safeguard_result_get_ended_undone (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  return peek_list (self, &self->ended_undone, SAFEGUARD_TYPE_CHECKLIST_ITEM, list_ended_undone);
 }
 
 static GPtrArray *

@@ -41,6 +41,7 @@ class Result(Ruling, v.FindsTables):
     due: v.Attribute[Tuple[Clock, ...]] = v.Attribute(v.objects('Clock'), is_later=True)
     next_steps: v.Attribute[Tuple[NextStep, ...]] = v.Attribute(v.objects('NextStep'), is_later=True)
     checklist: v.Attribute[Tuple[ChecklistItem, ...]] = v.Attribute(v.objects('ChecklistItem'), is_later=True)
+    ended_undone: v.Attribute[Tuple[ChecklistItem, ...]] = v.Attribute(v.objects('ChecklistItem'), is_later=True)
     tables: v.Attribute[Tuple[Table, ...]] = v.Attribute(v.objects('Table'), is_later=True)
     documents: v.Attribute[Tuple[DocumentInfo, ...]] = v.Attribute(v.objects('DocumentInfo'), is_later=True)
     votes: v.Attribute[Tuple[VoteRuling, ...]] = v.Attribute(v.objects('VoteRuling'), is_later=True)
