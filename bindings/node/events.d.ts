@@ -238,8 +238,8 @@ interface Events extends
     'special-educational-needs' | 'substance-misuse-in-the-family' | 'suicidal' | 'suspect-released' |
     'unaccompanied-asylum-seeker' | 'unattended-stillbirth' | 'unborn-child' | 'unexplained-injury' |
     'viewing-harmful-content' | 'young-carer', ['yes' | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' |
-    'off' | 'on' | 'true' | 'y']> & Record<'age', 'integer'> & Record<'child' | 'date-of-birth' | 'expected-birth' |
-    'record-keeper' | 'reporter', 'text'>>,
+    'off' | 'on' | 'true' | 'y']> & Record<'age', 'integer'> & Record<'child' | 'record-keeper' | 'reporter', 'text'> &
+    Record<'date-of-birth' | 'expected-birth', 'date'>>,
   Record<'figure-reported', Record<'agency' | 'comment' | 'measure', 'text'> & Record<'percentage', 'any'> &
     Record<'quarter', 'date'> & Record<'snapshot' | 'total', 'integer'>>,
   Record<'findings-reported', Record<'by' | 'improvements' | 'reason' | 'strengths', 'text'>>,
@@ -364,8 +364,9 @@ interface Events extends
     | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'step-done', Record<'by' | 'step', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
     'any'>>,
-  Record<'strategy-discussion', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'enquiry' | 'warning-lifted',
-    ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'step-reopened', Record<'by' | 'reason' | 'step', 'text'>>,
+  Record<'strategy-discussion', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'covers', 'list'> &
+    Record<'enquiry' | 'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'subgroup-reported', Record<'decisions-needed' | 'group' | 'progress' | 'risks', 'text'> & Record<'meetings',
     'integer'> & Record<'on-track', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'support-offered', Record<'by' | 'reason' | 'support', 'text'>>,

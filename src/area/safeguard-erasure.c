@@ -26,6 +26,7 @@ static const struct
   const char *type, *field;
 } links[] = {{SAFEGUARD_EVENT_NOTE_REVIEWED, "note"},
              {SAFEGUARD_EVENT_STEP_DONE, SAFEGUARD_FIELD_STEP},
+             {SAFEGUARD_EVENT_STEP_REOPENED, SAFEGUARD_FIELD_STEP},
              {"signed-off", "vote"},
              {"corrected", "entry"}};
 
@@ -104,7 +105,9 @@ is_derived (const Erasing *self, SafeguardEvent *event)
   for (guint i = 0; i < G_N_ELEMENTS (links); i++)
     if (g_str_equal (type, links[i].type))
       named = get_text (event, links[i].field);
-  if (named == NULL || !g_str_equal (type, SAFEGUARD_EVENT_STEP_DONE))
+  if (named == NULL
+      || !(g_str_equal (type, SAFEGUARD_EVENT_STEP_DONE)
+           || g_str_equal (type, SAFEGUARD_EVENT_STEP_REOPENED)))
     return g_strcmp0 (named, id) == 0;
 
   /* The id of a checklist item ends with the event that started it. */

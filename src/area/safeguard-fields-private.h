@@ -35,6 +35,7 @@ typedef struct
   gboolean is_hidden;  /* accepted, but left out of the form */
   gboolean is_derived; /* written by the library. A value from the caller is ignored */
   gboolean is_open;    /* a value that is not one of the choices is kept, for the kind to check */
+  gboolean is_date;    /* a form asks for a date, but the kind accepts other text too */
   SafeguardError unknown_choice;      /* the code of the error for such a value otherwise */
   char *preset;                       /* the value that a form starts with, or NULL */
   gint64 min, max;                    /* of a number */
@@ -51,6 +52,7 @@ typedef struct
   GPtrArray *starts; /* of char *: the timescales that a concern's event starts; or NULL */
   guint usual;       /* its place among the usual first events, from 1; otherwise 0 */
   guint n_optional;  /* how many fields at the end are known to be neither required nor derived */
+  gboolean is_timed; /* its form asks for the time of day */
 } SafeguardFields;
 
 /* A table with the field "at", which a form requires and which defaults to now. Do not change a

@@ -12,6 +12,7 @@ typedef struct _SafeguardHistory SafeguardHistory;
 #define SAFEGUARD_FIELD_REASON "correction-reason"
 #define SAFEGUARD_FIELD_RECORDED_BY "recorded-by"
 #define SAFEGUARD_EVENT_STEP_DONE "step-done"
+#define SAFEGUARD_EVENT_STEP_REOPENED "step-reopened"
 #define SAFEGUARD_FIELD_STEP "step"
 
 SafeguardHistory *safeguard_history_new (void);

@@ -3,6 +3,7 @@
 
 #include "safeguard-result-private.h"
 
+gboolean safeguard_day_is_placeholder (SafeguardDayNumber number);
 /* Fails if @day, the value of @field in a new event, is a placeholder. */
 gboolean safeguard_placeholder_check (const char *field, SafeguardDayNumber day, GError **error);
 /* Whether the event's own date is a placeholder. */

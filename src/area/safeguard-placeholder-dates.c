@@ -11,8 +11,8 @@
 #define LAST_EPOCH_YEAR 1904
 
 /* Other old dates can be real, because abuse may be reported decades later. */
-static gboolean
-is_placeholder (SafeguardDayNumber number)
+gboolean
+safeguard_day_is_placeholder (SafeguardDayNumber number)
 {
   guint year, month, day;
 
@@ -26,7 +26,7 @@ is_placeholder (SafeguardDayNumber number)
 gboolean
 safeguard_placeholder_check (const char *field, SafeguardDayNumber day, GError **error)
 {
-  return !is_placeholder (day)
+  return !safeguard_day_is_placeholder (day)
          || safeguard_field_error_with_remedy (
              error, SAFEGUARD_ERROR_OUTSIDE_CALENDAR, field,
              g_str_equal (field, "at")
@@ -38,7 +38,7 @@ safeguard_placeholder_check (const char *field, SafeguardDayNumber day, GError *
 gboolean
 safeguard_event_is_undated (SafeguardEvent *event)
 {
-  return is_placeholder (safeguard_event_peek_moment (event)->day);
+  return safeguard_day_is_placeholder (safeguard_event_peek_moment (event)->day);
 }
 
 /* Dates are stored in ISO format, so few values need to be parsed. */
@@ -51,7 +51,7 @@ has_placeholder (const SafeguardNode *field)
          && (field->text[0] != '2' || field->text[1] != '0') && strcspn (field->text, "-") == 4
          && field->text[4] == '-' && !g_str_has_prefix (field->key, "x-")
          && safeguard_moment_parse (field->text, NULL, &moment, NULL)
-         && is_placeholder (moment.day);
+         && safeguard_day_is_placeholder (moment.day);
 }
 
 /* Returns a copy of @event without such fields, or NULL if it has none. (transfer full) */

@@ -275,6 +275,8 @@ write_result (SafeguardRuling *ruling, SafeguardJson *json)
   safeguard_json_add_list (json, "due", safeguard_result_get_due (self), safeguard_clock_write_due);
   safeguard_json_add_list (json, "next_steps", safeguard_result_get_next_steps (self),
                            safeguard_next_step_write);
+  safeguard_json_add_list (json, "ended_undone", safeguard_result_get_ended_undone (self),
+                           safeguard_checklist_item_write);
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     {
       safeguard_json_set_name (json, parts[i].name);

@@ -2,10 +2,14 @@
 safeguard_sources += files(
   'safeguard-casework-clocks.c',
   'safeguard-casework-conditions.c',
+  'safeguard-casework-drift.c',
+  'safeguard-casework-endings.c',
   'safeguard-casework-holds.c',
+  'safeguard-casework-reopening.c',
   'safeguard-casework-reports.c',
   'safeguard-casework-rules.c',
   'safeguard-casework-steps.c',
   'safeguard-casework-tasks.c',
+  'safeguard-casework-warnings.c',
   'safeguard-casework.c',
 )

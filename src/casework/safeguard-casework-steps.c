@@ -40,7 +40,8 @@ check_value (const SafeguardCaseworkRules *rules,
 
   if (g_str_equal (key, "urgency"))
     safeguard_node_as_choice (value, urgencies, log);
-  else if (g_str_equal (key, "limit") || g_str_equal (key, "suggests"))
+  else if (g_str_equal (key, "limit") || g_str_equal (key, "suggests")
+           || g_str_equal (key, "drifts-after"))
     safeguard_timescale_rule_read_limit (value, &limit, log);
   else if (g_str_equal (key, "act")
            && safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_EVENTS, value->text) == NULL)
@@ -222,12 +223,17 @@ safeguard_casework_step_compile (SafeguardCaseworkRules *rules,
   step->stays_overdue
       = safeguard_when_read (rules, safeguard_casework_rule_get (step, "stays-overdue"), log);
   step->included = safeguard_when_read (rules, safeguard_casework_rule_get (step, "included"), log);
+  step->replaced_by
+      = safeguard_when_read (rules, safeguard_casework_rule_get (step, "replaced-by"), log);
+  step->keepers_if
+      = safeguard_when_read (rules, safeguard_casework_rule_get (step, "keepers-if"), log);
   step->who = read_values (rules, step, "who", log);
   step->text = read_values (rules, step, "do", log);
   step->act = read_values (rules, step, "act", log);
   step->urgency = read_values (rules, step, "urgency", log);
   step->limit = read_values (rules, step, "limit", log);
   step->suggests = read_values (rules, step, "suggests", log);
+  step->drifts_after = read_values (rules, step, "drifts-after", log);
   step->is_response = safeguard_casework_rule_is_set (step, "response");
   step->is_once = safeguard_casework_rule_is_set (step, "once");
   step->is_single = safeguard_casework_rule_is_set (step, "single");
@@ -255,4 +261,47 @@ safeguard_casework_step_compile (SafeguardCaseworkRules *rules,
   if (step->timescale == NULL && step->text == NULL
       && safeguard_concern_step_get (rules->layers, step->item, "name") == NULL)
     step->starts = NULL;
+}
+
+/* --- skipping work */
+
+static gboolean
+needs_asking (const SafeguardWhen *when)
+{
+  gboolean is_all = when->type == SAFEGUARD_WHEN_ALL;
+
+  if (!is_all && when->type != SAFEGUARD_WHEN_ANY)
+    return when->type == SAFEGUARD_WHEN_ASKED;
+  for (const SafeguardWhen *part = when->first; part != NULL; part = part->next)
+    if (needs_asking (part) == is_all)
+      return is_all;
+  return !is_all;
+}
+
+static guint64
+get_start_bits (const SafeguardWhen *when)
+{
+  return when == NULL ? 0 : when->word_bits != 0 ? when->word_bits : G_MAXUINT64;
+}
+
+static void
+add_remembered (SafeguardCaseworkStep *step, const SafeguardWhen *when)
+{
+  if (when != NULL)
+    step->remembers |= when->remembers;
+}
+
+void
+safeguard_casework_step_index (SafeguardCaseworkStep *step)
+{
+  const SafeguardWhen *const about_task[]
+      = {step->done_by, step->ended_by,      step->replaced_by, step->quiet,
+         step->unsure,  step->stays_overdue, step->included};
+
+  step->needs_asking = step->for_report == NULL || needs_asking (step->for_report);
+  step->start_bits = get_start_bits (step->starts) | get_start_bits (step->local_starts);
+  for (guint i = 0; i < G_N_ELEMENTS (about_task); i++)
+    add_remembered (step, about_task[i]);
+  for (const SafeguardCaseworkAdvice *advice = step->advice; advice != NULL; advice = advice->next)
+    add_remembered (step, advice->when);
 }

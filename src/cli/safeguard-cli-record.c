@@ -37,6 +37,8 @@ print_result (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
   safeguard_cli_print_summary (answer, page);
   if (safeguard_json_boolean (safeguard_json_object (answer, "result"), "provisional"))
     safeguard_page_field (page, "to confirm", "Add the event note-reviewed.");
+  if (safeguard_json_length (safeguard_json_object (answer, "result"), "ended_undone") > 0)
+    safeguard_page_field (page, "ended undone", "See 'safeguard add FILE step-reopened --list'.");
   safeguard_cli_print_rest (command, answer, page);
 
   /* A change is confirmed on the last line. */

@@ -641,6 +641,16 @@ is_family (const SafeguardSigns *self, const char *role)
   return FALSE;
 }
 
+/* Matches "adult social worker", but not "social care for children and adults". */
+static gboolean
+is_for_adults (const char *by)
+{
+  g_autofree char *role = spell_role (by);
+
+  return has_any (role, (const char *const[]){" adult ", " adults ", NULL})
+         && strstr (role, " child") == NULL;
+}
+
 /* The role can be in any part of @by, as in "Mum (by telephone)" or "A. N. Other, social
  * worker". */
 SafeguardDecider
@@ -655,7 +665,7 @@ safeguard_signs_get_decider (const SafeguardSigns *self, const char *by)
 
       if (is_family (self, role))
         return SAFEGUARD_DECIDER_FAMILY;
-      if (is_social_care (self, role))
+      if (is_social_care (self, role) && !is_for_adults (by))
         decider = SAFEGUARD_DECIDER_SOCIAL_CARE;
     }
 

@@ -419,7 +419,9 @@ submit (SafeguardAreaRecord *record, SafeguardNextStep *step, gboolean last, gbo
       g_autofree char *quoted = g_strdup_printf ("\"%s\"", name);
       JsonNode *items = get_member (field, "items");
       JsonNode *one_of = get_member (items != NULL ? items : field, "oneOf");
-      const char *value = strcmp (get_text (field, "type"), "integer") == 0 ? "1" : "social-worker";
+      const char *value = strcmp (get_text (field, "type"), "integer") == 0 ? "1"
+                          : strcmp (name, "time") == 0                      ? "00:00"
+                                                                            : "social-worker";
 
       g_assert_cmpstr (get_text (field, "type"), !=, "boolean");
       if (one_of != NULL)

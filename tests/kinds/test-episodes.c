@@ -42,7 +42,7 @@ static const Case cases[] = {
     {"overdose/other-sign", OVERDOSE "facts neglect=yes", REFER, HARM},
     {"overdose/old-visit-entered-late", OVERDOSE "overdose; facts seen-at-hospital=yes at=03-04",
      EMERGENCY},
-    {"overdose/earlier-one-found", OVERDOSE "overdose at=01-05", REFER, HARM},
+    {"overdose/earlier-one-found", OVERDOSE "overdose at=01-05", EMERGENCY},
     {"overdose/old-entry-corrected", OVERDOSE "correct e1 age=15", EARLY_HELP},
     {"overdose/old-answer-corrected", OVERDOSE "overdose; correct e2 age=15", EMERGENCY},
 

@@ -121,8 +121,9 @@ class Referrer(unittest.TestCase):
                      for day in (10, 17, 24)]
             self.assertEqual(found, [False, False, True], pattern)
 
-    def test_small_notes_add_up_only_until_work_begins(self):
-        for events, fields, expected in (((), {}, True), ((), {'new_concern': False}, False),
+    def test_small_notes_add_up_only_if_they_are_concerns(self):
+        for events, fields, expected in (((), {}, False), ((), {'new_concern': True}, True),
+                                         ((), {'new_concern': False}, False),
                                          (('early-help-began',), {}, False),
                                          (('became-looked-after',), {}, False),
                                          (('private-fostering-notified',), {}, False)):
@@ -308,7 +309,7 @@ class Lasting(unittest.TestCase):
 
     def test_the_next_visit_comes_before_a_distant_conference(self):
         shown = on_plan().add('core-group-held', 'child-seen').shown
-        self.assertEqual(shown[:2], ['plan-visit', 'first-review-conference'])
+        self.assertEqual(shown[:3], ['plan-visit', 'later-core-group', 'first-review-conference'])
 
     def test_a_routine_note_leaves_a_referrer_chasing(self):
         case = Case('teacher', neglect=True).add('referral-sent')

@@ -328,10 +328,20 @@ class Packs(unittest.TestCase):
 
     def test_the_default_rules_pass_the_checks_for_an_overlay(self):
         pack = yaml.safe_load((ROOT / 'src/packs/defaults/england-casework.yaml').read_text())
-        rules = {key: part for key, part in pack['casework'].items()
-                 if key not in ('fixed', 'fixed-events', 'library-fields', 'transfer', 'usual-events')}
-        area = open_with(casework=rules, sources={key: {'title': key} for key in pack['sources']})
+        rules = {key: pack['casework'][key] | pack['casework']['for-advice'].get(key, {})
+                 for key in ('events', 'states', 'kinds', 'terms', 'stages', 'offers', 'notices', 'advice', 'steps')}
+        area = open_with(casework=rules, sources={key: {'title': key} for key in pack['sources']},
+                         **{'needs-library': pack['needs-library']})
         self.assertEqual(set(Case(area, neglect=True).reach_plan().tasks), set(Case(neglect=True).reach_plan().tasks))
+
+    def test_an_older_overlay_keeps_its_own_meaning_for_a_new_name(self):
+        case = Case(open_with(casework={
+            'events': {'report-sent': {'name': 'Report sent'}},
+            'terms': {'case-over': ['report-sent'], 'drifting': ['case-over'], 'lesser-sign': ['drifting']},
+            'steps': {'file-report': {'starts': ['lesser-sign'], 'do': 'File the report.'}}}), sexual_abuse=True)
+        before = set(case.tasks)
+        entry = case.add('report-sent')
+        self.assertEqual(set(case.tasks), before | {f'file-report@{entry}'})
 
     def test_a_rule_that_cannot_be_obeyed_is_rejected(self):
         step = {'starts': ['child-seen'], 'do': 'Write it up.'}

@@ -92,7 +92,8 @@ class Closure(unittest.TestCase):
                 ('closed', 'referral-received 09-10,case-closed 09-11'),
                 ('open', 'facts 09-07 neglect=yes,case-closed 10-01'),
                 ('closed', 'facts 09-07 neglect=yes,referral-decided 09-08,case-closed 10-01'),
-                ('closed', 'private-fostering-known 09-08,case-closed 10-01'),
+                ('open', 'private-fostering-known 09-08,case-closed 10-01'),
+                ('closed', 'private-fostering-known 09-08,case-closed 10-01,private-fostering-ended 10-02'),
                 ('on-hold', 'paused 09-08'),
                 ('open', 'paused 09-08,resumed 09-09'),
                 ('open', 'contact-received 10-01,no-further-action 10-01'),
@@ -141,7 +142,7 @@ class Closure(unittest.TestCase):
     def test_it_does_not_end_the_conference_of_an_unfinished_enquiry(self):
         for day in ('11-03', '12-01'):
             script = f'referral-received 11-02,strategy-discussion 11-02,case-closed {day}'
-            self.assertEqual(due(script), [('initial-conference', '2026-11-23')])
+            self.assertEqual(due(script), [('initial-conference', '2026-11-23'), ('assessment', '2027-01-07')])
             self.assertEqual(due(script + ',conference-not-required 12-02'), [])
 
     def test_no_action_on_a_contact_leaves_the_referral_alone(self):

@@ -21,6 +21,7 @@ HARMLESS = re.compile(r', "(\W+|an? |the |\{[a-z-]+\}|x-)"')
 ALLOWED = {
     'area-partnership:find_name': 'older overlays name the partnership only in their title',
     'erasure:is_derived': "a stored step-done has only the item's id, whose format is documented",
+    'concern-decisions:safeguard_concern_is_approver': 'reads what a user typed',
     'concern-observed:is_in_topic': 'a stored TOPIC/ROW may come from an edition that is not loaded',
     'concern-patterns:add_indicators': "a pack's own wildcard, such as TOPIC/*",
     'event-error:reword_as': 'keeps the short form of an error that has not changed',

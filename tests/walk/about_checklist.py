@@ -6,6 +6,7 @@ import collections
 import itertools
 import re
 from dataclasses import replace
+from typing import Any
 
 import safeguard
 from history import CASES, History, KINDS, OPEN
@@ -15,8 +16,12 @@ from user import RECURRING, do_item, finish
 RESPONSES = ('refer', 'weigh-harm', 'call-social-care', 'update-social-worker', 'strategy-discussion', 'decide-on-harm',
              'check-note')
 MOVES = ('handover-', 'conference-elsewhere', 'take-over')
+STARTED_BY_TIME = ('find-child', 'assessment/overrun', 'manager-review/delay', 'confirm-legal-basis')
 OUTLAST_CLOSURE = ('manager-review', 'get-medical-help', 'report-missing', 'see-paediatrician', 'fgm-report',
-                   'lado-informed', 'chase-referral')
+                   'lado-informed', 'chase-referral', 'ask-housing', 'safe-bed', 'find-carer', 'refer-to-marac',
+                   'accommodate-unaccompanied-child', 'national-referral-mechanism', 'prevent-referral',
+                   'refer-eating-disorder', 'tell-adult-social-care', 'plan-discharge', 'still-missing',
+                   'ask-about-channel', 'report-private-fostering')
 
 
 @invariant(*(kind for kind in KINDS if kind != 'concern'))
@@ -220,6 +225,20 @@ def a_precaution_leaves_the_headline_to_urgent_work(history: History) -> Faults:
             yield without_numbers(ids[0]), f'comes before {item.id}'
 
 
+def has_another_form(old: Any, history: History) -> bool:
+    """An earlier entry can start the same work sooner, or change which response a report needs."""
+    step = old.id.partition('@')[0]
+    was_open = {item.id for item in replace(history, entries=history.entries[:-1]).result.checklist
+                if item.state in OPEN}
+    for item in history.result.checklist:
+        if item.id.partition('@')[0] == step and (item.state in OPEN or item.id not in was_open):
+            return True
+        if step in RESPONSES and item.started_by == old.started_by and item.id.startswith(RESPONSES) \
+                and item.state in OPEN and item.urgency in ('now', 'today', old.urgency):
+            return True
+    return False
+
+
 @invariant()
 def an_item_ends_for_a_reason(history: History) -> Faults:
     # Like a correction, naming the kind of a dispute that was never raised replaces the process that was assumed.
@@ -247,17 +266,10 @@ def an_item_ends_for_a_reason(history: History) -> Faults:
         if new is None and history.entries[-1].act == 'initial-conference-held':
             new = next((item for item in after.values() if (item.name, item.due) == (old.name, old.due)), None)
         # These start when time runs out, so an ending that was in time shows that they never started.
-        if old.id.startswith(('find-child', 'assessment/overrun')) and history.events[-1]['at'] < str(history.today):
+        if old.id.startswith(STARTED_BY_TIME) and history.events[-1]['at'] < str(history.today):
             continue
         if old.state in OPEN and new is None and is_backdated:
-            # Significant harm during an enquiry may be its finding, so it asks a question today instead.
-            question = after.get(old.id.replace('strategy-discussion', 'decide-on-harm'))
-            if question and question.urgency in ('now', 'today'):
-                continue
-            # During an enquiry, police protection is its outcome and needs no new discussion.
-            if old.id.startswith(('strategy-discussion@', 'call-999')) and not any(
-                    event['id'] == old.started_by and event['type'] == 'taken-into-police-protection'
-                    for event in history.events):
+            if not has_another_form(old, history):
                 yield f'{without_numbers(old.id)} is hidden by an earlier {history.entries[-1].act}', old.name
         elif old.state in OPEN and new is None:
             yield f'{without_numbers(old.id)} is gone after {history.entries[-1].act}', old.name
@@ -299,9 +311,14 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
         # Harm must be passed on, and a manager must agree to leave it. Urgent help and reports outlast closure.
         if any(item.state in OPEN and item.id.startswith(RESPONSES) for item in closed.result.checklist):
             closed = closed.add('referral-received', {}).add('case-closed', {})
-        for item in closed.result.checklist:
-            if item.state in OPEN and (item.id.startswith(OUTLAST_CLOSURE) or item.act == 'action-completed'):
-                closed = do_item(closed, item)
+        reopened = {event.get('step') for event in history.events if event['type'] == 'step-reopened'}
+        for _ in range(2):  # Telling the police of a missing child starts the task of finding them.
+            for item in closed.result.checklist:
+                if item.state in OPEN and (item.id.startswith(OUTLAST_CLOSURE) or item.id in reopened
+                                           or item.act == 'action-completed'):
+                    closed = do_item(closed, item)
+        if any(step.act == 'private-fostering-ended' for step in closed.result.next_steps):
+            closed = closed.add('private-fostering-ended', {}).add('case-closed', {})
         if not closed.is_closed:
             yield 'still open', closed.text
         for clock in closed.later(100).result.due:

@@ -16,9 +16,7 @@ def a_notifiable_incident_is_notified_or_due(history: History) -> Faults:
     acts = {event['type'] for event in history.events}
     if 'imported' in acts:  # The stage that a notification begins counts as that event.
         acts |= {item.act for item in history.result.checklist if item.state == 'done'}
-    # An import covers a death that came before it.
-    is_covered = 'imported' in acts and any(event.get('child-died') == 'yes' for event in history.events)
-    if 'notification-sent' in acts or 'authority-aware' not in acts or is_covered:
+    if 'notification-sent' in acts or 'authority-aware' not in acts:
         yield SKIPPED
         return
     after = (history.try_add('criteria-not-met', {}) or history).later(1).add('facts',
@@ -186,9 +184,6 @@ def repeating_an_event_never_clears_an_overdue_duty(history: History) -> Faults:
             if entry.act == 'strategy-discussion':
                 kept |= {'referral-decision'} & {item.id.partition('@')[0] for item in after.result.checklist
                                                  if item.ended_by == after.entries[-1].id and item.ended_because}
-            # A record that shows later work but no visits may not be where visits go. They are still for today.
-            kept |= {item.id.partition('@')[0] for item in after.result.checklist if history.kind == 'concern'
-                     and item.state == 'due' and item.urgency == 'today' and item.due and item.due < history.today}
             # The conference after a move is not a repeat. It makes a new plan.
             if any(item.id.startswith('transfer-in-conference') and item.ended_by == after.entries[-1].id
                    for item in after.result.checklist):

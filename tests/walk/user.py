@@ -19,12 +19,13 @@ WORDS: dict[str, tuple[str, ...]] = {
     'owner': AGENCIES, 'child': ('A', 'B', 'C'), 'council': ('Leeds', 'kent', 'Cardiff Council'),
     'agency': AGENCIES, 'agencies': AGENCIES, 'parties': PARTNERS, 'action': ('A1', 'A2', 'A3', 'A4'),
     'agency-name': ('Oak Primary School',),  # Documents keep a name as it was typed, so a sentence is unfair here.
+    'approved-by': ('team manager', 'NULL'),
     'seat': ('Lay member',),
     'item': ('Budget', 'Training plan'), 'review': ('Review A', 'Review B'), 'name': ('Autumn round',),
     'what': ('Update the guidance',)}
 USUALLY_GIVEN = ('agency', 'agencies', 'action', 'due', 'owner', 'pence', 'parties', 'agree-rest', *PARTNERS)
 LEFT_EMPTY = ('standards', 'grades', 'lowest-met', 'clause', 'year', 'years', 'for', 'basis-points', 'case',
-              'commitment', 'grant', 'time')
+              'commitment', 'grant', 'time', 'date-of-birth', 'expected-birth')
 RARE = re.compile('risk$|danger|withdrawn|not-met|closed|dropped|paused|^note$|excused|locked|against|secretary')
 NOT_WORK = ('facts', 'note', 'immediate-risk', 'at-risk', 'vote', 'paused', 'withdrawn', 'criteria-not-met',
             'put-on-hold', 'council-involved', 'case-refused', 'planned', 'cancelled')
@@ -115,6 +116,20 @@ def make_mistake(history: History, rng: random.Random) -> History:
     return history.with_entry(Entry(event['id'], act, {'at': str(day)} if act == 'correct' else {}, history.today))
 
 
+def decide_on_report(history: History, rng: random.Random) -> History:
+    """Social care decides on one of two reports, and a supervisor may bring back what that ended."""
+    reports = [event['id'] for event in history.events if event.get('happened-again')]
+    if history.result.ended_undone and rng.random() < 0.5:
+        return history.add('step-reopened', {'step': rng.choice(history.result.ended_undone).id})
+    if len(reports) < 2:
+        return history.add('facts', {rng.choice(('neglect', 'forced-marriage')): 'yes', 'happened-again': 'yes'})
+    act, fields = rng.choice((('report-decided', {'outcome': 'no-harm'}), ('judgement', {'duty': 'section-17'}),
+                              ('strategy-discussion', {})))
+    return history.add(act, {**fields, 'covers': [rng.choice(reports)], 'by': rng.choice(('social worker', 'MASH')),
+                             'approved-by': rng.choice(WORDS['approved-by']), 'reason': 'Agreed by telephone.',
+                             'warning-lifted': rng.choice(('yes', 'no'))})
+
+
 def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
     if is_messy and len(history.events) > 1 and rng.random() < 0.2:
         return make_mistake(history, rng)
@@ -142,6 +157,9 @@ def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
     if history.kind == 'concern' and len(history.entries) == 1 and history.today.day % 2 == 0:
         return history.add('facts', {'record-keeper': rng.choice(('social-worker', 'safeguarding-lead')),
                                      'date-of-birth': f'{history.today.year - rng.randint(1, 14)}-06'})
+    if history.kind == 'concern' and history.entries and history.entries[0].entered.day % 3 == 0 \
+            and rng.random() < 0.6:
+        return decide_on_report(history, rng)
     if history.kind == 'concern' and history.entries and rng.random() < 0.25:
         return history.add(rng.choice(CONCERN_NEWS + CONCERN_TURNS), {})
     if history.kind == 'concern' and history.entries and rng.random() < 0.1:

@@ -8,6 +8,8 @@ safeguard_sources += files(
   'safeguard-concern-convert.c',
   'safeguard-concern-coverage.c',
   'safeguard-concern-dates.c',
+  'safeguard-concern-decisions.c',
+  'safeguard-concern-ended.c',
   'safeguard-concern-events.c',
   'safeguard-concern-facts.c',
   'safeguard-concern-file.c',

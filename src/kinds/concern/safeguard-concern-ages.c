@@ -2,12 +2,19 @@
 /* Works out the child's age on any date. */
 #include "safeguard-concern-file-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-imported-private.h"
+#include "safeguard-placeholder-dates-private.h"
 #include "safeguard-unused-events-private.h"
 #include "safeguard-whole-number-private.h"
 
 #include <string.h>
 
 #define MAX_AGE 150
+#define MAX_LIKELY_AGE 110
+#define ADULT_AGE 18
+#define MAX_CARE_LEAVER_AGE 25
+#define MIN_MOTHERS_AGE 10
+#define NEVER G_MAXINT32
 /* An age covers a year of birthdays, and people can be a year out. */
 #define MAX_DISAGREEMENT_DAYS (2 * 366)
 #define MAX_PREGNANCY_MONTHS 11
@@ -32,6 +39,15 @@ read_date (SafeguardEvent *event, const char *field, SafeguardDayNumber *earlies
   return is_month ? safeguard_casework_add_months (moment.day, 1) - 1 : moment.day;
 }
 
+static gboolean
+is_given (SafeguardEvent *event, const char *field)
+{
+  const char *text = safeguard_event_peek_particular (event, field);
+
+  return text != NULL && g_ascii_strcasecmp (text, "unknown") != 0
+         && g_ascii_strcasecmp (text, "not known") != 0;
+}
+
 gboolean
 safeguard_concern_check_birth (SafeguardEvent *event, SafeguardDayNumber today, GError **error)
 {
@@ -39,11 +55,11 @@ safeguard_concern_check_birth (SafeguardEvent *event, SafeguardDayNumber today, 
   SafeguardDayNumber day;
 
   for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
-    if (safeguard_event_peek_particular (event, fields[i]) == NULL)
+    if (!is_given (event, fields[i]))
       continue;
     else if (read_date (event, fields[i], &day) == 0)
       return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, fields[i],
-                                                "Write it as YYYY-MM-DD, or YYYY-MM.",
+                                                "Write it as YYYY-MM-DD, YYYY-MM or 'unknown'.",
                                                 "the value is not a date or a month");
     else if (day > (i == 0 ? today : safeguard_casework_add_months (today, MAX_PREGNANCY_MONTHS)))
       return safeguard_field_error_with_remedy (
@@ -86,35 +102,162 @@ reconcile (GArray *all)
     births[i].born = latest = MAX (latest, births[i].born);
 }
 
-GArray *
-safeguard_concern_list_births (SafeguardResult *result)
+/* --- ages that cannot be the child's */
+
+/* The first date on which the record shows each thing that the rules list under `shows-a-child`. */
+typedef struct
 {
-  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  gboolean is_read;
+  SafeguardDayNumber unborn, field, event, earlier_event, import;
+  SafeguardDayNumber youngest; /* the latest birth that has been accepted so far, or 0 */
+} Evidence;
+
+static gboolean
+affirms (SafeguardEvent *event, const char *field)
+{
+  const char *text = safeguard_event_peek_particular (event, field);
+
+  return text != NULL && (g_ascii_isdigit (*text) || safeguard_word_to_answer (text) == 1);
+}
+
+static void
+keep_first (SafeguardDayNumber *first, const SafeguardCaseEntry *entry, gboolean counts)
+{
+  if (counts)
+    *first = MIN (*first, entry->at.day);
+}
+
+static void
+read_evidence (const SafeguardConcernFile *file, Evidence *self)
+{
+  const SafeguardNode *lists = safeguard_node_get (file->rules->defaults, "shows-a-child");
+
+  *self = (Evidence){TRUE, NEVER, NEVER, NEVER, NEVER, NEVER, self->youngest};
+  for (guint i = 0; i < file->n_entries; i++)
+    {
+      const SafeguardCaseEntry *entry = &file->entries[i].entry;
+      const char *type = entry->rule != NULL ? entry->rule->rule.id : entry->type;
+
+      SAFEGUARD_CASEWORK_FOREACH (field, safeguard_node_get (lists, "fields"))
+        keep_first (&self->field, entry, affirms (entry->event, field->text));
+      keep_first (&self->unborn, entry,
+                  affirms (entry->event, safeguard_node_say (lists, "unborn")));
+      keep_first (&self->event, entry,
+                  safeguard_casework_list_has (safeguard_node_get (lists, "events"), type));
+      keep_first (&self->earlier_event, entry,
+                  safeguard_casework_list_has (safeguard_node_get (lists, "earlier-events"), type));
+      keep_first (&self->import, entry, g_str_equal (type, SAFEGUARD_EVENT_IMPORTED));
+    }
+}
+
+/* Whether an entry of the date @given makes an adult of someone who is plainly a child. A care
+ * leaver's record can be imported. */
+static gboolean
+is_adults (const Evidence *self, SafeguardDayNumber given, SafeguardDayNumber born)
+{
+  SafeguardDayNumber first = MIN (MIN (self->field, self->event),
+                                  self->earlier_event < given ? self->earlier_event : NEVER);
+
+  if (self->import < given || born <= count_back (given, MAX_CARE_LEAVER_AGE + 1))
+    first = MIN (first, self->import);
+  return born <= count_back (given, ADULT_AGE)
+         && (self->youngest > MAX (born + MAX_DISAGREEMENT_DAYS, count_back (given, ADULT_AGE))
+             || (self->youngest == 0 && self->event != NEVER
+                 && born <= count_back (self->event, ADULT_AGE))
+             || (first != NEVER && born <= count_back (first, ADULT_AGE)));
+}
+
+/* A pregnant girl's own record gives her age before the pregnancy. */
+static gboolean
+is_mothers (const Evidence *self, SafeguardDayNumber given, SafeguardDayNumber born)
+{
+  return self->youngest == 0 && self->unborn <= given && MIN (self->event, self->import) != NEVER
+         && born <= count_back (self->unborn, MIN_MOTHERS_AGE);
+}
+
+static void
+warn (SafeguardConcernFile *file,
+      const SafeguardConcernEntry *entry,
+      const char *what,
+      const char *problem)
+{
+  safeguard_result_take_warning (
+      file->result, g_strdup_printf ("The %s in entry %s %s. Correct the entry.", what,
+                                     safeguard_case_entry_get_id (&entry->entry), problem));
+}
+
+/* Says why the child cannot have been born on @born, or returns NULL. */
+static const char *
+find_problem (const SafeguardConcernFile *file,
+              Evidence *evidence,
+              SafeguardDayNumber given,
+              SafeguardDayNumber born)
+{
+  if (born > count_back (given, MIN_MOTHERS_AGE))
+    return NULL;
+  if (born < count_back (given, MAX_LIKELY_AGE) || safeguard_day_is_placeholder (born))
+    return "looks like a typo or an empty value, so it is not used";
+  if (!evidence->is_read)
+    read_evidence (file, evidence);
+  if (is_mothers (evidence, given, born))
+    return "may be the mother's, because this record is about an unborn baby, so it is not used";
+  return is_adults (evidence, given, born) ? "is an adult's, but this record is about a child or "
+                                             "an unborn baby, so it is not used"
+                                           : NULL;
+}
+
+/* @what is the name of the field in a warning. */
+static gboolean
+is_possible (SafeguardConcernFile *file,
+             Evidence *evidence,
+             SafeguardConcernEntry *entry,
+             const char *what,
+             SafeguardDayNumber born)
+{
+  const char *problem = find_problem (file, evidence, entry->entry.at.day, born);
+
+  if (problem != NULL)
+    warn (file, entry, what, problem);
+  else if (born <= entry->entry.at.day)
+    evidence->youngest = MAX (evidence->youngest, born);
+  entry->has_wrong_age |= problem != NULL;
+  return problem == NULL;
+}
+
+/* --- the child's age */
+
+GArray *
+safeguard_concern_list_births (SafeguardConcernFile *file)
+{
+  SafeguardResult *result = file->result;
   GArray *births = g_array_new (FALSE, FALSE, sizeof (SafeguardBirth));
   SafeguardBirth exact = {0}, expected = {0};
   SafeguardDayNumber youngest = 0;
+  Evidence evidence = {FALSE};
 
-  for (guint i = 0; i < events->len; i++)
+  for (guint i = 0; i < safeguard_history_get_events (result->context.history)->len; i++)
     {
-      SafeguardEvent *event = events->pdata[i];
+      SafeguardConcernEntry *entry = &file->entries[i];
+      SafeguardEvent *event = entry->entry.event;
       const char *text = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_AGE);
       SafeguardDayNumber given = safeguard_event_peek_moment (event)->day, day, earliest;
       gint64 age;
 
-      if (text != NULL && safeguard_whole_number_parse (text, 0, MAX_AGE, &age))
+      if (text != NULL && safeguard_whole_number_parse (text, 0, MAX_AGE, &age)
+          && is_possible (file, &evidence, entry, "age", count_back (given, (guint)age)))
         g_array_append_vals (births, &(SafeguardBirth){given, count_back (given, (guint)age)}, 1);
-      if ((day = read_date (event, SAFEGUARD_FIELD_EXPECTED_BIRTH, &earliest)) != 0)
+      if ((day = read_date (event, SAFEGUARD_FIELD_EXPECTED_BIRTH, &earliest)) != 0
+          && (entry->has_due_date = is_possible (file, &evidence, entry, "due date", day)))
         expected.born = day + 1;
-      if ((day = read_date (event, SAFEGUARD_FIELD_BIRTH, &earliest)) != 0)
+      if (!is_given (event, SAFEGUARD_FIELD_BIRTH))
+        continue;
+      if ((day = read_date (event, SAFEGUARD_FIELD_BIRTH, &earliest)) == 0)
+        warn (file, entry, "date of birth", "could not be read");
+      else if ((entry->has_birth = is_possible (file, &evidence, entry, "date of birth", day)))
         {
           exact.born = CLAMP (given, earliest, day);
           youngest = MAX (youngest, exact.born);
         }
-      else if (safeguard_event_peek_particular (event, SAFEGUARD_FIELD_BIRTH) != NULL)
-        safeguard_result_take_warning (
-            result,
-            g_strdup_printf ("The date of birth in entry %s could not be read. Correct the entry.",
-                             safeguard_event_get_id (event)));
     }
   g_array_sort (births, compare_births);
   reconcile (births);

@@ -9,18 +9,18 @@
 #include "safeguard-stored-note-private.h"
 #include "safeguard-concern-moves-private.h"
 
-/* From an item's id to its label. (transfer container) */
+/* From an item's id to the item. (transfer container) */
 static GHashTable *
 index_steps (SafeguardResult *result)
 {
   const GPtrArray *items = safeguard_result_peek_plan (result)->items;
-  GHashTable *labels = g_hash_table_new (g_str_hash, g_str_equal);
+  GHashTable *by_id = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = 0; i < items->len; i++)
-    g_hash_table_insert (labels, (gpointer)safeguard_checklist_item_get_id (items->pdata[i]),
-                         (gpointer)safeguard_checklist_item_get_done_label (items->pdata[i]));
+    g_hash_table_insert (by_id, (gpointer)safeguard_checklist_item_get_id (items->pdata[i]),
+                         items->pdata[i]);
 
-  return labels;
+  return by_id;
 }
 
 /* The facts to which @event gives @answer. (transfer full) (nullable) */
@@ -96,8 +96,13 @@ describe (SafeguardResult *result, SafeguardEvent *event, GHashTable *steps)
                                       (char *)NULL),
                          "-", ' ');
 
-  return g_strdup (step != NULL ? g_hash_table_lookup (steps, step)
-                                : safeguard_event_peek_particular (event, "reason"));
+  SafeguardChecklistItem *item = step != NULL ? g_hash_table_lookup (steps, step) : NULL;
+  const char *reason = safeguard_event_peek_particular (event, "reason");
+
+  if (item != NULL && g_str_equal (type, SAFEGUARD_EVENT_STEP_REOPENED))
+    return g_strjoin (" Reason: ", safeguard_checklist_item_get_to_do_label (item), reason, NULL);
+
+  return g_strdup (item != NULL ? safeguard_checklist_item_get_done_label (item) : reason);
 }
 
 /* The entry's own report of a need or harm, or NULL. */

@@ -6,6 +6,7 @@
 #include "safeguard-concern-file-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-journey-steps-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-typed-entries-private.h"
 
@@ -124,8 +125,11 @@ safeguard_concern_add_pack_fields (SafeguardThresholds *thresholds, SafeguardFie
 
   if (event == NULL)
     return fields;
+  fields->is_timed = safeguard_casework_rule_is_set (event, "timed");
   safeguard_fields_add_typed (fields, event->fields);
   safeguard_fields_add_typed (fields, event->pack_fields);
+  if (g_str_equal (fields->type, SAFEGUARD_EVENT_STEP_REOPENED))
+    safeguard_fields_find (fields, SAFEGUARD_FIELD_STEP)->is_asked = TRUE;
 
   SafeguardField *covers = safeguard_fields_find (fields, SAFEGUARD_FIELD_COVERS);
 
@@ -258,6 +262,31 @@ safeguard_timescale_event_describe (SafeguardThresholds *thresholds,
 
 /* --- next steps */
 
+/* A decision can drop a reopened task by naming the entry that reopened it. */
+static void
+offer_reopened (const SafeguardConcernFile *file, SafeguardField *field)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (file->result)->ranked;
+  const SafeguardCaseEntry *last = NULL;
+
+  for (guint i = 0; i < file->casework->reopened->len; i++)
+    {
+      const SafeguardCaseTask *task = file->casework->reopened->pdata[i];
+
+      if (task->ended_by != NULL || task->step->is_response || task->reopened_by == last)
+        continue;
+      last = task->reopened_by;
+      for (guint j = 0; j < items->len; j++)
+        if (g_str_equal (safeguard_checklist_item_get_id (items->pdata[j]), last->reopens))
+          {
+            g_autofree char *title = g_strconcat (
+                "Reopened task: ", safeguard_checklist_item_get_name (items->pdata[j]), NULL);
+
+            safeguard_field_add_choice (field, safeguard_case_entry_get_id (last), title);
+          }
+    }
+}
+
 /* Offers the unanswered reports as choices. Those whose task is completed by this event start
  * ticked. */
 static void
@@ -289,6 +318,7 @@ offer_reports (const SafeguardConcernFile *file,
         if (is_own && field->is_required)
           g_string_append_printf (preset, "%s%s", preset->len > 0 ? "\n" : "", id);
       }
+  offer_reopened (file, field);
   field->type = field->choices != NULL ? SAFEGUARD_FIELD_CHOICES : field->type;
   field->is_hidden = field->choices == NULL;
   field->preset = g_string_free (preset, preset->len == 0);
@@ -311,6 +341,26 @@ offer (const SafeguardConcernFile *file, const char *type, GHashTable *offered, 
     return;
   if (safeguard_fields_find (fields, SAFEGUARD_FIELD_COVERS) != NULL)
     offer_reports (file, fields, safeguard_fields_find (fields, SAFEGUARD_FIELD_COVERS));
+  safeguard_result_add_step (file->result, out, fields, NULL);
+}
+
+static void
+offer_reopening (const SafeguardConcernFile *file, GPtrArray *out)
+{
+  const GPtrArray *ended
+      = safeguard_list_peek_all (safeguard_result_get_ended_undone (file->result));
+
+  if (ended->len == 0)
+    return;
+
+  g_autoptr (SafeguardFields) fields
+      = safeguard_timescale_event_describe (file->thresholds, SAFEGUARD_EVENT_STEP_REOPENED, NULL);
+  SafeguardField *step = safeguard_fields_find (fields, SAFEGUARD_FIELD_STEP);
+
+  step->type = SAFEGUARD_FIELD_CHOICE;
+  for (guint i = 0; i < ended->len; i++)
+    safeguard_field_add_choice (step, safeguard_checklist_item_get_id (ended->pdata[i]),
+                                safeguard_checklist_item_get_to_do_label (ended->pdata[i]));
   safeguard_result_add_step (file->result, out, fields, NULL);
 }
 
@@ -339,4 +389,5 @@ safeguard_concern_add_event_steps (SafeguardResult *result, GPtrArray *out)
     if (safeguard_casework_meets (file->casework,
                                   ((SafeguardCaseworkRule *)offers->pdata[i])->when))
       offer (file, ((SafeguardCaseworkRule *)offers->pdata[i])->id, offered, out);
+  offer_reopening (file, out);
 }

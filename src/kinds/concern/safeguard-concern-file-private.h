@@ -28,6 +28,7 @@ struct _SafeguardConcernEntry
   SafeguardCaseEntry entry;
   SafeguardThresholds *rules; /* of the council that entered it */
   guint reported;             /* when its latest sign was entered */
+  gint64 recorded;            /* when it was first entered, or G_MININT64 */
   SafeguardFacts *facts;      /* its answers, or NULL */
   GArray *unknown;            /* of guint: the facts that it says are not known; or NULL */
   SafeguardNotes *note;       /* or NULL */
@@ -37,6 +38,8 @@ struct _SafeguardConcernEntry
   SafeguardConcernEntry *reviews; /* the note that it reviews, or NULL */
   SafeguardWorry *worries, *of_note;
   gboolean is_first, follows_note;
+  gboolean has_birth, has_due_date; /* that can be used */
+  gboolean has_wrong_age;
   gboolean has_indicators; /* it is a note, and they were on the same form */
 };
 
@@ -83,8 +86,9 @@ typedef struct
   SafeguardWorry *repeat;   /* the last one that repeated a sign, or NULL */
   SafeguardFacts *before_repeat;
   const char *keeper, *reporter;
-  guint first_report;                /* when a need or harm was first entered, or 0 */
-  SafeguardDayNumber empty_referral; /* the date of a referral that came with no report, or 0 */
+  guint first_report;                    /* when a need or harm was first entered, or 0 */
+  SafeguardDayNumber empty_referral;     /* the date of a referral that came with no report, or 0 */
+  const SafeguardCaseEntry *last_answer; /* of social care to a referral, or NULL */
 
   SafeguardLevelRuling *current; /* of the reports that are not history yet, or NULL */
   gboolean is_helped;
@@ -142,7 +146,7 @@ const char *safeguard_concern_read_role (const SafeguardConcernFile *file,
 /* --- safeguard-concern-ages.c */
 
 /* (transfer full) (element-type SafeguardBirth) */
-GArray *safeguard_concern_list_births (SafeguardResult *result);
+GArray *safeguard_concern_list_births (SafeguardConcernFile *file);
 /* The youngest that the child can be on @day, or -1. */
 int safeguard_concern_find_age (SafeguardDayNumber day, gpointer file);
 /* The same, going by @event alone. If that gives an age, @entered is set to when it was entered. */
@@ -194,6 +198,15 @@ void safeguard_worry_note_repeat (SafeguardConcernFile *file, SafeguardWorry *wo
 /* Whether the worry, or its note, has the sign that the outcome @fact is about. */
 gboolean
 safeguard_worry_awaits (const SafeguardConcernFile *file, const SafeguardWorry *worry, guint fact);
+/* Gives social care the reports that were sent to it, and that it has not answered. */
+void safeguard_concern_take_over (SafeguardConcernFile *file);
+
+/* --- safeguard-concern-decisions.c */
+
+/* Whether @text, the value of `approved-by`, names someone who could have approved a decision. */
+gboolean safeguard_concern_is_approver (const SafeguardConcernFile *file, const char *text);
+/* Tells the engine which reports @entry is about. */
+void safeguard_concern_read_decision (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
 
 /* --- safeguard-concern-notes.c */
 

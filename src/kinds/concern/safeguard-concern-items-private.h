@@ -38,6 +38,9 @@ void safeguard_concern_items_add_tasks (SafeguardConcernItems *self);
 
 /* Whether the rules chose an instruction for this task, in place of the first answer's. */
 gboolean safeguard_concern_has_own_text (const SafeguardCaseTask *task);
+/* What to call it in a sentence. */
+const char *safeguard_concern_name_task (SafeguardConcernItems *self,
+                                         const SafeguardCaseTask *task);
 /* Fills in everything but the id. */
 void safeguard_concern_word_task (SafeguardConcernItems *self,
                                   const SafeguardCaseTask *task,
@@ -45,6 +48,18 @@ void safeguard_concern_word_task (SafeguardConcernItems *self,
 SafeguardLimitScreen safeguard_concern_make_screen (SafeguardConcernItems *self,
                                                     const SafeguardCaseTask *task,
                                                     SafeguardSummaryParts *out);
+
+/* --- safeguard-concern-ended.c */
+
+/* Whether @task belongs in the result's `ended_undone`. */
+gboolean safeguard_concern_is_ended_undone (SafeguardConcernItems *self,
+                                            const SafeguardCaseTask *task);
+/* A sentence that names those tasks, or only the ones that @entry ended. Returns NULL if there are
+ * none. */
+const char *safeguard_concern_say_ended (SafeguardConcernItems *self,
+                                         const SafeguardCaseEntry *entry);
+/* Says what the newest entry ended. Call it once the advice about the family is settled. */
+void safeguard_concern_add_ended_notice (SafeguardConcernItems *self);
 
 /* --- safeguard-concern-guidance.c */
 

@@ -112,12 +112,15 @@ share_item (gconstpointer a, gconstpointer b)
   const SafeguardCaseTask *one = a, *other = b;
 
   return one->queue == other->queue && get_note (one) == get_note (other)
-         && (one->step->is_single || one->ended_by == other->ended_by);
+         && (one->step->is_single
+             || (one->ended_by == other->ended_by && one->is_dropped == other->is_dropped));
 }
 
 static gboolean
 can_share (const SafeguardCaseTask *task)
 {
+  if (task->reopened_by != NULL)
+    return task->step->is_single;
   return task->step->is_single
          || (task->report != NULL && !safeguard_concern_shows_clock (task)
              && get_note (task) != NULL)
@@ -172,15 +175,25 @@ speaks_before (const SafeguardDraftItem *item, const SafeguardDraftItem *earlier
   return other == NULL || report->meaning.severity >= other->meaning.severity;
 }
 
+/* Of the tasks with one id, an open one is shown first, and then one that ended undone. */
+static gboolean
+replaces (SafeguardConcernItems *self,
+          const SafeguardCaseTask *task,
+          const SafeguardDraftItem *item)
+{
+  if (item->task->ended_by == NULL)
+    return task->ended_by == NULL && takes_over (task, item->task);
+  return task->ended_by == NULL
+         || (!item->parts.is_ended_undone && safeguard_concern_is_ended_undone (self, task));
+}
+
 static void
 add_task (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char *id)
 {
   SafeguardDraftItem *item = g_hash_table_lookup (self->by_id, id);
   SafeguardItemParts parts = {.id = id};
 
-  if (item != NULL
-      && (task->ended_by != NULL
-          || (item->task->ended_by == NULL && !takes_over (task, item->task))))
+  if (item != NULL && !replaces (self, task, item))
     return;
   safeguard_concern_word_task (self, task, &parts);
   if (item != NULL)
@@ -259,7 +272,7 @@ safeguard_concern_items_add_tasks (SafeguardConcernItems *self)
       const SafeguardCaseTask *first = can_share (task) ? g_hash_table_lookup (firsts, task) : task;
 
       if ((task->timescale == NULL || task->timescale->kind != SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE)
-          && (first == task || get_note (task) != NULL))
+          && (first == task || task->is_dropped || get_note (task) != NULL))
         add_task (self, task, make_id (self, first, first_starts));
     }
   for (guint i = 0; i < tasks->len; i++)

@@ -7,11 +7,9 @@
 #include <string.h>
 
 #include "safeguard-case-duties-private.h"
-#include "safeguard-journey-steps-private.h"
 #include "safeguard-layers-place-private.h"
 #include "safeguard-patterns-private.h"
 #include "safeguard-stored-note-private.h"
-#include "safeguard-imported-private.h"
 
 /* The group of an event under `after`. */
 #define STARTS_PERIOD G_MAXUINT
@@ -30,7 +28,6 @@ typedef struct
   guint n_indicators;
   const SafeguardHistoryPattern *pattern;
   GArray *hits;
-  SafeguardDayNumber work_began;
 } Finder;
 
 static void
@@ -45,59 +42,20 @@ add_entry (Finder *self, const SafeguardConcernEntry *entry, guint group)
   add_hit (self, (SafeguardEntry){entry->entry.event, entry->reported}, group);
 }
 
-/* A note counts if its writer says that it is a concern, or it sounds like one. Until work begins,
- * the record is a log of concerns, so any note from version 1.5 onwards counts. */
+/* A note counts if its writer says that it is a concern, or it sounds like one. */
 static gboolean
-is_worrying (const SafeguardConcernEntry *entry, gboolean is_log)
+is_worrying (const SafeguardConcernEntry *entry)
 {
   const char *said = safeguard_event_peek_particular (entry->entry.event, "new-concern");
   const GPtrArray *suggestions = entry->note->suggestions;
 
   if (said != NULL)
     return safeguard_word_to_answer (said) == 1;
-  if (is_log
-      && safeguard_stored_note_get_news (safeguard_event_peek_payload (entry->entry.event, NULL))
-             != SAFEGUARD_NEWS_UNKNOWN)
-    return TRUE;
   for (guint i = 0; i < suggestions->len; i++)
     if (((SafeguardSuggestion *)suggestions->pdata[i])->said == SAFEGUARD_MENTION_STATED
         && ((SafeguardSuggestion *)suggestions->pdata[i])->leads_to != SAFEGUARD_LEADS_TO_NONE)
       return TRUE;
   return entry->note->hint != SAFEGUARD_LEADS_TO_NONE;
-}
-
-static gboolean
-is_work (const SafeguardCaseworkRules *rules, const SafeguardCaseEntry *entry)
-{
-  const GPtrArray *stages = rules->parts[SAFEGUARD_CASEWORK_STAGES];
-
-  for (guint i = 0; entry->rule != NULL && i < stages->len; i++)
-    {
-      const SafeguardWhen *opens = ((const SafeguardCaseworkStage *)stages->pdata[i])->opens;
-
-      if (opens != NULL && opens->needs != NULL
-          && safeguard_word_set_has (opens->needs, entry->rule->word))
-        return TRUE;
-    }
-  return safeguard_step_find_id (entry->type) != NULL
-         || g_str_equal (entry->type, SAFEGUARD_EVENT_IMPORTED);
-}
-
-/* The date of the first contact, referral, help or import, or 0. */
-static SafeguardDayNumber
-find_start_of_work (const SafeguardConcernFile *file)
-{
-  SafeguardDayNumber start = 0;
-
-  for (guint i = 0; i < file->n_entries; i++)
-    {
-      const SafeguardCaseEntry *entry = &file->entries[i].entry;
-
-      if (entry->event != NULL && (start == 0 || entry->at.day < start)
-          && is_work (file->rules, entry))
-        start = entry->at.day;
-    }
-  return start;
 }
 
 static void
@@ -110,9 +68,7 @@ add_events (Finder *self, const char *type, guint group)
        entry < self->file->entries + self->file->n_entries; entry++)
     if (entry->entry.event != NULL
         && (rule != NULL ? entry->entry.rule == rule : g_str_equal (entry->entry.type, type))
-        && (entry->note == NULL
-            || is_worrying (entry,
-                            self->work_began == 0 || entry->entry.at.day < self->work_began)))
+        && (entry->note == NULL || is_worrying (entry)))
       add_entry (self, entry, group);
 }
 
@@ -335,8 +291,7 @@ safeguard_concern_find_patterns (SafeguardConcernFile *file)
   GArray *observations = safeguard_observed_peek (file->result);
   g_autoptr (GArray) hits = g_array_new (FALSE, FALSE, sizeof (Hit));
   g_autoptr (SafeguardFacts) facts = safeguard_facts_new (thresholds->vocabulary);
-  Finder finder
-      = {file, facts, observations, observations->len, NULL, hits, find_start_of_work (file)};
+  Finder finder = {file, facts, observations, observations->len, NULL, hits};
   gboolean wants_model
       = !safeguard_layers_are_outside_england (thresholds->layers)
         && (observations->len > 0 || safeguard_layers_wants_model (thresholds->layers));

@@ -190,6 +190,19 @@ is_waiting (const SafeguardConcernItems *self)
   return FALSE;
 }
 
+/* (transfer full) */
+static char *
+say_closed (SafeguardConcernItems *self, const SafeguardCaseEntry *closure, gboolean has_action)
+{
+  g_autofree char *day = safeguard_day_number_to_text (closure->at.day);
+  g_autofree char *start = g_strdup_printf ("The case was closed on %s.", day);
+  const char *ended = safeguard_concern_say_ended (self, NULL);
+
+  if (has_action)
+    return g_strjoin (" ", start, "Complete or drop each open action.", ended, NULL);
+  return g_strjoin (" ", start, ended != NULL ? ended : "Nothing more is due.", NULL);
+}
+
 /* The answer when no task is open. */
 static void
 say_nothing_is_due (SafeguardConcernItems *self, const SafeguardCaseEntry *closure)
@@ -197,7 +210,6 @@ say_nothing_is_due (SafeguardConcernItems *self, const SafeguardCaseEntry *closu
   const SafeguardActionPlan *actions = self->file->result->actions;
   gboolean has_action
       = actions != NULL && safeguard_action_plan_count (actions, SAFEGUARD_PLAN_OPEN) > 0;
-  g_autofree char *day = closure != NULL ? safeguard_day_number_to_text (closure->at.day) : NULL;
   SafeguardSummaryParts *answer = &self->plan->answer;
 
   if (closure == NULL
@@ -205,9 +217,7 @@ say_nothing_is_due (SafeguardConcernItems *self, const SafeguardCaseEntry *closu
           || (safeguard_casework_find_stage (self->file->casework) == NULL && !is_waiting (self))))
     return;
   if (closure != NULL)
-    answer->headline = g_strdup_printf ("The case was closed on %s. %s.", day,
-                                        has_action ? "Complete or drop each open action"
-                                                   : "Nothing more is due");
+    answer->headline = say_closed (self, closure, has_action);
   else if (safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_WAITS))
     answer->headline = g_strdup ("Children's social care has the case. Pass on any new concern.");
   else
@@ -264,6 +274,7 @@ write_answer (SafeguardConcernItems *self)
   advise_on_family (self);
   if (file->current == NULL && !is_social_worker (self))
     add_safety_notices (self);
+  safeguard_concern_add_ended_notice (self);
   add_notices (self);
   move_contacts (self);
 }

@@ -37,20 +37,21 @@ add_role (SafeguardFields *fields, const char *name, const char *question)
 }
 
 static void
+add_birth (SafeguardFields *fields, const char *name, const char *question)
+{
+  SafeguardField *field = safeguard_fields_add (fields, name, question, SAFEGUARD_FIELD_TEXT);
+
+  field->is_date = TRUE;
+  field->description = g_strdup ("Leave it empty if you do not know.");
+}
+
+static void
 add_facts (SafeguardFields *fields, SafeguardPolicy *policy)
 {
-  static const char hint[] = "Write it as YYYY-MM-DD. A month, as YYYY-MM, is enough.";
-
   safeguard_fields_add_facts (fields, policy);
   add_role (fields, SAFEGUARD_FIELD_KEEPER, ASK_KEEPER);
-  safeguard_fields_add (fields, SAFEGUARD_FIELD_BIRTH, "When was the child born?",
-                        SAFEGUARD_FIELD_TEXT)
-      ->description
-      = g_strdup (hint);
-  safeguard_fields_add (fields, SAFEGUARD_FIELD_EXPECTED_BIRTH, "When is the baby due?",
-                        SAFEGUARD_FIELD_TEXT)
-      ->description
-      = g_strdup (hint);
+  add_birth (fields, SAFEGUARD_FIELD_BIRTH, "When was the child born?");
+  add_birth (fields, SAFEGUARD_FIELD_EXPECTED_BIRTH, "When is the baby due?");
 }
 
 /* A whole form can be saved as one `observed` event, so that accepts any fact too. */

@@ -1,0 +1,318 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Ends tasks. */
+#include "safeguard-casework-private.h"
+
+#include <string.h>
+
+const char *
+safeguard_case_tick_get_start (const char *tick)
+{
+  const char *mark = strchr (tick, '@');
+
+  return mark != NULL ? mark + 1 : NULL;
+}
+
+char *
+safeguard_case_tick_dup_step (const char *tick)
+{
+  return g_strndup (tick, strcspn (tick, "@"));
+}
+
+gboolean
+safeguard_case_tick_is_for (const char *tick, const char *item)
+{
+  if (!g_str_has_prefix (tick, item))
+    return FALSE;
+  tick += strlen (item);
+  return *tick == '\0' || *tick == '@' || g_str_has_prefix (tick, "/correction-");
+}
+
+/* Whether the tick names the entry that started @task. A note and its reviews count as one. */
+static gboolean
+names_start (const SafeguardCaseEntry *tick, const SafeguardCaseTask *task)
+{
+  const char *start = safeguard_case_tick_get_start (tick->tick);
+  const SafeguardCaseEntry *report = task->report != NULL ? task->report->entry : NULL;
+
+  if (start == NULL || task->entry->event == NULL)
+    return FALSE;
+  return g_str_equal (start, safeguard_event_get_id (task->entry->event))
+         || (task->step->is_response && report != NULL && tick->note != NULL
+             && (tick->note == report || tick->note == report->note));
+}
+
+/* Each report needs its own response. Other tasks of one step share an item, so one tick completes
+ * them all. A tick that is sent again completes nothing newer. */
+static gboolean
+is_ticked (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  const char *tick = self->entry->tick;
+
+  if (tick == NULL)
+    return FALSE;
+
+  gboolean is_exact = names_start (self->entry, task);
+
+  if (!is_exact
+      && (task->step->answers_reports || task->step->is_for_each_report
+          || (task->step->is_response && safeguard_case_tick_get_start (tick) != NULL)
+          || g_hash_table_contains (self->ticks, tick)))
+    return FALSE;
+  SAFEGUARD_CASEWORK_FOREACH (item, safeguard_casework_rule_get (task->step, "formerly"))
+    if (safeguard_case_tick_is_for (tick, item->text) && (is_exact || !task->step->is_response))
+      return TRUE;
+  return task->step->takes_tick && (task->step->act != NULL || task->act == NULL)
+         && safeguard_case_tick_is_for (tick, task->queue->item);
+}
+
+static gboolean
+can_end (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  const SafeguardCaseEntry *entry = self->entry;
+
+  if (task->entry == entry
+      || (task->reopened_by != NULL && entry->entered <= task->reopened_by->entered))
+    return FALSE;
+  if (task->report != NULL && safeguard_case_entry_leaves_out (entry, task->report)
+      && safeguard_casework_is (self, SAFEGUARD_TERM_ONLY_ABOUT_REPORTS))
+    return FALSE;
+  if (task->report != NULL)
+    return task->report->revised_by == entry || safeguard_case_entry_covers (entry, task->report);
+  if (task->period != NULL && task->period->closed_by != NULL)
+    return TRUE;
+  /* An event that is entered twice does not complete the work that it started. */
+  if (task->timescale != NULL && entry->rule != NULL && entry->rule == task->entry->rule
+      && entry->at.day == task->entry->at.day)
+    return FALSE;
+  return safeguard_moment_compare (&entry->at, &task->entry->at) >= 0
+         && (task->period == NULL || safeguard_case_entry_is_about (entry, task->period));
+}
+
+gboolean
+safeguard_casework_is_stopped (const SafeguardCasework *self, const char *item)
+{
+  return safeguard_casework_is (self, SAFEGUARD_TERM_STOPPED)
+         && g_hash_table_contains (self->rules->stopped, item);
+}
+
+gboolean
+safeguard_casework_is_awaited (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  return task->is_social_cares && safeguard_casework_is (self, SAFEGUARD_TERM_WAITS);
+}
+
+gboolean
+safeguard_casework_is_quiet (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  return task->reopened_by == NULL && safeguard_casework_holds_for (self, task->step->quiet, task);
+}
+
+gboolean
+safeguard_casework_was_dropped_in_episode (const SafeguardCasework *self,
+                                           const SafeguardCaseTask *task)
+{
+  return task->is_dropped && !safeguard_casework_is_stopped (self, task->queue->item)
+         && (self->episode == NULL || task->ended_by->at.day >= self->episode->at.day
+             || task->ended_by->entered > self->episode->entered);
+}
+
+static gboolean
+stays_overdue (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  gint64 end = task->timescale != NULL
+                       && safeguard_casework_holds_for (self, task->step->stays_overdue, task)
+                   ? safeguard_casework_find_end (self, task)
+                   : 0;
+
+  return end != 0 && end <= safeguard_day_number_to_instant (self->at.day);
+}
+
+static gboolean
+is_done (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  return is_ticked (self, task) || safeguard_casework_holds_for (self, task->step->done_by, task)
+         || (task->step->act == NULL && safeguard_casework_said_event (self, task->act));
+}
+
+/* A response needs the same decision as it did before it was reopened, such as a manager's. */
+static gboolean
+drops_reopened (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  const SafeguardCaseEntry *named_by
+      = task->report != NULL ? task->report->named_by : task->entry->named_by;
+
+  return (named_by == self->entry || task->reopened_by->named_by == self->entry)
+         && safeguard_casework_holds_for (self,
+                                          task->step->is_response
+                                              ? task->step->ended_by
+                                              : self->rules->terms[SAFEGUARD_TERM_DROPS_REOPENED],
+                                          task);
+}
+
+static gboolean
+is_over (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  if (safeguard_casework_is (self, SAFEGUARD_TERM_ENDS_EVERYTHING)
+      && safeguard_casework_is_stopped (self, task->queue->item))
+    return TRUE;
+  if (task->reopened_by != NULL)
+    return drops_reopened (self, task);
+  return (task->period != NULL && task->period->closed_by != NULL)
+         || (task->runs_out != 0 && task->timescale->kind == SAFEGUARD_TIMESCALE_KIND_EXPIRY
+             && self->entry->type == NULL && self->at.instant >= task->runs_out)
+         || (task->is_social_cares && safeguard_casework_is (self, SAFEGUARD_TERM_WAIT_ENDS))
+         || (safeguard_casework_holds_for (self, task->step->ended_by, task)
+             && !stays_overdue (self, task));
+}
+
+/* Whether anyone would miss a task that is ending undone. */
+static gboolean
+is_dropped (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  if (task->reopened_by != NULL)
+    return TRUE;
+  return (task->timescale == NULL || task->report != NULL
+          || task->timescale->kind == SAFEGUARD_TIMESCALE_KIND_DUTY)
+         && !safeguard_casework_is_awaited (self, task) && !safeguard_casework_is_quiet (self, task)
+         && !safeguard_casework_holds_for (self, task->step->replaced_by, task)
+         && !safeguard_casework_holds_for (self, self->rules->terms[SAFEGUARD_TERM_REPLACES_TASK],
+                                           task);
+}
+
+/* A review of a closure answers every report before it. Any other answers those of its decision. */
+static void
+name_reviewed_reports (SafeguardCasework *self, const SafeguardCaseEntry *decision)
+{
+  gboolean is_limited = decision->is_limited && decision != self->closure;
+
+  for (const GSList *link = decision->listed; is_limited && link != NULL; link = link->next)
+    if (safeguard_case_entry_covers (decision, link->data))
+      safeguard_casework_name_report (self, link->data);
+  for (guint i = 0; !is_limited && i < self->reports->len; i++)
+    if (safeguard_case_entry_covers (decision, self->reports->pdata[i]))
+      safeguard_casework_name_report (self, self->reports->pdata[i]);
+}
+
+/* The only place where a task ends. */
+static gboolean
+try_to_end (SafeguardCasework *self, SafeguardCaseTask *task)
+{
+  const SafeguardCaseworkStep *step = task->step;
+
+  if (task->ended_by != NULL || !can_end (self, task))
+    return FALSE;
+  task->is_done = is_done (self, task);
+  if (!task->is_done && (!is_over (self, task) || safeguard_casework_keep_reopened (self, task)))
+    return FALSE;
+
+  task->is_dropped = !task->is_done && is_dropped (self, task);
+  task->ended_by = self->entry;
+  self->entry->has_effect = TRUE;
+  g_queue_unlink (&task->queue->tasks, &task->link);
+  if (task->is_dropped)
+    g_queue_push_head_link (&task->queue->dropped, &task->link);
+  safeguard_casework_say (self, step->ended);
+  if (task->is_done)
+    safeguard_casework_say (self, step->done);
+  if (task->is_done && task->timescale != NULL)
+    self->last_step = self->at.day;
+  if (task->report != NULL && step->is_response)
+    task->report->n_responses--;
+  if (task->is_done && step->answers_reports)
+    name_reviewed_reports (self, task->entry);
+  return TRUE;
+}
+
+static gboolean
+may_end (const SafeguardCasework *self, const SafeguardCaseQueue *queue)
+{
+  const SafeguardCaseEntry *entry = self->entry;
+
+  if (entry->tick != NULL
+      && (safeguard_case_tick_is_for (entry->tick, queue->item)
+          || safeguard_casework_rule_get (queue->step, "formerly") != NULL))
+    return TRUE;
+  return safeguard_casework_may_hold (self, queue->step->done_by)
+         || safeguard_casework_may_hold (self, queue->step->ended_by)
+         || safeguard_casework_said_any (self, &queue->asked_endings)
+         || (entry->rule == NULL
+             && safeguard_word_set_has (&queue->asked_endings, SAFEGUARD_NO_WORD));
+}
+
+/* Work can be recorded just after the entry that dropped it, or be ticked at any time. */
+static void
+accept_late_work (SafeguardCasework *self, SafeguardCaseQueue *queue)
+{
+  const SafeguardCaseEntry *entry = self->entry, *ticked = NULL;
+
+  for (GList *link = queue->dropped.head; entry->tick != NULL && link != NULL; link = link->next)
+    if (names_start (entry, link->data) || safeguard_case_tick_get_start (entry->tick) == NULL)
+      ticked = ((SafeguardCaseTask *)link->data)->ended_by;
+  for (GList *link = queue->dropped.head, *next; link != NULL; link = next)
+    {
+      SafeguardCaseTask *task = link->data;
+
+      next = link->next;
+      if (entry->tick == NULL && task->ended_by->at.day != entry->at.day)
+        return;
+      if (!can_end (self, task)
+          || !(entry->tick != NULL
+                   ? task->ended_by == ticked
+                         && safeguard_case_tick_is_for (entry->tick, queue->item)
+                         && (!task->step->is_response || names_start (entry, task))
+                   : safeguard_casework_said_event (self, task->act) && is_done (self, task)))
+        continue;
+      task->is_dropped = FALSE;
+      task->is_done = self->entry->has_effect = TRUE;
+      task->ended_by = entry;
+      g_queue_unlink (&queue->dropped, link);
+    }
+}
+
+/* Whether the entry names a report, but is not enough to end social care's response to it. */
+static gboolean
+falls_short (const SafeguardCasework *self)
+{
+  for (guint i = 0; i < self->touched->len; i++)
+    {
+      const SafeguardCaseTask *task = self->touched->pdata[i];
+
+      if (task->ended_by == NULL && task->step->is_response && task->is_social_cares
+          && task->report != NULL && task->report->named_by == self->entry)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* The end of one task can end another, so this repeats until nothing changes. */
+void
+safeguard_casework_end_tasks (SafeguardCasework *self)
+{
+  gboolean tries_all = safeguard_casework_is (self, SAFEGUARD_TERM_ENDS_EVERYTHING)
+                       || safeguard_casework_is (self, SAFEGUARD_TERM_WAIT_ENDS);
+
+  for (gboolean has_ended = TRUE; has_ended;)
+    {
+      has_ended = FALSE;
+      for (guint i = 0; i < self->touched->len; i++)
+        has_ended |= try_to_end (self, self->touched->pdata[i]);
+      for (guint i = 0; i < self->queues->len; i++)
+        {
+          SafeguardCaseQueue *queue = self->queues->pdata[i];
+
+          if (queue->dropped.length > 0 && may_end (self, queue))
+            accept_late_work (self, queue);
+          if (queue->tasks.length == 0 || !(tries_all || may_end (self, queue)))
+            continue;
+          for (GList *link = queue->tasks.head, *next; link != NULL; link = next)
+            {
+              next = link->next;
+              has_ended |= try_to_end (self, link->data);
+            }
+        }
+    }
+  if (falls_short (self))
+    safeguard_casework_say_name (self, NULL, "falls-short");
+  if (self->entry->tick != NULL)
+    g_hash_table_add (self->ticks, (gpointer)self->entry->tick);
+}

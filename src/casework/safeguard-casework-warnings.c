@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* When a warning against telling the family applies, ends and returns. */
+#include "safeguard-casework-private.h"
+
+/* A step down is often entered as a closure, followed within this time by the start of other help.
+ */
+#define RETURN_MONTHS 1
+
+/* Whether the entry being read meets @term for a report that has been answered. */
+static gboolean
+applies (const SafeguardCasework *self,
+         const SafeguardCaseReport *report,
+         SafeguardCaseworkTerm term)
+{
+  return report->n_responses == 0 && safeguard_case_entry_covers (self->entry, report)
+         && safeguard_casework_report_is (self, report, term);
+}
+
+static void
+lift_warnings (SafeguardCasework *self)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < self->unlifted->len; i++)
+    {
+      SafeguardCaseReport *report = self->unlifted->pdata[i];
+
+      if (!applies (self, report, SAFEGUARD_TERM_WARNING_ENDS))
+        {
+          self->unlifted->pdata[n++] = report;
+          continue;
+        }
+      report->is_lifted = self->entry->has_effect = TRUE;
+      if (self->closure != NULL)
+        report->returns_before = safeguard_casework_add_months (self->at.day, RETURN_MONTHS);
+    }
+  g_ptr_array_set_size (self->unlifted, (int)n);
+}
+
+static void
+clear_family (SafeguardCasework *self)
+{
+  for (guint i = 0; i < self->reports->len; i++)
+    {
+      SafeguardCaseReport *report = self->reports->pdata[i];
+
+      if (!report->is_cleared)
+        report->is_cleared = applies (self, report, SAFEGUARD_TERM_FAMILY_CLEARED);
+    }
+}
+
+void
+safeguard_casework_restore_warning (SafeguardCasework *self, SafeguardCaseReport *report)
+{
+  if (report->is_lifted)
+    g_ptr_array_add (self->unlifted, report);
+  report->is_lifted = report->is_cleared = FALSE;
+  report->returns_before = 0;
+}
+
+static void
+restore_recent_warnings (SafeguardCasework *self)
+{
+  for (guint i = 0; i < self->reports->len; i++)
+    {
+      SafeguardCaseReport *report = self->reports->pdata[i];
+
+      if (!report->is_cleared && self->at.day < report->returns_before)
+        safeguard_casework_restore_warning (self, report);
+    }
+}
+
+void
+safeguard_casework_update_warnings (SafeguardCasework *self)
+{
+  if (safeguard_casework_is (self, SAFEGUARD_TERM_FAMILY_CLEARED))
+    clear_family (self);
+  if (safeguard_casework_is (self, SAFEGUARD_TERM_WARNING_RETURNS))
+    restore_recent_warnings (self);
+  if (safeguard_casework_is (self, SAFEGUARD_TERM_WARNING_ENDS))
+    lift_warnings (self);
+}
+
+static gboolean
+warns (const SafeguardCasework *self, const SafeguardCaseReport *report)
+{
+  const SafeguardReportMeaning *meaning = &report->meaning;
+
+  if (meaning->answer->tell_family <= SAFEGUARD_TELL_FAMILY_YES)
+    return FALSE;
+  if (report->n_responses > 0)
+    return TRUE;
+  if (report->is_dismissed)
+    return FALSE;
+  /* Work that outlasts a closure still needs the warning. */
+  if (report->is_lifted
+      && (report->is_cleared || report->returns_before == 0
+          || !safeguard_casework_has_work (self, report)))
+    return FALSE;
+  return (meaning->answer->names_warning
+          || safeguard_casework_report_is (self, report, SAFEGUARD_TERM_WARNING_LASTS))
+         && ((meaning->flags & SAFEGUARD_REPORT_CONFIRMED) != 0
+             || meaning->severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM);
+}
+
+const SafeguardCaseReport *
+safeguard_casework_find_warning (const SafeguardCasework *self)
+{
+  const SafeguardCaseReport *found = NULL;
+
+  for (guint i = 0; i < self->reports->len; i++)
+    {
+      const SafeguardCaseReport *report = self->reports->pdata[i];
+
+      if ((found == NULL
+           || report->meaning.answer->tell_family > found->meaning.answer->tell_family)
+          && warns (self, report))
+        found = report;
+    }
+  return found;
+}
+
+SafeguardTellFamily
+safeguard_casework_rate_warning (const SafeguardCasework *self)
+{
+  for (guint i = 0; i < self->queues->len; i++)
+    {
+      const SafeguardCaseQueue *queue = self->queues->pdata[i];
+
+      if (queue->step->warns && queue->tasks.length > 0
+          && !safeguard_casework_is_awaited (self, queue->tasks.head->data))
+        return SAFEGUARD_TELL_FAMILY_NOT_FIRST;
+    }
+
+  const SafeguardCaseReport *report = safeguard_casework_find_warning (self);
+
+  return report != NULL ? report->meaning.answer->tell_family : SAFEGUARD_TELL_FAMILY_YES;
+}

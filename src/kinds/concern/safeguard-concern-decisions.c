@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads a decision: who approved it, and which reports it is about. */
+#include "safeguard-concern-file-private.h"
+
+#include <string.h>
+
+/* --- the approver */
+
+gboolean
+safeguard_concern_is_approver (const SafeguardConcernFile *file, const char *text)
+{
+  const SafeguardNode *lists = safeguard_node_get (file->rules->defaults, "not-approvers");
+  g_auto (GStrv) words = g_str_tokenize_and_fold (text, NULL, NULL);
+  g_autofree char *whole = g_strjoinv (" ", words);
+  g_autofree char *padded = g_strconcat (" ", whole, " ", NULL);
+
+  if (whole[strspn (whole, "0 ")] == '\0' || safeguard_word_to_answer (whole) == 0
+      || safeguard_casework_list_has (safeguard_node_get (lists, "is"), whole))
+    return FALSE;
+  SAFEGUARD_CASEWORK_FOREACH (phrase, safeguard_node_get (lists, "has"))
+    {
+      g_autofree char *wanted = g_strconcat (" ", phrase->text, " ", NULL);
+
+      if (strstr (padded, wanted) != NULL)
+        return FALSE;
+    }
+  return safeguard_signs_get_decider (safeguard_duties_peek_signs (file->thresholds->duties), text)
+         != SAFEGUARD_DECIDER_FAMILY;
+}
+
+/* --- the reports */
+
+static void
+list_entry (SafeguardConcernFile *file, SafeguardConcernEntry *listed)
+{
+  SafeguardCasework *casework = file->casework;
+  const SafeguardConcernEntry *note = listed->reviews != NULL ? listed->reviews : listed;
+  gboolean decides = !safeguard_casework_is (casework, SAFEGUARD_TERM_LISTS_WITHOUT_DECIDING);
+
+  /* A note and its confirmations are about the same thing. */
+  for (const SafeguardWorry *part = note->of_note; part != NULL; part = part->confirmation)
+    for (SafeguardWorry *worry = part->entry->worries; worry != NULL; worry = worry->next)
+      safeguard_casework_list_report (casework, &worry->report);
+  for (SafeguardWorry *worry = listed->worries; worry != NULL; worry = worry->next)
+    {
+      safeguard_casework_list_report (casework, &worry->report);
+      if (decides)
+        safeguard_casework_name_report (casework, &worry->report);
+    }
+  if (decides || listed->entry.reopens != NULL)
+    safeguard_casework_name_entry (casework, &listed->entry);
+}
+
+static void
+list_entries (SafeguardConcernFile *file, const SafeguardNode *ids)
+{
+  SAFEGUARD_CASEWORK_FOREACH (id, ids)
+    {
+      SafeguardEvent *event = id->kind == SAFEGUARD_NODE_SCALAR
+                                  ? safeguard_history_find (file->result->context.history, id->text)
+                                  : NULL;
+      SafeguardConcernEntry *listed
+          = event != NULL ? g_hash_table_lookup (file->by_id, safeguard_event_get_id (event))
+                          : NULL;
+
+      if (listed != NULL)
+        list_entry (file, listed);
+    }
+}
+
+/* Whether social care's decisions have now named each sign of harm in the report. */
+static gboolean
+consider (SafeguardConcernFile *file, SafeguardWorry *worry, const char *const *names)
+{
+  SafeguardVocabulary *vocabulary = file->thresholds->vocabulary;
+  gboolean has_sign = FALSE;
+
+  if (!safeguard_case_entry_covers (file->casework->entry, &worry->report)
+      || !safeguard_casework_report_is (file->casework, &worry->report,
+                                        SAFEGUARD_TERM_SOCIAL_CARE_DECIDES))
+    return FALSE;
+  if (worry->considered == NULL)
+    worry->considered = safeguard_facts_new (vocabulary);
+  for (; *names != NULL; names++)
+    safeguard_concern_set_truth (worry->considered,
+                                 safeguard_vocabulary_understand (vocabulary, *names),
+                                 SAFEGUARD_TRUTH_PRESENT);
+  SAFEGUARD_FACTS_FOREACH (fact, worry->details.facts)
+    if (safeguard_facts_is_known (worry->considered, fact))
+      has_sign |= safeguard_concern_get_truth (worry->details.facts, (int)fact)
+                  == SAFEGUARD_TRUTH_PRESENT;
+    else if (safeguard_concern_get_truth (worry->details.facts, (int)fact)
+                 == SAFEGUARD_TRUTH_PRESENT
+             && (int)fact != file->any_sign
+             && safeguard_duties_is_about_harm (file->thresholds->duties, fact))
+      return FALSE;
+  return has_sign;
+}
+
+static void
+list_signs (SafeguardConcernFile *file, const char *const *names)
+{
+  gboolean lifts = safeguard_casework_is (file->casework, SAFEGUARD_TERM_FAMILY_CLEARED);
+
+  safeguard_casework_say_name (file->casework, NULL, "names-signs");
+  for (guint i = 0; i < file->worries->len; i++)
+    {
+      SafeguardWorry *worry = file->worries->pdata[i];
+
+      /* A decision can change nothing about old history, except its warning. */
+      if (!lifts && safeguard_case_report_is_history (&worry->report)
+          && !safeguard_casework_has_work (file->casework, &worry->report)
+          && safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE))
+        continue;
+      if (worry->details.facts != NULL && consider (file, worry, names))
+        safeguard_casework_list_report (file->casework, &worry->report);
+    }
+}
+
+/* Whether the unanswered reports that the entry being read could be about all come from one entry.
+ * A note and its review count as one. */
+static gboolean
+has_one_open_report (const SafeguardCasework *casework)
+{
+  const SafeguardCaseEntry *found = NULL;
+
+  for (guint i = 0; i < casework->queues->len; i++)
+    {
+      const SafeguardCaseQueue *queue = casework->queues->pdata[i];
+
+      for (const GList *link = queue->step->is_response ? queue->tasks.head : NULL; link != NULL;
+           link = link->next)
+        {
+          const SafeguardCaseReport *report = ((const SafeguardCaseTask *)link->data)->report;
+
+          if (report == NULL || !safeguard_case_entry_covers (casework->entry, report))
+            continue;
+
+          const SafeguardCaseEntry *own
+              = report->entry->note != NULL ? report->entry->note : report->entry;
+
+          if (found != NULL && found != own)
+            return FALSE;
+          found = own;
+        }
+    }
+  return found != NULL;
+}
+
+/* A decision that lists entries or signs is about those alone. */
+void
+safeguard_concern_read_decision (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
+{
+  const SafeguardNode *fields = safeguard_event_peek_payload (entry->entry.event, NULL),
+                      *signs = safeguard_node_get (fields, "signs"),
+                      *ids = safeguard_node_get (fields, SAFEGUARD_FIELD_COVERS);
+  g_autofree const char **names = safeguard_node_as_texts (
+      signs != NULL ? signs : safeguard_node_get (fields, "about"), NULL);
+  gboolean has_names = names != NULL && names[0] != NULL;
+  gboolean is_judgement = g_str_equal (entry->entry.type, SAFEGUARD_EVENT_JUDGEMENT);
+
+  entry->entry.is_limited = has_names || (ids != NULL && (ids->first != NULL || is_judgement));
+  if (is_judgement && has_one_open_report (file->casework))
+    safeguard_casework_say_name (file->casework, NULL, "one-report-open");
+  list_entries (file, ids);
+  if (has_names)
+    list_signs (file, names);
+}
