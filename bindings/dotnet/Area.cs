@@ -233,6 +233,9 @@ namespace Safeguard
         public Summary Summary { get; private set; }
         public IList<ChecklistItem> Checklist { get; private set; }
 
+        /// <summary>The urgent or statutory tasks that ended without being done. "step-reopened" brings one back.</summary>
+        public IList<ChecklistItem> EndedUndone { get; private set; }
+
         /// <summary>"open", "on-hold" or "closed".</summary>
         public string Status { get; private set; }
 
@@ -248,6 +251,9 @@ namespace Safeguard
             Summary = answer.Summary;
             Checklist = answer.Checklist;
             Status = answer.Result.Status;
+            var ended = answer.Result.EndedUndone.ToLookup(one => one.Id);
+
+            EndedUndone = Checklist.Where(one => ended.Contains(one.Id)).ToList();
             int i = 0;
 
             foreach (XmlElement item in Members.Parse(Json)["checklist"])
@@ -343,6 +349,7 @@ namespace Safeguard
         [DataMember(Name = "result")] internal RecordAnswer Result = null;
         [DataMember(Name = "summary")] internal Summary Summary = null;
         [DataMember(Name = "checklist")] internal ChecklistItem[] Checklist = null;
+        [DataMember(Name = "ended_undone")] internal ChecklistItem[] EndedUndone = null;
     }
 
     // Reads and writes JSON objects with any members, which a data contract cannot describe.

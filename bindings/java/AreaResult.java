@@ -27,6 +27,11 @@ public final class AreaResult {
         return Arrays.asList(Area.GSON.fromJson(answer.get("checklist"), ChecklistItem[].class));
     }
 
+    /** Returns the urgent or statutory tasks that ended without being done. The event "step-reopened" brings one back. */
+    public List<ChecklistItem> endedUndone() {
+        return Arrays.asList(Area.GSON.fromJson(answer.getAsJsonObject("result").get("ended_undone"), ChecklistItem[].class));
+    }
+
     /** Returns "open", "on-hold" or "closed". */
     public String status() {
         return answer.getAsJsonObject("result").get("status").getAsString();

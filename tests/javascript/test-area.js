@@ -112,6 +112,13 @@ await test('a step has its schema and its clock', () => {
     assert(step.clock instanceof Safeguard.Clock);
 });
 
+await test('a result lists what ended undone', () => {
+    const record = Safeguard.Area.open('leeds').create('concern');
+    for (const type of ['assessment-started', 'child-seen', 'case-closed'])
+        record.add(type);
+    assertEqual(record.evaluate().endedUndone.map(item => item.act), ['assessment-completed']);
+});
+
 await test('each kind has its part of the result', () => {
     const result = makeIncident().evaluate();
     assertEqual([result.incident.notifiableId, result.provisional, result.votes], ['yes', false, []]);

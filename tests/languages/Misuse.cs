@@ -85,6 +85,13 @@ static class Misuse
         Expect("events from threads", area.Load(record.ToJson()).Revision, 42);
         record.Add("note", new { text = "Line one\r\n\u0001<two>" });
         Expect("the chronology", record.Evaluate().GetTables()[0].Rows[0]["type"], "referral-received");
+        var dropped = area.Create("concern");
+
+        dropped.Add("assessment-started");
+        dropped.Add("child-seen");
+        dropped.Add("case-closed");
+        Expect("a task that ended undone", dropped.Evaluate().EndedUndone[0].Act, "assessment-completed");
+
         var step = after.Checklist.First(item => item.Act == "step-done");
 
         id = record.Add(step.Act, step.Fields);

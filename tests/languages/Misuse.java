@@ -80,6 +80,11 @@ final class Misuse {
         expect("the step", after.summary().steps().get(0).checklistId(), "referral-decision");
         expect("one working day", after.summary().steps().get(0).due(), LocalDate.of(2026, 9, 8));
         expect("the status", after.status(), "open");
+        AreaRecord dropped = area.create("concern");
+        dropped.add("assessment-started");
+        dropped.add("child-seen");
+        dropped.add("case-closed");
+        expect("a task that ended undone", dropped.evaluate().endedUndone().get(0).act(), "assessment-completed");
         expect("an earlier result", after.toBriefJson(before.toBriefJson(null)).contains("\"moved\""), true);
         expect("a Word file", new String(record.document("referral", "docx", null), 0, 2, StandardCharsets.UTF_8), "PK");
         IntStream.range(0, 40).parallel().forEach(i -> record.add("contact-received"));

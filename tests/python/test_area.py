@@ -211,6 +211,12 @@ class Kinds(unittest.TestCase):
         self.assertEqual((level.get_response(), level.get_basis(), len(level.get_reasons())),
                          ('early-help', Safeguard.Basis.MODEL, 1))
 
+    def test_a_result_lists_what_ended_undone(self):
+        concern = LEEDS.create('concern')
+        for event in ('assessment-started', 'child-seen', 'case-closed'):
+            concern.add(event)
+        self.assertEqual([item.act for item in concern.evaluate().ended_undone], ['assessment-completed'])
+
     def test_a_concern_is_provisional_until_its_note_is_reviewed(self):
         concern = LEEDS.create('concern')
         note = concern.add('note', text='bruise on baby, mum says he fell')

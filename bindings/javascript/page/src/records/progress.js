@@ -7,6 +7,7 @@ import {element} from '../elements.js';
 /** @typedef {import('./types').RecordView['schemas']} Schemas */
 
 export const STEP_DONE = 'step-done';
+export const STEP_REOPENED = 'step-reopened';
 export const MARK_DONE = 'Mark a step as done';
 
 const STATUSES = {'open': null, 'on-hold': 'On hold', 'closed': 'Closed'};

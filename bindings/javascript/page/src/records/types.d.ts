@@ -121,7 +121,8 @@ export interface DocumentInfo {
 export interface Evaluation {
   summary: Summary;
   policy: {name: string; on: string};
-  result: {status: 'open' | 'on-hold' | 'closed'; due: Clock[]; next_steps: NextStep[]; provisional: boolean; [kind: string]: any};
+  result: {status: 'open' | 'on-hold' | 'closed'; due: Clock[]; next_steps: NextStep[]; ended_undone: ChecklistItem[];
+    provisional: boolean; [kind: string]: any};
   findings: {code: string; message: string; event?: string; detail?: string}[];
   clocks: Clock[];
   checklist: ChecklistItem[];

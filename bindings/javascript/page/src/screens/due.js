@@ -11,7 +11,8 @@ import {button, element, paragraph} from '../elements.js';
 import {checklistOf, isOpen} from '../records/checklist.js';
 import {describeEvent, eventTitle} from '../records/history.js';
 import {documentsOf} from '../records/parts.js';
-import {STEP_DONE} from '../records/progress.js';
+import {endedUndone} from '../records/ended-undone.js';
+import {STEP_DONE, STEP_REOPENED} from '../records/progress.js';
 import {resultTable} from '../records/sections.js';
 import {openEvent, otherSteps} from '../records/steps.js';
 import {ownOfficer} from '../rules/in-use.js';
@@ -94,7 +95,7 @@ function additions(view) {
   const hasObserved = view.events.some(event => event.type === 'observed');
   const judgements = result.next_steps.filter(step => step.act === 'judgement' && (form.decides || hasObserved && 'level' in step.schema.properties));
   const likely = [...new Set(result.next_steps.filter(step => !step.clock).map(step => step.act))]
-    .filter(act => act in view.schemas && ![...REPORTS, 'judgement', STEP_DONE].includes(act));
+    .filter(act => act in view.schemas && ![...REPORTS, 'judgement', STEP_DONE, STEP_REOPENED].includes(act));
   return element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Add to the record'),
     element('div', {class: 'sg-buttons'}, ...judgements.map(step => button(step.name, () => openJudgement(view, step))),
       ...likely.map(act => button(view.schemas[act].title, () => openEvent(view, act)))),
@@ -149,7 +150,11 @@ function schemas(view) {
   const given = new Set(events.filter(event => event.type === 'observed').flatMap(Object.keys));
   /** @param {string} type @param {import('../records/types').Schema['properties']} more */
   const extended = (type, more) => [type, {...all[type], properties: {...all[type].properties, ...more}}];
+  /** @type {import('../records/types').Choice[]} */
+  const tasks = view.evaluation.checklist.filter(item => item.ended_because || events.some(event => event.type === STEP_REOPENED && event.step === item.id))
+    .map(item => ({enum: [item.id], title: item.to_do_label}));
   return Object.fromEntries([
+    extended(STEP_REOPENED, {step: {...all[STEP_REOPENED].properties.step, oneOf: tasks}}),
     extended('observed', Object.fromEntries(Object.entries(all.facts.properties).filter(([name]) => given.has(name)))),
     ...Object.keys(all).filter(type => all[type].properties.covers)
       .map(type => extended(type, {covers: {...all[type].properties.covers, items: {type: 'string', oneOf}}}))]);
@@ -167,7 +172,7 @@ async function sections(view) {
     above: element('div', {class: 'sg-screen sg-buttons'}, button('Add a note or new information', () => addReport(view.answers, view.tools))),
     answer,
     beside: [dangerCheck(view), needsOfficer ? paragraph(`Designated officer: ${ownOfficer(view.record.area)}`) : null,
-      dueDates(running, clock => doneButton(view, clock)), additions(view), doneSteps(clocks), otherItems(view), documentsOf(view)],
+      dueDates(running, clock => doneButton(view, clock)), additions(view), doneSteps(clocks), otherItems(view), endedUndone(view), documentsOf(view)],
     below: [chronology(view)],
     isHistoryFolded: true,
   };
