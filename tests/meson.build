@@ -67,6 +67,7 @@ if has_http
   subdir('http')
 endif
 subdir('kinds')
+subdir('histories')
 subdir('walk')
 subdir('page')
 if get_option('benchmarks')

@@ -1,0 +1,105 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The ways in which this version is meant to ask for less than the last release. Each docstring is the reason.
+
+Keep each one narrow: name the steps, the entry that causes it, and the task that must be open instead.
+After a release, delete them all and change `last_release` in ./run.
+"""
+import re
+
+from generator import NOTES
+
+FACT_FINDING = {'assess-person', 'assess-each-child', 'check-household', 'check-siblings', 'identify-carer',
+                'ask-about-absence', 'ask-about-education', 'consult-home-council', 'consult-responsible-council'}
+FOR_A_NEED = {'begin-early-help', 'decide-response', 'consider-need', 'ask-about-help', 'see-child', 'agree-help'}
+FOR_HARM = {'refer', 'weigh-harm', 'call-social-care', 'decide-on-harm', 'update-social-worker', 'check-note',
+            'strategy-discussion'}
+A_NO = r'(facts|observed) .*(?<!child-back)(?<!happened-again)=no\b'
+CLOSURES = ('case-closed', 'no-further-action', 'early-help-began')
+STAGE_WORK = re.compile('assessment|referral-decision|contact-decision|decide-next-step|need-plan|early-help|private-')
+INTENDED = []
+
+
+def intended(rule):
+    INTENDED.append(rule)
+    return rule
+
+
+def follows(loss, pattern):
+    return any(re.match(pattern, move) for move in loss.case.moves)
+
+
+def ending_of(loss):
+    """The event that ended the task in this version, or an empty dict."""
+    ended_by = {item.ended_by for item in loss.case.result.checklist if loss.task and item.id == loss.task.id}
+    return next((dict(event) for event in loss.case.record.current_events
+                 if event.id in ended_by), {})
+
+
+def kept_open(loss, steps):
+    """Whether one of these steps has a task that the last release had ended, and it is at least as urgent."""
+    return any(task.step in steps and task.id not in loss.old.ids and task.rank >= (loss.task.rank if loss.task else 0)
+               for task in loss.case.view.tasks)
+
+
+@intended
+def plan_takes_over(loss):
+    """A conference that makes a protection plan ends the fact-finding from before its enquiry."""
+    return loss.what in FACT_FINDING and ending_of(loss).get('type') == 'initial-conference-held'
+
+
+@intended
+def decision_ends_chasing(loss):
+    """Social care's decision ends another agency's chasing."""
+    ending = ending_of(loss) if loss.what == 'chase-referral' else {}
+    return ending.get('by') in ('social worker', 'MASH') and ending['type'] in (
+        'report-decided', 'judgement', 'signs-of-harm-decided', 'early-help-began')
+
+
+@intended
+def harm_is_not_a_need(loss):
+    """A "no" about something else leaves the task about harm open, in place of those about a need."""
+    return loss.what in FOR_A_NEED | {'refer'} and follows(loss, A_NO) and kept_open(loss, FOR_HARM)
+
+
+@intended
+def emergency_continues(loss):
+    """A "no" about something else does not end an emergency, so the work that follows it still waits."""
+    return follows(loss, A_NO) and kept_open(loss, {'call-999'}) and not ending_of(loss)
+
+
+@intended
+def lesser_task_ranks_lower(loss):
+    """A lesser task stays open, but ranks below a referral or discussion that the last release had ended."""
+    return (loss.how == 'less urgent' and loss.what in ('weigh-harm', 'decide-response', 'refer-young-carer')
+            and kept_open(loss, {'refer', 'call-999', 'strategy-discussion'}))
+
+
+@intended
+def closure_leaves_work_open(loss):
+    """Work that a closure did not end takes the place of a first response to a need, or of deciding what follows."""
+    return (loss.what in FOR_A_NEED | {'decide-next-step', 'find-out'} and follows(loss, 'case-closed|no-further')
+            and not ending_of(loss) and any(STAGE_WORK.match(task.step) and task.id not in loss.old.ids
+                                            for task in loss.case.view.tasks))
+
+
+@intended
+def plan_moves_with_child(loss):
+    """A closure that could not take effect leaves a reported protection plan, so a move gets that plan's handover."""
+    return loss.what == 'take-over' and follows(loss, 'case-closed') and kept_open(loss, {'handover-in'})
+
+
+@intended
+def old_closure_screens_lesser_signs(loss):
+    """A closure from before 1.5 ends the lesser signs made at referral, and `ended_undone` lists them."""
+    screened = {item.ended_by for item in loss.case.result.checklist if item.state == 'not-needed'
+                and item.id.startswith(('decide-on-harm', 'check-note')) and item.id in loss.old.ids}
+    closures = {event.id for event in loss.case.record.current_events if event.id in screened
+                and event.type in CLOSURES and 'approval-offered' not in event}
+    return bool(closures) and (loss.task is None or loss.task.started_by in closures
+                               or ending_of(loss).get('id') in closures)
+
+
+@intended
+def routine_notes_are_no_pattern(loss):
+    """A routine note does not count towards a pattern."""
+    return loss.what == 'review-pattern/repeated-concerns' and follows(loss, f'note text={NOTES[-1]}')

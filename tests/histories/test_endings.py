@@ -1,0 +1,248 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Histories in which work must stay, or must end. They are invented and model-labelled.
+
+Each has what must be true at its end: a step that is open, the status, the advice about the family, "urgent" or
+"danger". A word that starts with "-" must not be true.
+"""
+import unittest
+
+from case import describe, play
+from generator import (APPROVED, ASSESSMENT, CARE, COUNCIL, ENQUIRY, NEED_PLAN, PROTECTION_PLAN, SCHOOL, SERIOUS_NOTES,
+                       TO_PLAN)
+
+TEEN = 'facts record-keeper=social-worker date-of-birth=2008-12-01'
+POLICE = 'facts record-keeper=police-officer age=6'
+RENT = 'judgement duty=section-17 by=social_worker reason=Rent_arrears'
+CLOSE = f'case-closed {APPROVED}'
+ACCEPTED = 'referral-received; referral-decided; child-seen'
+
+
+class HistoryTest(unittest.TestCase):
+    def expect(self, wanted, *moves):
+        case = play(*moves)
+        view = case.view
+        found = {view.status, view.family, *view.steps, *view.ids, *['urgent'] * view.is_urgent,
+                 *['danger'] * view.danger}
+        with self.subTest(str(case)):
+            self.assertEqual([word for word in wanted.split() if (word.lstrip('-') in found) == word.startswith('-')],
+                             [], sorted(found))
+        return case
+
+
+class Reports(HistoryTest):
+    def test_a_gp_refers_twice_using_only_what_is_offered(self):
+        case = play('facts record-keeper=nurse age=8 neglect')
+        for move in ('referral-sent', 'facts sexual-abuse id=abuse', 'referral-decided by=MASH', 'case-closed',
+                     'referral-sent', 'referral-decided', 'tick'):
+            self.assertIn(move.split()[0], [*case.offers, 'tick'])
+            case = case.then(move)
+            if move == 'case-closed':
+                self.expect('open urgent refer@abuse not-first', *case.moves)
+        self.assertEqual((case.view.status, case.view.tasks), ('closed', []))
+
+    def test_a_judgement_about_something_else_leaves_the_discussion(self):
+        self.expect('strategy-discussion', COUNCIL, NEED_PLAN, 'facts non-accidental-injury; wait 1', RENT)
+
+    def test_a_judgement_that_replaces_a_finding_of_harm_needs_a_manager(self):
+        self.expect('manager-review/judgement', COUNCIL, NEED_PLAN, RENT.replace('17', '47'), 'wait 1', RENT)
+
+    def test_work_on_an_earlier_or_later_report_leaves_this_one(self):
+        self.expect('refer@r', 'facts reporter=nurse neglect; referral-sent; facts sexual-abuse id=r; referral-decided')
+        self.expect('decide-on-harm@r', COUNCIL, ENQUIRY, 'facts neglect id=r; section-47-enquiry-started')
+        self.expect('decide-on-harm@r', COUNCIL, NEED_PLAN, 'facts domestic-abuse id=r; wait 1',
+                    'facts family-without-a-home; referral-received; referral-decided')
+
+    def test_approving_a_later_decision_leaves_an_earlier_review(self):
+        self.expect('manager-review/grounds', COUNCIL, 'section-47-enquiry-started; facts neglect id=r',
+                    f'report-decided covers=r outcome=within-plan {APPROVED}')
+
+    def test_a_managers_review_answers_only_the_reports_of_that_decision(self):
+        decision = 'report-decided covers=a outcome=no-harm reason=Denied'
+        self.expect('strategy-discussion@b -strategy-discussion@a', COUNCIL, NEED_PLAN,
+                    'facts abuse id=a; facts sexual-abuse id=b', decision, f'{decision} by=mother; tick manager-review')
+
+    def test_a_finding_of_no_harm_is_for_the_referrer_to_challenge(self):
+        self.expect('urgent challenge-decision', f'{SCHOOL} sexual-abuse id=r; referral-sent; tick',
+                    'report-decided covers=r outcome=no-harm reason=Denied by=MASH; early-help-began by=teacher')
+
+    def test_a_morning_meeting_leaves_a_later_report(self):
+        self.assertIn('time', describe('strategy-discussion')['properties'])
+        self.expect('strategy-discussion', COUNCIL, NEED_PLAN, 'facts sexual-abuse; strategy-discussion time=08:00')
+
+    def test_a_conference_after_a_move_leaves_new_harm(self):
+        self.expect('strategy-discussion', f'{COUNCIL} child-protection-plan; transferred-in; wait 2',
+                    'facts non-accidental-injury; initial-conference-held plan=no')
+
+    def test_refused_access_is_passed_on(self):
+        self.expect('open update-social-worker', f'{SCHOOL} access-refused; case-closed')
+
+    def test_a_relative_cannot_lower_a_report(self):
+        for role, wanted in (('parent', 'decide-on-harm'), ('nurse', 'open -decide-on-harm')):
+            self.expect(wanted, COUNCIL, NEED_PLAN, 'facts neglect reporter=nurse',
+                        f'facts significant-harm=no likely-significant-harm=no reporter={role}')
+
+    def test_an_earlier_hospital_visit_does_not_answer_an_overdose_that_is_entered_late(self):
+        case = self.expect('danger', TEEN, 'wait 9; facts seen-at-hospital; wait 2; facts overdose at=2025-03-05')
+        self.expect('open -danger', *case.moves, 'facts seen-at-hospital at=2025-03-06')
+
+    def test_social_care_for_adults_does_not_decide_about_a_child(self):
+        for role in ('adult_social_worker', 'Social_worker_(adults)'):
+            self.expect('urgent refer', f'{SCHOOL} sexual-abuse id=r',
+                        f'report-decided covers=r outcome=no-harm reason=Denied by={role}')
+
+
+class Warnings(HistoryTest):
+    def test_a_refusal_that_is_overturned_keeps_the_warning(self):
+        for refusal in ('no-further-action', f'no-further-action covers=r {APPROVED}'):
+            self.expect('not-first', f'{TEEN} forced-marriage id=r; referral-received', refusal,
+                        'wait 1; strategy-discussion')
+
+    def test_it_outlasts_a_referred_note(self):
+        self.expect('not-first', SCHOOL, f'note text={SERIOUS_NOTES[0]}; referral-sent; no-further-action')
+
+    def test_social_care_can_lift_it(self):
+        self.expect('open -not-first', f'{TEEN} forced-marriage', ENQUIRY, 'assessment-completed warning-lifted')
+
+
+class Closure(HistoryTest):
+    def test_a_continuing_risk_or_duty_needs_its_own_ending(self):
+        for sign, step, ending in (('homeless-at-16-or-17', 'safe-bed', 'tick'),
+                                   ('family-without-a-home', 'ask-housing', 'tick'),
+                                   ('high-risk-domestic-abuse', 'refer-to-marac', 'tick'),
+                                   ('goes-missing child-back=no', 'report-missing', 'tick; child-seen'),
+                                   ('privately-fostered', 'private-fostering-visit', 'private-fostering-ended')):
+            child = TEEN if step == 'safe-bed' else COUNCIL
+            case = self.expect(f'open {step}', child, ACCEPTED, f'facts {sign} id=r; {CLOSE} covers=r')
+            self.expect('closed', *case.moves, ending)
+
+    def test_telling_the_police_does_not_find_a_missing_child(self):
+        missing = 'went-missing id=r; tick; report-decided covers=r outcome=within-plan reason=Known'
+        self.expect('open still-missing', TEEN, NEED_PLAN, missing, CLOSE)
+        self.expect('still-missing', TEEN, NEED_PLAN, 'went-missing; child-found-or-returned; wait 2', missing,
+                    'return-home-interview-held')
+
+    def test_a_parent_cannot_end_private_fostering_by_denying_it(self):
+        self.expect('private-fostering-visit', COUNCIL, 'private-fostering-notified',
+                    'facts privately-fostered=no reporter=parent')
+
+    def test_a_school_cannot_close_with_homelessness_unreferred(self):
+        self.expect('open refer', 'facts record-keeper=teacher age=16 homeless-at-16-or-17; case-closed')
+
+    def test_a_closure_that_cannot_take_effect_ends_nothing(self):
+        for work in ('strategy-discussion', 'taken-into-police-protection'):
+            before = play(COUNCIL, NEED_PLAN, 'early-help-began; contact-received', work, 'facts neglect id=r')
+            after = before.then(f'{CLOSE} covers=r')
+            self.assertEqual(after.view.ids, before.view.ids | {f'finish-closing@{after.last_id}'})
+
+    def test_it_takes_effect_when_the_protection_ends(self):
+        self.expect('closed', COUNCIL, PROTECTION_PLAN, CLOSE, 'wait 1; child-protection-plan-ended')
+        self.expect('open decide-next-step', COUNCIL, PROTECTION_PLAN, CLOSE, 'wait 40; child-protection-plan-ended')
+
+    def test_a_child_in_a_mental_health_unit_needs_a_plan(self):
+        self.expect('open plan-discharge', TEEN, NEED_PLAN, 'facts in-mental-health-unit; case-closed')
+
+    def test_an_old_closure_of_a_lesser_sign_is_only_listed(self):
+        refused = 'contact-received; no-further-action; stored-by-1.4; wait 300'
+        self.assertIn('decide-on-harm', self.expect('closed -urgent', f'{COUNCIL} domestic-abuse', refused).ended)
+        self.expect('urgent decide-on-harm', f'{COUNCIL} domestic-abuse; facts sexual-abuse', refused)
+        self.expect('urgent', COUNCIL, NEED_PLAN, 'facts domestic-abuse; case-closed; stored-by-1.4')
+
+
+class Stages(HistoryTest):
+    def test_a_discussion_with_no_enquiry_needs_a_next_step(self):
+        self.expect('decide-next-step', f'{COUNCIL} abuse; contact-received; strategy-discussion enquiry=no')
+
+    def test_leaving_care_during_an_enquiry_needs_a_decision_on_a_conference(self):
+        self.expect('initial-conference', COUNCIL, CARE, 'strategy-discussion; wait 2; ceased-to-be-looked-after')
+
+    def test_an_emergency_order_runs_out_in_care(self):
+        self.expect('confirm-legal-basis', COUNCIL, 'emergency-protection-order-made; became-looked-after; wait 12')
+
+    def test_the_police_have_their_own_time_limit(self):
+        case = self.expect('police-protection', POLICE, 'taken-into-police-protection; referral-sent; case-closed')
+        self.expect('find-child', *case.moves, 'wait 4')
+
+    def test_a_first_day_task_does_not_lead_a_protection_plan(self):
+        self.expect('plan-visit -urgent', f'{COUNCIL} sibling-harmed', ACCEPTED, 'strategy-discussion; child-seen',
+                    TO_PLAN)
+
+
+class Drift(HistoryTest):
+    def test_a_child_on_any_plan_who_is_not_seen_reaches_a_manager(self):
+        for plan in (NEED_PLAN, PROTECTION_PLAN, 'early-help-began; child-seen'):
+            self.expect('open -urgent', COUNCIL, plan, 'wait 7')
+            self.expect('urgent manager-review/delay', COUNCIL, plan, 'wait 210')
+
+    def test_a_next_step_that_nobody_decides(self):
+        case = self.expect('decide-next-step -urgent', COUNCIL, ASSESSMENT, 'assessment-completed; wait 28')
+        self.assertEqual(str(case.result.next_change.date()), '2025-04-01')
+        self.expect('urgent manager-review/delay', *case.moves, 'wait 1')
+
+    def test_the_work_ends_it_and_a_review_starts_the_wait_again(self):
+        late = (COUNCIL, NEED_PLAN, 'wait 100')
+        self.expect('open -urgent', *late, 'child-seen')
+        self.expect('open -urgent', *late, 'tick manager-review/delay; wait 30')
+        self.expect('manager-review/delay', *late, 'tick manager-review/delay; wait 70')
+
+    def test_missing_data_is_not_drift(self):
+        self.expect('open -urgent', 'child-in-need-plan-began; wait 400')
+        self.expect('open -urgent', COUNCIL, 'wait 400; imported stage=child-in-need-plan at=2025-03-04')
+
+
+class BadInput(HistoryTest):
+    def expect_notice(self, cause, wanted, *moves):
+        self.assertIn(cause, ' '.join(self.expect(wanted, *moves).result.summary.notices))
+
+    def test_another_keeper(self):
+        self.expect_notice('keeper', 'first-review-conference strategy-discussion', COUNCIL, PROTECTION_PLAN,
+                           'facts record-keeper=teacher sexual-abuse')
+
+    def test_social_care_takes_over_what_was_sent_to_it(self):
+        for closure in ('', 'case-closed'):
+            self.expect_notice('keeper', 'strategy-discussion', f'{SCHOOL} sexual-abuse; referral-sent', closure,
+                               'facts record-keeper=social-worker')
+
+    def test_an_approver_who_is_nobody(self):
+        refusal = f'{COUNCIL} sexual-abuse id=r; referral-received; no-further-action covers=r reason=No approved-by='
+        for approver in ('NULL', '(null)', '#N/A', '?', 'Awaiting_approval', 'to_be_confirmed', 'mother'):
+            self.expect_notice('approver', 'strategy-discussion manager-review', refusal + approver)
+        for approver in ('team_manager', 'Head_of_service', 'TM-204', '4417'):
+            self.expect('closed', refusal + approver)
+
+    def test_an_impossible_date_of_birth(self):
+        for day in ('01/01/1900', '1899-12', '1985-06-01'):
+            self.expect_notice('date of birth', 'first-review-conference', 'facts record-keeper=social-worker',
+                               PROTECTION_PLAN, f'facts date-of-birth={day}')
+
+    def test_the_age_of_an_unborn_babys_mother(self):
+        self.expect_notice('age', 'strategy-discussion', 'facts record-keeper=social-worker unborn-child abuse age=24')
+        self.expect_notice('mother', 'first-review-conference',
+                           'facts record-keeper=social-worker unborn-child age=17; initial-conference-held; wait 370')
+
+    def test_a_child_does_not_suddenly_become_an_adult(self):
+        self.expect_notice('age', 'first-review-conference', 'facts age=8; initial-conference-held; facts age=19')
+
+    def test_a_care_leavers_record_can_be_imported(self):
+        self.expect('turned-eighteen', 'facts date-of-birth=2006-06-01; imported stage=looked-after at=2025-03-03')
+
+    def test_a_date_of_birth_is_a_date_that_can_be_unknown(self):
+        self.assertEqual(describe('facts')['properties']['date-of-birth']['format'], 'date')
+        self.expect('record-birth', 'facts expected-birth=2025-04; facts date-of-birth=unknown; wait 90')
+
+
+class Quieter(HistoryTest):
+    def test_social_cares_decision_ends_the_chasing_of_that_report(self):
+        sent = f'{SCHOOL} neglect id=r; referral-sent; wait 3'
+        decision = 'report-decided covers=r outcome=within-plan reason=Known by='
+        self.expect('open -chase-referral', sent, decision + 'social_worker')
+        self.expect('chase-referral', sent, decision + 'teacher')
+        self.expect('chase-referral', sent, 'facts sexual-abuse; referral-sent', decision + 'social_worker')
+
+    def test_three_routine_notes_are_not_a_pattern(self):
+        note = 'wait 1; note text=He_enjoyed_the_school_trip.'
+        self.expect('open -review-pattern/repeated-concerns', SCHOOL, *[note] * 3)
+        self.expect('review-pattern/repeated-concerns', SCHOOL, *[f'{note} new-concern'] * 3)
+
+
+if __name__ == '__main__':
+    unittest.main()
