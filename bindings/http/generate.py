@@ -173,7 +173,7 @@ class Description:
                      'responses': {'200': answer, '400': problem, 'default': problem},
                      **({'produces': types} if self.is_2 else {})}
         if route.request:
-            return {'post': {**operation, **self.describe_body(route), 'security': [{'token': []}, {'basic': []}]}}
+            return {'post': {**operation, **self.describe_body(route), 'security': [{'basic': []}, {'token': []}]}}
         return {'get': {**operation, 'security': []}}
 
     def write(self, version: str) -> str:
@@ -183,9 +183,10 @@ class Description:
         if self.is_2:
             token = {'type': 'apiKey', 'in': 'header', 'name': 'Authorization',
                      'description': "The word Bearer, a space and the server's token."}
+            # Power Automate imports only the first security definition, and its gateway needs Basic.
             return json.dumps({'swagger': '2.0', 'host': 'localhost:8080', 'basePath': '/', 'schemes': ['https'],
                                'consumes': [JSON], **common, 'definitions': self.schemas,
-                               'securityDefinitions': {'token': token, 'basic': {'type': 'basic', **basic}}})
+                               'securityDefinitions': {'basic': {'type': 'basic', **basic}, 'token': token}})
         token = {'type': 'http', 'scheme': 'bearer', 'description': 'Needed if the server has a token file.'}
         schemes = {'token': token, 'basic': {'type': 'http', 'scheme': 'basic', **basic}}
         # A relative address keeps the routes under a proxy's path prefix.

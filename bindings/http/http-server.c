@@ -32,7 +32,8 @@
 #define SPARE_CONNECTIONS 32
 /* A whole request or reply may take this many times the idle limit. */
 #define TRANSFER_FACTOR 4
-/* A small rejected body is read to its end, because closing early can lose the reply. */
+/* A rejected body is read to its end, because closing early can lose the reply. Many clients send a
+ * Basic password only after that reply. This much is read beyond the limit for a body. */
 #define MAX_DISCARDED_BYTES (1 << 20)
 /* A record of this size has a few dozen events at most. */
 #define MAX_QUICK_BYTES 4096
@@ -327,8 +328,10 @@ begin_request (Server *self,
       request->route = route;
   check_headers (self->settings, link, method, request);
 
+  guint64 max_read = MAX_DISCARDED_BYTES + (guint64)self->settings->max_body;
+
   return request->reply.body != NULL
-                 && (request->reply.status == 413 || get_length (link) > MAX_DISCARDED_BYTES
+                 && (request->reply.status == 413 || get_length (link) > max_read
                      || *get_header (link, "Expect") != '\0')
              ? send_reply (self, link, request)
              : MHD_YES;

@@ -12,6 +12,7 @@ import subprocess
 import tempfile
 import time
 import unittest
+import urllib.request
 
 from server import NOW, PROGRAM, TIMEOUT, Server, read_reply
 
@@ -67,6 +68,19 @@ class GuardsTest(unittest.TestCase):
                 reply = server.ask(CREATE, BODY, {'Authorization': 'Basic ' + base64.b64encode(pair.encode()).decode()})
                 self.assertEqual(reply.status, status, pair)
             self.assertEqual([one.split()[0] for one in reply.headers.get_all('WWW-Authenticate')], ['Bearer', 'Basic'])
+
+    def test_a_client_that_sends_its_password_only_when_asked(self):
+        with Server(self.token_option) as server:
+            address = f'http://127.0.0.1:{server.port}'
+            passwords = urllib.request.HTTPPasswordMgrWithDefaultRealm()
+            passwords.add_password(None, address, 'nightly', TOKEN)
+            client = urllib.request.build_opener(urllib.request.ProxyHandler({}),
+                                                 urllib.request.HTTPBasicAuthHandler(passwords))
+            request = urllib.request.Request(address + CREATE, TEXT.ljust(8 << 20),
+                                             {'Content-Type': 'application/json'})
+            with client.open(request, timeout=TIMEOUT) as reply:
+                self.assertEqual(json.load(reply)['kind'], 'concern')
+            self.assertEqual(list(server.ask('/swagger.json').json['securityDefinitions']), ['basic', 'token'])
 
     def test_invalid_json_has_a_position(self):
         with Server() as server:
