@@ -41,6 +41,7 @@ safeguard_sources += files(
   'safeguard-result-steps.c',
   'safeguard-result-table.c',
   'safeguard-result.c',
+  'safeguard-retries.c',
   'safeguard-step-done.c',
   'safeguard-typed-entries.c',
   'safeguard-unused-events.c',

@@ -17,6 +17,7 @@
 #include "safeguard-event-types-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-plan-private.h"
+#include "safeguard-retries-private.h"
 #include "safeguard-area-transfer-private.h"
 
 #define IS_USABLE(self) (SAFEGUARD_IS_AREA_RECORD (self) && (self)->kind != NULL)
@@ -183,8 +184,7 @@ choose_id (SafeguardAreaRecord *self, const SafeguardEventChange *change, GError
            || g_strcmp0 (id->text, change->corrects) == 0)
     return safeguard_area_record_make_event_id (self);
   else if (safeguard_record_has_id (SAFEGUARD_RECORD (self), id->text))
-    safeguard_field_error (error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "id", NULL,
-                           "the record already has an event with this id");
+    safeguard_retry_reject (self, change, id->text, error);
   else if (safeguard_area_check_id (id->text, error))
     return g_strdup (id->text);
 
@@ -285,9 +285,16 @@ make_change (SafeguardAreaRecord *self, SafeguardEventChange *change, GError **e
     event = safeguard_event_draft (retracts ? NULL : self->kind, &context, fields, change,
                                    retracts ? NULL : replaced, id, error);
   if (event == NULL)
-    safeguard_error_name_event (error, type, change->corrects);
-  if (event == NULL || !check (self, &context, event, replaced, error))
-    return NULL;
+    {
+      safeguard_error_name_event (error, type, change->corrects);
+      return NULL;
+    }
+  if (!check (self, &context, event, replaced, error))
+    {
+      if (safeguard_node_get (change->fields, "id") != NULL)
+        safeguard_retry_rule_out (error);
+      return NULL;
+    }
   safeguard_record_store (SAFEGUARD_RECORD (self), event);
 
   return event;
@@ -394,7 +401,9 @@ safeguard_area_record_append (SafeguardRecord *record, SafeguardEvent *event, GE
  * - `time`: the time of day on that date, such as "14:30". It is stored as part of `at`.
  * - `by`: who acted.
  * - `recorded-by`: who entered it.
- * - `id`: your own id for it. The default is "e1", "e2" and so on.
+ * - `id`: your own id for it. The default is "e1", "e2" and so on. If the id is in use, the error
+ *   is %SAFEGUARD_ERROR_DUPLICATE_EVENT for the same event, and otherwise
+ *   %SAFEGUARD_ERROR_DUPLICATE_ID.
  * - fields of your own, with names that start with `x-`.
  *
  * A number can be given as a string, and an empty string means that the field is not given. This

@@ -7,6 +7,7 @@
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-retries-private.h"
 
 gboolean
 safeguard_import_require_date (const SafeguardNode *fields, GError **error)
@@ -50,7 +51,8 @@ add_event (SafeguardAreaRecord *self,
   change.recorded = recorded;
   change.fields = safeguard_document_get_root (fields);
 
-  return safeguard_area_record_change (self, &change, error) != NULL;
+  return safeguard_area_record_change (self, &change, error) != NULL
+         || safeguard_retry_rule_out (error);
 }
 
 gboolean
@@ -100,15 +102,25 @@ safeguard_area_record_add_new (SafeguardAreaRecord *self,
                              "the value must be a list with at least one event");
       return NULL;
     }
+
+  g_autoptr (GHashTable) stored = safeguard_retry_find_stored (self, events, error);
+
+  if (stored == NULL)
+    return NULL;
   SAFEGUARD_NODE_FOREACH (event, events)
     {
-      if ((last = add_new (self, event, error)) == NULL)
+      if (!g_hash_table_contains (stored, event) && (last = add_new (self, event, error)) == NULL)
         {
+          safeguard_retry_rule_out (error);
           safeguard_error_place_event (error, position);
           return NULL;
         }
       position++;
     }
+  if (last == NULL)
+    safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "events[0].id",
+                                       "You do not need to send them again.",
+                                       "the record already has all these events");
 
   return last;
 }

@@ -26,6 +26,7 @@
 #include "safeguard-random-id-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-result-table-private.h"
+#include "safeguard-retries-private.h"
 #include "safeguard-stored-input-private.h"
 
 /* What these requests have in common. */
@@ -353,7 +354,7 @@ get_events (const SafeguardRequest *request)
   return events != NULL && !safeguard_value_is_empty (events) ? events : NULL;
 }
 
-/* Adds all of @events or none, and returns the last. */
+/* Adds all the new @events or none, and returns the last. */
 static SafeguardEvent *
 add_events (Opened *self, const SafeguardNode *events, GError **error)
 {
@@ -487,6 +488,9 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
                                  : safeguard_area_record_change (self.held->record, &change, error))
              == NULL)
     {
+      /* A damaged record can have one id twice. */
+      if (self.held == NULL)
+        safeguard_retry_rule_out (error);
       keep_danger_in_type (request);
       return FALSE;
     }

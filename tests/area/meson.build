@@ -14,3 +14,8 @@ test('area-transfer',
 test('area-changes',
   executable('test-area-changes', 'test-changes.c', dependencies: safeguard_dep),
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+
+foreach name : ['retries']
+  test('area-' + name, python, args: files('test_' + name + '.py'), depends: libsafeguard, env: language_env,
+    suite: ['languages', 'area'], timeout: 120)
+endforeach

@@ -158,7 +158,7 @@ class Erasure(Case):
             {'id': 'e5', 'type': 'erased', 'at': when, 'erases': note, 'recorded-by': 'u-1',
              'correction-reason': 'Wrong child', 'recorded': when}])
         self.assertEqual(str(record.evaluate(known=NOW).summary), str(record.area.create('concern').evaluate().summary))
-        self.assert_rejected('duplicate-event', record.add, 'referral-received', id=note)
+        self.assert_rejected('duplicate-id', record.add, 'referral-received', id=note)
         self.assert_rejected('unknown-entry', record.correct, note, 'Again', text='Text')
         self.assert_rejected('unknown-entry', record.retract, 'e5', 'Undo')
         self.assertEqual(record.add('referral-received'), 'e6')

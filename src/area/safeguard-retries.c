@@ -1,0 +1,205 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Tells a repeated request from a new event that reuses an id.
+ *
+ * Fields are completed and tidied before they are stored, and that depends on the earlier events.
+ * So the request is made again, on a copy of the record as it was then. */
+#include "safeguard-retries-private.h"
+
+#include "safeguard-area-import-private.h"
+#include "safeguard-erasure-private.h"
+
+static void
+reject_id (GError **error)
+{
+  safeguard_field_error_with_remedy (
+      error, SAFEGUARD_ERROR_DUPLICATE_ID, "id",
+      "Give each event its own id. To change a stored event, correct it.",
+      "another event has this id, so nothing was added");
+}
+
+static gboolean
+is_same_event (SafeguardEvent *one, SafeguardEvent *other)
+{
+  return g_str_equal (safeguard_event_get_id (one), safeguard_event_get_id (other))
+         && g_str_equal (safeguard_event_get_event_type (one),
+                         safeguard_event_get_event_type (other))
+         && g_str_equal (safeguard_event_get_when_text (one), safeguard_event_get_when_text (other))
+         && g_strcmp0 (safeguard_event_get_by (one), safeguard_event_get_by (other)) == 0
+         && safeguard_node_equal (safeguard_event_peek_payload (one, NULL),
+                                  safeguard_event_peek_payload (other, NULL));
+}
+
+/* Whether @change gives the record's event at @position. @copy is brought up to that position. */
+static gboolean
+gives_event (SafeguardAreaRecord *record,
+             SafeguardAreaRecord *copy,
+             SafeguardEventChange change,
+             guint position)
+{
+  const GPtrArray *stored = SAFEGUARD_RECORD (record)->events;
+  gint64 recorded = safeguard_event_peek_recorded (stored->pdata[position]);
+
+  for (guint i = SAFEGUARD_RECORD (copy)->events->len; i < position; i++)
+    safeguard_record_store (SAFEGUARD_RECORD (copy), stored->pdata[i]);
+  if (recorded > 0)
+    change.now = safeguard_moment_from_instant (recorded);
+
+  /* A change that is rejected cannot be the one that was stored. */
+  SafeguardEvent *event = safeguard_area_record_change (copy, &change, NULL);
+
+  return event != NULL && is_same_event (event, stored->pdata[position]);
+}
+
+/* An erasure cannot be made again, because it changed the earlier events. */
+static gboolean
+is_same_erasure (const SafeguardEventChange *change, SafeguardEvent *stored)
+{
+  const SafeguardNode *fields = safeguard_event_peek_payload (stored, NULL);
+
+  for (const char *const *name = (const char *const[]){"only", "only-replaced", NULL};
+       *name != NULL; name++)
+    if (!safeguard_node_equal (safeguard_node_get (fields, *name),
+                               safeguard_node_get (change->fields, *name)))
+      return FALSE;
+
+  return g_strcmp0 (safeguard_node_say (fields, "erases"), change->corrects) == 0;
+}
+
+void
+safeguard_retry_reject (SafeguardAreaRecord *record,
+                        const SafeguardEventChange *change,
+                        const char *id,
+                        GError **error)
+{
+  g_autoptr (SafeguardAreaRecord) copy
+      = safeguard_area_record_new (record->area, record->kind, record->id);
+  const GPtrArray *stored = SAFEGUARD_RECORD (record)->events;
+  gboolean erases
+      = change->corrects != NULL && g_strcmp0 (change->type, SAFEGUARD_EVENT_ERASED) == 0;
+  guint position = stored->len - 1;
+
+  while (!g_str_equal (safeguard_event_get_id (stored->pdata[position]), id))
+    position--;
+  if (erases ? is_same_erasure (change, stored->pdata[position])
+             : gives_event (record, copy, *change, position))
+    safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "id",
+                                       "You do not need to send it again.",
+                                       "the record already has this event");
+  else
+    reject_id (error);
+}
+
+/* --- lists of events */
+
+/* An event of the request, and its place in the list. */
+typedef struct
+{
+  const SafeguardNode *node;
+  guint index;
+} Sent;
+
+/* NULL if it has none. */
+static const char *
+get_id (const SafeguardNode *event)
+{
+  const SafeguardNode *id = safeguard_node_get (event, "id");
+
+  return id != NULL && id->kind == SAFEGUARD_NODE_SCALAR && !safeguard_value_is_empty (id)
+             ? id->text
+             : NULL;
+}
+
+/* For each stored event, finds the member of @events that may repeat it. A request is stored in
+ * order, so an event with no id is found from the first that has a stored one. (transfer full) */
+static Sent *
+pair_events (const GPtrArray *stored, const SafeguardNode *events)
+{
+  g_autoptr (GHashTable) positions = g_hash_table_new (g_str_hash, g_str_equal);
+  Sent *pairs = g_new0 (Sent, stored->len);
+  gint64 start = G_MAXINT;
+  guint index = 0;
+  gpointer found;
+
+  for (guint i = 0; i < stored->len; i++)
+    g_hash_table_insert (positions, (gpointer)safeguard_event_get_id (stored->pdata[i]),
+                         GUINT_TO_POINTER (i));
+  for (const SafeguardNode *event = events->first; event != NULL; event = event->next, index++)
+    if (get_id (event) != NULL
+        && g_hash_table_steal_extended (positions, get_id (event), NULL, &found))
+      {
+        pairs[GPOINTER_TO_UINT (found)] = (Sent){event, index};
+        if (start == G_MAXINT)
+          start = (gint64)GPOINTER_TO_UINT (found) - index;
+      }
+  index = 0;
+  for (const SafeguardNode *event = events->first; event != NULL; event = event->next, index++)
+    if (get_id (event) == NULL && start + index >= 0 && start + index < stored->len
+        && pairs[start + index].node == NULL)
+      pairs[start + index] = (Sent){event, index};
+
+  return pairs;
+}
+
+GHashTable *
+safeguard_retry_find_stored (SafeguardAreaRecord *record,
+                             const SafeguardNode *events,
+                             GError **error)
+{
+  const GPtrArray *stored = SAFEGUARD_RECORD (record)->events;
+  g_autoptr (GHashTable) found = g_hash_table_new (NULL, NULL);
+  g_autoptr (SafeguardAreaRecord) copy = NULL;
+  g_autofree Sent *pairs = pair_events (stored, events);
+  gboolean is_same_request = TRUE;
+
+  for (guint i = 0; i < stored->len; i++)
+    {
+      const SafeguardNode *event = pairs[i].node;
+      const char *type = safeguard_node_say (event, "type");
+
+      if (type == NULL || (get_id (event) == NULL && !is_same_request))
+        continue;
+
+      g_autoptr (SafeguardDocument) fields
+          = safeguard_document_copy_except ("fields", event, (const char *const[]){"type", NULL});
+      SafeguardEventChange change = {.type = type, .fields = safeguard_document_get_root (fields)};
+
+      if (copy == NULL)
+        copy = safeguard_area_record_new (record->area, record->kind, record->id);
+      if (gives_event (record, copy, change, i))
+        g_hash_table_add (found, (gpointer)event);
+      else if (get_id (event) != NULL)
+        {
+          reject_id (error);
+          safeguard_error_place_event (error, pairs[i].index);
+          return NULL;
+        }
+      else
+        {
+          /* The copy now differs from the record. */
+          g_clear_object (&copy);
+          is_same_request = FALSE;
+        }
+    }
+
+  return g_steal_pointer (&found);
+}
+
+gboolean
+safeguard_retry_rule_out (GError **error)
+{
+  if (error == NULL || !g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_DUPLICATE_EVENT))
+    return FALSE;
+
+  g_autoptr (GError) old = g_steal_pointer (error);
+  SafeguardIssue *issue = safeguard_error_peek_issue (old);
+  const char *path = safeguard_issue_get_path (issue);
+
+  if (g_strcmp0 (path, "id") == 0)
+    reject_id (error);
+  else
+    safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_DUPLICATE_ID, path,
+                                       safeguard_issue_get_remedy (issue), "%s",
+                                       safeguard_issue_get_message (issue));
+
+  return FALSE;
+}

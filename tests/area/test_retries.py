@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The code `duplicate-event` means that everything in the request is stored."""
+import itertools
+import unittest
+
+import safeguard
+
+DOOR = safeguard.Door()
+FIRST, LATER = '2026-12-15T10:00:00.25Z', '2026-12-16T09:00'
+EVENTS = [{'id': 'f-1', 'type': 'facts', 'recordKeeper': 'social-worker', 'neglect': True, 'age': '7'},
+          {'id': 'f-2', 'type': 'note', 'text': 'Bruises on both arms.', 'x-ours': {'rows': [1.5, 'a']}},
+          {'id': 'f-3', 'type': 'referral-received', 'at': '14/12/2026', 'time': '09:30', 'by': 'school'},
+          {'id': 'f-4', 'type': 'report-decided', 'covers': ['f-1'], 'outcome': 'no-harm', 'reason': 'Seen'}]
+REPORT = {'type': 'facts', 'sexual-abuse': 'yes'}
+
+
+def create(events, kind='concern'):
+    return DOOR.ask('record-open', policy='rutland', now=FIRST, kind=kind, events=events)['record']
+
+
+def add(record, **members):
+    return DOOR.ask('record-add', policy='rutland', now=LATER, input=record, **members)['record']
+
+
+def by_itself(event):
+    return {'type': event['type'], 'fields': {key: event[key] for key in event if key != 'type'}}
+
+
+class RetriesTest(unittest.TestCase):
+    def find_code(self, record, **members):
+        with self.assertRaises(safeguard.Error) as raised:
+            add(record, **members)
+        return raised.exception.code
+
+    def test_stored_events_in_any_order(self):
+        record = create(EVENTS)
+        for events in (EVENTS, *itertools.permutations(EVENTS, 2)):
+            self.assertEqual(self.find_code(record, events=events), 'duplicate-event', events)
+        for event in EVENTS:
+            self.assertEqual(self.find_code(record, **by_itself(event)), 'duplicate-event', event)
+
+    def test_the_new_part_is_added(self):
+        for count in range(1, len(EVENTS)):
+            record = create(EVENTS[:count])
+            events = add(record, events=EVENTS)['events']
+            self.assertEqual([event['id'] for event in events], [event['id'] for event in EVENTS])
+            self.assertEqual(events[:count], record['events'])
+
+    def test_events_with_no_id(self):
+        events = [{'type': 'contact-received'}, EVENTS[0], {'type': 'child-seen'}]
+        record = create(events)
+        self.assertEqual(self.find_code(record, events=events), 'duplicate-event')
+        for changed in ([REPORT, EVENTS[0]], [EVENTS[0], REPORT], [*events, REPORT]):
+            self.assertEqual([event['sexual-abuse'] for event in add(record, events=changed)['events'][3:]], ['yes'])
+
+    def test_an_id_with_other_content(self):
+        record = create(EVENTS)
+        for change in (REPORT, {'neglect': False}, {'age': ''}, {'at': '2026-12-01'}, {'by': 'school'},
+                       {'x-ours': 1}, {'type': 'child-seen'}):
+            event = EVENTS[0] | change
+            for members in (by_itself(event), {'events': [event]}, {'events': [EVENTS[0], event]}):
+                self.assertEqual(self.find_code(record, **members), 'duplicate-id', members)
+
+    def test_one_id_twice_in_a_request(self):
+        for other in (REPORT, {'type': 'referral-received'}):
+            events = [REPORT | {'id': 'g'}, other | {'id': 'g'}]
+            self.assertEqual(self.find_code(create(EVENTS), events=events), 'duplicate-id')
+
+    def test_after_a_correction_retraction_or_erasure(self):
+        for change, code in (({}, 'duplicate-event'), ({'type': 'retracted'}, 'duplicate-event'),
+                             ({'type': 'erased'}, 'duplicate-id')):
+            members = {**change, 'corrects': 'f-3', 'reason': 'Mistake', 'fields': {'id': 'g'}}
+            record = add(create(EVENTS), **members)
+            self.assertEqual(self.find_code(record, events=EVENTS), code)
+            self.assertEqual(self.find_code(record, **members | {'corrects': 'f-2'}), 'duplicate-id')
+            if change != {'type': 'retracted'}:
+                self.assertEqual(self.find_code(record, **members), 'duplicate-event')
+
+    def test_other_duplicates_are_not_retries(self):
+        opened = {'type': 'opened', 'body': 'executive', 'id': 'f-1'}
+        meeting = create([opened], 'meeting')
+        self.assertEqual(self.find_code(meeting, events=[opened]), 'duplicate-event')
+        for members in (by_itself(opened | {'id': 'g'}), {'events': [opened | {'id': ''}]}):
+            self.assertEqual(self.find_code(meeting, **members), 'duplicate-id')
+        damaged = create(EVENTS)
+        self.assertEqual(self.find_code(damaged | {'events': damaged['events'] * 2}, events=[REPORT]), 'duplicate-id')
+
+
+if __name__ == '__main__':
+    unittest.main()
