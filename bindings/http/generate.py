@@ -31,7 +31,8 @@ def list_of(name: str) -> Json:
 
 
 def row_of(names: list[str]) -> Json:
-    types = {'count': 'integer', **dict.fromkeys(('overdue', 'assumed', 'proposed', 'later_round'), 'boolean')}
+    flags = 'overdue', 'assumed', 'proposed', 'later_round', 'suggested'
+    types = {'count': 'integer', **dict.fromkeys(flags, 'boolean')}
     return object_of(**{name: {'type': [types.get(name, 'string'), 'null']} for name in names})
 
 
@@ -40,7 +41,7 @@ def add_row_types(defs: Json) -> None:
     record = 'record record_id area record_kind '
     for name, lists, members in (
             ('due-entry', 'entries undated later', record + 'checklist_id clock name kind holder holder_name limit due '
-             'started overdue left urgency later_round assumed proposed basis last'),
+             'started overdue left urgency later_round assumed proposed basis last checklist_due suggested'),
             ('alarm', 'alarms', record + 'checklist_id code message'),
             ('unreadable-record', 'unreadable', record + 'source code message remedy'),
             ('record-warning', 'warnings', record + 'message'),

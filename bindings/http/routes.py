@@ -27,7 +27,7 @@ class Route(NamedTuple):
 
 CHECKLIST_COLUMNS = 'id name section state urgency who due due_at suggested done act subject'.split()
 DUE_COLUMNS = ('list record checklist_id name kind holder_name due overdue urgency assumed proposed basis '
-               'record_id area record_kind source code count').split()
+               'record_id area record_kind source code count checklist_due suggested').split()
 # A required member can be left out if the body has this one.
 INSTEAD = {'type': 'events'}
 

@@ -96,6 +96,13 @@ limit_or_at_once (JsonObject *entry, const char *member)
 {
   gboolean open = safeguard_json_text (entry, "due") == NULL
                   && safeguard_json_object (entry, "at_once") != NULL;
+  g_autofree char *date = safeguard_json_text (entry, "due") == NULL
+                              ? safeguard_json_moment (entry, "checklist_due")
+                              : NULL;
+
+  if (date != NULL && !open)
+    return g_strconcat (safeguard_json_boolean (entry, "suggested") ? "suggested by " : "by ", date,
+                        NULL);
 
   return g_strdup (open ? "immediately" : safeguard_json_text (entry, member));
 }

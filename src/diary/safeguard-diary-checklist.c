@@ -83,6 +83,8 @@ set_item (SafeguardDiaryEntry *entry,
   entry->key = is_named_by_timescale (entry, first) ? NULL : g_strdup (first->id);
   entry->urgency = item->urgency;
   entry->basis = item->basis;
+  entry->item_due = item->due;
+  entry->is_suggested = item->suggested;
   if (item->done != entry->done.day)
     entry->done = item->done != 0 ? safeguard_moment_from_day (item->done) : SAFEGUARD_MOMENT_NONE;
 }

@@ -28,6 +28,8 @@ struct _SafeguardDiaryEntry
   char *key; /* what names the calendar event; NULL for the id of the timescale */
   SafeguardUrgency urgency;
   SafeguardBasis basis;
+  SafeguardDayNumber item_due; /* it can have this although the entry has no due date */
+  gboolean is_suggested;
   guint
       pressing_rank; /* on the checklist, from 1, if it is urgent whatever its date; otherwise 0 */
   gboolean has_no_timescale;

@@ -321,6 +321,14 @@ safeguard_diary_entry_is_proposed (const SafeguardDiaryEntry *self)
          && !safeguard_reckon_is_planned (self->clock->rule, self->due.day);
 }
 
+/* An item with no date comes last. */
+static int
+compare_item_dates (const SafeguardDiaryEntry *a, const SafeguardDiaryEntry *b)
+{
+  return a->item_due != 0 && b->item_due != 0 ? (int)a->item_due - (int)b->item_due
+                                              : (a->item_due == 0) - (b->item_due == 0);
+}
+
 int
 safeguard_diary_entry_compare (const SafeguardDiaryEntry *a, const SafeguardDiaryEntry *b)
 {
@@ -331,6 +339,8 @@ safeguard_diary_entry_compare (const SafeguardDiaryEntry *a, const SafeguardDiar
     order = (b->pressing_rank != 0) - (a->pressing_rank != 0);
   if (order == 0 && is_undated)
     order = (b->urgency == SAFEGUARD_URGENCY_NOW) - (a->urgency == SAFEGUARD_URGENCY_NOW);
+  if (order == 0 && is_undated && a->pressing_rank == 0)
+    order = compare_item_dates (a, b);
   if (order == 0 && a->record != b->record)
     order = strcmp (a->record, b->record);
   if (order == 0 && is_undated)

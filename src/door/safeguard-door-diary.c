@@ -158,6 +158,8 @@ write_entry (const Gathered *gathered,
   safeguard_json_begin_object (builder);
   write_names (g_hash_table_lookup (gathered->records, entry->record), builder);
   write_details (gathered->request, entry, at, builder);
+  safeguard_json_add_day (builder, "checklist_due", entry->item_due);
+  safeguard_json_add_boolean (builder, "suggested", entry->is_suggested);
   safeguard_json_end_object (builder);
 }
 
@@ -747,7 +749,7 @@ summarise_entries (SafeguardSummaryParts *parts,
       g_autofree char *items = safeguard_headline_count (g_list_model_get_n_items (undated),
                                                          "open item has", "open items have");
 
-      g_string_append_printf (text, " %s no date.", items);
+      g_string_append_printf (text, " %s no due date.", items);
     }
   parts->headline = g_string_free (text, FALSE);
 }

@@ -41,6 +41,8 @@ class WorklistTest(unittest.TestCase):
         cls.records = [DAMAGED[0], *(case['record'] for case in cases), *DAMAGED[1:]]
         cls.tasks = {(*(case['record'][key] for key in ('kind', 'area', 'id')), task): is_overdue
                      for case in cases for task, is_overdue in case['tasks'].items()}
+        cls.dates = {(*(case['record'][key] for key in ('kind', 'area', 'id')), task): date
+                     for case in cases for task, date in case['dates'].items()}
         cls.folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         for number, record in enumerate(cls.records):
             (cls.folder / f'{number:02}.json').write_text(json.dumps(record))
@@ -76,6 +78,26 @@ class WorklistTest(unittest.TestCase):
                     # Some dates are only for information.
                     self.assertLessEqual(missing.count(False), counts.get(False, 0))
                     self.assertEqual(select(rows, 'unreadable', 'record_id'), ['bad-1', 'bad-2', 'bad-3'])
+
+    def test_every_task_has_its_date(self):
+        self.assertEqual({is_suggested for _, is_suggested in self.dates.values()}, {False, True})
+        for form, rows in self.list_forms({}):
+            listed = {(row['record_kind'], row['area'], row['record_id'], row['checklist_id']):
+                      (row['checklist_due'], row['suggested'] in (True, 'true'))
+                      for row in rows if row.get('checklist_due')}
+            self.assertEqual({task: listed.get(task) for task in self.dates}, self.dates, form)
+
+    def test_a_suggested_visit_is_listed_and_printed(self):
+        record = make_record({'type': 'facts', 'at': '2026-06-01', 'record-keeper': 'social-worker'},
+                             {'type': 'imported', 'at': '2026-06-01', 'stage': 'child-protection-plan'},
+                             {'type': 'child-seen', 'at': '2026-06-10'})
+        rows = self.post('due/rows', [record], **{'from': '2026-12-22'}).json['rows']
+        self.assertIn(('2026-06-24', True, False),
+                      [(row['checklist_due'], row['suggested'], row['overdue']) for row in rows])
+        for options in ([], ['--explain']):
+            text = subprocess.check_output([os.environ['SAFEGUARD'], 'diary', '--at', NOW, *options, '-'],
+                                           input=json.dumps(record), text=True)
+            self.assertIn('24 Jun', text)
 
     def test_the_command_counts_what_it_does_not_show(self):
         (self.folder / 'link.json').symlink_to('missing')

@@ -138,6 +138,7 @@ test('the list has every open task of every kind, and names a damaged file', {sk
   assert.deepEqual((await page.innerText('#errors')).match(/\w+\.json/g), ['damaged.json']);
   assert.equal(rows.length, cases.reduce((total, one) => total + one.n_waiting, tasks.length));
   assert.equal(rows.filter(row => /Overdue$/.test(row)).length, tasks.filter(Boolean).length);
+  assert.ok(rows.filter(row => /^\w+,? \d+ \w+/.test(row)).length >= cases.flatMap(one => Object.keys(one.dates)).length);
 });
 
 test('the check for danger can be answered beside the due dates', async () => {

@@ -22,6 +22,8 @@ def make_cases(now, count):
             result = safeguard.Area.open(record['area'], now=now).load(record).evaluate()
             cases.append({'record': record, 'tasks': {item.id: item.state == 'overdue'
                                                       for item in result.checklist if item.state in OPEN},
+                          'dates': {item.id: (str(item.due)[:10], item.suggested)
+                                    for item in result.checklist if item.state in OPEN and item.due},
                           'n_waiting': sum(item.state not in OPEN for item in result.checklist
                                            for clock in result.due if clock.checklist_id == item.id)})
     return cases

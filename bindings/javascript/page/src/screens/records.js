@@ -168,7 +168,7 @@ export function records(tools) {
 
   /** @param {{row: Row, task: Task}} entry */
   const taskItem = ({row, task}) => element('li', {}, element('div', {},
-    task.due && !task.suggested ? element('strong', {}, `${dayInWords(task.due, 'short')}: `) : null, task.to_do_label,
+    task.due ? element('strong', {}, `${dayInWords(task.due, 'short')}${task.suggested ? ' (suggested)' : ''}: `) : null, task.to_do_label,
     element('span', {class: 'sg-small'}, link(row, task.name), task.who ? `. Who: ${task.who}` : '')),
   element('div', {}, task.state === 'overdue' ? overdueTag() : ''));
 
