@@ -8,5 +8,6 @@ safeguard_sources += files(
   'safeguard-diary-revisions.c',
   'safeguard-diary.c',
   'safeguard-due-wheel.c',
+  'safeguard-earlier-calendar.c',
   'safeguard-move.c',
 )

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-clock-holiday-end-private.h"
+#include "safeguard-earlier-calendar-private.h"
 #include "safeguard-icalendar-private.h"
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-limit-screen-private.h"
@@ -258,54 +259,37 @@ add_cancelled (
     }
 }
 
-/* Returns 0 if @line is not a DTSTART as we write it. */
-static SafeguardDayNumber
-read_start (const char *line)
+/* Removes the @entries that are not among the @events of the last file. */
+static void
+remove_unpublished (GPtrArray *entries, const GPtrArray *events)
 {
-  g_autofree char *text = g_str_has_prefix (line, "DTSTART;VALUE=DATE:")
-                              ? g_strconcat (line, "T120000Z", NULL)
-                          : g_str_has_prefix (line, "DTSTART:") ? g_strdup (line)
-                                                                : NULL;
-  g_autoptr (GDateTime) time
-      = text != NULL ? g_date_time_new_from_iso8601 (strchr (text, ':') + 1, NULL) : NULL;
+  g_autoptr (GHashTable) uids = g_hash_table_new (g_str_hash, g_str_equal);
+  guint n_kept = 0;
 
-  return time != NULL && g_date_time_get_year (time) >= 1900 && g_date_time_get_year (time) < 3000
-             ? safeguard_moment_from_date_time (time).day
-             : 0;
+  for (guint i = 0; i < events->len; i++)
+    g_hash_table_add (uids, ((SafeguardEarlierEvent *)events->pdata[i])->uid);
+  for (guint i = 0; i < entries->len; i++)
+    {
+      SafeguardDiaryEntry *entry = entries->pdata[i];
+      g_autofree char *uid = make_uid (entry);
+
+      if (!g_hash_table_contains (uids, uid))
+        continue;
+      entries->pdata[i] = entries->pdata[n_kept];
+      entries->pdata[n_kept++] = entry;
+    }
+  g_ptr_array_set_size (entries, (int)n_kept);
 }
 
-/* Cancels the events of an earlier @file that are not in @uids. Their words may have been erased,
- * so only the UID and the date are copied. We never fold those lines. */
+/* Its words may have been erased, so only the UID and the date are copied. */
 static void
-cancel_missing (GString *calendar,
-                const char *file,
-                SafeguardDayNumber first,
-                SafeguardDayNumber last,
-                GHashTable *uids,
-                gint64 stamp)
+cancel_missing (GString *calendar, const SafeguardEarlierEvent *event, gint64 stamp)
 {
-  g_autofree char *uid = NULL;
-
-  for (const char *c = file; *c != '\0'; c += strspn (c, "\r\n"))
-    {
-      g_autofree char *line = g_strndup (c, strcspn (c, "\r\n"));
-      SafeguardDayNumber day = uid != NULL ? read_start (line) : 0;
-
-      c += strlen (line);
-      if (g_str_has_prefix (line, "UID:"))
-        {
-          g_free (uid);
-          uid = g_uuid_string_is_valid (line + 4) ? g_strdup (line + 4) : NULL;
-        }
-      if (day == 0 || day < first || (last != 0 && day > last)
-          || !g_hash_table_add (uids, g_strdup (uid)))
-        continue;
-      safeguard_icalendar_begin_event (calendar, uid, stamp);
-      safeguard_icalendar_add_day (calendar, day);
-      safeguard_icalendar_add_words (calendar, "Removed from the diary",
-                                     "This date is no longer in the diary.\n", TRUE);
-      safeguard_icalendar_end_event (calendar);
-    }
+  safeguard_icalendar_begin_event (calendar, event->uid, stamp);
+  safeguard_icalendar_add_day (calendar, event->day);
+  safeguard_icalendar_add_words (calendar, "Removed from the diary",
+                                 "This date is no longer in the diary.\n", TRUE);
+  safeguard_icalendar_end_event (calendar);
 }
 
 static char *
@@ -318,6 +302,7 @@ write_calendar (SafeguardDiary *self,
   g_autoptr (GPtrArray) earlier = NULL;
   g_autoptr (GPtrArray) entries = safeguard_diary_find (self, first, last, &earlier);
   g_autoptr (GHashTable) uids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GPtrArray) published = safeguard_earlier_calendar_read (file != NULL ? file : "");
   GString *text = safeguard_icalendar_begin ();
 
   for (guint i = 0; i < entries->len; i++)
@@ -328,9 +313,22 @@ write_calendar (SafeguardDiary *self,
       if (uid != NULL && g_hash_table_add (uids, uid))
         add_open_event (text, entry, uid, stamp);
     }
-  add_cancelled (text, earlier, entries, uids, stamp);
   if (file != NULL)
-    cancel_missing (text, file, first, last, uids, stamp);
+    remove_unpublished (earlier, published);
+  add_cancelled (text, earlier, entries, uids, stamp);
+  for (guint i = 0; i < published->len; i++)
+    {
+      const SafeguardEarlierEvent *event = published->pdata[i];
+
+      if (event->day < first || (last != 0 && event->day > last)
+          || !g_hash_table_add (uids, g_strdup (event->uid)))
+        continue;
+      /* The event may still be due, because a UID does not show which record it is from. */
+      if (self->is_incomplete)
+        g_string_append (text, event->lines->str);
+      else
+        cancel_missing (text, event, stamp);
+    }
 
   return safeguard_icalendar_end (text, g_hash_table_size (uids) == 0);
 }
@@ -383,9 +381,9 @@ safeguard_diary_to_icalendar (
  * @stamp: the time when the file is made
  * @error: return location for an error
  *
- * Writes the same file as [method@Diary.to_icalendar], and also cancels any other event that
- * @earlier has in the period. Use it after you erase an event, or delete or transfer a record.
- * Those cancelled events keep only their UID and date.
+ * Writes the same open events as [method@Diary.to_icalendar]. It cancels every other event that
+ * @earlier has in the period, and none that @earlier lacks. Use it after you erase an event, or
+ * delete or transfer a record. Those cancelled events keep only their UID and date.
  *
  * Returns: (transfer full): the text, or %NULL on error. The error is
  *   %SAFEGUARD_ERROR_OUT_OF_RANGE if @to is before @from, or %SAFEGUARD_ERROR_WRONG_VALUE if

@@ -996,12 +996,11 @@ safeguard_door_diary (SafeguardRequest *request, SafeguardJson *builder, GError 
   Window window = {NULL, NULL, FALSE};
   gboolean good = read_window (request, &window, error);
   g_auto (Gathered) gathered = gathered_new (request);
-  /* Updating a calendar without one of its records would cancel that record's dates. */
-  GPtrArray *unreadable
-      = safeguard_node_get (request->root, "earlier") == NULL ? gathered.unreadable : NULL;
   g_autoptr (GPtrArray) records
-      = good ? safeguard_request_judge_each (request, gather, &gathered, unreadable, error) : NULL;
+      = good ? safeguard_request_judge_each (request, gather, &gathered, gathered.unreadable, error)
+             : NULL;
 
+  gathered.diary->is_incomplete = gathered.unreadable->len > 0;
   add_unreadable_alarms (&gathered);
   g_hash_table_remove_all (gathered.clocks);
   if (records != NULL)

@@ -33,6 +33,16 @@ def select(rows, name, member):
     return [row[member] for row in rows if row['list'] == name]
 
 
+def read_events(answer):
+    events = re.findall('BEGIN:VEVENT.*?END:VEVENT', answer['icalendar'], re.S)
+    assert events
+    return {re.search(r'UID:(\S+)', event)[1]: event for event in events}
+
+
+def list_cancelled(answer):
+    return {uid for uid, event in read_events(answer).items() if 'STATUS:CANCELLED' in event}
+
+
 class WorklistTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -136,10 +146,21 @@ class WorklistTest(unittest.TestCase):
         answer = self.post('due', [record], **{'from': '2026-12-22'}).json
         self.assertEqual((answer['summary']['urgency'], answer['not_listed'][0]['count']), ('today', 1))
 
-    def test_a_calendar_is_not_updated_without_one_of_its_records(self):
-        earlier = self.post('due', [make_record(REFERRAL, id='bad-1')], icalendar=True).json['icalendar']
-        problem = self.post('due', [make_record(), DAMAGED[0]], icalendar=True, earlier=earlier).json
-        self.assertEqual((problem['status'], problem['field']), (422, 'records[1].events[0].at'))
+    def test_a_calendar_keeps_the_dates_of_a_damaged_record(self):
+        first = self.post('due', [make_record(REFERRAL, id='bad-1')], icalendar=True).json
+        good = make_record(REFERRAL)
+        second = self.post('due', [good, DAMAGED[0]], icalendar=True, earlier=first['icalendar']).json
+        self.assertEqual([row['record_id'] for row in second['unreadable']], ['bad-1'])
+        self.assertLess(read_events(first).items(), read_events(second).items())
+        third = self.post('due', [good], icalendar=True, earlier=second['icalendar']).json
+        self.assertEqual(list_cancelled(third), set(read_events(first)))
+
+    def test_a_calendar_cancels_only_what_it_had(self):
+        first = self.post('due', [make_record(REFERRAL)], icalendar=True).json
+        records = [make_record(REFERRAL, {'type': 'referral-decided', 'at': '2026-12-02'}), *self.records[1:-2]]
+        second = self.post('due', records, icalendar=True, earlier=first['icalendar']).json
+        self.assertEqual(len(list_cancelled(second)), 1)
+        self.assertLess(list_cancelled(second), set(read_events(first)))
 
 
 if __name__ == '__main__':
