@@ -17,6 +17,7 @@
 #include "safeguard-event-types-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-plan-private.h"
+#include "safeguard-record-overlays-private.h"
 #include "safeguard-retries-private.h"
 #include "safeguard-area-transfer-private.h"
 
@@ -296,6 +297,7 @@ make_change (SafeguardAreaRecord *self, SafeguardEventChange *change, GError **e
       return NULL;
     }
   safeguard_record_store (SAFEGUARD_RECORD (self), event);
+  safeguard_record_overlays_add (self, policy);
 
   return event;
 }

@@ -9,6 +9,7 @@
 #include "safeguard-placeholder-dates-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-plan-private.h"
+#include "safeguard-record-overlays-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-typed-entries-private.h"
 #include "safeguard-unused-events-private.h"
@@ -94,6 +95,7 @@ evaluate_snapshot (const SafeguardEvaluation *evaluation,
   if (!self->kind->evaluate (&result->context, result, error))
     return NULL;
   safeguard_typed_entries_read_acts (result);
+  safeguard_record_overlays_warn (evaluation->record, result);
 
   return g_steal_pointer (&result);
 }

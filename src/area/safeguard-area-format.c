@@ -10,14 +10,28 @@
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-random-id-private.h"
+#include "safeguard-record-overlays-private.h"
 #include "safeguard-record-text-private.h"
 #include "safeguard-area-partnership-private.h"
 
 /* The newest format that this version reads. It writes the lowest that can express the record. */
-#define RECORD_FORMAT 2
+#define RECORD_FORMAT 3
+#define FORMAT_WITH_OVERLAYS 3
+#define N_REQUIRED_KEYS 5
 
 static const char *const head_keys[]
-    = {SAFEGUARD_RECORD_FORMAT_KEY, "kind", "id", "area", "events", NULL};
+    = {SAFEGUARD_RECORD_FORMAT_KEY,   "kind", "id", "area", "events",
+       SAFEGUARD_RECORD_OVERLAYS_KEY, NULL};
+
+static SafeguardAreaRecord *
+create (SafeguardArea *area, const char *kind, const char *id, GError **error)
+{
+  const SafeguardKind *found = safeguard_kind_find (kind, error);
+
+  return found != NULL && safeguard_area_check_id (id, error)
+             ? safeguard_area_record_new (area, found, id)
+             : NULL;
+}
 
 /**
  * safeguard_area_create:
@@ -44,13 +58,13 @@ safeguard_area_create (SafeguardArea *self, const char *kind, const char *id, GE
   g_return_val_if_fail (kind != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  const SafeguardKind *found = safeguard_kind_find (kind, error);
   g_autofree char *random = id == NULL ? safeguard_make_random_id () : NULL;
+  SafeguardAreaRecord *record = create (self, kind, id != NULL ? id : random, error);
 
-  if (found == NULL || (id != NULL && !safeguard_area_check_id (id, error)))
-    return NULL;
+  if (record != NULL)
+    safeguard_record_overlays_add (record, NULL);
 
-  return safeguard_area_record_new (self, found, id != NULL ? id : random);
+  return record;
 }
 
 /* --- reading */
@@ -121,12 +135,11 @@ safeguard_area_load_node (SafeguardArea *area, const SafeguardNode *root, GError
     return NULL;
 
   g_autoptr (SafeguardArea) owner = open_owner (area, name, error);
-  g_autoptr (SafeguardAreaRecord) self
-      = owner != NULL ? safeguard_area_create (owner, kind, id, error) : NULL;
+  g_autoptr (SafeguardAreaRecord) self = owner != NULL ? create (owner, kind, id, error) : NULL;
 
-  if (self == NULL)
+  if (self == NULL || !safeguard_record_overlays_read (self, root, error))
     return NULL;
-  if (root->n_children >= G_N_ELEMENTS (head_keys))
+  if (root->n_children > N_REQUIRED_KEYS + (self->overlays != NULL ? 1u : 0u))
     self->extras = safeguard_document_copy_except ("record", root, head_keys);
   SAFEGUARD_NODE_FOREACH (event, safeguard_node_get (root, "events"))
     if (!safeguard_area_record_store_node (self, event, FALSE, error))
@@ -257,10 +270,15 @@ write_head (SafeguardAreaRecord *self, SafeguardJson *json)
 {
   safeguard_json_begin_object (json);
   safeguard_json_add_integer (json, SAFEGUARD_RECORD_FORMAT_KEY,
-                              choose_format (SAFEGUARD_RECORD (self)->events));
+                              self->overlays != NULL
+                                  ? FORMAT_WITH_OVERLAYS
+                                  : choose_format (SAFEGUARD_RECORD (self)->events));
   safeguard_json_add_text (json, "kind", self->kind->name);
   safeguard_json_add_text (json, "id", self->id);
   safeguard_json_add_text (json, "area", safeguard_area_get_id (self->area));
+  if (self->overlays != NULL)
+    safeguard_json_add_texts (json, SAFEGUARD_RECORD_OVERLAYS_KEY,
+                              (const char *const *)self->overlays);
   if (self->extras != NULL)
     SAFEGUARD_NODE_FOREACH (extra, safeguard_document_get_root (self->extras))
       {

@@ -12,6 +12,7 @@ struct _SafeguardAreaRecord
   const SafeguardKind *kind;
   char *id;
   SafeguardDocument *extras; /* the application's own "x-" members of the record; or NULL */
+  char **overlays;           /* the ids of those that it has been kept under; or NULL */
   SafeguardHistory *history; /* see safeguard_area_record_peek_history() */
   guint n_applied;           /* how many stored events @history has seen */
   gpointer state;            /* the kind's own */

@@ -73,6 +73,7 @@ copy_as_known (SafeguardRecord *record, GDateTime *known)
   SafeguardAreaRecord *copy = safeguard_area_record_new (area, self->kind, self->id);
 
   copy->extras = self->extras != NULL ? safeguard_document_ref (self->extras) : NULL;
+  copy->overlays = g_strdupv (self->overlays);
 
   return SAFEGUARD_RECORD (copy);
 }
@@ -86,6 +87,7 @@ safeguard_area_record_finalize (GObject *object)
     self->kind->free_state (self->state);
   g_clear_pointer (&self->history, safeguard_history_free);
   g_clear_pointer (&self->extras, safeguard_document_unref);
+  g_strfreev (self->overlays);
   g_clear_object (&self->area);
   g_free (self->id);
 

@@ -10,6 +10,7 @@
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-record-overlays-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-variant-fields-private.h"
 
@@ -280,6 +281,10 @@ safeguard_area_transfer_node (SafeguardArea *self,
   SafeguardAreaRecord *moved = safeguard_area_record_new (self, record->kind, record->id);
 
   moved->extras = record->extras != NULL ? safeguard_document_ref (record->extras) : NULL;
+  /* The event lists the previous council's overlays, but only those that are loaded. */
+  if (safeguard_record_overlays_find_missing (record) != NULL)
+    moved->overlays = g_strdupv (record->overlays);
+  safeguard_record_overlays_add (moved, NULL);
   for (guint i = 0; i < SAFEGUARD_RECORD (record)->events->len; i++)
     safeguard_record_store (SAFEGUARD_RECORD (moved), SAFEGUARD_RECORD (record)->events->pdata[i]);
   safeguard_record_store (SAFEGUARD_RECORD (moved), event);

@@ -42,6 +42,7 @@ typedef struct
   GHashTable *switched_off;
   GHashTable *records; /* from an id to its SafeguardKeptRecord; borrowed */
   GPtrArray *unreadable;
+  guint n_without_overlays;
 } Gathered;
 
 static GDate *
@@ -643,6 +644,7 @@ gather (SafeguardKeptRecord *record, gpointer data, GError **error)
     for (guint i = first; i < entries->len; i++)
       shrink_entry (self, entries->pdata[i]);
   take_policy (self, record);
+  self->n_without_overlays += record->lacks_overlay ? 1 : 0;
   g_hash_table_insert (self->records, (gpointer)record->id, record);
   /* This index is for replacing a record, and each is put only once. */
   g_hash_table_remove (self->diary->records, record->id);
@@ -756,8 +758,9 @@ summarise_entries (SafeguardSummaryParts *parts,
 
 /* What the list leaves out goes first, so that "No actions are due" is never read alone. */
 static void
-summarise_omissions (SafeguardSummaryParts *parts, Count outside, guint n_unreadable)
+summarise_omissions (SafeguardSummaryParts *parts, Count outside, const Gathered *gathered)
 {
+  guint n_unreadable = gathered->unreadable->len;
   g_autofree char *listed = g_steal_pointer (&parts->headline);
   GString *text = g_string_new (NULL);
 
@@ -766,6 +769,14 @@ summarise_omissions (SafeguardSummaryParts *parts, Count outside, guint n_unread
       g_autofree char *records = safeguard_headline_count (n_unreadable, "record", "records");
 
       g_string_append_printf (text, "%s could not be read, so more may be due. ", records);
+    }
+  if (gathered->n_without_overlays > 0)
+    {
+      g_autofree char *records
+          = safeguard_headline_count (gathered->n_without_overlays, "record needs", "records need");
+
+      g_string_append_printf (text, "%s local rules that are not loaded, so more may be due. ",
+                              records);
     }
   if (outside.overdue > 0)
     {
@@ -974,7 +985,7 @@ write_diary (SafeguardRequest *request,
   SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
 
   summarise_entries (&parts, entries, undated, window, at);
-  summarise_omissions (&parts, outside, gathered->unreadable->len);
+  summarise_omissions (&parts, outside, gathered);
   if (window->summary != NULL)
     safeguard_answer_summary_set_source (&parts, window->summary);
   if (alarms->len > 0)
@@ -1000,7 +1011,7 @@ safeguard_door_diary (SafeguardRequest *request, SafeguardJson *builder, GError 
       = good ? safeguard_request_judge_each (request, gather, &gathered, gathered.unreadable, error)
              : NULL;
 
-  gathered.diary->is_incomplete = gathered.unreadable->len > 0;
+  gathered.diary->is_incomplete = gathered.unreadable->len + gathered.n_without_overlays > 0;
   add_unreadable_alarms (&gathered);
   g_hash_table_remove_all (gathered.clocks);
   if (records != NULL)

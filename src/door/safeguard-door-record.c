@@ -24,6 +24,7 @@
 #include "safeguard-newest-private.h"
 #include "safeguard-outlook-private.h"
 #include "safeguard-random-id-private.h"
+#include "safeguard-record-overlays-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-result-table-private.h"
 #include "safeguard-retries-private.h"
@@ -482,8 +483,10 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
   const SafeguardNode *events = get_events (request);
   SafeguardEventChange change;
   SafeguardEvent *event;
+  gboolean is_open = read_change (request, &change, error) && open_required (&self, NULL, error);
+  guint n_overlays = is_open ? safeguard_record_overlays_count (self.held->record) : 0;
 
-  if (!read_change (request, &change, error) || !open_required (&self, NULL, error)
+  if (!is_open
       || (event = events != NULL ? add_events (&self, events, error)
                                  : safeguard_area_record_change (self.held->record, &change, error))
              == NULL)
@@ -503,7 +506,8 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
   safeguard_door_begin_answer (builder);
   safeguard_json_add_text (builder, "event_id", safeguard_event_get_id (event));
   write_record (&self, builder);
-  if ((request->n_beside > 0 || events != NULL || changes_stored_text (self.held->record, event))
+  if ((request->n_beside > 0 || events != NULL || changes_stored_text (self.held->record, event)
+       || safeguard_record_overlays_count (self.held->record) > n_overlays)
       && (self.is_compact || safeguard_node_get (request->root, "kept") != NULL))
     {
       g_autofree char *text = safeguard_area_record_to_json (self.held->record);

@@ -15,6 +15,7 @@ typedef struct
   char *stored_id;         /* only if @id had to differ from it */
   const char *area, *kind; /* interned */
   GPtrArray *warnings;     /* of char *; or NULL */
+  gboolean lacks_overlay;
 } SafeguardKeptRecord;
 
 /* Takes what the answer needs from @record, and may then drop its ruling to save memory. */

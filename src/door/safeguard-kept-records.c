@@ -9,6 +9,7 @@
 #include "safeguard-meeting-series-private.h"
 #include "safeguard-request-inputs-private.h"
 #include "safeguard-result-private.h"
+#include "safeguard-record-overlays-private.h"
 #include "safeguard-stored-input-private.h"
 #include "safeguard-unreadable-private.h"
 
@@ -340,6 +341,7 @@ add_stored (Batch *self,
   record->area = g_intern_string (safeguard_area_get_id (loaded->area));
   record->kind = result->kind->name;
   record->warnings = result->warnings != NULL ? g_ptr_array_ref (result->warnings) : NULL;
+  record->lacks_overlay = safeguard_record_overlays_find_missing (loaded) != NULL;
   g_ptr_array_add (self->records, record);
   if (!name_stored (self, record, result, error))
     return safeguard_stored_input_place (input, error);

@@ -15,7 +15,7 @@ test('area-changes',
   executable('test-area-changes', 'test-changes.c', dependencies: safeguard_dep),
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 
-foreach name : ['retries']
+foreach name : ['overlays', 'retries']
   test('area-' + name, python, args: files('test_' + name + '.py'), depends: libsafeguard, env: language_env,
     suite: ['languages', 'area'], timeout: 120)
 endforeach

@@ -88,6 +88,12 @@ class SqliteTest(unittest.TestCase):
         self.refused('contains-nul', 'SELECT safeguard_working_days(?, 1)', '2019-12-20\0')
         self.refused('not-utf8', "SELECT safeguard(CAST(x'ff' AS TEXT))")
 
+    def test_a_record_without_its_overlay(self):
+        record = {'safeguard-record': 3, 'kind': 'concern', 'id': 'c-1', 'area': 'kent', 'overlays': ['ours'],
+                  'events': []}
+        request = json.dumps({'safeguard-request': 1, 'verb': 'diary', 'at': '2026-12-01', 'inputs': [record]})
+        self.assertEqual(self.value("SELECT json_extract(safeguard(?), '$.warnings[0].record_id')", request), 'c-1')
+
     def test_an_index(self):
         """Only what gives the same answer for ever may stand in one."""
         self.database.executescript("""

@@ -6,6 +6,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-office-stored-readers-private.h"
+#include "safeguard-record-overlays-private.h"
 #include "safeguard-record-private.h"
 
 typedef struct
@@ -196,6 +197,9 @@ read_file (Reader *self,
       = safeguard_office_load_stored (file->bytes, packs, areas, &error);
   const char *kind = record != NULL ? safeguard_area_record_get_kind (record) : "";
 
+  if (record != NULL && safeguard_record_overlays_find_missing (record) != NULL)
+    safeguard_office_warn (office, (SafeguardCellPlace){file->name},
+                           "the record was kept under local rules that are not loaded");
   if (record != NULL && !g_str_equal (kind, "incident") && !g_str_equal (kind, "dispute"))
     {
       g_ptr_array_add (office->records->stored, g_object_ref (record));

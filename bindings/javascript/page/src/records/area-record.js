@@ -9,7 +9,7 @@ import {describeError} from '../files.js';
 
 const END = ']}';
 // The library always writes these members first.
-const HEADER = /^(\{"safeguard-record":\d+,)("kind":"\w+","id":"(?:[^"\\]|\\.)*","area":"[^"]*")/;
+const HEADER = /^(\{"safeguard-record":\d+,)("kind":"\w+","id":"(?:[^"\\]|\\.)*","area":"[^"]*")((?:,"overlays":\[[^\]]*\])?)/;
 
 /** A request that the library rejected. The rejected fields can still report danger. */
 export class Rejected extends Error {
@@ -114,7 +114,9 @@ export class AreaRecord {
    */
   async movedTo(area, id = this.id) {
     const empty = await AreaRecord.create(this.#library, area, this.kind, id);
-    return AreaRecord.load(this.#library, area, this.text.replace(HEADER, (_, format) => format + HEADER.exec(empty.text)?.[2]));
+    // The overlays of the wrong area do not go with the record.
+    return AreaRecord.load(this.#library, area, this.text.replace(HEADER,
+      (...parts) => parts[1] + HEADER.exec(empty.text)?.[2] + (empty.area === this.area ? parts[3] : '')));
   }
 
   /**

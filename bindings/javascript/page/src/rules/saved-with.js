@@ -14,9 +14,12 @@ const hasOwnRules = record => rulesInUse()?.area === record.area;
 const isMarked = record => MARK in JSON.parse(record.text);
 
 /** @param {AreaRecord} record */
+const needsOverlays = record => !rulesInUse() && JSON.parse(record.text).overlays?.length > 0;
+
+/** @param {AreaRecord} record */
 export const textToSave = record => hasOwnRules(record) && !isMarked(record) ? record.textWith(MARK, true) : record.text;
 
 /** @param {AreaRecord} record */
-export const missingRulesNote = record => hasOwnRules(record) || !isMarked(record) ? null
+export const missingRulesNote = record => hasOwnRules(record) || !(isMarked(record) || needsOverlays(record)) ? null
   : paragraph(`${record.id} was saved using a partnership’s own rules, which this page is not using. Its dates and other answers may `
     + 'be different here. Open it in the partnership’s copy of this page.', 'sg-note');

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-node-private.h"
+
+#define SAFEGUARD_RECORD_OVERLAYS_KEY "overlays"
+
+/* Adds the user's own overlays in @policy to those that the record names. If @policy is NULL, it
+ * uses today's. The lock must be held. */
+void safeguard_record_overlays_add (SafeguardAreaRecord *record, SafeguardPolicy *policy);
+/* Reads them from @root, for a record that is being loaded. */
+gboolean safeguard_record_overlays_read (SafeguardAreaRecord *record,
+                                         const SafeguardNode *root,
+                                         GError **error);
+guint safeguard_record_overlays_count (SafeguardAreaRecord *record);
+/* The id of the first that is not loaded, or NULL. It lasts as long as the record. */
+const char *safeguard_record_overlays_find_missing (SafeguardAreaRecord *record);
+/* Gives @result a warning if one is not loaded. */
+void safeguard_record_overlays_warn (SafeguardAreaRecord *record, SafeguardResult *result);
