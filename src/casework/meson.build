@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-casework-additions.c',
   'safeguard-casework-clocks.c',
   'safeguard-casework-conditions.c',
   'safeguard-casework-drift.c',

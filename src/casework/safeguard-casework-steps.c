@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Compiles a step of the casework rules, together with its timescale. */
 #include "safeguard-casework-rules-private.h"
+#include "safeguard-casework-additions-private.h"
 #include "safeguard-concern-steps-private.h"
 #include "safeguard-pack-private.h"
 #include "safeguard-step-wording-private.h"
@@ -131,7 +132,7 @@ use_timescale (SafeguardCaseworkRules *rules, SafeguardCaseworkStep *step)
   add_events (rules, &step->done_by, own->met_by);
   add_events (rules, &step->done_by, national->met_by);
   add_events (rules, &step->ended_by, national->falls_away);
-  if (safeguard_casework_rule_get (step, "starts") == NULL)
+  if (safeguard_casework_rule_get_base (step, "starts") == NULL)
     {
       add_events (rules, &step->starts, national->start.events);
       if (own->start.due_of != NULL)
@@ -248,7 +249,7 @@ safeguard_casework_step_compile (SafeguardCaseworkRules *rules,
       = safeguard_casework_rule_get (step, "tick") != NULL
             ? safeguard_casework_rule_is_set (step, "tick")
             : step->act == NULL && (step->timescale == NULL || step->timescale->met_by[0] == NULL);
-  if (safeguard_casework_rule_get (step, "done-by") == NULL)
+  if (safeguard_casework_rule_get_base (step, "done-by") == NULL)
     for (const SafeguardWhenValue *act = step->act; act != NULL; act = act->next)
       safeguard_when_add_word (rules, &step->done_by, NULL, act->text);
   read_advice (rules, step, log);

@@ -2,6 +2,8 @@
 /* Compares the changes that two policies make to the default casework rules. */
 #include "safeguard-policy-diff-private.h"
 
+#include "safeguard-casework-additions-private.h"
+
 static void
 write_value (GString *text, const SafeguardNode *node)
 {
@@ -21,28 +23,32 @@ write_value (GString *text, const SafeguardNode *node)
   g_string_append_c (text, node->kind == SAFEGUARD_NODE_LIST ? ']' : '}');
 }
 
-/* (transfer full) */
-static char *
-describe (const SafeguardNode *node)
+static void
+free_pair (gpointer data)
 {
-  GString *text = g_string_new (node == NULL ? "the default" : NULL);
+  char **pair = data;
 
-  if (node != NULL)
-    write_value (text, node);
-  return g_string_free (text, FALSE);
+  g_free (pair[0]);
+  g_free (pair[1]);
+  g_free (pair);
 }
 
-/* Takes @path. A higher layer's value replaces a lower one's. */
+/* Takes @path. A higher layer's value replaces a lower one's, or adds to it. */
 static void
 set_value (GTree *values, char *path, guint side, const SafeguardNode *node)
 {
-  const SafeguardNode **pair = g_tree_lookup (values, path);
+  char **pair = g_tree_lookup (values, path);
+  GString *text = g_string_new (NULL);
 
   if (pair == NULL)
-    g_tree_insert (values, path, pair = g_new0 (const SafeguardNode *, 2));
+    g_tree_insert (values, path, pair = g_new0 (char *, 2));
   else
     g_free (path);
-  pair[side] = node;
+  if (pair[side] != NULL && safeguard_casework_is_addition (node))
+    g_string_printf (text, "%s, then ", pair[side]);
+  write_value (text, node);
+  g_free (pair[side]);
+  pair[side] = g_string_free (text, FALSE);
 }
 
 static void
@@ -52,7 +58,7 @@ add_rule (GTree *values, guint side, const SafeguardNode *rule)
                                         "headline", "why", "who",  "by", "cite", NULL};
   const char *part = rule->parent->key;
 
-  if (rule->kind != SAFEGUARD_NODE_MAP)
+  if (rule->kind != SAFEGUARD_NODE_MAP || safeguard_casework_is_addition (rule))
     set_value (values, g_strjoin (".", "casework", part, rule->key, NULL), side, rule);
   else
     SAFEGUARD_NODE_FOREACH (value, rule)
@@ -70,8 +76,9 @@ compare_paths (gconstpointer first, gconstpointer second, gpointer unused)
 static gboolean
 add_difference (gpointer path, gpointer value, gpointer out)
 {
-  const SafeguardNode **pair = value;
-  g_autofree char *first = describe (pair[0]), *second = describe (pair[1]);
+  char **pair = value;
+  const char *first = pair[0] != NULL ? pair[0] : "the default";
+  const char *second = pair[1] != NULL ? pair[1] : "the default";
 
   safeguard_differences_add_term (
       out, &(SafeguardComparedRule){"thresholds", path, SAFEGUARD_ASPECT_PROCEDURE, path}, "rule",
@@ -82,7 +89,7 @@ add_difference (gpointer path, gpointer value, gpointer out)
 void
 safeguard_policy_casework_diff (SafeguardLayers *const sides[2], SafeguardDifferences *out)
 {
-  g_autoptr (GTree) values = g_tree_new_full (compare_paths, NULL, g_free, g_free);
+  g_autoptr (GTree) values = g_tree_new_full (compare_paths, NULL, g_free, free_pair);
 
   for (guint side = 0; side < 2; side++)
     for (guint i = 0; i < safeguard_layers_get_n_packs (sides[side]); i++)

@@ -37,3 +37,6 @@ foreach name : ['audit', 'budget', 'concern', 'episodes', 'escalation', 'local-r
       include_directories: test_inc, dependencies: [safeguard_dep, json_dep]),
     env: kinds_env, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 endforeach
+
+test('kinds-casework-overlays', python, args: files('test_casework_overlays.py'), depends: libsafeguard,
+  env: language_env, suite: 'languages', timeout: 300)

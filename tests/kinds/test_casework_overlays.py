@@ -1,0 +1,89 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""An overlay can add to the national casework rules, and cannot drop them unnoticed."""
+import json
+import tempfile
+import unittest
+from pathlib import Path
+
+import jsonschema
+import safeguard
+from test_casework import OVERLAY, ROOT, Case, open_with
+
+SCHOOL = {'school': {'do': 'Invite the school.'}}
+LOCAL = {'events': {'ours': {'name': 'Our event'}}}
+
+
+def list_advice(area):
+    case = Case(area, age=9, neglect=True, significant_harm=True).reach_plan()
+    case.add('facts', sexual_abuse=True)
+    return {item.id for item in case.result.checklist if item.state == 'advice'}
+
+
+def with_advice(advice):
+    return {'steps': {'strategy-discussion': {'advice': advice}}}
+
+
+class Adding(unittest.TestCase):
+    def test_advice(self):
+        usual, added = list_advice(None), list_advice(open_with(casework=with_advice({'add': SCHOOL})))
+        self.assertEqual((usual - added, len(added - usual)), (set(), 1))
+
+    def test_an_older_overlay_still_replaces(self):
+        for advice in SCHOOL, {'add': SCHOOL['school']}:
+            usual, own = list_advice(None), list_advice(open_with(casework=with_advice(advice)))
+            self.assertEqual((bool(usual - own), len(own - usual)), (True, 1))
+
+    def test_each_layer_adds_a_name_for_a_plan(self):
+        with tempfile.TemporaryDirectory() as folder:
+            for name in 'one', 'two':
+                events = {name: {}, 'child-protection-plan-began': {'when': {'add': [name]}}}
+                Path(folder, name + '.yaml').write_text(
+                    json.dumps(OVERLAY | {'id': name, 'casework': {'events': events}}))
+            area = safeguard.Area.open('rutland', now='2026-12-01', packs=folder)
+        for event in 'one', 'two', 'initial-conference-held':
+            case = Case(area)
+            began = case.add(event)
+            self.assertIn(f'plan-visit@{began}', case.tasks)
+
+    def test_a_term(self):
+        area = open_with(casework=LOCAL | {'terms': {'taken-up': {'add': ['ours']}}})
+        for event in 'ours', 'referral-decided':
+            case = Case(area)
+            case.add('contact-received')
+            tasks = set(case.tasks)
+            case.add(event)
+            self.assertTrue(tasks - set(case.tasks), event)
+
+    def test_a_key_keeps_its_default(self):
+        area = open_with(casework=LOCAL | {'steps': {
+            'write-up': {'starts': ['child-seen'], 'do': 'Write it up.', 'act': 'paused', 'done-by': {'add': ['ours']}},
+            'letter': {'starts': {'add': ['ours']}}}},
+            timescales={'letter': {'name': 'Letter', 'limit': '5 days', 'starts': 'child-seen', 'met-by': 'sent-off'}})
+        for event in 'ours', 'paused':
+            case = Case(area)
+            case.add('child-seen')
+            self.assertLessEqual({'write-up@e2', 'letter'}, set(case.tasks))
+            case.add(event)
+            self.assertEqual([item.state for item in case.result.checklist if item.id == 'write-up@e2'], ['done'])
+
+    def test_the_schema_accepts_it(self):
+        rules = with_advice({'add': SCHOOL}) | {'kinds': {'neglect': {'signs': {'add': ['young-carer']}}}}
+        schema = json.loads((ROOT / 'src/packs/safeguard-pack.schema.json').read_text())
+        self.assertTrue(jsonschema.Draft202012Validator(schema).is_valid(OVERLAY | {'casework': rules}))
+
+    def test_a_bad_addition_is_rejected(self):
+        for rules in ({'steps': {'refer': {'ended-by': {'add': ['child-seen']}}}},
+                      {'terms': {'adult': {'add': ['always']}}},
+                      {'terms': {'closure': {'add': ['child-sen']}}},
+                      {'terms': {'closure': {'add': 'child-seen'}}},
+                      {'stages': {'care': {'name': {'add': ['Care']}}}},
+                      {'stages': {'care': {'offers': {'add': [['child-seen']]}}}},
+                      {'steps': {'plan-visit': {'do': {'add': [{'then': 'Visit.'}]}}}},
+                      with_advice({'add': ['Invite the school.']}),
+                      with_advice({'add': {'school': {}}})):
+            with self.assertRaises(safeguard.Error, msg=rules):
+                open_with(casework=rules)
+
+
+if __name__ == '__main__':
+    unittest.main()
