@@ -21,6 +21,7 @@ safeguard_sources += files(
   'safeguard-figure.c',
   'safeguard-form-question.c',
   'safeguard-form.c',
+  'safeguard-overlay-risks.c',
   'safeguard-pack-alike.c',
   'safeguard-pack-answers.c',
   'safeguard-pack-begun.c',

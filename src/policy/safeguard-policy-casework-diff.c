@@ -3,9 +3,10 @@
 #include "safeguard-policy-diff-private.h"
 
 #include "safeguard-casework-additions-private.h"
+#include "safeguard-policy-casework-private.h"
 
-static void
-write_value (GString *text, const SafeguardNode *node)
+void
+safeguard_casework_write_value (GString *text, const SafeguardNode *node)
 {
   if (node->kind == SAFEGUARD_NODE_SCALAR)
     {
@@ -18,7 +19,7 @@ write_value (GString *text, const SafeguardNode *node)
       g_string_append (text, child == node->first ? "" : ", ");
       if (child->key != NULL)
         g_string_append_printf (text, "%s: ", child->key);
-      write_value (text, child);
+      safeguard_casework_write_value (text, child);
     }
   g_string_append_c (text, node->kind == SAFEGUARD_NODE_LIST ? ']' : '}');
 }
@@ -46,7 +47,7 @@ set_value (GTree *values, char *path, guint side, const SafeguardNode *node)
     g_free (path);
   if (pair[side] != NULL && safeguard_casework_is_addition (node))
     g_string_printf (text, "%s, then ", pair[side]);
-  write_value (text, node);
+  safeguard_casework_write_value (text, node);
   g_free (pair[side]);
   pair[side] = g_string_free (text, FALSE);
 }
@@ -100,7 +101,7 @@ safeguard_policy_casework_diff (SafeguardLayers *const sides[2], SafeguardDiffer
         if (section == NULL)
           continue;
         SAFEGUARD_NODE_FOREACH (part, section)
-          if (!g_str_has_prefix (part->key, "x-"))
+          if (!g_str_has_prefix (part->key, "x-") && !g_str_equal (part->key, "reasons"))
             SAFEGUARD_NODE_FOREACH (rule, part)
               add_rule (values, side, rule);
       }

@@ -16,3 +16,5 @@ SafeguardCaseworkRules *safeguard_thresholds_extend_casework (SafeguardThreshold
                                                               const GPtrArray *earlier);
 /* Whether events of @type belong to a dispute or the partnership, and not to a child's case. */
 gboolean safeguard_event_type_belongs_elsewhere (const char *type);
+/* Appends @node to @text on one line, as a pack would have it. */
+void safeguard_casework_write_value (GString *text, const SafeguardNode *node);

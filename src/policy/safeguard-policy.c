@@ -7,6 +7,7 @@
 #include "safeguard-governance-diff-private.h"
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-overlay-risks-private.h"
 #include "safeguard-pack-check-private.h"
 #include "safeguard-policy-casework-private.h"
 #include "safeguard-phrase-private.h"
@@ -548,6 +549,8 @@ safeguard_policy_check (SafeguardLayers *layers, SafeguardIssueLog *log)
 
       safeguard_pack_check_alike (layers, procedures, log);
       safeguard_pack_check_steps (layers, self->timescales, procedures, log);
+      if (self->rooms[THRESHOLDS] != NULL)
+        safeguard_overlay_risks_check (SAFEGUARD_THRESHOLDS (self->rooms[THRESHOLDS]), log);
     }
   safeguard_pack_check_clocks (layers, log);
   safeguard_timescales_check_looser (self->timescales, layers, log);

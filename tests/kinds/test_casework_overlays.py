@@ -1,14 +1,17 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """An overlay can add to the national casework rules, and cannot drop them unnoticed."""
 import json
+import random
 import tempfile
 import unittest
 from pathlib import Path
 
 import jsonschema
 import safeguard
+import yaml
 from test_casework import OVERLAY, ROOT, Case, open_with
 
+DOOR = safeguard.Door()
 SCHOOL = {'school': {'do': 'Invite the school.'}}
 LOCAL = {'events': {'ours': {'name': 'Our event'}}}
 
@@ -21,6 +24,13 @@ def list_advice(area):
 
 def with_advice(advice):
     return {'steps': {'strategy-discussion': {'advice': advice}}}
+
+
+def check(**sections):
+    """Returns the paths of the warnings."""
+    answer = DOOR.ask('policy-check', input_text=json.dumps(OVERLAY | sections))
+    assert answer['errors'] == 0, answer['issues']
+    return [issue['at']['path'] for issue in answer['issues'] if issue['severity'] == 'warning']
 
 
 class Adding(unittest.TestCase):
@@ -83,6 +93,55 @@ class Adding(unittest.TestCase):
                       with_advice({'add': {'school': {}}})):
             with self.assertRaises(safeguard.Error, msg=rules):
                 open_with(casework=rules)
+
+
+class Checking(unittest.TestCase):
+    def test_a_dropped_rule_needs_a_reason(self):
+        for name, rules in (
+                ('steps.strategy-discussion.advice', with_advice(SCHOOL)),
+                ('steps.strategy-discussion.advice', with_advice({'add': {'legal': {'do': 'Ask.', 'when': []}}})),
+                ('events.child-protection-plan-began.when', {'events': {'child-protection-plan-began': {'when': []}}}),
+                ('steps.assessment.unless', {'steps': {'assessment': {'unless': 'always'}}}),
+                ('terms.closure', {'terms': {'closure': 'case-closed'}}),
+                ('steps.decide-on-harm.urgency', {'steps': {'decide-on-harm': {'urgency': 'next'}}}),
+                ('steps.describe-concern.done-by', {'steps': {'describe-concern': {'done-by': ['paused']}}})):
+            for reasons in {}, {name: 'yes'}, {'terms.held': 'Agreed locally'}:
+                self.assertEqual(check(casework=rules | {'reasons': reasons}), ['casework.' + name])
+            self.assertEqual(check(casework=rules | {'reasons': {name: 'Agreed locally'}}), [])
+        self.assertEqual(check(casework={'steps': {'plan-visit': {'off': True}}}), ['casework.steps.plan-visit.off'])
+
+    def test_adding_and_rewording_are_quiet(self):
+        for rules in (with_advice({'add': SCHOOL}), {'steps': {'plan-visit': {'do': 'Visit.', 'who': 'key worker'}}},
+                      {'steps': {'plan-visit': {'off': 'Another system has it'}}},
+                      {'terms': {'closure': {'add': ['transferred-out']}}}):
+            self.assertEqual(check(casework=rules), [])
+
+    def test_adding_to_a_misspelt_rule(self):
+        self.assertEqual(check(casework={'events': {'child-sen': {'when': {'add': ['paused']}}}}),
+                         ['casework.events.child-sen'])
+
+    def test_random_deletions(self):
+        usual = yaml.load((ROOT / 'src/packs/defaults/england-casework.yaml').read_text(), yaml.CSafeLoader)['casework']
+        lists = [(part, name, key, value) for part in ('events', 'states', 'kinds', 'stages', 'steps')
+                 for name, rule in usual[part].items() if name not in usual['fixed'] for key, value in rule.items()
+                 if key in ('when', 'from', 'until', 'signs', 'opens', 'closes', 'starts', 'for', 'ended-by')
+                 and isinstance(value, list) and len(value) > 1]
+        chance, rules, paths = random.Random(1), {}, []
+        for part, name, key, value in chance.sample(lists, 48):
+            rules.setdefault(part, {}).setdefault(name, {})[key] = chance.sample(value, len(value) - 1)
+            paths.append(f'casework.{part}.{name}.{key}')
+        self.assertCountEqual(check(casework=rules), paths)
+
+    def test_a_timescale_has_a_warning_if_it_reopens_a_case(self):
+        letter = {'name': 'Letter', 'limit': '5 days', 'starts': 'referral-received', 'met-by': 'letter-posted'}
+        for step in {}, {'ended-by': ['episode-ends']}, {'in': 'assessment'}:
+            sections = {'timescales': {'letter': letter}, **({'casework': {'steps': {'letter': step}}} if step else {})}
+            case = Case(open_with(**sections))
+            case.add('referral-received no-further-action')
+            self.assertEqual(case.on('2025-06-02').result.status == 'closed', bool(step))
+            self.assertEqual(check(**sections), [] if step else ['timescales.letter'])
+        self.assertEqual(check(timescales={'letter': letter}, casework={'reasons': {'timescales.letter': 'Law'}}), [])
+        self.assertEqual(check(timescales={'letter': letter | {'starts': 'authority-aware'}}), [])
 
 
 if __name__ == '__main__':

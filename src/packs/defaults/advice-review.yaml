@@ -40,6 +40,10 @@ signs-of-need:
   heading: Where we ask for a child in need referral
   text: ["Is any of these more urgent, or a matter for early help?"]
 
+local-changes:
+  heading: Local changes to check
+  text: ["These local rules drop part of a national rule, or can reopen a closed case. Check that each one is intended."]
+
 patterns:
   heading: Patterns in a child's history
   text: [No national guidance gives these numbers.]

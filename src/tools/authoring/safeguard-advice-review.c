@@ -4,6 +4,7 @@
 
 #include "safeguard-indicator-table-private.h"
 #include "safeguard-london-private.h"
+#include "safeguard-overlay-risks-private.h"
 #include "safeguard-paper-writers-private.h"
 #include "safeguard-patterns-private.h"
 #include "safeguard-search-private.h"
@@ -94,6 +95,35 @@ safeguard_advice_review_describe_task (SafeguardAdviceReview *self, SafeguardChe
   g_string_append_printf (text, "%s)", bases[parts->basis]);
 
   return g_string_free (text, FALSE);
+}
+
+static void
+add_local_changes (SafeguardAdviceReview *self)
+{
+  static const SafeguardListingColumn columns[] = {{"change", "Change"},
+                                                   {"reason", "Reason"},
+                                                   {"comment", SAFEGUARD_REVIEW_COMMENT_HEADING},
+                                                   {NULL}};
+  static const guint per_cents[] = {48, 36, 16};
+  g_autoptr (GPtrArray) risks = safeguard_overlay_risks_list (self->thresholds);
+
+  if (risks->len == 0)
+    return;
+
+  SafeguardListing *table = safeguard_listing_new ("local-changes", "Local changes", columns);
+
+  safeguard_advice_review_begin (self, 1, "local-changes");
+  for (guint i = 0; i < risks->len; i++)
+    {
+      const SafeguardOverlayRisk *risk = risks->pdata[i];
+      g_autofree char *title = g_strdup_printf ("This rule %s.", risk->effect);
+
+      safeguard_advice_review_put_title (table, title, risk->name);
+      safeguard_listing_put_text (table,
+                                  risk->reason != NULL ? risk->reason : "No reason is given.");
+      safeguard_listing_put_text (table, SAFEGUARD_REVIEW_COMMENT);
+    }
+  safeguard_paper_take_small_table (self->paper, table, per_cents);
 }
 
 static void
@@ -264,6 +294,7 @@ safeguard_advice_review_write (SafeguardCatalogue *catalogue,
     return NULL;
   add_title (&self, self.thresholds->layers);
   add_introduction (&self);
+  add_local_changes (&self);
   if (!add_answers (&self, error))
     return NULL;
   if (with_rules)
