@@ -17,6 +17,8 @@
 /* An error lists the choices if there are no more than this. */
 #define MAX_CHOICES_LISTED 12
 
+#define DIGITS "0123456789"
+
 gboolean
 safeguard_value_is_empty (const SafeguardNode *value)
 {
@@ -156,6 +158,24 @@ store_decimal (const SafeguardField *self, const char *text, SafeguardJson *json
   return TRUE;
 }
 
+/* Changes "1,200" to "1200". Any other comma stays, because "1,2" may be a fraction or a list. */
+static void
+remove_thousands_commas (char *text)
+{
+  gsize n_first = strspn (text, DIGITS);
+  const char *rest = text + n_first;
+  char *end = text;
+
+  while (*rest == ',' && strspn (rest + 1, DIGITS) == 3)
+    rest += 4;
+  if (n_first == 0 || n_first > 3 || *text == '0' || *rest != '\0')
+    return;
+  for (const char *c = text; *c != '\0'; c++)
+    if (*c != ',')
+      *end++ = *c;
+  *end = '\0';
+}
+
 /* An open field also takes "unknown". */
 static gboolean
 store_integer (const SafeguardField *self, const char *text, SafeguardJson *json, GError **error)
@@ -182,6 +202,9 @@ store_integer (const SafeguardField *self, const char *text, SafeguardJson *json
   if (strcmp (self->name, "pence") == 0 && strchr (digits, '.') != NULL)
     return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, self->name, NULL,
                                   "the amount must be in whole pence, such as 1250 for £12.50");
+  /* As an amount, "1,200" probably means pounds too. */
+  if (strcmp (self->name, "pence") != 0)
+    remove_thousands_commas (digits);
   if (!safeguard_whole_number_parse (digits, G_MININT64, G_MAXINT64, &number))
     return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, self->name, NULL,
                                   "the value must be a whole number");

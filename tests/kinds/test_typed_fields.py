@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Fields and documents that a pack declares, plain notes, and priorities."""
+import json
 import pathlib
 import tempfile
 import unittest
@@ -484,6 +485,17 @@ class YearTest(unittest.TestCase):
         for record, what in zip(records, ('See the dentist', 'Update the leaflet')):
             record.add('action-agreed', action='A1', what=what, priority='Neglect')
         self.assertEqual([row['action'] for row in AREA.year(records).table('work-plan')], ['Update the leaflet'])
+
+
+class Counts(unittest.TestCase):
+    def test_commas_between_thousands(self):
+        record = process()
+        for text, number in ('1,200', 1200), (' 120,000 ', 120000):
+            record.add('stall-held', children=text)
+            self.assertEqual(json.loads(record.to_json())['events'][-1]['children'], number)
+        for text in '1,2', '1,2000', ',200', '0,200', '1200,000', '1,200,', '1,200.5':
+            self.assertRaises(safeguard.Error, record.add, 'stall-held', children=text)
+        self.assertRaises(safeguard.Error, AREA.create('fund').add, 'received', from_='police', pence='1,200')
 
 
 if __name__ == '__main__':
