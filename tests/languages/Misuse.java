@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TimeZone;
 import java.util.stream.IntStream;
 import safeguard.Area;
 import safeguard.AreaRecord;
@@ -96,6 +97,17 @@ final class Misuse {
             java.sql.Timestamp.valueOf("2026-09-04 14:30:00"), java.math.RoundingMode.HALF_UP}));
         expect("SQL dates and an enum",
             record.toJson().contains("[\"2026-09-04\",\"14:30\",\"2026-09-04T14:30\",\"half-up\"]"), true);
+
+        TimeZone zone = TimeZone.getDefault();
+
+        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+        java.sql.Timestamp late = java.sql.Timestamp.valueOf("2026-07-01 23:30:00");
+
+        record.add("contact-received", Collections.singletonMap("at", late));
+        expect("a Timestamp under UTC", record.toJson().contains("2026-07-01T23:30:00+01:00"), true);
+        record.add("contact-received", Collections.singletonMap("at", late.toInstant()));
+        expect("its instant", record.toJson().contains("2026-07-02T00:30:00+01:00"), true);
+        TimeZone.setDefault(zone);
     }
 
     public static void main(String[] arguments) throws IOException {
