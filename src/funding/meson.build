@@ -49,6 +49,7 @@ safeguard_sources += files(
   'safeguard-mapped-row.c',
   'safeguard-mapped-spelling.c',
   'safeguard-mapped-survey.c',
+  'safeguard-misspelt-partners.c',
   'safeguard-outlook-statement.c',
   'safeguard-outlook-summary.c',
   'safeguard-outlook-tables.c',

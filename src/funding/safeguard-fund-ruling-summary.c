@@ -3,6 +3,7 @@
 #include "safeguard-fund-ruling-private.h"
 
 #include "safeguard-phrase-private.h"
+#include "safeguard-misspelt-partners-private.h"
 #include "safeguard-summary-notices-private.h"
 #include "safeguard-summary-private.h"
 
@@ -358,6 +359,7 @@ safeguard_fund_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
   add_lines (self, "out", SAFEGUARD_ACCOUNT_EXPENDITURE, 0, out);
   check_headings (self, out);
   safeguard_fund_ruling_add_warnings (self, warnings);
+  safeguard_fund_ruling_add_misspelt (self, warnings);
   for (guint i = 0; i < MIN (warnings->len, MAX_WARNINGS); i++)
     safeguard_summary_add_finding_notice (out, warnings->pdata[i]);
   set_rule (self, add_unpaid (self, out), out);

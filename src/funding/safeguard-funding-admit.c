@@ -5,6 +5,7 @@
 #include "safeguard-finding-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-keys-private.h"
+#include "safeguard-misspelt-partners-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-short-private.h"
 #include "safeguard-summary-private.h"
@@ -268,6 +269,24 @@ is_of_contributor (const SafeguardFunding *self, guint heading)
   return FALSE;
 }
 
+int
+safeguard_funding_find_lookalike (const SafeguardFunding *self, guint contributor)
+{
+  const SafeguardContributor *added = safeguard_funding_get_contributor (self, contributor);
+
+  if (safeguard_actors_find_called (self->actors, added->id, NULL) != NULL)
+    return -1;
+  for (guint i = 0; i < contributor; i++)
+    {
+      const SafeguardContributor *known = safeguard_funding_get_contributor (self, i);
+
+      if (is_alike (added->id, known->id, known->name))
+        return (int)i;
+    }
+
+  return -1;
+}
+
 void
 safeguard_funding_add_typos (const SafeguardFunding *self, GPtrArray *findings)
 {
@@ -275,17 +294,11 @@ safeguard_funding_add_typos (const SafeguardFunding *self, GPtrArray *findings)
     return;
   for (guint i = self->whole->contributors->len; i < self->contributors->len; i++)
     {
-      const SafeguardContributor *added = safeguard_funding_get_contributor (self, i);
-      gboolean is_done = safeguard_actors_find_called (self->actors, added->id, NULL) != NULL;
+      int known = safeguard_funding_find_lookalike (self, i);
 
-      for (guint j = 0; j < i && !is_done; j++)
-        {
-          const SafeguardContributor *known = safeguard_funding_get_contributor (self, j);
-
-          is_done = is_alike (added->id, known->id, known->name);
-          if (is_done)
-            add_typo (added->name, known->name, findings);
-        }
+      if (known >= 0)
+        add_typo (safeguard_funding_get_contributor (self, i)->name,
+                  safeguard_funding_get_contributor (self, (guint)known)->name, findings);
     }
   for (guint i = self->whole->headings->len; i < self->headings->len; i++)
     {

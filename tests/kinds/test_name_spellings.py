@@ -78,5 +78,29 @@ class People(unittest.TestCase):
         self.assertEqual(record.evaluate().meeting.quorate, 'no')
 
 
+class Contributors(unittest.TestCase):
+    def count_notices(self, fund, at=None):
+        result = fund.evaluate(at=at)
+        return sum(finding.message in result.summary.notices
+                   for finding in result.findings if finding.code == 'name-nearly-known')
+
+    def test_a_typo_has_a_notice_until_it_is_corrected(self):
+        for promised, paid in ('police', 'polce'), ('polce', 'police'), ('Town Trust', 'Town Trst'):
+            fund = AREA.create('fund')
+            ids = [fund.add('pledged', from_=promised, pence=500), fund.add('received', from_=paid, pence=500)]
+            self.assertEqual([self.count_notices(fund, at) for at in (None, '2027-05-01')], [1, 1], paid)
+            for one in ids:
+                fund.correct(one, 'Typo', from_='police')
+            self.assertEqual(self.count_notices(fund), 0)
+
+    def test_similar_names_can_both_be_right(self):
+        fund = AREA.create('fund')
+        for name in 'North Trust', 'South Trust':
+            fund.add('pledged', from_=name, pence=500)
+        fund.add('received', from_='South Trust', pence=500)
+        self.assertIn('name-nearly-known', [finding.code for finding in fund.evaluate().findings])
+        self.assertEqual(self.count_notices(fund), 0)
+
+
 if __name__ == '__main__':
     unittest.main()
