@@ -2,7 +2,7 @@
 # An illustration of a changed process. One Family Help assessment and one plan replace early help and section 17.
 # The event names and the review interval are invented. They are not Rutland's arrangements, or national policy.
 safeguard-pack: 1
-needs-library: "1.5"
+needs-library: "1.6"
 id: family-help
 title: Family Help (an illustration)
 overlays: rutland
@@ -24,12 +24,17 @@ casework:
     family-help-reviewed: {name: Family Help plan reviewed, when: [child-in-need-review-held]}
     family-help-ended: {name: Family Help ended}
     # The old and new events count as each other, so stored records still work.
-    assessment-started: {when: [family-help-began, [early-help-began, {not: planned}]]}
-    assessment-completed: {when: [family-help-assessed]}
-    child-in-need-plan-began: {when: [family-help-plan-began, {stage: child-in-need-plan}]}
-    child-in-need-review-held: {when: [family-help-reviewed]}
-    child-in-need-plan-ended: {when: [family-help-ended, early-help-ended]}
+    # Starting Family Help is not a decision by social care, so it counts as early help and answers no report of harm.
+    early-help-began: {when: {add: [family-help-began]}}
+    assessment-completed: {when: {add: [family-help-assessed]}}
+    child-in-need-plan-began: {when: {add: [[family-help-plan-began, {not: harm-not-referred}]]}}
+    child-in-need-review-held: {when: {add: [family-help-reviewed]}}
+    child-in-need-plan-ended: {when: {add: [family-help-ended, early-help-ended]}}
+  terms:
+    # A plan would end these tasks, so it counts only once the harm has been passed on.
+    harm-not-referred: [[{unanswered: possible-harm}, {any: [{open: refer}, {open: weigh-harm}, {open: call-social-care}]}]]
   stages:
+    assessment: {opens: {add: [[early-help-began, {none: [planned, {in: assessment}]}]]}}
     early-help: {"off": Family Help replaces it}
     need-plan: {name: Family Help plan, offers: [family-help-ended]}
   offers:
@@ -40,3 +45,6 @@ casework:
     decide-next-step: {do: "Agree a Family Help plan, or close the case.", act: family-help-plan-began}
     need-plan-review: {"off": the Family Help review replaces it}
     family-help-review: {in: need-plan, do: Review the Family Help plan with the family., who: lead practitioner}
+  reasons:
+    offers.early-help-began: Family Help is offered instead.
+    stages.need-plan.offers: The plan ends when Family Help does.

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """An overlay can add to the national casework rules, and cannot drop them unnoticed."""
+import itertools
 import json
 import random
 import tempfile
@@ -142,6 +143,28 @@ class Checking(unittest.TestCase):
             self.assertEqual(check(**sections), [] if step else ['timescales.letter'])
         self.assertEqual(check(timescales={'letter': letter}, casework={'reasons': {'timescales.letter': 'Law'}}), [])
         self.assertEqual(check(timescales={'letter': letter | {'starts': 'authority-aware'}}), [])
+
+
+class FamilyHelp(unittest.TestCase):
+    PATH = ROOT / 'examples/overlay/family-help.yaml'
+
+    def test_it_has_no_warnings(self):
+        answer = DOOR.ask('policy-check', input_text=self.PATH.read_text())
+        self.assertEqual((answer['errors'], answer['warnings']), (0, 0), answer['issues'])
+
+    def test_it_answers_no_more_harm_than_early_help(self):
+        area = safeguard.Area.open('rutland', now='2026-12-01', packs=self.PATH)
+        for (keeper, before), sign, start in itertools.product(
+                (('teacher', ''), ('', ''), ('social-worker', 'contact-received'),
+                 ('social-worker', 'referral-received')),
+                ('neglect', 'sexual_abuse'), ('early-help-began', 'family-help-began')):
+            usual, own = (Case(one, keeper, age=7, **{sign: True}) for one in (None, area))
+            usual.add(before + ' early-help-began')
+            responses = {task for task in usual.urgent if task.endswith('@e1')}
+            self.assertTrue(responses)
+            for events in f'{before} {start}', 'family-help-assessed', 'family-help-plan-began':
+                own.add(events)
+                self.assertEqual(responses - own.urgent, set(), (keeper, sign, events))
 
 
 if __name__ == '__main__':

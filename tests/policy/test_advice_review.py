@@ -133,5 +133,14 @@ class AdviceReviewTest(unittest.TestCase):
         self.assertEqual((ages[rows['keeps-smacking']['says']], ages['A light smack']), ('2+', None))
 
 
+class LocalChangesTest(unittest.TestCase):
+    def test_each_dropped_rule_has_its_reason(self):
+        path = PACKS.parents[1] / 'examples/overlay/family-help.yaml'
+        rules = read_pack(path)['casework']
+        reasons = rules['reasons'] | {'stages.early-help': rules['stages']['early-help']['off']}
+        rows = find_rows(write('rutland', [path]))
+        self.assertEqual({name: rows[name][1] for name in reasons}, reasons)
+
+
 if __name__ == '__main__':
     unittest.main()
