@@ -286,16 +286,9 @@ make_change (SafeguardAreaRecord *self, SafeguardEventChange *change, GError **e
     event = safeguard_event_draft (retracts ? NULL : self->kind, &context, fields, change,
                                    retracts ? NULL : replaced, id, error);
   if (event == NULL)
-    {
-      safeguard_error_name_event (error, type, change->corrects);
-      return NULL;
-    }
-  if (!check (self, &context, event, replaced, error))
-    {
-      if (safeguard_node_get (change->fields, "id") != NULL)
-        safeguard_retry_rule_out (error);
-      return NULL;
-    }
+    safeguard_error_name_event (error, type, change->corrects);
+  if (event == NULL || !check (self, &context, event, replaced, error))
+    return NULL;
   safeguard_record_store (SAFEGUARD_RECORD (self), event);
   safeguard_record_overlays_add (self, policy);
 

@@ -44,6 +44,13 @@ add_event (SafeguardAreaRecord *self,
     return safeguard_field_error (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, "recorded", NULL,
                                   "the value must be a date or time in the past");
 
+  const char *id = safeguard_node_say (event, "id");
+
+  /* An import makes a new record, so this is never a retry. */
+  if (id != NULL && safeguard_record_has_id (SAFEGUARD_RECORD (self), id))
+    return safeguard_field_error (error, SAFEGUARD_ERROR_DUPLICATE_EVENT, "id", NULL,
+                                  "the record already has an event with this id");
+
   g_autoptr (GDateTime) recorded = safeguard_recorded_new (MIN (instant, now.instant));
   g_autoptr (SafeguardDocument) fields = safeguard_document_copy_except (
       "fields", event, (const char *const[]){"type", "recorded", NULL});
@@ -51,8 +58,7 @@ add_event (SafeguardAreaRecord *self,
   change.recorded = recorded;
   change.fields = safeguard_document_get_root (fields);
 
-  return safeguard_area_record_change (self, &change, error) != NULL
-         || safeguard_retry_rule_out (error);
+  return safeguard_area_record_change (self, &change, error) != NULL;
 }
 
 gboolean
@@ -111,7 +117,7 @@ safeguard_area_record_add_new (SafeguardAreaRecord *self,
     {
       if (!g_hash_table_contains (stored, event) && (last = add_new (self, event, error)) == NULL)
         {
-          safeguard_retry_rule_out (error);
+          safeguard_retry_rule_out (events, g_hash_table_size (stored), error);
           safeguard_error_place_event (error, position);
           return NULL;
         }

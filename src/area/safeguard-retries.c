@@ -17,6 +17,23 @@ reject_id (GError **error)
       "another event has this id, so nothing was added");
 }
 
+/* Rejects an event that differs from the one at @position. A later erasure may be the cause, and a
+ * new id would then bring back what was erased. */
+static void
+reject_difference (const GPtrArray *stored, guint position, GError **error)
+{
+  for (guint i = position + 1; i < stored->len; i++)
+    if (safeguard_event_is_erasure (stored->pdata[i]))
+      {
+        safeguard_field_error_with_remedy (
+            error, SAFEGUARD_ERROR_DUPLICATE_ID, "id",
+            "Check the stored event. If any of it was erased, send only the other events.",
+            "the stored event with this id is different or was erased, so nothing was added");
+        return;
+      }
+  reject_id (error);
+}
+
 static gboolean
 is_same_event (SafeguardEvent *one, SafeguardEvent *other)
 {
@@ -86,7 +103,7 @@ safeguard_retry_reject (SafeguardAreaRecord *record,
                                        "You do not need to send it again.",
                                        "the record already has this event");
   else
-    reject_id (error);
+    reject_difference (stored, position, error);
 }
 
 /* --- lists of events */
@@ -109,14 +126,12 @@ get_id (const SafeguardNode *event)
              : NULL;
 }
 
-/* For each stored event, finds the member of @events that may repeat it. A request is stored in
- * order, so an event with no id is found from the first that has a stored one. (transfer full) */
+/* For each stored event, finds the first member of @events with its id. (transfer full) */
 static Sent *
 pair_events (const GPtrArray *stored, const SafeguardNode *events)
 {
   g_autoptr (GHashTable) positions = g_hash_table_new (g_str_hash, g_str_equal);
   Sent *pairs = g_new0 (Sent, stored->len);
-  gint64 start = G_MAXINT;
   guint index = 0;
   gpointer found;
 
@@ -126,18 +141,29 @@ pair_events (const GPtrArray *stored, const SafeguardNode *events)
   for (const SafeguardNode *event = events->first; event != NULL; event = event->next, index++)
     if (get_id (event) != NULL
         && g_hash_table_steal_extended (positions, get_id (event), NULL, &found))
-      {
-        pairs[GPOINTER_TO_UINT (found)] = (Sent){event, index};
-        if (start == G_MAXINT)
-          start = (gint64)GPOINTER_TO_UINT (found) - index;
-      }
-  index = 0;
-  for (const SafeguardNode *event = events->first; event != NULL; event = event->next, index++)
-    if (get_id (event) == NULL && start + index >= 0 && start + index < stored->len
-        && pairs[start + index].node == NULL)
-      pairs[start + index] = (Sent){event, index};
+      pairs[GPOINTER_TO_UINT (found)] = (Sent){event, index};
 
   return pairs;
+}
+
+/* In a repeated request, nothing shows whether an event with no id is new. */
+static gboolean
+require_ids (const SafeguardNode *events, GError **error)
+{
+  guint index = 0;
+
+  for (const SafeguardNode *event = events->first; event != NULL; event = event->next, index++)
+    if (get_id (event) == NULL)
+      {
+        safeguard_field_error_with_remedy (
+            error, SAFEGUARD_ERROR_MISSING_KEY, "id",
+            "Give each event an id. Leave this event out if the record already has it.",
+            "part of this request is already stored and this event has no id, so nothing was "
+            "added");
+        return safeguard_error_place_event (error, index);
+      }
+
+  return TRUE;
 }
 
 GHashTable *
@@ -149,14 +175,13 @@ safeguard_retry_find_stored (SafeguardAreaRecord *record,
   g_autoptr (GHashTable) found = g_hash_table_new (NULL, NULL);
   g_autoptr (SafeguardAreaRecord) copy = NULL;
   g_autofree Sent *pairs = pair_events (stored, events);
-  gboolean is_same_request = TRUE;
 
   for (guint i = 0; i < stored->len; i++)
     {
       const SafeguardNode *event = pairs[i].node;
       const char *type = safeguard_node_say (event, "type");
 
-      if (type == NULL || (get_id (event) == NULL && !is_same_request))
+      if (type == NULL)
         continue;
 
       g_autoptr (SafeguardDocument) fields
@@ -165,30 +190,29 @@ safeguard_retry_find_stored (SafeguardAreaRecord *record,
 
       if (copy == NULL)
         copy = safeguard_area_record_new (record->area, record->kind, record->id);
-      if (gives_event (record, copy, change, i))
-        g_hash_table_add (found, (gpointer)event);
-      else if (get_id (event) != NULL)
+      if (!gives_event (record, copy, change, i))
         {
-          reject_id (error);
+          reject_difference (stored, i, error);
           safeguard_error_place_event (error, pairs[i].index);
           return NULL;
         }
-      else
-        {
-          /* The copy now differs from the record. */
-          g_clear_object (&copy);
-          is_same_request = FALSE;
-        }
+      g_hash_table_add (found, (gpointer)event);
     }
 
-  return g_steal_pointer (&found);
+  return g_hash_table_size (found) == 0 || require_ids (events, error) ? g_steal_pointer (&found)
+                                                                       : NULL;
 }
 
-gboolean
-safeguard_retry_rule_out (GError **error)
+void
+safeguard_retry_rule_out (const SafeguardNode *events, guint n_stored, GError **error)
 {
-  if (error == NULL || !g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_DUPLICATE_EVENT))
-    return FALSE;
+  gboolean has_ids = FALSE;
+
+  SAFEGUARD_NODE_FOREACH (event, events)
+    has_ids |= get_id (event) != NULL;
+  if (!has_ids || events->n_children - n_stored < 2 || error == NULL
+      || !g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_DUPLICATE_EVENT))
+    return;
 
   g_autoptr (GError) old = g_steal_pointer (error);
   SafeguardIssue *issue = safeguard_error_peek_issue (old);
@@ -200,6 +224,4 @@ safeguard_retry_rule_out (GError **error)
     safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_DUPLICATE_ID, path,
                                        safeguard_issue_get_remedy (issue), "%s",
                                        safeguard_issue_get_message (issue));
-
-  return FALSE;
 }

@@ -27,7 +27,6 @@
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-result-table-private.h"
-#include "safeguard-retries-private.h"
 #include "safeguard-stored-input-private.h"
 
 /* What these requests have in common. */
@@ -491,9 +490,6 @@ safeguard_door_record_add (SafeguardRequest *request, SafeguardJson *builder, GE
                                  : safeguard_area_record_change (self.held->record, &change, error))
              == NULL)
     {
-      /* A damaged record can have one id twice. */
-      if (self.held == NULL)
-        safeguard_retry_rule_out (error);
       keep_danger_in_type (request);
       return FALSE;
     }

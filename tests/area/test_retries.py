@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The code `duplicate-event` means that everything in the request is stored."""
+"""The code `duplicate-event` never hides a new event."""
 import itertools
 import unittest
 
@@ -27,10 +27,13 @@ def by_itself(event):
 
 
 class RetriesTest(unittest.TestCase):
-    def find_code(self, record, **members):
+    def find_error(self, record, **members):
         with self.assertRaises(safeguard.Error) as raised:
             add(record, **members)
-        return raised.exception.code
+        return raised.exception
+
+    def find_code(self, record, **members):
+        return self.find_error(record, **members).code
 
     def test_stored_events_in_any_order(self):
         record = create(EVENTS)
@@ -47,11 +50,22 @@ class RetriesTest(unittest.TestCase):
             self.assertEqual(events[:count], record['events'])
 
     def test_events_with_no_id(self):
-        events = [{'type': 'contact-received'}, EVENTS[0], {'type': 'child-seen'}]
-        record = create(events)
-        self.assertEqual(self.find_code(record, events=events), 'duplicate-event')
-        for changed in ([REPORT, EVENTS[0]], [EVENTS[0], REPORT], [*events, REPORT]):
-            self.assertEqual([event['sexual-abuse'] for event in add(record, events=changed)['events'][3:]], ['yes'])
+        for stored in [], [REPORT], [REPORT, {'type': 'strategy-discussion'}]:
+            record = create([EVENTS[0], *stored])
+            for events in [EVENTS[0], REPORT], [REPORT, EVENTS[0]], [EVENTS[0], REPORT, EVENTS[1]]:
+                error = self.find_error(record, events=events)
+                self.assertEqual((error.code, error.path), ('missing-key', f'events[{events.index(REPORT)}].id'))
+            self.assertEqual(len(add(record, events=[EVENTS[1], REPORT])['events']), len(record['events']) + 2)
+
+    def test_an_erased_event_is_not_told_to_take_a_new_id(self):
+        usual = self.find_error(create(EVENTS), events=[EVENTS[1] | {'text': 'Other'}]).remedy
+        for fields in {}, {'only': ['x-ours']}:
+            record = add(create(EVENTS), type='erased', corrects='f-2', reason='Wrong child', fields=fields)
+            for members in by_itself(EVENTS[1]), {'events': EVENTS}:
+                error = self.find_error(record, **members)
+                self.assertEqual(error.code, 'duplicate-id')
+                self.assertNotEqual(error.remedy, usual)
+                self.assertNotRegex(error.remedy, r'\bid\b')
 
     def test_an_id_with_other_content(self):
         record = create(EVENTS)
@@ -76,14 +90,20 @@ class RetriesTest(unittest.TestCase):
             if change != {'type': 'retracted'}:
                 self.assertEqual(self.find_code(record, **members), 'duplicate-event')
 
-    def test_other_duplicates_are_not_retries(self):
+    def test_other_duplicates_keep_their_code_unless_it_hides_an_event(self):
         opened = {'type': 'opened', 'body': 'executive', 'id': 'f-1'}
         meeting = create([opened], 'meeting')
         self.assertEqual(self.find_code(meeting, events=[opened]), 'duplicate-event')
         for members in (by_itself(opened | {'id': 'g'}), {'events': [opened | {'id': ''}]}):
-            self.assertEqual(self.find_code(meeting, **members), 'duplicate-id')
+            self.assertEqual(self.find_code(meeting, **members), 'duplicate-event')
+        self.assertEqual(self.find_code(meeting, events=[opened | {'id': 'g'}, EVENTS[1]]), 'duplicate-id')
         damaged = create(EVENTS)
-        self.assertEqual(self.find_code(damaged | {'events': damaged['events'] * 2}, events=[REPORT]), 'duplicate-id')
+        self.assertEqual(self.find_code(damaged | {'events': damaged['events'] * 2}, events=[REPORT]),
+                         'duplicate-event')
+        with self.assertRaises(safeguard.Error) as raised:
+            safeguard.Area.open('rutland', now=LATER).import_record(
+                'concern', [EVENTS[2], EVENTS[2] | {'type': 'child-seen'}])
+        self.assertEqual(raised.exception.code, 'duplicate-event')
 
 
 if __name__ == '__main__':

@@ -152,6 +152,18 @@ class RepliesTest(unittest.TestCase):
             self.assertEqual([count(reply) for reply in (first, second, other, undone)], [0, 1, 0, 0])
             self.assertEqual(self.post('add', **again, fields={**fields, 'id': 'form-1'})['code'], 'duplicate-event')
 
+    def test_the_field_tells_a_retry_from_another_duplicate(self):
+        fields = {'id': 'f-1', 'body': 'executive'}
+        record = self.post('add', record=make_record(kind='meeting'), type='opened', fields=fields)['record']
+        for change, field in (({'type': 'opened', 'fields': fields}, 'id'),
+                              ({'events': [{'type': 'opened', **fields}]}, 'events[0].id'),
+                              ({'type': 'opened', 'fields': {**fields, 'id': 'f-2'}}, 'type'),
+                              ({'type': 'opened', 'record': {**record, 'events': record['events'] * 2}},
+                               'events[1].id')):
+            with self.subTest(field):
+                problem = self.post('add', **{'record': record, **change})
+                self.assertEqual((problem['code'], problem['field']), ('duplicate-event', field))
+
 
 if __name__ == '__main__':
     unittest.main()
