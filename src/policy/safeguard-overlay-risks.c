@@ -59,7 +59,7 @@ can_drop (const char *key)
   static const char *const harmless[]
       = {"name",  "ask",  "says",   "do",       "done",      "short",     "headline",
          "why",   "who",  "by",     "cite",     "if-warned", "if-unused", "history",
-         "table", "also", "fields", "suggests", "act",       NULL};
+         "table", "also", "fields", "suggests", "act",       "called",    NULL};
 
   return !g_strv_contains (harmless, key);
 }
@@ -144,31 +144,6 @@ check_rule (GPtrArray *risks, const SafeguardCaseworkRule *rule)
                         safeguard_casework_rule_get (rule, value->key));
 }
 
-/* A further exception drops a step or a stage for some children. */
-static void
-check_exceptions (GPtrArray *risks, const SafeguardCaseworkRule *rule, const char *key)
-{
-  const SafeguardNode *own = safeguard_casework_rule_get (rule, key);
-
-  if (own == NULL)
-    return;
-
-  const SafeguardNode *usual
-      = rule->is_local ? NULL : safeguard_node_get (rule->nodes->pdata[0], key);
-  gboolean is_list = own->kind == SAFEGUARD_NODE_LIST;
-
-  for (const SafeguardNode *item = is_list ? own->first : own; item != NULL;
-       item = is_list ? item->next : NULL)
-    if (usual == NULL || !has_item (usual, item))
-      {
-        GString *effect = g_string_new ("drops the national rule when '");
-
-        safeguard_casework_write_value (effect, item);
-        add_risk (risks, item, name_key (rule, key),
-                  g_string_free (g_string_append (effect, "' holds"), FALSE), LEAVE_OUT);
-      }
-}
-
 static void
 add_switched_off (GPtrArray *risks, const SafeguardCaseworkRule *rule)
 {
@@ -220,6 +195,82 @@ check_defaults (GPtrArray *risks, const SafeguardCaseworkStep *step)
       check_default_event (risks, &step->rule, "starts", *event);
   if (national == NULL && safeguard_node_get (usual, "done-by") == NULL)
     check_default_event (risks, &step->rule, "done-by", safeguard_node_say (usual, "act"));
+}
+
+/* --- added exceptions and endings */
+
+static gboolean
+is_used_by_timescale (const SafeguardCaseworkRules *rules, const char *event)
+{
+  g_autoptr (GPtrArray) events = g_ptr_array_new ();
+
+  for (guint i = 0; i < rules->timescales->len; i++)
+    safeguard_timescale_rule_add_events (rules->timescales->pdata[i], events);
+
+  return g_ptr_array_find_with_equal_func (events, event, g_str_equal, NULL);
+}
+
+/* The keys under which a further condition takes work away. */
+static const struct
+{
+  SafeguardCaseworkPart part;
+  const char *key, *effect;
+} limiting_keys[] = {
+    {SAFEGUARD_CASEWORK_STEPS, "unless", "drops the national rule"},
+    {SAFEGUARD_CASEWORK_STEPS, "quiet", "drops the national rule"},
+    {SAFEGUARD_CASEWORK_STEPS, "ended-by", "ends the national task"},
+    {SAFEGUARD_CASEWORK_STEPS, "done-by", "completes the national task"},
+    {SAFEGUARD_CASEWORK_STEPS, "replaced-by", "treats the national task as replaced"},
+    {SAFEGUARD_CASEWORK_STAGES, "unless", "drops the national rule"},
+    {SAFEGUARD_CASEWORK_STAGES, "quiet", "drops the national rule"},
+    {SAFEGUARD_CASEWORK_STAGES, "closes", "closes the national stage"},
+    {SAFEGUARD_CASEWORK_EVENTS, "blocked-by", "blocks the national event"},
+};
+
+/* Whether @item only repeats an event that completes the national @step by default. */
+static gboolean
+completes_by_default (const SafeguardCaseworkStep *step, const SafeguardNode *item)
+{
+  const SafeguardTimescaleRule *national = get_national_timescale (step);
+
+  if (item->kind != SAFEGUARD_NODE_SCALAR)
+    return FALSE;
+
+  return (national != NULL && g_strv_contains ((const char *const *)national->met_by, item->text))
+         || (!step->rule.is_local
+             && g_strcmp0 (safeguard_node_say (step->rule.nodes->pdata[0], "act"), item->text)
+                    == 0);
+}
+
+static void
+check_added_conditions (GPtrArray *risks,
+                        const SafeguardCaseworkRule *rule,
+                        const char *key,
+                        const char *effect)
+{
+  const SafeguardNode *own = safeguard_casework_rule_get (rule, key);
+
+  if (own == NULL)
+    return;
+
+  const SafeguardNode *usual
+      = rule->is_local ? NULL : safeguard_node_get (rule->nodes->pdata[0], key);
+  gboolean is_list = own->kind == SAFEGUARD_NODE_LIST;
+
+  for (const SafeguardNode *item = is_list ? own->first : own; item != NULL;
+       item = is_list ? item->next : NULL)
+    {
+      if (usual != NULL ? has_item (usual, item)
+                        : g_str_equal (key, "done-by")
+                              && completes_by_default ((const SafeguardCaseworkStep *)rule, item))
+        continue;
+
+      GString *text = g_string_new (effect);
+
+      safeguard_casework_write_value (g_string_append (text, " when '"), item);
+      add_risk (risks, item, name_key (rule, key),
+                g_string_free (g_string_append (text, "' holds"), FALSE), LEAVE_OUT);
+    }
 }
 
 /* --- timescales */
@@ -299,11 +350,11 @@ safeguard_overlay_risks_list (SafeguardThresholds *thresholds)
           continue;
         if (!rule->is_local && rule->nodes->len > 1)
           check_rule (risks, rule);
-        if (is_national && (step != NULL || part == SAFEGUARD_CASEWORK_STAGES))
-          {
-            check_exceptions (risks, rule, "unless");
-            check_exceptions (risks, rule, "quiet");
-          }
+        for (guint k = 0; k < G_N_ELEMENTS (limiting_keys); k++)
+          if (limiting_keys[k].part == part
+              && (is_national
+                  || (part == SAFEGUARD_CASEWORK_EVENTS && is_used_by_timescale (rules, rule->id))))
+            check_added_conditions (risks, rule, limiting_keys[k].key, limiting_keys[k].effect);
         if (step != NULL && rule->nodes->len > 0)
           check_defaults (risks, step);
         if (step != NULL)
@@ -311,17 +362,6 @@ safeguard_overlay_risks_list (SafeguardThresholds *thresholds)
       }
 
   return risks;
-}
-
-static gboolean
-is_used_by_timescale (const SafeguardCaseworkRules *rules, const char *event)
-{
-  g_autoptr (GPtrArray) events = g_ptr_array_new ();
-
-  for (guint i = 0; i < rules->timescales->len; i++)
-    safeguard_timescale_rule_add_events (rules->timescales->pdata[i], events);
-
-  return g_ptr_array_find_with_equal_func (events, event, g_str_equal, NULL);
 }
 
 /* An addition under a misspelt id makes a new rule. Other kinds of rule are then incomplete, which

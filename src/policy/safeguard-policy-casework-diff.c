@@ -55,8 +55,9 @@ set_value (GTree *values, char *path, guint side, const SafeguardNode *node)
 static void
 add_rule (GTree *values, guint side, const SafeguardNode *rule)
 {
-  static const char *const wording[] = {"name",     "ask", "says", "do", "done", "short",
-                                        "headline", "why", "who",  "by", "cite", NULL};
+  static const char *const wording[]
+      = {"name", "ask", "says", "do",   "done",   "short", "headline",
+         "why",  "who", "by",   "cite", "called", NULL};
   const char *part = rule->parent->key;
 
   if (rule->kind != SAFEGUARD_NODE_MAP || safeguard_casework_is_addition (rule))

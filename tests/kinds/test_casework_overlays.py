@@ -105,11 +105,20 @@ class Checking(unittest.TestCase):
                 ('steps.assessment.unless', {'steps': {'assessment': {'unless': 'always'}}}),
                 ('terms.closure', {'terms': {'closure': 'case-closed'}}),
                 ('steps.decide-on-harm.urgency', {'steps': {'decide-on-harm': {'urgency': 'next'}}}),
-                ('steps.describe-concern.done-by', {'steps': {'describe-concern': {'done-by': ['paused']}}})):
+                ('steps.describe-concern.done-by', {'steps': {'describe-concern': {'done-by': []}}})):
             for reasons in {}, {name: 'yes'}, {'terms.held': 'Agreed locally'}:
                 self.assertEqual(check(casework=rules | {'reasons': reasons}), ['casework.' + name])
             self.assertEqual(check(casework=rules | {'reasons': {name: 'Agreed locally'}}), [])
         self.assertEqual(check(casework={'steps': {'plan-visit': {'off': True}}}), ['casework.steps.plan-visit.off'])
+
+    def test_a_new_ending_needs_a_reason(self):
+        for name in ('steps.assessment.ended-by', 'steps.assessment.done-by', 'steps.describe-concern.done-by',
+                     'stages.need-plan.closes'):
+            part, rule, key = name.split('.')
+            rules = {part: {rule: {key: {'add': ['paused']}}}}
+            self.assertEqual([path.split('[')[0] for path in check(casework=rules)], ['casework.' + name])
+            self.assertEqual(check(casework=rules | {'reasons': {name: 'Agreed locally'}}), [])
+        self.assertEqual(check(casework={'steps': {'assessment': {'done-by': {'add': ['assessment-completed']}}}}), [])
 
     def test_adding_and_rewording_are_quiet(self):
         for rules in (with_advice({'add': SCHOOL}), {'steps': {'plan-visit': {'do': 'Visit.', 'who': 'key worker'}}},
