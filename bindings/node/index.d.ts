@@ -1021,7 +1021,8 @@ export class AreaRecord<Rules = any> {
   /**
    * Returns the record for `JSON.stringify()`. It throws rather than round a number above `Number.MAX_SAFE_INTEGER`.
    */
-  toJSON(): {'safeguard-record': number; kind: RecordKind; id: string; area: string; overlays?: string[]; events: StoredEvent[]};
+  toJSON(): {'safeguard-record': number; kind: RecordKind; id: string; area: string; 'x-safeguard-overlays'?: string[];
+    events: StoredEvent[]};
 }
 
 /** Amounts are numbers of pence. One above `Number.MAX_SAFE_INTEGER` is a `bigint`, so that it is not rounded. */

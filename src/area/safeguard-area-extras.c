@@ -7,6 +7,7 @@
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-record-overlays-private.h"
 
 typedef struct
 {
@@ -43,6 +44,10 @@ write_merged (gpointer merge, SafeguardJson *json)
 static gboolean
 check_name (const char *name, GError **error)
 {
+  if (g_str_equal (name, SAFEGUARD_RECORD_OVERLAYS_KEY))
+    return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_KEY, "name",
+                                              "Use another name.", "the library sets this member");
+
   return (g_str_has_prefix (name, "x-") && g_utf8_validate (name, -1, NULL))
          || safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_KEY, "name",
                                                "Use a name that starts with 'x-'.",

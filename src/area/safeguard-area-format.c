@@ -15,13 +15,11 @@
 #include "safeguard-area-partnership-private.h"
 
 /* The newest format that this version reads. It writes the lowest that can express the record. */
-#define RECORD_FORMAT 3
-#define FORMAT_WITH_OVERLAYS 3
-#define N_REQUIRED_KEYS 5
+#define RECORD_FORMAT 2
+#define HEAD_KEYS SAFEGUARD_RECORD_FORMAT_KEY, "kind", "id", "area", "events"
 
-static const char *const head_keys[]
-    = {SAFEGUARD_RECORD_FORMAT_KEY,   "kind", "id", "area", "events",
-       SAFEGUARD_RECORD_OVERLAYS_KEY, NULL};
+static const char *const head_keys[] = {HEAD_KEYS, NULL};
+static const char *const keys_with_overlays[] = {HEAD_KEYS, SAFEGUARD_RECORD_OVERLAYS_KEY, NULL};
 
 static SafeguardAreaRecord *
 create (SafeguardArea *area, const char *kind, const char *id, GError **error)
@@ -137,10 +135,14 @@ safeguard_area_load_node (SafeguardArea *area, const SafeguardNode *root, GError
   g_autoptr (SafeguardArea) owner = open_owner (area, name, error);
   g_autoptr (SafeguardAreaRecord) self = owner != NULL ? create (owner, kind, id, error) : NULL;
 
-  if (self == NULL || !safeguard_record_overlays_read (self, root, error))
+  if (self == NULL)
     return NULL;
-  if (root->n_children > N_REQUIRED_KEYS + (self->overlays != NULL ? 1u : 0u))
-    self->extras = safeguard_document_copy_except ("record", root, head_keys);
+  self->overlays = safeguard_record_overlays_read (root);
+
+  const char *const *used = self->overlays != NULL ? keys_with_overlays : head_keys;
+
+  if (root->n_children > g_strv_length ((char **)used))
+    self->extras = safeguard_document_copy_except ("record", root, used);
   SAFEGUARD_NODE_FOREACH (event, safeguard_node_get (root, "events"))
     if (!safeguard_area_record_store_node (self, event, FALSE, error))
       return NULL;
@@ -270,9 +272,7 @@ write_head (SafeguardAreaRecord *self, SafeguardJson *json)
 {
   safeguard_json_begin_object (json);
   safeguard_json_add_integer (json, SAFEGUARD_RECORD_FORMAT_KEY,
-                              self->overlays != NULL
-                                  ? FORMAT_WITH_OVERLAYS
-                                  : choose_format (SAFEGUARD_RECORD (self)->events));
+                              choose_format (SAFEGUARD_RECORD (self)->events));
   safeguard_json_add_text (json, "kind", self->kind->name);
   safeguard_json_add_text (json, "id", self->id);
   safeguard_json_add_text (json, "area", safeguard_area_get_id (self->area));

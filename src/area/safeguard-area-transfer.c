@@ -143,18 +143,40 @@ peek_editions (SafeguardArea *area)
   return safeguard_catalogue_peek_editions (safeguard_area_peek_catalogue (area));
 }
 
-void
-safeguard_transfer_write_overlays (SafeguardArea *area, SafeguardJson *json)
+/* The ids of the user's own overlays for @area. (transfer container) */
+static GPtrArray *
+list_overlays (SafeguardArea *area)
 {
   const GPtrArray *packs
       = safeguard_editions_get_overlays (peek_editions (area), safeguard_area_get_id (area));
-  g_autofree const char **ids = g_new0 (const char *, packs->len + 1);
+  GPtrArray *ids = g_ptr_array_new ();
 
-  for (guint i = 0, n = 0; i < packs->len; i++)
+  for (guint i = 0; i < packs->len; i++)
     if (!safeguard_pack_is_bundled (packs->pdata[i]))
-      ids[n++] = safeguard_pack_get_id (packs->pdata[i]);
-  if (ids[0] != NULL)
-    safeguard_json_add_texts (json, OVERLAYS, ids);
+      g_ptr_array_add (ids, (gpointer)safeguard_pack_get_id (packs->pdata[i]));
+
+  return ids;
+}
+
+/* Writes the overlays of @area, and any others in @named, which may be NULL. */
+static void
+write_overlays (SafeguardArea *area, char **named, SafeguardJson *json)
+{
+  g_autoptr (GPtrArray) loaded = list_overlays (area);
+  g_autoptr (GPtrArray) ids = g_ptr_array_copy (loaded, NULL, NULL);
+
+  for (char **id = named; id != NULL && *id != NULL; id++)
+    if (!g_ptr_array_find_with_equal_func (loaded, *id, g_str_equal, NULL))
+      g_ptr_array_add (ids, *id);
+  g_ptr_array_add (ids, NULL);
+  if (ids->pdata[0] != NULL)
+    safeguard_json_add_texts (json, OVERLAYS, (const char *const *)ids->pdata);
+}
+
+void
+safeguard_transfer_write_overlays (SafeguardArea *area, SafeguardJson *json)
+{
+  write_overlays (area, NULL, json);
 }
 
 static const char *
@@ -172,16 +194,34 @@ find_missing_overlay (SafeguardArea *area, const SafeguardNode *map)
   return NULL;
 }
 
+static gboolean
+reject_overlay (const char *id, GError **error)
+{
+  return safeguard_field_error_with_remedy (
+      error, SAFEGUARD_ERROR_MISSING_LAYER, OVERLAYS,
+      "Open the new area with that pack too, so that the child keeps their due dates.",
+      "the previous council's overlay '%s' is not loaded", id);
+}
+
 gboolean
 safeguard_transfer_check_overlays (SafeguardArea *area, const SafeguardNode *map, GError **error)
 {
   const char *id = find_missing_overlay (area, map);
 
-  return id == NULL
-         || safeguard_field_error_with_remedy (
-             error, SAFEGUARD_ERROR_MISSING_LAYER, OVERLAYS,
-             "Open the new area with that pack too, so that the child keeps their due dates.",
-             "the previous council's overlay '%s' is not loaded", id);
+  return id == NULL || reject_overlay (id, error);
+}
+
+/* Only an overlay that the caller has is required. Any other gives a warning in the result. */
+static gboolean
+check_loaded_overlays (SafeguardArea *from, SafeguardArea *to, GError **error)
+{
+  g_autoptr (GPtrArray) ids = list_overlays (from);
+
+  for (guint i = 0; i < ids->len; i++)
+    if (safeguard_editions_find (peek_editions (to), ids->pdata[i]) == NULL)
+      return reject_overlay (ids->pdata[i], error);
+
+  return TRUE;
 }
 
 void
@@ -202,6 +242,7 @@ typedef struct
 {
   SafeguardArea *from, *to;
   const SafeguardNode *fields;
+  char **overlays; /* those that the record names */
 } Transfer;
 
 static void
@@ -212,7 +253,7 @@ write_fields (gpointer transfer, SafeguardJson *json)
   safeguard_json_begin_object (json);
   safeguard_json_add_text (json, "from", safeguard_area_get_id (self->from));
   safeguard_json_add_text (json, "to", safeguard_area_get_id (self->to));
-  safeguard_transfer_write_overlays (self->from, json);
+  write_overlays (self->from, self->overlays, json);
   if (self->fields != NULL)
     SAFEGUARD_NODE_FOREACH (field, self->fields)
       {
@@ -258,12 +299,13 @@ safeguard_area_transfer_node (SafeguardArea *self,
 {
   SAFEGUARD_HOLD_RECORD (record);
   g_autoptr (SafeguardDocument) all
-      = check_request (self, record, fields, error) ? safeguard_document_write (
-            "fields", write_fields, &(Transfer){record->area, self, fields}, error)
-                                                    : NULL;
+      = check_request (self, record, fields, error)
+            ? safeguard_document_write ("fields", write_fields,
+                                        &(Transfer){record->area, self, fields, record->overlays},
+                                        error)
+            : NULL;
 
-  if (all == NULL
-      || !safeguard_transfer_check_overlays (self, safeguard_document_get_root (all), error))
+  if (all == NULL || !check_loaded_overlays (record->area, self, error))
     return NULL;
 
   SafeguardContext context = {.area = self,
@@ -281,9 +323,6 @@ safeguard_area_transfer_node (SafeguardArea *self,
   SafeguardAreaRecord *moved = safeguard_area_record_new (self, record->kind, record->id);
 
   moved->extras = record->extras != NULL ? safeguard_document_ref (record->extras) : NULL;
-  /* The event lists the previous council's overlays, but only those that are loaded. */
-  if (safeguard_record_overlays_find_missing (record) != NULL)
-    moved->overlays = g_strdupv (record->overlays);
   safeguard_record_overlays_add (moved, NULL);
   for (guint i = 0; i < SAFEGUARD_RECORD (record)->events->len; i++)
     safeguard_record_store (SAFEGUARD_RECORD (moved), SAFEGUARD_RECORD (record)->events->pdata[i]);
@@ -306,7 +345,7 @@ safeguard_area_transfer_node (SafeguardArea *self,
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_KIND unless @record is a concern; %SAFEGUARD_ERROR_WRONG_VALUE
  * if it is already in this area, or if `at` is in the future or before its last transfer;
- * %SAFEGUARD_ERROR_MISSING_LAYER if this area was opened without the previous council's overlays.
+ * %SAFEGUARD_ERROR_MISSING_LAYER if this area lacks an overlay that @record was opened with.
  *
  * Returns: (transfer full): the record in this area
  *

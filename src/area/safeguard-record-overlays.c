@@ -38,6 +38,12 @@ safeguard_record_overlays_add (SafeguardAreaRecord *record, SafeguardPolicy *pol
 {
   if (safeguard_area_has_one_policy (record->area))
     return;
+  /* An application could store anything under this name before it was reserved. */
+  if (record->extras != NULL
+      && safeguard_node_get (safeguard_document_get_root (record->extras),
+                             SAFEGUARD_RECORD_OVERLAYS_KEY)
+             != NULL)
+    return;
 
   /* A date that has no rules has no overlays either. */
   g_autoptr (SafeguardPolicy) used
@@ -56,24 +62,22 @@ safeguard_record_overlays_add (SafeguardAreaRecord *record, SafeguardPolicy *pol
     }
 }
 
-gboolean
-safeguard_record_overlays_read (SafeguardAreaRecord *record,
-                                const SafeguardNode *root,
-                                GError **error)
+char **
+safeguard_record_overlays_read (const SafeguardNode *root)
 {
-  const SafeguardNode *ids = safeguard_node_get (root, SAFEGUARD_RECORD_OVERLAYS_KEY);
+  const SafeguardNode *list = safeguard_node_get (root, SAFEGUARD_RECORD_OVERLAYS_KEY);
+
+  if (list == NULL || list->kind != SAFEGUARD_NODE_LIST)
+    return NULL;
+
+  g_auto (GStrv) ids = g_new0 (char *, list->n_children + 1);
   guint n = 0;
 
-  if (ids == NULL)
-    return TRUE;
-  record->overlays = g_new0 (char *, ids->n_children + 1);
-  SAFEGUARD_NODE_FOREACH (id, ids)
+  SAFEGUARD_NODE_FOREACH (id, list)
     if (safeguard_node_as_id (id, NULL) != NULL)
-      record->overlays[n++] = g_strdup (id->text);
+      ids[n++] = g_strdup (id->text);
 
-  return (ids->kind == SAFEGUARD_NODE_LIST && n == ids->n_children)
-         || safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, SAFEGUARD_RECORD_OVERLAYS_KEY,
-                                   NULL, "the value must be a list of the ids of packs");
+  return n == list->n_children ? g_steal_pointer (&ids) : NULL;
 }
 
 const char *

@@ -186,10 +186,13 @@ begin_event (GString *calendar,
              gint64 stamp)
 {
   const char *holder = safeguard_clock_get_holder (entry->clock);
+  g_autofree char *tag = cancelled ? NULL : safeguard_calendar_tag_record (entry->record);
 
   safeguard_icalendar_begin_event (calendar, uid, stamp);
   add_when (calendar, entry);
   safeguard_icalendar_add_words (calendar, summary, description, cancelled);
+  if (tag != NULL)
+    safeguard_icalendar_add_text (calendar, SAFEGUARD_CALENDAR_RECORD, tag);
   if (holder != NULL)
     safeguard_icalendar_add_text (calendar, "CATEGORIES", holder);
 }
@@ -292,6 +295,22 @@ cancel_missing (GString *calendar, const SafeguardEarlierEvent *event, gint64 st
   safeguard_icalendar_end_event (calendar);
 }
 
+/* Like cancel_missing(), for an event that may still be due. */
+static void
+keep_missing (GString *calendar, const SafeguardEarlierEvent *event, gint64 stamp)
+{
+  const char *summary = "Check this date: something may still be due";
+
+  safeguard_icalendar_begin_event (calendar, event->uid, stamp);
+  safeguard_icalendar_add_day (calendar, event->day);
+  safeguard_icalendar_add_words (calendar, summary,
+                                 "A record could not be read, or its local rules are not loaded. "
+                                 "Fix that, and then update this calendar.\n",
+                                 FALSE);
+  safeguard_icalendar_add_alarm (calendar, summary, FALSE);
+  safeguard_icalendar_end_event (calendar);
+}
+
 static char *
 write_calendar (SafeguardDiary *self,
                 const char *file,
@@ -323,9 +342,11 @@ write_calendar (SafeguardDiary *self,
       if (event->day < first || (last != 0 && event->day > last)
           || !g_hash_table_add (uids, g_strdup (event->uid)))
         continue;
-      /* The event may still be due, because a UID does not show which record it is from. */
-      if (self->is_incomplete)
-        g_string_append (text, event->lines->str);
+      if (safeguard_earlier_event_may_be_due (event, self->gaps))
+        {
+          keep_missing (text, event, stamp);
+          self->gaps->n_kept++;
+        }
       else
         cancel_missing (text, event, stamp);
     }

@@ -22,7 +22,7 @@ struct _SafeguardDiary
   GHashTable *earlier;
   GHashTable *revisions;  /* GRefString -> SafeguardRevisions */
   gboolean skips_earlier; /* set before first use, if no calendar file will be written */
-  gboolean is_incomplete; /* some dates may be missing, so their absence cancels nothing */
+  struct SafeguardCalendarGaps *gaps; /* borrowed; NULL if no dates can be missing */
   SafeguardDueWheel *wheel;
 };
 

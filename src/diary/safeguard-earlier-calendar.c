@@ -4,13 +4,15 @@
 
 #include <string.h>
 
+#include "safeguard-icalendar-private.h"
+
 static void
 free_event (gpointer event)
 {
   SafeguardEarlierEvent *self = event;
 
   g_free (self->uid);
-  g_string_free (self->lines, TRUE);
+  g_free (self->record_tag);
   g_free (self);
 }
 
@@ -30,7 +32,7 @@ read_start (const char *line)
              : 0;
 }
 
-/* We never fold the lines that have the UID and the date. */
+/* We never fold the lines that have the UID, the tag and the date. */
 GPtrArray *
 safeguard_earlier_calendar_read (const char *file)
 {
@@ -46,11 +48,12 @@ safeguard_earlier_calendar_read (const char *file)
         {
           g_clear_pointer (&event, free_event);
           event = g_new0 (SafeguardEarlierEvent, 1);
-          event->lines = g_string_new (NULL);
         }
       if (event == NULL)
         continue;
-      g_string_append (g_string_append (event->lines, line), "\r\n");
+      event->is_cancelled |= g_str_equal (line, "STATUS:CANCELLED");
+      if (event->record_tag == NULL && g_str_has_prefix (line, SAFEGUARD_CALENDAR_RECORD ":"))
+        event->record_tag = g_strdup (strchr (line, ':') + 1);
       if (event->uid == NULL && g_str_has_prefix (line, "UID:")
           && g_uuid_string_is_valid (line + 4))
         event->uid = g_strdup (line + 4);
@@ -62,4 +65,27 @@ safeguard_earlier_calendar_read (const char *file)
   g_clear_pointer (&event, free_event);
 
   return events;
+}
+
+char *
+safeguard_calendar_tag_record (const char *id)
+{
+  return safeguard_icalendar_make_uid ((const char *const[]){id, NULL});
+}
+
+gboolean
+safeguard_earlier_event_may_be_due (const SafeguardEarlierEvent *event,
+                                    const SafeguardCalendarGaps *gaps)
+{
+  gpointer lacks_dates;
+
+  if (gaps == NULL || event->is_cancelled)
+    return FALSE;
+  if (event->record_tag == NULL)
+    return TRUE;
+  if (g_hash_table_lookup_extended (gaps->records, event->record_tag, NULL, &lacks_dates))
+    return GPOINTER_TO_INT (lacks_dates);
+
+  /* Its record was deleted, unless that record's id could not be read. */
+  return gaps->has_unreadable;
 }

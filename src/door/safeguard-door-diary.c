@@ -6,6 +6,7 @@
 #include "safeguard-clock-rounds-private.h"
 #include "safeguard-diary-checklist-private.h"
 #include "safeguard-diary-private.h"
+#include "safeguard-earlier-calendar-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
@@ -43,6 +44,7 @@ typedef struct
   GHashTable *records; /* from an id to its SafeguardKeptRecord; borrowed */
   GPtrArray *unreadable;
   guint n_without_overlays;
+  SafeguardCalendarGaps gaps;
 } Gathered;
 
 static GDate *
@@ -573,6 +575,7 @@ gathered_clear (Gathered *self)
   g_hash_table_unref (self->switched_off);
   g_hash_table_unref (self->records);
   g_ptr_array_unref (self->unreadable);
+  g_clear_pointer (&self->gaps.records, g_hash_table_unref);
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Gathered, gathered_clear)
@@ -650,6 +653,31 @@ gather (SafeguardKeptRecord *record, gpointer data, GError **error)
   g_hash_table_remove (self->diary->records, record->id);
 
   return TRUE;
+}
+
+static void
+find_calendar_gaps (Gathered *self, const GPtrArray *records)
+{
+  if (self->diary->skips_earlier || self->unreadable->len + self->n_without_overlays == 0)
+    return;
+
+  GHashTable *tags = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint i = 0; i < records->len; i++)
+    {
+      const SafeguardKeptRecord *record = records->pdata[i];
+
+      g_hash_table_insert (tags, safeguard_calendar_tag_record (record->id),
+                           GINT_TO_POINTER (record->lacks_overlay));
+    }
+  /* A readable record can have the same id. */
+  for (guint i = 0; i < self->unreadable->len; i++)
+    g_hash_table_insert (
+        tags,
+        safeguard_calendar_tag_record (safeguard_unreadable_get_name (self->unreadable->pdata[i])),
+        GINT_TO_POINTER (TRUE));
+  self->gaps = (SafeguardCalendarGaps){tags, self->unreadable->len > 0, 0};
+  self->diary->gaps = &self->gaps;
 }
 
 static void
@@ -777,6 +805,12 @@ summarise_omissions (SafeguardSummaryParts *parts, Count outside, const Gathered
 
       g_string_append_printf (text, "%s local rules that are not loaded, so more may be due. ",
                               records);
+    }
+  if (gathered->gaps.n_kept > 0)
+    {
+      g_autofree char *dates = safeguard_headline_count (gathered->gaps.n_kept, "date", "dates");
+
+      g_string_append_printf (text, "The calendar keeps %s that could not be checked. ", dates);
     }
   if (outside.overdue > 0)
     {
@@ -1011,7 +1045,8 @@ safeguard_door_diary (SafeguardRequest *request, SafeguardJson *builder, GError 
       = good ? safeguard_request_judge_each (request, gather, &gathered, gathered.unreadable, error)
              : NULL;
 
-  gathered.diary->is_incomplete = gathered.unreadable->len + gathered.n_without_overlays > 0;
+  if (records != NULL)
+    find_calendar_gaps (&gathered, records);
   add_unreadable_alarms (&gathered);
   g_hash_table_remove_all (gathered.clocks);
   if (records != NULL)

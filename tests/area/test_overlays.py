@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A record names its overlays, and no result or list hides that they are missing."""
 import json
+import re
 import tempfile
 import unittest
 from pathlib import Path
@@ -8,6 +9,7 @@ from pathlib import Path
 import safeguard
 
 NOW = '2026-12-15T10:00'
+MEMBER = 'x-safeguard-overlays'
 OVERLAY = {'safeguard-pack': 1, 'id': 'our-visits', 'title': 'Invented rules', 'overlays': 'rutland',
            'in-force': {'from': '2026-04-01'},
            'timescales': {'need-plan-visit': {'name': 'Visit', 'limit': '15 working days',
@@ -22,11 +24,15 @@ def start_plan(area):
 
 def read_head(record):
     stored = json.loads(record.to_json())
-    return stored['safeguard-record'], stored.get('overlays')
+    return stored['safeguard-record'], stored.get(MEMBER)
 
 
 def count_warnings(area, record):
     return sum(OVERLAY['id'] in notice for notice in area.load(record.to_json()).evaluate().summary.notices)
+
+
+def read_statuses(answer):
+    return dict(re.findall(r'UID:(\S+).*?STATUS:(\w+)', answer['icalendar'], re.S))
 
 
 class OverlaysTest(unittest.TestCase):
@@ -40,10 +46,10 @@ class OverlaysTest(unittest.TestCase):
     def test_every_kind_has_a_warning_without_them(self):
         for kind in 'concern', 'incident', 'dispute', 'meeting', 'fund', 'audit', 'risk', 'partnership', 'process':
             record = self.ours.create(kind)
-            self.assertEqual(read_head(record), (3, ['our-visits']))
+            self.assertEqual(read_head(record), (1, ['our-visits']))
             self.assertEqual([count_warnings(area, record) for area in (self.ours, self.plain)], [0, 1], kind)
 
-    def test_other_records_keep_their_format(self):
+    def test_other_records_name_none(self):
         for name in 'salford', 'camden':
             self.assertEqual(read_head(start_plan(safeguard.Area.open(name, now=NOW, packs=self.pack))), (1, None))
 
@@ -53,7 +59,7 @@ class OverlaysTest(unittest.TestCase):
         self.assertEqual(record.to_json(), text)
         record.add('child-seen')
         record.add('child-seen')
-        self.assertEqual((read_head(record), len(record.events)), ((3, ['our-visits']), 3))
+        self.assertEqual((read_head(record), len(record.events)), ((1, ['our-visits']), 3))
 
     def test_a_change_without_them_keeps_the_warning(self):
         record = self.plain.load(start_plan(self.ours).to_json())
@@ -68,8 +74,33 @@ class OverlaysTest(unittest.TestCase):
         whole = safeguard.Door([self.pack]).ask('diary', **members)
         answer = safeguard.Door().ask('diary', **members, earlier=whole['icalendar'])
         self.assertEqual([len(one['warnings']) for one in (whole, answer)], [0, 1])
-        self.assertEqual((answer['summary']['urgency'], answer['icalendar']), ('today', whole['icalendar']))
+        self.assertEqual((answer['summary']['urgency'], read_statuses(answer)), ('today', read_statuses(whole)))
         self.assertIn('VEVENT', answer['icalendar'])
+
+    def test_another_records_dates_are_still_cancelled(self):
+        def ask(packs, *records, **members):
+            return safeguard.Door(packs).ask('diary', inputs=[json.loads(one.to_json()) for one in records],
+                                             at=NOW, icalendar=True, **members)
+
+        ours, other = start_plan(self.ours), self.plain.create('concern')
+        referral = other.add('referral-received')
+        first, kept = ask([self.pack], ours, other), read_statuses(ask([self.pack], ours))
+        expected = dict.fromkeys(read_statuses(first), 'CANCELLED') | kept
+        self.assertEqual(set(expected.values()), {'CANCELLED', 'CONFIRMED'})
+        other.erase(referral, 'Wrong child')
+        for records in [ours, other], [ours]:
+            answer = first
+            for _ in range(2):
+                answer = ask([], *records, earlier=answer['icalendar'])
+                self.assertEqual(read_statuses(answer), expected)
+
+    def test_a_transfer_stores_the_same_with_or_without_them(self):
+        record = start_plan(self.ours)
+        kent, plain_kent = (safeguard.Area.open('kent', now=NOW, packs=packs) for packs in (self.pack, []))
+        moved = plain_kent.transfer(self.plain.load(record.to_json()))
+        self.assertEqual(moved.to_json(), kent.transfer(record).to_json())
+        self.assertEqual(read_head(moved), (2, None))
+        self.assertEqual([count_warnings(area, moved) for area in (kent, plain_kent)], [0, 1])
 
     def test_the_year_has_a_warning(self):
         risk = self.ours.create('risk')
@@ -77,12 +108,17 @@ class OverlaysTest(unittest.TestCase):
         self.assertEqual(['not loaded' in str(area.year([risk]).answer) for area in (self.ours, self.plain)],
                          [False, True])
 
-    def test_a_damaged_member_is_rejected(self):
+    def test_any_other_value_of_the_member_is_kept(self):
         stored = json.loads(start_plan(self.ours).to_json())
         for value in 'ours', {'a': 'b'}, [['ours']], ['Not an id']:
-            with self.assertRaises(safeguard.Error) as raised:
-                self.plain.load(stored | {'overlays': value})
-            self.assertEqual((raised.exception.code, raised.exception.path), ('wrong-type', 'overlays'))
+            record = self.ours.load(stored | {MEMBER: value})
+            record.add('child-seen')
+            self.assertEqual((read_head(record), record.to_json().count(MEMBER)), ((1, value), 1))
+
+    def test_the_member_is_reserved(self):
+        with self.assertRaises(safeguard.Error) as raised:
+            start_plan(self.ours).set_extra(MEMBER, [])
+        self.assertEqual(raised.exception.code, 'unknown-key')
 
 
 if __name__ == '__main__':

@@ -26,9 +26,13 @@ class Schema(unittest.TestCase):
         for record in [*written, *KEPT, json.loads(re.search(r'```json\n(.*?)```', page, re.S)[1])]:
             VALIDATOR.validate(record)
 
+    def test_the_ids_of_overlays(self):
+        for name, is_valid in ('a--b', True), ('a-', True), ('-a', False), ('A', False):
+            self.assertEqual(VALIDATOR.is_valid({**KEPT[0], 'x-safeguard-overlays': [name]}), is_valid, name)
+
     def test_damage_is_not_valid(self):
         event = {'type': 'facts', 'at': '2026-12-21'}
-        for change in ({'safeguard-record': 4}, {'kind': 'case'}, {'id': ''}, {'notes': []}, {'events': {}},
+        for change in ({'safeguard-record': 3}, {'kind': 'case'}, {'id': ''}, {'notes': []}, {'events': {}},
                        {'events': [{'type': 'facts'}]}, {'events': [{**event, 'at': 'today'}]},
                        {'events': [{**event, 'corrects': 'e1'}]}, {'events': [{**event, 'type': 'retracted'}]}):
             self.assertFalse(VALIDATOR.is_valid({**KEPT[0], **change}), change)

@@ -151,9 +151,18 @@ class WorklistTest(unittest.TestCase):
         good = make_record(REFERRAL)
         second = self.post('due', [good, DAMAGED[0]], icalendar=True, earlier=first['icalendar']).json
         self.assertEqual([row['record_id'] for row in second['unreadable']], ['bad-1'])
-        self.assertLess(read_events(first).items(), read_events(second).items())
+        self.assertEqual(list_cancelled(second), set())
+        for uid, event in read_events(first).items():
+            self.assertIn(re.search(r'DTSTART\S+', event)[0], read_events(second)[uid])
+            self.assertNotRegex(read_events(second)[uid], 'bad-1|[Rr]eferral|CATEGORIES|X-SAFEGUARD')
+        self.assertIn(f'keeps {len(read_events(first))} date', second['summary']['headline'])
         third = self.post('due', [good], icalendar=True, earlier=second['icalendar']).json
         self.assertEqual(list_cancelled(third), set(read_events(first)))
+
+    def test_a_damaged_record_does_not_keep_the_dates_of_a_readable_one(self):
+        first = self.post('due', [make_record(REFERRAL)], icalendar=True).json
+        second = self.post('due', [make_record(), DAMAGED[0]], icalendar=True, earlier=first['icalendar']).json
+        self.assertEqual(list_cancelled(second), set(read_events(first)))
 
     def test_a_calendar_cancels_only_what_it_had(self):
         first = self.post('due', [make_record(REFERRAL)], icalendar=True).json

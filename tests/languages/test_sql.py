@@ -89,8 +89,8 @@ class SqliteTest(unittest.TestCase):
         self.refused('not-utf8', "SELECT safeguard(CAST(x'ff' AS TEXT))")
 
     def test_a_record_without_its_overlay(self):
-        record = {'safeguard-record': 3, 'kind': 'concern', 'id': 'c-1', 'area': 'kent', 'overlays': ['ours'],
-                  'events': []}
+        record = {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'kent',
+                  'x-safeguard-overlays': ['ours'], 'events': []}
         request = json.dumps({'safeguard-request': 1, 'verb': 'diary', 'at': '2026-12-01', 'inputs': [record]})
         self.assertEqual(self.value("SELECT json_extract(safeguard(?), '$.warnings[0].record_id')", request), 'c-1')
 

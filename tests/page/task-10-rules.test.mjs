@@ -291,7 +291,7 @@ test('open files are answered again when the rules change', async () => {
 
 test('a record says when the rules that it was saved with are missing', async () => {
   let page = await pages.open('#rules');
-  const warning = () => page.getByText('was saved using a partnership’s own rules');
+  const warning = () => page.getByText(/was saved using a partnership’s own rules|was kept under local rules/).locator('visible=true');
   const reopen = async files => {
     await page.setInputFiles('#saved', files);
     await page.locator('#answer').waitFor();
@@ -312,7 +312,8 @@ test('a record says when the rules that it was saved with are missing', async ()
 
   const concern = await pages.file('own-concern.json',
     JSON.stringify({...JSON.parse(text), id: 'c-2', events: [{id: 'e1', type: 'facts', at: '2026-12-23', neglect: 'yes'}]}));
-  for (const files of [[file], [concern], [file, concern]]) {
+  const older = await pages.file('own-older.json', JSON.stringify({...JSON.parse(text), 'x-safeguard-overlays': undefined}));
+  for (const files of [[file], [concern], [older], [file, concern]]) {
     page = await pages.open('');
     await reopen(files);
     assert.equal(await warning().count(), files.length);

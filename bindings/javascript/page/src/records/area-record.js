@@ -9,7 +9,7 @@ import {describeError} from '../files.js';
 
 const END = ']}';
 // The library always writes these members first.
-const HEADER = /^(\{"safeguard-record":\d+,)("kind":"\w+","id":"(?:[^"\\]|\\.)*","area":"[^"]*")((?:,"overlays":\[[^\]]*\])?)/;
+const HEADER = /^(\{"safeguard-record":\d+,)("kind":"\w+","id":"(?:[^"\\]|\\.)*","area":"[^"]*")((?:,"x-safeguard-overlays":\[[^\]]*\])?)/;
 
 /** A request that the library rejected. The rejected fields can still report danger. */
 export class Rejected extends Error {

@@ -14,12 +14,23 @@ const hasOwnRules = record => rulesInUse()?.area === record.area;
 const isMarked = record => MARK in JSON.parse(record.text);
 
 /** @param {AreaRecord} record */
-const needsOverlays = record => !rulesInUse() && JSON.parse(record.text).overlays?.length > 0;
+const namesOverlays = record => JSON.parse(record.text)['x-safeguard-overlays']?.length > 0
+  || record.events.some(event => event.type === 'transferred' && 'overlays' in event);
 
 /** @param {AreaRecord} record */
 export const textToSave = record => hasOwnRules(record) && !isMarked(record) ? record.textWith(MARK, true) : record.text;
 
-/** @param {AreaRecord} record */
-export const missingRulesNote = record => hasOwnRules(record) || !(isMarked(record) || needsOverlays(record)) ? null
+/**
+ * The summary has the library's own warning if the record names its overlays.
+ * @param {AreaRecord} record
+ * @param {boolean} showsSummary
+ */
+const needsNote = (record, showsSummary) => namesOverlays(record) ? !showsSummary && (isMarked(record) || !rulesInUse()) : isMarked(record);
+
+/**
+ * @param {AreaRecord} record
+ * @param {boolean} [showsSummary] whether the screen shows the notices in this record's summary
+ */
+export const missingRulesNote = (record, showsSummary = true) => hasOwnRules(record) || !needsNote(record, showsSummary) ? null
   : paragraph(`${record.id} was saved using a partnership’s own rules, which this page is not using. Its dates and other answers may `
     + 'be different here. Open it in the partnership’s copy of this page.', 'sg-note');

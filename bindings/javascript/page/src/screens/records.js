@@ -185,8 +185,12 @@ export function records(tools) {
     draw().catch(tools.fail);
   }
 
-  /** @param {Row[]} rows @param {string[]} missing the names of the files that could not be read */
-  function results(rows, missing) {
+  /**
+   * @param {Row[]} rows
+   * @param {string[]} missing the names of the files that could not be read
+   * @param {Row['listed']} [inDanger] the record whose summary is shown above the list
+   */
+  function results(rows, missing, inDanger) {
     // A step without a fixed date is one that cannot wait.
     const due = rows.flatMap(row => row.due.map(clock => ({row, clock})))
       .sort((a, b) => (a.clock.due ?? '').localeCompare(b.clock.due ?? ''));
@@ -201,7 +205,7 @@ export function records(tools) {
         + (urgent.length > 0 ? ` ${counted(urgent.length, 'record needs', 'records need')} action today.` : '')),
       ...[...missing.length > 0 ? [`More may be due in the files that could not be read: ${missing.map(name => `“${name}”`).join(', ')}.`] : [],
         ...possibleCopies(rows)].map(text => paragraph(text, 'sg-note')),
-      ...rows.flatMap(row => missingRulesNote(row.record) ?? []),
+      ...rows.flatMap(row => missingRulesNote(row.record, row.listed === inDanger) ?? []),
       element('div', {class: 'sg-buttons'},
         button(due.some(({clock}) => clock.due) ? 'Add to my calendar' : 'Update my calendar',
           () => saveCalendar(rows.map(row => row.record), tools).catch(tools.fail)),
@@ -241,9 +245,12 @@ export function records(tools) {
         return;
     }
     markOutOfDate(page, false);
-    page.replaceChildren(...rows.length > 0 ? results(rows, missing) : [paragraph('Open the records that you saved from this page to see what is due.')],
+    const danger = mostCertain(dangers);
+    const inDanger = danger ? listed[dangers.indexOf(danger)] : undefined;
+    page.replaceChildren(
+      ...rows.length > 0 ? results(rows, missing, inDanger) : [paragraph('Open the records that you saved from this page to see what is due.')],
       ...notes.map(note => paragraph(note)), savedFilesField(tools, rows.length > 0 ? 'Add more records' : 'Choose your saved records'));
-    tools.showDanger(mostCertain(dangers));
+    tools.showDanger(danger);
     showErrors(errors.map(text => ({text})));
     // Without a list, there is no button that would close these.
     if (rows.length === 0)
