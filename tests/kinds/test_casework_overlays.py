@@ -113,7 +113,7 @@ class Checking(unittest.TestCase):
 
     def test_a_new_ending_needs_a_reason(self):
         for name in ('steps.assessment.ended-by', 'steps.assessment.done-by', 'steps.describe-concern.done-by',
-                     'stages.need-plan.closes'):
+                     'stages.need-plan.closes', 'steps.assessment.replaced-by', 'events.case-closed.blocked-by'):
             part, rule, key = name.split('.')
             rules = {part: {rule: {key: {'add': ['paused']}}}}
             self.assertEqual([path.split('[')[0] for path in check(casework=rules)], ['casework.' + name])
@@ -123,6 +123,7 @@ class Checking(unittest.TestCase):
     def test_adding_and_rewording_are_quiet(self):
         for rules in (with_advice({'add': SCHOOL}), {'steps': {'plan-visit': {'do': 'Visit.', 'who': 'key worker'}}},
                       {'steps': {'plan-visit': {'off': 'Another system has it'}}},
+                      {'steps': {'plan-visit': {'called': 'the home visit'}}},
                       {'terms': {'closure': {'add': ['transferred-out']}}}):
             self.assertEqual(check(casework=rules), [])
 
