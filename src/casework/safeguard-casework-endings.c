@@ -37,8 +37,8 @@ names_start (const SafeguardCaseEntry *tick, const SafeguardCaseTask *task)
   if (start == NULL || task->entry->event == NULL)
     return FALSE;
   return g_str_equal (start, safeguard_event_get_id (task->entry->event))
-         || (task->step->is_response && report != NULL && tick->note != NULL
-             && (tick->note == report || tick->note == report->note));
+         || (task->step->is_response && report != NULL
+             && tick->note == safeguard_case_entry_get_origin (report));
 }
 
 /* Each report needs its own response. Other tasks of one step share an item, so one tick completes
@@ -119,12 +119,8 @@ safeguard_casework_was_dropped_in_episode (const SafeguardCasework *self,
 static gboolean
 stays_overdue (const SafeguardCasework *self, const SafeguardCaseTask *task)
 {
-  gint64 end = task->timescale != NULL
-                       && safeguard_casework_holds_for (self, task->step->stays_overdue, task)
-                   ? safeguard_casework_find_end (self, task)
-                   : 0;
-
-  return end != 0 && end <= safeguard_day_number_to_instant (self->at.day);
+  return safeguard_casework_holds_for (self, task->step->stays_overdue, task)
+         && safeguard_casework_is_overdue (self, task);
 }
 
 static gboolean

@@ -14,6 +14,7 @@ FOR_A_NEED = {'begin-early-help', 'decide-response', 'consider-need', 'ask-about
 FOR_HARM = {'refer', 'weigh-harm', 'call-social-care', 'decide-on-harm', 'update-social-worker', 'check-note',
             'strategy-discussion'}
 A_NO = r'(facts|observed) .*(?<!child-back)(?<!happened-again)=no\b'
+SOCIAL_CARE = ('social worker', 'MASH')
 CLOSURES = ('case-closed', 'no-further-action', 'early-help-began')
 STAGE_WORK = re.compile('assessment|referral-decision|contact-decision|decide-next-step|need-plan|early-help|private-')
 INTENDED = []
@@ -51,8 +52,16 @@ def plan_takes_over(loss):
 def decision_ends_chasing(loss):
     """Social care's decision ends another agency's chasing."""
     ending = ending_of(loss) if loss.what == 'chase-referral' else {}
-    return ending.get('by') in ('social worker', 'MASH') and ending['type'] in (
+    return ending.get('by') in SOCIAL_CARE and ending['type'] in (
         'report-decided', 'judgement', 'signs-of-harm-decided', 'early-help-began')
+
+
+@intended
+def decision_is_not_referred_back(loss):
+    """A referrer is not asked to refer social care's own judgement."""
+    return loss.what in ('refer', 'refer-unborn-baby') and follows(loss, 'referral-sent') and any(
+        (event.id, event.type) == (loss.task.started_by, 'judgement') and event.by in SOCIAL_CARE
+        for event in loss.case.record.current_events)
 
 
 @intended
@@ -69,9 +78,11 @@ def emergency_continues(loss):
 
 @intended
 def lesser_task_ranks_lower(loss):
-    """A lesser task stays open, but ranks below a referral or discussion that the last release had ended."""
-    return (loss.how == 'less urgent' and loss.what in ('weigh-harm', 'decide-response', 'refer-young-carer')
-            and kept_open(loss, {'refer', 'call-999', 'strategy-discussion'}))
+    """A lesser task stays open, but ranks below a response to harm that the last release had ended."""
+    is_lesser = loss.what in ('weigh-harm', 'decide-response', 'refer-young-carer', 'find-out')
+    is_still_today = loss.what in ('refer', 'refer-unborn-baby') and any(
+        task.id == loss.task.id and task.urgency == 'today' for task in loss.case.view.tasks)
+    return loss.how == 'less urgent' and (is_lesser or is_still_today) and kept_open(loss, FOR_HARM | {'call-999'})
 
 
 @intended

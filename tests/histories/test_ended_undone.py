@@ -39,6 +39,13 @@ class Listing(unittest.TestCase):
             case = play(f'{COUNCIL} neglect', work, 'case-closed')
             self.assertEqual((case.view.status, case.ended), ('closed', []), work)
 
+    def test_an_ending_does_not_replace_work_that_was_under_way_or_late(self):
+        for steps, moves in (
+                (['assessment'], 'referral-received; strategy-discussion enquiry=no; child-seen; case-closed'),
+                (['first-review-conference', 'manager-review/delay'],
+                 f'{PROTECTION_PLAN}; wait 200; child-protection-plan-ended')):
+            self.assertEqual(play(COUNCIL, moves).ended, steps)
+
     def test_recording_the_work_afterwards_takes_it_off_the_list(self):
         case = play(f'{COUNCIL} person-posing-a-risk id=r; referral-received; assessment-started; child-seen',
                     'case-closed')

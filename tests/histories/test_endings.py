@@ -65,6 +65,10 @@ class Reports(HistoryTest):
         self.expect('urgent challenge-decision', f'{SCHOOL} sexual-abuse id=r; referral-sent; tick',
                     'report-decided covers=r outcome=no-harm reason=Denied by=MASH; early-help-began by=teacher')
 
+    def test_referring_a_need_leaves_the_challenge_about_harm(self):
+        self.expect('urgent challenge-decision', f'{SCHOOL} sexual-abuse; referral-sent; tick; no-further-action',
+                    'wait 1; facts young-carer; referral-sent')
+
     def test_a_morning_meeting_leaves_a_later_report(self):
         self.assertIn('time', describe('strategy-discussion')['properties'])
         self.expect('strategy-discussion', COUNCIL, NEED_PLAN, 'facts sexual-abuse; strategy-discussion time=08:00')
@@ -99,6 +103,14 @@ class Warnings(HistoryTest):
 
     def test_it_outlasts_a_referred_note(self):
         self.expect('not-first', SCHOOL, f'note text={SERIOUS_NOTES[0]}; referral-sent; no-further-action')
+
+    def test_it_outlasts_a_review_that_names_a_discussed_note(self):
+        self.expect('not-first', COUNCIL, NEED_PLAN, f'note text={SERIOUS_NOTES[1]} id=n; strategy-discussion',
+                    'child-in-need-review-held covers=n')
+
+    def test_the_refusal_of_a_later_referral_does_not_lift_it(self):
+        self.expect('not-first', f'{SCHOOL} forced-marriage; referral-sent; referral-decided; tick; wait 9',
+                    'facts young-carer; referral-sent; no-further-action; case-closed')
 
     def test_social_care_can_lift_it(self):
         self.expect('open -not-first', f'{TEEN} forced-marriage', ENQUIRY, 'assessment-completed warning-lifted')
@@ -155,6 +167,10 @@ class Stages(HistoryTest):
     def test_leaving_care_during_an_enquiry_needs_a_decision_on_a_conference(self):
         self.expect('initial-conference', COUNCIL, CARE, 'strategy-discussion; wait 2; ceased-to-be-looked-after')
 
+    def test_a_further_referral_leaves_a_duty_overdue(self):
+        tasks = play('became-looked-after; wait 100; referral-received').view.tasks
+        self.assertIn('looked-after-first-visit', [task.id for task in tasks if task.is_overdue])
+
     def test_an_emergency_order_runs_out_in_care(self):
         self.expect('confirm-legal-basis', COUNCIL, 'emergency-protection-order-made; became-looked-after; wait 12')
 
@@ -204,7 +220,8 @@ class BadInput(HistoryTest):
 
     def test_an_approver_who_is_nobody(self):
         refusal = f'{COUNCIL} sexual-abuse id=r; referral-received; no-further-action covers=r reason=No approved-by='
-        for approver in ('NULL', '(null)', '#N/A', '?', 'Awaiting_approval', 'to_be_confirmed', 'mother'):
+        for approver in ('NULL', '(null)', '#N/A', '?', 'Awaiting_approval', 'to_be_confirmed', 'mother',
+                         'none_recorded', '01/01/1900', '#REF!', 'student_social_worker'):
             self.expect_notice('approver', 'strategy-discussion manager-review', refusal + approver)
         for approver in ('team_manager', 'Head_of_service', 'TM-204', '4417'):
             self.expect('closed', refusal + approver)
@@ -221,6 +238,14 @@ class BadInput(HistoryTest):
 
     def test_a_child_does_not_suddenly_become_an_adult(self):
         self.expect_notice('age', 'first-review-conference', 'facts age=8; initial-conference-held; facts age=19')
+
+    def test_a_later_age_does_not_end_the_response_to_harm(self):
+        self.expect_notice('adult', 'strategy-discussion', 'facts record-keeper=social-worker sexual-abuse',
+                           'referral-received; facts date-of-birth=1988-02-03')
+        self.expect_notice('adult', 'plan-visit', TEEN, PROTECTION_PLAN, 'wait 9; facts date-of-birth=2007-03-25')
+
+    def test_a_corrected_keeper(self):
+        self.expect_notice('keeper', 'open', COUNCIL, NEED_PLAN, 'wait 40; correct e1 record-keeper=nurse')
 
     def test_a_care_leavers_record_can_be_imported(self):
         self.expect('turned-eighteen', 'facts date-of-birth=2006-06-01; imported stage=looked-after at=2025-03-03')

@@ -30,10 +30,10 @@ kinds_env = {
   'G_TEST_SRCDIR': meson.current_source_dir(),
   'SAFEGUARD_TEST_OVERLAY': meson.project_source_root() / 'tests' / 'escalation' / 'london-adopted.yaml',
 }
-foreach name : ['audit', 'budget', 'concern', 'episodes', 'escalation', 'local-review', 'meeting-and-fund', 'new-reports',
+foreach name : ['audit', 'budget', 'concern', 'endings', 'episodes', 'escalation', 'local-review', 'meeting-and-fund', 'new-reports',
   'process', 'progress', 'rapid-review', 'text-danger']
   test('area-' + name,
-    executable('test-area-' + name, 'test-' + name + '.c', name in ['episodes', 'new-reports'] ? ['history-fixture.c'] : [],
+    executable('test-area-' + name, 'test-' + name + '.c', name in ['endings', 'episodes', 'new-reports'] ? ['history-fixture.c'] : [],
       include_directories: test_inc, dependencies: [safeguard_dep, json_dep]),
     env: kinds_env, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 endforeach

@@ -16,6 +16,7 @@ from user import RECURRING, do_item, finish
 RESPONSES = ('refer', 'weigh-harm', 'call-social-care', 'update-social-worker', 'strategy-discussion', 'decide-on-harm',
              'check-note')
 MOVES = ('handover-', 'conference-elsewhere', 'take-over')
+FIRST_HELP = ('begin-early-help', 'decide-response', 'ask-about-help')
 STARTED_BY_TIME = ('find-child', 'assessment/overrun', 'manager-review/delay', 'confirm-legal-basis')
 OUTLAST_CLOSURE = ('manager-review', 'get-medical-help', 'report-missing', 'see-paediatrician', 'fgm-report',
                    'lado-informed', 'chase-referral', 'ask-housing', 'safe-bed', 'find-carer', 'refer-to-marac',
@@ -236,7 +237,10 @@ def has_another_form(old: Any, history: History) -> bool:
         if step in RESPONSES and item.started_by == old.started_by and item.id.startswith(RESPONSES) \
                 and item.state in OPEN and item.urgency in ('now', 'today', old.urgency):
             return True
-    return False
+        if step in FIRST_HELP and item.id == f'consider-need@{old.started_by}':
+            return True
+    # The doubt about an enquiry came from an answer that now belongs to an earlier episode.
+    return step == 'manager-review/grounds' and history.entries[-1].act in ('case-closed', 'no-further-action')
 
 
 @invariant()

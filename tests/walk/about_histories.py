@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 from dataclasses import replace
 
-from history import CASES, Entry, History, MovingArea, area_of
+from history import CASES, Entry, History, MovingArea, OPEN, area_of
 from invariants import (Faults, REPORTS, SIGN_EVENTS, SKIPPED, after_each_step, differences, duties, invariant,
                         is_forecast, is_national, is_valid, without_numbers)
 from user import NOTIFIABLE, fill
@@ -16,6 +16,12 @@ def a_notifiable_incident_is_notified_or_due(history: History) -> Faults:
     acts = {event['type'] for event in history.events}
     if 'imported' in acts:  # The stage that a notification begins counts as that event.
         acts |= {item.act for item in history.result.checklist if item.state == 'done'}
+    # An import covers the death that came before it, but not another child's.
+    if 'imported' in acts and any(event.get('child-died') == 'yes' for event in history.events):
+        after = history.later(1).add('facts', {**NOTIFIABLE, 'child': 'Z', 'child-died': 'yes'})
+        if not any(item.act == 'notification-sent' and item.state in OPEN for item in after.result.checklist):
+            yield 'a further death after an import', after.text
+        return
     if 'notification-sent' in acts or 'authority-aware' not in acts:
         yield SKIPPED
         return

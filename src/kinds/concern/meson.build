@@ -29,5 +29,6 @@ safeguard_sources += files(
   'safeguard-concern-times.c',
   'safeguard-concern-unused.c',
   'safeguard-concern-wording.c',
+  'safeguard-concern-wrong-ages.c',
   'safeguard-kind-concern.c',
 )

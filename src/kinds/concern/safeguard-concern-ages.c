@@ -1,22 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Works out the child's age on any date. */
-#include "safeguard-concern-file-private.h"
+#include "safeguard-concern-wrong-ages-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-imported-private.h"
-#include "safeguard-placeholder-dates-private.h"
 #include "safeguard-unused-events-private.h"
 #include "safeguard-whole-number-private.h"
 
 #include <string.h>
 
 #define MAX_AGE 150
-#define MAX_LIKELY_AGE 110
-#define ADULT_AGE 18
-#define MAX_CARE_LEAVER_AGE 25
-#define MIN_MOTHERS_AGE 10
-#define NEVER G_MAXINT32
-/* An age covers a year of birthdays, and people can be a year out. */
-#define MAX_DISAGREEMENT_DAYS (2 * 366)
 #define MAX_PREGNANCY_MONTHS 11
 
 /* A month alone means its last day, which makes the child as young as they can be. Returns 0 if the
@@ -69,18 +60,6 @@ safeguard_concern_check_birth (SafeguardEvent *event, SafeguardDayNumber today, 
   return TRUE;
 }
 
-/* The latest date of birth for someone who is @age on @day. */
-static SafeguardDayNumber
-count_back (SafeguardDayNumber day, guint age)
-{
-  GDate date;
-
-  g_date_clear (&date, 1);
-  g_date_set_julian (&date, day);
-  g_date_subtract_years (&date, age);
-  return g_date_get_julian (&date);
-}
-
 static int
 compare_births (gconstpointer a, gconstpointer b)
 {
@@ -102,79 +81,6 @@ reconcile (GArray *all)
     births[i].born = latest = MAX (latest, births[i].born);
 }
 
-/* --- ages that cannot be the child's */
-
-/* The first date on which the record shows each thing that the rules list under `shows-a-child`. */
-typedef struct
-{
-  gboolean is_read;
-  SafeguardDayNumber unborn, field, event, earlier_event, import;
-  SafeguardDayNumber youngest; /* the latest birth that has been accepted so far, or 0 */
-} Evidence;
-
-static gboolean
-affirms (SafeguardEvent *event, const char *field)
-{
-  const char *text = safeguard_event_peek_particular (event, field);
-
-  return text != NULL && (g_ascii_isdigit (*text) || safeguard_word_to_answer (text) == 1);
-}
-
-static void
-keep_first (SafeguardDayNumber *first, const SafeguardCaseEntry *entry, gboolean counts)
-{
-  if (counts)
-    *first = MIN (*first, entry->at.day);
-}
-
-static void
-read_evidence (const SafeguardConcernFile *file, Evidence *self)
-{
-  const SafeguardNode *lists = safeguard_node_get (file->rules->defaults, "shows-a-child");
-
-  *self = (Evidence){TRUE, NEVER, NEVER, NEVER, NEVER, NEVER, self->youngest};
-  for (guint i = 0; i < file->n_entries; i++)
-    {
-      const SafeguardCaseEntry *entry = &file->entries[i].entry;
-      const char *type = entry->rule != NULL ? entry->rule->rule.id : entry->type;
-
-      SAFEGUARD_CASEWORK_FOREACH (field, safeguard_node_get (lists, "fields"))
-        keep_first (&self->field, entry, affirms (entry->event, field->text));
-      keep_first (&self->unborn, entry,
-                  affirms (entry->event, safeguard_node_say (lists, "unborn")));
-      keep_first (&self->event, entry,
-                  safeguard_casework_list_has (safeguard_node_get (lists, "events"), type));
-      keep_first (&self->earlier_event, entry,
-                  safeguard_casework_list_has (safeguard_node_get (lists, "earlier-events"), type));
-      keep_first (&self->import, entry, g_str_equal (type, SAFEGUARD_EVENT_IMPORTED));
-    }
-}
-
-/* Whether an entry of the date @given makes an adult of someone who is plainly a child. A care
- * leaver's record can be imported. */
-static gboolean
-is_adults (const Evidence *self, SafeguardDayNumber given, SafeguardDayNumber born)
-{
-  SafeguardDayNumber first = MIN (MIN (self->field, self->event),
-                                  self->earlier_event < given ? self->earlier_event : NEVER);
-
-  if (self->import < given || born <= count_back (given, MAX_CARE_LEAVER_AGE + 1))
-    first = MIN (first, self->import);
-  return born <= count_back (given, ADULT_AGE)
-         && (self->youngest > MAX (born + MAX_DISAGREEMENT_DAYS, count_back (given, ADULT_AGE))
-             || (self->youngest == 0 && self->event != NEVER
-                 && born <= count_back (self->event, ADULT_AGE))
-             || (first != NEVER && born <= count_back (first, ADULT_AGE)));
-}
-
-/* A pregnant girl's own record gives her age before the pregnancy. */
-static gboolean
-is_mothers (const Evidence *self, SafeguardDayNumber given, SafeguardDayNumber born)
-{
-  return self->youngest == 0 && self->unborn <= given && MIN (self->event, self->import) != NEVER
-         && born <= count_back (self->unborn, MIN_MOTHERS_AGE);
-}
-
 static void
 warn (SafeguardConcernFile *file,
       const SafeguardConcernEntry *entry,
@@ -186,45 +92,20 @@ warn (SafeguardConcernFile *file,
                                      safeguard_case_entry_get_id (&entry->entry), problem));
 }
 
-/* Says why the child cannot have been born on @born, or returns NULL. */
-static const char *
-find_problem (const SafeguardConcernFile *file,
-              Evidence *evidence,
-              SafeguardDayNumber given,
-              SafeguardDayNumber born)
-{
-  if (born > count_back (given, MIN_MOTHERS_AGE))
-    return NULL;
-  if (born < count_back (given, MAX_LIKELY_AGE) || safeguard_day_is_placeholder (born))
-    return "looks like a typo or an empty value, so it is not used";
-  if (!evidence->is_read)
-    read_evidence (file, evidence);
-  if (is_mothers (evidence, given, born))
-    return "may be the mother's, because this record is about an unborn baby, so it is not used";
-  return is_adults (evidence, given, born) ? "is an adult's, but this record is about a child or "
-                                             "an unborn baby, so it is not used"
-                                           : NULL;
-}
-
 /* @what is the name of the field in a warning. */
 static gboolean
-is_possible (SafeguardConcernFile *file,
-             Evidence *evidence,
+is_possible (SafeguardAgeChecker *checker,
              SafeguardConcernEntry *entry,
              const char *what,
              SafeguardDayNumber born)
 {
-  const char *problem = find_problem (file, evidence, entry->entry.at.day, born);
+  const char *problem = safeguard_age_checker_check (checker, &entry->entry, born);
 
   if (problem != NULL)
-    warn (file, entry, what, problem);
-  else if (born <= entry->entry.at.day)
-    evidence->youngest = MAX (evidence->youngest, born);
+    warn (checker->file, entry, what, problem);
   entry->has_wrong_age |= problem != NULL;
   return problem == NULL;
 }
-
-/* --- the child's age */
 
 GArray *
 safeguard_concern_list_births (SafeguardConcernFile *file)
@@ -233,7 +114,7 @@ safeguard_concern_list_births (SafeguardConcernFile *file)
   GArray *births = g_array_new (FALSE, FALSE, sizeof (SafeguardBirth));
   SafeguardBirth exact = {0}, expected = {0};
   SafeguardDayNumber youngest = 0;
-  Evidence evidence = {FALSE};
+  SafeguardAgeChecker checker = {file};
 
   for (guint i = 0; i < safeguard_history_get_events (result->context.history)->len; i++)
     {
@@ -244,19 +125,21 @@ safeguard_concern_list_births (SafeguardConcernFile *file)
       gint64 age;
 
       if (text != NULL && safeguard_whole_number_parse (text, 0, MAX_AGE, &age)
-          && is_possible (file, &evidence, entry, "age", count_back (given, (guint)age)))
-        g_array_append_vals (births, &(SafeguardBirth){given, count_back (given, (guint)age)}, 1);
+          && is_possible (&checker, entry, "age", safeguard_concern_count_back (given, (guint)age)))
+        g_array_append_vals (
+            births, &(SafeguardBirth){given, safeguard_concern_count_back (given, (guint)age)}, 1);
       if ((day = read_date (event, SAFEGUARD_FIELD_EXPECTED_BIRTH, &earliest)) != 0
-          && (entry->has_due_date = is_possible (file, &evidence, entry, "due date", day)))
+          && (entry->has_due_date = is_possible (&checker, entry, "due date", day)))
         expected.born = day + 1;
       if (!is_given (event, SAFEGUARD_FIELD_BIRTH))
         continue;
       if ((day = read_date (event, SAFEGUARD_FIELD_BIRTH, &earliest)) == 0)
         warn (file, entry, "date of birth", "could not be read");
-      else if ((entry->has_birth = is_possible (file, &evidence, entry, "date of birth", day)))
+      else if ((entry->has_birth = is_possible (&checker, entry, "date of birth", day)))
         {
           exact.born = CLAMP (given, earliest, day);
           youngest = MAX (youngest, exact.born);
+          checker.date_of_birth = earliest;
         }
     }
   g_array_sort (births, compare_births);
@@ -265,7 +148,7 @@ safeguard_concern_list_births (SafeguardConcernFile *file)
     youngest = MAX (youngest, g_array_index (births, SafeguardBirth, 0).born);
 
   /* A mistyped year must not turn a child into an adult. */
-  if (exact.born != 0 && youngest > exact.born + MAX_DISAGREEMENT_DAYS)
+  if (exact.born != 0 && youngest > exact.born + SAFEGUARD_MAX_AGE_DISAGREEMENT_DAYS)
     {
       exact.born = youngest;
       safeguard_result_take_warning (
@@ -309,12 +192,12 @@ safeguard_concern_read_age (const SafeguardConcernFile *file,
       if (text == NULL || !safeguard_whole_number_parse (text, 0, MAX_AGE, &age))
         return -1;
       field = SAFEGUARD_FIELD_AGE;
-      born = count_back (safeguard_event_peek_moment (event)->day, (guint)age);
+      born = safeguard_concern_count_back (safeguard_event_peek_moment (event)->day, (guint)age);
     }
   *entered
       = safeguard_entry_order_find (safeguard_entry_order_peek (file->result), event, field).number;
   age = 0;
-  while (age < MAX_AGE && count_back (day, (guint)age + 1) >= born)
+  while (age < MAX_AGE && safeguard_concern_count_back (day, (guint)age + 1) >= born)
     age++;
   return (int)age;
 }

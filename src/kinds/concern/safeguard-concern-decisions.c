@@ -13,8 +13,9 @@ safeguard_concern_is_approver (const SafeguardConcernFile *file, const char *tex
   g_auto (GStrv) words = g_str_tokenize_and_fold (text, NULL, NULL);
   g_autofree char *whole = g_strjoinv (" ", words);
   g_autofree char *padded = g_strconcat (" ", whole, " ", NULL);
+  gboolean is_date = g_strv_length (words) > 2 && whole[strspn (whole, "0123456789 ")] == '\0';
 
-  if (whole[strspn (whole, "0 ")] == '\0' || safeguard_word_to_answer (whole) == 0
+  if (whole[strspn (whole, "0 ")] == '\0' || is_date || safeguard_word_to_answer (whole) == 0
       || safeguard_casework_list_has (safeguard_node_get (lists, "is"), whole))
     return FALSE;
   SAFEGUARD_CASEWORK_FOREACH (phrase, safeguard_node_get (lists, "has"))
@@ -136,8 +137,7 @@ has_one_open_report (const SafeguardCasework *casework)
           if (report == NULL || !safeguard_case_entry_covers (casework->entry, report))
             continue;
 
-          const SafeguardCaseEntry *own
-              = report->entry->note != NULL ? report->entry->note : report->entry;
+          const SafeguardCaseEntry *own = safeguard_case_entry_get_origin (report->entry);
 
           if (found != NULL && found != own)
             return FALSE;
