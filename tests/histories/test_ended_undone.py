@@ -42,6 +42,9 @@ class Listing(unittest.TestCase):
     def test_an_ending_does_not_replace_work_that_was_under_way_or_late(self):
         for steps, moves in (
                 (['assessment'], 'referral-received; strategy-discussion enquiry=no; child-seen; case-closed'),
+                (['assessment'], 'facts significant-welfare-concern; referral-received; child-seen; '
+                                 'facts bullying id=b; no-further-action covers=b'),
+                (['first-review-conference'], f'{PROTECTION_PLAN}; conference-held-elsewhere'),
                 (['first-review-conference', 'manager-review/delay'],
                  f'{PROTECTION_PLAN}; wait 200; child-protection-plan-ended')):
             self.assertEqual(play(COUNCIL, moves).ended, steps)

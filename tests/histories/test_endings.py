@@ -40,6 +40,26 @@ class Reports(HistoryTest):
                 self.expect('open urgent refer@abuse not-first', *case.moves)
         self.assertEqual((case.view.status, case.view.tasks), ('closed', []))
 
+    def test_starting_the_enquiry_does_not_widen_its_discussion(self):
+        for step, report in ('strategy-discussion', 'facts sexual-abuse'), ('decide-on-harm', 'facts suicidal'):
+            self.expect(f'{step}@r', TEEN, NEED_PLAN, f'{report} id=r; facts abuse id=b',
+                        'strategy-discussion covers=b; section-47-enquiry-started')
+
+    def test_a_referral_may_be_live_after_the_referrer_closes_its_record(self):
+        closed = f'{SCHOOL} forced-marriage; referral-sent; referral-decided; tick; case-closed; wait 5'
+        self.assertIn('refer', play(closed, 'facts sexual-abuse; strategy-discussion').ended)
+        self.expect('not-first', closed, 'facts bullying; referral-sent; no-further-action; case-closed')
+
+    def test_another_report_does_not_end_the_challenge_to_a_refusal(self):
+        for moves in 'facts neglect; referral-sent', 'facts abuse id=b; strategy-discussion covers=b':
+            self.expect('challenge-decision', f'{SCHOOL} sexual-abuse; referral-sent; no-further-action; wait 2', moves)
+
+    def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
+        self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')
+        self.expect('open -call-999', TEEN, 'facts overdose; wait 2; facts overdose seen-at-hospital')
+        self.expect('medical-assessment', COUNCIL, NEED_PLAN, 'facts sexual-abuse; strategy-discussion; wait 6',
+                    'facts unexplained-injury seen-by-childrens-doctor')
+
     def test_a_judgement_about_something_else_leaves_the_discussion(self):
         self.expect('strategy-discussion', COUNCIL, NEED_PLAN, 'facts non-accidental-injury; wait 1', RENT)
 
@@ -243,6 +263,16 @@ class BadInput(HistoryTest):
         self.expect_notice('adult', 'strategy-discussion', 'facts record-keeper=social-worker sexual-abuse',
                            'referral-received; facts date-of-birth=1988-02-03')
         self.expect_notice('adult', 'plan-visit', TEEN, PROTECTION_PLAN, 'wait 9; facts date-of-birth=2007-03-25')
+
+    def test_an_adults_age_says_why_there_is_no_discussion(self):
+        self.expect_notice('adult', 'open', 'facts record-keeper=social-worker sexual-abuse; facts age=24')
+
+    def test_closure_during_private_fostering_leaves_a_plan(self):
+        self.expect('finish-closing need-plan-review', COUNCIL, NEED_PLAN, 'private-fostering-notified; case-closed')
+
+    def test_a_plan_drifts_even_if_no_keeper_is_named(self):
+        for plan in 'early-help-began', 'child-in-need-plan-began':
+            self.expect('manager-review/delay', f'facts age=9; {plan}; wait 215')
 
     def test_a_corrected_keeper(self):
         self.expect_notice('keeper', 'open', COUNCIL, NEED_PLAN, 'wait 40; correct e1 record-keeper=nurse')

@@ -86,7 +86,8 @@ class Guarantees(PropertyTest):
         n_reopened = 0
         for case in self.cases():
             case = case.then('conference-not-required; case-closed')
-            ids = {item.id for item in case.result.ended_undone}
+            ids = {item.id for item in case.result.ended_undone
+                   if not item.id.startswith('decide-next-step')}  # Closure is that decision.
             after = case.then('reopen; case-closed; wait 40')
             self.check(ids <= after.view.ids and not (ids and after.view.status == 'closed'), after)
             n_reopened += len(ids)

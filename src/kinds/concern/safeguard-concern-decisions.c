@@ -147,6 +147,24 @@ has_one_open_report (const SafeguardCasework *casework)
   return found != NULL;
 }
 
+/* Whether a report in this episode is more serious than any that the entry being read lists. */
+static gboolean
+leaves_out_worse (const SafeguardCasework *casework)
+{
+  SafeguardSeverity listed = SAFEGUARD_SEVERITY_NONE, worst = SAFEGUARD_SEVERITY_NONE;
+
+  for (guint i = 0; i < casework->unclosed->len; i++)
+    {
+      const SafeguardCaseReport *report = casework->unclosed->pdata[i];
+
+      if (report->listed_by == casework->entry)
+        listed = MAX (listed, report->meaning.severity);
+      if (report->named_by == NULL && safeguard_case_entry_covers (casework->entry, report))
+        worst = MAX (worst, report->meaning.severity);
+    }
+  return worst > listed;
+}
+
 /* A decision that lists entries or signs is about those alone. */
 void
 safeguard_concern_read_decision (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
@@ -165,4 +183,7 @@ safeguard_concern_read_decision (SafeguardConcernFile *file, SafeguardConcernEnt
   list_entries (file, ids);
   if (has_names)
     list_signs (file, names);
+  if (entry->entry.is_limited && safeguard_casework_said_event (file->casework, "no-further-action")
+      && leaves_out_worse (file->casework))
+    safeguard_casework_say_name (file->casework, NULL, "leaves-out-worse");
 }

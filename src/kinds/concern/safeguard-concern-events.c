@@ -10,8 +10,6 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-typed-entries-private.h"
 
-#define APPROVAL_OFFERED "approval-offered"
-
 static gconstpointer
 find_event (SafeguardThresholds *thresholds, const char *type)
 {
@@ -136,8 +134,8 @@ safeguard_concern_add_pack_fields (SafeguardThresholds *thresholds, SafeguardFie
   if (covers == NULL)
     return fields;
   covers->type = SAFEGUARD_FIELD_TEXTS;
-  safeguard_fields_add (fields, APPROVAL_OFFERED, "Whether an approval could be recorded",
-                        SAFEGUARD_FIELD_ANY)
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_APPROVAL_OFFERED,
+                        "Whether an approval could be recorded", SAFEGUARD_FIELD_ANY)
       ->is_derived
       = TRUE;
   return fields;
@@ -171,8 +169,8 @@ safeguard_concern_read_pack_fields (SafeguardResult *result, SafeguardThresholds
 void
 safeguard_concern_complete_decision (const SafeguardFields *fields, SafeguardJson *json)
 {
-  if (safeguard_fields_find (fields, APPROVAL_OFFERED) != NULL)
-    safeguard_json_add_boolean (json, APPROVAL_OFFERED, TRUE);
+  if (safeguard_fields_find (fields, SAFEGUARD_FIELD_APPROVAL_OFFERED) != NULL)
+    safeguard_json_add_boolean (json, SAFEGUARD_FIELD_APPROVAL_OFFERED, TRUE);
 }
 
 gboolean
