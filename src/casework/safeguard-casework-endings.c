@@ -161,6 +161,18 @@ is_over (const SafeguardCasework *self, const SafeguardCaseTask *task)
              && !stays_overdue (self, task));
 }
 
+/* An entry that is limited to other reports never replaces the work on a report of harm. */
+static gboolean
+is_replaced (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  if (task->report != NULL && task->report->meaning.severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM
+      && safeguard_case_entry_leaves_out (self->entry, task->report))
+    return FALSE;
+  return safeguard_casework_holds_for (self, task->step->replaced_by, task)
+         || safeguard_casework_holds_for (self, self->rules->terms[SAFEGUARD_TERM_REPLACES_TASK],
+                                          task);
+}
+
 /* Whether anyone would miss a task that is ending undone. */
 static gboolean
 is_dropped (const SafeguardCasework *self, const SafeguardCaseTask *task)
@@ -170,9 +182,7 @@ is_dropped (const SafeguardCasework *self, const SafeguardCaseTask *task)
   return (task->timescale == NULL || task->report != NULL
           || task->timescale->kind == SAFEGUARD_TIMESCALE_KIND_DUTY)
          && !safeguard_casework_is_awaited (self, task) && !safeguard_casework_is_quiet (self, task)
-         && !safeguard_casework_holds_for (self, task->step->replaced_by, task)
-         && !safeguard_casework_holds_for (self, self->rules->terms[SAFEGUARD_TERM_REPLACES_TASK],
-                                           task);
+         && !is_replaced (self, task);
 }
 
 /* A review of a closure answers every report before it. Any other answers those of its decision. */

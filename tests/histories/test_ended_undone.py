@@ -44,6 +44,10 @@ class Listing(unittest.TestCase):
                 (['assessment'], 'referral-received; strategy-discussion enquiry=no; child-seen; case-closed'),
                 (['assessment'], 'facts significant-welfare-concern; referral-received; child-seen; '
                                  'facts bullying id=b; no-further-action covers=b'),
+                (['referral-decision'], 'facts significant-welfare-concern; referral-received; facts bullying id=b; '
+                                        'early-help-began covers=b'),
+                (['initial-conference'], 'referral-received; strategy-discussion; child-seen; assessment-completed; '
+                                         f'section-47-enquiry-completed {APPROVED}; no-further-action'),
                 (['first-review-conference'], f'{PROTECTION_PLAN}; conference-held-elsewhere'),
                 (['first-review-conference', 'manager-review/delay'],
                  f'{PROTECTION_PLAN}; wait 200; child-protection-plan-ended')):

@@ -51,11 +51,15 @@ class Reports(HistoryTest):
         self.expect('not-first', closed, 'facts bullying; referral-sent; no-further-action; case-closed')
 
     def test_another_report_does_not_end_the_challenge_to_a_refusal(self):
-        for moves in 'facts neglect; referral-sent', 'facts abuse id=b; strategy-discussion covers=b':
+        for moves in ('facts neglect; referral-sent', 'facts abuse id=b; strategy-discussion covers=b',
+                      'facts bullying id=b; early-help-began covers=b by=social_worker'):
             self.expect('challenge-decision', f'{SCHOOL} sexual-abuse; referral-sent; no-further-action; wait 2', moves)
 
     def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')
+        self.expect('call-999', TEEN, 'facts overdose; wait 2; facts eating-disorder seen-at-hospital')
+        self.expect('medical-assessment', COUNCIL, 'facts non-accidental-injury; strategy-discussion; wait 3',
+                    'facts eating-disorder seen-by-childrens-doctor')
         self.expect('open -call-999', TEEN, 'facts overdose; wait 2; facts overdose seen-at-hospital')
         self.expect('medical-assessment', COUNCIL, NEED_PLAN, 'facts sexual-abuse; strategy-discussion; wait 6',
                     'facts unexplained-injury seen-by-childrens-doctor')

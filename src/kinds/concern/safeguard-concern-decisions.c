@@ -183,7 +183,8 @@ safeguard_concern_read_decision (SafeguardConcernFile *file, SafeguardConcernEnt
   list_entries (file, ids);
   if (has_names)
     list_signs (file, names);
-  if (entry->entry.is_limited && safeguard_casework_said_event (file->casework, "no-further-action")
+  if (entry->entry.is_limited
+      && !safeguard_casework_is (file->casework, SAFEGUARD_TERM_ONLY_ABOUT_REPORTS)
       && leaves_out_worse (file->casework))
     safeguard_casework_say_name (file->casework, NULL, "leaves-out-worse");
 }
