@@ -4,7 +4,7 @@ import json
 import unittest
 
 from case import play
-from generator import APPROVED, ASSESSMENT, CARE, COUNCIL, NEED_PLAN, PROTECTION_PLAN
+from generator import APPROVED, ASSESSMENT, CARE, COUNCIL, NEED_PLAN, PROTECTION_PLAN, SCHOOL
 
 DECISION = f'report-decided outcome=no-harm {APPROVED} covers='
 RULED_OUT = play(COUNCIL, NEED_PLAN, 'facts forced-marriage id=r; tick', f'{DECISION}r id=d')
@@ -52,6 +52,20 @@ class Listing(unittest.TestCase):
                 (['first-review-conference', 'manager-review/delay'],
                  f'{PROTECTION_PLAN}; wait 200; child-protection-plan-ended')):
             self.assertEqual(play(COUNCIL, moves).ended, steps)
+
+    def test_news_of_an_earlier_referral_does_not_replace_the_work_on_a_later_one(self):
+        first, second = f'{SCHOOL} neglect; referral-sent; referral-decided', 'facts sexual-abuse id=r; referral-sent'
+        self.assertIn('chase-referral', play(first, 'case-closed; wait 20', second, 'assessment-completed').ended)
+        self.assertIn('challenge-decision',
+                      play(first, second, 'no-further-action covers=r; wait 1; child-in-need-plan-began').ended)
+
+    def test_a_move_does_not_replace_an_overdue_statutory_visit(self):
+        case = play(COUNCIL, 'private-fostering-notified; private-fostering-visited; wait 90; transferred-out')
+        self.assertIn('private-fostering-visit-in-the-first-year', case.ended)
+
+    def test_an_import_does_not_replace_the_response_to_suspected_harm(self):
+        self.assertIn('strategy-discussion',
+                      play(f'{COUNCIL} sexual-abuse; imported stage=child-protection-plan at=2025-03-03').ended)
 
     def test_recording_the_work_afterwards_takes_it_off_the_list(self):
         case = play(f'{COUNCIL} person-posing-a-risk id=r; referral-received; assessment-started; child-seen',

@@ -312,14 +312,16 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
                                                                 clock.id):
                 yield clock.id, 'is hidden by closure'
     else:
+        reopened = {event.get('step') for event in history.events if event['type'] == 'step-reopened'}
+        for item in closed.result.checklist:
+            if item.state in OPEN and item.id in reopened:  # Doing it can make a new report, such as a note.
+                closed = do_item(closed, item).add('case-closed', {})
         # Harm must be passed on, and a manager must agree to leave it. Urgent help and reports outlast closure.
         if any(item.state in OPEN and item.id.startswith(RESPONSES) for item in closed.result.checklist):
             closed = closed.add('referral-received', {}).add('case-closed', {})
-        reopened = {event.get('step') for event in history.events if event['type'] == 'step-reopened'}
         for _ in range(2):  # Telling the police of a missing child starts the task of finding them.
             for item in closed.result.checklist:
-                if item.state in OPEN and (item.id.startswith(OUTLAST_CLOSURE) or item.id in reopened
-                                           or item.act == 'action-completed'):
+                if item.state in OPEN and (item.id.startswith(OUTLAST_CLOSURE) or item.act == 'action-completed'):
                     closed = do_item(closed, item)
         if any(step.act == 'private-fostering-ended' for step in closed.result.next_steps):
             closed = closed.add('private-fostering-ended', {}).add('case-closed', {})
