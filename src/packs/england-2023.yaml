@@ -58,7 +58,7 @@ sources:
     law: true
     url: https://www.legislation.gov.uk/uksi/2010/959
     note: >-
-      Regulations 28 and 33 were read in an older revised text, which may lack later amendments,
+      Regulations 7, 28 and 33 were read in an older revised text, which may lack later amendments,
       in a third party's copy of legislation.gov.uk (legalize-dev/legalize-uk).
   private-fostering:
     title: Children (Private Arrangements for Fostering) Regulations 2005 (SI 2005/1533)
@@ -521,7 +521,9 @@ timescales:
     met-by: secretary-of-state-and-ofsted-notified
     holder: local-authority
     note: the five days come from the Department for Education's website, not from the guidance
-    cite: {document: working-together, paragraph: "331"}
+    cite:
+      - {document: children-act-1989, section: "Schedule 2, paragraph 20"}
+      - {document: working-together, paragraph: "331"}
   notify-care-leaver-death:
     name: Notification of the death of a care leaver under 25
     also: [sos, ofsted-notification, notification-to-ofsted, care-leaver-death]
@@ -578,6 +580,7 @@ timescales:
       there is no separate national timescale for the enquiry, but there is one for the assessment and one for the
       conference
     cite:
+      - {document: children-act-1989, section: section 47(1)}
       - {document: working-together, page: "89"}
       - {document: working-together, page: "87"}
   initial-conference:
@@ -919,7 +922,9 @@ timescales:
     starts: first-day-in-care
     met-by: initial-health-assessment-completed
     holder: local-authority
-    cite: {document: health-of-looked-after-children}
+    cite:
+      - {document: care-planning, section: regulation 7(1)}
+      - {document: health-of-looked-after-children}
   review-health-assessment:
     name: Further health assessment of a looked-after child
     also: [rha, review-health, health-review, lac-health-review]
@@ -929,12 +934,14 @@ timescales:
     holder: local-authority
     repeats: {every: 6 months}
     note: every six months for a child under five, and every twelve months from age five
-    cite: {document: health-of-looked-after-children}
+    cite:
+      - {document: care-planning, section: regulation 7(3)}
+      - {document: health-of-looked-after-children}
     readings:
       - id: from-five-on
         changes: {limit: 12 months, repeats: {every: 12 months}}
         note: for a child of five or older
-        cite: {document: health-of-looked-after-children}
+        cite: {document: care-planning, section: regulation 7(3)}
   # The duty of a partnership that comes back.
   yearly-report:
     name: Yearly report of the safeguarding partners

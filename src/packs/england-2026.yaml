@@ -81,6 +81,18 @@ definitions:
       a relevant agency in childcare or education that regulations designate. The partners must include these agencies
       in their arrangements from 31 January 2027. Until then, the partners choose which agencies to include
     cite: {document: wellbeing-and-schools-act, section: section 2}
+  temporary-accommodation-notice:
+    name: Notice that a child is in temporary accommodation
+    says: >-
+      a duty of the housing authority from 1 September 2026. With consent, it tells the child's school, GP and health
+      visitor within 14 days. libsafeguard does not track this
+    cite: {document: wellbeing-and-schools-act, section: section 11}
+  sibling-contact:
+    name: Contact with brothers and sisters
+    says: >-
+      a duty of the council from 16 December 2026. It must allow a child under a care order reasonable contact with
+      full, half and step siblings
+    cite: {document: wellbeing-and-schools-act, section: section 10}
   duty-to-report-child-sexual-abuse:
     name: Duty to report child sexual abuse (not yet in force)
     says: >-
@@ -97,7 +109,8 @@ thresholds:
   sharing:
     says: >-
       You do not need the family's agreement to share a concern. From 30 September 2026, sharing is a legal duty for the
-      council, health, the police, probation and others, including their contractors. The duty also covers requests from
+      council, health, the police, probation and others, including their contractors. From 31 January 2027 it applies
+      to designated childcare and education agencies too. The duty also covers requests from
       each other, and sharing under it is not a breach of confidence. It does not apply if you consider that sharing would
       be worse for the child than not sharing. Be open with the family about the information you share, unless telling or
       asking them could put anyone at risk.

@@ -627,6 +627,16 @@ facts:
     help: Practitioners should refer the child. An early help assessment is not needed first.
     cite: {document: working-together, editions: {england-2023: {paragraph: "150"}}}
 
+  # The advice below needs these. The rules on incidents for each date give their wording and source.
+  abuse-or-neglect-known-or-suspected: {ask: "Is abuse or neglect of the child known or suspected?", cite: {document: common-practice}}
+  child-died: {ask: "Has the child died?", cite: {document: common-practice}}
+  child-seriously-harmed: {ask: "Has the child been seriously harmed?", cite: {document: common-practice}}
+
+  risk-outside-the-home:
+    name: risk from outside the home
+    ask: Does the risk come from outside the home and family, such as from the child's own partner?
+    cite: {document: working-together, editions: {england-2023: {paragraph: "194"}}}
+
 thresholds:
   counts-as:
     additional-need:
@@ -809,6 +819,10 @@ thresholds:
         - {document: common-practice}
         - {document: working-together, editions: {england-2023: {paragraph: "33"}}}
         - {document: sharing-advice}
+    - when: {any: [in-police-protection, emergency-protection-order]}
+      family: The parents must be told promptly. The police and social care agree who does it, and what is safe to say.
+      tell-family: not-first
+      cite: {document: children-act-1989, section: sections 44(13) and 46(4)}
     - when: harm-of-long-ago
       family: Let the child know who you must tell. Do not ask or tell the family first.
       tell-family: not-first
@@ -826,7 +840,7 @@ thresholds:
       tell-family: not-first
       in-danger: true
       cite: *unsafe-to-tell
-    - when: {any: [abuse, non-accidental-injury, abuse-linked-to-faith-or-belief]}
+    - when: {any: [abuse, non-accidental-injury, abuse-linked-to-faith-or-belief, sibling-harmed]}
       family: not-first
       tell-family: not-first
       in-danger: true
@@ -847,11 +861,26 @@ thresholds:
       family: Ask the young person first if it is safe to call home.
       tell-family: not-first
       cite: *unsafe-to-tell
+    - when: modern-slavery
+      family: Do not tell the adults with the child first, even if they say that they are the parents.
+      tell-family: not-first
+      cite: *unsafe-to-tell
+    - when: sexual-activity
+      family: Do not tell the parents first. Ask the young person, and respect their confidence if they are competent and safe.
+      tell-family: not-first
+      cite: *unsafe-to-tell
+    - when: {all: [risk-outside-the-home, {any: [domestic-abuse, hurt-in-domestic-abuse, high-risk-domestic-abuse]}]}
+      family: Ask the young person first who it is safe to tell. Never tell their partner.
+      tell-family: not-first
+      steps:
+        - {do: "Treat the young person as a victim. Speak to them alone, and agree a safety plan.", who: an adult the child trusts,
+           by: today, id: support-young-victim, done: Safety plan agreed with the young person}
+      cite: *unsafe-to-tell
     - when: {any: [domestic-abuse, hurt-in-domestic-abuse, high-risk-domestic-abuse]}
       family: Speak only to the parent who is being abused, when they are alone.
       tell-family: victim-only
       cite: *unsafe-to-tell
-    - when: {any: [child-sexual-exploitation, criminal-exploitation, modern-slavery, exploitation]}
+    - when: {any: [child-sexual-exploitation, criminal-exploitation, exploitation]}
       family: Tell the parents, unless they may be involved.
       tell-family: "yes"
     - when: self-harm
@@ -1081,7 +1110,7 @@ thresholds:
            id: review-suspects-contact, done: Suspect's contact with children reviewed}
     - when: allegation-against-staff
       steps:
-        - {do: Make sure no child is left with the person accused., who: the employer, by: now, urgency: now, anywhere: true,
+        - {do: Make sure no child is left with the person accused. Tell a headteacher or senior manager who is not involved., who: the employer, by: now, urgency: now, anywhere: true,
            id: separate-from-accused, done: Children kept away from the person accused}
         - &designated-officer
           do: Report the allegation to the local authority designated officer (LADO).
@@ -1115,7 +1144,7 @@ thresholds:
       cite: {document: working-together, editions: {england-2023: {paragraph: "200 and 201"}}}
     - when: online-grooming-or-images
       steps:
-        - do: Tell the police. Report grooming to CEOP, and images to the Internet Watch Foundation.
+        - do: Do not view, copy or forward images. Tell the police. Report grooming to CEOP, and images to the Internet Watch Foundation.
           who: the person with the concern
           by: today
           id: report-online-abuse
@@ -1148,7 +1177,7 @@ thresholds:
            ended-by: [assessment-completed, initial-conference-held, no-further-action]}
     - when: eating-disorder
       steps:
-        - {do: Ask for a referral to the eating disorder team., who: "the family, or their GP", by: today,
+        - {do: Get a physical check from a doctor and a referral to the eating disorder team., who: "the family, or their GP", by: today,
            id: refer-eating-disorder, done: Referral to the eating disorder team requested}
         - {do: Begin treatment., who: the eating disorder team, by: "within one week if urgent, otherwise four weeks",
            id: treat-eating-disorder, done: Treatment started, urgency: next}
@@ -1445,6 +1474,14 @@ thresholds:
               id: keep-child-with-you
               done: Child kept safe until social care responded
               urgency: now
+        - when: {all: [sexual-activity, {age: {under: 13}}]}
+          urgency: now
+          headline: Call social care before the child goes home
+          short: Call social care before the child goes home
+          steps:
+            - {do: "Pass on what you know, and ask about medical help. A child under 13 cannot consent.", who: the person with the concern,
+               by: now, urgency: now, contact: true, cite: *cite-refer, id: refer, done: Referral made, done-by: referral-received}
+            - strategy-discussion
         # The child who is born and hurt comes first.
         - &born-and-hurt
           when: {all: [unborn-child, {any: [unexplained-injury, non-accidental-injury, abuse]}]}
@@ -1465,10 +1502,25 @@ thresholds:
             - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, urgency: now, anywhere: true,
                id: plan-for-baby, done: Safety plan made for the baby}
             - strategy-discussion
+        - when: fgm-found
+          headline: Tell children's social care today. Teachers and health and care professionals must also tell the police themselves.
+        - when: {any: [non-accidental-injury, sexual-abuse]}
+          headline: Tell children's social care today, before the child goes home
+          steps:
+            - {do: "Pass on what you know before the child goes home, and ask about medical help. You do not need to be sure.", who: the person with the concern, by: today, contact: true,
+               cite: *cite-refer,
+               id: refer, done: Referral made, done-by: referral-received}
+            - strategy-discussion
         - when: {any: [child-sexual-exploitation, criminal-exploitation, modern-slavery, exploitation]}
           headline: Tell children's social care today. Someone may be exploiting this child.
           steps:
             - {do: "Pass on names, places and what you saw.", who: the person who noticed, by: today, contact: true,
+               cite: *cite-refer,
+               id: refer, done: Referral made, done-by: referral-received}
+            - strategy-discussion
+        - when: {any: [abuse, unexplained-injury, hurt-in-domestic-abuse]}
+          steps:
+            - {do: "Pass on what you know, in the child's own words. Ask if they can safely go home.", who: the person with the concern, by: today, contact: true,
                cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - strategy-discussion
@@ -1495,7 +1547,7 @@ thresholds:
       headline: Tell children's social care today, unless you can rule out significant harm
       short: "Today: rule out harm, or tell social care"
       steps:
-        - {do: Pass on the information you have., who: the person with the concern, by: today, contact: true,
+        - {do: "Pass on the information you have, unless harm is ruled out.", who: the person with the concern, by: today, contact: true,
            cite: *cite-refer,
            id: refer, done: Referral made, done-by: referral-received}
         - weigh-harm
@@ -1523,7 +1575,7 @@ thresholds:
           headline: Make sure no child is left with the person accused, and tell social care today
           short: "Today: keep children away from the person accused"
           steps:
-            - {do: Make sure no child is left with the person accused., who: the employer, by: now, urgency: now, anywhere: true,
+            - {do: Make sure no child is left with the person accused. Tell a headteacher or senior manager who is not involved., who: the employer, by: now, urgency: now, anywhere: true,
                id: separate-from-accused, done: Children kept away from the person accused}
             - *designated-officer
             - weigh-harm
@@ -1555,7 +1607,7 @@ thresholds:
                id: refer-unborn-baby, done: Unborn baby referred, done-by: referral-received}
             - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, urgency: now, anywhere: true,
                id: plan-for-baby, done: Safety plan made for the baby}
-        - when: signs-of-harm
+        - when: {any: [signs-of-harm, child-seriously-harmed, child-died]}
           headline: Tell children's social care today. You do not need to be sure.
           short: "Today: tell children's social care"
           steps:
@@ -1595,6 +1647,12 @@ thresholds:
                id: ask-what-happened, done: Child asked what happened, ended-by: return-home-interview-held}
             - weigh-harm
           family: Explain that this is to keep the child safe, not to punish them.
+        - when: sexual-activity
+          steps:
+            - {do: "Ask about the partner's age, and any pressure or gifts. Pass on anything that concerns you.", who: the person with the concern, by: today, contact: true,
+               cite: *cite-refer,
+               id: refer, done: Referral made, done-by: referral-received}
+            - weigh-harm
       do: >-
         decide today whether the child is suffering or may suffer significant harm. If you cannot rule it out, tell
         children's social care today

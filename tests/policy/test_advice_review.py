@@ -32,7 +32,7 @@ def list_rows(document):
 
 def find_rows(document):
     """The rows that have an id, which must be unique."""
-    rows = [(found[1], row) for row in list_rows(document) if (found := re.search(r'\[(\S+)\]$', row[0]))]
+    rows = [(name, row) for row in list_rows(document) for name in re.findall(r'\[(\S+)\]$', row[0], re.M)]
     assert len(dict(rows)) == len(rows)
     return dict(rows)
 
@@ -56,8 +56,15 @@ class AdviceReviewTest(unittest.TestCase):
             record = area.create('concern')
             record.add('facts', {'immediate-danger': False, fact: True, **({'age': int(age)} if age else {})})
             summary = record.evaluate().summary
-            self.assertIn(summary.headline, advice)
+            for text in (summary.headline, *(step.act for step in summary.steps)):
+                self.assertIn(text, advice)
             self.assertEqual(family, summary.family or 'No advice is given.')
+
+    def test_each_answer_appears_once_with_its_source(self):
+        answers = [tuple(row[1:]) for row in list_rows(self.document) if len(row) == 5 and row[0].endswith(']')]
+        self.assertEqual(len(answers), len(set(answers)))
+        self.assertEqual(self.rows['criminal-exploitation'], self.rows['child-sexual-exploitation'])
+        self.assertIn('section 20(1)', self.rows['nobody-to-care'][2])
 
     def test_parents_are_not_told_first_about_sexual_activity_under_13(self):
         self.assertRegex(self.rows['sexual-activity/12'][3], '^Do not')

@@ -192,11 +192,12 @@ EVENTS = [
       'non-mobile-baby-with-bruise normally-resident-here online-grooming-or-images '
       'outside-england overdose parent-in-prison person-posing-a-risk privately-fostered '
       'protective-factor radicalisation request-for-information returned-from-care '
-      'seen-at-hospital seen-by-childrens-doctor self-harm sexual-abuse sexual-activity '
-      'sibling-harmed significant-harm significant-welfare-concern signs-of-harm '
-      'single-need-met-by-universal special-educational-needs substance-misuse-in-the-family '
-      'suicidal suspect-released unaccompanied-asylum-seeker unattended-stillbirth '
-      'unborn-child unexplained-injury viewing-harmful-content young-carer',
+      'risk-outside-the-home seen-at-hospital seen-by-childrens-doctor self-harm '
+      'sexual-abuse sexual-activity sibling-harmed significant-harm '
+      'significant-welfare-concern signs-of-harm single-need-met-by-universal '
+      'special-educational-needs substance-misuse-in-the-family suicidal suspect-released '
+      'unaccompanied-asylum-seeker unattended-stillbirth unborn-child unexplained-injury '
+      'viewing-harmful-content young-carer',
       'integer': 'age',
       'text': 'child record-keeper reporter',
       'date': 'date-of-birth expected-birth'}),

@@ -30,7 +30,8 @@ authorities:
   oxfordshire: {name: Oxfordshire}
   staffordshire: {name: Staffordshire}
   suffolk: {name: Suffolk}
-  surrey: {name: Surrey}
+  surrey: {name: Surrey, also: [east-surrey, west-surrey],
+    namesake: "East Surrey and West Surrey replace it on 1 April 2027. Their own rules and contacts are not included."}
   warwickshire: {name: Warwickshire}
   west-sussex: {name: West Sussex, procedures-from: sussex}
   worcestershire: {name: Worcestershire}

@@ -22,9 +22,9 @@ signs:
   heading: Signs and needs
   text:
     - >-
-      Each row is the first answer when only that sign is recorded, and the child is not otherwise in danger right now.
-      The law and guidance set the duties. Which sign leads to which response is mostly our own judgement. Several signs
-      share these steps, so the rows give only their numbers.
+      Each row is the first answer when only one of its signs is recorded, and the child is not otherwise in danger right now.
+      The law and guidance set the duties. Which sign leads to which response is mostly our own judgement. Signs with
+      the same answer share a row.
   absent: [immediate-danger]
   ages: {sexual-activity: [12, 15], unexplained-injury: [0, 9]}
 signs-parents-told:
@@ -37,7 +37,7 @@ signs-parents-not-told:
   heading: Possible harm, where we warn against telling the parents
   text: ["Is the warning justified? Is the response too much, or too little?"]
 signs-of-need:
-  heading: Where we ask for a child in need referral
+  heading: Where we ask for a child in need referral, or an update to the social worker
   text: ["Is any of these more urgent, or a matter for early help?"]
 
 local-changes:

@@ -2,11 +2,9 @@
 /* The review's rows for signs. Each is the answer to a new concern that has only that sign. */
 #include "safeguard-advice-review-parts-private.h"
 
+#include "safeguard-citation-label-private.h"
 #include "safeguard-level-ruling-private.h"
 #include "safeguard-summary-step-private.h"
-
-/* A step that this many signs share is written out once, and then given by its number. */
-#define MIN_SHARED 4
 
 typedef enum
 {
@@ -23,6 +21,7 @@ typedef struct
   SafeguardResult *result;
   SafeguardSummary *summary;
   GPtrArray *steps; /* of strings */
+  char **answer;
 } Sign;
 
 static void
@@ -33,26 +32,31 @@ sign_free (Sign *self)
   g_object_unref (self->result);
   g_object_unref (self->summary);
   g_ptr_array_unref (self->steps);
+  g_strfreev (self->answer);
   g_free (self);
 }
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (Sign, sign_free)
 
-/* (transfer full) (nullable) */
-static char *
-describe_time (SafeguardAdviceReview *self, const Sign *sign, const SafeguardSummaryStep *step)
+static const SafeguardItemParts *
+find_item (const Sign *sign, const SafeguardSummaryStep *step)
 {
   const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (sign->result));
 
-  for (guint i = 0; step->due != 0 && i < items->len; i++)
-    {
-      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+  for (guint i = 0; i < items->len; i++)
+    if (g_strcmp0 (safeguard_checklist_item_get_id (items->pdata[i]), step->checklist_id) == 0)
+      return safeguard_checklist_item_peek_parts (items->pdata[i]);
 
-      if (item->clock != NULL && g_strcmp0 (item->id, step->checklist_id) == 0)
-        return safeguard_advice_review_describe_limit (self, item->clock);
-    }
+  g_assert_not_reached ();
+}
 
-  return g_strdup (step->by);
+/* (transfer full) */
+static char *
+name_source (const SafeguardItemParts *item)
+{
+  return item->basis != SAFEGUARD_BASIS_MODEL && g_list_model_get_n_items (item->citations) > 0
+             ? safeguard_citation_to_label (safeguard_list_peek (item->citations, 0), FALSE)
+             : g_strdup ("suggestion");
 }
 
 static GPtrArray *
@@ -64,11 +68,16 @@ list_steps (SafeguardAdviceReview *self, const Sign *sign)
   for (guint i = 0; i < steps->len; i++)
     {
       const SafeguardSummaryStep *step = steps->pdata[i];
-      g_autofree char *by = describe_time (self, sign, step);
+      const SafeguardItemParts *item = find_item (sign, step);
+      g_autofree char *by = step->due != 0 && item->clock != NULL
+                                ? safeguard_advice_review_describe_limit (self, item->clock)
+                                : g_strdup (step->by);
+      g_autofree char *source = name_source (item);
 
-      g_ptr_array_add (texts, g_strdup_printf ("%s (%s%s%s)", step->act,
-                                               step->who != NULL ? step->who : "anyone",
-                                               by != NULL ? "; " : "", by != NULL ? by : ""));
+      g_ptr_array_add (texts,
+                       g_strdup_printf ("%s (%s; %s%s%s)", step->act,
+                                        step->who != NULL ? step->who : "anyone",
+                                        by != NULL ? by : "", by != NULL ? "; " : "", source));
     }
 
   return texts;
@@ -164,43 +173,9 @@ find_group (const Sign *sign)
              : PARENTS_NOT_TOLD;
 }
 
-/* Adds the table of shared steps, and returns a map from each step to its number. */
-static GHashTable *
-add_shared_steps (SafeguardAdviceReview *self, const GPtrArray *signs)
-{
-  static const SafeguardListingColumn columns[] = {{"id", "Step"},
-                                                   {"task", "What to do, who and when"},
-                                                   {"comment", SAFEGUARD_REVIEW_COMMENT_HEADING},
-                                                   {NULL}};
-  static const guint per_cents[] = {10, 74, 16};
-  SafeguardListing *table = safeguard_listing_new ("steps", "Common steps", columns);
-  g_autoptr (GHashTable) counts = g_hash_table_new (g_str_hash, g_str_equal);
-  GHashTable *numbers = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
-
-  for (guint i = 0; i < signs->len; i++)
-    for (guint j = 0; j < ((Sign *)signs->pdata[i])->steps->len; j++)
-      {
-        char *step = ((Sign *)signs->pdata[i])->steps->pdata[j];
-        guint count = GPOINTER_TO_UINT (g_hash_table_lookup (counts, step)) + 1;
-
-        g_hash_table_insert (counts, step, GUINT_TO_POINTER (count));
-        if (count != MIN_SHARED)
-          continue;
-
-        char *number = g_strdup_printf ("Step %u.", g_hash_table_size (numbers) + 1);
-
-        g_hash_table_insert (numbers, step, number);
-        safeguard_listing_put_text (table, number);
-        safeguard_listing_put_text (table, step);
-        safeguard_listing_put_text (table, SAFEGUARD_REVIEW_COMMENT);
-      }
-  safeguard_paper_take_small_table (self->paper, table, per_cents);
-
-  return numbers;
-}
-
-static void
-add_row (SafeguardListing *table, const Sign *sign, GHashTable *numbers)
+/* The cells that follow the sign in its row. (transfer full) */
+static char **
+describe_answer (const Sign *sign)
 {
   static const char *const urgencies[] = {[SAFEGUARD_URGENCY_UNKNOWN] = "No date",
                                           [SAFEGUARD_URGENCY_NEXT] = "Not urgent",
@@ -218,18 +193,35 @@ add_row (SafeguardListing *table, const Sign *sign, GHashTable *numbers)
   if (!g_str_has_suffix (advice->str, "."))
     g_string_append_c (advice, '.');
   for (guint i = 0; i < sign->steps->len; i++)
-    {
-      const char *step = sign->steps->pdata[i], *number = g_hash_table_lookup (numbers, step);
-      gboolean shares_line
-          = number != NULL && i > 0 && g_hash_table_contains (numbers, sign->steps->pdata[i - 1]);
+    g_string_append_printf (advice, "\n• %s", (const char *)sign->steps->pdata[i]);
 
-      g_string_append_printf (advice, "%s%s", shares_line ? " " : "\n• ",
-                              number != NULL ? number : step);
+  return g_strdupv ((char *[]){response, advice->str,
+                               (char *)(family != NULL ? family : "No advice is given."), NULL});
+}
+
+/* Adds one row for the sign at @first and every later one with the same answer. */
+static void
+add_row (SafeguardListing *table, const GPtrArray *signs, guint first)
+{
+  const char *const *answer = (const char *const *)((Sign *)signs->pdata[first])->answer;
+  g_autoptr (GString) names = g_string_new (NULL);
+
+  for (guint i = 0; i < signs->len; i++)
+    {
+      const Sign *sign = signs->pdata[i];
+
+      if (!g_strv_equal ((const char *const *)sign->answer, answer))
+        continue;
+      if (i < first)
+        return;
+
+      g_autofree char *name = safeguard_summary_make_sentence (sign->name);
+
+      g_string_append_printf (names, "%s%s [%s]", i > first ? "\n" : "", name, sign->id);
     }
-  safeguard_advice_review_put_title (table, sign->name, sign->id);
-  safeguard_listing_put_text (table, response);
-  safeguard_listing_put_text (table, advice->str);
-  safeguard_listing_put_text (table, family != NULL ? family : "No advice is given.");
+  safeguard_listing_put_text (table, names->str);
+  for (; *answer != NULL; answer++)
+    safeguard_listing_put_text (table, *answer);
   safeguard_listing_put_text (table, SAFEGUARD_REVIEW_COMMENT);
 }
 
@@ -240,9 +232,9 @@ safeguard_advice_review_add_signs (SafeguardAdviceReview *self, GError **error)
                                          [PARENTS_TOLD] = "signs-parents-told",
                                          [PARENTS_NOT_TOLD] = "signs-parents-not-told",
                                          [IN_NEED] = "signs-of-need"};
-  static const SafeguardListingColumn columns[] = {{"sign", "Sign"},
+  static const SafeguardListingColumn columns[] = {{"sign", "Signs"},
                                                    {"level", "How soon, and level"},
-                                                   {"advice", "Who to tell, and what to do"},
+                                                   {"advice", "What to do (who; when; source)"},
                                                    {"family", "What to tell the parents"},
                                                    {"comment", SAFEGUARD_REVIEW_COMMENT_HEADING},
                                                    {NULL}};
@@ -252,16 +244,15 @@ safeguard_advice_review_add_signs (SafeguardAdviceReview *self, GError **error)
   if (signs == NULL)
     return FALSE;
   safeguard_advice_review_begin (self, 1, "signs");
-
-  g_autoptr (GHashTable) numbers = add_shared_steps (self, signs);
-
+  for (guint i = 0; i < signs->len; i++)
+    ((Sign *)signs->pdata[i])->answer = describe_answer (signs->pdata[i]);
   for (Group group = 0; group < N_GROUPS; group++)
     {
       SafeguardListing *table = safeguard_listing_new (sections[group], "Signs", columns);
 
       for (guint i = 0; i < signs->len; i++)
         if (find_group (signs->pdata[i]) == group)
-          add_row (table, signs->pdata[i], numbers);
+          add_row (table, signs, i);
       if (safeguard_listing_get_n_rows (table) > 0)
         safeguard_advice_review_begin (self, 2, sections[group]);
       safeguard_paper_take_small_table (self->paper, table, per_cents);

@@ -40,6 +40,13 @@ static char *
 name_start (SafeguardAdviceReview *self, const SafeguardTimescaleRule *rule)
 {
   const SafeguardLimitScreen names = {.layers = self->thresholds->layers};
+  const SafeguardTimescaleRule *other
+      = rule->start.due_of != NULL
+            ? safeguard_timescales_find (self->thresholds->timescales, rule->start.due_of, NULL)
+            : NULL;
+
+  if (other != NULL)
+    return g_strdup_printf ("the due date for \"%s\"", other->name);
 
   return rule->start.kind == SAFEGUARD_START_EVENT
              ? safeguard_limit_screen_name_event (&names, rule->start.events[0])
@@ -84,14 +91,16 @@ safeguard_advice_review_describe_task (SafeguardAdviceReview *self, SafeguardChe
   const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (item);
   g_autofree char *time = describe_time (self, parts);
   GString *text = g_string_new (safeguard_checklist_item_get_to_do_label (item));
+  /* A timescale that has not started has only a forecast date, but its length is still the rule. */
+  gboolean is_our_date
+      = parts->suggested && parts->basis != SAFEGUARD_BASIS_MODEL
+        && (parts->clock == NULL || parts->clock->state != SAFEGUARD_CLOCK_STATE_NOT_STARTED);
 
   g_string_append (text, " (");
   if (parts->who != NULL)
     g_string_append_printf (text, "%s; ", parts->worker != NULL ? parts->worker : parts->who);
   if (time != NULL)
-    g_string_append_printf (
-        text, "%s%s; ",
-        parts->suggested && parts->basis != SAFEGUARD_BASIS_MODEL ? "we suggest " : "", time);
+    g_string_append_printf (text, "%s%s; ", is_our_date ? "we suggest " : "", time);
   g_string_append_printf (text, "%s)", bases[parts->basis]);
 
   return g_string_free (text, FALSE);
