@@ -6,6 +6,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-lazy-table-private.h"
 #include "safeguard-next-step-private.h"
+#include "safeguard-plan-outcomes-private.h"
 
 static gint64
 get_deadline (const SafeguardClock *clock)
@@ -140,6 +141,7 @@ safeguard_plan_list_steps (SafeguardResult *result)
     offer_item (plan, safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]), offered, steps);
   g_ptr_array_extend_and_steal (steps, offered);
   offer_advice (plan, steps);
+  safeguard_plan_link_outcomes (plan, steps);
   /* Programs written for 1.3 expect the review of a note first. The advice depends on it. */
   for (guint i = 0, n = 0; i < steps->len; i++)
     if (g_str_equal (safeguard_next_step_get_act (steps->pdata[i]), SAFEGUARD_EVENT_NOTE_REVIEWED))

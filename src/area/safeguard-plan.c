@@ -340,6 +340,29 @@ place_advice (SafeguardPlan *self)
     }
 }
 
+/* Only advice for now, which protects a child, can keep an overdue task out of the headline. */
+static void
+put_overdue_before_advice (SafeguardPlan *self)
+{
+  if (self->ranked->len == 0 || self->answer.danger
+      || get_ranked (self, 0)->state != SAFEGUARD_ITEM_STATE_ADVICE
+      || find_when (self, get_ranked (self, 0)) == WHEN_NOW)
+    return;
+
+  guint first_task = 0;
+
+  for (guint i = 1; i < self->ranked->len; i++)
+    {
+      if (first_task == 0 && safeguard_item_parts_is_open (get_ranked (self, i))
+          && get_ranked (self, i)->urgency >= SAFEGUARD_URGENCY_TODAY)
+        first_task = i;
+      if (get_ranked (self, i)->state != SAFEGUARD_ITEM_STATE_OVERDUE)
+        continue;
+      g_ptr_array_insert (self->ranked, 0, g_ptr_array_steal_index (self->ranked, first_task));
+      return;
+    }
+}
+
 static SafeguardPlan *
 make_plan (SafeguardResult *result)
 {
@@ -360,6 +383,7 @@ make_plan (SafeguardResult *result)
   rank (self);
   fit_actions (self);
   place_advice (self);
+  put_overdue_before_advice (self);
   safeguard_plan_fit_setting (self);
   if (self->closes_when_done
       && (self->ranked->len == 0 || !safeguard_item_parts_is_open (get_ranked (self, 0))))

@@ -47,10 +47,8 @@ safeguard_cli_change_save (JsonObject *self, SafeguardCommand *command, JsonObje
 gboolean safeguard_cli_can_number_tasks (SafeguardCommand *command);
 /* Evaluates the command's file with its checklist, which the other functions need in @answer. */
 JsonObject *safeguard_cli_evaluate_tasks (SafeguardCommand *command);
-/* The open tasks in the order of their numbers. The summary's come first. (transfer container) */
-GPtrArray *safeguard_cli_list_tasks (JsonObject *answer);
 /* From each task's id to its number. (transfer container) */
-GHashTable *safeguard_cli_index_tasks (GPtrArray *tasks);
+GHashTable *safeguard_cli_index_tasks (JsonObject *answer);
 /* Returns 0 unless a task has that id. */
 guint safeguard_cli_get_task_number (GHashTable *numbers, const char *id);
 /* @task is from an earlier answer. */
@@ -59,6 +57,10 @@ gboolean safeguard_cli_is_task_open (JsonObject *answer, JsonObject *task);
 guint safeguard_cli_number_tasks (JsonObject *answer);
 /* The checklist item with that number. (transfer none) (nullable) */
 JsonObject *safeguard_cli_find_task (JsonObject *answer, guint64 number);
+/* A line for each way in which @task can turn out, or NULL if there is only one. (transfer full) */
+char *safeguard_cli_list_outcomes (JsonObject *answer, JsonObject *task);
+/* Makes @task record its outcome @act. Returns FALSE if it has no such outcome, or @act is NULL. */
+gboolean safeguard_cli_choose_outcome (JsonObject *answer, JsonObject *task, const char *act);
 /* The next step that adds @type. It is @task's own, if there is one. (transfer none) (nullable) */
 JsonObject *safeguard_cli_find_step (JsonObject *answer, const char *type, JsonObject *task);
 /* Fills in the fields that @task and its step's @schema already know. @schema may be NULL. */
@@ -71,6 +73,8 @@ void safeguard_cli_fit_schemas (JsonObject *described, JsonObject *answer, const
 /* The part of @field that has the choices, under "oneOf". (transfer none) */
 JsonObject *safeguard_cli_get_choices (JsonObject *field);
 const char *safeguard_cli_get_choice_id (JsonObject *choice);
+/* Asks how @task turned out, and chooses that outcome. Returns FALSE if the user stops. */
+gboolean safeguard_cli_ask_for_outcome (JsonObject *answer, JsonObject *task);
 /* Asks for the fields that complete @task, and saves them. Returns NULL if the user stops. */
 JsonObject *
 safeguard_cli_ask_for_task (SafeguardCommand *command, JsonObject *task, JsonObject *schema);

@@ -282,6 +282,27 @@ fill_in (Form *self)
     }
 }
 
+gboolean
+safeguard_cli_ask_for_outcome (JsonObject *answer, JsonObject *task)
+{
+  JsonObject *all = safeguard_json_object (answer, "outcomes");
+  const char *id = safeguard_json_text (task, "id");
+
+  for (;;)
+    {
+      puts ("What happened?");
+      print_menu (all, id, "name");
+
+      g_autofree char *typed = safeguard_cli_prompt ("Outcome", "a number, or Enter to stop");
+
+      if (typed == NULL || *typed == '\0')
+        return FALSE;
+      if (safeguard_cli_choose_outcome (answer, task,
+                                        safeguard_json_text (pick (all, id, typed), "act")))
+        return TRUE;
+    }
+}
+
 JsonObject *
 safeguard_cli_ask_for_task (SafeguardCommand *command, JsonObject *task, JsonObject *schema)
 {

@@ -130,8 +130,7 @@ print_item (SafeguardTable *checklist, guint row, GHashTable *numbers, Safeguard
 static void
 print_checklist (SafeguardTable *checklist, JsonObject *answer, SafeguardPage *page)
 {
-  g_autoptr (GPtrArray) tasks = safeguard_cli_list_tasks (answer);
-  g_autoptr (GHashTable) numbers = safeguard_cli_index_tasks (tasks);
+  g_autoptr (GHashTable) numbers = safeguard_cli_index_tasks (answer);
   const char *heading = NULL;
 
   if (safeguard_table_get_n_rows (checklist) == 0)

@@ -409,6 +409,34 @@ reject_number (SafeguardCommand *command, JsonObject *current)
                           "To see the numbers, use 'safeguard show FILE --checklist'.");
 }
 
+/* If @task has several outcomes, takes one from the arguments or asks for it. Returns the exit
+ * status. */
+static int
+take_outcome (SafeguardCommand *command, JsonObject *current, JsonObject *task)
+{
+  g_autofree char *choices = safeguard_cli_list_outcomes (current, task);
+  char **words = command->rest + 2;
+
+  if (choices != NULL ? safeguard_cli_choose_outcome (current, task, *words)
+                      : g_strcmp0 (*words, safeguard_json_text (task, "act")) == 0)
+    {
+      g_free (*words);
+      memmove (words, words + 1, (g_strv_length (words + 1) + 1) * sizeof *words);
+      return SAFEGUARD_EXIT_ANSWERED;
+    }
+  if (choices == NULL)
+    return SAFEGUARD_EXIT_ANSWERED;
+  if (*words == NULL && !command->json && safeguard_cli_can_interview ())
+    return safeguard_cli_ask_for_outcome (current, task) ? SAFEGUARD_EXIT_ANSWERED
+                                                         : report_addition (command, NULL, NULL);
+  safeguard_cli_print_danger_in_arguments (command, words);
+
+  return safeguard_command_misuse (
+      command,
+      "this task can turn out in more than one way\nAfter its number, say what happened:%s",
+      choices);
+}
+
 static int
 run_add (SafeguardCommand *command)
 {
@@ -428,6 +456,11 @@ run_add (SafeguardCommand *command)
       task = safeguard_cli_find_task (current, number);
       if (task == NULL)
         return reject_number (command, current);
+
+      int status = take_outcome (command, current, task);
+
+      if (status != SAFEGUARD_EXIT_ANSWERED)
+        return status;
       type = safeguard_json_text (task, "act");
       form = safeguard_json_object (safeguard_cli_find_step (current, type, task), "schema");
     }
@@ -569,6 +602,7 @@ const SafeguardCliVerb safeguard_cli_add = {
     .summary = "add an event to a record, and see what to do next",
     .details = "Without TYPE, the command offers the next steps and asks for their fields.\n"
                "TYPE can also be the number that 'safeguard show' gives to an open task.\n"
+               "If the task can turn out in several ways, give the event after the number.\n"
                "A FIELD is NAME=VALUE. For a list, use commas or repeat the field. For a nested\n"
                "value, or a list whose items have commas, use NAME:=JSON.\n"
                "The field 'at' says when it happened (default: now).\n\n"

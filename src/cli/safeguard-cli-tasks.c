@@ -2,6 +2,9 @@
 /* Numbers a record's open tasks, and finds what recording one of them needs. */
 #include "safeguard-cli-change-private.h"
 
+#define MIN_NUMBER 100
+#define MIN_LONG_NUMBER 100000000
+
 /* The first object in a list whose @member is @value, or NULL. */
 static JsonObject *
 find_in (JsonObject *owner, const char *list, const char *member, const char *value)
@@ -32,46 +35,54 @@ find_item (JsonObject *answer, const char *id)
   return find_in (answer, "checklist", "id", id);
 }
 
-/* @listed has the same items as @tasks. */
-static void
-add_if_task (GPtrArray *tasks, GHashTable *listed, JsonObject *item)
+static gboolean
+is_task (JsonObject *item)
 {
-  if (is_open (item) && safeguard_json_text (item, "act") != NULL
-      && g_hash_table_add (listed, item))
-    g_ptr_array_add (tasks, item);
+  return is_open (item) && safeguard_json_text (item, "act") != NULL;
 }
 
-GPtrArray *
-safeguard_cli_list_tasks (JsonObject *answer)
+/* A number comes from the item's id, so it means the same whatever is recorded in between. */
+static guint
+make_long_number (JsonObject *item)
 {
-  JsonObject *summary = safeguard_json_object (answer, "summary");
-  GPtrArray *tasks = g_ptr_array_new ();
+  g_autofree char *digest
+      = g_compute_checksum_for_string (G_CHECKSUM_SHA256, safeguard_json_text (item, "id"), -1);
 
-  /* Someone who has called 999 must not record by accident that the danger is over. */
-  if (safeguard_json_boolean (summary, "danger"))
-    return tasks;
+  digest[12] = '\0';
 
-  g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
-
-  for (guint i = 0; i < safeguard_json_length (summary, "steps"); i++)
-    add_if_task (
-        tasks, listed,
-        find_item (answer, safeguard_json_text (safeguard_json_element (summary, "steps", i),
-                                                "checklist_id")));
-  for (guint i = 0; i < safeguard_json_length (answer, "checklist"); i++)
-    add_if_task (tasks, listed, safeguard_json_element (answer, "checklist", i));
-
-  return tasks;
+  return MIN_LONG_NUMBER + (guint)(g_ascii_strtoull (digest, NULL, 16) % (9 * MIN_LONG_NUMBER));
 }
 
+static guint
+count_uses (GHashTable *uses, guint number)
+{
+  return GPOINTER_TO_UINT (g_hash_table_lookup (uses, GUINT_TO_POINTER (number)));
+}
+
+/* Each task gets the shortest start of its long number that no other item has, even a finished one.
+ */
 GHashTable *
-safeguard_cli_index_tasks (GPtrArray *tasks)
+safeguard_cli_index_tasks (JsonObject *answer)
 {
   GHashTable *numbers = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) uses = g_hash_table_new (NULL, NULL);
 
-  for (guint i = 0; i < tasks->len; i++)
-    g_hash_table_insert (numbers, (gpointer)safeguard_json_text (tasks->pdata[i], "id"),
-                         GUINT_TO_POINTER (i + 1));
+  /* Someone who has called 999 must not record by accident that the danger is over. */
+  if (safeguard_json_boolean (safeguard_json_object (answer, "summary"), "danger"))
+    return numbers;
+  for (guint i = 0; i < safeguard_json_length (answer, "checklist"); i++)
+    for (guint n = make_long_number (safeguard_json_element (answer, "checklist", i));
+         n >= MIN_NUMBER; n /= 10)
+      g_hash_table_insert (uses, GUINT_TO_POINTER (n), GUINT_TO_POINTER (count_uses (uses, n) + 1));
+  for (guint i = 0; i < safeguard_json_length (answer, "checklist"); i++)
+    {
+      JsonObject *item = safeguard_json_element (answer, "checklist", i);
+
+      for (guint n = is_task (item) ? make_long_number (item) : 0; count_uses (uses, n) == 1;
+           n /= 10)
+        g_hash_table_insert (numbers, (gpointer)safeguard_json_text (item, "id"),
+                             GUINT_TO_POINTER (n));
+    }
 
   return numbers;
 }
@@ -88,7 +99,7 @@ safeguard_cli_is_task_open (JsonObject *answer, JsonObject *task)
   return is_open (find_item (answer, safeguard_json_text (task, "id")));
 }
 
-/* 'add' counts the tasks as they are now. */
+/* 'add' records the tasks that are open now. */
 gboolean
 safeguard_cli_can_number_tasks (SafeguardCommand *command)
 {
@@ -109,8 +120,7 @@ guint
 safeguard_cli_number_tasks (JsonObject *answer)
 {
   JsonObject *summary = safeguard_json_object (answer, "summary");
-  g_autoptr (GPtrArray) tasks = safeguard_cli_list_tasks (answer);
-  g_autoptr (GHashTable) numbers = safeguard_cli_index_tasks (tasks);
+  g_autoptr (GHashTable) numbers = safeguard_cli_index_tasks (answer);
 
   for (guint i = 0; i < safeguard_json_length (summary, "steps"); i++)
     {
@@ -120,27 +130,61 @@ safeguard_cli_number_tasks (JsonObject *answer)
       if (n == 0)
         continue;
 
-      JsonObject *task = tasks->pdata[n - 1];
-      g_autoptr (GString) text = g_string_new (NULL);
+      g_autofree char *text = g_strdup_printf ("[%u] %s", n, safeguard_json_text (step, "do"));
 
-      g_string_printf (text, "[%u] %s", n, safeguard_json_text (step, "do"));
-      /* The step may be to chase an agency, but only its reply completes the task. */
-      if (has_state (task, "overdue") && safeguard_json_text (task, "subject") != NULL)
-        g_string_append_printf (text, " [%u records: %s]", n,
-                                safeguard_json_text (task, "done_label"));
-      json_object_set_string_member (step, "do", text->str);
+      json_object_set_string_member (step, "do", text);
       json_object_set_boolean_member (step, "is_numbered", TRUE);
     }
 
-  return tasks->len;
+  return g_hash_table_size (numbers);
 }
 
 JsonObject *
 safeguard_cli_find_task (JsonObject *answer, guint64 number)
 {
-  g_autoptr (GPtrArray) tasks = safeguard_cli_list_tasks (answer);
+  g_autoptr (GHashTable) numbers = safeguard_cli_index_tasks (answer);
 
-  return number > 0 && number <= tasks->len ? tasks->pdata[number - 1] : NULL;
+  for (guint i = 0; i < safeguard_json_length (answer, "checklist"); i++)
+    {
+      JsonObject *item = safeguard_json_element (answer, "checklist", i);
+      guint shortest = safeguard_cli_get_task_number (numbers, safeguard_json_text (item, "id"));
+
+      for (guint n = make_long_number (item); shortest != 0 && n >= shortest; n /= 10)
+        if (n == number)
+          return item;
+    }
+
+  return NULL;
+}
+
+gboolean
+safeguard_cli_choose_outcome (JsonObject *answer, JsonObject *task, const char *act)
+{
+  JsonObject *outcome = find_in (safeguard_json_object (answer, "outcomes"),
+                                 safeguard_json_text (task, "id"), "act", act);
+
+  if (outcome == NULL)
+    return FALSE;
+  json_object_set_member (task, "act", json_object_dup_member (outcome, "act"));
+  json_object_set_member (task, "fields", json_object_dup_member (outcome, "fields"));
+  json_object_set_member (task, "done_label", json_object_dup_member (outcome, "name"));
+
+  return TRUE;
+}
+
+char *
+safeguard_cli_list_outcomes (JsonObject *answer, JsonObject *task)
+{
+  JsonObject *all = safeguard_json_object (answer, "outcomes");
+  const char *id = safeguard_json_text (task, "id");
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < safeguard_json_length (all, id); i++)
+    g_string_append_printf (text, "\n  %s (%s)",
+                            safeguard_json_text (safeguard_json_element (all, id, i), "act"),
+                            safeguard_json_text (safeguard_json_element (all, id, i), "name"));
+
+  return g_string_free (text, text->len == 0);
 }
 
 JsonObject *

@@ -23,6 +23,7 @@
 #include "safeguard-json-strings-private.h"
 #include "safeguard-newest-private.h"
 #include "safeguard-outlook-private.h"
+#include "safeguard-plan-outcomes-private.h"
 #include "safeguard-random-id-private.h"
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-result-private.h"
@@ -863,6 +864,8 @@ safeguard_door_record_evaluate (SafeguardRequest *request, SafeguardJson *builde
     note_sources (request, result);
   if (with_checklist && !is_brief)
     safeguard_result_write_checklist (result, builder);
+  if (with_checklist && !is_brief && attribute == NULL)
+    safeguard_result_write_outcomes (result, builder);
   if (with_tables)
     safeguard_result_write_tables (result, builder);
   if (with_statement && !write_statement (result, with_workbook, builder, error))

@@ -93,6 +93,7 @@
     <file alias="import-stages.yaml">defaults/import-stages.yaml</file>
     <file alias="record-documents.yaml">defaults/record-documents.yaml</file>
     <file alias="record-steps.yaml">defaults/record-steps.yaml</file>
+    <file alias="task-outcomes.yaml">defaults/task-outcomes.yaml</file>
     <file alias="report-contents.yaml">defaults/report-contents.yaml</file>
     <file alias="review-checklist.yaml">defaults/review-checklist.yaml</file>
     <file alias="journey.yaml">defaults/journey.yaml</file>

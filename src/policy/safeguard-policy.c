@@ -15,6 +15,7 @@
 #include "safeguard-policy-layouts-private.h"
 #include "safeguard-policy-processes-private.h"
 #include "safeguard-step-wording-private.h"
+#include "safeguard-task-outcomes-private.h"
 #include "safeguard-wording-private.h"
 #include "safeguard-model-left-out-private.h"
 #include "safeguard-national-rules-private.h"
@@ -559,6 +560,7 @@ safeguard_policy_check (SafeguardLayers *layers, SafeguardIssueLog *log)
   safeguard_wording_check (layers, log);
   safeguard_layouts_check_names (layers, NULL, log);
   safeguard_step_wording_check (layers, log);
+  safeguard_task_outcomes_check (layers, log);
 
   return TRUE;
 }

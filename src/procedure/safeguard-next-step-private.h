@@ -20,5 +20,7 @@ SafeguardNextStep *safeguard_next_step_with_form (SafeguardNextStep *step,
                                                   SafeguardClock *clock);
 /* Call it at most once, before the step is shared. @clock may be NULL. */
 void safeguard_next_step_set_item (SafeguardNextStep *self, const char *id, SafeguardClock *clock);
+/* Call it before the step is shared. The form must own @name, as it does a string in its policy. */
+void safeguard_next_step_set_name (SafeguardNextStep *self, const char *name);
 /* Whether one of @steps is for @act. @place, unless NULL, gets the position of the first. */
 gboolean safeguard_next_steps_find (const GPtrArray *steps, const char *act, guint *place);

@@ -449,7 +449,8 @@ safeguard_next_step_write (gpointer step, SafeguardJson *builder)
  * safeguard_next_step_get_checklist_id:
  * @self: a step
  *
- * Gets the most urgent [class@ChecklistItem] that the step would complete.
+ * Gets the most urgent [class@ChecklistItem] whose outcome the step records. Several steps can
+ * name one item, such as a referral that may be accepted or refused. Offer them all.
  *
  * Returns: (transfer none) (nullable): the item's id, or %NULL if no open item needs the step
  *
@@ -469,4 +470,10 @@ safeguard_next_step_set_item (SafeguardNextStep *self, const char *id, Safeguard
   self->checklist_id = g_strdup (id);
   if (clock != NULL)
     g_set_object (&self->clock, clock);
+}
+
+void
+safeguard_next_step_set_name (SafeguardNextStep *self, const char *name)
+{
+  self->name = name;
 }

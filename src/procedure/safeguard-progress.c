@@ -5,6 +5,7 @@
 
 #include "safeguard-timescale-rule-private.h"
 #include "safeguard-table-names-private.h"
+#include "safeguard-typed-event-private.h"
 
 #define IMMEDIATE_RISK_ENDED "immediate-risk-ended"
 
@@ -683,6 +684,21 @@ safeguard_act_rule_continues (const SafeguardActRule *act,
              && safeguard_event_peek_particular (event, "suggested-by") == NULL);
 }
 
+/* An answer can change how an act closes the matter, as when a family declines help. */
+static const char *
+find_outcome (const Replay *replay)
+{
+  const SafeguardTypedEvent *type = safeguard_typed_events_find (
+      safeguard_procedure_peek_typed_events (replay->procedure), replay->rule->id);
+  const char *outcome = NULL;
+
+  for (guint i = 0; type != NULL && outcome == NULL && i < type->n_fields; i++)
+    outcome = safeguard_typed_field_find_answer (&type->fields[i], type->fields[i].closes_as,
+                                                 replay->event);
+
+  return outcome != NULL ? outcome : replay->rule->closes;
+}
+
 /* Reopens the matter at the stage where it closed, or where an escalation leads from there. */
 static void
 continue_closed (Replay *replay)
@@ -761,7 +777,7 @@ move (Replay *replay)
   if (rule->closes != NULL && !replay->implying)
     {
       leave (progress, replay->when);
-      progress->outcome = rule->closes;
+      progress->outcome = find_outcome (replay);
       progress->closed = *replay->when;
       end_risk (replay, &replay->at_risk, &progress->at_risk);
     }

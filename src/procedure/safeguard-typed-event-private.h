@@ -28,6 +28,15 @@ typedef enum
   SAFEGUARD_N_USES,
 } SafeguardYearUse;
 
+/* A task that some answers to a field start. */
+typedef struct
+{
+  const char *to_do;           /* NULL if the field has none */
+  const SafeguardNode *values; /* or NULL */
+  gint64 in_a_row;
+  gboolean rises, is_for_today;
+} SafeguardFollowUp;
+
 typedef struct
 {
   const char *id, *name;
@@ -40,6 +49,8 @@ typedef struct
   const char *due_for;            /* the act whose due date it gives; or NULL */
   const SafeguardNode *choices;   /* a map from id to name, if it is a choice */
   const SafeguardNode *completes; /* a map from a choice to a duty; or NULL */
+  const SafeguardNode *closes_as; /* the answers that are outcomes of a process; or NULL */
+  SafeguardFollowUp follow_up;
 } SafeguardTypedField;
 
 typedef struct _SafeguardTypedEvent
@@ -74,3 +85,7 @@ const SafeguardTypedEvent *safeguard_procedure_peek_opening (const SafeguardProc
 void safeguard_procedures_check_openings (const GPtrArray *procedures, SafeguardIssueLog *log);
 /* Returns NULL if none of @events has @id. */
 const SafeguardTypedEvent *safeguard_typed_events_find (const GPtrArray *events, const char *id);
+/* The one of @answers that @event gives to the field. @answers and the result may be NULL. */
+const char *safeguard_typed_field_find_answer (const SafeguardTypedField *self,
+                                               const SafeguardNode *answers,
+                                               SafeguardEvent *event);

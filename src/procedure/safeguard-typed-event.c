@@ -8,6 +8,7 @@
 #include "safeguard-record-names-private.h"
 
 #define MAX_FIELDS 100
+#define MAX_IN_A_ROW 100
 #define TYPE(name) (1u << SAFEGUARD_TYPED_##name)
 
 /* In the order of SafeguardTypedType. */
@@ -95,6 +96,46 @@ read_range (SafeguardTypedField *self, const SafeguardNode *node, SafeguardIssue
 }
 
 static void
+check_answers (const SafeguardTypedField *self,
+               const SafeguardNode *answers,
+               SafeguardIssueLog *log)
+{
+  static const char *const yes_or_no[] = {"yes", "no", NULL};
+
+  if (!safeguard_node_is_list (answers, log))
+    return;
+  SAFEGUARD_NODE_FOREACH (answer, answers)
+    if (self->type == SAFEGUARD_TYPED_YES_OR_NO)
+      safeguard_node_as_choice (answer, yes_or_no, log);
+    else if (safeguard_node_as_text (answer, log) != NULL
+             && (self->type != SAFEGUARD_TYPED_CHOICE
+                 || safeguard_node_get (self->choices, answer->text) == NULL))
+      reject (answer, log, self->id, "must be a single choice that includes this answer");
+}
+
+static void
+read_follow_up (SafeguardTypedField *self, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  static const char *const keys[] = {"values", "in-a-row", "rises", "do", "urgency", NULL};
+  static const char *const urgencies[] = {"next", "today", NULL};
+  SafeguardFollowUp *task = &self->follow_up;
+
+  if (node == NULL || !safeguard_node_check_keys (node, keys, log))
+    return;
+  task->to_do = safeguard_node_require_text (node, "do", log);
+  task->values = safeguard_node_get (node, "values");
+  task->in_a_row = 1;
+  task->is_for_today
+      = safeguard_node_as_choice (safeguard_node_get (node, "urgency"), urgencies, log) == 1;
+  safeguard_node_as_integer (safeguard_node_get (node, "in-a-row"), 1, MAX_IN_A_ROW, log,
+                             &task->in_a_row);
+  safeguard_node_as_boolean (safeguard_node_get (node, "rises"), log, &task->rises);
+  check_answers (self, task->values, log);
+  if (task->rises ? self->type != SAFEGUARD_TYPED_CHOICE : task->values == NULL)
+    reject (node, log, self->id, "needs 'values' in its follow-up, or 'rises' for a single choice");
+}
+
+static void
 read_field (SafeguardTypedField *self, const SafeguardNode *node, SafeguardIssueLog *log)
 {
   check_id (node, log);
@@ -115,6 +156,9 @@ read_field (SafeguardTypedField *self, const SafeguardNode *node, SafeguardIssue
   safeguard_node_as_boolean (safeguard_node_get (node, "topic"), log, &self->is_topic);
   read_choices (self, node, log);
   read_range (self, node, log);
+  read_follow_up (self, safeguard_node_get (node, "follow-up"), log);
+  self->closes_as = safeguard_node_get (node, "closes-as");
+  check_answers (self, self->closes_as, log);
   self->due_for = safeguard_node_as_id (safeguard_node_get (node, "due-for"), log);
   if (self->due_for != NULL && self->type != SAFEGUARD_TYPED_DATE)
     reject (node, log, self->id, "has 'due-for', so its type must be 'date'");
@@ -214,8 +258,10 @@ read_owner (SafeguardTypedEvent *self, SafeguardIssueLog *log)
   else if (g_strv_contains (reserved, self->id))
     safeguard_node_complain (self->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                              "'%s' needs another id, because libsafeguard uses this one", self->id);
-  safeguard_typed_event_forbid (
-      self, (const char *const[]){"due-for", event != NULL ? "completes" : NULL, NULL}, log);
+  safeguard_typed_event_forbid (self,
+                                (const char *const[]){"due-for", "follow-up", "closes-as",
+                                                      event != NULL ? "completes" : NULL, NULL},
+                                log);
 }
 
 static gboolean
@@ -382,6 +428,24 @@ safeguard_typed_events_find (const GPtrArray *events, const char *id)
   for (guint i = 0; i < events->len; i++)
     if (g_str_equal (((const SafeguardTypedEvent *)events->pdata[i])->id, id))
       return events->pdata[i];
+
+  return NULL;
+}
+
+const char *
+safeguard_typed_field_find_answer (const SafeguardTypedField *self,
+                                   const SafeguardNode *answers,
+                                   SafeguardEvent *event)
+{
+  const char *given = safeguard_event_peek_particular (event, self->id);
+
+  if (given == NULL || answers == NULL)
+    return NULL;
+  if (self->type == SAFEGUARD_TYPED_YES_OR_NO)
+    given = g_str_equal (given, "true") ? "yes" : g_str_equal (given, "false") ? "no" : given;
+  SAFEGUARD_NODE_FOREACH (answer, answers)
+    if (g_strcmp0 (answer->text, given) == 0)
+      return answer->text;
 
   return NULL;
 }

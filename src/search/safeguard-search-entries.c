@@ -45,6 +45,7 @@ is_left_out (const char *key)
                                      "record-documents",
                                      "fields",
                                      "record-steps",
+                                     "task-outcomes",
                                      "casework",
                                      NULL};
 

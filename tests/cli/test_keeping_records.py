@@ -102,17 +102,49 @@ class Numbers(RecordTest):
         self.assertEqual(self.text('add', 'r.json', '--list').splitlines()[:-1], likely.rstrip().splitlines())
         self.assertEqual(['referral-sent' in likely, 'core-group-held' in likely, 'core-group-held' in others],
                          [True, False, True])
-        self.assertEqual(re.findall(r'\[\d\]', self.text('show', 'r.json')), ['[1]'], 'advice has no number')
-        self.assertNotIn('[1]', self.text('show', 'r.json', '--at', 'tomorrow'))
-        self.add('1 by=lead')
+        number, = re.findall(r'\[(\d+)\]', self.text('show', 'r.json'))  # Advice has no number.
+        self.assertNotIn(f'[{number}]', self.text('show', 'r.json', '--at', 'tomorrow'))
+        self.add(f'{number} by=lead')
         self.assertIn('no-further-action', self.text('add', 'r.json', '--list'))
-        self.add('no-further-action')
+        self.add(self.number_of('referral-decided')[0] + ' no-further-action')
         number, step = self.number_of('step-done')
         self.assertIn(step, self.text('add', 'r.json', 'step-done', '--list'))
-        self.add(number)
+        self.add(f'{number} step-done')
         self.assertEqual([(event['type'], event.get('step'), event.get('by')) for event in self.events()[1:]],
                          [('referral-sent', None, 'lead'), ('no-further-action', None, None),
                           ('step-done', step, None)])
+
+    def returns(self):
+        shown = ' '.join(self.text('show', 'r.json', '--checklist').split())
+        return {school: number for number, school in re.findall(r'\[(\d+)\] Chase [a-z ]+ (School \d+)', shown)}
+
+    def start_audit(self, n_schools):
+        schools = ','.join(f'School {n}' for n in range(n_schools))
+        self.new('audit', 'opened under=section-175 at=2025-11-03',
+                 f'return-requested "agencies={schools}" at=2025-11-03 due=2025-11-20')
+
+    def test_a_number_keeps_its_meaning(self):
+        self.start_audit(120)
+        numbers = self.returns()
+        self.assertEqual(len(set(numbers.values())), 120)
+        for school in ('School 0', 'School 1', max(reversed(numbers), key=lambda name: len(numbers[name]))):
+            self.add(numbers[school] + ' excused reason=Closed')
+            self.assertEqual(self.events()[-1]['agencies'], [school])
+            self.assert_misused(('add', 'r.json', numbers.pop(school)), 'no open task')
+        self.assertEqual(self.returns(), numbers)
+
+    def test_an_outcome_is_never_guessed(self):
+        self.start_audit(2)
+        number = self.returns()['School 1']
+        for words in ((), ('at=today',), ('signed-off',)):
+            self.assert_misused(('add', 'r.json', number, *words), 'reminder-sent')
+        self.assertRegex(self.run_command('add', 'r.json', number, 'reason=he is not breathing')[1], '^!!! ')
+        user = typist.Typist(self, [PROGRAM, 'add', 'r.json', number], self.folder)
+        user.answer('Outcome [', '2')
+        user.answer('at [', '.')
+        self.assertEqual(user.status(), 0)
+        self.assertEqual([(event['type'], event['agencies']) for event in self.events()[2:]],
+                         [('reminder-sent', ['School 1'])])
 
     def test_advice_is_offered_until_it_is_recorded(self):
         self.new('concern', 'facts reporter=teacher neglect=yes immediate-danger=no')
@@ -129,7 +161,7 @@ class Numbers(RecordTest):
         self.new('concern', 'facts record-keeper=teacher', 'note text="He is neglected at home"',
                  'note-reviewed note=e2 neglect=confirmed')
         self.assertEqual(referrals(), [('refer@e2', 'due')])
-        self.add('1')
+        self.add(self.number_of('referral-sent')[0])
         self.assertEqual(referrals(), [('refer@e2', 'done')])
 
     def test_the_checklist_numbers_every_open_task(self):
@@ -139,7 +171,7 @@ class Numbers(RecordTest):
         tasks = [item for item in answer['checklist'] if item['state'] in ('due', 'overdue') and item['act']]
         shown = ' '.join(self.text('show', 'r.json', '--checklist').split())
         numbers = {item['act']: re.search(r'\[(\d+)\] ' + re.escape(item['to_do_label']), shown)[1] for item in tasks}
-        self.assertEqual(sorted(map(int, re.findall(r'\[(\d+)\]', shown))), list(range(1, len(tasks) + 1)))
+        self.assertEqual(len(set(re.findall(r'\[(\d+)\]', shown))), len(tasks))
         self.assertEqual(numbers['rapid-review-sent'], self.number_of('rapid-review-sent')[0])
         self.assertNotIn('facts-gathered', [step['checklist_id'] for step in answer['summary']['steps']])
         self.add(numbers['facts-gathered'])

@@ -1,9 +1,13 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 
-foreach name : ['case_duties', 'case_notes', 'case_summaries', 'incident_steps', 'meeting_series', 'systems', 'three_years', 'typed_fields']
+foreach name : ['case_duties', 'case_notes', 'case_summaries', 'incident_steps', 'meeting_series', 'sign_advice',
+  'systems', 'three_years', 'typed_fields']
   test('kinds-' + name.replace('_', '-'), python, args: files('test_' + name + '.py'), depends: libsafeguard,
     env: language_env, suite: 'languages', timeout: 300)
 endforeach
+
+test('kinds-outcomes', python, args: files('test_outcomes.py'), depends: [libsafeguard, safeguard_cli], env: input_env,
+  suite: 'languages', timeout: 120)
 
 foreach name : ['casework', 'case_properties', 'hazards', 'ordinary_cases']
   test('kinds-' + name.replace('_', '-'), python, args: files('test_' + name + '.py'), depends: libsafeguard,

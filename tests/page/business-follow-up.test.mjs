@@ -101,7 +101,7 @@ task('a subgroup’s action is on its next agenda until it is completed', () => 
   assert.match(await agenda(page, '4/2/2027'), /4 February 2027[^]*Audit ten cases/);
   await check('meeting-action');
   assert.equal(await page.locator('.govuk-error-summary:visible').count(), 0);
-  await page.getByRole('button', {name: /^Record: .*Audit ten cases/}).click();
+  await page.getByRole('button', {name: /^An action is completed: .*Audit ten cases/}).click();
   await check('meeting-action-form');
   await press(page, 'Add to the record');
   const earlier = {...JSON.parse(text.replaceAll('2026-12-10', '2026-11-10').replace('Audit ten cases', 'Revise the leaflet')), id: 'M0'};

@@ -78,25 +78,25 @@ task('a section 175 audit is chased and signed off', () => pages, async ({open, 
 
   page = await reopen(await open('', {now: new Date('2027-01-20T10:00Z')}), file);
   assert.match(await page.innerText('.sg-steps > li'), /Chase.*Elm Academy.*15 Jan 2027/s);
-  await checkActionIsInView(page, 'Record that you chased');
+  await checkActionIsInView(page, 'Record: A reminder is sent');
   await check('audit-overdue');
   await press(page, 'A reminder is sent');
   await page.getByLabel('Elm Academy').check();
   await check('audit-reminder');
   await press(page, ADD);
-  await press(page, 'Record that you chased');
+  await press(page, 'Record: A reminder is sent');
   await press(page, ADD);
   const [reminder, chased] = eventsIn(await save(page)).slice(-2);
   assert.deepEqual([chased.type, chased.agencies], ['reminder-sent', reminder.agencies]);
-  await press(page, 'Record their reply');
+  await press(page, 'Record: A return is received');
   for (const grade of await page.locator('select[id^=q-s175]').all())
     await grade.selectOption('met');
   await check('audit-return');
   await press(page, ADD);
   assert.equal(await page.innerText('.sg-done'), 'Recorded: Return received from Elm Academy');
-  for (const step of [/^Moderate/, /^Sign off/]) {
+  for (const [step, name] of [[/^Moderate/, 'Record: A return is moderated'], [/^Sign off/, FIRST_STEP]]) {
     assert.match(await page.innerText('.sg-steps > li'), step);
-    await press(page, FIRST_STEP);
+    await press(page, name);
     for (const agree of await page.locator('[name=q-agree-rest][value=yes]').all())
       await agree.check();
     await press(page, ADD);

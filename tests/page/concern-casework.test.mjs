@@ -54,9 +54,8 @@ task('a school writes three notes, refers, chases and challenges a refusal', () 
   }
   await check('school-chasing');
   assert.deepEqual(await tasks(), ['chase-referral', 'note-reviewed', 'review-pattern/repeated-concerns']);
-  await press(later, FIRST_STEP);
+  await press(later, 'Record: Referral refused: no further action');
   await check('school-outcome');
-  await press(later, 'No further action');
   await press(later, ADD);
   assert.deepEqual(await tasks(), ['challenge-decision']);
   await press(later, FIRST_STEP);
@@ -117,4 +116,17 @@ test('an answer about a new note neither repeats nor withdraws an earlier one', 
   }
   assert.deepEqual(entries(await savedRecord(page)).filter(event => event.type !== 'note').map(({note, neglect}) => [note, neglect]),
     [['e1', 'confirmed'], ['e3', 'confirmed'], ['e5', 'rejected']]);
+});
+
+test('a social worker’s first form records when the referral arrived', async () => {
+  const page = await pages.open('#concern/kent/social-worker');
+  await type(page, '#q-known', 'He is neglected at home.');
+  await type(page, '#q-referred', '31/02/2026');
+  assert.ok(await page.isVisible('.govuk-error-summary'));
+  await type(page, '#q-referred', '21/12/2026');
+  await savedRecord(page);
+  assert.equal(await page.locator('#q-referred').count(), 0);
+  const record = await savedRecord(page);
+  assert.deepEqual(record.events.filter(event => event.type === 'referral-received').map(event => event.at), ['2026-12-21']);
+  assert.equal((await evaluate(pages, record)).checklist.find(({id}) => id === 'referral-decision').due, '2026-12-22');
 });

@@ -70,7 +70,7 @@ task('a social worker takes a referral through to closure', () => pages, async (
   assert.match(await page.innerText('.sg-due'), /Tuesday 29 December 2026[^]*Tuesday 2 March 2027/);
   assert.ok((await page.locator('#answer').boundingBox()).y < (await page.locator('#level').boundingBox()).y, 'the action comes first');
   await check('referral-received');
-  await add('Record as done: Decision on a referral');
+  await add('Referral accepted: Decision on a referral');
   const first = await savedRecord(page);
 
   const later = await openFile(await open('', {now: new Date('2027-02-01T10:00:00Z')}), first);

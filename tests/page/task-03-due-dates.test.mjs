@@ -43,7 +43,7 @@ task('due dates after a referral', () => pages, async ({open, check}) => {
   await page.getByText('How this date was counted').last().click();
   await page.getByText('bank holiday: Christmas Day').waitFor();
 
-  await press(page, 'Record as done: Decision on a referral');
+  await press(page, 'Referral accepted: Decision on a referral');
   await send(page, '18/12/2026', 'Add to the record');
   assert.match((await errors(page))[0], /Fri 18 Dec 2026 does not count, because the timescale started on Mon 21 Dec 2026/);
   await check('due-form');
@@ -53,7 +53,7 @@ task('due dates after a referral', () => pages, async ({open, check}) => {
   await chooseEvent(page, 'Strategy discussion held');
   await send(page, '23/12/2026', 'Add to the record');
   assert.deepEqual(await dates(page), ['Now', 'Monday 18 January 2027', 'Thursday 25 February 2027']);
-  await press(page, 'Record as done: Initial child protection conference');
+  await press(page, 'Initial child protection conference held: Initial child protection conference');
   await press(page, 'Add to the record');
   assert.match((await rows(page, 'Done')).at(-1), /conference Done on time/);
   assert.deepEqual(await dates(page), ['Tuesday 12 January 2027', 'Thursday 25 February 2027', 'Wednesday 24 March 2027']);
@@ -148,7 +148,7 @@ async function afterReferral() {
 
 test('a correction that makes a step too early is queried, and can be kept', async () => {
   const page = await afterReferral();
-  await press(page, 'Record as done: Decision on a referral');
+  await press(page, 'Referral accepted: Decision on a referral');
   await send(page, '22/12/2026', 'Add to the record');
   await page.getByText('See or change every entry').click();
   await page.getByRole('button', {name: /^Change.*Referral received/}).click();
@@ -163,7 +163,7 @@ test('Back returns to the first form, and then to the start page', async () => {
   const page = await afterReferral();
   const reference = await page.innerText('.sg-of');
   const back = page.locator('#back a');
-  await press(page, 'Record as done: Decision on a referral');
+  await press(page, 'Referral accepted: Decision on a referral');
   await back.click();
   await page.getByRole('region', {name: 'All due dates'}).waitFor();
   await back.click();
@@ -183,7 +183,7 @@ test('Back returns to the first form, and then to the start page', async () => {
 
 test('Back keeps a record that has further steps', async () => {
   const page = await afterReferral();
-  await press(page, 'Record as done: Decision on a referral');
+  await press(page, 'Referral accepted: Decision on a referral');
   await press(page, 'Add to the record');
   await page.locator('#back a').click();
   await page.getByRole('link', {name: 'Work out due dates'}).click();

@@ -161,7 +161,7 @@ test('the record continues to a local review and its actions', async () => {
       await page.fill(`#q-${field}`, text);
   });
   assert.equal((await calendar(page))['Action A1'], '20270226');
-  await record(page, 'Record: Complete action A1: Brief all staff');
+  await record(page, 'An action is completed: Complete action A1: Brief all staff');
   assert.match(await item(page, 'Moderate action A1'), /To do/);
   await checkScreen(page, 'incident-local-review-dark');
   await page.emulateMedia({media: 'print'});

@@ -20,6 +20,11 @@ class ProcessWalk(unittest.TestCase):
         rng = random.Random(1)
         while (result := record.evaluate()).status != 'closed':
             self.assertLess(len(done), 25)
+            ticks = [item.id for item in result.checklist if item.state in OPEN and item.act == 'step-done']
+            if ticks:
+                record.add('step-done', step=ticks[0])
+                done.append('step-done')
+                continue
             acts = [item.act for item in result.checklist if item.state in OPEN]
             self.assertTrue(acts, 'an open process has nothing to do')
             acts += [item.act for item in result.checklist if item.state == 'later']

@@ -745,6 +745,13 @@ has_open_action (const SafeguardIncidentPlan *self, const char *key)
   return FALSE;
 }
 
+/* Advice loses its step once that is done, but keeps the headline that asked for it. */
+static gboolean
+asks_for_work (const Advice *advice)
+{
+  return find_asked (advice->says.steps) != NULL || advice->says.urgency == SAFEGUARD_URGENCY_BY;
+}
+
 void
 safeguard_incident_propose_advice (const SafeguardIncidentPlan *self)
 {
@@ -798,9 +805,8 @@ safeguard_incident_propose_advice (const SafeguardIncidentPlan *self)
               && !lead->says.conditional))
         lead = &review;
     }
-  plan->is_verdict
-      = lead->asked == NULL
-        && (has_review ? word_outcome (self, &review.says) : find_asked (facts.says.steps) == NULL);
+  plan->is_verdict = lead->asked == NULL
+                     && (has_review ? word_outcome (self, &review.says) : !asks_for_work (&facts));
   use_answer (plan, lead);
   plan->answer.action = SAFEGUARD_ACTION_NONE;
   /* A duty that outlasts the closure is the headline. */

@@ -6,6 +6,7 @@
 #include "safeguard-imported-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-processes-private.h"
+#include "safeguard-process-follow-ups-private.h"
 #include "safeguard-process-opening-private.h"
 #include "safeguard-process-restarts-private.h"
 #include "safeguard-process-rounds-private.h"
@@ -670,6 +671,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   if (peek_ruling (result) != NULL)
     {
       propose_process (plan, peek_ruling (result));
+      safeguard_follow_ups_propose (plan, peek_ruling (result));
       safeguard_restarts_propose (plan, peek_ruling (result), opened);
     }
   else if (opened != NULL)

@@ -39,6 +39,7 @@ subjects:
 hidden: [also, anywhere, beside, builds-on, carries-over, documents, done, earlier-editions, event-names,
          first-screen, first-screens,
          headline, in-force, in-summary, names, needs-library, order, order-of-questions, overlays, pick, record-steps, replaced,
+         task-outcomes,
          reviews/checklist/*/comes-first, reviews/checklist/*/makes-safe, reviews/checklist/*/why-after, reviews/checklist/*/before-family,
          reviews/checklist/*/essential, reviews/checklist/*/hidden-after, reviews/checklist/*/milestone, reviews/checklist/*/whole-plan,
          reviews/checklist/*/same-as, reviews/checklist/*/short, reviews/steps, sources, status, thresholds/families,

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # This unit of the model is always a suggestion, even for a partnership that has adopted the rest.
 safeguard-pack: 1
-needs-library: "1.5"
+needs-library: "1.6"
 id: model-processes
 area: model
 title: Model processes (a suggestion)
@@ -684,7 +684,10 @@ governance:
           report-section: activity
           fields:
             lead-practitioner: {name: Lead practitioner, type: text}
-            family-agrees: {name: The family agrees to early help, type: yes-or-no}
+            family-agrees:
+              name: The family agrees to early help
+              type: yes-or-no
+              follow-up: {values: ["no"], do: &unmet-needs "Decide whether the child's unmet needs call for a referral to children's social care."}
             child-views: {name: What the child says, type: text}
             strengths: {name: What is going well, type: text}
             needs:
@@ -717,6 +720,10 @@ governance:
               type: choice
               choices: {better: Better, the-same: The same, worse: Worse}
               help: If things are worse, consider a referral to children's social care.
+              follow-up:
+                values: [worse]
+                urgency: today
+                do: Things are worse. Decide with your safeguarding lead whether to refer the child to children's social care.
             progress: {name: Progress, type: text}
             review-on: {name: Date of the next review, type: date, due-for: early-help-reviewed}
           cite: *early-help
@@ -738,6 +745,8 @@ governance:
                 moved: The family moved away
               required: true
               help: If the family declined help or moved, consider whether the child's unmet needs call for a referral.
+              closes-as: [stepped-up, declined, moved]
+              follow-up: {values: [declined], do: *unmet-needs}
           cite: *early-help
     channel:
       name: A Prevent referral and Channel support
@@ -808,6 +817,8 @@ governance:
                 not-taken-on: Not taken on
                 consent-refused: Consent refused
                 passed-to-another-service: Passed to another service
+              closes-as: [not-taken-on, consent-refused, passed-to-another-service]
+              follow-up: {values: [consent-refused], do: Agree with the police and children's social care how to manage the risk without Channel.}
               required: true
           cite: *channel
     marac:
@@ -957,6 +968,7 @@ governance:
               choices: {low: Low, medium: Medium, high: High}
               required: true
               in-year: count
+              follow-up: {values: [high], urgency: today, do: The risk is high. Ask children's social care whether it needs a strategy discussion.}
             review-on: {name: Date of the next review, type: date, due-for: risk-reviewed}
           cite: *complex-safeguarding
         risk-reviewed:
@@ -967,7 +979,13 @@ governance:
           repeats: true
           table: Reviews
           fields:
-            risk: {name: Level of risk, type: choice, choices: {low: Low, medium: Medium, high: High}, required: true}
+            risk:
+              name: Level of risk
+              type: choice
+              choices: {low: Low, medium: Medium, high: High}
+              required: true
+              follow-up:
+                {rises: true, urgency: today, do: "The risk has risen. Change the plan, and ask children's social care about a strategy discussion."}
             progress: {name: Progress, type: text}
             review-on: {name: Date of the next review, type: date, due-for: risk-reviewed}
           cite: *complex-safeguarding
@@ -1030,6 +1048,7 @@ governance:
                 team-around-the-adult: Team around the adult
                 no-support-needed: No support needed
                 support-declined: Support declined
+              closes-as: [support-declined]
               required: true
           cite: *transition
     home-education:
@@ -1066,7 +1085,13 @@ governance:
           repeats: true
           table: Reviews
           fields:
-            child-seen: {name: The child was seen, type: yes-or-no}
+            child-seen:
+              name: The child was seen
+              type: yes-or-no
+              follow-up:
+                values: ["no"]
+                in-a-row: 2
+                do: The child was not seen at two reviews in a row. Find out who has seen them, and tell children's social care about any concern.
             findings: {name: Findings, type: text}
             review-on: {name: Date of the next review, type: date, due-for: home-education-reviewed}
           cite: *home-education
@@ -1088,6 +1113,7 @@ governance:
                 missing-education: Missing education
               required: true
               help: If the child is now missing education, start a record of that process too.
+              closes-as: [missing-education]
           cite: *home-education
     missing-education:
       name: Tracing a child who is missing education

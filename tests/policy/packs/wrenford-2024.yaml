@@ -98,6 +98,10 @@ thresholds:
       cite: {document: rules}
   consent: {says: Parents agree to a referral unless asking them would put the child at risk., cite: {document: rules}}
 
+task-outcomes:
+  audit:
+    return-received: [excused, {act: reminder-sent, name: Chased, list: agencies}]
+
 record-steps:
   fund:
     contribution-requested: {who: the finance team}

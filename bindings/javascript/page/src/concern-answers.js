@@ -3,6 +3,7 @@
 //
 //   known      the note
 //   noted      the note's date, as it was typed
+//   referred   when social care received the referral, as it was typed
 //   written    when the note was written, if that was before it was opened here
 //   topics, adults, history   the topics that were ticked
 //   topic:ID   the descriptions that were ticked for a topic
@@ -146,7 +147,7 @@ export function storeAnswer(answers, id, value, shown) {
  * @param {Answers} answers
  */
 export function forgetChanges(answers) {
-  for (const id of ['known', 'noted', 'signs', 'rejected', 'cleared', 'unticked', 'before', 'written', 'consent', NEW_CONCERN, ...TOPIC_LISTS,
+  for (const id of ['known', 'noted', 'referred', 'signs', 'rejected', 'cleared', 'unticked', 'before', 'written', 'consent', NEW_CONCERN, ...TOPIC_LISTS,
     ...answeredFacts(answers).map(fact => FACT + fact)])
     delete answers[id];
   dropDescriptions(answers);

@@ -111,6 +111,10 @@ const noteQuestion = (hasEarlierNotes, error) => ({id: 'known', kind: 'lines', e
 const dateQuestion = ({date, errors}) => ({id: 'noted', kind: 'text', ask: 'When did you see or hear this? (optional)',
   hint: 'For example, yesterday or 21/12/2026. Leave this empty for today.', note: date, error: errors.noted});
 
+/** @param {Concern} concern @returns {Question} */
+const referralQuestion = ({referred, errors}) => ({id: 'referred', kind: 'text', ask: 'When did the referral arrive?',
+  hint: 'For example, today or 21/12/2026. Due dates count from then. Leave this empty if it is not a referral.', note: referred, error: errors.referred});
+
 /** @param {Concern} concern @returns {Question[]} */
 function newConcernQuestion({noteSchema}) {
   const property = noteSchema?.properties[NEW_CONCERN];
@@ -170,6 +174,7 @@ export function concernQuestions(answers, shown, concern, suggested, tools, want
       noteQuestion(result.form.notes.some(one => one.id !== note.id), errors.known),
       ...result.suggested ? [/** @type {Question} */ ({id: 'suggestions', kind: 'suggestions', ask: '', hint: result.hint_words, suggestions})] : [],
       ...noteOf(answers) ? [...newConcernQuestion(concern), dateQuestion(concern)] : [],
+      ...result.form.decides && !keptRecord ? [referralQuestion(concern)] : [],
       ...asked.flatMap(question => shortQuestion(question, shown, concern)),
       ...hasSigns ? [signsQuestion(concern)] : [],
       ...answered.length + next.length > 0 ? [/** @type {Question} */ ({id: 'more', kind: 'heading', ask: 'More questions (optional)'})] : [],

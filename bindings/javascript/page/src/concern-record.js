@@ -325,6 +325,28 @@ async function buildDated(answers, kept, reference, tools, cache) {
 }
 
 /**
+ * Adds the referral that a social worker's first form describes, because the due dates count from it.
+ * @param {Concern} concern
+ * @param {Answers} answers
+ * @param {Tools} tools
+ * @returns {Promise<Concern>}
+ */
+async function withReferral(concern, answers, tools) {
+  if (!concern.result.form.decides || concern.keptRecord)
+    return concern;
+  /** @param {string} referred */
+  const withError = referred => ({...concern, errors: {...concern.errors, referred}});
+  const {at, note, error} = await readDay(answers.referred, tools);
+  if (!at)
+    return error ? withError(error) : concern;
+  const name = textOf(answers, 'author');
+  return unlessRejected(async () => {
+    const record = await concern.record.add('referral-received', {at, ...name ? {'recorded-by': name} : {}});
+    return /** @type {Concern} */ ({...concern, record, result: await evaluate(record), referred: note});
+  }, 'at', rejected => withError(capitalised(rejected.message)));
+}
+
+/**
  * @param {Answers} answers
  * @param {State} state
  * @param {AreaRecord | null} record
@@ -352,7 +374,7 @@ export async function concernOf(answers, tools, cache = new Map()) {
   const mine = ++state.builds;
   const given = {...answers};
   const reference = state.reference || defaultReference(answers, tools.now());
-  const concern = await buildDated(given, state.kept, reference, tools, cache);
+  const concern = await withReferral(await buildDated(given, state.kept, reference, tools, cache), given, tools);
   if (mine !== state.builds || state.text !== answers.record)
     return concern;
 

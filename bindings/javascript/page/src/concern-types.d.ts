@@ -58,6 +58,8 @@ export interface Concern {
   /** Of the event `note`, if a note is being added to a saved record. */
   noteSchema: Schema | null;
   note: Note;
+  /** The date of the referral, in words. */
+  referred?: string | null;
   /** The date that was entered for the note, in words. */
   date?: string | null;
   reporter: string;

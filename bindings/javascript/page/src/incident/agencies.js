@@ -3,13 +3,14 @@
 // The agencies that were asked for information, and their replies.
 import {dayInWords} from '../days.js';
 import {button, element, paragraph} from '../elements.js';
-import {REMINDER, canRecord, dateOf, isOpen, itemButton, openItem, stateTag} from '../records/checklist.js';
+import {canRecord, dateOf, isOpen, itemButton, openItem, stateTag} from '../records/checklist.js';
 import {saveDocument} from '../records/parts.js';
 
 /** @typedef {import('../records/types').ChecklistItem} ChecklistItem */
 /** @typedef {import('../records/types').RecordView} RecordView */
 /** @typedef {{item: ChecklistItem, row: import('../records/types').Table['rows'][number]}} Agency */
 
+const REMINDER = 'reminder-sent';
 export const REQUEST = 'information-requested';
 const RETURN = 'information-received';
 

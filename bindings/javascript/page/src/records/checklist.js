@@ -14,9 +14,6 @@ import {capitalised} from './step-fields.js';
 const STATES = {'overdue': 'Overdue', 'due': 'To do', 'advice': 'Advice', 'later': 'Later', 'done': 'Done',
   'not-needed': 'Not needed', 'not-recorded': 'Not recorded'};
 
-export const REMINDER = 'reminder-sent';
-const REPLIES = ['information-received', 'return-received', 'evidence-received'];
-
 // The more urgent comes last.
 const URGENT = ['today', 'now'];
 
@@ -36,9 +33,9 @@ export const canRecord = item => item.act !== null && !['done', 'not-needed'].in
  * @param {ChecklistItem} item
  * @param {import('./types').StepOptions} [options]
  */
-export function openItem(view, {act, name, subject, fields, done_label: done}, options = {}) {
+export function openItem(view, {act, name, subject, fields, outcome, done_label: done}, options = {}) {
   const step = view.evaluation.result.next_steps.find(one => one.act === act);
-  view.openStep(String(act), {...subject || act === STEP_DONE ? {title: name, confirmation: `Recorded: ${done}`} : {},
+  view.openStep(String(act), {...subject || act === STEP_DONE ? {title: outcome ? `${outcome}: ${name}` : name, confirmation: `Recorded: ${done}`} : {},
     schema: step?.schema, fixed: fields, ...options});
 }
 
@@ -68,26 +65,31 @@ export const itemButton = (label, subject, press) => element('button', {type: 'b
   'aria-label': `${label}: ${subject}`}, label);
 
 /**
- * The step for an overdue return is to chase it, but only the reply completes it.
+ * Returns a copy of the item for each way in which it can turn out. There are none unless the library offers a choice.
+ * @param {RecordView} view
  * @param {ChecklistItem} item
+ * @returns {ChecklistItem[]}
  */
-export const needsChasing = ({state, act, subject}) => state === 'overdue' && subject !== null && REPLIES.includes(String(act));
+export const outcomesOf = (view, item) => (view.evaluation.outcomes?.[item.id] ?? [])
+  .map(({act, name, fields}) => ({...item, act, fields, outcome: name, done_label: act === item.act && item.subject ? item.done_label : name}));
 
-/** @param {ChecklistItem} item @param {OpenItem} open */
-function row(item, open) {
+/** @param {RecordView} view @param {ChecklistItem} item @param {OpenItem} open */
+function row(view, item, open) {
+  const choices = outcomesOf(view, item).map(one => itemButton(String(one.outcome), item.name, () => open(one)));
   return element('li', {},
     element('div', {}, element('span', {class: 'sg-typed'}, item.state === 'done' ? item.done_label : item.to_do_label),
       element('span', {class: 'sg-checklist__state'}, stateTag(item), ' ', dateOf(item)),
       item.ended_because ? element('span', {class: 'sg-small sg-typed'}, item.ended_because) : null,
-      item.who && canRecord(item) ? element('span', {class: 'sg-small'}, `Who: ${item.who}`) : null),
-    canRecord(item) ? itemButton(needsChasing(item) ? 'Record a reply' : 'Record', item.name, () => open(item)) : null);
+      item.who && canRecord(item) ? element('span', {class: 'sg-small'}, `Who: ${item.who}`) : null,
+      choices.length > 0 ? element('span', {class: 'sg-checklist__links'}, ...choices) : null),
+    canRecord(item) && choices.length === 0 ? itemButton('Record', item.name, () => open(item)) : null);
 }
 
-/** @param {ChecklistItem[]} items @param {OpenItem} open */
-function bySection(items, open) {
+/** @param {RecordView} view @param {ChecklistItem[]} items @param {OpenItem} open */
+function bySection(view, items, open) {
   return [...new Set(items.map(item => item.section))].flatMap(section => [
     ...section ? [element('h3', {class: 'govuk-heading-s'}, capitalised(section))] : [],
-    element('ul', {class: 'sg-entries govuk-body'}, ...items.filter(item => item.section === section).map(item => row(item, open)))]);
+    element('ul', {class: 'sg-entries govuk-body'}, ...items.filter(item => item.section === section).map(item => row(view, item, open)))]);
 }
 
 /**
@@ -104,10 +106,10 @@ export function checklistOf(view, {items = view.evaluation.checklist, open = ite
     || placeOf(a) - placeOf(b));
   return element('section', {class: 'sg-checklist', 'aria-labelledby': 'checklist'},
     element('h2', {class: 'govuk-heading-m', id: 'checklist'}, title),
-    ...now.length > 0 ? bySection(now, open) : [paragraph('No step on this list is due now.')],
+    ...now.length > 0 ? bySection(view, now, open) : [paragraph('No step on this list is due now.')],
     ...FOLDED.map(([name, states]) => {
       const folded = items.filter(item => states.includes(item.state));
-      return folded.length > 0 ? details(`${name} (${folded.length})`, ...bySection(folded, open)) : null;
+      return folded.length > 0 ? details(`${name} (${folded.length})`, ...bySection(view, folded, open)) : null;
     }));
 }
 

@@ -2,7 +2,7 @@
 /* eslint-env browser */
 // The events that can be added to a record: the likely ones first, and the rest by stage.
 import {button, details, element} from '../elements.js';
-import {REMINDER, isOpen, needsChasing, openItem} from './checklist.js';
+import {isOpen, openItem, outcomesOf} from './checklist.js';
 import {STEP_DONE} from './progress.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
@@ -61,17 +61,16 @@ export function nextSteps(view, frequent = []) {
 }
 
 /**
- * Returns the button that records the summary's first step, or null.
+ * Returns the buttons that record the summary's first step, or null.
  * @param {RecordView} view
  */
 export function firstStepButton(view) {
   const {checklist, summary} = view.evaluation;
   const item = checklist.find(({id}) => id === summary.steps[0]?.checklist_id);
-  if (item && needsChasing(item)) {
-    return element('div', {class: 'sg-screen sg-first-step sg-buttons'},
-      button('Record that you chased', () => view.openStep(REMINDER, {values: {agencies: [String(item.subject)]},
-        schema: view.evaluation.result.next_steps.find(step => step.act === REMINDER)?.schema}), true),
-      button('Record their reply', () => openEvent(view, String(item.act), item)));
+  const choices = item ? outcomesOf(view, item) : [];
+  if (choices.length > 0) {
+    return element('div', {'class': 'sg-screen sg-first-step sg-buttons', 'role': 'group', 'aria-label': 'Record what happened'},
+      ...choices.map(one => button(`Record: ${one.outcome}`, () => openEvent(view, String(one.act), one))));
   }
   return item && isOpen(item)
     ? element('div', {class: 'sg-screen sg-first-step'}, button('Record this step', () => openEvent(view, String(item.act), item), true),

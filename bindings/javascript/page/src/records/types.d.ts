@@ -82,6 +82,8 @@ export interface Clock {
 }
 
 export interface ChecklistItem {
+  /** The name of the outcome that this copy of the item records. */
+  outcome?: string;
   id: string;
   name: string;
   to_do_label: string;
@@ -126,6 +128,7 @@ export interface Evaluation {
   findings: {code: string; message: string; event?: string; detail?: string}[];
   clocks: Clock[];
   checklist: ChecklistItem[];
+  outcomes?: Record<string, Pick<ChecklistItem, 'act' | 'name' | 'fields'>[]>;
   tables: Table[];
   [member: string]: any;
 }

@@ -359,6 +359,6 @@ export const concern = {
   async view(answers, tools) {
     const ruling = await concernOf(answers, tools).then(({result}) => result,
       async error => ({summary: await dangerDespite(error, answers, tools)}));
-    return {ruling, typed: ['reference', 'author', 'noted'].map(id => textOf(answers, id))};
+    return {ruling, typed: ['reference', 'author', 'noted', 'referred'].map(id => textOf(answers, id))};
   },
 };

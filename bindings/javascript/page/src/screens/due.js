@@ -8,7 +8,7 @@ import {doneSteps, dueDates} from '../due/dates.js';
 import {addEvent, upgrade} from '../due/events.js';
 import {firstPage} from '../due/first-page.js';
 import {button, element, paragraph} from '../elements.js';
-import {checklistOf, isOpen} from '../records/checklist.js';
+import {checklistOf, isOpen, outcomesOf} from '../records/checklist.js';
 import {describeEvent, eventTitle} from '../records/history.js';
 import {documentsOf} from '../records/parts.js';
 import {endedUndone} from '../records/ended-undone.js';
@@ -23,7 +23,6 @@ import {ownOfficer} from '../rules/in-use.js';
 // The concern screen asks for these together.
 const REPORTS = ['facts', 'note', 'note-reviewed', 'observed'];
 const DANGER = 'immediate-danger';
-const REFUSAL = 'no-further-action';
 
 /** @param {Clock} one @param {Clock | null} other */
 const isSame = (one, other) => one.id === other?.id && one.started === other.started;
@@ -43,15 +42,6 @@ function openJudgement(view, {schema, name = schema.title}) {
     schema: {...schema, properties: Object.fromEntries(Object.entries(schema.properties).filter(([field]) => field !== 'at'))}});
 }
 
-/**
- * A refusal has its own event, and only that leads to a challenge.
- * @param {RecordView} view
- * @param {string} type of the form that is being opened
- */
-const refusalOption = (view, type) => type === 'referral-decided' && view.evaluation.result.next_steps.some(step => step.act === REFUSAL)
-  ? [paragraph('If children’s social care will take no further action, record that instead.'),
-    button(view.schemas[REFUSAL].title, () => openEvent(view, REFUSAL))] : [];
-
 /** @type {NonNullable<import('../records/types').RecordScreen['open']>} */
 function open(view, type, item) {
   if (type === STEP_DONE)
@@ -66,7 +56,8 @@ function open(view, type, item) {
     view.openStep(type, {
       schema: view.evaluation.result.next_steps.find(step => step.act === type)?.schema,
       fixed: item?.fields,
-      intro: [...item?.due ? [paragraph(`${item.suggested ? 'Suggested date:' : 'Due'} ${dayInWords(item.due)}.`)] : [], ...refusalOption(view, type)],
+      ...item?.outcome ? {title: item.outcome} : {},
+      intro: item?.due ? [paragraph(`${item.suggested ? 'Suggested date:' : 'Due'} ${dayInWords(item.due)}.`)] : [],
       apply: async (record, fields) => addEvent(record, (await starts).find(one => one.type === type) ?? {type, timescales: []},
         {...fields, ...item?.fields, ...view.author}, view.tools),
     });
@@ -75,15 +66,20 @@ function open(view, type, item) {
 }
 
 /**
- * Returns the button that records the event that meets a timescale, or null.
+ * Returns the buttons that record how a timescale's task turned out, or null.
  * @param {RecordView} view
  * @param {Clock} clock
  */
 function doneButton(view, clock) {
   const item = view.evaluation.checklist.find(({id}) => id === clock.checklist_id);
   const label = clock.kind === 'duty' ? 'Record as done' : 'Record as ended';
-  return item?.act ? element('button', {'type': 'button', 'class': 'govuk-button govuk-button--secondary sg-screen',
-    'aria-label': `${label}: ${clock.name}`, 'click': () => openEvent(view, String(item.act), item)}, label) : null;
+  if (!item?.act)
+    return null;
+  /** @param {import('../records/types').ChecklistItem} one */
+  const buttonFor = one => element('button', {'type': 'button', 'class': 'govuk-button govuk-button--secondary sg-screen',
+    'aria-label': `${one.outcome ?? label}: ${clock.name}`, 'click': () => openEvent(view, String(one.act), one)}, one.outcome ?? label);
+  const choices = outcomesOf(view, item);
+  return choices.length > 0 ? element('div', {class: 'sg-buttons'}, ...choices.map(buttonFor)) : buttonFor(item);
 }
 
 /**

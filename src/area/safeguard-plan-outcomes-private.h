@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-plan-private.h"
+
+/* Links each of the next @steps that has no task to the most urgent task that it is an outcome of.
+ */
+void safeguard_plan_link_outcomes (const SafeguardPlan *plan, const GPtrArray *steps);
+/* Writes the member "outcomes", with the choices for each open task that has more than one. */
+void safeguard_result_write_outcomes (SafeguardResult *result, SafeguardJson *json);

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The ways in which a task can turn out. The packs list them, and the record's next steps say which
+ * are possible now. */
+#include "safeguard-plan-outcomes-private.h"
+
+#include "safeguard-list-private.h"
+#include "safeguard-next-step-private.h"
+#include "safeguard-policy-private.h"
+#include "safeguard-task-outcomes-private.h"
+
+typedef struct
+{
+  SafeguardNextStep *step;
+  const SafeguardNode *rule; /* NULL for the task's own event, unless the pack lists that too */
+} Outcome;
+
+static const SafeguardNode *
+find_rules (const SafeguardPlan *plan, const SafeguardItemParts *item)
+{
+  if (!safeguard_item_parts_is_open (item))
+    return NULL;
+
+  return safeguard_task_outcomes_find (safeguard_policy_peek_layers (plan->result->context.policy),
+                                       plan->result->kind->name,
+                                       item->rule != NULL ? item->rule : item->group, item->act);
+}
+
+static void
+add_outcome (GArray *outcomes, const GPtrArray *steps, const char *act, const SafeguardNode *rule)
+{
+  guint place, i = 0;
+
+  if (act == NULL || !safeguard_next_steps_find (steps, act, &place))
+    return;
+  while (i < outcomes->len && g_array_index (outcomes, Outcome, i).step != steps->pdata[place])
+    i++;
+  g_array_set_size (outcomes, MAX (outcomes->len, i + 1));
+  g_array_index (outcomes, Outcome, i) = (Outcome){steps->pdata[place], rule};
+}
+
+/* Returns an empty list unless there is a choice. A tick does not say what happened, so it is a
+ * choice only if the pack lists it. */
+static GArray *
+list_outcomes (const SafeguardItemParts *item, const SafeguardNode *rules, const GPtrArray *steps)
+{
+  GArray *outcomes = g_array_new (FALSE, FALSE, sizeof (Outcome));
+
+  if (!g_str_equal (item->act, SAFEGUARD_EVENT_STEP_DONE))
+    add_outcome (outcomes, steps, item->act, NULL);
+  SAFEGUARD_NODE_FOREACH (rule, rules)
+    add_outcome (outcomes, steps, safeguard_task_outcome_get_act (rule), rule);
+
+  return outcomes->len > 1 ? outcomes : g_array_set_size (outcomes, 0);
+}
+
+static void
+link_outcome (const Outcome *outcome, const SafeguardItemParts *item)
+{
+  const char *name = safeguard_node_say (outcome->rule, "name");
+
+  if (safeguard_next_step_get_checklist_id (outcome->step) == NULL)
+    safeguard_next_step_set_item (outcome->step, item->id, NULL);
+  /* The form for a tick offers other tasks too. */
+  if (name != NULL && g_str_equal (safeguard_next_step_get_checklist_id (outcome->step), item->id)
+      && !g_str_equal (safeguard_next_step_get_act (outcome->step), SAFEGUARD_EVENT_STEP_DONE))
+    safeguard_next_step_set_name (outcome->step, name);
+}
+
+void
+safeguard_plan_link_outcomes (const SafeguardPlan *plan, const GPtrArray *steps)
+{
+  for (guint i = 0; i < plan->ranked->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
+      const SafeguardNode *rules = find_rules (plan, item);
+      g_autoptr (GArray) outcomes = rules != NULL ? list_outcomes (item, rules, steps) : NULL;
+
+      for (guint j = 0; outcomes != NULL && j < outcomes->len; j++)
+        link_outcome (&g_array_index (outcomes, Outcome, j), item);
+    }
+}
+
+static void
+write_outcome (const Outcome *outcome, const SafeguardItemParts *item, SafeguardJson *json)
+{
+  const char *act = safeguard_next_step_get_act (outcome->step);
+  const char *name = safeguard_node_say (outcome->rule, "name");
+  const char *list = safeguard_node_say (outcome->rule, "list");
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "act", act);
+  safeguard_json_add_text (json, "name",
+                           name != NULL ? name : safeguard_next_step_get_name (outcome->step));
+  safeguard_json_set_name (json, "fields");
+  safeguard_json_begin_object (json);
+  if (g_str_equal (act, SAFEGUARD_EVENT_STEP_DONE))
+    safeguard_json_add_text (json, SAFEGUARD_FIELD_STEP, item->id);
+  else if (item->subject != NULL && list != NULL)
+    safeguard_json_add_texts (json, list, (const char *const[]){item->subject, NULL});
+  else if (item->subject != NULL && item->subject_field != NULL)
+    safeguard_json_add_text (json, item->subject_field, item->subject);
+  if (item->detail != NULL && g_str_equal (act, item->act))
+    safeguard_json_add_text (json, item->detail_field, item->detail);
+  safeguard_json_end_object (json);
+  safeguard_json_end_object (json);
+}
+
+void
+safeguard_result_write_outcomes (SafeguardResult *result, SafeguardJson *json)
+{
+  const SafeguardPlan *plan = safeguard_result_peek_plan (result);
+  const GPtrArray *steps = safeguard_list_peek_all (safeguard_result_get_next_steps (result));
+
+  safeguard_json_set_name (json, "outcomes");
+  safeguard_json_begin_object (json);
+  for (guint i = 0; i < plan->ranked->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
+      const SafeguardNode *rules = find_rules (plan, item);
+      g_autoptr (GArray) outcomes = rules != NULL ? list_outcomes (item, rules, steps) : NULL;
+
+      if (outcomes == NULL || outcomes->len == 0)
+        continue;
+      safeguard_json_begin_list (json, item->id);
+      for (guint j = 0; j < outcomes->len; j++)
+        write_outcome (&g_array_index (outcomes, Outcome, j), item, json);
+      safeguard_json_end_array (json);
+    }
+  safeguard_json_end_object (json);
+}

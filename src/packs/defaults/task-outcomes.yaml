@@ -1,0 +1,54 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# The ways in which a task can turn out, by kind of record and then by the task's step or event. These defaults apply to every
+# edition, including pinned ones. doc/pack-format.md describes `task-outcomes`, with which a pack can replace any list.
+concern:
+  chase-referral: &referral
+    - {act: referral-decided, name: Referral accepted}
+    - {act: no-further-action, name: "Referral refused: no further action"}
+  referral-decision: *referral
+  contact-decision: [referral-received, early-help-began, no-further-action]
+  decide-next-step: [child-in-need-plan-began, early-help-began, no-further-action]
+  initial-conference-held: [conference-not-required]
+  police-protection: [emergency-protection-order-made]
+  emergency-protection-order: [emergency-protection-order-extended, care-order-made]
+  emergency-protection-order-extension: [care-order-made]
+
+incident:
+  criteria-met: [criteria-not-met]
+  information-received: [&reminder {act: reminder-sent, list: agencies}]
+  returns-complete: [reminder-sent]
+  local-review-published: [publication-withheld]
+
+dispute:
+  resolved: [responded, escalated]
+  escalated: [responded, resolved]
+  decided: [resolved, escalated]
+
+meeting:
+  opened: [cancelled]
+
+fund:
+  decided: [case-refused]
+  signed: [case-refused]
+
+audit:
+  return-received: [*reminder, {act: excused, list: agencies}]
+  evidence-received: [*reminder]
+  moderated: [evidence-requested]
+
+risk:
+  reviewed: [closed]
+
+process:
+  action-plan-submitted: [referred-to-lead-partners]
+  improvement-confirmed: [referred-to-lead-partners]
+  information-provided: [reminder-sent, request-refused]
+  training-held: [training-cancelled]
+  early-help-assessed: [early-help-ended]
+  early-help-planned: [early-help-ended]
+  channel-panel-held: [channel-closed]
+  channel-support-agreed: [channel-closed]
+  tracking-checks-run: [child-located]
+
+any:
+  action-completed: [action-changed, action-dropped]
