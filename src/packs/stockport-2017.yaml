@@ -2,7 +2,7 @@
 # Stockport's board before the arrangements of 2019. The source is a report of what the board did in
 # 2017/18: it tells of rules, it does not lay them down, and what stands here is as reported.
 safeguard-pack: 1
-needs-library: "1.5"
+needs-library: "1.6"
 id: stockport-2017
 area: stockport
 title: Stockport Safeguarding Children Board, as described in its 2017/18 annual report
@@ -3092,6 +3092,10 @@ governance:
               type: choice
               choices: {better: Better, the-same: The same, worse: Worse}
               help: If things are worse, consider a referral to children's social care.
+              follow-up:
+                values: [worse]
+                urgency: today
+                do: Things are worse. Decide with your safeguarding lead whether to refer the child to children's social care.
             progress: {name: Progress, type: text}
             review-on: {name: Date of the next review, type: date, due-for: early-help-reviewed}
           cite: *early-help
@@ -3113,6 +3117,7 @@ governance:
                 moved: The family moved away
               required: true
               help: If the family declined help or moved, consider whether the child's unmet needs call for a referral.
+              closes-as: [stepped-up, declined, moved]
           cite: *early-help
     channel:
       name: A Prevent referral and Channel support

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Stockport's arrangements of 2019, in the project's own words.
 safeguard-pack: 1
-needs-library: "1.5"
+needs-library: "1.6"
 id: stockport-2019
 area: stockport
 title: Safeguarding Children in Stockport (2019)
@@ -2723,6 +2723,10 @@ governance:
               type: choice
               choices: {better: Better, the-same: The same, worse: Worse}
               help: If things are worse, consider a referral to children's social care.
+              follow-up:
+                values: [worse]
+                urgency: today
+                do: Things are worse. Decide with your safeguarding lead whether to refer the child to children's social care.
             progress: {name: Progress, type: text}
             review-on: {name: Date of the next review, type: date, due-for: early-help-reviewed}
           cite: *early-help
@@ -2744,6 +2748,7 @@ governance:
                 moved: The family moved away
               required: true
               help: If the family declined help or moved, consider whether the child's unmet needs call for a referral.
+              closes-as: [stepped-up, declined, moved]
           cite: *early-help
     board-agreement:
       name: An agreement between boards

@@ -47,7 +47,7 @@ add_task (const Question *self, SafeguardEvent *event, SafeguardEvent *next)
       .done_label = "Finding followed up",
       .why = why,
       .who = "whoever keeps this record",
-      .citations = self->act->citations,
+      .is_own_advice = TRUE,
       .started_by = safeguard_event_get_id (event),
       .state = SAFEGUARD_ITEM_STATE_DUE,
       .urgency = task->is_for_today ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_NEXT,
