@@ -88,12 +88,7 @@ def describe(record: AreaRecord, type: str) -> Values:
 
 def draw_record(record: AreaRecord, typed: Values) -> str:
     result = record.evaluate()
-    tasks = {item.id: item.to_do_label for item in result.checklist}
-    forms: dict[str, str] = {}
-    for step in result.next_steps:  # A task has one form for each way in which it can turn out.
-        task = tasks.get(step.checklist_id or '', 'Something else')
-        forms[task] = forms.get(task, '') + draw_form(record, f'step:{step.act}', step.name, step.schema, None, typed)
-    steps = [f'<h3>{escape(task)}</h3>{html}' for task, html in forms.items()]
+    steps = [draw_form(record, f'step:{step.act}', step.name, step.schema, None, typed) for step in result.next_steps]
     if record.kind != 'dispute':  # The step asks only for the facts that matter most now.
         steps.append(draw_form(record, 'all:facts', 'Record other facts', record.describe('facts'), None, typed))
     events = [draw_form(record, f'event:{event.id}', f'{event.day}: {schema["title"]}', schema, event, typed)

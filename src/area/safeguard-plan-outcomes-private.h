@@ -5,6 +5,6 @@
 
 /* Links each of the next @steps that has no task to the most urgent task that it is an outcome of.
  */
-void safeguard_plan_link_outcomes (const SafeguardPlan *plan, const GPtrArray *steps);
+void safeguard_plan_link_outcomes (const SafeguardPlan *plan, GPtrArray *steps);
 /* Writes the member "outcomes", with the choices for each open task that has more than one. */
 void safeguard_result_write_outcomes (SafeguardResult *result, SafeguardJson *json);

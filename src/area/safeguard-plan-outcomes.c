@@ -53,13 +53,29 @@ list_outcomes (const SafeguardItemParts *item, const SafeguardNode *rules, const
   return outcomes->len > 1 ? outcomes : g_array_set_size (outcomes, 0);
 }
 
+/* Puts @step straight after the other steps for its task, so that any menu shows them together. */
 static void
-link_outcome (const Outcome *outcome, const SafeguardItemParts *item)
+join_task (GPtrArray *steps, SafeguardNextStep *step, const char *id)
+{
+  guint place = 0;
+
+  safeguard_next_step_set_item (step, id, NULL);
+  g_ptr_array_find (steps, step, &place);
+  for (guint i = place; i-- > 0;)
+    if (g_strcmp0 (safeguard_next_step_get_checklist_id (steps->pdata[i]), id) == 0)
+      {
+        g_ptr_array_insert (steps, (int)i + 1, g_ptr_array_steal_index (steps, place));
+        return;
+      }
+}
+
+static void
+link_outcome (const Outcome *outcome, const SafeguardItemParts *item, GPtrArray *steps)
 {
   const char *name = safeguard_node_say (outcome->rule, "name");
 
   if (safeguard_next_step_get_checklist_id (outcome->step) == NULL)
-    safeguard_next_step_set_item (outcome->step, item->id, NULL);
+    join_task (steps, outcome->step, item->id);
   /* The form for a tick offers other tasks too. */
   if (name != NULL && g_str_equal (safeguard_next_step_get_checklist_id (outcome->step), item->id)
       && !g_str_equal (safeguard_next_step_get_act (outcome->step), SAFEGUARD_EVENT_STEP_DONE))
@@ -67,7 +83,7 @@ link_outcome (const Outcome *outcome, const SafeguardItemParts *item)
 }
 
 void
-safeguard_plan_link_outcomes (const SafeguardPlan *plan, const GPtrArray *steps)
+safeguard_plan_link_outcomes (const SafeguardPlan *plan, GPtrArray *steps)
 {
   for (guint i = 0; i < plan->ranked->len; i++)
     {
@@ -76,7 +92,7 @@ safeguard_plan_link_outcomes (const SafeguardPlan *plan, const GPtrArray *steps)
       g_autoptr (GArray) outcomes = rules != NULL ? list_outcomes (item, rules, steps) : NULL;
 
       for (guint j = 0; outcomes != NULL && j < outcomes->len; j++)
-        link_outcome (&g_array_index (outcomes, Outcome, j), item);
+        link_outcome (&g_array_index (outcomes, Outcome, j), item, steps);
     }
 }
 
