@@ -79,12 +79,12 @@ interface Events extends
     'abuse-suspected' | 'acknowledged' | 'action-plan-agreed' | 'action-plan-required' | 'action-plan-submitted' |
     'actions-completed' | 'adviser-commissioned' | 'agreement-proposed' | 'agreement-signed' |
     'allegation-against-staff' | 'allegation-known' | 'analysis-form-sent' | 'analysis-started' | 'assessment-started' |
-    'at-risk' | 'at-risk-ended' | 'authority-aware' | 'brief-produced' | 'briefing-requested' | 'care-order-made' |
-    'child-death-form-sent' | 'child-death-known' | 'child-found-or-returned' | 'child-not-located' |
-    'child-seriously-harmed' | 'child-sexual-exploitation' | 'child-told' | 'closed' | 'conference-held-elsewhere' |
-    'conference-not-required' | 'contact-received' | 'core-group-held' | 'criminal-exploitation' | 'criteria-met' |
-    'criteria-not-met' | 'database-informed' | 'dbs-referral-made' | 'designated-officer-informed' | 'domestic-abuse' |
-    'draft-circulated' | 'early-help-offered' | 'emergency-protection-order-ended' | 'enforcement-considered' |
+    'at-risk' | 'at-risk-ended' | 'authority-aware' | 'brief-produced' | 'briefing-requested' | 'child-death-form-sent'
+    | 'child-death-known' | 'child-found-or-returned' | 'child-not-located' | 'child-seriously-harmed' |
+    'child-sexual-exploitation' | 'child-told' | 'closed' | 'conference-held-elsewhere' | 'conference-not-required' |
+    'contact-received' | 'core-group-held' | 'criminal-exploitation' | 'criteria-met' | 'criteria-not-met' |
+    'database-informed' | 'dbs-referral-made' | 'decision-challenged' | 'designated-officer-informed' | 'domestic-abuse'
+    | 'draft-circulated' | 'early-help-offered' | 'emergency-protection-order-ended' | 'enforcement-considered' |
     'exemptions-considered' | 'exploitation' | 'exploitation-suspected' | 'facts-gathered' | 'failing-found' |
     'family-engaged' | 'family-supported' | 'fgm-found' | 'fgm-reported' | 'first-day-absent' | 'forced-marriage' |
     'goes-missing' | 'gp-informed' | 'group-commissioned' | 'handover-started' | 'harm-of-long-ago' | 'harmful-practice'
@@ -104,20 +104,21 @@ interface Events extends
     'private-fostering-begins' | 'private-fostering-ended' | 'private-fostering-known' | 'private-fostering-notified' |
     'progress-monitored' | 'publication-withheld' | 'radicalisation' | 'radicalisation-suspected' |
     'rapid-review-convened' | 'rapid-review-sent' | 'rapid-review-signed-off' | 're-audited' | 'records-archived' |
-    'redated' | 'referral-decided' | 'referral-sent' | 'referred-to-inspectorate' | 'referred-to-lead-partners' |
-    'regulator-considered' | 'report-sent-before-publication' | 'report-shared-with-family' | 'request-received' |
-    'request-refused' | 'request-sent' | 'response-agreed' | 'response-shared' | 'resumed' |
-    'return-home-interview-held' | 'returns-complete' | 'review-closed' | 'review-health-assessment-completed' |
-    'review-meeting-held' | 'review-undertaken' | 'review-written' | 'reviews-ended' | 'risk-to-unborn-child-known' |
-    'safety-considered' | 'safety-plan-checked' | 'school-age-ended' | 'scrutiny-commissioned' |
-    'secretary-of-state-and-ofsted-notified' | 'secretary-of-state-and-ofsted-notified-of-care-leaver' |
-    'seen-at-hospital' | 'seen-by-childrens-doctor' | 'self-harm' | 'senior-manager-informed' | 'sexual-abuse' |
-    'sexual-activity' | 'sibling-harmed' | 'significant-harm-suspected' | 'signs-of-harm' | 'social-care-informed' |
-    'substance-misuse-in-the-family' | 'suicidal' | 'suspect-released' | 'taken-into-police-protection' |
-    'taken-over-elsewhere' | 'topic-agreed' | 'training-cancelled' | 'training-plan-agreed' | 'training-planned' |
-    'transferred-in' | 'transferred-out' | 'transition-needed' | 'unexplained-injury' | 'views-sought' | 'visit-planned'
-    | 'welfare-considered' | 'went-missing' | 'work-reported' | 'work-signed-off' | 'young-carer-assessed' |
-    'young-carer-known', Record<'by' | 'reason', 'text'>>,
+    'redated' | 'referral-chased' | 'referral-decided' | 'referral-sent' | 'referred-to-inspectorate' |
+    'referred-to-lead-partners' | 'regulator-considered' | 'report-sent-before-publication' |
+    'report-shared-with-family' | 'request-received' | 'request-refused' | 'request-sent' | 'response-agreed' |
+    'response-shared' | 'resumed' | 'return-home-interview-held' | 'returns-complete' | 'review-closed' |
+    'review-health-assessment-completed' | 'review-meeting-held' | 'review-undertaken' | 'review-written' |
+    'reviews-ended' | 'risk-to-unborn-child-known' | 'safety-considered' | 'safety-plan-checked' | 'school-age-ended' |
+    'scrutiny-commissioned' | 'secretary-of-state-and-ofsted-notified' |
+    'secretary-of-state-and-ofsted-notified-of-care-leaver' | 'seen-at-hospital' | 'seen-by-childrens-doctor' |
+    'self-harm' | 'senior-manager-informed' | 'sexual-abuse' | 'sexual-activity' | 'sibling-harmed' |
+    'significant-harm-suspected' | 'signs-of-harm' | 'social-care-informed' | 'substance-misuse-in-the-family' |
+    'suicidal' | 'suspect-released' | 'taken-into-police-protection' | 'taken-over-elsewhere' |
+    'temporary-approval-extended' | 'topic-agreed' | 'training-cancelled' | 'training-plan-agreed' | 'training-planned'
+    | 'transferred-in' | 'transferred-out' | 'transition-needed' | 'unexplained-injury' | 'views-sought' |
+    'visit-attempted' | 'visit-planned' | 'welfare-considered' | 'went-missing' | 'work-reported' | 'work-signed-off' |
+    'young-carer-assessed' | 'young-carer-known', Record<'by' | 'reason', 'text'>>,
   Record<'action-agreed', Record<'action' | 'by' | 'item' | 'owner' | 'priority' | 'reason' | 'what', 'text'> &
     Record<'due', 'date'>>,
   Record<'action-changed', Record<'action' | 'by' | 'owner' | 'priority' | 'reason', 'text'> & Record<'due', 'date'>>,
@@ -159,6 +160,8 @@ interface Events extends
   Record<'budgeted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'heading' |
     'year', 'text'> & Record<'pence', 'integer'>>,
   Record<'cancelled', Record<'reason', 'text'>>,
+  Record<'care-order-made', Record<'by' | 'reason', 'text'> & Record<'final', ['yes' | 'no' | '0' | '1' | 'false' | 'n'
+    | 'off' | 'on' | 'true' | 'y']>>,
   Record<'carried-forward', Record<'clause' | 'year', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
     'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'case-closed' | 'ceased-to-be-looked-after' | 'child-in-need-plan-ended' | 'child-protection-plan-ended' |
@@ -232,12 +235,12 @@ interface Events extends
     'missing-from-education' | 'modern-slavery' | 'needs-unclear' | 'neglect' | 'nobody-to-care' |
     'non-accidental-injury' | 'non-mobile-baby-with-bruise' | 'normally-resident-here' | 'online-grooming-or-images' |
     'outside-england' | 'overdose' | 'parent-in-prison' | 'person-posing-a-risk' | 'privately-fostered' |
-    'protective-factor' | 'radicalisation' | 'request-for-information' | 'returned-from-care' | 'seen-at-hospital' |
-    'seen-by-childrens-doctor' | 'self-harm' | 'sexual-abuse' | 'sexual-activity' | 'sibling-harmed' |
-    'significant-harm' | 'significant-welfare-concern' | 'signs-of-harm' | 'single-need-met-by-universal' |
-    'special-educational-needs' | 'substance-misuse-in-the-family' | 'suicidal' | 'suspect-released' |
-    'unaccompanied-asylum-seeker' | 'unattended-stillbirth' | 'unborn-child' | 'unexplained-injury' |
-    'viewing-harmful-content' | 'young-carer', ['yes' | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' |
+    'protective-factor' | 'radicalisation' | 'request-for-information' | 'returned-from-care' | 'risk-outside-the-home'
+    | 'seen-at-hospital' | 'seen-by-childrens-doctor' | 'self-harm' | 'sexual-abuse' | 'sexual-activity' |
+    'sibling-harmed' | 'significant-harm' | 'significant-welfare-concern' | 'signs-of-harm' |
+    'single-need-met-by-universal' | 'special-educational-needs' | 'substance-misuse-in-the-family' | 'suicidal' |
+    'suspect-released' | 'unaccompanied-asylum-seeker' | 'unattended-stillbirth' | 'unborn-child' | 'unexplained-injury'
+    | 'viewing-harmful-content' | 'young-carer', ['yes' | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' |
     'off' | 'on' | 'true' | 'y']> & Record<'age', 'integer'> & Record<'child' | 'record-keeper' | 'reporter', 'text'> &
     Record<'date-of-birth' | 'expected-birth', 'date'>>,
   Record<'figure-reported', Record<'agency' | 'comment' | 'measure', 'text'> & Record<'percentage', 'any'> &
@@ -249,6 +252,7 @@ interface Events extends
     'other' | 'an-inquest' | 'something-else']>>,
   Record<'hold-reviewed' | 'put-on-hold', Record<'by' | 'reason', 'text'> & Record<'review-on', 'date'> &
     Record<'waiting-for', ['criminal-proceedings' | 'inquest' | 'other' | 'an-inquest' | 'something-else']>>,
+  Record<'home-changed', Record<'by' | 'lives' | 'reason', 'text'>>,
   Record<'home-education-recorded', Record<'by' | 'reason', 'text'> & Record<'known-to-social-care', ['yes' | 'no' | '0'
     | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'home-education-reviewed', Record<'by' | 'findings' | 'reason', 'text'> & Record<'child-seen', ['yes' | 'no' |
@@ -269,6 +273,7 @@ interface Events extends
   Record<'judgement', Record<'approved-by' | 'by' | 'duty' | 'level' | 'reason', 'text'> & Record<'covers' | 'signs',
     'list'> & Record<'level-duty' | 'level-id' | 'level-name' | 'level-response', 'any'> & Record<'warning-lifted',
     ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'legal-status-changed', Record<'by' | 'legal-status' | 'reason', 'text'>>,
   Record<'looked-after-child-visited' | 'looked-after-first-visit-held', Record<'alone', ['yes' | 'no' | '0' | '1' |
     'false' | 'n' | 'off' | 'on' | 'true' | 'y']> & Record<'by' | 'placement-type' | 'reason', 'text'>>,
   Record<'marac-held', Record<'advocate' | 'repeat-case', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' |
@@ -284,6 +289,9 @@ interface Events extends
     '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'note-reviewed', Record<'*', 'any'>>,
   Record<'observed', Record<'*' | 'note' | 'topics', 'any'> & Record<'indicators', 'list'> & Record<'reporter', 'text'>>,
+  Record<'onward-referral-decided', Record<'by' | 'reason' | 'service', 'text'> & Record<'taken-on', ['yes' | 'no' | '0'
+    | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'onward-referral-sent', Record<'by' | 'reason' | 'service', 'text'>>,
   Record<'opened', Record<'about' | 'body' | 'lowest-met' | 'name' | 'process', 'text'> & Record<'chair' |
     'nobody-attended' | 'place', 'any'> & Record<'grades' | 'parties' | 'standards', 'list'>>,
   Record<'organisation-joined', Record<'agency' | 'organisation' | 'succeeds', 'text'>>,

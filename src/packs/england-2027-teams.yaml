@@ -2,6 +2,7 @@
 # Section 3 of the Children's Wellbeing and Schools Act 2026, which adds sections 16EA and 16EB to the Children Act
 # 2004. It is an overlay, because it starts on a date of its own and applies whichever edition of the guidance is in force.
 safeguard-pack: 1
+needs-library: "1.5"
 id: england-2027-teams
 overlays: england
 title: Every area must have a multi-agency child protection team
@@ -28,6 +29,10 @@ definitions:
       a team that helps the council with its section 47 duties. Since 1 April 2027 every area must have at least one,
       with members from social work, education, health and the police
     cite: &section-3 {document: wellbeing-and-schools-act, section: section 3}
+
+casework:
+  notices:
+    child-protection-team: {when: [[{in: enquiry}, {not: waits}]], says: Involve the multi-agency child protection team in the enquiry.}
 
 actors:
   child-protection-team:

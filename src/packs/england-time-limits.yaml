@@ -157,7 +157,7 @@ timescale-words:
       short: hold the review conference
       steps:
         - {do: Invite everyone involved to the review conference., who: social worker, by: as soon as you can}
-        - {do: "Find out what has changed for the child, then hold the review conference.", who: social worker}
+        - {do: "Find out what has changed, then hold the review conference.", who: social worker}
       family: Tell them the date. If you have a new concern, do not wait for the review.
   review-conference:
     at-once: act on any new concern about the child without waiting for the meeting

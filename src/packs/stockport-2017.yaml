@@ -3347,7 +3347,13 @@ governance:
           repeats: true
           table: Reviews
           fields:
-            risk: {name: Level of risk, type: choice, choices: {low: Low, medium: Medium, high: High}, required: true}
+            risk:
+              name: Level of risk
+              type: choice
+              choices: {low: Low, medium: Medium, high: High}
+              required: true
+              follow-up:
+                {values: [high], rises: true, urgency: today, do: The risk is high or has risen. Ask children's social care about a strategy discussion.}
             progress: {name: Progress, type: text}
             review-on: {name: Date of the next review, type: date, due-for: risk-reviewed}
           cite: *complex-safeguarding
@@ -3446,7 +3452,13 @@ governance:
           repeats: true
           table: Reviews
           fields:
-            child-seen: {name: The child was seen, type: yes-or-no}
+            child-seen:
+              name: The child was seen
+              type: yes-or-no
+              follow-up:
+                values: ["no"]
+                in-a-row: 2
+                do: The child was not seen at two reviews in a row. Find out who has seen them, and tell children's social care about any concern.
             findings: {name: Findings, type: text}
             review-on: {name: Date of the next review, type: date, due-for: home-education-reviewed}
           cite: *home-education

@@ -59,7 +59,7 @@ SCREENS = (
     ('2026-12-24T11:00', [('strategy-discussion', '2026-09-18'), ('section-47-enquiry-completed', '2026-10-01'),
                           ('initial-conference-held', '2026-10-08'), ('core-group-held', '2026-10-15')],
      'by', 'Hold the review conference by Fri 8 Jan 2027',
-     [('Find out what has changed for the child', 'social worker', '2027-01-08')]),
+     [('Find out what has changed', 'social worker', '2027-01-08')]),
     ('2026-12-24T11:00', [('became-looked-after', '2026-12-24T09:30')],
      'by', 'Visit the child by Thu 31 Dec 2026',
      [('Visit the child', 'social worker', '2026-12-31'),

@@ -114,6 +114,14 @@ class Numbers(RecordTest):
                          [('referral-sent', None, 'lead'), ('no-further-action', None, None),
                           ('step-done', step, None)])
 
+    def test_a_refusal_is_challenged_and_overturned(self):
+        self.new('concern', 'facts record-keeper=gp abuse=yes immediate-danger=no', 'referral-sent')
+        for act, outcome in (('referral-decided', 'no-further-action'), ('step-done', 'decision-challenged'),
+                             ('referral-decided', 'referral-decided')):
+            self.add(f'{self.number_of(act)[0]} {outcome}')
+            self.assertEqual((self.events()[-1]['type'], self.answer('show', 'r.json')['result']['status']),
+                             (outcome, 'open'))
+
     def returns(self):
         shown = ' '.join(self.text('show', 'r.json', '--checklist').split())
         return {school: number for number, school in re.findall(r'\[(\d+)\] Chase [a-z ]+ (School \d+)', shown)}

@@ -114,3 +114,17 @@ def old_closure_screens_lesser_signs(loss):
 def routine_notes_are_no_pattern(loss):
     """A routine note does not count towards a pattern."""
     return loss.what == 'review-pattern/repeated-concerns' and follows(loss, f'note text={NOTES[-1]}')
+
+
+@intended
+def living_child_has_no_death_notice(loss):
+    """The council's awareness of an incident starts a death notification only once a death is recorded."""
+    return (loss.what in ('notify-looked-after-death', 'notify-care-leaver-death')
+            and not follows(loss, r'child-death-known|.*child-died(?!=)'))
+
+
+@intended
+def serious_harm_is_always_referred(loss):
+    """Nobody is asked to rule out harm after a death or serious harm. The referral is still due."""
+    return (loss.what == 'weigh-harm' and follows(loss, 'child-death-known|.*child-(died|seriously-harmed)')
+            and any(task.step == 'refer' and task.started_by == loss.task.started_by for task in loss.case.view.tasks))

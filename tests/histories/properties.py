@@ -29,7 +29,9 @@ def tasks_for(case, entry):
 
 def list_ways_on(case):
     special = {'facts': 'facts immediate-danger=no overdose=no significant-harm=no reporter=police-officer',
-               'note': 'note text=Described. new-concern=no'}
+               'note': 'note text=Described. new-concern=no',
+               'onward-referral-decided': '; '.join(f'onward-referral-decided service={service} taken-on'
+                                                    for service in ('mental-health', 'housing', 'other'))}
     endings = [offer for offer in case.offers if ENDING.search(offer) or offer == 'case-closed']
     return endings + ['immediate-danger-ended', 'seen-at-hospital'] * case.view.danger + [
         f'step-done step={task.id}' if task.act in ('step-done', 'report-decided') else special.get(task.act, task.act)

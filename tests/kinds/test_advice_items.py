@@ -123,9 +123,9 @@ class AdviceItemsTest(unittest.TestCase):
         self.assertEqual([str(one.due) for one in record.evaluate().due], ['2026-12-07'])
 
     def test_a_step_for_today_comes_first_without_making_the_case_urgent(self):
-        facts = {**NO_HARM, 'disabled': True, 'eating-disorder': True}
+        facts = {**NO_HARM, 'disabled': True, 'bullying': True}
         summary = concern(on(1, **facts), on(1, 'referral-received'), on(2, 'referral-decided')).evaluate().summary
-        self.assertEqual((summary.urgency, summary.steps[0].checklist_id), ('by', 'refer-eating-disorder@e1'))
+        self.assertEqual((summary.urgency, summary.steps[0].checklist_id), ('by', 'stop-bullying@e1'))
 
     def test_a_routine_visit_is_asked_for_once(self):
         record = concern(on(1, young_carer=True), on(1, 'referral-received'))

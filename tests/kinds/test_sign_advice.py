@@ -14,7 +14,7 @@ class SignAdvice(unittest.TestCase):
     def test_the_printed_summary_has_the_warning(self):
         for fact, words in (('online_grooming_or_images', 'Do not view'), ('non_accidental_injury', 'goes home'),
                             ('sexual_abuse', 'medical help'), ('sexual_activity', 'goes home'), ('abuse', 'go home'),
-                            ('allegation_against_staff', 'headteacher'),
+                            ('allegation_against_staff', 'headteacher'), ('eating_disorder', 'physical check'),
                             ('in_police_protection', 'must be told'), ('emergency_protection_order', 'must be told')):
             with self.subTest(fact):
                 answer = summary(**{fact: True})

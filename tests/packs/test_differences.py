@@ -31,7 +31,7 @@ TOLD = {
     'words for people: another wording is no difference':
         r'.+\.(name|title|note|because|says|ask|help|goes-to)|immediate-risk\.route|fund-reserve\.purpose|names\..+'
         r'|pack\.documents|sunset\.what|vote\.about|duty(-told)?\.(agreement|by|do|family|headline|short|steps|who|why)'
-        r'|incident-act\.(anywhere|by|do|who)|further-step\.(do|who)'
+        r'|incident-act\.(anywhere|by|do|who)|further-step\.(do|who)|field\.follow-up\.do'
         r'|(first-screen|first-screen-step|screen-step|timescale-screen|timescale-words)\..+'
         r'|duty-step\.(?!counts-from).+'
         r'|pack\.partnership|level\.(assessment|contact)|thresholds\.unnumbered-levels'
@@ -39,7 +39,7 @@ TOLD = {
         r'|(pack|reviews|thresholds|escalation|governance)\.(names|steps|families|first-screens|event-names'
         r'|timescale-words|order-of-questions)|timescale\.(applies-to|at-once|at-once-by|first-screen)',
     'the labels and layout of a checklist, which change no due date':
-        r'pack\.(record-steps|task-outcomes)|review-step\.(do|done|who|headline|short|why|same-as|order|in-summary)'
+        r'pack\.(record-steps|task-outcomes.*)|review-step\.(do|done|who|headline|short|why|same-as|order|in-summary)'
         r'|review-step\.(comes-first|milestone|essential|hidden-after|makes-safe|before-family|why-after|whole-plan)',
     'how a step of the advice is tracked; its duty is compared, with its urgency and timescales':
         r'duty-step\.(done-by|ended-by|urgency|office-hours|outlasts-closure)',

@@ -53,14 +53,17 @@ task('a school writes three notes, refers, chases and challenges a refusal', () 
     assert.ok(y > 0 && y + height < later.viewportSize().height, 'it is on the first screen');
   }
   await check('school-chasing');
-  assert.deepEqual(await tasks(), ['chase-referral', 'note-reviewed', 'review-pattern/repeated-concerns']);
+  assert.deepEqual(await tasks(), ['chase-referral', 'note-reviewed']);
   await press(later, 'Record: Referral refused: no further action');
   await check('school-outcome');
   await press(later, ADD);
   assert.deepEqual(await tasks(), ['challenge-decision']);
-  await press(later, FIRST_STEP);
+  await press(later, 'Record: Decision challenged');
   await press(later, ADD);
-  assert.equal(await later.innerText('.sg-done'), 'Recorded: Decision accepted or challenged');
+  assert.deepEqual(await tasks(), ['challenge-result']);
+  await check('school-challenge');
+  await press(later, 'Record: Referral accepted');
+  await press(later, ADD);
   assert.deepEqual(await tasks(), []);
 });
 

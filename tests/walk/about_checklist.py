@@ -18,7 +18,9 @@ RESPONSES = ('refer', 'weigh-harm', 'call-social-care', 'update-social-worker', 
 MOVES = ('handover-', 'conference-elsewhere', 'take-over')
 FIRST_HELP = ('begin-early-help', 'decide-response', 'ask-about-help')
 STARTED_BY_TIME = ('find-child', 'assessment/overrun', 'manager-review/delay', 'confirm-legal-basis')
-OUTLAST_CLOSURE = ('manager-review', 'get-medical-help', 'report-missing', 'see-paediatrician', 'fgm-report',
+OUTLAST_CLOSURE = ('chase-service', 'find-other-help', 'plan-leaving-hospital', 'child-abroad',
+                   'unsuitable-accommodation', 'open-incident', 'manager-review/visits',
+                   'manager-review', 'get-medical-help', 'report-missing', 'see-paediatrician', 'fgm-report',
                    'lado-informed', 'chase-referral', 'ask-housing', 'safe-bed', 'find-carer', 'refer-to-marac',
                    'accommodate-unaccompanied-child', 'national-referral-mechanism', 'prevent-referral',
                    'refer-eating-disorder', 'tell-adult-social-care', 'plan-discharge', 'still-missing',
@@ -35,7 +37,8 @@ def a_step_without_its_own_source_is_a_suggestion(history: History) -> Faults:
         if source in (None, 'common-practice') and item.basis != 'model' and not is_recorded:
             yield without_numbers(item.id), f'"{item.name}" has no source, but its basis is {item.basis}'
         is_procedure = history.kind in ('dispute', 'meeting') and not item.id.startswith('notify-panel')
-        if source == 'children-act-1989' or (is_procedure and item.basis == 'law'):
+        is_in_act = str(item.act) == 'secretary-of-state-and-ofsted-notified'  # Schedule 2, paragraph 20
+        if (source == 'children-act-1989' and not is_in_act) or (is_procedure and item.basis == 'law'):
             yield without_numbers(item.id), f'"{item.name}" borrows its source from the duty behind it'
 
 
@@ -299,13 +302,14 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
                 'taken-into-police-protection', 'allegation-known', 'fgm-found',
                 'section-47-enquiry', 'child-protection-plan', 'looked-after', 'child-death-known',
                 'emergency-protection-order-made', 'emergency-protection-order-extended', 'authority-aware',
-                'private-fostering-begins', 'care-order-made', 'local-review-decided', 'local-review-published'}
+                'private-fostering-begins', 'care-order-made', 'local-review-decided', 'local-review-published',
+                'interim-care-order', 'final-care-order'}
     closed = history.later(1).add('case-closed', {})
     if history.result.summary.danger:
         if not closed.result.summary.danger or closed.is_closed:
             yield 'closure hides danger', closed.text
         return
-    if outlasts & {event.get('stage', event['type']) for event in history.events}:
+    if outlasts & {event.get('stage', event.get('legal-status', event['type'])) for event in history.events}:
         kept = {clock.id for clock in closed.result.due}
         for clock in history.later(1).result.due:
             if clock.due and clock.id not in kept and re.search('looked-after|review-conference|core-group|lado|fgm',
@@ -319,6 +323,9 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
         # Harm must be passed on, and a manager must agree to leave it. Urgent help and reports outlast closure.
         if any(item.state in OPEN and item.id.startswith(RESPONSES) for item in closed.result.checklist):
             closed = closed.add('referral-received', {}).add('case-closed', {})
+        for item in closed.result.checklist:  # A challenge that succeeds would open the case again.
+            if item.state in OPEN and item.id.startswith('challenge-result'):
+                closed = closed.add('step-done', {'step': item.id})
         for _ in range(2):  # Telling the police of a missing child starts the task of finding them.
             for item in closed.result.checklist:
                 if item.state in OPEN and (item.id.startswith(OUTLAST_CLOSURE) or item.act == 'action-completed'):

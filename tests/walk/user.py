@@ -100,6 +100,10 @@ def do_item(history: History, item: Any) -> History:
         fields['strand'] = item.subject
     elif item.subject and name:
         fields[name] = [item.subject] if name == 'agencies' else item.subject
+    if item.act == 'note' and history.kind == 'concern':  # Any other note may be a new report.
+        fields |= {'text': 'Discussed by telephone.', 'new-concern': 'no'}
+    if item.act == 'onward-referral-decided':
+        fields['service'] = next(event['service'] for event in history.events if event['id'] == item.started_by)
     if item.act == 'tested':
         fields['test'] = item.id.split('/')[1].split('@')[0]
     if (year := re.search(r'\d{4}-\d\d', item.id)) and 'year' in schema['properties']:
@@ -163,7 +167,8 @@ def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
     if history.kind == 'concern' and history.entries and rng.random() < 0.25:
         return history.add(rng.choice(CONCERN_NEWS + CONCERN_TURNS), {})
     if history.kind == 'concern' and history.entries and rng.random() < 0.1:
-        act = rng.choice(('observed', 'referral-details'))
+        act = rng.choice(('observed', 'referral-details', 'observed',
+                          ('home-changed', 'legal-status-changed', 'onward-referral-sent')[history.today.day % 3]))
         return history.add(act, fill(history.record.describe(act), history.today, rng, 1))
     if history.kind in (*CASES, 'process') and len(history.entries) == 2 and history.today.day % 5 == 0:
         return history.add('imported', fill(history.record.describe('imported'), history.today, rng))

@@ -33,27 +33,26 @@ EVENTS = [
      'action-plan-required action-plan-submitted actions-completed adviser-commissioned '
      'agreement-proposed agreement-signed allegation-against-staff allegation-known '
      'analysis-form-sent analysis-started assessment-started at-risk at-risk-ended '
-     'authority-aware brief-produced briefing-requested care-order-made '
-     'child-death-form-sent child-death-known child-found-or-returned child-not-located '
-     'child-seriously-harmed child-sexual-exploitation child-told closed '
-     'conference-held-elsewhere conference-not-required contact-received core-group-held '
-     'criminal-exploitation criteria-met criteria-not-met database-informed '
-     'dbs-referral-made designated-officer-informed domestic-abuse draft-circulated '
-     'early-help-offered emergency-protection-order-ended enforcement-considered '
-     'exemptions-considered exploitation exploitation-suspected facts-gathered '
-     'failing-found family-engaged family-supported fgm-found fgm-reported first-day-absent '
-     'forced-marriage goes-missing gp-informed group-commissioned handover-started '
-     'harm-of-long-ago harmful-practice harms-others high-risk-domestic-abuse '
-     'high-risk-identified home-education-known honour-based-abuse hurt-in-domestic-abuse '
-     'immediate-danger immediate-danger-ended immediate-risk immediate-risk-ended '
-     'improvement-confirmed incident-attended information-needed information-provided '
-     'initial-health-assessment-completed joint-response-begun joint-response-not-needed '
-     'lasting-placement-a-year-old learning-review-commissioned learning-review-completed '
-     'learning-review-decided local-review-commissioned local-review-decided '
-     'local-review-published local-review-signed-off marac-referral-made '
-     'missing-from-education modern-slavery national-review-decided '
-     'national-review-suggested neglect no-child-protection-plan no-review-decided '
-     'non-accidental-injury non-mobile-baby-with-bruise notification-sent '
+     'authority-aware brief-produced briefing-requested child-death-form-sent '
+     'child-death-known child-found-or-returned child-not-located child-seriously-harmed '
+     'child-sexual-exploitation child-told closed conference-held-elsewhere '
+     'conference-not-required contact-received core-group-held criminal-exploitation '
+     'criteria-met criteria-not-met database-informed dbs-referral-made decision-challenged '
+     'designated-officer-informed domestic-abuse draft-circulated early-help-offered '
+     'emergency-protection-order-ended enforcement-considered exemptions-considered '
+     'exploitation exploitation-suspected facts-gathered failing-found family-engaged '
+     'family-supported fgm-found fgm-reported first-day-absent forced-marriage goes-missing '
+     'gp-informed group-commissioned handover-started harm-of-long-ago harmful-practice '
+     'harms-others high-risk-domestic-abuse high-risk-identified home-education-known '
+     'honour-based-abuse hurt-in-domestic-abuse immediate-danger immediate-danger-ended '
+     'immediate-risk immediate-risk-ended improvement-confirmed incident-attended '
+     'information-needed information-provided initial-health-assessment-completed '
+     'joint-response-begun joint-response-not-needed lasting-placement-a-year-old '
+     'learning-review-commissioned learning-review-completed learning-review-decided '
+     'local-review-commissioned local-review-decided local-review-published '
+     'local-review-signed-off marac-referral-made missing-from-education modern-slavery '
+     'national-review-decided national-review-suggested neglect no-child-protection-plan '
+     'no-review-decided non-accidental-injury non-mobile-baby-with-bruise notification-sent '
      'online-grooming-or-images other-area-told overdose partners-against-notifying '
      'partners-aware partners-for-notifying partners-informed partners-split paused '
      'peer-review-commissioned person-posing-a-risk person-removed police-protection-ended '
@@ -62,22 +61,23 @@ EVENTS = [
      'private-fostering-known private-fostering-notified progress-monitored '
      'publication-withheld radicalisation radicalisation-suspected rapid-review-convened '
      'rapid-review-sent rapid-review-signed-off re-audited records-archived redated '
-     'referral-decided referral-sent referred-to-inspectorate referred-to-lead-partners '
-     'regulator-considered report-sent-before-publication report-shared-with-family '
-     'request-received request-refused request-sent response-agreed response-shared resumed '
-     'return-home-interview-held returns-complete review-closed '
-     'review-health-assessment-completed review-meeting-held review-undertaken '
-     'review-written reviews-ended risk-to-unborn-child-known safety-considered '
-     'safety-plan-checked school-age-ended scrutiny-commissioned '
+     'referral-chased referral-decided referral-sent referred-to-inspectorate '
+     'referred-to-lead-partners regulator-considered report-sent-before-publication '
+     'report-shared-with-family request-received request-refused request-sent '
+     'response-agreed response-shared resumed return-home-interview-held returns-complete '
+     'review-closed review-health-assessment-completed review-meeting-held '
+     'review-undertaken review-written reviews-ended risk-to-unborn-child-known '
+     'safety-considered safety-plan-checked school-age-ended scrutiny-commissioned '
      'secretary-of-state-and-ofsted-notified '
      'secretary-of-state-and-ofsted-notified-of-care-leaver seen-at-hospital '
      'seen-by-childrens-doctor self-harm senior-manager-informed sexual-abuse '
      'sexual-activity sibling-harmed significant-harm-suspected signs-of-harm '
      'social-care-informed substance-misuse-in-the-family suicidal suspect-released '
-     'taken-into-police-protection taken-over-elsewhere topic-agreed training-cancelled '
-     'training-plan-agreed training-planned transferred-in transferred-out '
-     'transition-needed unexplained-injury views-sought visit-planned welfare-considered '
-     'went-missing work-reported work-signed-off young-carer-assessed young-carer-known',
+     'taken-into-police-protection taken-over-elsewhere temporary-approval-extended '
+     'topic-agreed training-cancelled training-plan-agreed training-planned transferred-in '
+     'transferred-out transition-needed unexplained-injury views-sought visit-attempted '
+     'visit-planned welfare-considered went-missing work-reported work-signed-off '
+     'young-carer-assessed young-carer-known',
      {'text': 'by reason'}),
     ('action-agreed', {'text': 'action by item owner priority reason what', 'date': 'due'}),
     ('action-changed', {'text': 'action by owner priority reason', 'date': 'due'}),
@@ -123,6 +123,7 @@ EVENTS = [
       'text': 'year'}),
     ('budgeted', {'any': 'currency digest generated outcome source', 'text': 'heading year', 'integer': 'pence'}),
     ('cancelled', {'text': 'reason'}),
+    ('care-order-made', {'text': 'by reason', 'yes|no': 'final'}),
     ('carried-forward',
      {'text': 'clause year',
       'any': 'currency digest generated outcome source',
@@ -213,6 +214,7 @@ EVENTS = [
      {'text': 'by reason',
       'date': 'review-on',
       'criminal-proceedings|inquest|other': 'waiting-for'}),
+    ('home-changed', {'text': 'by lives reason'}),
     ('home-education-recorded', {'text': 'by reason', 'yes|no': 'known-to-social-care'}),
     ('home-education-reviewed', {'text': 'by findings reason', 'yes|no': 'child-seen', 'date': 'review-on'}),
     ('immediate-action-determined', {'text': 'action by owner reason', 'date': 'due'}),
@@ -229,6 +231,7 @@ EVENTS = [
       'list': 'covers signs',
       'any': 'level-duty level-id level-name level-response',
       'yes|no': 'warning-lifted'}),
+    ('legal-status-changed', {'text': 'by legal-status reason'}),
     ('looked-after-child-visited looked-after-first-visit-held',
      {'yes|no': 'alone',
       'text': 'by placement-type reason'}),
@@ -247,6 +250,8 @@ EVENTS = [
       'yes|no': 'from-child new-concern'}),
     ('note-reviewed', {'any': '*'}),
     ('observed', {'any': '* note topics', 'list': 'indicators', 'text': 'reporter'}),
+    ('onward-referral-decided', {'text': 'by reason service', 'yes|no': 'taken-on'}),
+    ('onward-referral-sent', {'text': 'by reason service'}),
     ('opened',
      {'text': 'about body lowest-met name process',
       'any': 'chair nobody-attended place',

@@ -84,15 +84,16 @@ make_id (SafeguardConcernItems *self, const SafeguardCaseTask *task, const char 
 
 /* --- tasks that share an item */
 
-/* A note and its confirmation need one response. Returns the note that @task responds to, or NULL.
+/* A note and its confirmation need one response, or one report with a deadline. Returns the note
+ * that @task responds to, or NULL.
  */
 static const SafeguardConcernEntry *
 get_note (const SafeguardCaseTask *task)
 {
   const SafeguardWorry *worry = (const SafeguardWorry *)task->report;
 
-  if (worry == NULL || !task->step->is_response || task->step->is_single
-      || g_strcmp0 (task->act, SAFEGUARD_EVENT_STEP_DONE) == 0)
+  if (worry == NULL || (!task->step->is_response && task->timescale == NULL)
+      || task->step->is_single || g_strcmp0 (task->act, SAFEGUARD_EVENT_STEP_DONE) == 0)
     return NULL;
   return worry->entry->of_note == worry ? worry->entry : worry->entry->reviews;
 }
@@ -122,8 +123,8 @@ can_share (const SafeguardCaseTask *task)
   if (task->reopened_by != NULL)
     return task->step->is_single;
   return task->step->is_single
-         || (task->report != NULL && !safeguard_concern_shows_clock (task)
-             && get_note (task) != NULL)
+         || (get_note (task) != NULL
+             && !(task->step->is_response && safeguard_concern_shows_clock (task)))
          || (task->report != NULL && task->clock == NULL && !task->step->is_response
              && !task->step->is_for_each_report);
 }
@@ -153,10 +154,13 @@ index_shared (const GPtrArray *tasks)
   return firsts;
 }
 
-/* The more urgent task words their item. In a tie, a confirmation replaces its note. */
+/* The more urgent task words their item. In a tie, a confirmation replaces its note. But
+ * a deadline that the note started stays. */
 static gboolean
 takes_over (const SafeguardCaseTask *task, const SafeguardCaseTask *earlier)
 {
+  if (!task->step->is_response && safeguard_concern_shows_clock (earlier))
+    return FALSE;
   if (task->urgency != earlier->urgency)
     return task->urgency > earlier->urgency;
   return get_note (task) != NULL && get_note (task) == get_note (earlier);

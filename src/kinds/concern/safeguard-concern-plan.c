@@ -50,7 +50,10 @@ advise_on_family (SafeguardConcernItems *self)
         safeguard_concern_step_get (self->layers, "lasting-warning",
                                     is_social_worker (self) ? "family-in-social-care" : "family"),
         SAFEGUARD_TELL_FAMILY_NOT_FIRST);
-  if (self->warning != NULL && answer->tell_family < SAFEGUARD_TELL_FAMILY_NOT_FIRST
+  /* Whatever else is kept from the parents, someone must tell them of a death. */
+  if (self->warning != NULL
+      && (answer->tell_family < SAFEGUARD_TELL_FAMILY_NOT_FIRST
+          || safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_STOPPED))
       && !answer->danger)
     safeguard_summary_set_family (answer, self->warning, SAFEGUARD_TELL_FAMILY_NOT_FIRST);
 }

@@ -5,7 +5,8 @@
 stages:
   concern:
     Danger: [immediate-danger*, overdose]
-    What is known about the child: [facts, note, note-reviewed, observed, judgement, report-decided, signs-of-harm-decided, child-seen, seen-*]
+    What is known about the child: [facts, note, note-reviewed, observed, judgement, report-decided, signs-of-harm-decided, child-seen, seen-*,
+                                    visit-attempted, home-changed, legal-status-changed]
     Signs of abuse or neglect:
       [abuse*, neglect, child-told, child-seriously-harmed, "*domestic-abuse", "*-injury", non-mobile-baby-with-bruise, sexual-abuse,
        harm-of-long-ago, sibling-harmed, signs-of-harm]
@@ -15,7 +16,8 @@ stages:
       [self-harm, suicidal, harms-others, sexual-activity, substance-misuse-*, person-posing-a-risk, suspect-released, allegation-*,
        designated-officer-informed, complex-safeguarding-concern]
     Missing from home or school: ["*missing*", child-found-or-returned, return-home-*, absence-reported, first-day-absent]
-    Contact, early help and referral: [contact-received, early-help-*, referral-received, referral-*, no-further-action]
+    Contact, early help and referral: [contact-received, early-help-*, referral-received, referral-*, no-further-action,
+                                       decision-challenged, onward-referral-*]
     Assessment and child in need:
       [assessment-started, assessment-*, child-in-need-*, risk-to-unborn-*, pre-birth-*, young-carer-*, private-fostering-*]
     Child protection enquiries:
@@ -23,7 +25,8 @@ stages:
        police-protection-*, emergency-protection-order-made, emergency-protection-*]
     Conferences and protection plans:
       [initial-conference-held, conference-not-required, "*child-protection-plan*", core-group-held, "*review-conference-held"]
-    In care: [became-looked-after, first-day-in-care, care-order-made, "*placement*", looked-after-*, "*health-assessment*", ceased-*]
+    In care: [became-looked-after, first-day-in-care, care-order-made, "*placement*", looked-after-*, "*health-assessment*", ceased-*,
+              temporary-approval-extended]
     Moving area or closing the case: [transferred*, other-area-told, "*-elsewhere", case-closed]
     Death or serious incident:
       [child-death-*, joint-response-*, authority-aware, criteria-*, notification-sent, secretary-of-state-*]

@@ -234,7 +234,7 @@ concern:
     short: Check other children, and consider notifying
     done: Other children and notification considered
     who: children's social care
-    family: Agree with the police who will speak to the family. Be kind, and do not blame anyone.
+    family: The parents need to be told. Agree with the police who does it, and what is safe to say.
     notice: >-
       The record says that this child has died, but some steps come from a later entry. If that entry is about another child,
       act on it and move it to their record.
@@ -252,7 +252,7 @@ concern:
       assess-disabled-child begin-early-help find-carer find-trusted-adult get-medical-help identify-carer
       keep-child-with-you listen-and-treat offer-help-again place-after-order place-after-police-protection
       refer-eating-disorder refer-if-declined refer-young-carer report-missing rule-out-harm safe-bed see-child
-      see-paediatrician stay-with-child treat-as-child treat-eating-disorder visit-private-foster-home
+      see-paediatrician stay-with-child support-young-victim treat-as-child treat-eating-disorder visit-private-foster-home
   under-protection: {family: The child's social worker decides what to tell the family.}
   lasting-warning:
     family: Tell the family only what children's social care has agreed is safe to share.

@@ -2,10 +2,17 @@
 # The ways in which a task can turn out, by kind of record and then by the task's step or event. These defaults apply to every
 # edition, including pinned ones. doc/pack-format.md describes `task-outcomes`, with which a pack can replace any list.
 concern:
-  chase-referral: &referral
-    - {act: referral-decided, name: Referral accepted}
-    - {act: no-further-action, name: "Referral refused: no further action"}
-  referral-decision: *referral
+  referral-decision:
+    - &accepted {act: referral-decided, name: Referral accepted}
+    - &refused {act: no-further-action, name: "Referral refused: no further action"}
+  chase-referral: [*accepted, *refused, &chased {act: referral-chased, name: "Chased, but no answer yet"}]
+  challenge-decision: [{act: step-done, name: Decision accepted}, decision-challenged]
+  challenge-result: [*accepted, *refused, *chased, {act: step-done, name: Challenge withdrawn}]
+  child-seen: &visit [visit-attempted]
+  looked-after-first-visit-held: *visit
+  looked-after-child-visited: *visit
+  private-fostering-visited: *visit
+  temporary-approval: [{act: step-done, name: Carer fully approved}, temporary-approval-extended, placement-made]
   contact-decision: [referral-received, early-help-began, no-further-action]
   decide-next-step: [child-in-need-plan-began, early-help-began, no-further-action]
   initial-conference-held: [conference-not-required]

@@ -1,0 +1,148 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A concern follows up what goes badly, and has the duties of the Care Planning Regulations."""
+import unittest
+
+import safeguard
+from test_case_duties import Case, assessed, on_plan
+
+
+def choose(case, task, act):
+    """Records one of the outcomes that are offered for a task."""
+    step, = (step for step in case.result.next_steps if (step.checklist_id, step.act) == (case.tasks[task].id, act))
+    return case.add(step.act)
+
+
+def challenged():
+    case = choose(Case('gp', abuse=True), 'refer', 'referral-sent')
+    choose(case.on('2025-03-04'), 'chase-referral', 'referral-chased')
+    choose(case.on('2025-03-05'), 'chase-referral', 'no-further-action')
+    return choose(case, 'challenge-decision', 'decision-challenged').on('2025-03-06')
+
+
+class Challenges(unittest.TestCase):
+    def test_the_referral_is_then_accepted(self):
+        case = choose(challenged(), 'challenge-result', 'referral-decided')
+        self.assertEqual((case.tasks, case.result.status, case.result.summary.tell_family), ({}, 'open', 'not-first'))
+        self.assertEqual(case.add('case-closed').result.status, 'closed')
+
+    def test_a_second_refusal_can_be_challenged(self):
+        case = choose(challenged(), 'challenge-result', 'no-further-action')
+        self.assertEqual({name: task.urgency for name, task in case.tasks.items()}, {'challenge-decision': 'today'})
+
+    def test_closure_does_not_end_it(self):
+        case = challenged().add('case-closed').on('2025-03-10')
+        self.assertEqual((case.tasks['challenge-result'].urgency, case.result.summary.tell_family),
+                         ('today', 'not-first'))
+
+
+class Setbacks(unittest.TestCase):
+    def test_three_failed_visits_reach_a_manager(self):
+        case = on_plan()
+        for day in ('2025-04-01', '2025-04-01', '2025-04-02', '2025-04-03'):
+            self.assertNotIn('manager-review/visits', case.tasks)
+            choose(case.on(day), 'plan-visit', 'visit-attempted')
+        self.assertEqual(case.tasks['manager-review/visits'].urgency, 'today')
+        self.assertNotIn('manager-review/visits', case.add('child-seen', 'visit-attempted').tasks)
+
+    def test_where_the_child_lives(self):
+        for lives, tasks in (('hospital', {'plan-leaving-hospital'}), ('abroad', {'child-abroad'}),
+                             ('bed-and-breakfast', {'unsuitable-accommodation'}), ('with-parent', set())):
+            case = assessed(date_of_birth='2008-01')
+            before = case.tasks.keys()
+            self.assertEqual(case.add('home-changed', lives=lives).tasks.keys() - before, tasks)
+            self.assertLessEqual(tasks, case.add('case-closed').tasks.keys())
+
+    def test_pre_proceedings_are_not_suggested_in_court_or_at_17(self):
+        for born, status, is_suggested in (('2017-06', 'no-order', True), ('2017-06', 'proceedings', False),
+                                           ('2009-01', 'no-order', False)):
+            case = assessed(date_of_birth=born).add('strategy-discussion', 'initial-conference-held')
+            case.on('2026-04-01').add('legal-status-changed', legal_status=status)
+            self.assertEqual('first-review-conference/legal' in case.advice, is_suggested)
+
+    def test_each_service_answers_for_itself(self):
+        case = assessed().add('onward-referral-sent', service='mental-health')
+        case.on('2025-03-05').add('onward-referral-sent', service='housing')
+        case.add('onward-referral-decided', service='housing', taken_on=True).on('2025-03-18')
+        self.assertEqual((case.due('chase-service'), case.tasks['chase-service'].urgency), ('2025-03-17', 'today'))
+        case.add('onward-referral-decided', service='mental-health', taken_on=False)
+        self.assertEqual(case.tasks.keys() & {'chase-service', 'find-other-help'}, {'find-other-help'})
+
+    def test_serious_harm_opens_an_incident(self):
+        case = assessed(child_seriously_harmed=True)
+        self.assertEqual(case.due('open-incident'), '2025-03-10')
+        self.assertEqual([name for name in case.add('authority-aware').tasks if name.startswith(('notify', 'open'))],
+                         ['notify-panel'])
+        accident = assessed(child_seriously_harmed=True, abuse_or_neglect_known_or_suspected=False)
+        self.assertNotIn('open-incident', accident.tasks)
+
+    def test_a_confirmed_allegation_is_reported_once(self):
+        case = Case('teacher').add('note', text='A pupil told me that our PE teacher sends her private messages.')
+        case.on('2025-03-04').add('note-reviewed', note=case.last, allegation_against_staff='confirmed')
+        self.assertEqual([str(item.due) for item in case.result.checklist if item.act == 'designated-officer-informed'],
+                         ['2025-03-04'])
+
+    def test_a_step_for_today_is_urgent(self):
+        case = Case().add('early-help-began').add('observed', indicators=['self-harm/thinks-of-self-harm'])
+        self.assertEqual(case.tasks['act-on-indicator/self-harm-thinks-of-self-harm'].urgency, 'today')
+
+    def test_the_police_tell_the_parents(self):
+        case = Case('police').add('taken-into-police-protection')
+        self.assertEqual(case.tasks['tell-parents-of-protection'].basis, 'law')
+
+    def test_an_enquiry_names_the_team_from_april_2027(self):
+        for day, is_named in (('2027-03-31', False), ('2027-04-01', True)):
+            case = Case(area=safeguard.Area.open('rutland', now='2027-04-02')).on(day).add('strategy-discussion')
+            self.assertEqual('child protection team' in str(case.result.summary), is_named)
+
+
+def placed(placement='other'):
+    return Case().add('became-looked-after', placement_type=placement)
+
+
+class Care(unittest.TestCase):
+    def test_plans_are_dated_but_never_overdue(self):
+        case = placed().on('2025-03-25')
+        dates = {'placement-plan': '2025-03-10', 'reviewing-officer': '2025-03-10', 'care-plan': '2025-03-17'}
+        self.assertEqual({name: case.due(name) for name in dates}, dates)
+        self.assertEqual({case.tasks[name].state for name in dates}, {'due'})
+        self.assertFalse(dates.keys() & case.add('looked-after-review-held').tasks.keys())
+
+    def test_temporary_approval_is_extended_once(self):
+        case = placed('temporary-carer').on('2025-03-06')
+        case.add('looked-after-child-visited', placement_type='temporary-carer')
+        self.assertEqual(case.due('temporary-approval'), '2025-06-22')
+        for day in ('2025-06-10', '2025-08-01'):
+            self.assertEqual(case.on(day).add('temporary-approval-extended').due('temporary-approval'), '2025-08-17')
+        case.add('placement-made', placement_type='temporary-carer')
+        self.assertEqual(case.due('temporary-approval'), '2025-11-20')
+
+    def test_a_parent_is_assessed_and_then_approved(self):
+        case = placed('parent-before-assessment')
+        self.assertEqual(case.due('assess-parent'), '2025-03-17')
+        self.assertNotIn('looked-after-first-review/voluntary', case.advice)
+        case.on('2025-03-12').add('step-done', step=case.tasks['assess-parent'].id)
+        self.assertEqual(case.due('confirm-placement'), '2025-03-26')
+
+    def test_a_final_order_at_home_needs_a_visit(self):
+        case = placed('parent-interim-order').on('2025-10-15')
+        self.assertNotIn('visit-after-care-order', case.add('care-order-made', final=False).tasks)
+        case.add('legal-status-changed', legal_status='final-care-order')
+        self.assertEqual(case.due('visit-after-care-order'), '2025-10-22')
+
+    def test_persistent_absence_brings_the_review_forward(self):
+        case = placed()
+        for day in ('2025-04-01', '2025-04-08', '2025-04-15'):
+            self.assertNotIn('early-care-review', case.tasks)
+            case.on(day).add('went-missing', 'child-found-or-returned')
+        self.assertIn('early-care-review', case.tasks)
+
+    def test_a_death_is_notified_once(self):
+        case = placed().on('2025-04-01').add('child-death-known').on('2025-04-02').add('authority-aware')
+        self.assertEqual([str(item.due) for item in case.result.checklist if str(item.act).startswith('secretary')],
+                         ['2025-04-08'])
+        self.assertIn('need to be told', case.result.summary.family)
+        self.assertNotIn('notify-looked-after-death', assessed().add('child-death-known').tasks)
+
+
+if __name__ == '__main__':
+    unittest.main()
