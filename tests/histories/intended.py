@@ -128,3 +128,10 @@ def serious_harm_is_always_referred(loss):
     """Nobody is asked to rule out harm after a death or serious harm. The referral is still due."""
     return (loss.what == 'weigh-harm' and follows(loss, 'child-death-known|.*child-(died|seriously-harmed)')
             and any(task.step == 'refer' and task.started_by == loss.task.started_by for task in loss.case.view.tasks))
+
+
+@intended
+def treatment_for_another_sign(loss):
+    """Treatment for a later sign does not answer an emergency, so what follows that emergency still waits."""
+    return (follows(loss, r'facts [a-z-]+ .*seen-at-hospital') and 'call-999' in loss.case.view.steps
+            and not ending_of(loss) and (loss.what == 'warning' or kept_open(loss, {'call-999'})))
