@@ -109,6 +109,31 @@ add_prompts (SafeguardComposer *self, const char *const *ids)
     }
 }
 
+static const SafeguardFacts *
+get_confirmed_facts (SafeguardIncidentRuling *incident)
+{
+  SafeguardRuling *ruling = SAFEGUARD_RULING (incident);
+
+  if (ruling->baseline != NULL)
+    return SAFEGUARD_INCIDENT_RULING (ruling->baseline)->facts;
+
+  return ruling->assumes ? ruling->confirmed : incident->facts;
+}
+
+/* An age that only a note suggests is left out, because it may be someone else's. */
+static void
+add_age (SafeguardComposer *self, guint index)
+{
+  const SafeguardFacts *facts = get_confirmed_facts (
+      safeguard_incident_ruling_peek_child (safeguard_result_get_incident (self->result), index));
+  int age = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (facts), "age");
+
+  if (age != SAFEGUARD_NO_FACT && safeguard_facts_is_known (facts, (guint)age))
+    safeguard_composer_add_field (
+        self, "child-age",
+        safeguard_composer_take (self, safeguard_facts_get_text (facts, (guint)age)));
+}
+
 void
 safeguard_incident_add_child (SafeguardComposer *self)
 {
@@ -125,9 +150,10 @@ safeguard_incident_add_child (SafeguardComposer *self)
 
       if (child != NULL)
         safeguard_paper_add_heading (self->paper, 2, child->label);
-      add_prompts (self, (const char *[]){"child-name", "child-born", "child-identity",
-                                          "child-address", "child-status", "child-school",
-                                          "child-carers", "child-siblings", NULL});
+      add_prompts (self, (const char *[]){"child-name", "child-born", NULL});
+      add_age (self, i);
+      add_prompts (self, (const char *[]){"child-identity", "child-address", "child-status",
+                                          "child-school", "child-carers", "child-siblings", NULL});
     }
   if (councils == NULL)
     return;
@@ -149,13 +175,8 @@ is_criterion (const SafeguardReviews *reviews, guint fact)
 static const char *
 get_answer (SafeguardIncidentRuling *incident, guint fact)
 {
-  SafeguardRuling *ruling = SAFEGUARD_RULING (incident);
   SafeguardTruth assumed = safeguard_facts_get_flag (incident->facts, fact);
-  SafeguardTruth confirmed
-      = ruling->baseline != NULL
-            ? safeguard_facts_get_flag (SAFEGUARD_INCIDENT_RULING (ruling->baseline)->facts, fact)
-        : ruling->assumes ? safeguard_facts_get_flag (ruling->confirmed, fact)
-                          : assumed;
+  SafeguardTruth confirmed = safeguard_facts_get_flag (get_confirmed_facts (incident), fact);
 
   if (assumed == SAFEGUARD_TRUTH_PRESENT)
     return confirmed == assumed ? "yes" : "suggested";

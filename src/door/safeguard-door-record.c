@@ -145,15 +145,23 @@ take_kept (Opened *self, const char *token, GError **error)
                                               "the record is no longer in memory");
 
   SafeguardArea *before = self->held->record->area;
+  const char *owner = safeguard_area_get_id (before),
+             *name = safeguard_area_get_opened_name (before);
+  /* A record from another council in the partnership stays that council's. */
+  g_autoptr (SafeguardArea) area = !g_str_equal (owner, safeguard_area_get_id (self->area))
+                                           && safeguard_area_shares_partnership (self->area, owner)
+                                       ? safeguard_area_open_other (self->area, name, error)
+                                       : g_object_ref (self->area);
 
-  if (strcmp (safeguard_area_get_opened_name (before), safeguard_area_get_opened_name (self->area))
-      != 0)
+  if (area == NULL)
+    return FALSE;
+  if (strcmp (name, safeguard_area_get_opened_name (area)) != 0)
     return safeguard_field_error (error, SAFEGUARD_ERROR_OTHER_POLICY, "policy", NULL,
                                   "the record was kept for another area");
   if (safeguard_area_peek_catalogue (before) != self->request->catalogue)
     g_clear_object (&self->held->result);
   /* The area has this request's time. */
-  g_set_object (&self->held->record->area, self->area);
+  g_set_object (&self->held->record->area, area);
 
   return TRUE;
 }

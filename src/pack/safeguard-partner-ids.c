@@ -384,6 +384,56 @@ fit_names (const Expansion *self)
     rename_rule (self, "funding/contributors/" COUNCIL, first->text);
 }
 
+/* The id of the area's own council, or NULL if it is the first or only one. */
+static const char *
+find_own_council (const Expansion *self)
+{
+  for (guint i = 0; i < self->ids->len; i++)
+    {
+      const char *area
+          = safeguard_node_say (find_rule (self->layers, "actors", self->ids->pdata[i]), "council");
+
+      if (area != NULL && g_strcmp0 (area, safeguard_layers_get_area (self->layers)) == 0)
+        return self->ids->pdata[i];
+    }
+
+  return NULL;
+}
+
+/* Gives @own the first council's part in a row of a vote. The first counts as any other partner. */
+static void
+fit_vote_row (const Expansion *self, const SafeguardNode *row, const char *own)
+{
+  static const char *const ballots[] = {"yes", "no"};
+  SafeguardNode *when = (SafeguardNode *)safeguard_node_get (row, "when");
+
+  for (guint i = 0; i < G_N_ELEMENTS (ballots); i++)
+    {
+      const SafeguardNode *voters = safeguard_node_get (when, ballots[i]);
+      SafeguardNode *others = (SafeguardNode *)safeguard_node_get (voters, "any");
+
+      if (has_text (voters, COUNCIL))
+        safeguard_amendment_add_text (self->pack, when, ballots[i], own);
+      else if (has_text (others, own))
+        add_once (self, others, COUNCIL);
+    }
+}
+
+/* Each council decides on its own legal duties, such as notifying an incident in its area. */
+static void
+fit_votes (const Expansion *self, const SafeguardNode *root)
+{
+  const SafeguardNode *votes
+      = safeguard_node_get (safeguard_node_get (root, "governance"), "votes");
+  const char *own = find_own_council (self);
+
+  for (const SafeguardNode *vote = first_of (votes); own != NULL && vote != NULL; vote = vote->next)
+    for (const SafeguardNode *row = first_of (safeguard_node_get (vote, "rows")); row != NULL;
+         row = row->next)
+      if (safeguard_node_get (vote, "duty") != NULL && row->document == root->document)
+        fit_vote_row (self, row, own);
+}
+
 static gboolean
 is_usual (const char *id)
 {
@@ -430,7 +480,10 @@ safeguard_partners_expand (SafeguardLayers *layers)
           fit_names (&self);
         }
       if (!are_usual && is_model)
-        fit_lists (&self, root);
+        {
+          fit_lists (&self, root);
+          fit_votes (&self, root);
+        }
       for (guint j = 0; is_model && j < ids->len; j++)
         if (!is_usual (ids->pdata[j]))
           add_places (&self, ids->pdata[j]);

@@ -42,5 +42,10 @@ foreach name : ['audit', 'budget', 'concern', 'endings', 'episodes', 'escalation
     env: kinds_env, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 endforeach
 
+foreach name : ['papers']
+  test('kinds-' + name, python, args: files('test_' + name + '.py'), depends: libsafeguard,
+    env: language_env, suite: 'languages', timeout: 120)
+endforeach
+
 test('kinds-casework-overlays', python, args: files('test_casework_overlays.py'), depends: libsafeguard,
   env: language_env, suite: 'languages', timeout: 300)

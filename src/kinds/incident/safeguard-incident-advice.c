@@ -720,6 +720,23 @@ is_more_urgent (const Advice *one, const Advice *other)
          && (other->asked == NULL || PARTS (one->asked)->urgency > PARTS (other->asked)->urgency);
 }
 
+/* Whether an action that had to come before speaking to the family is now done. */
+static gboolean
+had_family_warning (const SafeguardIncidentPlan *self)
+{
+  for (guint i = 0; i < self->plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = PARTS (self->plan->items->pdata[i]);
+
+      if (is_immediate_action (item) && item->state == SAFEGUARD_ITEM_STATE_DONE
+          && item->subject != NULL
+          && safeguard_review_step_is (self->changes, item->subject, "before-family"))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 static gboolean
 has_review_begun (const SafeguardIncidentPlan *self)
 {
@@ -821,7 +838,8 @@ safeguard_incident_propose_advice (const SafeguardIncidentPlan *self)
 
   if (is_unsafe_to_tell ? plan->answer.tell_family != SAFEGUARD_TELL_FAMILY_NOT_FIRST
                         : plan->answer.tell_family <= SAFEGUARD_TELL_FAMILY_YES
-                              && has_review_begun (self) && has_open_action (self, "makes-safe"))
+                              && (has_review_begun (self) || had_family_warning (self))
+                              && has_open_action (self, "makes-safe"))
     safeguard_summary_set_family (
         &plan->answer, safeguard_review_step_say (self->changes, "family-until-safe", "do"),
         is_unsafe_to_tell ? SAFEGUARD_TELL_FAMILY_NOT_FIRST : SAFEGUARD_TELL_FAMILY_NOT_STATED);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-actors-partners-private.h"
 #include "safeguard-actors-private.h"
 #include "safeguard-area-private.h"
 #include "safeguard-encoding-private.h"
@@ -159,6 +160,9 @@ safeguard_office_name_stored_agency (SafeguardOffice *self,
                         && safeguard_actors_is_partner (actors, id);
   const char *full = is_partner ? safeguard_actors_name (actors, id) : name;
 
+  /* "The local authority" could be any of the councils that share a partnership. */
+  if (g_strcmp0 (id, "local-authority") == 0 && safeguard_actors_get_first_council (actors) != NULL)
+    full = safeguard_actors_get_first_council (actors);
   name = safeguard_office_tidy_name (self,
                                      g_str_has_prefix (name, "a ") ? name + strlen ("a ") : name);
   found = safeguard_office_find_agency (self, name);

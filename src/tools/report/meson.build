@@ -8,6 +8,8 @@ safeguard_sources += files(
   'safeguard-report-labels.c',
   'safeguard-report-last-year.c',
   'safeguard-report-proof.c',
+  'safeguard-report-providers.c',
+  'safeguard-report-stored.c',
   'safeguard-report-template.c',
   'safeguard-report-records.c',
   'safeguard-report-returns.c',

@@ -4,6 +4,7 @@
 
 #include <math.h>
 
+#include "safeguard-report-stored-private.h"
 #include "safeguard-ledger-private.h"
 
 /* Returns FALSE if a quarter is missing, or for percentages, which cannot be combined into a year.
@@ -282,6 +283,8 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
       has_balance = has_payments = has_income = has_spending = FALSE;
     }
   list_contributions (self->report, fund, has_payments && is_complete);
+  if (!fund->is_too_large)
+    safeguard_report_add_arrears (self);
   list_gifts_in_kind (self);
 
   SafeguardListing *listing = safeguard_report_begin_table (

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-office-words-private.h"
+#include "safeguard-partner-ids-private.h"
 #include "safeguard-policy-private.h"
 
 /* --- names in the packs */
@@ -43,7 +44,10 @@ safeguard_report_learn_names (SafeguardYearlyReport *self, SafeguardPolicy *poli
                                           {"funding", "headings"},
                                           {"funding", "contributors"}};
   const SafeguardLayers *layers = safeguard_policy_peek_layers (policy);
+  const SafeguardNode *council = safeguard_layers_get (layers, SAFEGUARD_PACK_FIRST_COUNCIL, NULL);
 
+  if (council != NULL && council->text != NULL)
+    g_hash_table_add (self->pack_names, to_name_key (council->text));
   /* A name that is from no file is from a pack. */
   if (self->records != NULL && self->records->partnership != NULL
       && self->records->partnership_file == NULL && self->records->counted->len > 0)

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* What the partnership learnt from: reviews, audits, training and feedback. */
 #include "safeguard-report-making-private.h"
+
+#include "safeguard-report-stored-private.h"
 #include "safeguard-office-stored-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-timescales-private.h"
@@ -313,6 +315,8 @@ safeguard_report_add_audits (const SafeguardReportMaking *self)
           safeguard_listing_put_count (both[j], is_done ? one->good : SAFEGUARD_NOT_COUNTED);
         }
       safeguard_year_put_place (both[1], &one->at);
+      if (is_done)
+        safeguard_report_add_grades (self, one);
     }
   if (safeguard_listing_get_n_rows (both[0]) == 0)
     safeguard_report_miss (self->report, "records of any audits this year",

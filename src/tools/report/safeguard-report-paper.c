@@ -12,6 +12,7 @@
 #include "safeguard-report-outline-private.h"
 #include "safeguard-report-public-private.h"
 #include "safeguard-report-sentences-private.h"
+#include "safeguard-report-stored-private.h"
 #include "safeguard-year-subjects-private.h"
 #include "safeguard-join-private.h"
 
@@ -559,12 +560,20 @@ add_members (Builder *self, const SafeguardOutlineEntry *entry)
 
   g_autoptr (GPtrArray) partners = name_agencies (self, statutory);
   g_autoptr (GPtrArray) members = list_labels (self, "attendance", partners);
+  const Table *posts = find_table (self, SAFEGUARD_REPORT_POST_HOLDERS);
 
   begin_entry (self, entry->chapter, entry->id, entry->title);
   safeguard_paper_add_paragraph (self->paper, entry->introduction);
   add_names (self, partners, "Its statutory safeguarding partners include");
   add_names (self, members, partners->len > 0 ? "Its members also include" : "Its members include");
-  add_prompt (self, entry->author, "write", entry->task, "");
+  if (posts != NULL)
+    add_table_to_section (self, (Table *)posts);
+  add_prompt (self, entry->author, "write",
+              posts != NULL && safeguard_listing_get_n_rows (posts->public.listing) > 0
+                  ? "add any post holders who are not listed, and describe any changes to the "
+                    "arrangements this year"
+                  : entry->task,
+              "");
 }
 
 /* --- the whole report */
@@ -621,6 +630,9 @@ describe_tables (const SafeguardYearlyReport *report, const GPtrArray *listings)
                           report->today <= safeguard_financial_year_end ((gint)report->year)},
                          section};
 
+          /* It is printed under "Who we are", which is not a section. */
+          if (g_str_equal (listing->id, SAFEGUARD_REPORT_POST_HOLDERS))
+            table.section = NULL;
           reword (listing);
           table.sentences = safeguard_public_table_describe (&table.public);
           table.is_suppressed = safeguard_report_empty_if_suppressed (listing);

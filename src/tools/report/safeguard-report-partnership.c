@@ -2,6 +2,7 @@
 /* How the partnership worked: meetings, attendance, risks, disputes and policies. */
 #include "safeguard-report-making-private.h"
 
+#include "safeguard-report-stored-private.h"
 #include "safeguard-year-area-records-private.h"
 
 /* Finds a group's row, or adds one of zeros. @rows numbers them from 1. */
@@ -105,6 +106,7 @@ safeguard_report_add_meetings (const SafeguardReportMaking *self)
         *safeguard_listing_get_cell (listing, row, i) = (SafeguardListingCell){NULL};
   safeguard_report_add_total (self->report);
   list_decisions (self);
+  safeguard_report_add_post_holders (self);
   if (safeguard_listing_get_n_rows (each) == 0)
     safeguard_report_miss (self->report, "records of this year's meetings",
                            SAFEGUARD_REPORT_OFFICE);

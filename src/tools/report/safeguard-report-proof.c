@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "safeguard-report-providers-private.h"
 #include "safeguard-report-labels-private.h"
 
 typedef struct
@@ -134,10 +135,14 @@ add_label (Reader *self, const char *part, SafeguardLabelKind kind, const char *
 static void
 add_table (Reader *self, const char *part, const SafeguardListing *listing)
 {
+  g_autoptr (GPtrArray) providers = safeguard_report_list_providers (self->report, listing);
+
   for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
     {
       gboolean is_shown = safeguard_report_shows_row (self->report, listing, row);
 
+      if (is_shown && row < providers->len)
+        add_label (self, part, SAFEGUARD_LABEL_AGENCY, providers->pdata[row]);
       for (guint i = 0; i < listing->columns->len; i++)
         {
           const SafeguardListingColumn *column

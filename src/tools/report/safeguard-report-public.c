@@ -2,6 +2,7 @@
 /* Makes the public versions of the tables. */
 #include <string.h>
 
+#include "safeguard-report-providers-private.h"
 #include "safeguard-report-public-private.h"
 
 /* --- what is worked out from counts */
@@ -297,7 +298,10 @@ safeguard_report_list_public (const SafeguardYearlyReport *self)
   if (shares != NULL)
     safeguard_report_suppress_shares (self, shares, counts);
   for (guint i = 0; i < listings->len; i++)
-    omit_rows (self, originals->pdata[i], listings->pdata[i]);
+    {
+      safeguard_report_name_providers (self, listings->pdata[i]);
+      omit_rows (self, originals->pdata[i], listings->pdata[i]);
+    }
 
   return listings;
 }

@@ -601,6 +601,15 @@ describe_contributions (Writer *self)
 }
 
 static void
+describe_arrears (Writer *self)
+{
+  SAY (self,
+       "Partners still owed $ at ~. The amounts paid during the year include any arrears from "
+       "earlier years.",
+       total (self, "unpaid"));
+}
+
+static void
 describe_gifts_in_kind (Writer *self)
 {
   SAY (self, "Partners gave support in kind worth $.", total (self, "value"));
@@ -658,6 +667,7 @@ safeguard_public_table_describe (const SafeguardPublicTable *table)
       {"meetings", describe_meetings},
       {"attendance", describe_attendance},
       {"contributions", describe_contributions},
+      {"arrears", describe_arrears},
       {"in_kind", describe_gifts_in_kind},
       {"spending", describe_spending},
       {"statement", describe_statement},

@@ -6,6 +6,8 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-meeting-business-private.h"
 #include "safeguard-office-stored-private.h"
+#include "safeguard-office-words-private.h"
+#include "safeguard-typed-entries-private.h"
 #include "safeguard-year-area-records-private.h"
 
 static const char *
@@ -141,6 +143,38 @@ add_unrecorded_meetings (SafeguardAgenda *self, const SafeguardYearRecords *reco
       }
 }
 
+static const char *
+get_field (const SafeguardTypedEntries *entries, guint row, const char *id)
+{
+  for (guint i = 0; i < entries->type->n_fields; i++)
+    if (g_str_equal (entries->type->fields[i].id, id))
+      return safeguard_listing_read_cell (entries->table, row, i + 1).text;
+
+  return NULL;
+}
+
+/* The decisions that subgroups have asked for since the last meeting. */
+static void
+add_requests (SafeguardAgenda *self, const SafeguardYearStored *stored)
+{
+  const SafeguardTypedEntries *entries;
+
+  if (stored->result == NULL || stored->record->kind != &safeguard_kind_partnership)
+    return;
+  for (guint i = 0; (entries = safeguard_typed_entries_get (stored->result, i)) != NULL; i++)
+    for (guint row = 0; row < entries->events->len; row++)
+      {
+        const char *request = get_field (entries, row, "decisions-needed");
+        SafeguardDayNumber day = safeguard_event_peek_moment (entries->events->pdata[row])->day;
+
+        if (request != NULL && !safeguard_office_says ("no-action", request)
+            && (!self->has_met || day > self->last))
+          add_row (self, SAFEGUARD_AGENDA_PLAN,
+                   (SafeguardAgendaItem){NULL, request, get_field (entries, row, "group"), 0,
+                                         &stored->at, "Decision"});
+      }
+}
+
 void
 safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *records)
 {
@@ -161,6 +195,8 @@ safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *
     {
       add_review (self, stored, rows, listed);
       find_risk_row (self, stored, rows);
+      if (safeguard_year_asks_for_partnership (&asked))
+        add_requests (self, stored);
     }
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearTask, task, tasks)
     {

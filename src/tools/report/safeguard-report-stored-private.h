@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-report-making-private.h"
+
+#define SAFEGUARD_REPORT_POST_HOLDERS "post_holders"
+
+/* Each adds a table to the last section, if the stored records have any rows for it. */
+void safeguard_report_add_arrears (const SafeguardReportMaking *self);
+void safeguard_report_add_grades (const SafeguardReportMaking *self,
+                                  const SafeguardYearAudit *audit);
+void safeguard_report_add_post_holders (const SafeguardReportMaking *self);

@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The tables that come from stored records' own results at the end of the year. */
+#include "safeguard-report-stored-private.h"
+
+#include "safeguard-audit-private.h"
+#include "safeguard-fund-ruling-private.h"
+#include "safeguard-ledger-private.h"
+#include "safeguard-listing-table-private.h"
+#include "safeguard-office-stored-private.h"
+#include "safeguard-report-labels-private.h"
+#include "safeguard-year-area-records-private.h"
+
+static SafeguardListing *
+ensure_table (const SafeguardReportMaking *self,
+              const char *id,
+              const char *title,
+              const SafeguardListingColumn *columns,
+              SafeguardReportTableFlags flags)
+{
+  const SafeguardReportTable *table = safeguard_report_find_table (self->report, id);
+
+  return table != NULL ? table->listing
+                       : safeguard_report_begin_table (self->report, id, title, columns, flags);
+}
+
+/* --- arrears */
+
+static void
+add_pledge (const SafeguardReportMaking *self,
+            const SafeguardBook *book,
+            const SafeguardPromise *promise)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"agency", "Partner"},
+      {"item", "Contribution for"},
+      SAFEGUARD_REPORT_PENCE ("pledged", "Pledged"),
+      SAFEGUARD_REPORT_PENCE ("settled", "Paid towards it"),
+      SAFEGUARD_REPORT_PENCE ("unpaid", "Still owed"),
+      {NULL},
+  };
+  gint64 agreed = promise->pledged - promise->given_up, unpaid = agreed - promise->received;
+  gboolean was_paid_late = promise->year < (gint)self->report->year
+                           && safeguard_report_is_in_year (self, promise->received_last);
+
+  if (promise->pledged == 0 || promise->year > (gint)self->report->year
+      || (unpaid <= 0 && !was_paid_late))
+    return;
+
+  SafeguardListing *listing = ensure_table (self, "arrears", "Unpaid contributions and arrears",
+                                            columns, SAFEGUARD_REPORT_PUBLIC);
+  const char *name
+      = safeguard_funding_get_contributor (book->funding, (guint)promise->contributor)->name;
+  g_autofree char *year = safeguard_financial_year_to_text (promise->year);
+
+  safeguard_listing_put_text (listing, safeguard_year_records_find_name (self->records, name));
+  safeguard_listing_put_text (listing, year);
+  safeguard_listing_put_number (listing, TRUE, (double)agreed);
+  safeguard_listing_put_number (listing, TRUE, (double)promise->received);
+  safeguard_listing_put_number (listing, TRUE, (double)MAX (unpaid, 0));
+}
+
+void
+safeguard_report_add_arrears (const SafeguardReportMaking *self)
+{
+  if (safeguard_year_records_withholds (self->records, "fund", NULL))
+    return;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->records->counted)
+    {
+      SafeguardFundRuling *fund
+          = stored->result != NULL ? safeguard_result_get_fund (stored->result) : NULL;
+
+      if (fund == NULL)
+        continue;
+      SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, promise, fund->book->promises_by_year)
+        add_pledge (self, fund->book, promise);
+    }
+  if (safeguard_report_find_table (self->report, "arrears") != NULL)
+    safeguard_report_add_total (self->report);
+}
+
+/* --- audits */
+
+/* The first column is the standard, and the last counts the agencies with no grade. */
+static gboolean
+has_grades (const SafeguardListing *standards)
+{
+  for (guint row = 0; row < safeguard_listing_get_n_rows (standards); row++)
+    for (guint i = 1; i + 1 < standards->columns->len; i++)
+      if (safeguard_listing_read_cell (standards, row, i).number > 0)
+        return TRUE;
+
+  return FALSE;
+}
+
+/* An audit's own standards and grades are labels that may need approval. Those in the packs do not.
+ */
+static void
+protect_typed_names (const SafeguardReportMaking *self,
+                     SafeguardResult *result,
+                     SafeguardListing *listing)
+{
+  const SafeguardAudit *audit = safeguard_audit_ruling_peek_audit (
+      safeguard_result_find_part (result, SAFEGUARD_TYPE_AUDIT_RULING));
+  const SafeguardNode *typed = safeguard_event_peek_payload (audit->scheme->opened, NULL);
+  SafeguardListingColumn *columns = &g_array_index (listing->columns, SafeguardListingColumn, 0);
+
+  columns[0].id = safeguard_node_get (typed, "standards") != NULL ? "theme" : "item";
+  for (guint i = 1; safeguard_node_get (typed, "grades") != NULL && i + 1 < listing->columns->len;
+       i++)
+    {
+      const char *name
+          = safeguard_report_decide_label (self->report, SAFEGUARD_LABEL_TOPIC, columns[i].heading)
+                .text;
+
+      columns[i].heading = name != NULL ? name
+                                        : safeguard_report_print (self->report, "Grade %u%s", i,
+                                                                  i == 1 ? " (best)" : "");
+    }
+}
+
+void
+safeguard_report_add_grades (const SafeguardReportMaking *self, const SafeguardYearAudit *audit)
+{
+  const SafeguardYearStored *stored = g_hash_table_lookup (self->records->results, audit->record);
+  SafeguardTable *table = stored != NULL && audit->counts_agencies
+                              ? safeguard_result_find_table (stored->result, "standards")
+                              : NULL;
+
+  if (table == NULL || !has_grades (safeguard_table_peek_listing (table)))
+    return;
+
+  SafeguardListing *listing = safeguard_listing_copy (safeguard_table_peek_listing (table));
+  g_autofree char *done = safeguard_listing_say_number (audit->done, SAFEGUARD_COLUMN_DAY);
+
+  listing->id = "audit_grades";
+  for (guint n = 2; safeguard_report_find_table (self->report, listing->id) != NULL; n++)
+    listing->id = safeguard_report_print (self->report, "audit_grades_%u", n);
+  listing->title = safeguard_report_print (self->report, "%s (%s, completed on %s)", listing->title,
+                                           audit->kind, done);
+  protect_typed_names (self, stored->result, listing);
+  g_array_append_vals (safeguard_report_find_section (self->report, "audits")->tables,
+                       &(SafeguardReportTable){listing, .has_no_summary = TRUE}, 1);
+}
+
+/* --- posts */
+
+static void
+add_post_holder (const SafeguardReportMaking *self, SafeguardTable *posts, guint row)
+{
+  /* The name comes first, so a row is published only if the name is approved. */
+  static const SafeguardListingColumn columns[] = {
+      {"person", "Name"},
+      {"item", "Post"},
+      {"state", "Role"},
+      SAFEGUARD_REPORT_DAY ("from", "From"),
+      SAFEGUARD_REPORT_DAY ("until", "Until"),
+      {NULL},
+  };
+  SafeguardDayNumber from = safeguard_stored_get_day (posts, row, "from");
+  SafeguardDayNumber until = safeguard_stored_get_day (posts, row, "until");
+
+  if (from > self->last || (until != 0 && until < self->first))
+    return;
+
+  SafeguardListing *listing
+      = ensure_table (self, SAFEGUARD_REPORT_POST_HOLDERS, "Post holders during the year", columns,
+                      SAFEGUARD_REPORT_NO_SUMMARY);
+
+  safeguard_listing_put_text (listing, safeguard_stored_get_text (posts, row, "person"));
+  safeguard_listing_put_text (
+      listing,
+      safeguard_year_keep_label (&self->asked, safeguard_stored_get_text (posts, row, "post")));
+  safeguard_listing_put_text (listing, safeguard_stored_get_text (posts, row, "role"));
+  safeguard_listing_put_day (listing, from);
+  safeguard_listing_put_day (listing, until);
+}
+
+void
+safeguard_report_add_post_holders (const SafeguardReportMaking *self)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->records->counted)
+    {
+      SafeguardTable *posts
+          = stored->result != NULL && stored->result->kind == &safeguard_kind_partnership
+                ? safeguard_result_find_table (stored->result, "posts")
+                : NULL;
+
+      for (guint row = 0; row < safeguard_stored_count_rows (posts); row++)
+        add_post_holder (self, posts, row);
+    }
+}
