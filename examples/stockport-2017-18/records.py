@@ -20,6 +20,13 @@ AGENCY_TRAINING = (
     ('Stockport Homes', END, 'Safeguarding', 235))
 YEARLY_TOTALS = (('Missing from home', 2017, 329), ('Missing from home', 2018, 311), ('Missing from care', 2017, 165),
                  ('Missing from care', 2018, 164), ('Private fostering notifications', 2018, 8))
+# Ofsted's six recommendations, and the board's response where one clearly matches.
+INSPECTION = (("Review partners' contributions", 'They will be reviewed for the new partnership'),
+              ('Improve coordination with other boards', 'The memorandum between the boards was reviewed'),
+              ('Set priorities that can be measured', ''),
+              ("Make reviews' recommendations clear", 'The reviews now have one improvement plan'),
+              ('Carry out regular multi-agency audits', ''),
+              ('Improve the analysis of performance data', 'A smaller data set was agreed'))
 
 
 def open_process(name: str, about: str = '') -> AreaRecord:
@@ -46,6 +53,10 @@ def make_partnership() -> AreaRecord:
     record.add('action-agreed', at=START, action='A1', what='Ratify the strategy', priority='Domestic abuse')
     record.add('action-completed', at=END, action='A1')
     record.add('action-agreed', at=START, action='A2', what='Introduce Graded Care Profile 2', priority='Neglect')
+    for number, (what, response) in enumerate(INSPECTION, 1):
+        record.add('recommendation-received', at='2017-09-29', recommendation=f'R{number}', what=what, source='Ofsted')
+        if response:
+            record.add('recommendation-answered', at=END, recommendation=f'R{number}', response=response)
     return record
 
 

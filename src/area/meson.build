@@ -27,6 +27,7 @@ safeguard_sources += files(
   'safeguard-future-events.c',
   'safeguard-history.c',
   'safeguard-placeholder-dates.c',
+  'safeguard-recommendations.c',
   'safeguard-plain-notes.c',
   'safeguard-note-checksum.c',
   'safeguard-plan-outcomes.c',

@@ -5,6 +5,7 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-governance-private.h"
 #include "safeguard-history-steal-private.h"
+#include "safeguard-recommendations-private.h"
 
 static const struct
 {
@@ -124,6 +125,7 @@ safeguard_actions_describe (const SafeguardKind *kind, const char *type)
   SafeguardFields *fields = safeguard_fields_new (type, safeguard_actions_get_title (type));
 
   safeguard_actions_add_fields (fields);
+  safeguard_recommendations_add_link (kind, fields);
   if (kind->has_agenda && g_str_equal (type, SAFEGUARD_PLAN_EVENT_AGREED))
     add_text (fields, "item", "Under which agenda item?");
   add_common_fields (fields);

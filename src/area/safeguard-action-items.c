@@ -18,9 +18,8 @@ typedef struct
   GHashTable *events;  /* from make_key() to the id of the last such event */
 } Actions;
 
-/* Users' text on one line, cut short if it is long. The table has all of it. (transfer full) */
-static char *
-make_line (const char *text)
+char *
+safeguard_actions_make_line (const char *text)
 {
   GString *line = g_string_new (NULL);
 
@@ -140,8 +139,9 @@ add_step (const Actions *self,
     return;
 
   const char *rule = steps[step].rule;
-  g_autofree char *reference = make_line (action->reference);
-  g_autofree char *what = step == 0 && action->what != NULL ? make_line (action->what) : NULL;
+  g_autofree char *reference = safeguard_actions_make_line (action->reference);
+  g_autofree char *what
+      = step == 0 && action->what != NULL ? safeguard_actions_make_line (action->what) : NULL;
   g_autofree char *id = safeguard_item_make_id (steps[step].act, action->reference, NULL);
   g_autofree char *title = say (self, rule, "name", action->reference, NULL);
   g_autofree char *line = say (self, rule, "name", reference, NULL);
@@ -227,7 +227,8 @@ safeguard_actions_propose (SafeguardPlan *plan,
   for (guint i = 0, n_dated = 0; i < actions->actions->len; i++)
     {
       const SafeguardPlanAction *action = actions->actions->pdata[i];
-      g_autofree char *owner = action->owner != NULL ? make_line (action->owner) : NULL;
+      g_autofree char *owner
+          = action->owner != NULL ? safeguard_actions_make_line (action->owner) : NULL;
 
       add_step (&self, action, 0,
                 (SafeguardItemParts){.who = owner,

@@ -25,6 +25,8 @@ void safeguard_actions_read (SafeguardResult *result);
 
 /* --- views. @actions may be NULL */
 
+/* Users' text on one line, cut short if it is long. The table has all of it. (transfer full) */
+char *safeguard_actions_make_line (const char *text);
 void safeguard_actions_add_steps (SafeguardResult *result,
                                   const SafeguardActionPlan *actions,
                                   GPtrArray *out);

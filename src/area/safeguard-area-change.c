@@ -13,6 +13,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-fields-schema-private.h"
 #include "safeguard-plain-notes-private.h"
+#include "safeguard-recommendations-private.h"
 #include "safeguard-variant-fields-private.h"
 #include "safeguard-event-types-private.h"
 #include "safeguard-history-index-private.h"
@@ -129,6 +130,8 @@ describe (SafeguardAreaRecord *self,
     return safeguard_step_done_describe (NULL);
   else if (safeguard_plain_notes_include (self->kind, context, id))
     fields = safeguard_plain_notes_describe ();
+  else if (safeguard_recommendations_include (self->kind, context, id))
+    fields = safeguard_recommendations_describe (id);
   else if (!self->kind->has_own_actions && safeguard_actions_get_title (id) != NULL)
     fields = describe_action (self->kind, context, id, change);
   else
@@ -212,6 +215,11 @@ check (SafeguardAreaRecord *self,
 
   g_autoptr (SafeguardEvent) event
       = replaced != NULL ? safeguard_event_correct (replaced, stored) : g_object_ref (stored);
+
+  if (safeguard_recommendations_include (self->kind, context,
+                                         safeguard_event_get_event_type (subject)))
+    return safeguard_recommendations_check (context, event, replaced, error);
+
   gboolean is_valid
       = is_action
             ? event == NULL
@@ -584,6 +592,7 @@ safeguard_area_record_list_fields (SafeguardAreaRecord *self, GError **error)
   if (self->kind->is_about_child)
     g_strv_builder_add (builder, SAFEGUARD_EVENT_IMPORTED);
   safeguard_actions_add_types (builder);
+  safeguard_recommendations_add_types (self->kind, builder);
 
   g_auto (GStrv) types = g_strv_builder_end (builder);
 

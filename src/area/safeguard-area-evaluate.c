@@ -9,6 +9,7 @@
 #include "safeguard-placeholder-dates-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-plan-private.h"
+#include "safeguard-recommendations-private.h"
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-typed-entries-private.h"
@@ -92,6 +93,7 @@ evaluate_snapshot (const SafeguardEvaluation *evaluation,
   if (!self->kind->has_own_actions)
     safeguard_actions_read (result);
   safeguard_plain_notes_read (result);
+  safeguard_recommendations_read (result);
   if (!self->kind->evaluate (&result->context, result, error))
     return NULL;
   safeguard_typed_entries_read_acts (result);

@@ -7,6 +7,7 @@
 #include "safeguard-lazy-table-private.h"
 #include "safeguard-next-step-private.h"
 #include "safeguard-plan-outcomes-private.h"
+#include "safeguard-recommendations-private.h"
 
 static gint64
 get_deadline (const SafeguardClock *clock)
@@ -129,6 +130,7 @@ safeguard_plan_list_steps (SafeguardResult *result)
 
   result->kind->add_steps (&result->context, result, offered);
   safeguard_actions_add_steps (result, result->actions, offered);
+  safeguard_recommendations_add_steps (result, offered);
   /* The summary leaves out a minor task that can wait, so its step must not come first. */
   for (guint i = 0; steps->len == 0 && i < plan->ranked->len; i++)
     {

@@ -6,6 +6,7 @@
 #include "safeguard-agreed-date-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-free-text-private.h"
+#include "safeguard-recommendations-private.h"
 #include "safeguard-step-wording-private.h"
 
 /* A deadline that is further away than this gives up the headline to work that can start now. */
@@ -376,6 +377,7 @@ make_plan (SafeguardResult *result)
   result->kind->propose (&result->context, result, self);
   safeguard_free_text_propose (self);
   safeguard_actions_propose (self, result->actions, result->context.action_events);
+  safeguard_recommendations_propose (self);
   if (!self->answer.danger)
     safeguard_actions_add_row (self, result->actions);
   if (!result->kind->has_own_ticks)

@@ -2,6 +2,7 @@
 #include "safeguard-listing-table-private.h"
 #include "safeguard-double-entries-private.h"
 #include "safeguard-plain-notes-private.h"
+#include "safeguard-recommendations-private.h"
 #include "safeguard-result-private.h"
 
 #include "safeguard-actions-private.h"
@@ -633,6 +634,7 @@ list_tables (SafeguardResult *self)
     self->kind->add_tables (&self->context, self, tables);
   safeguard_typed_entries_add_tables (self, tables);
   safeguard_actions_add_table (self, self->actions, tables);
+  safeguard_recommendations_add_table (self, tables);
   safeguard_plain_notes_add_table (self, tables);
   for (guint i = 0; i < tables->len; i++)
     tables->pdata[i] = safeguard_listing_into_table (tables->pdata[i]);

@@ -10,6 +10,7 @@
 #include "safeguard-pack-fields-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-proceeding-private.h"
+#include "safeguard-recommendations-private.h"
 #include "safeguard-record-private.h"
 
 /* A wider table does not fit on the page. */
@@ -159,6 +160,8 @@ describe (SafeguardComposer *self, SafeguardEvent *event)
   const SafeguardKind *kind = self->result->kind;
   SafeguardFields *fields = safeguard_event_names_action (event)
                                 ? safeguard_actions_describe (kind, type)
+                            : safeguard_recommendations_include (kind, self->context, type)
+                                ? safeguard_recommendations_describe (type)
                                 : kind->describe (self->context, type, NULL);
 
   if (fields != NULL)

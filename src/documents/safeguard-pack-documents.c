@@ -7,6 +7,7 @@
 #include "safeguard-policy-layouts-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-proceeding-private.h"
+#include "safeguard-recommendations-private.h"
 #include "safeguard-typed-entries-private.h"
 
 /* Returns -1 if @table is NULL or has no column for @field. */
@@ -149,6 +150,10 @@ add_section (SafeguardComposer *self, const SafeguardNode *section)
   const char *part = safeguard_node_say (section, "show");
   const char *prompt = safeguard_node_say (section, "prompt");
 
+  /* Most action plans do not come from a report. */
+  if (table == NULL
+      && g_strcmp0 (safeguard_node_say (section, "table"), SAFEGUARD_TABLE_RECOMMENDATIONS) == 0)
+    return;
   safeguard_paper_add_heading (self->paper, 1, safeguard_node_say (section, "heading"));
 
   gboolean is_filled

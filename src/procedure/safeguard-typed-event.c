@@ -228,6 +228,9 @@ read_owner (SafeguardTypedEvent *self, SafeguardIssueLog *log)
   static const char *const kinds[]
       = {"partnership", "meeting", "fund", "audit", "risk", "dispute", "process", NULL};
   static const char *const reserved[] = {"erased", "imported", "retracted", "step-done", NULL};
+  /* A pack from before version 1.6 may have its own events with these ids. */
+  static const char *const replaceable[]
+      = {"recommendation-answered", "recommendation-received", NULL};
   const SafeguardNode *kind = safeguard_node_get (self->node, "kind");
   int position = kind != NULL ? safeguard_node_as_choice (kind, kinds, log) : 0;
 
@@ -251,7 +254,8 @@ read_owner (SafeguardTypedEvent *self, SafeguardIssueLog *log)
     safeguard_node_complain (
         self->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
         "'%s' needs another id, because the record already has a table with this one", self->id);
-  else if (event == NULL && g_strv_contains ((const char *const *)events, self->id))
+  else if (event == NULL && g_strv_contains ((const char *const *)events, self->id)
+           && !g_strv_contains (replaceable, self->id))
     safeguard_node_complain (self->node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                              "'%s' is a built-in event. To give it fields, name it in 'adds-to'",
                              self->id);

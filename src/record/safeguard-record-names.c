@@ -6,7 +6,8 @@
 #define COMMON_EVENTS                                                                              \
   "note action-agreed action-changed action-completed action-dropped action-moderated "            \
   "action-signed-off"
-#define COMMON_TABLES "actions notes"
+#define COMMON_TABLES "actions notes recommendation-progress"
+#define RECOMMENDATION_EVENTS " recommendation-answered recommendation-received"
 
 static const struct
 {
@@ -19,7 +20,7 @@ static const struct
      "acknowledged adviser-commissioned adviser-reported at-risk at-risk-ended decided escalated "
      "immediate-risk immediate-risk-ended mediated partners-split paused raised redated reopened "
      "resolved responded resumed withdrawn"},
-    {"process", NULL, "opened"},
+    {"process", NULL, "opened" RECOMMENDATION_EVENTS},
     {"meeting", "attendance decisions matters-arising",
      "action-reviewed apologies arrived attended cancelled decision decision-confirmed discussion "
      "interest-declared item left opened planned signed-off vote"},
@@ -33,12 +34,13 @@ static const struct
      "review-started signed spent tested undertaken uplift-agreed waived"},
     {"audit", "evidence grades moderation returns standards",
      "evidence-received evidence-requested excused moderated opened reminder-sent return-received "
-     "return-requested signed-off"},
+     "return-requested signed-off" RECOMMENDATION_EVENTS},
     {"risk", "risk scores",
      "closed escalated immediate-risk-ended raised reopened reviewed scored"},
     {"partnership", "duties posts priorities requirements",
      "appointed delegated delegation-ended duty-done evidenced opened organisation-joined "
-     "priority-ended priority-set requested scrutinised stood-down submitted substitute-named"},
+     "priority-ended priority-set requested scrutinised stood-down submitted "
+     "substitute-named" RECOMMENDATION_EVENTS},
 };
 
 char **

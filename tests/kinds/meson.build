@@ -42,7 +42,7 @@ foreach name : ['audit', 'budget', 'concern', 'endings', 'episodes', 'escalation
     env: kinds_env, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 endforeach
 
-foreach name : ['papers']
+foreach name : ['papers', 'recommendations']
   test('kinds-' + name, python, args: files('test_' + name + '.py'), depends: libsafeguard,
     env: language_env, suite: 'languages', timeout: 120)
 endforeach

@@ -20,19 +20,20 @@ WORDS: dict[str, tuple[str, ...]] = {
     'agency': AGENCIES, 'agencies': AGENCIES, 'parties': PARTNERS, 'action': ('A1', 'A2', 'A3', 'A4'),
     'agency-name': ('Oak Primary School',),  # Documents keep a name as it was typed, so a sentence is unfair here.
     'approved-by': ('team manager', 'NULL'),
+    'recommendation': ('R1', 'R2'),
     'seat': ('Lay member',),
     'item': ('Budget', 'Training plan'), 'review': ('Review A', 'Review B'), 'name': ('Autumn round',),
     'what': ('Update the guidance',)}
 USUALLY_GIVEN = ('agency', 'agencies', 'action', 'due', 'owner', 'pence', 'parties', 'agree-rest', *PARTNERS)
 LEFT_EMPTY = ('standards', 'grades', 'lowest-met', 'clause', 'year', 'years', 'for', 'basis-points', 'case',
-              'commitment', 'grant', 'time', 'date-of-birth', 'expected-birth')
+              'commitment', 'grant', 'time', 'date-of-birth', 'expected-birth', 'for-recommendation')
 RARE = re.compile('risk$|danger|withdrawn|not-met|closed|dropped|paused|^note$|excused|locked|against|secretary')
 NOT_WORK = ('facts', 'note', 'immediate-risk', 'at-risk', 'vote', 'paused', 'withdrawn', 'criteria-not-met',
             'put-on-hold', 'council-involved', 'case-refused', 'planned', 'cancelled')
 RECURRING = ('review-conference-held', 'looked-after-child-visited')
 # The first match takes an item's subject. Spending counts against a grant only if `grant` names it, not `note`.
 SUBJECT_FIELDS = ('case', 'action', 'from', 'agency', 'agencies', 'grant', 'note', 'review', 'decision', 'waiting-for',
-                  'duty', 'post', 'by')
+                  'duty', 'post', 'by', 'recommendation')
 NOTIFIABLE = {'child-seriously-harmed': 'yes', 'abuse-or-neglect-known-or-suspected': 'yes', 'in-area': 'yes'}
 CONCERN_NEWS = ('referral-received', 'referral-received', 'strategy-discussion', 'significant-harm-suspected',
                 'initial-conference-held', 'became-looked-after', 'taken-into-police-protection')
@@ -156,6 +157,8 @@ def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
         return history.add('action-agreed', fill(history.record.describe('action-agreed'), history.today, rng, 0.3))
     if history.kind not in ('concern', 'incident') and len(history.entries) == 5 and history.today.day % 2 == 0:
         return history.add('note', {'text': 'Discussed by telephone.'})
+    if history.kind in ('audit', 'partnership') and len(history.entries) == 6 and history.today.day % 2 == 0:
+        return history.add('recommendation-received', {'recommendation': 'R1', 'what': 'Update the guidance'})
     if history.kind == 'concern' and len(history.entries) in (3, 6) and history.today.day % 3 == 0:
         return history.add('transferred', {'to': rng.choice(('kent', 'stockport', history.setting.council))})
     if history.kind == 'concern' and len(history.entries) == 1 and history.today.day % 2 == 0:

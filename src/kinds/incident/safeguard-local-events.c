@@ -5,6 +5,7 @@
 #include "safeguard-history-index-private.h"
 #include "safeguard-actions-private.h"
 #include "safeguard-acts-private.h"
+#include "safeguard-recommendations-private.h"
 #include "safeguard-review-changes-private.h"
 
 typedef struct
@@ -94,6 +95,7 @@ safeguard_local_events_describe (const SafeguardProcedure *procedure, const char
     add_reviewer_fields (fields);
   else
     safeguard_actions_add_fields (fields);
+  safeguard_recommendations_add_link (&safeguard_kind_incident, fields);
   safeguard_fields_add (fields, "by", "Who did this?", SAFEGUARD_FIELD_TEXT);
   safeguard_fields_add (fields, "reason", "Reason", SAFEGUARD_FIELD_TEXT);
   /* The area's own act can still be recorded with only its own fields. */

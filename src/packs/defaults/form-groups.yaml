@@ -69,7 +69,7 @@ stages:
     Priorities and reports: [priority-*, "*-reported", trainer*]
   any:
     Danger to a child: [immediate-risk*]
-    Actions: [action-agreed, action-*, actions-*]
+    Actions: [action-agreed, action-*, actions-*, recommendation-received, recommendation-answered]
     Pauses and changed dates: [paused, resumed, redated]
     Notes: [note]
     Other events: ["*"]

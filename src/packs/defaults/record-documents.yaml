@@ -4,6 +4,7 @@ action-plan:
   name: Action plan
   needs: actions
   sections:
+    - {heading: Recommendations, table: recommendation-progress}
     - {heading: Actions, table: actions, fields: [action, what, priority, owner, due, status, evidence]}
 
 subgroup-report:

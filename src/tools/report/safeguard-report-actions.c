@@ -2,6 +2,7 @@
 /* What became of the year's actions: by priority, and by where they came from. */
 #include "safeguard-report-making-private.h"
 #include "safeguard-office-typed-private.h"
+#include "safeguard-report-stored-private.h"
 
 #include <string.h>
 
@@ -320,6 +321,7 @@ safeguard_report_add_recommendations (const SafeguardReportMaking *self)
                                                 "Actions by source", columns,
                                                 SAFEGUARD_REPORT_PUBLIC));
   safeguard_report_add_total (self->report);
+  safeguard_report_add_recommendation_progress (self);
   if (g_tree_lookup (flows, "Review") == NULL)
     safeguard_report_miss (self->report, "records of actions that came from a review this year",
                            SAFEGUARD_REPORT_OFFICE);

@@ -10,3 +10,4 @@ void safeguard_report_add_arrears (const SafeguardReportMaking *self);
 void safeguard_report_add_grades (const SafeguardReportMaking *self,
                                   const SafeguardYearAudit *audit);
 void safeguard_report_add_post_holders (const SafeguardReportMaking *self);
+void safeguard_report_add_recommendation_progress (const SafeguardReportMaking *self);

@@ -7,6 +7,8 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-office-stored-private.h"
+#include "safeguard-office-typed-private.h"
+#include "safeguard-recommendations-private.h"
 #include "safeguard-report-labels-private.h"
 #include "safeguard-year-area-records-private.h"
 
@@ -187,5 +189,52 @@ safeguard_report_add_post_holders (const SafeguardReportMaking *self)
 
       for (guint row = 0; row < safeguard_stored_count_rows (posts); row++)
         add_post_holder (self, posts, row);
+    }
+}
+
+/* --- recommendations */
+
+static void
+add_progress (const SafeguardReportMaking *self, SafeguardTable *table, guint row)
+{
+  /* Each typed text needs approval, and a row is left out unless its first is approved. */
+  static const SafeguardListingColumn columns[] = {
+      {"recommendation", "Recommendation"},
+      {"response", "Action or response"},
+      {"state", "Status"},
+      {"evidence", "Evidence"},
+      {NULL},
+  };
+  SafeguardDayNumber finished = safeguard_stored_get_day (table, row, "finished");
+  const char *work = safeguard_stored_get_text (table, row, "work");
+
+  if (finished != 0
+      && MAX (finished, safeguard_stored_get_day (table, row, "received")) < self->first)
+    return;
+
+  SafeguardListing *listing
+      = ensure_table (self, "recommendation_progress", "Progress on recommendations", columns,
+                      SAFEGUARD_REPORT_NO_SUMMARY);
+
+  safeguard_listing_put_text (listing, safeguard_stored_get_text (table, row, "what"));
+  safeguard_listing_put_text (
+      listing, work != NULL ? work : safeguard_stored_get_text (table, row, "response"));
+  safeguard_listing_put_text (listing, safeguard_stored_get_text (table, row, "status"));
+  safeguard_listing_put_text (listing, safeguard_stored_get_text (table, row, "evidence"));
+}
+
+void
+safeguard_report_add_recommendation_progress (const SafeguardReportMaking *self)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->records->counted)
+    {
+      if (stored->result == NULL || safeguard_stored_process_is_about (stored->result, "child"))
+        continue;
+
+      SafeguardTable *table
+          = safeguard_result_find_table (stored->result, SAFEGUARD_TABLE_RECOMMENDATIONS);
+
+      for (guint row = 0; row < safeguard_stored_count_rows (table); row++)
+        add_progress (self, table, row);
     }
 }

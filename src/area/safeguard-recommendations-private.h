@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-plan-private.h"
+
+/* The recommendations of a review, audit, scrutiny or inspection. The kind does not see their
+ * events in an evaluation, because they are kept with those about actions. */
+
+#define SAFEGUARD_TABLE_RECOMMENDATIONS "recommendation-progress"
+
+/* Whether @type is such an event in this kind of record. */
+gboolean safeguard_recommendations_include (const SafeguardKind *kind,
+                                            const SafeguardContext *context,
+                                            const char *type);
+void safeguard_recommendations_add_types (const SafeguardKind *kind, GStrvBuilder *out);
+/* (transfer full) */
+SafeguardFields *safeguard_recommendations_describe (const char *type);
+/* Lets a new action name a recommendation. It does not change other forms. */
+void safeguard_recommendations_add_link (const SafeguardKind *kind, SafeguardFields *fields);
+gboolean safeguard_recommendations_check (const SafeguardContext *context,
+                                          SafeguardEvent *event,
+                                          SafeguardEvent *replaced,
+                                          GError **error);
+/* Call this on a new @result, after its actions are read. */
+void safeguard_recommendations_read (SafeguardResult *result);
+void safeguard_recommendations_propose (SafeguardPlan *plan);
+/* Offers a response, if any recommendation is waiting for one. */
+void safeguard_recommendations_add_steps (SafeguardResult *result, GPtrArray *out);
+void safeguard_recommendations_add_table (SafeguardResult *result, GPtrArray *out);

@@ -1,0 +1,419 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-recommendations-private.h"
+
+#include "safeguard-actions-private.h"
+#include "safeguard-area-record-private.h"
+#include "safeguard-free-text-private.h"
+#include "safeguard-history-steal-private.h"
+#include "safeguard-listing-private.h"
+#include "safeguard-local-review-private.h"
+
+#define RECEIVED "recommendation-received"
+#define ANSWERED "recommendation-answered"
+#define REFERENCE "recommendation"
+#define LINK "for-recommendation"
+#define DATA "safeguard-recommendations"
+
+typedef struct
+{
+  SafeguardEvent *received;
+  SafeguardEvent *answered; /* the latest response, or NULL */
+  GPtrArray *agreed;        /* the events that agree its actions */
+} Recommendation;
+
+static const char *
+get_text (SafeguardEvent *event, const char *field)
+{
+  return event != NULL ? safeguard_event_peek_particular (event, field) : NULL;
+}
+
+static SafeguardDayNumber
+get_day (SafeguardEvent *event)
+{
+  return event != NULL ? safeguard_event_peek_moment (event)->day : 0;
+}
+
+static gboolean
+has_type (SafeguardEvent *event, const char *type)
+{
+  return g_str_equal (safeguard_event_get_event_type (event), type);
+}
+
+/* --- events */
+
+static gboolean
+is_for_kind (const SafeguardKind *kind)
+{
+  static const char *const kinds[] = {"incident", "audit", "process", "partnership", NULL};
+
+  return g_strv_contains (kinds, kind->name);
+}
+
+gboolean
+safeguard_recommendations_include (const SafeguardKind *kind,
+                                   const SafeguardContext *context,
+                                   const char *type)
+{
+  if ((!g_str_equal (type, RECEIVED) && !g_str_equal (type, ANSWERED)) || !is_for_kind (kind))
+    return FALSE;
+
+  /* A pack that has its own event with either id keeps it. */
+  g_autoptr (SafeguardFields) received = kind->describe (context, RECEIVED, NULL);
+  g_autoptr (SafeguardFields) answered = kind->describe (context, ANSWERED, NULL);
+
+  return (received == NULL || !g_str_equal (received->type, RECEIVED))
+         && (answered == NULL || !g_str_equal (answered->type, ANSWERED));
+}
+
+void
+safeguard_recommendations_add_types (const SafeguardKind *kind, GStrvBuilder *out)
+{
+  if (!is_for_kind (kind))
+    return;
+  g_strv_builder_add (out, RECEIVED);
+  g_strv_builder_add (out, ANSWERED);
+}
+
+static SafeguardField *
+add_text (SafeguardFields *fields, const char *name, const char *title)
+{
+  return safeguard_fields_add (fields, name, title, SAFEGUARD_FIELD_TEXT);
+}
+
+/* @type is CHOICE if the caller will add the recommendations to choose from. */
+static SafeguardFields *
+describe_response (SafeguardFieldType type)
+{
+  SafeguardFields *fields = safeguard_fields_new (ANSWERED, "A recommendation gets a response");
+
+  safeguard_fields_add (fields, REFERENCE, "Which recommendation?", type)->is_required = TRUE;
+  add_text (fields, "response", "What is the response?")->is_required = TRUE;
+
+  return fields;
+}
+
+SafeguardFields *
+safeguard_recommendations_describe (const char *type)
+{
+  if (g_str_equal (type, ANSWERED))
+    return describe_response (SAFEGUARD_FIELD_TEXT);
+
+  SafeguardFields *fields = safeguard_fields_new (RECEIVED, "A report makes a recommendation");
+  SafeguardField *reference = add_text (fields, REFERENCE, "Reference");
+
+  reference->description = g_strdup ("A short reference, such as R1. Do not use anyone's name.");
+  reference->is_required = TRUE;
+  add_text (fields, "what", "What is recommended?")->is_required = TRUE;
+  add_text (fields, "source", "Which report is it from?");
+
+  return fields;
+}
+
+void
+safeguard_recommendations_add_link (const SafeguardKind *kind, SafeguardFields *fields)
+{
+  if (is_for_kind (kind) && g_str_equal (fields->type, SAFEGUARD_PLAN_EVENT_AGREED))
+    add_text (fields, LINK, "Recommendation that it is for, such as R1");
+}
+
+gboolean
+safeguard_recommendations_check (const SafeguardContext *context,
+                                 SafeguardEvent *event,
+                                 SafeguardEvent *replaced,
+                                 GError **error)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  const char *reference = get_text (event, REFERENCE);
+  gboolean is_known = FALSE;
+
+  if (reference == NULL)
+    return TRUE;
+  for (guint i = 0; !is_known && i < events->len; i++)
+    {
+      SafeguardEvent *other = events->pdata[i];
+
+      is_known = other != replaced && has_type (other, RECEIVED)
+                 && get_text (other, REFERENCE) != NULL
+                 && safeguard_action_reference_equal (get_text (other, REFERENCE), reference);
+    }
+  if (is_known && has_type (event, RECEIVED))
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_DUPLICATE_ID, REFERENCE,
+        "Use another reference, or correct the earlier event.",
+        "another recommendation has this reference");
+  if (!is_known && has_type (event, ANSWERED))
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_WRONG_VALUE, REFERENCE,
+        "Check the reference, or record the recommendation first.",
+        "the record has no recommendation with this reference");
+
+  return TRUE;
+}
+
+/* --- the result */
+
+static void
+free_recommendation (gpointer data)
+{
+  g_ptr_array_unref (((Recommendation *)data)->agreed);
+  g_free (data);
+}
+
+static gboolean
+is_own_event (SafeguardEvent *event)
+{
+  return has_type (event, RECEIVED) || has_type (event, ANSWERED);
+}
+
+static void
+select_events (const GPtrArray *events, GPtrArray *out)
+{
+  for (guint i = 0; events != NULL && i < events->len; i++)
+    if (is_own_event (events->pdata[i])
+        || (has_type (events->pdata[i], SAFEGUARD_PLAN_EVENT_AGREED)
+            && safeguard_event_names_action (events->pdata[i])
+            && get_text (events->pdata[i], LINK) != NULL))
+      g_ptr_array_add (out, events->pdata[i]);
+}
+
+static void
+warn (SafeguardResult *result, SafeguardEvent *event, const char *problem)
+{
+  g_autofree char *date = safeguard_day_number_to_text (get_day (event));
+
+  safeguard_result_take_warning (
+      result, g_strdup_printf ("An entry on %s %s. Check its reference.", date, problem));
+}
+
+static void
+receive (SafeguardResult *result, SafeguardEvent *event, GHashTable *index, GPtrArray *all)
+{
+  const char *reference = get_text (event, REFERENCE);
+
+  safeguard_result_check_free_text (result, event, "what");
+  if (reference == NULL || g_hash_table_contains (index, reference))
+    {
+      warn (result, event, "does not identify a new recommendation");
+      return;
+    }
+
+  Recommendation *one = g_new (Recommendation, 1);
+
+  *one = (Recommendation){event, NULL, g_ptr_array_new ()};
+  g_ptr_array_add (all, one);
+  g_hash_table_insert (index, (char *)reference, one);
+}
+
+static void
+follow_up (SafeguardResult *result, SafeguardEvent *event, GHashTable *index)
+{
+  gboolean is_response = has_type (event, ANSWERED);
+  const char *reference = get_text (event, is_response ? REFERENCE : LINK);
+  Recommendation *one = reference != NULL ? g_hash_table_lookup (index, reference) : NULL;
+
+  if (is_response)
+    safeguard_result_check_free_text (result, event, "response");
+  if (one == NULL)
+    warn (result, event, "names a recommendation that is not in this record");
+  else if (is_response)
+    one->answered = event;
+  else
+    g_ptr_array_add (one->agreed, event);
+}
+
+void
+safeguard_recommendations_read (SafeguardResult *result)
+{
+  SafeguardContext *context = &result->context;
+
+  if (!is_for_kind (result->kind))
+    return;
+
+  g_autoptr (GPtrArray) events = g_ptr_array_new ();
+
+  select_events (safeguard_history_get_events (context->history), events);
+  select_events (context->action_events, events);
+  if (events->len == 0 || !safeguard_recommendations_include (result->kind, context, RECEIVED))
+    return;
+
+  g_autoptr (GPtrArray) own = safeguard_history_steal (context->history, is_own_event);
+  g_autoptr (GHashTable) index
+      = g_hash_table_new (safeguard_action_reference_hash, safeguard_action_reference_equal);
+  g_autofree guint *order = safeguard_events_order (events);
+  GPtrArray *all = g_ptr_array_new_with_free_func (free_recommendation);
+
+  g_object_set_data_full (G_OBJECT (result), DATA, all, (GDestroyNotify)g_ptr_array_unref);
+  if (context->action_events == NULL)
+    context->action_events = g_ptr_array_new_with_free_func (g_object_unref);
+  for (guint i = 0; i < own->len; i++)
+    g_ptr_array_add (context->action_events, g_object_ref (own->pdata[i]));
+  for (guint i = 0; i < events->len; i++)
+    if (has_type (events->pdata[order[i]], RECEIVED))
+      receive (result, events->pdata[order[i]], index, all);
+  for (guint i = 0; i < events->len; i++)
+    if (!has_type (events->pdata[order[i]], RECEIVED))
+      follow_up (result, events->pdata[order[i]], index);
+}
+
+/* --- views */
+
+/* NULL if the action was dropped, or is not counted. */
+static const SafeguardPlanAction *
+find_action (SafeguardResult *result, SafeguardEvent *agreed)
+{
+  SafeguardReviewRuling *review = safeguard_result_get_review (result);
+  const SafeguardActionPlan *plan
+      = review != NULL && review->local != NULL ? review->local->plan : result->actions;
+  const SafeguardPlanAction *action
+      = plan != NULL ? g_hash_table_lookup (plan->by_reference, get_text (agreed, "action")) : NULL;
+
+  return action != NULL && action->status != SAFEGUARD_PLAN_DROPPED ? action : NULL;
+}
+
+/* The event that agreed its first remaining action, or otherwise its response; or NULL. */
+static SafeguardEvent *
+find_answer (SafeguardResult *result, const Recommendation *one)
+{
+  for (guint i = 0; i < one->agreed->len; i++)
+    if (find_action (result, one->agreed->pdata[i]) != NULL)
+      return one->agreed->pdata[i];
+
+  return one->answered;
+}
+
+void
+safeguard_recommendations_propose (SafeguardPlan *plan)
+{
+  const GPtrArray *all = g_object_get_data (G_OBJECT (plan->result), DATA);
+
+  for (guint i = 0; all != NULL && i < all->len; i++)
+    {
+      const Recommendation *one = all->pdata[i];
+      SafeguardEvent *answer = find_answer (plan->result, one);
+      const char *reference = get_text (one->received, REFERENCE);
+      /* A task goes on agendas, so it leaves out words that may be about a child. */
+      g_autofree char *line = safeguard_actions_make_line (reference);
+      g_autofree char *id = safeguard_item_make_id (ANSWERED, reference, NULL);
+      g_autofree char *name = g_strdup_printf ("Respond to recommendation %s", line);
+      g_autofree char *to_do
+          = g_strdup_printf ("Agree an action for recommendation %s, or record a response.", line);
+      g_autofree char *done = g_strdup_printf ("Recommendation %s answered", line);
+      SafeguardItemParts parts = {
+          .id = id,
+          .name = name,
+          .to_do_label = to_do,
+          .done_label = done,
+          .headline = answer == NULL ? to_do : NULL,
+          .state = answer != NULL ? SAFEGUARD_ITEM_STATE_DONE : SAFEGUARD_ITEM_STATE_DUE,
+          .done = get_day (answer),
+          .section = "Recommendations",
+          .who = "the safeguarding partners",
+          .act = ANSWERED,
+          .subject = reference,
+          .subject_field = REFERENCE,
+          .basis = SAFEGUARD_BASIS_LOCAL,
+          .anywhere = TRUE,
+          .why = "Every recommendation needs an action or a response.",
+          .started_by = safeguard_event_get_id (one->received),
+          .ended_by = answer != NULL ? safeguard_event_get_id (answer) : NULL,
+      };
+
+      safeguard_plan_add (plan, &parts);
+      if (answer == NULL && plan->status == SAFEGUARD_RECORD_STATUS_CLOSED)
+        plan->status = SAFEGUARD_RECORD_STATUS_OPEN;
+    }
+}
+
+void
+safeguard_recommendations_add_steps (SafeguardResult *result, GPtrArray *out)
+{
+  const GPtrArray *all = g_object_get_data (G_OBJECT (result), DATA);
+
+  if (all == NULL)
+    return;
+
+  g_autoptr (SafeguardFields) fields = describe_response (SAFEGUARD_FIELD_CHOICE);
+  SafeguardField *field = safeguard_fields_find (fields, REFERENCE);
+
+  for (guint i = 0; i < all->len; i++)
+    {
+      const Recommendation *one = all->pdata[i];
+      const char *reference = get_text (one->received, REFERENCE);
+      g_autofree char *title = g_strjoin (": ", reference, get_text (one->received, "what"), NULL);
+
+      if (find_answer (result, one) == NULL)
+        safeguard_field_add_choice (field, reference, title);
+    }
+  if (field->choices != NULL && field->choices->len > 0)
+    safeguard_result_add_step (result, out, fields, NULL);
+}
+
+/* @action is NULL if the recommendation has none. */
+static void
+put_row (SafeguardListing *table, const Recommendation *one, const SafeguardPlanAction *action)
+{
+  const char *status = one->answered != NULL ? "Answered" : "No action or response";
+  SafeguardDayNumber finished = get_day (one->answered);
+
+  if (action != NULL)
+    {
+      gboolean is_open = action->status == SAFEGUARD_PLAN_OPEN;
+
+      status = is_open ? "Open" : "Completed";
+      finished = is_open                  ? 0
+                 : action->completed != 0 ? action->completed
+                                          : MAX (action->moderated, action->signed_off);
+    }
+  safeguard_listing_put_text (table, get_text (one->received, REFERENCE));
+  safeguard_listing_put_text (table, get_text (one->received, "what"));
+  safeguard_listing_put_text (table, get_text (one->received, "source"));
+  safeguard_listing_put_text (table, get_text (one->answered, "response"));
+  safeguard_listing_put_text (table, action != NULL ? action->reference : NULL);
+  safeguard_listing_put_text (table, status);
+  safeguard_listing_put_text (table, action != NULL ? action->what : NULL);
+  safeguard_listing_put_text (table, action != NULL ? action->evidence : NULL);
+  safeguard_listing_put_day (table, get_day (one->received));
+  safeguard_listing_put_day (table, finished);
+}
+
+void
+safeguard_recommendations_add_table (SafeguardResult *result, GPtrArray *out)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"recommendation", "Reference"},
+      {"what", "Recommendation"},
+      {"source", "From"},
+      {"response", "Response"},
+      {"action", "Action"},
+      {"status", "Status"},
+      {"work", "What was agreed", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"evidence", "Evidence", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"received", "Received", SAFEGUARD_COLUMN_DAY, TRUE},
+      {"finished", "Finished", SAFEGUARD_COLUMN_DAY, TRUE},
+      {NULL},
+  };
+  const GPtrArray *all = g_object_get_data (G_OBJECT (result), DATA);
+
+  if (all == NULL || all->len == 0)
+    return;
+
+  SafeguardListing *table
+      = safeguard_listing_new (SAFEGUARD_TABLE_RECOMMENDATIONS, "Recommendations", columns);
+
+  for (guint i = 0; i < all->len; i++)
+    {
+      const Recommendation *one = all->pdata[i];
+      guint n_rows = safeguard_listing_get_n_rows (table);
+
+      for (guint j = 0; j < one->agreed->len; j++)
+        {
+          const SafeguardPlanAction *action = find_action (result, one->agreed->pdata[j]);
+
+          if (action != NULL)
+            put_row (table, one, action);
+        }
+      if (safeguard_listing_get_n_rows (table) == n_rows)
+        put_row (table, one, NULL);
+    }
+  g_ptr_array_add (out, table);
+}
