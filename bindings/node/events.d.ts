@@ -119,8 +119,8 @@ interface Events extends
     | 'transferred-in' | 'transferred-out' | 'transition-needed' | 'unexplained-injury' | 'views-sought' |
     'visit-attempted' | 'visit-planned' | 'welfare-considered' | 'went-missing' | 'work-reported' | 'work-signed-off' |
     'young-carer-assessed' | 'young-carer-known', Record<'by' | 'reason', 'text'>>,
-  Record<'action-agreed', Record<'action' | 'by' | 'item' | 'owner' | 'priority' | 'reason' | 'what', 'text'> &
-    Record<'due', 'date'>>,
+  Record<'action-agreed', Record<'action' | 'by' | 'for-recommendation' | 'item' | 'owner' | 'priority' | 'reason' |
+    'what', 'text'> & Record<'due', 'date'>>,
   Record<'action-changed', Record<'action' | 'by' | 'owner' | 'priority' | 'reason', 'text'> & Record<'due', 'date'>>,
   Record<'action-completed', Record<'action' | 'by' | 'evidence' | 'reason', 'text'>>,
   Record<'action-dropped' | 'action-signed-off', Record<'action' | 'by' | 'reason', 'text'>>,
@@ -321,9 +321,11 @@ interface Events extends
     Record<'score', 'any'>>,
   Record<'received', Record<'clause' | 'from' | 'heading' | 'purpose' | 'year', 'text'> & Record<'currency' | 'digest' |
     'generated' | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'> & Record<'spend-by', 'date'>>,
+  Record<'recommendation-answered', Record<'recommendation' | 'response', 'text'>>,
   Record<'recommendation-made', Record<'reason', 'text'> & Record<'recommendation', ['local-review' | 'national-review'
     | 'learning-review' | 'no-review' | 'a-local-child-safeguarding-practice-review' | 'a-national-review' |
     'another-type-of-learning-review' | 'no-further-review']>>,
+  Record<'recommendation-received', Record<'recommendation' | 'source' | 'what', 'text'>>,
   Record<'records-transferred', Record<'by' | 'reason' | 'recipient' | 'records', 'text'> & Record<'open-actions' |
     'open-reviews', 'integer'>>,
   Record<'referral-details', Record<'consent', ['given' | 'refused' | 'not-asked' | 'not-safe' | 'it-is-not-safe-to-ask'

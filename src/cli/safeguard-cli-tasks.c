@@ -139,10 +139,31 @@ safeguard_cli_number_tasks (JsonObject *answer)
   return g_hash_table_size (numbers);
 }
 
+static JsonObject *
+find_first_task (JsonObject *answer, GHashTable *numbers)
+{
+  JsonObject *summary = safeguard_json_object (answer, "summary");
+
+  for (guint i = 0; i < safeguard_json_length (summary, "steps"); i++)
+    {
+      const char *id
+          = safeguard_json_text (safeguard_json_element (summary, "steps", i), "checklist_id");
+
+      if (safeguard_cli_get_task_number (numbers, id) != 0)
+        return find_item (answer, id);
+    }
+
+  return NULL;
+}
+
 JsonObject *
 safeguard_cli_find_task (JsonObject *answer, guint64 number)
 {
   g_autoptr (GHashTable) numbers = safeguard_cli_index_tasks (answer);
+
+  /* Scripts use 1 for the summary's first task. */
+  if (number == 1)
+    return find_first_task (answer, numbers);
 
   for (guint i = 0; i < safeguard_json_length (answer, "checklist"); i++)
     {

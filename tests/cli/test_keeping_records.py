@@ -122,6 +122,34 @@ class Numbers(RecordTest):
             self.assertEqual((self.events()[-1]['type'], self.answer('show', 'r.json')['result']['status']),
                              (outcome, 'open'))
 
+    def test_a_gp_cannot_close_until_a_second_report_is_sent(self):
+        def status():
+            return self.answer('show', 'r.json')['result']['status']
+
+        def record(act):
+            self.add(f'{self.number_of(act)[0]} {act}')
+
+        self.new('concern', 'facts record-keeper=gp age=8 neglect=yes immediate-danger=no')
+        record('referral-sent')
+        self.add('facts sexual-abuse=yes immediate-danger=no')
+        record('referral-decided')
+        self.add('case-closed')
+        self.assertEqual((status(), self.number_of('referral-sent')[1]), ('open', 'refer@e3'))
+        record('referral-sent')
+        record('referral-decided')
+        for item in self.answer('show', 'r.json', '--checklist')['checklist']:
+            if item['state'] == 'due':
+                record(item['act'])
+        self.assertEqual((status(), self.answer('show', 'r.json')['result']['ended_undone']), ('closed', []))
+
+    def test_a_task_that_ended_undone_is_offered_for_reopening(self):
+        self.new('concern', 'facts record-keeper=social-worker', 'referral-received', 'assessment-started',
+                 'child-seen', 'case-closed')
+        self.assertIn('step-reopened', self.text('show', 'r.json'))
+        self.assertIn('assessment', self.text('add', 'r.json', 'step-reopened', '--list'))
+        self.add('step-reopened step=assessment')
+        self.assertEqual(self.number_of('assessment-completed')[1], 'assessment')
+
     def returns(self):
         shown = ' '.join(self.text('show', 'r.json', '--checklist').split())
         return {school: number for number, school in re.findall(r'\[(\d+)\] Chase [a-z ]+ (School \d+)', shown)}
@@ -169,7 +197,7 @@ class Numbers(RecordTest):
         self.new('concern', 'facts record-keeper=teacher', 'note text="He is neglected at home"',
                  'note-reviewed note=e2 neglect=confirmed')
         self.assertEqual(referrals(), [('refer@e2', 'due')])
-        self.add(self.number_of('referral-sent')[0])
+        self.add('1')
         self.assertEqual(referrals(), [('refer@e2', 'done')])
 
     def test_the_checklist_numbers_every_open_task(self):
