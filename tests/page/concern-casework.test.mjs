@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, press, start, type} from './browser.mjs';
-import {addReport, entries, evaluate, openFile, savedRecord} from './concern.mjs';
+import {addReport, chooseEvent, entries, evaluate, openFile, savedRecord} from './concern.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -132,4 +132,37 @@ test('a social worker’s first form records when the referral arrived', async (
   const record = await savedRecord(page);
   assert.deepEqual(record.events.filter(event => event.type === 'referral-received').map(event => event.at), ['2026-12-21']);
   assert.equal((await evaluate(pages, record)).checklist.find(({id}) => id === 'referral-decision').due, '2026-12-22');
+});
+
+test('a GP cannot close the record until a second report is sent', async () => {
+  const page = await openFile(await pages.open(), stored([{type: 'facts', 'record-keeper': 'gp', age: 8, neglect: 'yes'}]));
+  const result = async () => evaluate(pages, await savedRecord(page));
+  const record = async button => {
+    await press(page, button);
+    await press(page, ADD);
+  };
+  await record(FIRST_STEP);
+  await addReport(page);
+  await page.getByText('Choose from a list of signs').click();
+  await click(page, '[name=q-signs][value=sexual-abuse]');
+  await press(page, 'Continue to the record');
+  await record('Record: Referral accepted');
+  await chooseEvent(page, 'Case closed');
+  await press(page, ADD);
+  assert.ok(openTasks(await result()).includes('refer'));
+  await record(FIRST_STEP);
+  await record('Record: Referral accepted');
+  for (let left = openTasks(await result()).length; left > 0; left--)
+    await record(FIRST_STEP);
+  const closed = (await result()).result;
+  assert.deepEqual([closed.status, closed.ended_undone], ['closed', []]);
+});
+
+test('a task that ended undone can be reopened', async () => {
+  const page = await openFile(await pages.open(), stored([{type: 'facts', 'record-keeper': 'social-worker'},
+    ...['referral-received', 'assessment-started', 'child-seen', 'case-closed'].map(name => ({type: name}))]));
+  await click(page, '[aria-labelledby=ended-undone] button');
+  await press(page, ADD);
+  assert.deepEqual(openTasks(await evaluate(pages, await savedRecord(page))), ['assessment']);
+  assert.equal(await page.locator('#ended-undone').count(), 0);
 });
