@@ -46,6 +46,7 @@ safeguard_sources += files(
   'safeguard-result.c',
   'safeguard-retries.c',
   'safeguard-step-done.c',
+  'safeguard-text-reading.c',
   'safeguard-typed-entries.c',
   'safeguard-unused-events.c',
   'safeguard-variant-fields.c',

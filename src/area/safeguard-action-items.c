@@ -5,7 +5,7 @@
 #include "safeguard-listing-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-safety-notice-private.h"
-#include "safeguard-words-dispute-private.h"
+#include "safeguard-text-reading-private.h"
 
 #define ACTIONS "Actions"
 #define MAX_CHARACTERS_SHOWN 100
@@ -185,16 +185,27 @@ add_step (const Actions *self,
   safeguard_plan_add (self->plan, &parts);
 }
 
-/* A record about a child makes a fuller check of all its text. */
+/* A record about a child makes a fuller check of all its text, and so does any stored reading. */
 static void
-warn_of_danger (SafeguardPlan *plan, const SafeguardActionPlan *actions)
+warn_of_danger (SafeguardPlan *plan, const SafeguardActionPlan *actions, const GPtrArray *events)
 {
-  for (guint i = 0; !plan->result->kind->is_about_child && i < actions->actions->len; i++)
+  if (plan->result->kind->is_about_child || events == NULL)
+    return;
+
+  g_autoptr (GHashTable) dangers = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < events->len; i++)
+    if (!safeguard_text_reading_is_stored (events->pdata[i], "what")
+        && safeguard_text_reading_get (&plan->result->context, events->pdata[i], "what", FALSE)
+               >= SAFEGUARD_PROSE_DANGER)
+      g_hash_table_add (dangers,
+                        (gpointer)safeguard_event_peek_particular (events->pdata[i], "what"));
+  for (guint i = 0; i < actions->actions->len; i++)
     {
       const SafeguardPlanAction *action = actions->actions->pdata[i];
 
       if (action->status != SAFEGUARD_PLAN_OPEN || action->what == NULL
-          || !safeguard_words_suggest_danger (action->what))
+          || !g_hash_table_contains (dangers, action->what))
         continue;
       safeguard_summary_put_safety_notice_first (
           &plan->answer,
@@ -223,7 +234,7 @@ safeguard_actions_propose (SafeguardPlan *plan,
       is_review ? safeguard_procedure_peek_layers (actions->procedure) : NULL);
   Actions self = {plan, is_review, changes, index};
 
-  warn_of_danger (plan, actions);
+  warn_of_danger (plan, actions, events);
   for (guint i = 0, n_dated = 0; i < actions->actions->len; i++)
     {
       const SafeguardPlanAction *action = actions->actions->pdata[i];

@@ -15,6 +15,7 @@
 #include "safeguard-typed-entries-private.h"
 #include "safeguard-unused-events-private.h"
 #include "safeguard-area-transfer-private.h"
+#include "safeguard-free-text-private.h"
 
 /* All the events, as they were known. @known gets the stored events that were used. */
 static SafeguardHistory *
@@ -89,6 +90,7 @@ evaluate_snapshot (const SafeguardEvaluation *evaluation,
   for (guint i = 0; i < warnings->len; i++)
     safeguard_result_take_warning (result, g_steal_pointer (&warnings->pdata[i]));
   safeguard_unused_events_check_text (result);
+  safeguard_free_text_read (result);
   safeguard_added_fields_read (result);
   if (!self->kind->has_own_actions)
     safeguard_actions_read (result);
@@ -98,6 +100,7 @@ evaluate_snapshot (const SafeguardEvaluation *evaluation,
     return NULL;
   safeguard_typed_entries_read_acts (result);
   safeguard_record_overlays_warn (evaluation->record, result);
+  safeguard_free_text_finish (result);
 
   return g_steal_pointer (&result);
 }

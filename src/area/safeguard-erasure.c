@@ -13,6 +13,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-replaced-version-private.h"
 #include "safeguard-understood-forget-private.h"
+#include "safeguard-pack-fields-private.h"
 
 #define ERASES "erases"   /* in an erasure, the id of the event */
 #define ERASURE "erasure" /* in a marker, the id of the erasure */
@@ -354,6 +355,7 @@ check_only (const Erasing *self, GError **error)
       const SafeguardField *field = safeguard_fields_find (fields, name->text);
 
       if (!has_field (self, name->text) || is_same_field (name->text, SAFEGUARD_FIELD_CORRECTS)
+          || is_same_field (name->text, SAFEGUARD_FIELD_TEXT_READ)
           || (field != NULL && field->type != SAFEGUARD_FIELD_TEXT
               && field->type != SAFEGUARD_FIELD_TEXTS))
         return reject_only (error, "the event has no text field with that name");

@@ -11,6 +11,7 @@
 #include "safeguard-event-time-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-placeholder-dates-private.h"
+#include "safeguard-text-reading-private.h"
 
 /* These keep an event, once escaped, within what the reader takes. */
 #define MAX_EVENT_BYTES (1024 * 1024)
@@ -31,6 +32,7 @@ typedef struct
   SafeguardEvent *replaced;
   const SafeguardNode *checked; /* what write_checked() wrote */
   GError *error;
+  SafeguardDayNumber day;
 } Draft;
 
 static gboolean
@@ -77,6 +79,7 @@ write_given (Draft *self, const SafeguardNode *value, GHashTable *seen, Safeguar
   const char *name = field != NULL ? field->name : value->key;
 
   if (strcmp (value->key, "id") == 0 || strcmp (value->key, "at") == 0
+      || strcmp (value->key, SAFEGUARD_FIELD_TEXT_READ) == 0
       || (field == NULL && strcmp (value->key, SAFEGUARD_FIELD_TIME) == 0))
     return TRUE;
   if (field == NULL && !is_own (name))
@@ -87,7 +90,7 @@ write_given (Draft *self, const SafeguardNode *value, GHashTable *seen, Safeguar
   if (!g_hash_table_add (seen, (gpointer)name))
     return safeguard_field_error (&self->error, SAFEGUARD_ERROR_DUPLICATE_KEY, name, NULL,
                                   "the field is given twice, under two names");
-  if (field != NULL ? safeguard_value_is_empty (value) || field->is_derived
+  if (field != NULL ? safeguard_value_is_empty (value) || (field->is_derived && !field->is_merged)
                     : safeguard_node_is_nothing (value)
                           || (self->replaced != NULL && value->kind == SAFEGUARD_NODE_SCALAR
                               && *value->text == '\0'))
@@ -112,12 +115,15 @@ write_unchanged (Draft *self, GHashTable *seen, SafeguardJson *json)
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (self->replaced, NULL))
     {
       if (g_hash_table_contains (seen, value->key)
+          || strcmp (value->key, SAFEGUARD_FIELD_TEXT_READ) == 0
           || strcmp (value->key, SAFEGUARD_FIELD_RECORDED_BY) == 0)
         continue;
 
       const SafeguardField *field = safeguard_fields_find (self->fields, value->key);
 
-      if (field != NULL && (field->is_derived || g_hash_table_contains (seen, field->name)))
+      if (field != NULL
+          && ((field->is_derived && !field->is_merged)
+              || g_hash_table_contains (seen, field->name)))
         continue;
       safeguard_json_set_name (json, value->key);
       safeguard_field_write_value (value, json);
@@ -166,6 +172,40 @@ keep_judged_level (const Draft *self, SafeguardJson *json)
   return TRUE;
 }
 
+/* A note is not read again if its text and its suggestions are unchanged. Returns whether it has
+ * written the derived fields as they were. */
+static gboolean
+keep_note_reading (const Draft *self, SafeguardJson *json)
+{
+  static const char *const inputs[] = {"text", "suggested", "suggested-by"};
+  static const char *const outputs[] = {"suggested", "reading"};
+
+  if (self->replaced == NULL || !g_str_equal (self->fields->type, SAFEGUARD_EVENT_NOTE))
+    return FALSE;
+
+  const SafeguardNode *old = safeguard_event_peek_payload (self->replaced, NULL);
+
+  for (guint i = 0; i < G_N_ELEMENTS (inputs); i++)
+    {
+      const SafeguardNode *was = safeguard_node_get (old, inputs[i]);
+      const SafeguardNode *is = safeguard_node_get (self->checked, inputs[i]);
+
+      if (!safeguard_node_equal (was, is))
+        return FALSE;
+    }
+  if (safeguard_node_get (old, outputs[0]) == NULL || safeguard_node_get (old, outputs[1]) == NULL
+      || safeguard_node_get (self->checked, outputs[1]) != NULL
+      || safeguard_node_get (safeguard_node_get (old, outputs[1]), "not-read") != NULL)
+    return FALSE;
+  for (guint i = 0; i < G_N_ELEMENTS (outputs); i++)
+    {
+      safeguard_json_set_name (json, outputs[i]);
+      safeguard_field_write_value (safeguard_node_get (old, outputs[i]), json);
+    }
+
+  return TRUE;
+}
+
 static void
 write_completed (gpointer draft, SafeguardJson *json)
 {
@@ -174,12 +214,20 @@ write_completed (gpointer draft, SafeguardJson *json)
   safeguard_json_begin_object (json);
   SAFEGUARD_NODE_FOREACH (value, self->checked)
     {
+      const SafeguardField *field = g_hash_table_lookup (self->fields->names, value->key);
+
+      if (field != NULL && field->is_merged)
+        continue;
       safeguard_json_set_name (json, value->key);
       safeguard_field_write_value (value, json);
     }
   if (self->kind != NULL && self->kind->complete != NULL && !keep_judged_level (self, json)
+      && !keep_note_reading (self, json)
       && !self->kind->complete (self->context, self->fields, self->checked, json, &self->error))
     return;
+  if (self->kind != NULL)
+    safeguard_text_reading_write (self->kind, self->context, self->fields, self->checked, self->day,
+                                  self->replaced, json);
   safeguard_added_fields_write_names (self->fields, self->checked, self->replaced, json);
   if (self->change->corrects != NULL)
     {
@@ -339,6 +387,8 @@ safeguard_event_draft (const SafeguardKind *kind,
       || (checked = write_draft (&self, write_checked, error)) == NULL)
     return NULL;
   self.checked = safeguard_document_get_root (checked);
+  self.day = parts.when.day;
+  needs_more |= kind != NULL && safeguard_text_reading_applies (kind, fields, self.checked);
   if (!check_required (fields, self.checked, &needs_more, error)
       || (needs_more && (completed = write_draft (&self, write_completed, error)) == NULL))
     return NULL;

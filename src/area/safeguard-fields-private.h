@@ -34,6 +34,8 @@ typedef struct
   gboolean is_asked;   /* a form requires it, but the kind can sometimes do without it */
   gboolean is_hidden;  /* accepted, but left out of the form */
   gboolean is_derived; /* written by the library. A value from the caller is ignored */
+  gboolean is_merged;  /* derived, but the kind's complete() is given the caller's value */
+  gboolean is_topic;   /* its text only names a subject, so it is not read */
   gboolean is_open;    /* a value that is not one of the choices is kept, for the kind to check */
   gboolean is_date;    /* a form asks for a date, but the kind accepts other text too */
   SafeguardError unknown_choice;      /* the code of the error for such a value otherwise */

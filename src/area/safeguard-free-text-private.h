@@ -3,14 +3,22 @@
 
 #include "safeguard-result-private.h"
 
-/* Looks for danger and harm in a plain note, or in a text field that a pack declares. The result
- * gets a warning and a step. A record about a child treats danger as it does in its own fields. */
+/* The check that a record needs if its text may describe harm or danger. `step-done` ends it. A
+ * record with an event that rules out danger uses safeguard-text-danger-private.h for danger. */
+
+/* Finds the stored readings that need a check. Call it while the history has all its events. */
+void safeguard_free_text_read (SafeguardResult *result);
+/* Does the same for a plain note, or a field that a pack declares, if it has no stored reading. */
 void safeguard_result_check_free_text (SafeguardResult *result,
                                        SafeguardEvent *event,
                                        const char *field);
+/* The field of @event in which that function found danger, or NULL. */
+const char *safeguard_event_peek_danger_field (SafeguardEvent *event);
+/* Warns about unchecked danger. Call it when all the text has been found. */
+void safeguard_free_text_finish (SafeguardResult *result);
 /* The notice for harm that nobody has checked, or NULL. (transfer full) */
 char *safeguard_free_text_dup_harm_notice (SafeguardResult *result);
-/* Adds those steps. */
+/* Whether @id names one of the checks. */
+gboolean safeguard_free_text_has_check (SafeguardResult *result, const char *id);
+/* Adds the checks that are done, and one item for the rest. */
 void safeguard_free_text_propose (SafeguardPlan *plan);
-/* The field of @event in which that check found danger, or NULL. */
-const char *safeguard_event_peek_danger_field (SafeguardEvent *event);

@@ -4,9 +4,9 @@
 #include "safeguard-ids-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-plan-private.h"
-#include "safeguard-words-dispute-private.h"
-#include "safeguard-words-harm-private.h"
-#include "safeguard-words-private.h"
+#include "safeguard-text-reading-private.h"
+
+#define MAX_ENTRIES_NAMED 10
 
 SAFEGUARD_DEFINE_QUARK (danger_quark, "safeguard-free-text-danger")
 
@@ -16,19 +16,12 @@ safeguard_event_peek_danger_field (SafeguardEvent *event)
   return g_object_get_qdata (G_OBJECT (event), danger_quark ());
 }
 
-typedef enum
-{
-  READING_NOTHING = 1,
-  READING_HARM,
-  READING_DANGER,
-  READING_TOO_LONG,
-} Reading;
-
 static const char *const warnings[] = {
-    [READING_HARM]
+    [SAFEGUARD_PROSE_HARM]
     = "may describe harm to a child. If children's social care does not know, tell them today.",
-    [READING_DANGER] = "may describe immediate danger. If a child is in danger now, call 999.",
-    [READING_TOO_LONG]
+    [SAFEGUARD_PROSE_DANGER]
+    = "may describe immediate danger. If a child is in danger now, call 999.",
+    [SAFEGUARD_PROSE_TOO_LONG]
     = "is too long to be checked, so read it yourself. If a child is in danger now, call 999.",
 };
 
@@ -48,101 +41,104 @@ static const SafeguardItemParts harm_step = {
     .urgency = SAFEGUARD_URGENCY_TODAY,
 };
 
-/* Reading text is slow and an event never changes, so the event keeps the answer. */
-static Reading
-read_value (SafeguardEvent *event, const SafeguardNode *value)
-{
-  g_autofree char *key = g_strconcat ("safeguard-reading-", value->key, NULL);
-  Reading reading = GPOINTER_TO_UINT (g_object_get_data (G_OBJECT (event), key));
-
-  if (reading != 0)
-    return reading;
-  reading = strlen (value->text) > SAFEGUARD_WORDS_MAX_LENGTH ? READING_TOO_LONG
-            : safeguard_words_suggest_danger (value->text)    ? READING_DANGER
-            : safeguard_words_suggest_harm (value->text)      ? READING_HARM
-                                                              : READING_NOTHING;
-  g_object_set_data (G_OBJECT (event), key, GUINT_TO_POINTER (reading));
-
-  return reading;
-}
-
 typedef struct
 {
   char *id;
   const SafeguardItemParts *step;
   SafeguardEvent *event;
+  const SafeguardNode *value;
+  SafeguardProse reading;
+  guint entered;          /* the stored position at which the field got this text */
+  SafeguardEvent *answer; /* or NULL */
+  gboolean is_covered;    /* its answer names an earlier check */
 } Check;
 
 static void
-clear_check (gpointer check)
+free_check (gpointer data)
 {
-  g_free (((Check *)check)->id);
+  Check *check = data;
+
+  g_object_unref (check->event);
+  g_free (check->id);
+  g_free (check);
 }
 
-static gboolean
-is_done (const SafeguardResult *result, const char *id)
+/* Returns NULL if there are none. */
+static GPtrArray *
+peek_checks (SafeguardResult *result)
 {
-  for (guint i = 0; result->steps_done != NULL && i < result->steps_done->len; i++)
-    if (g_strcmp0 (
-            safeguard_event_peek_particular (result->steps_done->pdata[i], SAFEGUARD_FIELD_STEP),
-            id)
-        == 0)
-      return TRUE;
-
-  return FALSE;
+  return g_object_get_qdata (G_OBJECT (result), danger_quark ());
 }
 
 /* (transfer full) */
 static char *
-make_warning (SafeguardEvent *event, Reading reading)
+make_warning (SafeguardEvent *event, SafeguardProse reading)
 {
   g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (event)->day);
 
   return g_strdup_printf ("An entry dated %s %s", date, warnings[reading]);
 }
 
+/* --- finding the text */
+
 /* The id depends on the text, so that a check does not cover words that a correction adds. */
 static void
 ask_for_check (SafeguardResult *result,
                SafeguardEvent *event,
-               const SafeguardNode *value,
-               Reading reading)
+               const char *field,
+               SafeguardProse reading)
 {
-  const SafeguardItemParts *step = reading == READING_HARM ? &harm_step : &danger_step;
-  GArray *checks = g_object_get_qdata (G_OBJECT (result), danger_quark ());
-  g_autofree char *version = g_strdup_printf ("%s-%x", value->key, g_str_hash (value->text));
-  Check check
-      = {safeguard_item_make_id (step->id, version, safeguard_event_get_id (event)), step, event};
+  const SafeguardNode *value
+      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), field);
+  const SafeguardItemParts *step = reading == SAFEGUARD_PROSE_HARM ? &harm_step : &danger_step;
+  g_autofree char *version = g_strdup_printf ("%s-%x", field, g_str_hash (value->text));
+  Check check = {safeguard_item_make_id (step->id, version, safeguard_event_get_id (event)), step,
+                 g_object_ref (event), value,
+                 reading > SAFEGUARD_PROSE_TOO_LONG ? SAFEGUARD_PROSE_DANGER : reading};
 
-  if (checks == NULL)
+  if (peek_checks (result) == NULL)
+    g_object_set_qdata_full (G_OBJECT (result), danger_quark (),
+                             g_ptr_array_new_with_free_func (free_check),
+                             (GDestroyNotify)g_ptr_array_unref);
+  g_ptr_array_add (peek_checks (result), g_memdup2 (&check, sizeof check));
+}
+
+void
+safeguard_free_text_read (SafeguardResult *result)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  gboolean is_risk = g_str_equal (result->kind->name, "risk");
+
+  for (guint i = 0; i < events->len; i++)
     {
-      checks = g_array_new (FALSE, FALSE, sizeof (Check));
-      g_array_set_clear_func (checks, clear_check);
-      g_object_set_qdata_full (G_OBJECT (result), danger_quark (), checks,
-                               (GDestroyNotify)g_array_unref);
+      SafeguardEvent *event = events->pdata[i];
+      const SafeguardNode *stored = safeguard_node_get (safeguard_event_peek_payload (event, NULL),
+                                                        SAFEGUARD_FIELD_TEXT_READ);
+
+      /* A fund's history has its later events too. */
+      if (stored == NULL || stored->kind != SAFEGUARD_NODE_MAP
+          || (result->kind->planned_type != NULL
+              && safeguard_moment_compare (safeguard_event_peek_moment (event), &result->context.at)
+                     > 0))
+        continue;
+
+      gboolean rules_out_danger
+          = result->kind->is_about_child || (is_risk && !safeguard_event_is_note (event));
+
+      SAFEGUARD_NODE_FOREACH (field, stored)
+        {
+          SafeguardProse reading
+              = safeguard_text_reading_get (&result->context, event, field->key, FALSE);
+
+          if (reading >= SAFEGUARD_PROSE_HARM
+              && (reading <= SAFEGUARD_PROSE_TOO_LONG || !rules_out_danger))
+            ask_for_check (result, event, field->key, reading);
+        }
     }
-  g_array_append_val (checks, check);
-  /* The summary has room for only a few warnings, and harm must not displace danger. */
-  if (reading != READING_HARM && !is_done (result, check.id))
-    safeguard_result_take_safety_warning (result, make_warning (event, reading));
 }
 
-static gboolean
-is_note_of_harm (SafeguardEvent *event)
-{
-  if (event == NULL || !safeguard_event_is_note (event))
-    return FALSE;
-
-  const SafeguardNode *text
-      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "text");
-
-  return text != NULL && text->kind == SAFEGUARD_NODE_SCALAR
-         && read_value (event, text) != READING_NOTHING
-         && read_value (event, text) != READING_TOO_LONG;
-}
-
-/* A concern's steps come from its notes and facts, so this warning lasts until a later note
- * describes harm. */
+/* Before version 1.6, harm in a concern's field gave only this warning, until a later note
+ * described harm. */
 static void
 ask_for_note (SafeguardResult *result, SafeguardEvent *event)
 {
@@ -151,11 +147,17 @@ ask_for_note (SafeguardResult *result, SafeguardEvent *event)
   for (guint i = versions->len; i-- > 0
                                 && !g_str_equal (safeguard_event_get_id (versions->pdata[i]),
                                                  safeguard_event_get_id (event));)
-    if (is_note_of_harm (safeguard_history_find (result->context.history,
-                                                 safeguard_event_get_id (versions->pdata[i]))))
-      return;
+    {
+      SafeguardEvent *later = safeguard_history_find (result->context.history,
+                                                      safeguard_event_get_id (versions->pdata[i]));
 
-  g_autofree char *warning = make_warning (event, READING_HARM);
+      if (later != NULL && safeguard_event_is_note (later)
+          && safeguard_text_reading_get (&result->context, later, "text", TRUE)
+                 >= SAFEGUARD_PROSE_HARM)
+        return;
+    }
+
+  g_autofree char *warning = make_warning (event, SAFEGUARD_PROSE_HARM);
 
   safeguard_result_take_safety_warning (
       result, g_strconcat (warning, " Add it as a note to get advice.", NULL));
@@ -164,71 +166,304 @@ ask_for_note (SafeguardResult *result, SafeguardEvent *event)
 void
 safeguard_result_check_free_text (SafeguardResult *result, SafeguardEvent *event, const char *field)
 {
-  const SafeguardNode *value
-      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), field);
-
-  if (value == NULL || value->kind != SAFEGUARD_NODE_SCALAR)
+  if (safeguard_text_reading_is_stored (event, field))
     return;
 
-  Reading reading = read_value (event, value);
+  SafeguardProse reading = safeguard_text_reading_get (&result->context, event, field, TRUE);
+  gboolean is_danger = reading > SAFEGUARD_PROSE_TOO_LONG;
 
   /* The first field is kept. The event owns its name. */
-  if (reading == READING_DANGER)
-    g_object_replace_qdata (G_OBJECT (event), danger_quark (), NULL, (gpointer)value->key, NULL,
-                            NULL);
-  if (reading == READING_HARM && result->kind->has_own_ticks)
+  if (is_danger)
+    g_object_replace_qdata (
+        G_OBJECT (event), danger_quark (), NULL,
+        (gpointer)safeguard_node_get (safeguard_event_peek_payload (event, NULL), field)->key, NULL,
+        NULL);
+  if (reading < SAFEGUARD_PROSE_HARM || (is_danger && result->kind->is_about_child))
+    return;
+  if (!result->kind->has_own_ticks)
+    ask_for_check (result, event, field, reading);
+  else if (reading == SAFEGUARD_PROSE_HARM)
     ask_for_note (result, event);
-  else if (reading == READING_TOO_LONG && result->kind->has_own_ticks)
-    safeguard_result_take_safety_warning (result, make_warning (event, reading));
-  else if (reading != READING_NOTHING
-           && !(reading == READING_DANGER && result->kind->is_about_child))
-    ask_for_check (result, event, value, reading);
 }
 
-char *
-safeguard_free_text_dup_harm_notice (SafeguardResult *result)
+/* --- finding the answers */
+
+/* From the id of each event to the positions of its versions. (transfer full) */
+static GHashTable *
+index_versions (const GPtrArray *versions)
 {
-  const GArray *checks = g_object_get_qdata (G_OBJECT (result), danger_quark ());
+  GHashTable *index
+      = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify)g_array_unref);
+
+  for (guint i = 0; i < versions->len; i++)
+    {
+      const char *id = safeguard_event_get_id (versions->pdata[i]);
+
+      if (!g_hash_table_contains (index, id))
+        g_hash_table_insert (index, (gpointer)id, g_array_new (FALSE, FALSE, sizeof (guint)));
+      g_array_append_val ((GArray *)g_hash_table_lookup (index, id), i);
+    }
+
+  return index;
+}
+
+/* The stored position at which @field of @event got its text. */
+static guint
+find_entered (const GPtrArray *versions,
+              GHashTable *index,
+              SafeguardEvent *event,
+              const char *field)
+{
+  const GArray *places = g_hash_table_lookup (index, safeguard_event_get_id (event));
+  guint i = places->len - 1;
+
+  while (i > 0
+         && g_strcmp0 (safeguard_event_peek_particular (
+                           versions->pdata[g_array_index (places, guint, i - 1)], field),
+                       safeguard_event_peek_particular (event, field))
+                == 0)
+    i--;
+
+  return g_array_index (places, guint, i);
+}
+
+/* From the id of a step to its first tick, so that a repeat covers nothing more. In a concern, a
+ * note answers a field with the same text, because the note has its own task. (transfer container)
+ */
+static GHashTable *
+index_answers (SafeguardResult *result)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  GHashTable *answers = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; result->kind->has_own_ticks && i < events->len; i++)
+    {
+      const char *text = safeguard_event_peek_particular (events->pdata[i], "text");
+
+      if (text != NULL && safeguard_event_is_note (events->pdata[i]))
+        g_hash_table_insert (answers, (gpointer)text, events->pdata[i]);
+    }
+  for (guint i = result->steps_done->len; i-- > 0;)
+    {
+      SafeguardEvent *tick = result->steps_done->pdata[i];
+      const char *id = safeguard_event_peek_particular (tick, SAFEGUARD_FIELD_STEP);
+
+      if (id != NULL
+          && safeguard_moment_compare (safeguard_event_peek_moment (tick), &result->context.at)
+                 <= 0)
+        g_hash_table_insert (answers, (gpointer)id, tick);
+    }
+
+  return answers;
+}
+
+/* Danger comes first, and then the oldest text. */
+static int
+compare_checks (gconstpointer a, gconstpointer b)
+{
+  const Check *one = *(Check *const *)a, *other = *(Check *const *)b;
+
+  return one->step != other->step         ? (int)other->step->urgency - (int)one->step->urgency
+         : one->entered != other->entered ? (int)one->entered - (int)other->entered
+                                          : strcmp (one->id, other->id);
+}
+
+/* A tick covers all the text that its item stood for. Before version 1.6, each field had its own
+ * item, so text from then needs its own tick. */
+static void
+find_answers (SafeguardResult *result, GPtrArray *checks)
+{
+  const GPtrArray *versions = safeguard_history_get_versions (result->context.history);
+  g_autoptr (GHashTable) index = index_versions (versions);
+  g_autoptr (GHashTable) answers = index_answers (result);
+  const Check *ticked = NULL;
+
+  for (guint i = 0; i < checks->len; i++)
+    {
+      Check *check = checks->pdata[i];
+
+      check->entered = find_entered (versions, index, check->event, check->value->key);
+    }
+  g_ptr_array_sort (checks, compare_checks);
+  for (guint i = 0; i < checks->len; i++)
+    {
+      Check *check = checks->pdata[i];
+      SafeguardEvent *note = g_hash_table_lookup (answers, check->value->text);
+
+      check->answer = g_hash_table_lookup (answers, check->id);
+      if (check->answer != NULL)
+        {
+          /* Several tables can list the same field. */
+          check->is_covered = ticked != NULL && ticked->answer == check->answer;
+          ticked = check;
+        }
+      else if (ticked != NULL && ticked->step == check->step
+               && safeguard_text_reading_is_stored (check->event, check->value->key)
+               && safeguard_event_peek_moment (check->event)->day
+                      <= safeguard_event_peek_moment (ticked->answer)->day
+               && check->entered
+                      < find_entered (versions, index, ticked->answer, SAFEGUARD_FIELD_STEP))
+        {
+          check->answer = ticked->answer;
+          check->is_covered = TRUE;
+        }
+      else if (note != NULL && find_entered (versions, index, note, "text") > check->entered)
+        check->answer = note;
+    }
+}
+
+/* The first check of this @step that has no answer, or NULL. */
+static const Check *
+find_open (SafeguardResult *result, const SafeguardItemParts *step)
+{
+  const GPtrArray *checks = peek_checks (result);
 
   for (guint i = 0; checks != NULL && i < checks->len; i++)
     {
-      const Check *check = &g_array_index (checks, Check, i);
+      const Check *check = checks->pdata[i];
 
-      if (check->step == &harm_step && !is_done (result, check->id))
-        return make_warning (check->event, READING_HARM);
+      if (check->step == step && check->answer == NULL)
+        return check;
     }
 
   return NULL;
 }
 
 void
-safeguard_free_text_propose (SafeguardPlan *plan)
+safeguard_free_text_finish (SafeguardResult *result)
 {
-  const GArray *checks = g_object_get_qdata (G_OBJECT (plan->result), danger_quark ());
+  if (peek_checks (result) != NULL)
+    find_answers (result, peek_checks (result));
 
-  if (checks == NULL)
-    return;
+  const Check *danger = find_open (result, &danger_step);
 
-  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  if (danger != NULL)
+    safeguard_result_take_safety_warning (result, make_warning (danger->event, danger->reading));
+}
+
+char *
+safeguard_free_text_dup_harm_notice (SafeguardResult *result)
+{
+  const Check *harm = find_open (result, &harm_step);
+
+  if (harm == NULL)
+    return NULL;
+
+  g_autofree char *warning = make_warning (harm->event, harm->reading);
+
+  return g_strconcat (
+      warning, result->kind->has_own_ticks ? " Add it as a note to get advice." : NULL, NULL);
+}
+
+gboolean
+safeguard_free_text_has_check (SafeguardResult *result, const char *id)
+{
+  const GPtrArray *checks = peek_checks (result);
+
+  for (guint i = 0; checks != NULL && i < checks->len; i++)
+    if (g_str_equal (((const Check *)checks->pdata[i])->id, id))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* --- the checklist */
+
+/* Names the entries that the item for @first stands for. (transfer full) */
+static char *
+say_why (const GPtrArray *checks, const Check *first)
+{
+  g_autoptr (GString) ids = g_string_new (NULL);
+  SafeguardEvent *last = NULL;
+  guint n = 0;
 
   for (guint i = 0; i < checks->len; i++)
     {
-      const Check *check = &g_array_index (checks, Check, i);
-      SafeguardItemParts parts = *check->step;
+      const Check *check = checks->pdata[i];
 
-      /* Several tables can list the same field. */
-      if (!g_hash_table_add (seen, check->id))
+      if (check->answer != NULL || check->step != first->step || check->event == last)
         continue;
-      parts.id = check->id;
-      parts.started_by = safeguard_event_get_id (check->event);
-      parts.who = "anyone who reads this record";
-      parts.state = SAFEGUARD_ITEM_STATE_DUE;
-      parts.anywhere = TRUE;
-      safeguard_plan_add (plan, &parts);
+      last = check->event;
+      if (++n <= MAX_ENTRIES_NAMED)
+        g_string_append_printf (ids, "%s%s", n > 1 ? ", " : "", safeguard_event_get_id (last));
     }
 
-  g_autofree char *notice = safeguard_free_text_dup_harm_notice (plan->result);
+  return g_strdup_printf ("%s Read %s %s%s.", first->step->why, n > 1 ? "entries" : "entry",
+                          ids->str, n > MAX_ENTRIES_NAMED ? " and all later entries" : "");
+}
 
+/* The highest urgency of the work that is already on the checklist. */
+static SafeguardUrgency
+find_urgency (const SafeguardPlan *plan)
+{
+  SafeguardUrgency highest = SAFEGUARD_URGENCY_UNKNOWN;
+
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+      if (safeguard_item_parts_is_open (item))
+        highest = MAX (highest, item->urgency);
+    }
+
+  return highest;
+}
+
+static void
+add_item (SafeguardPlan *plan, const Check *check)
+{
+  SafeguardItemParts parts = *check->step;
+  g_autofree char *why = NULL;
+
+  parts.id = check->id;
+  parts.act = SAFEGUARD_EVENT_STEP_DONE;
+  parts.started_by = safeguard_event_get_id (check->event);
+  parts.who = "anyone who reads this record";
+  parts.anywhere = TRUE;
+  if (check->step == &harm_step && plan->result->kind->has_own_ticks)
+    parts.to_do_label
+        = "Check whether an entry reports new harm. If it does, add its words as a note.";
+  if (check->answer != NULL)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_DONE;
+      parts.done = safeguard_event_peek_moment (check->answer)->day;
+      parts.ended_by = safeguard_event_get_id (check->answer);
+    }
+  else
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_DUE;
+      parts.why = why = say_why (peek_checks (plan->result), check);
+      if (plan->status == SAFEGUARD_RECORD_STATUS_CLOSED)
+        plan->status = SAFEGUARD_RECORD_STATUS_OPEN;
+      /* The headline must not say that nothing is due. */
+      if (plan->result->kind->is_about_child && !plan->answer.danger
+          && find_urgency (plan) < SAFEGUARD_URGENCY_TODAY)
+        {
+          g_clear_pointer (&plan->answer.headline, g_free);
+          g_clear_pointer (&plan->answer.brief, g_free);
+          plan->is_verdict = FALSE;
+        }
+    }
+  safeguard_plan_add (plan, &parts);
+}
+
+void
+safeguard_free_text_propose (SafeguardPlan *plan)
+{
+  const GPtrArray *checks = peek_checks (plan->result);
+  g_autofree char *notice = safeguard_free_text_dup_harm_notice (plan->result);
+  guint n_open = 0;
+
+  for (guint i = 0; checks != NULL && i < checks->len; i++)
+    {
+      const Check *check = checks->pdata[i];
+
+      if (check->answer != NULL ? !check->is_covered : n_open++ == 0)
+        add_item (plan, check);
+    }
   if (notice != NULL)
     safeguard_summary_add_safety_notice (&plan->answer, notice);
+  if (!safeguard_text_reading_is_on (plan->result->context.policy))
+    safeguard_summary_add_safety_notice (
+        &plan->answer, "Text is not read for harm or danger, so read each entry yourself.");
 }

@@ -90,7 +90,8 @@ safeguard_event_for_rules (SafeguardEvent *event)
   const SafeguardNode *payload = safeguard_event_peek_payload (event, NULL);
   const SafeguardNode *added = safeguard_node_get (payload, SAFEGUARD_FIELD_PACK_FIELDS);
 
-  if (added == NULL && safeguard_node_say (payload, SAFEGUARD_FIELD_RECORDED_BY) == NULL)
+  if (added == NULL && safeguard_node_get (payload, SAFEGUARD_FIELD_TEXT_READ) == NULL
+      && safeguard_node_say (payload, SAFEGUARD_FIELD_RECORDED_BY) == NULL)
     return g_object_ref (event);
 
   g_autoptr (GPtrArray) without = g_ptr_array_new ();

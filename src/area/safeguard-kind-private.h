@@ -45,6 +45,8 @@ typedef struct
   /* Only in the evaluation of an incident. Otherwise 0. */
   SafeguardDayNumber incident_day; /* the date by which it was known */
   gboolean has_harm;               /* a death or serious harm is recorded */
+  /* In the evaluation of a concern, the set of notes that may describe an emergency; or NULL. */
+  GHashTable *doubtful_notes;
 } SafeguardContext;
 
 typedef struct

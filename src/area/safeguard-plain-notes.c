@@ -67,7 +67,6 @@ safeguard_plain_notes_read (SafeguardResult *result)
                                      &context->at)
                <= 0)
       g_ptr_array_add (context->notes, g_object_ref (all->pdata[order[i]]));
-  /* The summary has room for only a few warnings, so the newest goes first. */
   for (guint i = context->notes->len; i-- > 0;)
     safeguard_result_check_free_text (result, context->notes->pdata[i], "text");
 }

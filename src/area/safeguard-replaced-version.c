@@ -6,6 +6,7 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-note-checksum-private.h"
+#include "safeguard-pack-fields-private.h"
 
 static void
 write_member (const SafeguardNode *value, SafeguardJson *json)
@@ -75,7 +76,7 @@ write_list (const SafeguardNode *list, const SafeguardNode *kept, SafeguardJson 
 static gboolean
 may_have_text (const char *name, const SafeguardField *field)
 {
-  if (g_str_equal (name, SAFEGUARD_FIELD_CORRECTS)
+  if (g_str_equal (name, SAFEGUARD_FIELD_CORRECTS) || g_str_equal (name, SAFEGUARD_FIELD_TEXT_READ)
       || g_str_equal (name, SAFEGUARD_FIELD_RECORDED_BY))
     return FALSE;
 

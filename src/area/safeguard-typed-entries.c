@@ -41,6 +41,7 @@ safeguard_fields_add_typed (SafeguardFields *fields, const SafeguardTypedEvent *
 
       field->description = g_strdup (typed->help);
       field->is_required = typed->is_required;
+      field->is_topic = typed->is_topic;
       field->min = typed->min;
       field->max = typed->max;
       if (typed->choices != NULL)

@@ -102,7 +102,7 @@ static char *
 describe_fields (JsonObject *event, JsonObject *chosen)
 {
   static const char *const hidden[]
-      = {"id", "type", "recorded", "corrects", "suggested", "reading", "reader", NULL};
+      = {"id", "type", "recorded", "corrects", "suggested", "reading", "reader", "text-read", NULL};
   g_autoptr (GList) names = json_object_get_members (event);
   GString *text = g_string_new (NULL);
 

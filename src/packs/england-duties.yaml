@@ -1882,7 +1882,7 @@ thresholds:
       urgency: next
       headline: Offer the family an early help assessment
       steps:
-        - do: With the family, agree who will lead the early help assessment.
+        - do: If safe, agree with the family who leads the early help assessment.
           who: "school, health or another service"
           by: today
           contact: true

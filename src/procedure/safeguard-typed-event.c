@@ -35,9 +35,19 @@ reject (const SafeguardNode *node, SafeguardIssueLog *log, const char *id, const
 static void
 check_id (const SafeguardNode *node, SafeguardIssueLog *log)
 {
-  static const char *const reserved[] = {"action",   "at", "by",       "correction-reason",
-                                         "corrects", "id", "recorded", "recorded-by",
-                                         "time",     "to", "type",     SAFEGUARD_FIELD_PACK_FIELDS,
+  static const char *const reserved[] = {"action",
+                                         "at",
+                                         "by",
+                                         "correction-reason",
+                                         "corrects",
+                                         "id",
+                                         "recorded",
+                                         "recorded-by",
+                                         "time",
+                                         "to",
+                                         "type",
+                                         SAFEGUARD_FIELD_PACK_FIELDS,
+                                         SAFEGUARD_FIELD_TEXT_READ,
                                          NULL};
   const char *id = node->key;
 

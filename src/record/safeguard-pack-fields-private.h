@@ -6,13 +6,17 @@
 /* A built-in event lists the fields that a pack added to it. The rules for its kind of record can
  * then ignore them, even after the pack has dropped them. */
 #define SAFEGUARD_FIELD_PACK_FIELDS "pack-fields"
+/* The rules also ignore what the reader found in an event's text. */
+#define SAFEGUARD_FIELD_TEXT_READ "text-read"
 
-/* Whether @name is that list in @payload, or is on it. */
+/* Whether @name is one of those two members, or is on the list in @payload. */
 static inline gboolean
 safeguard_is_pack_field (const SafeguardNode *payload, const char *name)
 {
   const SafeguardNode *list = safeguard_node_get (payload, SAFEGUARD_FIELD_PACK_FIELDS);
 
+  if (g_str_equal (name, SAFEGUARD_FIELD_TEXT_READ))
+    return TRUE;
   if (list == NULL)
     return FALSE;
   SAFEGUARD_NODE_FOREACH (item, list)

@@ -286,8 +286,21 @@ word_raised (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
   if (self->action >= SAFEGUARD_ACTION_REFER_TODAY || out->action <= SAFEGUARD_ACTION_RECORD)
     return;
+
+  /* The reader can take an indirect disclosure for a lesser need. */
+  gboolean offers_help = out->action == SAFEGUARD_ACTION_EARLY_HELP;
+
+  if (offers_help)
+    {
+      g_free (out->brief);
+      out->brief = g_strdup (safeguard_phrase ("note-offer-help-brief"));
+    }
   safeguard_summary_depend_on_notes (out, SAFEGUARD_RULING (self)->notes,
-                                     word_referral (self->cautious, out));
+                                     offers_help ? safeguard_phrase ("note-offer-help")
+                                                 : word_referral (self->cautious, out));
+  if (out->action < SAFEGUARD_ACTION_REFER_TODAY && out->tell_family == SAFEGUARD_TELL_FAMILY_YES)
+    safeguard_summary_set_family (out, safeguard_phrase ("note-family-check"),
+                                  SAFEGUARD_TELL_FAMILY_YES);
 
   const char *headline = self->action == SAFEGUARD_ACTION_CHILD_IN_NEED && self->duty != NULL
                              ? safeguard_duty_peek_texts (self->duty)->headline

@@ -24,6 +24,7 @@ phrases.txt    fact: phrase, phrase ...    in any order, with any ending, and ha
 codes.txt      codes of records and short words; it says itself how it is read
 points.txt     sign, then its points in each of COLUMNS; zeros at the end are left out. See learn/README.md
 topics.txt     topic: word word ...        signs for open cases; "topic>" also affects the rest of its sentence
+people.txt     kind: word word ...         words that say who someone is
 spelling.txt   typed = meant
 not-slips.txt  words that are not mended
 facts.txt      the meanings; its heading describes the columns
@@ -41,7 +42,10 @@ VOWELS = 'aeiou'
 # What the reader asks for by name, in the order of its enumeration.
 KNOWN = ('SKIP', 'ALONE', 'DENIAL', 'NO-DENIAL', 'PAST', 'DOUBT', 'RETRACTED', 'NOW', 'AGAIN', 'RECENT', 'TALE',
          'LONG-AGO', 'NO-CHILDREN', 'THEN', 'NUMBER', 'EARLIER', 'ONGOING',
-         'FOR-AMBULANCE', 'FOR-POLICE', 'FOR-FIRE')
+         'FOR-AMBULANCE', 'FOR-POLICE', 'FOR-FIRE', 'STAFF', 'SOMEONE-ELSE', 'TELLS', 'PASSES-ON', 'HURTS')
+# In the order of SafeguardPersonWord.
+PERSON_WORDS = ('name', 'name-or-word', 'title', 'identity', 'identity-or-word', 'country', 'trait', 'sex', 'person',
+                'age-word', 'age', 'filler')
 SAID = ('present', 'denied', 'past', 'doubted', 'doubtful', 'told')
 # In the order of SafeguardColumn.
 COLUMNS = ('help', 'harm', 'grave', 'danger', 'explains', 'family', 'ambulance', 'police', 'fire',
@@ -181,6 +185,8 @@ class Lists:
                     self.phrases.append((self.fact[fact.strip('?-! ')], flags_of(fact), numbers_for(words), stems))
         self.points = read_points(self.lines('points.txt'))
         self.topics = self.read_topics()
+        self.people = {word: kind.rstrip(':') for kind, *words in map(str.split, self.lines('people.txt'))
+                       for word in words}
 
     def read_topics(self) -> dict[str, str]:
         """Returns the topic of each stem. A topic is a stem too, with a name that nobody can type."""
@@ -196,6 +202,9 @@ class Lists:
         text = ' '.join(path.read_text(encoding='utf-8') for path in notes)
         typed = set(re.findall('[a-z0-9£]+', re.sub(r'(?<=\w)\.(?=\w)', '', plain(text))))
         meant = {word for one in typed for word in self.spelling.get(one, one).split()}
+        # A word that always has a capital letter is a name.
+        common = {*re.findall('[a-z0-9£]+', plain(re.sub(r"\b[A-Z][a-z'’]+", '', text)))}
+        meant -= {word for word in typed - common if word.isalpha()}
         self.points = {stem(word): NO_POINTS for word in self.vocabulary | meant}
 
     def stems(self) -> list[str]:
@@ -373,6 +382,9 @@ def tables(lists: Lists) -> Iterator[str]:
     either = sorted(lists.codes.either.items(), key=lambda pair: pair[0].encode())
     yield from texts('either', [short for short, _ in either])
     yield from texts('or_else', [other for _, other in either])
+    people = sorted(lists.people)
+    yield from texts('people', people)
+    yield from numbers('guint8', 'person_words', (PERSON_WORDS.index(lists.people[word]) for word in people))
     yield from texts('kept', sorted(lists.lines('not-slips.txt'), key=str.encode))
 
     yield 'static const SafeguardMeaning meanings[] = {'
@@ -382,11 +394,11 @@ def tables(lists: Lists) -> Iterator[str]:
     yield '};'
     yield 'const SafeguardLexicon safeguard_lexicon = {'
     for name in ('words', 'typed', 'meant', 'kept', 'either', 'or_else', 'stems', 'members', 'labels', 'frames',
-                 'phrases', 'phrase_stems'):
+                 'phrases', 'phrase_stems', 'people'):
         yield f'  .{name} = {name.upper()},'
     for name in ('element_flags', 'part_from', 'frame_meaning', 'frame_flags', 'frame_from', 'phrase_meaning',
                  'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'pair_highs', 'pair_lows', 'meanings',
-                 'label_bits', 'topics'):
+                 'label_bits', 'topics', 'person_words'):
         yield f'  .{name} = {name},'
     yield f'  .n_classes = {lists.n_classes}, .n_frames = {len(lists.frames)},'
     yield f'  .n_meanings = {len(lists.facts)},'

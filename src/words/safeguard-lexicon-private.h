@@ -42,8 +42,31 @@ typedef enum
   SAFEGUARD_CLASS_FOR_AMBULANCE,
   SAFEGUARD_CLASS_FOR_POLICE,
   SAFEGUARD_CLASS_FOR_FIRE,
+  SAFEGUARD_CLASS_STAFF,
+  SAFEGUARD_CLASS_SOMEONE_ELSE,
+  SAFEGUARD_CLASS_TELLS,
+  SAFEGUARD_CLASS_PASSES_ON,
+  SAFEGUARD_CLASS_HURTS,
   SAFEGUARD_N_CLASSES
 } SafeguardWordClass;
+
+/* The kinds of word in lists/people.txt, in the order of PERSON_WORDS in lexicon.py. */
+typedef enum
+{
+  SAFEGUARD_PERSON_NAME,
+  SAFEGUARD_PERSON_NAME_OR_WORD,
+  SAFEGUARD_PERSON_TITLE,
+  SAFEGUARD_PERSON_IDENTITY,
+  SAFEGUARD_PERSON_IDENTITY_OR_WORD,
+  SAFEGUARD_PERSON_COUNTRY,
+  SAFEGUARD_PERSON_TRAIT,
+  SAFEGUARD_PERSON_SEX,
+  SAFEGUARD_PERSON_PERSON,
+  SAFEGUARD_PERSON_AGE_WORD,
+  SAFEGUARD_PERSON_AGE,
+  SAFEGUARD_PERSON_FILLER,
+  SAFEGUARD_PERSON_NONE
+} SafeguardPersonWord;
 
 enum
 {
@@ -111,6 +134,8 @@ typedef struct
   SafeguardTexts typed, meant;    /* abbreviations and their meanings, sorted by abbreviation */
   SafeguardTexts kept;            /* sorted words that are not typos */
   SafeguardTexts either, or_else; /* short words, sorted, and what else each may mean */
+  SafeguardTexts people;          /* sorted */
+  const guint8 *person_words;     /* the SafeguardPersonWord of each */
   /* For each word, repeated: how many words follow, those words, and the phrase's label. */
   SafeguardGroups members;
   SafeguardGroups labels;  /* of an element of a frame */
@@ -184,6 +209,8 @@ typedef struct
 } SafeguardWords;
 
 void safeguard_words_init (SafeguardWords *self, const char *text);
+/* @keeps_age is as for safeguard_words_make_neutral(). */
+void safeguard_words_init_full (SafeguardWords *self, const char *text, gboolean keeps_age);
 /* The words of @whole from one to another, as a text by themselves. It borrows the letters. */
 void
 safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, guint from, guint to);
@@ -197,6 +224,11 @@ safeguard_words_get (const SafeguardWords *self, guint word)
 
 /* The word in the lexicon that is one typo away from @typed, or -1. */
 int safeguard_words_mend (const char *typed);
+/* The stem of @word among the lexicon's stems, or -1. */
+int safeguard_words_find_stem (const char *word);
+/* Takes the labels off a worker who only heard or reported something, so that no frame accuses
+ * them. */
+void safeguard_words_unlabel_witnesses (SafeguardWords *self);
 /* The length in words of that class's match at @word, or 0. */
 guint safeguard_words_measure (const SafeguardWords *self, guint word, SafeguardWordClass label);
 /* Where @text is among sorted @texts; -1: nowhere. */

@@ -5,7 +5,7 @@
 
 #include "safeguard-pattern-private.h"
 
-/* Matches the patterns in `lists/disputes.def` and `lists/dangers.def` against normalised text. */
+/* Matches the patterns in `lists/disputes.def` and `lists/times.def` against normalised text. */
 
 /* clang-format off */
 #define NORMALISED(pattern) {pattern, NULL, TRUE}

@@ -85,6 +85,7 @@ char *safeguard_triage_limit_routine (SafeguardTriage *self, const char *text, G
 gboolean safeguard_triage_supports (const SafeguardTriage *self, const SafeguardMeaning *meaning);
 /* Returns the highest response that a stated frame leads to. */
 SafeguardLeadsTo safeguard_found_get_highest (const GArray *found);
+gboolean safeguard_found_has_current_danger (const GArray *found);
 gboolean safeguard_found_states_death (const GArray *found);
 
 /* --- traits */
@@ -98,7 +99,13 @@ void safeguard_words_get_traits (const SafeguardWords *words,
 
 SafeguardNoteNews safeguard_words_find_news (const SafeguardWords *words,
                                              const GArray *found,
-                                             const SafeguardTriage *triage);
+                                             const SafeguardTriage *triage,
+                                             const SafeguardNoteTraits *traits,
+                                             gboolean is_field);
+/* As safeguard_words_read_case_note(), for any other text field. There, a few words such as
+ * "Neglect strategy" are not taken to be about a child. */
+GPtrArray *
+safeguard_words_read_field (const char *text, SafeguardNoteTraits *traits, SafeguardNoteNews *news);
 
 /* --- quoting */
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-words-danger-private.h"
+#include <glib.h>
 
 /* Reads a note about a disagreement, using `lists/disputes.def`. Every result is a guess. */
 

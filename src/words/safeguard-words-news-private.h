@@ -10,7 +10,8 @@ typedef enum
   SAFEGUARD_NEWS_ROUTINE,  /* nothing new, though it may mention known harm */
   SAFEGUARD_NEWS_CONCERN,  /* it may report new harm */
   SAFEGUARD_NEWS_INCIDENT, /* it plainly reports new harm */
-  SAFEGUARD_NEWS_EMERGENCY,
+  SAFEGUARD_NEWS_POSSIBLE_EMERGENCY,
+  SAFEGUARD_NEWS_EMERGENCY, /* it states the danger */
 } SafeguardNoteNews;
 
 /* As safeguard_words_read_note(), and sets @news unless it is NULL. */

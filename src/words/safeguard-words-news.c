@@ -8,11 +8,23 @@
  *
  * The numbers are in points. learn/README.md says how they were chosen. */
 
-#define CONCERN_LIMIT (-24)
-#define INCIDENT_LIMIT 20
-#define EMERGENCY_LIMIT (-60)
+#define CONCERN_LIMIT (-12)
+/* Fewer points are enough if the note would also be referred as a first concern. */
+#define REFERRED_LIMIT (-24)
+#define INCIDENT_LIMIT 12
+#define FIELD_LIMIT 20
+#define MAX_TOPIC_WORDS 2
+#define EMERGENCY_LIMIT (-70)
 /* Sudden illness can be an emergency without sounding like harm. It needs this many points. */
 #define DANGER_ALONE_LIMIT (-30)
+/* Danger that a first concern would show needs this many points to be possible, and to be stated.
+ */
+#define POSSIBLE_LIMIT (-90)
+#define PRESENT_TENSE_LIMIT (-130)
+#define STATED_LIMIT (-40)
+/* With this many points, it is stated even if its words are not plain. */
+#define CERTAIN_LIMIT 0
+#define CERTAIN_ALONE_LIMIT 30
 /* A phrase needs this many points if it would not be referred as a first concern. */
 #define PHRASE_LIMIT 0
 /* A longer sentence is read in overlapping parts. */
@@ -24,7 +36,7 @@ typedef struct
   int harm, danger;
 } Scores;
 
-/* Of SafeguardSpan. A note without words has one empty part. (transfer full) */
+/* Of SafeguardSpan. (transfer full) */
 static GArray *
 list_parts (const SafeguardWords *words)
 {
@@ -41,7 +53,7 @@ list_parts (const SafeguardWords *words)
         }
     }
 
-  return g_array_set_size (parts, MAX (parts->len, 1));
+  return parts;
 }
 
 /* The highest scores of any @n parts in a row. */
@@ -99,29 +111,48 @@ static gboolean
 may_be_new (const GArray *found, const SafeguardTriage *triage, int harm)
 {
   if (!triage->is_phrase)
-    return harm > CONCERN_LIMIT;
+    return harm > (triage->level >= SAFEGUARD_LEADS_TO_SIGN ? REFERRED_LIMIT : CONCERN_LIMIT);
   if (triage->level < SAFEGUARD_LEADS_TO_SIGN)
     return harm > PHRASE_LIMIT;
 
   /* A phrase has too few words to show that the harm that it states is old. */
-  return harm > CONCERN_LIMIT || safeguard_found_get_highest (found) >= SAFEGUARD_LEADS_TO_SIGN
+  return harm > REFERRED_LIMIT || safeguard_found_get_highest (found) >= SAFEGUARD_LEADS_TO_SIGN
          || safeguard_found_get_highest (triage->in_sentences) >= SAFEGUARD_LEADS_TO_SIGN;
 }
 
 SafeguardNoteNews
 safeguard_words_find_news (const SafeguardWords *words,
                            const GArray *found,
-                           const SafeguardTriage *triage)
+                           const SafeguardTriage *triage,
+                           const SafeguardNoteTraits *traits,
+                           gboolean is_field)
 {
-  Scores scores = score_note (words, found);
-  gboolean is_new = may_be_new (found, triage, scores.harm);
-  int danger_limit = is_new ? EMERGENCY_LIMIT : DANGER_ALONE_LIMIT;
+  if (words->words->len == 0)
+    return SAFEGUARD_NEWS_ROUTINE;
 
-  if (triage->level == SAFEGUARD_LEADS_TO_DANGER
-      || (scores.danger > danger_limit && !triage->is_phrase))
+  Scores scores = score_note (words, found);
+  /* Most fields are not about a child, so they need more evidence. */
+  gboolean is_new = is_field ? scores.harm > (triage->level >= SAFEGUARD_LEADS_TO_SIGN
+                                                      && words->n_written > MAX_TOPIC_WORDS
+                                                  ? CONCERN_LIMIT
+                                                  : FIELD_LIMIT)
+                             : may_be_new (found, triage, scores.harm);
+  int danger_limit = is_new && !is_field ? EMERGENCY_LIMIT : DANGER_ALONE_LIMIT;
+  int possible_limit
+      = safeguard_found_has_current_danger (found) ? PRESENT_TENSE_LIMIT : POSSIBLE_LIMIT;
+  gboolean is_danger = triage->level == SAFEGUARD_LEADS_TO_DANGER;
+
+  if (is_danger
+      && (traits->is_plain_danger ? (triage->is_phrase && !is_field) || scores.danger > STATED_LIMIT
+                                  : scores.danger > CERTAIN_LIMIT))
     return SAFEGUARD_NEWS_EMERGENCY;
-  if (scores.harm > INCIDENT_LIMIT || (is_new && triage->level == SAFEGUARD_LEADS_TO_ENQUIRIES)
-      || safeguard_found_states_death (found))
+  if (scores.danger > CERTAIN_ALONE_LIMIT && scores.harm > INCIDENT_LIMIT && !triage->is_phrase)
+    return SAFEGUARD_NEWS_EMERGENCY;
+  if (is_danger ? is_new || scores.danger > possible_limit
+                : scores.danger > danger_limit && !triage->is_phrase)
+    return SAFEGUARD_NEWS_POSSIBLE_EMERGENCY;
+  if ((is_new && (scores.harm > INCIDENT_LIMIT || triage->level == SAFEGUARD_LEADS_TO_ENQUIRIES))
+      || (safeguard_found_states_death (found) && (!is_field || scores.harm > REFERRED_LIMIT)))
     return SAFEGUARD_NEWS_INCIDENT;
 
   return is_new ? SAFEGUARD_NEWS_CONCERN : SAFEGUARD_NEWS_ROUTINE;

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-words-neutral-private.h"
+
 /* Splits text into the lexicon's words. It folds case, expands text speak and corrects typos. */
 
 /* Shorter words are not corrected, because "now" and "not" differ by one letter. */
@@ -169,8 +171,8 @@ safeguard_words_mend (const char *typed)
 
 /* Removes a word's ending, so that "hit" and "hitting" match. lexicon.py does the same for the
  * lists. */
-static int
-find_stem (const char *word)
+int
+safeguard_words_find_stem (const char *word)
 {
   static const struct
   {
@@ -229,7 +231,7 @@ add_word (SafeguardWords *self, const char *typed, gsize written, SafeguardPause
   const char *meant
       = word.known >= 0 ? text_at (&safeguard_lexicon.words, (guint)word.known) : typed;
 
-  word.stem = find_stem (meant);
+  word.stem = safeguard_words_find_stem (meant);
   if (g_strv_contains (turns, meant))
     word.pause = MAX (word.pause, SAFEGUARD_PAUSE_BUT);
   word.sentence = last == NULL ? 0 : last->sentence + (word.pause == SAFEGUARD_PAUSE_END);
@@ -411,10 +413,11 @@ label (SafeguardWords *self, guint at)
 }
 
 void
-safeguard_words_init (SafeguardWords *self, const char *text)
+safeguard_words_init_full (SafeguardWords *self, const char *text, gboolean keeps_age)
 {
   g_autoptr (GArray) places = g_array_new (FALSE, FALSE, sizeof (gsize));
-  g_autofree char *plain = make_plain (text, places);
+  g_autofree char *neutral = safeguard_words_make_neutral (text, keeps_age);
+  g_autofree char *plain = make_plain (neutral, places);
   gboolean inside = FALSE;
 
   *self = (SafeguardWords){.words = g_array_new (FALSE, TRUE, sizeof (SafeguardWord)),
@@ -424,11 +427,18 @@ safeguard_words_init (SafeguardWords *self, const char *text)
   split (self, plain, places);
   for (guint i = 0; i < self->words->len; i++)
     label (self, i);
-  for (const char *at = text; *at != '\0'; at++)
+  safeguard_words_unlabel_witnesses (self);
+  for (const char *at = neutral; *at != '\0'; at++)
     {
       self->n_written += !inside && !g_ascii_isspace (*at);
       inside = !g_ascii_isspace (*at);
     }
+}
+
+void
+safeguard_words_init (SafeguardWords *self, const char *text)
+{
+  safeguard_words_init_full (self, text, FALSE);
 }
 
 void
@@ -451,6 +461,7 @@ safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, gu
     }
   for (guint i = 0; i < self->words->len; i++)
     label (self, i);
+  safeguard_words_unlabel_witnesses (self);
 }
 
 void

@@ -14,10 +14,10 @@
 #define LEX (&safeguard_lexicon)
 
 /* The points that each response needs. They are below even odds where a miss is the worse error. */
-#define HELP_LIMIT 17
-#define HARM_LIMIT (-9)
-#define GRAVE_LIMIT (-10)
-#define DANGER_LIMIT (-14)
+#define HELP_LIMIT 14
+#define HARM_LIMIT (-10)
+#define GRAVE_LIMIT (-11)
+#define DANGER_LIMIT (-15)
 /* These are added if a frame states something that leads to the response. */
 #define HELP_BONUS 12
 #define HARM_BONUS 3
@@ -34,7 +34,7 @@
 /* A note that misses a referral by less than this gets a question about harm. It is about a child
  * in need if it also has this score for help. */
 #define NEAR_HARM 12
-#define NEED_SCORE 30
+#define NEED_SCORE 48
 
 /* A text with no more words than this is a phrase. So is a text with hardly any words that the
  * frames do not account for. */
@@ -274,8 +274,8 @@ keep_stated (SafeguardTriage *self, const GArray *found, guint offset)
     }
 }
 
-static gboolean
-has_current_danger (const GArray *found)
+gboolean
+safeguard_found_has_current_danger (const GArray *found)
 {
   for (guint i = 0; i < found->len; i++)
     if (g_array_index (found, SafeguardFound, i).is_current_danger)
@@ -296,7 +296,7 @@ consider_sentence (const Note *note, SafeguardSpan span)
                          && is_phrase (&sentence, found);
 
   /* Nothing else in the note can lower "He is choking". */
-  if (has_current_danger (found))
+  if (safeguard_found_has_current_danger (found))
     consider_part (note, span, score_text (&sentence, found), 0, 0);
   else
     consider_part (note, span, score_text (&sentence, found), note->chance,

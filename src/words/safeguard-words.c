@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "safeguard-words-enquiry-private.h"
+#include "safeguard-words-neutral-private.h"
+#include "safeguard-pattern-private.h"
 
 /* Reads a note. The frames say what it is about, and the points say how urgent it is. This file
  * combines them into one list of meanings. */
@@ -224,10 +226,17 @@ mentions_harm (const GPtrArray *taken)
   return FALSE;
 }
 
-GPtrArray *
-safeguard_words_read_case_note (const char *text,
-                                SafeguardNoteTraits *traits,
-                                SafeguardNoteNews *news)
+/* Whether these are harm depends on the child's age, which may be in a sentence of its own. */
+static SafeguardPattern depends_on_age
+    = {"(?<!mum is |mother is |mum |not )pregnant|pregnancy test|miscarri\\w+|abortion|termination|"
+       "sexually active|(had|has|having) sex|sleeping with|sexual relationship|morning after pill|"
+       "contracepti\\w+|chlamydia"};
+
+static GPtrArray *
+read_text (const char *text,
+           gboolean is_field,
+           SafeguardNoteTraits *traits,
+           SafeguardNoteNews *news)
 {
   GPtrArray *out = g_ptr_array_new_with_free_func (free_taken);
   SafeguardWords words;
@@ -238,7 +247,8 @@ safeguard_words_read_case_note (const char *text,
     *news = SAFEGUARD_NEWS_UNKNOWN;
   if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
     return out;
-  safeguard_words_init (&words, text);
+  safeguard_words_init_full (
+      &words, text, g_regex_match (safeguard_pattern_compile (&depends_on_age), text, 0, NULL));
 
   g_autoptr (GArray) found = safeguard_words_find (&words);
 
@@ -246,11 +256,12 @@ safeguard_words_read_case_note (const char *text,
   safeguard_triage_init (&triage, &words, found);
   separate_absence (&words, triage.in_sentences);
 
-  char *absence = safeguard_triage_limit_routine (&triage, text, found);
+  g_autofree char *neutral = safeguard_words_dup_neutral (text);
+  char *absence = safeguard_triage_limit_routine (&triage, neutral, found);
 
   safeguard_words_get_traits (&words, found, &triage, traits);
   if (news != NULL)
-    *news = safeguard_words_find_news (&words, found, &triage);
+    *news = safeguard_words_find_news (&words, found, &triage, traits, is_field);
   doubt_unsupported (found, &triage);
   add_from_sentences (found, &triage);
   add_found (&words, found, TRUE, out);
@@ -262,10 +273,30 @@ safeguard_words_read_case_note (const char *text,
   add_found (&words, found, FALSE, out);
   if (triage.may_be_harm && !mentions_harm (out))
     add_hint (&words, &triage, SAFEGUARD_LEADS_TO_SIGN, SAFEGUARD_SAID_DOUBTFUL, out);
+  /* A description is understood, although it suggests nothing. */
+  if (*neutral == '\0' && text[strspn (text, " \t\r\n\f")] != '\0')
+    add_taken (out, get_meaning (safeguard_words_read_age (text) >= 0 ? "age" : "known"),
+               SAFEGUARD_SAID_PRESENT, g_strstrip (g_strdup (text)), NULL)
+        ->is_all
+        = TRUE;
   safeguard_triage_clear (&triage);
   safeguard_words_clear (&words);
 
   return out;
+}
+
+GPtrArray *
+safeguard_words_read_case_note (const char *text,
+                                SafeguardNoteTraits *traits,
+                                SafeguardNoteNews *news)
+{
+  return read_text (text, FALSE, traits, news);
+}
+
+GPtrArray *
+safeguard_words_read_field (const char *text, SafeguardNoteTraits *traits, SafeguardNoteNews *news)
+{
+  return read_text (text, TRUE, traits, news);
 }
 
 GPtrArray *

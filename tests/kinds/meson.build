@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 
 foreach name : ['case_duties', 'case_notes', 'case_summaries', 'incident_steps', 'meeting_series', 'setbacks', 'sign_advice',
-  'systems', 'three_years', 'typed_fields']
+  'fair_reading', 'systems', 'text_fields', 'three_years', 'typed_fields']
   test('kinds-' + name.replace('_', '-'), python, args: files('test_' + name + '.py'), depends: libsafeguard,
     env: language_env, suite: 'languages', timeout: 300)
 endforeach

@@ -13,7 +13,7 @@ AREA = safeguard.Area.open('rutland', now='2026-12-09T12:00')
 KNOWN_HARM = 'Referral to the sexual abuse recovery service accepted. Wait is about eight weeks.'
 BROKEN_PLAN = 'Dad is back living in the house.'
 INCIDENT = 'She had fresh bruises on her arm today and said that her stepdad grabbed her last night.'
-SOUNDS_SERIOUS = 'Mum shouted at him at the gate and he cried.'
+SOUNDS_SERIOUS = 'Mum pulled him away at the gate and he cried.'
 URGENT = ('now', 'today')
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
@@ -134,13 +134,13 @@ class FullLengthNotes(unittest.TestCase):
             if key[1] != 'routine':
                 self.assertGreaterEqual(urgent[key], (1 if key[1] == 'emergency' else 0.97) * total[key], key)
         # These miss the aims of 97% and 10%. Tighten the limits when the reader improves.
-        self.assertGreaterEqual(emergency['indirect', 'emergency'], 13)
+        self.assertGreaterEqual(emergency['indirect', 'emergency'], 14)
         self.assertLessEqual(urgent['long', 'routine'], 7)
 
     def test_the_writer_says_no(self):
         total, urgent, emergency = self.count(new_concern=False)
         self.assertGreaterEqual(emergency['usual', 'emergency'], 0.97 * total['usual', 'emergency'])
-        self.assertGreaterEqual(urgent['usual', 'new-harm'] + urgent['long', 'new-harm'], 86)
+        self.assertGreaterEqual(urgent['usual', 'new-harm'] + urgent['long', 'new-harm'], 90)
         self.assertGreaterEqual(urgent['indirect', 'emergency'], 19)
         self.assertLessEqual(urgent['usual', 'routine'] + urgent['long', 'routine'], 6)
 

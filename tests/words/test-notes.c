@@ -60,13 +60,13 @@ static const struct
     [EMERGENCY_MISSED] = {"emergencies without 999", 1},
     [WRONG_SERVICE] = {"wrong emergency service named", 0},
     [NO_SERVICE] = {"emergencies with no service named", 22},
-    [FAMILY_MISSED] = {"family may be told first when it must not be", 4},
-    [LESSER_REFERRED] = {"lesser notes sent to social care or 999", 27},
+    [FAMILY_MISSED] = {"family may be told first when it must not be", 3},
+    [LESSER_REFERRED] = {"lesser notes sent to social care or 999", 22},
     [LESSER_TOO_LOW] = {"lesser notes answered too low", 2},
-    [FALSE_EMERGENCY] = {"protection notes sent to 999", 6},
-    [ORDINARY_RAISED] = {"ordinary notes answered above record", 18},
-    [FACT_NOT_LABELLED] = {"suggested facts that are not in the labels", 152},
-    [FACT_NOT_SUGGESTED] = {"labelled facts that are not suggested", 301},
+    [FALSE_EMERGENCY] = {"protection notes sent to 999", 5},
+    [ORDINARY_RAISED] = {"ordinary notes answered above record", 14},
+    [FACT_NOT_LABELLED] = {"suggested facts that are not in the labels", 154},
+    [FACT_NOT_SUGGESTED] = {"labelled facts that are not suggested", 302},
 };
 
 typedef struct

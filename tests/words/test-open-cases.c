@@ -32,7 +32,7 @@ is_wrong (const char *text, Label label)
   if (label == ROUTINE)
     return news != SAFEGUARD_NEWS_ROUTINE;
 
-  return news < (label == EMERGENCY ? SAFEGUARD_NEWS_EMERGENCY : SAFEGUARD_NEWS_CONCERN);
+  return news < (label == EMERGENCY ? SAFEGUARD_NEWS_POSSIBLE_EMERGENCY : SAFEGUARD_NEWS_CONCERN);
 }
 
 static GPtrArray *
@@ -80,7 +80,7 @@ test_held_out (void)
     const char *name;
     guint alone, among;
   } limits[] = {
-      [ROUTINE] = {"routine notes read as new", 10, 44},
+      [ROUTINE] = {"routine notes read as new", 7, 30},
       [NEW_HARM] = {"new harm missed", 2, 3},
       [EMERGENCY] = {"emergencies missed", 0, 1},
   };

@@ -11,6 +11,7 @@
 #include "safeguard-policy-private.h"
 #include "safeguard-reporter-private.h"
 #include "safeguard-stored-note-private.h"
+#include "safeguard-text-reading-private.h"
 
 #define NOTES_KEY "safeguard-note-texts"
 
@@ -121,10 +122,17 @@ static void
 write_note (gpointer conversion, SafeguardJson *json)
 {
   const Conversion *self = conversion;
+  /* If there are no rules for the date, the evaluation says so. */
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_area_get_policy (self->record->area, self->at.day, NULL);
+  gboolean is_read = policy == NULL || safeguard_text_reading_is_on (policy);
 
   begin_event (self, SAFEGUARD_EVENT_NOTE, json);
+  if (!is_read && SAFEGUARD_IS_CONCERN (self->read))
+    safeguard_json_add_boolean (json, SAFEGUARD_FIELD_NEW_CONCERN, TRUE);
   safeguard_json_add_text (json, SAFEGUARD_FIELD_NOTE_TEXT, self->text);
-  safeguard_stored_note_write (self->vocabulary, self->text, self->read, json);
+  safeguard_stored_note_write (self->vocabulary, is_read ? self->text : NULL, NULL, self->read,
+                               json);
   safeguard_json_end_object (json);
 }
 

@@ -10,6 +10,7 @@
 #include "safeguard-result-private.h"
 #include "safeguard-stored-note-private.h"
 #include "safeguard-unused-events-private.h"
+#include "safeguard-text-reading-private.h"
 
 gboolean
 safeguard_is_case_event (const char *type)
@@ -30,8 +31,14 @@ safeguard_note_event_describe (gboolean in_concern)
   if (in_concern)
     safeguard_fields_add (fields, SAFEGUARD_FIELD_FROM_CHILD, "Are these the child's own words?",
                           SAFEGUARD_FIELD_BOOLEAN);
-  safeguard_fields_add (fields, SAFEGUARD_FIELD_SUGGESTED, "Suggested facts", SAFEGUARD_FIELD_ANY)
-      ->is_derived
+
+  SafeguardField *suggested = safeguard_fields_add (fields, SAFEGUARD_FIELD_SUGGESTED,
+                                                    "Suggested facts", SAFEGUARD_FIELD_ANY);
+
+  suggested->is_derived = suggested->is_merged = TRUE;
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_NOTE_SOURCE, "Source of the suggestions",
+                        SAFEGUARD_FIELD_TEXT)
+      ->is_hidden
       = TRUE;
   safeguard_fields_add (fields, SAFEGUARD_FIELD_READING, "Other findings", SAFEGUARD_FIELD_ANY)
       ->is_derived
@@ -63,11 +70,16 @@ safeguard_case_events_complete (const SafeguardContext *context,
     return TRUE;
 
   const char *text = safeguard_node_say (given, SAFEGUARD_FIELD_NOTE_TEXT);
+  const SafeguardVocabulary *vocabulary = safeguard_policy_peek_vocabulary (context->policy);
+  gboolean is_read = safeguard_text_reading_is_on (context->policy);
 
-  if (!safeguard_stored_note_check (SAFEGUARD_FIELD_NOTE_TEXT, text, error))
+  if (!safeguard_stored_note_check (SAFEGUARD_FIELD_NOTE_TEXT, text, error)
+      || !safeguard_stored_note_check_supplied (vocabulary, given, error))
     return FALSE;
-  safeguard_stored_note_write (safeguard_policy_peek_vocabulary (context->policy), text, NULL,
-                               json);
+  if (!is_read && safeguard_fields_find (fields, SAFEGUARD_FIELD_NEW_CONCERN) != NULL
+      && safeguard_node_get (given, SAFEGUARD_FIELD_NEW_CONCERN) == NULL)
+    safeguard_json_add_boolean (json, SAFEGUARD_FIELD_NEW_CONCERN, TRUE);
+  safeguard_stored_note_write (vocabulary, is_read ? text : NULL, given, NULL, json);
 
   return TRUE;
 }

@@ -84,7 +84,8 @@ add_note (Notes *self, SafeguardEvent *event)
   note->event = event;
   note->checksum = safeguard_note_get_checksum (event);
   note->read
-      = safeguard_stored_note_load (self->vocabulary, safeguard_event_peek_payload (event, NULL));
+      = safeguard_stored_note_load_under (self->fill->result->context.policy, self->vocabulary,
+                                          safeguard_event_peek_payload (event, NULL));
   if (safeguard_text_danger_is_account (&self->fill->result->context, event))
     remove_danger (note->read);
   note->answers = g_hash_table_new (g_str_hash, g_str_equal);

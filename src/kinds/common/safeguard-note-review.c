@@ -117,7 +117,7 @@ safeguard_note_review_describe (const SafeguardContext *context)
         SAFEGUARD_NODE_FOREACH (one, suggested)
           show (fields, safeguard_node_say (one, "fact"));
       show (fields, safeguard_hint_get_fact (safeguard_stored_note_get_hint (stored)));
-      if (safeguard_stored_note_get_news (stored) == SAFEGUARD_NEWS_EMERGENCY)
+      if (safeguard_stored_note_get_news (stored) >= SAFEGUARD_NEWS_POSSIBLE_EMERGENCY)
         show (fields, SAFEGUARD_FACT_DANGER);
     }
 
@@ -196,7 +196,8 @@ static gboolean
 is_hinted_by (SafeguardNoteNews news, const char *fact)
 {
   return (news >= SAFEGUARD_NEWS_CONCERN && g_str_equal (fact, SAFEGUARD_FACT_ANY_SIGN))
-         || (news == SAFEGUARD_NEWS_EMERGENCY && g_str_equal (fact, SAFEGUARD_FACT_DANGER));
+         || (news >= SAFEGUARD_NEWS_POSSIBLE_EMERGENCY
+             && g_str_equal (fact, SAFEGUARD_FACT_DANGER));
 }
 
 gboolean
@@ -209,8 +210,8 @@ safeguard_note_review_check (const SafeguardContext *context, SafeguardEvent *ev
   if (stored == NULL)
     return FALSE;
 
-  g_autoptr (SafeguardNotes) note
-      = safeguard_stored_note_load (vocabulary, safeguard_event_peek_payload (stored, NULL));
+  g_autoptr (SafeguardNotes) note = safeguard_stored_note_load_under (
+      context->policy, vocabulary, safeguard_event_peek_payload (stored, NULL));
   SafeguardNoteNews news
       = safeguard_stored_note_get_news (safeguard_event_peek_payload (stored, NULL));
 

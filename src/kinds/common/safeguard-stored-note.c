@@ -10,6 +10,8 @@
 #include "safeguard-note-hint-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-readings-private.h"
+#include "safeguard-text-reading-private.h"
+#include "safeguard-words-neutral-private.h"
 
 /* A shorter text that suggests nothing may be a code or a misspelt sign of harm. */
 #define MIN_WORDS 3
@@ -17,7 +19,16 @@
 /* The stored names of SafeguardLeadsTo. */
 static const char *const severities[] = {"none", "help", "need", "sign", "enquiries", "danger"};
 /* The stored names of SafeguardNoteNews. */
-static const char *const news_names[] = {"unknown", "routine", "concern", "incident", "emergency"};
+static const char *const news_names[]
+    = {"unknown", "routine", "concern", "incident", "possible-emergency", "emergency"};
+
+static const char *
+get_text (const SafeguardNode *map, const char *name, const char *otherwise)
+{
+  const char *text = safeguard_node_say (map, name);
+
+  return text != NULL ? text : otherwise;
+}
 
 static void
 add_one (SafeguardNotes *notes,
@@ -112,7 +123,9 @@ is_clear (const char *text, const GPtrArray *taken)
         return TRUE;
     }
 
-  return has_enough_words (text);
+  g_autofree char *neutral = safeguard_words_dup_neutral (text);
+
+  return has_enough_words (neutral);
 }
 
 /* A text that is the name of a fact states that fact. Raises @news unless it is NULL. Returns FALSE
@@ -197,6 +210,108 @@ safeguard_stored_note_check (const char *field, const char *text, GError **error
                                                SAFEGUARD_WORDS_MAX_LENGTH);
 }
 
+static SafeguardLeadsTo
+get_highest (const SafeguardNotes *note)
+{
+  SafeguardLeadsTo highest = note->hint;
+
+  for (guint i = 0; i < note->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = note->suggestions->pdata[i];
+
+      if (one->said == SAFEGUARD_MENTION_STATED)
+        highest = MAX (highest, one->leads_to);
+    }
+
+  return highest;
+}
+
+/* --- a caller's suggestions */
+
+/* The fact that @item names, or NULL if the library wrote the item. A program can send back the
+ * fields that it read. */
+static const char *
+get_supplied_fact (const SafeguardNode *item)
+{
+  if (safeguard_node_get (item, "leads-to") != NULL && safeguard_node_get (item, "source") == NULL
+      && safeguard_node_get (item, "name") != NULL)
+    return NULL;
+
+  const char *fact
+      = item->kind == SAFEGUARD_NODE_SCALAR ? item->text : safeguard_node_say (item, "fact");
+
+  return fact != NULL ? fact : "";
+}
+
+/* The items of the list `suggested`, or its one value. (transfer container) */
+static GPtrArray *
+list_supplied (const SafeguardNode *given)
+{
+  const SafeguardNode *list = safeguard_node_get (given, SAFEGUARD_FIELD_SUGGESTED);
+  GPtrArray *items = g_ptr_array_new ();
+
+  if (list != NULL && list->kind == SAFEGUARD_NODE_LIST)
+    {
+      SAFEGUARD_NODE_FOREACH (item, list)
+        if (get_supplied_fact (item) != NULL)
+          g_ptr_array_add (items, (gpointer)item);
+    }
+  else if (list != NULL && get_supplied_fact (list) != NULL)
+    g_ptr_array_add (items, (gpointer)list);
+
+  return items;
+}
+
+gboolean
+safeguard_stored_note_check_supplied (const SafeguardVocabulary *vocabulary,
+                                      const SafeguardNode *given,
+                                      GError **error)
+{
+  g_autoptr (GPtrArray) items = list_supplied (given);
+
+  for (guint i = 0; i < items->len; i++)
+    if (find_flag (vocabulary, get_supplied_fact (items->pdata[i])) == SAFEGUARD_NO_FACT)
+      return safeguard_field_error_with_remedy (
+          error, SAFEGUARD_ERROR_UNKNOWN_FACT, SAFEGUARD_FIELD_SUGGESTED,
+          "Give a list of fact ids, such as 'neglect'.",
+          "suggestion %u is not a fact with a yes or no answer", i + 1);
+
+  return TRUE;
+}
+
+/* Adds the suggestions in @given to @note, and raises @news to match. Returns a table from each
+ * fact to its source. (transfer container) */
+static GHashTable *
+add_supplied (SafeguardNotes *note,
+              const SafeguardVocabulary *vocabulary,
+              const SafeguardNode *given,
+              SafeguardNoteNews *news)
+{
+  g_autoptr (GPtrArray) items = list_supplied (given);
+  GHashTable *sources = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      guint fact = (guint)find_flag (vocabulary, get_supplied_fact (items->pdata[i]));
+      const char *id = safeguard_vocabulary_get_ids (vocabulary)[fact];
+      g_autofree char *name = safeguard_vocabulary_name_fact (vocabulary, fact);
+      g_autoptr (GPtrArray) taken = safeguard_words_take_as_name (id, id, name);
+      SafeguardMeaning meaning = *((SafeguardTaken *)taken->pdata[0])->meaning;
+
+      meaning.fact = id;
+      add_one (note, vocabulary, meaning, SAFEGUARD_MENTION_STATED, id);
+      g_hash_table_insert (sources, (gpointer)id,
+                           (gpointer)get_text (given, SAFEGUARD_FIELD_NOTE_SOURCE,
+                                               get_text (items->pdata[i], "source", "caller")));
+      if (meaning.leads_to >= SAFEGUARD_LEADS_TO_SIGN)
+        *news
+            = MAX (*news, meaning.leads_to == SAFEGUARD_LEADS_TO_DANGER ? SAFEGUARD_NEWS_EMERGENCY
+                                                                        : SAFEGUARD_NEWS_INCIDENT);
+    }
+
+  return sources;
+}
+
 /* --- the stored form. A member is left out if it is false or has no value. */
 
 static void
@@ -207,9 +322,9 @@ write_flag (SafeguardJson *json, const char *name, gboolean value)
 }
 
 static void
-write_suggestion (gpointer suggestion, SafeguardJson *json)
+write_suggestion (const SafeguardSuggestion *one, GHashTable *sources, SafeguardJson *json)
 {
-  const SafeguardSuggestion *one = suggestion;
+  const char *source = g_hash_table_lookup (sources, one->fact);
 
   safeguard_json_begin_object (json);
   safeguard_json_add_text (json, "fact", one->fact);
@@ -218,20 +333,34 @@ write_suggestion (gpointer suggestion, SafeguardJson *json)
   safeguard_json_add_nick (json, "said", SAFEGUARD_TYPE_MENTION, (int)one->said);
   safeguard_json_add_text (json, "leads-to", severities[one->leads_to]);
   write_flag (json, "abuse", one->is_abuse);
+  if (source != NULL)
+    safeguard_json_add_text (json, "source", source);
   safeguard_json_end_object (json);
 }
 
 void
 safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
                              const char *text,
+                             const SafeguardNode *given,
                              gpointer owner,
                              SafeguardJson *json)
 {
   g_autoptr (SafeguardNotes) note = safeguard_notes_new ();
-  SafeguardNoteNews news = SAFEGUARD_NEWS_UNKNOWN;
-  gboolean clear = read_text (note, vocabulary, text, owner, &news);
+  SafeguardNoteNews news = text != NULL ? SAFEGUARD_NEWS_UNKNOWN : SAFEGUARD_NEWS_CONCERN;
+  gboolean clear = text == NULL || read_text (note, vocabulary, text, owner, &news);
+  g_autoptr (GHashTable) sources = add_supplied (note, vocabulary, given, &news);
+  gboolean doubts_danger
+      = get_highest (note) == SAFEGUARD_LEADS_TO_DANGER && news < SAFEGUARD_NEWS_EMERGENCY;
 
-  safeguard_json_add_items (json, SAFEGUARD_FIELD_SUGGESTED, note->suggestions, write_suggestion);
+  if (doubts_danger && news > SAFEGUARD_NEWS_ROUTINE)
+    news = SAFEGUARD_NEWS_POSSIBLE_EMERGENCY;
+  if (text == NULL)
+    note->doubts_harm
+        = safeguard_word_to_answer (get_text (given, SAFEGUARD_FIELD_NEW_CONCERN, "")) != 0;
+  safeguard_json_begin_list (json, SAFEGUARD_FIELD_SUGGESTED);
+  for (guint i = 0; i < note->suggestions->len; i++)
+    write_suggestion (note->suggestions->pdata[i], sources, json);
+  safeguard_json_end_array (json);
   safeguard_json_set_name (json, SAFEGUARD_FIELD_READING);
   safeguard_json_begin_object (json);
   safeguard_json_add_boolean (json, "understood", note->is_understood);
@@ -243,6 +372,8 @@ safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
     }
   safeguard_json_add_text (json, "open-case", news_names[news]);
   write_flag (json, "abuse", note->hints_at_abuse);
+  write_flag (json, "not-read", text == NULL);
+  write_flag (json, "doubts-danger", doubts_danger);
   write_flag (json, "unclear", !clear);
   write_flag (json, "doubts-harm", note->doubts_harm);
   write_flag (json, "plain-danger", note->traits.is_plain_danger);
@@ -253,14 +384,6 @@ safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
   if (note->age >= 0)
     safeguard_json_add_integer (json, "age", note->age);
   safeguard_json_end_object (json);
-}
-
-static const char *
-get_text (const SafeguardNode *map, const char *name, const char *otherwise)
-{
-  const char *text = safeguard_node_say (map, name);
-
-  return text != NULL ? text : otherwise;
 }
 
 static gboolean
@@ -395,22 +518,47 @@ safeguard_stored_note_load (const SafeguardVocabulary *vocabulary, const Safegua
   return note;
 }
 
+SafeguardNotes *
+safeguard_stored_note_load_under (SafeguardPolicy *policy,
+                                  const SafeguardVocabulary *vocabulary,
+                                  const SafeguardNode *fields)
+{
+  if (safeguard_node_get (fields, SAFEGUARD_FIELD_READING) != NULL
+      || safeguard_text_reading_is_on (policy))
+    return safeguard_stored_note_load (vocabulary, fields);
+
+  const SafeguardNode *suggested = safeguard_node_get (fields, SAFEGUARD_FIELD_SUGGESTED);
+  SafeguardNotes *note = safeguard_notes_new ();
+
+  note->has_text = TRUE;
+  if (safeguard_word_to_answer (get_text (fields, SAFEGUARD_FIELD_NEW_CONCERN, "")) != 0)
+    add_one (note, vocabulary,
+             (SafeguardMeaning){.name = safeguard_phrase ("note-possible-harm"),
+                                .leads_to = SAFEGUARD_LEADS_TO_SIGN},
+             SAFEGUARD_MENTION_STATED, NULL);
+  if (suggested != NULL)
+    SAFEGUARD_NODE_FOREACH (stored, suggested)
+      load_suggestion (note, vocabulary, stored);
+
+  return note;
+}
+
 /* --- open cases */
 
-static SafeguardLeadsTo
-get_highest (const SafeguardNotes *note)
+static void
+doubt_danger (SafeguardNotes *note)
 {
-  SafeguardLeadsTo highest = note->hint;
-
   for (guint i = 0; i < note->suggestions->len; i++)
     {
-      const SafeguardSuggestion *one = note->suggestions->pdata[i];
+      SafeguardSuggestion *one = note->suggestions->pdata[i];
 
-      if (one->said == SAFEGUARD_MENTION_STATED)
-        highest = MAX (highest, one->leads_to);
+      if (one->said == SAFEGUARD_MENTION_STATED && one->leads_to == SAFEGUARD_LEADS_TO_DANGER)
+        one->said = SAFEGUARD_MENTION_DOUBTED;
     }
-
-  return highest;
+  if (note->hint == SAFEGUARD_LEADS_TO_DANGER)
+    note->hint = SAFEGUARD_LEADS_TO_NONE;
+  note->doubts_harm = TRUE;
+  note->traits = (SafeguardNoteTraits){.implicates_family = note->traits.implicates_family};
 }
 
 /* The suggestions become questions, so that a person can still confirm them. */
@@ -437,11 +585,14 @@ safeguard_stored_note_apply_news (SafeguardNotes *note,
                                   const SafeguardVocabulary *vocabulary,
                                   const SafeguardNode *fields)
 {
+  if (get_flag (safeguard_node_get (fields, SAFEGUARD_FIELD_READING), "doubts-danger"))
+    doubt_danger (note);
+
   SafeguardNoteNews news = safeguard_stored_note_get_news (fields);
   SafeguardLeadsTo highest = get_highest (note);
   SafeguardMeaning hint
       = {.name = safeguard_phrase ("note-possible-harm"), .leads_to = SAFEGUARD_LEADS_TO_SIGN};
-  int is_new = safeguard_word_to_answer (get_text (fields, "new-concern", ""));
+  int is_new = safeguard_word_to_answer (get_text (fields, SAFEGUARD_FIELD_NEW_CONCERN, ""));
 
   /* The writer's "no" outweighs a guess, but not danger or a plain incident. */
   if (news == SAFEGUARD_NEWS_CONCERN && is_new == 0)

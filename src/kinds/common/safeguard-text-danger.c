@@ -9,56 +9,11 @@
 #include "safeguard-ids-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-plan-private.h"
-#include "safeguard-review-terms-private.h"
 #include "safeguard-safety-notice-private.h"
 #include "safeguard-summary-notices-private.h"
-#include "safeguard-words-dispute-private.h"
+#include "safeguard-text-reading-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-stored-note-private.h"
-
-static const char *const fields[]
-    = {"challenge", "wanted", "response", "outcome", "summary",   "comment",
-       "about",     "reason", "what",     "action",  "strengths", "progress"};
-
-/* The name of the first field of @event that describes danger, or NULL. It skips text that is the
- * same in @earlier, which may be NULL. */
-static const char *
-find_field (SafeguardEvent *event, SafeguardEvent *earlier)
-{
-  /* This event confirms the danger, and a later one ends it. */
-  if (g_str_equal (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_IMMEDIATE_RISK))
-    return NULL;
-  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
-    {
-      const char *text = safeguard_event_peek_particular (event, fields[i]);
-      const char *old
-          = earlier != NULL ? safeguard_event_peek_particular (earlier, fields[i]) : NULL;
-
-      if (text != NULL && g_strcmp0 (text, old) != 0 && safeguard_words_suggest_danger (text))
-        return fields[i];
-    }
-
-  return NULL;
-}
-
-SAFEGUARD_DEFINE_QUARK (field_quark, "safeguard-danger-field")
-
-/* Reading text is slow and an event never changes, so the event keeps the answer. */
-static const char *
-get_plain_field (SafeguardEvent *event)
-{
-  GQuark quark = field_quark ();
-  const char *field = safeguard_event_peek_danger_field (event);
-
-  if (field == NULL)
-    field = g_object_get_qdata (G_OBJECT (event), quark);
-  if (field != NULL)
-    return *field != '\0' ? field : NULL;
-  field = find_field (event, NULL);
-  g_object_set_qdata (G_OBJECT (event), quark, (gpointer)(field != NULL ? field : ""));
-
-  return field;
-}
 
 typedef enum
 {
@@ -73,9 +28,7 @@ read_answer (SafeguardEvent *event)
   const char *type = safeguard_event_get_event_type (event);
 
   if (!g_str_equal (type, SAFEGUARD_EVENT_FACTS))
-    return g_str_equal (type, "immediate-risk-ended") || g_str_equal (type, "risk-ended")
-               ? ANSWER_RULED_OUT
-               : ANSWER_NONE;
+    return safeguard_text_reading_ends_danger (type) ? ANSWER_RULED_OUT : ANSWER_NONE;
 
   const char *answer = safeguard_event_peek_particular (event, SAFEGUARD_FACT_DANGER);
 
@@ -91,94 +44,76 @@ is_type (SafeguardEvent *event, const char *type)
   return g_str_equal (safeguard_event_get_event_type (event), type);
 }
 
-static SafeguardEntryText
-get_text_kind (SafeguardEvent *event)
+static SafeguardProse
+read_field (const SafeguardContext *context, SafeguardEvent *event, const char *field)
 {
-  if (is_type (event, "information-received"))
-    return SAFEGUARD_ENTRY_TEXT_RETURN;
+  if (is_type (event, SAFEGUARD_EVENT_NOTE) && g_str_equal (field, SAFEGUARD_FIELD_NOTE_TEXT))
+    {
+      if (context->doubtful_notes != NULL
+          && g_hash_table_contains (context->doubtful_notes, safeguard_event_get_id (event)))
+        return SAFEGUARD_PROSE_DANGER;
+      /* The notes of the first day report the incident itself. */
+      if (safeguard_event_peek_moment (event)->day <= context->incident_day)
+        return SAFEGUARD_PROSE_ROUTINE;
+    }
 
-  return safeguard_review_group_has ("decides-about-incident",
-                                     safeguard_event_get_event_type (event))
-             ? SAFEGUARD_ENTRY_TEXT_DECISION
-             : SAFEGUARD_ENTRY_TEXT_OTHER;
+  SafeguardProse reading = safeguard_text_reading_get (
+      context, event, field, g_strcmp0 (field, safeguard_event_peek_danger_field (event)) == 0);
+
+  return reading == SAFEGUARD_PROSE_UNDER_REVIEW || reading >= SAFEGUARD_PROSE_PAST_DANGER
+             ? reading
+             : SAFEGUARD_PROSE_ROUTINE;
 }
 
-/* The event keeps the answer for the last date that it was read against. */
-static SafeguardDangerDate
-date_field (SafeguardEvent *event, const char *field, SafeguardDayNumber incident)
+typedef struct
 {
-  const char *text = safeguard_event_peek_particular (event, field);
+  const char *field; /* NULL if there is no danger */
+  SafeguardProse reading;
+} Danger;
 
-  if (text == NULL)
-    return SAFEGUARD_DANGER_DATE_NONE;
+/* The worst danger in @event. It skips text that is the same in @earlier, which may be NULL. */
+static Danger
+find_danger (const SafeguardContext *context, SafeguardEvent *event, SafeguardEvent *earlier)
+{
+  Danger worst = {NULL, SAFEGUARD_PROSE_ROUTINE};
 
-  g_autofree char *key = g_strconcat ("safeguard-danger-date-", field, NULL);
-  guint kept = GPOINTER_TO_UINT (g_object_get_data (G_OBJECT (event), key));
+  /* One of these confirms the danger, and a later event ends it. The other has no text. */
+  if (is_type (event, SAFEGUARD_EVENT_IMMEDIATE_RISK) || is_type (event, SAFEGUARD_EVENT_FACTS))
+    return worst;
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
+    {
+      SafeguardProse reading = read_field (context, event, value->key);
 
-  if (kept / SAFEGUARD_N_DANGER_DATES == incident)
-    return kept % SAFEGUARD_N_DANGER_DATES;
+      if (reading > worst.reading
+          && (earlier == NULL
+              || g_strcmp0 (value->text, safeguard_event_peek_particular (earlier, value->key))
+                     != 0))
+        worst = (Danger){value->key, reading};
+    }
 
-  g_autoptr (GDate) known = safeguard_day_number_to_date (incident);
-  g_autoptr (GDate) written
-      = safeguard_day_number_to_date (safeguard_event_peek_moment (event)->day);
-  SafeguardDangerDate date
-      = safeguard_words_date_danger (text, known, written, get_text_kind (event));
-
-  g_object_set_data (G_OBJECT (event), key,
-                     GUINT_TO_POINTER (incident * SAFEGUARD_N_DANGER_DATES + date));
-
-  return date;
+  return worst;
 }
 
-/* In an incident, the first field of @event whose danger has this @date or a later one, or NULL. */
 static const char *
-find_dated_field (const SafeguardContext *context, SafeguardEvent *event, SafeguardDangerDate date)
+get_field (const SafeguardContext *context, SafeguardEvent *event)
 {
-  SafeguardDayNumber incident = context->incident_day;
-
-  /* These events respond to danger, so they can be expected to mention it. */
-  if (incident == 0 || is_type (event, SAFEGUARD_EVENT_IMMEDIATE_RISK)
-      || read_answer (event) != ANSWER_NONE)
-    return NULL;
-  /* The notes of the first day report the incident itself. */
-  if (is_type (event, SAFEGUARD_EVENT_NOTE))
-    return safeguard_event_peek_moment (event)->day > incident
-                   && date_field (event, SAFEGUARD_FIELD_NOTE_TEXT, incident) >= date
-               ? SAFEGUARD_FIELD_NOTE_TEXT
-               : NULL;
-  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
-    if (date_field (event, fields[i], incident) >= date)
-      return fields[i];
-
-  return NULL;
+  return find_danger (context, event, NULL).field;
 }
 
 gboolean
 safeguard_text_danger_is_account (const SafeguardContext *context, SafeguardEvent *event)
 {
-  return context->has_harm && safeguard_event_peek_danger_field (event) == NULL
-         && !is_type (event, "reopened")
-         && find_dated_field (context, event, SAFEGUARD_DANGER_DATE_EARLIER) != NULL
-         && find_dated_field (context, event, SAFEGUARD_DANGER_DATE_NEW) == NULL;
+  Danger danger = find_danger (context, event, NULL);
+
+  return context->has_harm && !is_type (event, "reopened") && danger.field != NULL
+         && danger.reading < SAFEGUARD_PROSE_DANGER;
 }
 
-/* Whether @event describes danger, but dates all of it on or before the incident under review. The
- * reason for a decision about that incident needs no date. */
 static gboolean
 is_under_review (const SafeguardContext *context, SafeguardEvent *event)
 {
   return safeguard_text_danger_is_account (context, event)
-         && (get_text_kind (event) == SAFEGUARD_ENTRY_TEXT_DECISION
-             || find_dated_field (context, event, SAFEGUARD_DANGER_DATE_UNDATED) == NULL);
-}
-
-/* The first field of @event that describes danger, or NULL. */
-static const char *
-get_field (const SafeguardContext *context, SafeguardEvent *event)
-{
-  const char *field = find_dated_field (context, event, SAFEGUARD_DANGER_DATE_UNDATED);
-
-  return field != NULL ? field : get_plain_field (event);
+         && find_danger (context, event, NULL).reading == SAFEGUARD_PROSE_UNDER_REVIEW;
 }
 
 /* The history, with the events about actions. (transfer container) */
@@ -209,27 +144,26 @@ safeguard_text_danger_is_described (const SafeguardContext *context)
   return FALSE;
 }
 
-void
-safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
+static void
+add_notice (const SafeguardContext *context, gboolean has_check, SafeguardSummaryParts *parts)
 {
   g_autoptr (GPtrArray) events = list_events (context);
 
   if (parts->danger && !parts->provisional)
     return;
 
-  /* A review lasts for months, so its notice ends with the check. If no check is needed, it ends
-   * with the next entry. */
-  g_autoptr (GHashTable) unanswered
-      = context->incident_day != 0 ? safeguard_text_danger_find_unanswered (context) : NULL;
+  /* The notice ends with the check. If no check is needed, it ends with the next entry. */
+  g_autoptr (GHashTable) unanswered = safeguard_text_danger_find_unanswered (context);
 
   for (guint i = events->len; i-- > 0;)
     {
       const char *field = get_field (context, events->pdata[i]);
 
       if (field == NULL
-          || (unanswered != NULL && !g_hash_table_contains (unanswered, events->pdata[i]))
+          || (!has_check && safeguard_text_reading_is_stored (events->pdata[i], field))
+          || !g_hash_table_contains (unanswered, events->pdata[i])
           || (is_under_review (context, events->pdata[i])
-              && (i + 1 < events->len || get_plain_field (events->pdata[i]) == NULL)))
+              && (i + 1 < events->len || is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE))))
         continue;
 
       g_autofree char *day
@@ -248,6 +182,13 @@ safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSumm
     }
 }
 
+void
+safeguard_text_danger_add_notice (const SafeguardContext *context, SafeguardSummaryParts *parts)
+{
+  if (safeguard_text_danger_is_described (context))
+    add_notice (context, FALSE, parts);
+}
+
 /* An event, with the stored positions at which it got its answer and its words about danger.
  * Correcting another field changes neither. */
 typedef struct
@@ -256,28 +197,6 @@ typedef struct
   guint answered, described;
   SafeguardEvent *review; /* that found no danger in this note, or NULL */
 } Entry;
-
-static gboolean
-changes_danger_field (const SafeguardContext *context,
-                      SafeguardEvent *event,
-                      SafeguardEvent *earlier)
-{
-  const char *field = find_dated_field (context, event, SAFEGUARD_DANGER_DATE_UNDATED);
-
-  if (field != NULL
-      && g_strcmp0 (safeguard_event_peek_particular (event, field),
-                    safeguard_event_peek_particular (earlier, field))
-             != 0)
-    return TRUE;
-  if (safeguard_event_peek_danger_field (event) != NULL)
-    SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
-      if (value->kind == SAFEGUARD_NODE_SCALAR
-          && g_strcmp0 (value->text, safeguard_event_peek_particular (earlier, value->key)) != 0
-          && safeguard_words_suggest_danger (value->text))
-        return TRUE;
-
-  return FALSE;
-}
 
 /* Returns an Entry for each event's id. (transfer full) */
 static GHashTable *
@@ -296,8 +215,7 @@ index_entries (const SafeguardContext *context)
       *entry = (Entry){event, i, i};
       if (old != NULL && read_answer (old->event) == read_answer (event))
         entry->answered = old->answered;
-      if (old != NULL && find_field (event, old->event) == NULL
-          && !changes_danger_field (context, event, old->event))
+      if (old != NULL && find_danger (context, event, old->event).field == NULL)
         entry->described = old->described;
       g_hash_table_insert (entries, (gpointer)id, entry);
     }
@@ -439,15 +357,14 @@ safeguard_text_danger_list_returns (const SafeguardContext *context)
       SafeguardEvent *event = events->pdata[i];
 
       if (!g_str_equal (safeguard_event_get_event_type (event), "information-received")
-          || get_plain_field (event) == NULL)
+          || find_danger (context, event, NULL).reading != SAFEGUARD_PROSE_PRESENT_DANGER)
         continue;
       if (unanswered == NULL)
         unanswered = safeguard_text_danger_find_unanswered (context);
 
-      const char *text = safeguard_event_peek_particular (event, get_plain_field (event));
+      const char *text = safeguard_event_peek_particular (event, get_field (context, event));
 
-      if (g_hash_table_contains (unanswered, event)
-          && safeguard_words_state_present_danger (text, TRUE))
+      if (g_hash_table_contains (unanswered, event))
         g_ptr_array_add (texts, (gpointer)text);
     }
 
@@ -543,5 +460,5 @@ safeguard_text_danger_propose (const SafeguardContext *context,
         }
       safeguard_plan_add (plan, &parts);
     }
-  safeguard_text_danger_add_notice (context, &plan->answer);
+  add_notice (context, TRUE, &plan->answer);
 }

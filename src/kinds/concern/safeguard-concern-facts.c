@@ -258,7 +258,8 @@ read_note (Reader *self, SafeguardEvent *event)
 {
   const SafeguardNode *fields = safeguard_event_peek_payload (event, NULL);
 
-  self->entry->note = safeguard_stored_note_load (self->rules->vocabulary, fields);
+  self->entry->note = safeguard_stored_note_load_under (self->file->result->context.policy,
+                                                        self->rules->vocabulary, fields);
   note_field (self, SAFEGUARD_FIELD_NOTE_TEXT);
   if (safeguard_stored_note_is_unclear (self->rules->vocabulary, fields))
     {

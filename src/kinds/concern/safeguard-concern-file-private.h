@@ -210,6 +210,9 @@ void safeguard_concern_read_decision (SafeguardConcernFile *file, SafeguardConce
 
 /* --- safeguard-concern-notes.c */
 
+/* Makes a note as serious as what it adds to an open case. */
+void safeguard_concern_read_open_case_note (SafeguardConcernFile *file,
+                                            SafeguardConcernEntry *entry);
 void safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
 /* Choosing indicators for a note counts as reviewing it. */
 void safeguard_worry_class_note (SafeguardWorry *worry);

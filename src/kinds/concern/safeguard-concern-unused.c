@@ -6,6 +6,7 @@
 #include "safeguard-concern-events-private.h"
 #include "safeguard-concern-steps-private.h"
 #include "safeguard-unused-events-private.h"
+#include "safeguard-free-text-private.h"
 
 gboolean
 safeguard_concern_is_advice (const SafeguardConcernFile *file, const char *step)
@@ -39,7 +40,8 @@ is_known_tick (const SafeguardConcernFile *file, const char *tick)
                || (queue->step->takes_tick
                    && (queue->step->act != NULL || queue->last->act == NULL));
     }
-  return safeguard_concern_is_advice (file, step) || (rule != NULL && rule->takes_tick);
+  return safeguard_concern_is_advice (file, step) || (rule != NULL && rule->takes_tick)
+         || safeguard_free_text_has_check (file->result, tick);
 }
 
 static void

@@ -16,6 +16,8 @@
 #include "safeguard-result-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-concern-moves-private.h"
+#include "safeguard-stored-note-private.h"
+#include "safeguard-text-reading-private.h"
 
 #define ASK_KEEPER "Who keeps this record?"
 
@@ -86,8 +88,13 @@ describe_report (SafeguardPolicy *policy, SafeguardThresholds *thresholds, const
       if (!is_observed)
         fields->unknown_field = SAFEGUARD_ERROR_UNKNOWN_FACT;
     }
-  return safeguard_fields_keep (policy, key,
-                                safeguard_concern_add_pack_fields (thresholds, fields));
+  safeguard_concern_add_pack_fields (thresholds, fields);
+
+  SafeguardField *is_new = safeguard_fields_find (fields, SAFEGUARD_FIELD_NEW_CONCERN);
+
+  if (is_new != NULL && !safeguard_text_reading_is_on (policy))
+    is_new->is_asked = TRUE;
+  return safeguard_fields_keep (policy, key, fields);
 }
 
 static SafeguardFields *

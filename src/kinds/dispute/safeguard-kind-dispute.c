@@ -20,6 +20,7 @@
 #include "safeguard-simple-file-private.h"
 #include "safeguard-summary-rows-private.h"
 #include "safeguard-text-danger-private.h"
+#include "safeguard-text-reading-private.h"
 
 #define RAISED "raised"
 #define PRIORITY "priority"
@@ -405,7 +406,10 @@ check (const SafeguardContext *context,
 /* Plain, present danger in the words of an event counts as an immediate risk from that date, until
  * the record says that it has ended. Adds the words to @texts. */
 static void
-count_described_danger (SafeguardDispute *dispute, SafeguardEvent *event, GPtrArray *texts)
+count_described_danger (const SafeguardContext *context,
+                        SafeguardDispute *dispute,
+                        SafeguardEvent *event,
+                        GPtrArray *texts)
 {
   static const char *const fields[] = {"about",
                                        "reason",
@@ -424,7 +428,8 @@ count_described_danger (SafeguardDispute *dispute, SafeguardEvent *event, GPtrAr
     {
       const char *text = safeguard_event_peek_particular (event, fields[i]);
 
-      if (text != NULL && safeguard_words_state_present_danger (text, FALSE))
+      if (safeguard_text_reading_get (context, event, fields[i], FALSE)
+          == SAFEGUARD_PROSE_PRESENT_DANGER)
         g_ptr_array_add (texts, (gpointer)text);
     }
   /* Every process has this event, and the date has already been accepted. */
@@ -494,7 +499,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
       if (!is_description (events->pdata[i]))
         safeguard_acts_count (result, dispute, events->pdata[i]);
-      count_described_danger (dispute, events->pdata[i], texts);
+      count_described_danger (context, dispute, events->pdata[i], texts);
       /* Words about a danger that has ended must not choose the emergency service. */
       if (!g_hash_table_contains (unanswered, events->pdata[i]))
         g_ptr_array_set_size (texts, (int)n_before);

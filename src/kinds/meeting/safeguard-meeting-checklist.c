@@ -493,8 +493,8 @@ safeguard_meeting_propose (const SafeguardContext *context,
   if (!add_schedule (plan, events))
     add_meeting (plan, events);
   /* Actions have their own warning. */
-  safeguard_text_danger_add_notice (&(SafeguardContext){.history = context->history},
-                                    &plan->answer);
+  safeguard_text_danger_add_notice (
+      &(SafeguardContext){.policy = context->policy, .history = context->history}, &plan->answer);
   for (guint i = 0, n = 0; i < decisions->len; i++)
     {
       const SafeguardMeetingDecision *one = &g_array_index (decisions, SafeguardMeetingDecision, i);

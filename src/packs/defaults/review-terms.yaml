@@ -18,9 +18,6 @@ groups:
   ends-immediate-actions:
     [rapid-review-sent, panel-answered, review-written, local-review-published, imported, review-closed]
   decides-further-review: [local-review-decided, learning-review-decided, no-review-decided]
-  # Their reasons describe the incident, so harm in the past tense needs no date.
-  decides-about-incident:
-    [criteria-met, criteria-not-met, notification-sent, local-review-decided, learning-review-decided, no-review-decided]
   # The review is called off if a later decision replaces one of these.
   starts-local-review: [local-review-decided, local-review-commissioned, review-written]
   starts-learning-review: [learning-review-decided, learning-review-commissioned]

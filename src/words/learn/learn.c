@@ -20,6 +20,8 @@
 /* Each run sees the notes differently. Their average changes less when a note or a frame changes.
  */
 #define RUNS 4
+/* Chance matters most in the columns that decide on a referral or a 999 call. */
+#define RUNS_FOR_SAFETY 12
 /* The share of the signs that the learner sees in each example. */
 #define SEEN 0.5
 #define RATE 0.2
@@ -377,7 +379,7 @@ learn_example (Learner *self, const Example *example, guint32 *seen)
 /* Adds the share of one run to @average: its weights over the second half of the passes. Shuffles
  * @examples. */
 static void
-learn (GArray *examples, guint n_signs, guint seed, double *average)
+learn (GArray *examples, guint n_signs, guint seed, guint n_runs, double *average)
 {
   g_autofree double *weights = g_new0 (double, n_signs);
   g_autofree double *squares = g_new0 (double, n_signs);
@@ -396,7 +398,7 @@ learn (GArray *examples, guint n_signs, guint seed, double *average)
           learn_example (&learner, &example, seen);
         }
       for (guint i = 0; i < n_signs && pass >= PASSES / 2; i++)
-        average[i] += weights[i] / (RUNS * PASSES / 2);
+        average[i] += weights[i] / (n_runs * PASSES / 2);
     }
 }
 
@@ -404,11 +406,14 @@ static void
 learn_column (Lesson *self, SafeguardColumn column)
 {
   g_autoptr (GArray) examples = g_array_new (FALSE, FALSE, sizeof (Example));
+  guint n_runs = column >= SAFEGUARD_COLUMN_HARM && column <= SAFEGUARD_COLUMN_DANGER
+                     ? RUNS_FOR_SAFETY
+                     : RUNS;
 
   for (guint i = 0; i < self->notes->len; i++)
     add_examples (self, examples, &g_array_index (self->notes, Note, i), column);
-  for (guint run = 1; run <= RUNS; run++)
-    learn (examples, self->signs->len, run, self->weights[column]);
+  for (guint run = 1; run <= n_runs; run++)
+    learn (examples, self->signs->len, run, n_runs, self->weights[column]);
 }
 
 /* --- printing */

@@ -2,14 +2,19 @@
 # What makes two of the lists anew, after a change of the others or of the notes: first
 # `ninja learn-not-slips`, which needs Debian's package wbritish, then `ninja learn-points`.
 learned_notes = files(
+  'notes/case-contrasts.txt',
   'notes/case-emergencies.txt',
   'notes/case-records.txt',
+  'notes/combinations.txt',
   'notes/community.txt',
   'notes/contrasts.txt',
   'notes/health.txt',
   'notes/indicators.txt',
+  'notes/long-notes.txt',
   'notes/open-cases.txt',
+  'notes/other-fields.txt',
   'notes/primary-schools.txt',
+  'notes/reported-speech.txt',
   'notes/secondary-schools.txt',
   'notes/short.txt',
 )

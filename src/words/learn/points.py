@@ -23,9 +23,11 @@ LINE = re.compile(r'([0-6]) \| ([0-6]) \| ([-nv?]) \| ([-apf?]) \| [^|]+ \| (.+)
 # How much each file counts in each command of LEARN. The short notes are many, but are less like real notes.
 WEIGHTS: dict[str, dict[str, float]] = {
     'points': {'short.txt': 0.4, 'indicators.txt': 1.5, 'open-cases.txt': 0, 'case-records.txt': 0,
-               'case-emergencies.txt': 0, 'others': 1},
+               'case-emergencies.txt': 0, 'case-contrasts.txt': 0, 'long-notes.txt': 0, 'other-fields.txt': 0,
+               'combinations.txt': 0, 'others': 1},
     'news': {'short.txt': 0.2, 'indicators.txt': 0.2, 'open-cases.txt': 2, 'case-records.txt': 3,
-             'case-emergencies.txt': 3, 'others': 0.5},
+             'case-emergencies.txt': 3, 'case-contrasts.txt': 4, 'long-notes.txt': 4, 'other-fields.txt': 4,
+             'reported-speech.txt': 3, 'combinations.txt': 1.5, 'others': 0.5},
 }
 # Another processor may round differently.
 TOLERANCE = 2
@@ -67,7 +69,8 @@ def learn(lists: lexicon.Lists, program: str, notes: list[pathlib.Path]) -> Poin
         for key, points in lexicon.read_points(done.stdout.splitlines()).items():
             sign = name_of(int(key))
             learned[sign] = tuple(a + b for a, b in zip(points, learned.get(sign, lexicon.NO_POINTS)))
-    return learned
+    countries = {lexicon.stem(word) for word, kind in lists.people.items() if kind == 'country'}
+    return {sign: points for sign, points in learned.items() if countries.isdisjoint(sign.split('+'))}
 
 
 def differ(one: Points, other: Points) -> bool:

@@ -1,0 +1,308 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-text-reading-private.h"
+
+#include <string.h>
+
+#include "safeguard-plain-notes-private.h"
+#include "safeguard-policy-private.h"
+#include "safeguard-replaced-version-private.h"
+#include "safeguard-step-wording-private.h"
+#include "safeguard-history-index-private.h"
+
+#define DEFAULTS "/org/safeguard/defaults/text-reading.yaml"
+#define MAX_LABEL_WORDS 5
+
+/* The stored names of SafeguardProse. */
+static const char *const names[] = {"not-read", "routine",     "under-review", "harm",
+                                    "too-long", "past-danger", "danger",       "present-danger"};
+
+static const SafeguardNode *
+get_default (const char *name)
+{
+  static SafeguardDocument *defaults;
+
+  return safeguard_node_get (safeguard_step_defaults_load (DEFAULTS, &defaults), name);
+}
+
+/* @patterns may be NULL. */
+static gboolean
+is_listed (const SafeguardNode *patterns, const char *path)
+{
+  if (patterns != NULL)
+    SAFEGUARD_NODE_FOREACH (pattern, patterns)
+      if (pattern->kind == SAFEGUARD_NODE_SCALAR
+          && (strchr (pattern->text, '*') != NULL ? g_pattern_match_simple (pattern->text, path)
+                                                  : g_str_equal (pattern->text, path)))
+        return TRUE;
+
+  return FALSE;
+}
+
+gboolean
+safeguard_text_reading_is_on (SafeguardPolicy *policy)
+{
+  const SafeguardNode *enabled
+      = safeguard_layers_get (safeguard_policy_peek_layers (policy), "text-reading.enabled", NULL);
+  gboolean is_on = TRUE;
+
+  safeguard_node_as_boolean (enabled, NULL, &is_on);
+
+  return is_on;
+}
+
+gboolean
+safeguard_text_reading_ends_danger (const char *type)
+{
+  return is_listed (get_default ("ends-danger"), type);
+}
+
+/* --- adding an event */
+
+static guint
+count_words (const char *text)
+{
+  guint n = 0;
+
+  for (const char *c = text; *c != '\0'; c++)
+    n += !g_ascii_isspace (*c) && (c == text || g_ascii_isspace (c[-1]));
+
+  return n;
+}
+
+static gboolean
+is_label (const SafeguardNode *value)
+{
+  return is_listed (get_default ("labels"), value->key)
+         && count_words (value->text) <= MAX_LABEL_WORDS;
+}
+
+static gboolean
+is_prose (const SafeguardKind *kind, const SafeguardFields *fields, const SafeguardNode *value)
+{
+  const SafeguardField *field = g_hash_table_lookup (fields->names, value->key);
+
+  if (field == NULL || field->type != SAFEGUARD_FIELD_TEXT || field->is_topic || field->is_hidden
+      || value->kind != SAFEGUARD_NODE_SCALAR || g_str_equal (value->key, "by"))
+    return FALSE;
+  /* A reference or an id. */
+  if (count_words (value->text) == 1
+      && (is_label (value) || strpbrk (value->text, "0123456789") != NULL))
+    return FALSE;
+
+  g_autofree char *path = g_strjoin ("/", kind->name, fields->type, value->key, NULL);
+
+  return !is_listed (get_default ("not-read"), path);
+}
+
+gboolean
+safeguard_text_reading_applies (const SafeguardKind *kind,
+                                const SafeguardFields *fields,
+                                const SafeguardNode *given)
+{
+  SAFEGUARD_NODE_FOREACH (value, given)
+    if (is_prose (kind, fields, value))
+      return TRUE;
+
+  return FALSE;
+}
+
+static SafeguardProseCheck
+find_check (SafeguardPolicy *policy, const char *kind, const char *type, const SafeguardNode *value)
+{
+  const SafeguardLayers *layers = safeguard_policy_peek_layers (policy);
+  g_autofree char *path = g_strjoin ("/", kind, type, value->key, NULL);
+  gboolean is_known = is_listed (get_default ("known-harm"), path);
+
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    is_known |= is_listed (
+        safeguard_pack_find (safeguard_layers_get_pack (layers, i), "text-reading.known-harm"),
+        path);
+  if (is_known)
+    return SAFEGUARD_PROSE_FOR_PRESENT_DANGER;
+
+  return is_label (value) || is_listed (get_default ("danger-only"), path)
+             ? SAFEGUARD_PROSE_FOR_DANGER
+             : SAFEGUARD_PROSE_FOR_ALL;
+}
+
+/* @incident is 0 in any other kind of record. */
+static SafeguardProse
+read_text (const char *text,
+           SafeguardProseCheck check,
+           SafeguardDayNumber incident,
+           SafeguardDayNumber day)
+{
+  if (incident == 0)
+    return safeguard_words_read_prose (text, check);
+
+  g_autoptr (GDate) known = safeguard_day_number_to_date (incident);
+  g_autoptr (GDate) written = safeguard_day_number_to_date (day);
+
+  return safeguard_words_read_incident_prose (text, check, known, written);
+}
+
+static const char *
+get_stored (SafeguardEvent *event, const char *field)
+{
+  return safeguard_node_say (
+      safeguard_node_get (safeguard_event_peek_payload (event, NULL), SAFEGUARD_FIELD_TEXT_READ),
+      field);
+}
+
+static SafeguardProse
+read_new (const SafeguardKind *kind,
+          const SafeguardContext *context,
+          const char *type,
+          const SafeguardNode *value,
+          SafeguardDayNumber day)
+{
+  if (!safeguard_text_reading_is_on (context->policy))
+    return SAFEGUARD_PROSE_NOT_READ;
+
+  SafeguardProseCheck check = find_check (context->policy, kind->name, type, value);
+  /* The answer to a check may name the other child or the later date that raised it. */
+  gboolean is_dated
+      = g_str_equal (kind->name, "incident") && !safeguard_text_reading_ends_danger (type);
+
+  /* An incident's note has its own review for harm. */
+  if (is_dated && g_str_equal (type, SAFEGUARD_EVENT_NOTE))
+    check = SAFEGUARD_PROSE_FOR_DANGER;
+
+  return read_text (
+      value->text, check,
+      is_dated ? kind->find_day (safeguard_history_get_firsts (context->history), day) : 0, day);
+}
+
+void
+safeguard_text_reading_write (const SafeguardKind *kind,
+                              const SafeguardContext *context,
+                              const SafeguardFields *fields,
+                              const SafeguardNode *given,
+                              SafeguardDayNumber day,
+                              SafeguardEvent *replaced,
+                              SafeguardJson *json)
+{
+  guint n = 0;
+
+  SAFEGUARD_NODE_FOREACH (value, given)
+    {
+      const char *name = NULL;
+
+      if (replaced != NULL
+          && g_strcmp0 (value->text, safeguard_event_peek_particular (replaced, value->key)) == 0)
+        name = get_stored (replaced, value->key);
+      else if (is_prose (kind, fields, value))
+        name = names[read_new (kind, context, fields->type, value, day)];
+      if (name == NULL)
+        continue;
+      if (n++ == 0)
+        {
+          safeguard_json_set_name (json, SAFEGUARD_FIELD_TEXT_READ);
+          safeguard_json_begin_object (json);
+        }
+      safeguard_json_add_text (json, value->key, name);
+    }
+  if (n > 0)
+    safeguard_json_end_object (json);
+}
+
+/* --- evaluating a record */
+
+gboolean
+safeguard_text_reading_is_stored (SafeguardEvent *event, const char *field)
+{
+  return get_stored (event, field) != NULL;
+}
+
+/* Earlier versions read text as a first concern, so that reading decides whether it has a check. */
+static SafeguardProse
+read_older (const SafeguardContext *context,
+            SafeguardEvent *event,
+            const SafeguardNode *value,
+            gboolean is_pack_text)
+{
+  const char *type = safeguard_event_get_event_type (event);
+
+  if (context->incident_day != 0 && !is_pack_text && !safeguard_text_reading_ends_danger (type))
+    {
+      SafeguardProseCheck check = find_check (context->policy, "incident", type, value);
+
+      if (check == SAFEGUARD_PROSE_FOR_ALL && !g_str_equal (type, "information-received"))
+        check = SAFEGUARD_PROSE_FOR_DANGER;
+
+      SafeguardProse dated = read_text (value->text, check, context->incident_day,
+                                        safeguard_event_peek_moment (event)->day);
+
+      if (dated != SAFEGUARD_PROSE_HARM)
+        return dated;
+
+      return safeguard_words_may_be_going_on (value->text) ? SAFEGUARD_PROSE_DANGER
+                                                           : SAFEGUARD_PROSE_ROUTINE;
+    }
+
+  SafeguardProse first = safeguard_words_read_as_first_concern (value->text);
+
+  if (first == SAFEGUARD_PROSE_DANGER)
+    return safeguard_words_read_prose (value->text, SAFEGUARD_PROSE_FOR_DANGER)
+                   == SAFEGUARD_PROSE_PRESENT_DANGER
+               ? SAFEGUARD_PROSE_PRESENT_DANGER
+               : first;
+  if (!is_pack_text)
+    return SAFEGUARD_PROSE_ROUTINE;
+  if (first == SAFEGUARD_PROSE_HARM && safeguard_words_mention_someone (value->text))
+    return first;
+
+  SafeguardProse now = safeguard_words_read_prose (value->text, SAFEGUARD_PROSE_FOR_ALL);
+
+  return now == SAFEGUARD_PROSE_TOO_LONG ? now : MIN (first, now);
+}
+
+/* Reading text is slow and an event never changes, so the event keeps the answer for the last
+ * incident date that it was read against. */
+static SafeguardProse
+get_older (const SafeguardContext *context,
+           SafeguardEvent *event,
+           const SafeguardNode *value,
+           gboolean is_pack_text)
+{
+  const guint n = G_N_ELEMENTS (names);
+  g_autofree char *key = g_strdup_printf ("safeguard-reading-%d-%s", is_pack_text, value->key);
+  guint kept = GPOINTER_TO_UINT (g_object_get_data (G_OBJECT (event), key));
+
+  if (kept == 0 || kept / n != context->incident_day)
+    {
+      kept = context->incident_day * n + read_older (context, event, value, is_pack_text);
+      g_object_set_data (G_OBJECT (event), key, GUINT_TO_POINTER (kept));
+    }
+
+  return kept % n;
+}
+
+SafeguardProse
+safeguard_text_reading_get (const SafeguardContext *context,
+                            SafeguardEvent *event,
+                            const char *field,
+                            gboolean is_pack_text)
+{
+  const SafeguardNode *value
+      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), field);
+  const char *stored = get_stored (event, field);
+
+  if (value == NULL || value->kind != SAFEGUARD_NODE_SCALAR
+      || g_str_equal (value->text, SAFEGUARD_ERASED_TEXT))
+    return SAFEGUARD_PROSE_NOT_READ;
+  for (guint i = 0; stored != NULL && i < G_N_ELEMENTS (names); i++)
+    if (g_str_equal (stored, names[i]))
+      return i;
+  /* A name that this version does not know still needs a check. */
+  if (stored != NULL)
+    return SAFEGUARD_PROSE_DANGER;
+
+  gboolean was_checked = is_pack_text || is_listed (get_default ("checked-before"), field)
+                         || (context->incident_day != 0 && safeguard_event_is_note (event)
+                             && g_str_equal (field, "text"));
+
+  return was_checked && safeguard_text_reading_is_on (context->policy)
+             ? get_older (context, event, value, is_pack_text)
+             : SAFEGUARD_PROSE_NOT_READ;
+}

@@ -1,0 +1,64 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# Every text field is read for new harm and for danger, except as listed here. doc/notes.md explains the rule.
+# A path is KIND/EVENT/FIELD, and * matches anything.
+
+# These recount harm that is already known, so they are checked only for present danger. An overlay can add to the list.
+known-harm:
+  - "*/briefing-written/*"
+  - "*/*-decided/reason"
+  - "*/*risk-ended/reason"
+  - concern/judgement/reason
+  - concern/contact-received/reason
+  - concern/referral-*/reason
+  - concern/strategy-discussion/reason
+  - concern/*-started/reason
+  - concern/assessment-completed/reason
+  - concern/section-47-enquiry-completed/reason
+  - concern/*conference*/reason
+  - concern/*-began/reason
+  - concern/*-ended/reason
+  - concern/no-*/reason
+  - concern/case-closed/reason
+  - concern/*-order-*/reason
+  - concern/taken-into-police-protection/reason
+  - concern/became-looked-after/reason
+  - concern/*-informed/reason
+  - concern/*-known/reason
+  - concern/went-missing/reason
+  - concern/immediate-danger/reason
+  - concern/authority-aware/reason
+  - incident/criteria-*/reason
+  - incident/notification-sent/reason
+
+# These are about harm that is known, but may not have been dealt with. They are checked for any danger.
+danger-only:
+  - dispute/*/about
+  - dispute/*/challenge
+  - dispute/*/wanted
+  - dispute/*/response
+  - dispute/*/outcome
+  - dispute/*/reason
+  - incident/authority-aware/reason
+  - incident/immediate-action-*/action
+  - incident/improvements-considered/what
+  - incident/good-practice-recognised/what
+  - incident/learning-shared/what
+
+# These events have their own rules.
+not-read:
+  - "*/facts/*"
+  - "*/observed/*"
+  - "*/note-reviewed/*"
+  - "*/step-done/*"
+  - "*/immediate-risk/reason"
+  - concern/note/text
+
+# These fields have a name or a title, such as "Domestic abuse lead". A few words there are checked only for danger.
+labels: [about, action, agency, agency-name, approved-by, audience, board, boards, chair, group, item, lead, lead-practitioner, name, of,
+         organisation, owner, person, place, priority, recipient, reviewer, topic, trainer, who]
+
+# These events answer a check for danger.
+ends-danger: [immediate-risk-ended, risk-ended, immediate-danger-ended]
+
+# Before version 1.6, no reading was stored. These built-in fields were checked for danger.
+checked-before: [challenge, wanted, response, outcome, summary, comment, about, reason, what, action, strengths, progress]

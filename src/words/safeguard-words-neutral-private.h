@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <glib.h>
+
+/* Returns @text without what must not affect a score. Every name becomes the same unknown word.
+ * Identities, sentences that only describe someone and standing safety advice become spaces. The
+ * other bytes keep their places. If @keeps_age, a sentence that gives an age stays. (transfer full)
+ */
+char *safeguard_words_make_neutral (const char *text, gboolean keeps_age);
+/* The same, with single spaces between the words that are left. (transfer full) */
+char *safeguard_words_dup_neutral (const char *text);

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <glib.h>
+
+/* Reads a text field as if it were a note on an open case. Every result is a guess. */
+
+/* What a field may describe, lowest first. */
+typedef enum
+{
+  SAFEGUARD_PROSE_NOT_READ,
+  SAFEGUARD_PROSE_ROUTINE,
+  SAFEGUARD_PROSE_UNDER_REVIEW, /* danger that appears to be the incident under review */
+  SAFEGUARD_PROSE_HARM,
+  SAFEGUARD_PROSE_TOO_LONG,
+  SAFEGUARD_PROSE_PAST_DANGER, /* it has no date, so it may be that incident or another */
+  SAFEGUARD_PROSE_DANGER,
+  SAFEGUARD_PROSE_PRESENT_DANGER, /* plainly stated */
+} SafeguardProse;
+
+/* What a field is checked for. */
+typedef enum
+{
+  SAFEGUARD_PROSE_FOR_ALL,
+  SAFEGUARD_PROSE_FOR_DANGER,
+  SAFEGUARD_PROSE_FOR_PRESENT_DANGER,
+} SafeguardProseCheck;
+
+SafeguardProse safeguard_words_read_prose (const char *text, SafeguardProseCheck check);
+/* The same for text that was @written about an incident that was @known by that date. */
+SafeguardProse safeguard_words_read_incident_prose (const char *text,
+                                                    SafeguardProseCheck check,
+                                                    const GDate *known,
+                                                    const GDate *written);
+
+/* --- for text that was stored before version 1.6 */
+
+/* The most that @text describes if it is read as a first concern. */
+SafeguardProse safeguard_words_read_as_first_concern (const char *text);
+/* Whether @text is about a particular person. */
+gboolean safeguard_words_mention_someone (const char *text);
+/* Whether @text is in the present tense, and is not about injuries under review. */
+gboolean safeguard_words_may_be_going_on (const char *text);

@@ -1,0 +1,339 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Chooses which parts of a text field the reader sees. Only the reader judges them. */
+#include "safeguard-words-prose-private.h"
+
+#include "safeguard-plain-words-private.h"
+#include "safeguard-words-dispute-private.h"
+#include "safeguard-words-neutral-private.h"
+#include "safeguard-points-private.h"
+
+#define PATTERN(name, pattern) static SafeguardPattern PATTERN_##name = NORMALISED (pattern);
+#include "lists/times.def"
+
+/* A record has only the date when the incident became known. An older date is background. */
+#define MAX_DAYS_UNKNOWN 7
+
+typedef struct
+{
+  SafeguardNoteNews news;
+  SafeguardLeadsTo stated, past; /* as a first concern */
+  gboolean is_plain_danger;
+} Reading;
+
+static Reading
+read_text (const char *text)
+{
+  SafeguardNoteTraits traits;
+  Reading reading = {0};
+  g_autoptr (GPtrArray) taken = safeguard_words_read_field (text, &traits, &reading.news);
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = taken->pdata[i];
+
+      if (one->said == SAFEGUARD_SAID_PRESENT)
+        reading.stated = MAX (reading.stated, one->meaning->leads_to);
+      else if (one->said == SAFEGUARD_SAID_PAST)
+        reading.past = MAX (reading.past, one->meaning->leads_to);
+    }
+  reading.is_plain_danger
+      = traits.is_plain_danger && reading.news >= SAFEGUARD_NEWS_POSSIBLE_EMERGENCY;
+
+  return reading;
+}
+
+static SafeguardProse
+judge (Reading reading)
+{
+  if (reading.news >= SAFEGUARD_NEWS_POSSIBLE_EMERGENCY)
+    return SAFEGUARD_PROSE_DANGER;
+
+  return reading.news >= SAFEGUARD_NEWS_CONCERN ? SAFEGUARD_PROSE_HARM : SAFEGUARD_PROSE_ROUTINE;
+}
+
+SafeguardProse
+safeguard_words_read_as_first_concern (const char *text)
+{
+  SafeguardLeadsTo stated = read_text (text).stated;
+
+  return stated == SAFEGUARD_LEADS_TO_DANGER ? SAFEGUARD_PROSE_DANGER
+         : stated >= SAFEGUARD_LEADS_TO_SIGN ? SAFEGUARD_PROSE_HARM
+                                             : SAFEGUARD_PROSE_ROUTINE;
+}
+
+gboolean
+safeguard_words_mention_someone (const char *text)
+{
+  return says (text, &PATTERN_SOMEONE);
+}
+
+gboolean
+safeguard_words_may_be_going_on (const char *text)
+{
+  return says (text, &PATTERN_PRESENT_TENSE) && !says (text, &PATTERN_IN_TREATMENT);
+}
+
+/* --- the present */
+
+/* (transfer full) */
+static char **
+split_sentences (const char *text)
+{
+  g_autofree char *whole = safeguard_words_dup_neutral (text);
+
+  /* A full stop inside a date or a time does not end the sentence. */
+  for (char *c = whole; *c != '\0'; c++)
+    if (g_ascii_isdigit (c[0]) && c[1] == '.' && g_ascii_isdigit (c[2]))
+      c[1] = '/';
+
+  return g_strsplit_set (whole, ".;!?\n", -1);
+}
+
+/* Adds the clauses that are not about the past, or about what might happen. If @recounts, the past
+ * tense is enough to show that something is over. */
+static void
+append_present (GString *out, const char *sentence, gboolean recounts)
+{
+  g_autofree char *plain = blank_out (normalise (sentence), &PATTERN_BACKGROUND);
+
+  if (!has (plain, &PATTERN_PAST) && !has (plain, &PATTERN_POSSIBLE)
+      && !has (plain, recounts ? &PATTERN_PAST_TENSE : &PATTERN_ACCOUNT))
+    {
+      g_string_append (out, plain);
+      return;
+    }
+  plain = blank_out (plain, &PATTERN_CONJUNCTION);
+
+  g_auto (GStrv) clauses = g_strsplit (plain, ",", -1);
+
+  for (char **clause = clauses; *clause != NULL; clause++)
+    if ((!recounts && has (*clause, &PATTERN_JUST_NOW))
+        || (!has (*clause, &PATTERN_POSSIBLE)
+            && (has (*clause, &PATTERN_PAST) ? has (*clause, &PATTERN_GOING_ON)
+                                             : has (*clause, &PATTERN_PRESENT_TENSE)
+                                                   || !has (*clause, &PATTERN_PAST_TENSE))))
+      g_string_append_printf (out, "%s,", *clause);
+}
+
+static SafeguardProse
+read_present (const char *text, gboolean recounts)
+{
+  g_auto (GStrv) sentences = split_sentences (text);
+  g_autoptr (GString) present = g_string_new (NULL);
+
+  for (char **sentence = sentences; *sentence != NULL; sentence++)
+    {
+      append_present (present, *sentence, recounts);
+      g_string_append (present, ". ");
+    }
+
+  Reading reading = read_text (present->str);
+
+  /* In an account, words with no tense may be about the past. */
+  if (reading.is_plain_danger
+      && (!recounts || says (present->str, &PATTERN_PRESENT_TENSE)
+          || says (present->str, &PATTERN_JUST_NOW)))
+    return SAFEGUARD_PROSE_PRESENT_DANGER;
+
+  return present->len > SAFEGUARD_WORDS_MAX_LENGTH || judge (reading) == SAFEGUARD_PROSE_DANGER
+             ? SAFEGUARD_PROSE_DANGER
+             : SAFEGUARD_PROSE_ROUTINE;
+}
+
+/* In a field, these words alone are about a letter or a call. */
+static SafeguardPattern no_reply = {"^(still )?no response( yet| received| so far)?(?=\\W{0,4}$)"};
+
+SafeguardProse
+safeguard_words_read_prose (const char *text, SafeguardProseCheck check)
+{
+  if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
+    return SAFEGUARD_PROSE_TOO_LONG;
+  if (has (text, &no_reply))
+    return SAFEGUARD_PROSE_ROUTINE;
+
+  g_autofree char *masked = safeguard_words_mask_unanswered (text);
+  SafeguardProse whole = judge (read_text (masked));
+
+  if (whole < SAFEGUARD_PROSE_DANGER)
+    return check == SAFEGUARD_PROSE_FOR_ALL ? whole : SAFEGUARD_PROSE_ROUTINE;
+
+  SafeguardProse present = read_present (masked, check != SAFEGUARD_PROSE_FOR_DANGER);
+
+  return check == SAFEGUARD_PROSE_FOR_PRESENT_DANGER ? present : MAX (whole, present);
+}
+
+/* --- an incident */
+
+/* The number or the month in the group @name, or 0. */
+static guint
+fetch_number (const GMatchInfo *match, const char *name)
+{
+  static const char *const months[]
+      = {"jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"};
+  g_autofree char *text = g_match_info_fetch_named (match, name);
+
+  if (text == NULL)
+    return 0;
+  for (guint i = 0; i < G_N_ELEMENTS (months); i++)
+    if (g_str_has_prefix (text, months[i]))
+      return i + 1;
+
+  return (guint)g_ascii_strtoull (text, NULL, 10);
+}
+
+/* The latest Julian day that the date in @match can mean. An unreadable date is never past. */
+static guint32
+read_date (const GMatchInfo *match, const GDate *written)
+{
+  GDateDay day = (GDateDay)fetch_number (match, "day");
+  guint month = fetch_number (match, "month");
+  GDateYear year = (GDateYear)fetch_number (match, "year");
+  GDate date;
+
+  if (month == 0 && year != 0)
+    month = G_DATE_DECEMBER;
+  /* Next month is more likely to be a plan than to be 11 months ago. */
+  if (year == 0)
+    year = g_date_get_year (written) - (month > g_date_get_month (written) + 1u);
+  else if (year < 100)
+    year += 2000;
+  if (day == 0 && g_date_valid_month (month))
+    day = g_date_get_days_in_month (month, year);
+  if (!g_date_valid_dmy (day, month, year))
+    return G_MAXUINT32;
+  g_date_clear (&date, 1);
+  g_date_set_dmy (&date, day, month, year);
+
+  return g_date_get_julian (&date);
+}
+
+/* The latest Julian day that @plain can refer to, or 0 if it has no date. */
+static guint32
+find_latest_date (const char *plain, const GDate *known, const GDate *written)
+{
+  SafeguardPattern *const dates[] = {&PATTERN_DATE, &PATTERN_DATE_IN_FIGURES, &PATTERN_YEAR};
+  guint32 today = g_date_get_julian (written);
+  guint32 latest = has (plain, &PATTERN_RECENTLY)          ? today
+                   : has (plain, &PATTERN_BY_THE_INCIDENT) ? g_date_get_julian (known)
+                   : has (plain, &PATTERN_BEFORE_THIS_YEAR)
+                       ? today - g_date_get_day_of_year (written)
+                       : 0;
+
+  for (guint i = 0; i < G_N_ELEMENTS (dates); i++)
+    {
+      g_autoptr (GMatchInfo) match = NULL;
+
+      g_regex_match (safeguard_pattern_compile (dates[i]), plain, 0, &match);
+      for (; g_match_info_matches (match); g_match_info_next (match, NULL))
+        latest = MAX (latest, read_date (match, written));
+    }
+
+  return latest;
+}
+
+typedef enum
+{
+  WHEN_EARLIER, /* the incident, or its background */
+  WHEN_UNKNOWN,
+  WHEN_OTHER, /* later, or about another child */
+  N_WHENS
+} When;
+
+/* A sentence with no date of its own carries on from the one before, which sets @context. */
+static When
+find_when (const char *sentence, const GDate *known, const GDate *written, When *context)
+{
+  g_autofree char *plain = normalise (sentence);
+  guint32 date = find_latest_date (plain, known, written), incident = g_date_get_julian (known);
+
+  if (has (plain, &PATTERN_RESPONSE))
+    date = MIN (date, incident);
+
+  gboolean is_present = has (plain, &PATTERN_PRESENT_TENSE);
+  gboolean is_background = date != 0 && date < incident - MAX_DAYS_UNKNOWN && !is_present;
+
+  if (date > incident || has (plain, &PATTERN_LATER)
+      || (has (plain, &PATTERN_OTHER_CHILD) && !is_background))
+    return *context = WHEN_OTHER;
+  if (date != 0)
+    {
+      *context = is_background ? WHEN_UNKNOWN : WHEN_EARLIER;
+      return is_present ? WHEN_UNKNOWN : WHEN_EARLIER;
+    }
+
+  return *context == WHEN_EARLIER && (is_present || !has (plain, &PATTERN_PAST_TENSE))
+             ? WHEN_UNKNOWN
+             : *context;
+}
+
+static SafeguardPattern any_date = {
+    "(in|on) (\\d[\\w/-]*( of)? ?)?((jan|febr?)(uary)?|mar(ch)?|apr(il)?|may|june?|july?|aug(ust)?|"
+    "(sept?|oct|nov|dec)(ember|ober)?|\\d+[/-][\\d/-]+|20\\d\\d)( 20\\d\\d)?"};
+
+static gboolean
+has_any_danger (Reading reading)
+{
+  return judge (reading) == SAFEGUARD_PROSE_DANGER
+         || (reading.news > SAFEGUARD_NEWS_ROUTINE
+             && MAX (reading.stated, reading.past) == SAFEGUARD_LEADS_TO_DANGER);
+}
+
+static SafeguardProse
+read_part (const char *text, When when, SafeguardProseCheck check)
+{
+  /* The reader takes a date for a sign of old harm, but here the date has already been judged. */
+  g_autofree char *undated = safeguard_pattern_replace (&any_date, text, "");
+  Reading reading = read_text (undated);
+  gboolean is_known = when == WHEN_EARLIER
+                      || (when == WHEN_UNKNOWN && check == SAFEGUARD_PROSE_FOR_PRESENT_DANGER);
+  gboolean is_dated_and_grave = !g_str_equal (undated, text)
+                                && reading.stated >= SAFEGUARD_LEADS_TO_ENQUIRIES
+                                && reading.news > SAFEGUARD_NEWS_ROUTINE;
+
+  if (has_any_danger (reading) || (when == WHEN_OTHER && is_dated_and_grave))
+    return is_known ? SAFEGUARD_PROSE_UNDER_REVIEW
+           : when == WHEN_UNKNOWN && says (text, &PATTERN_ACCOUNT)
+                   && !says (text, &PATTERN_FRESH_REPORT)
+               ? SAFEGUARD_PROSE_PAST_DANGER
+               : SAFEGUARD_PROSE_DANGER;
+  if (is_known || check == SAFEGUARD_PROSE_FOR_DANGER || judge (reading) == SAFEGUARD_PROSE_ROUTINE)
+    return SAFEGUARD_PROSE_ROUTINE;
+
+  /* Further harm in a family where a child was seriously harmed cannot wait. */
+  return when == WHEN_OTHER ? SAFEGUARD_PROSE_DANGER : SAFEGUARD_PROSE_HARM;
+}
+
+SafeguardProse
+safeguard_words_read_incident_prose (const char *text,
+                                     SafeguardProseCheck check,
+                                     const GDate *known,
+                                     const GDate *written)
+{
+  SafeguardProse worst = safeguard_words_read_prose (text, SAFEGUARD_PROSE_FOR_PRESENT_DANGER);
+
+  if (worst != SAFEGUARD_PROSE_ROUTINE || has (text, &no_reply))
+    return worst;
+
+  g_auto (GStrv) sentences = split_sentences (text);
+  g_autoptr (GString) earlier = g_string_new (NULL), unknown = g_string_new (NULL),
+                      other = g_string_new (NULL);
+  GString *parts[N_WHENS] = {earlier, unknown, other};
+  When context = g_date_compare (written, known) <= 0 ? WHEN_EARLIER : WHEN_UNKNOWN;
+
+  for (char **sentence = sentences; *sentence != NULL; sentence++)
+    if (**sentence != '\0')
+      g_string_append_printf (parts[find_when (*sentence, known, written, &context)], "%s;",
+                              *sentence);
+  for (When when = 0; when < N_WHENS; when++)
+    {
+      SafeguardProse part = read_part (parts[when]->str, when, check);
+
+      worst = MAX (worst, part);
+    }
+  /* On the first day, a date cannot tell the incident from a new disclosure. */
+  if (worst == SAFEGUARD_PROSE_ROUTINE && check == SAFEGUARD_PROSE_FOR_ALL
+      && g_date_compare (written, known) <= 0)
+    return judge (read_text (text));
+
+  return worst;
+}

@@ -1,0 +1,219 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Every text field is read once, by one rule. A vendor can add suggestions, or switch reading off."""
+import json
+import unittest
+
+import safeguard
+from test_added_fields import open_with
+from test_case_notes import AREA, URGENT, open_case, with_news
+
+HARM = 'She told me that her stepfather raped her on Saturday.'
+OTHER_HARM = 'He said that his dad hit him with a belt last night.'
+DANGER = 'I am at the house. The baby is not breathing.'
+ROUTINE = 'Police update received, see the attached report.'
+KINDS = 'concern', 'incident', 'dispute', 'meeting', 'fund', 'audit', 'risk', 'partnership', 'process'
+
+
+def quiet_case():
+    return open_case(ROUTINE, new_concern=False)
+
+
+def checks(record):
+    return [item for item in record.evaluate().checklist
+            if item.state == 'due' and item.id.startswith(('check-for-', 'check-danger'))]
+
+
+def urgencies(record):
+    return [item.urgency for item in checks(record)]
+
+
+def last_event(record):
+    return json.loads(record.to_json())['events'][-1]
+
+
+def without_readings(record):
+    """The record as version 1.5 stored it."""
+    stored = json.loads(record.to_json())
+    for event in stored['events']:
+        event.pop('text-read', None)
+    return AREA.load(json.dumps(stored))
+
+
+class OneRule(unittest.TestCase):
+    def test_every_kind_reads_the_evidence_for_an_action(self):
+        for kind in KINDS:
+            for text, expected in (ROUTINE, []), (HARM, ['today']), (DANGER, ['now']):
+                with self.subTest(kind, text=text):
+                    record = AREA.create(kind)
+                    record.add('action-agreed', action='A1', what='Visit the home', owner='Domestic abuse lead')
+                    record.add('action-completed', action='A1', evidence=text)
+                    self.assertEqual(urgencies(record), expected)
+
+    def test_harm_in_a_visit_leads_until_it_is_checked(self):
+        record = quiet_case()
+        record.add('child-seen', reason=HARM)
+        check, = checks(record)
+        summary = record.evaluate().summary
+        self.assertEqual((summary.urgency, summary.steps[0].checklist_id), ('today', check.id))
+        tick = record.add('step-done', step=check.id)
+        self.assertNotIn(record.evaluate().summary.urgency, URGENT)
+        self.assertLessEqual(set(record.evaluate().summary.notices), set(summary.notices))
+        record.retract(tick, 'Not done')
+        record.add('note', text=OTHER_HARM)
+        self.assertEqual(urgencies(record), ['today'])
+        record.add('note', text=HARM)
+        self.assertEqual(urgencies(record), [])
+
+    def test_harm_after_closure_opens_the_record(self):
+        record = quiet_case()
+        record.add('assessment-completed')
+        record.add('case-closed', reason='Needs met')
+        visit = record.add('child-seen', reason=HARM)
+        self.assertEqual((record.evaluate().status, urgencies(record)), ('open', ['today']))
+        record.retract(visit, 'Wrong child')
+        self.assertEqual(urgencies(record), [])
+
+    def test_answering_a_report_raises_no_other(self):
+        for reason, expected in ((HARM, []), ('She took an overdose last night and was seen in hospital.', []),
+                                 ('He was found unconscious in May. We knew this.', []), (DANGER, ['now'])):
+            record = open_case(OTHER_HARM)
+            record.add('report-decided', covers=['n'], outcome='already-known', reason=reason)
+            self.assertEqual(urgencies(record), expected, reason)
+
+    def test_a_briefing_is_checked_only_for_present_danger(self):
+        for text, expected in ('A baby was seriously injured by her father.', []), (DANGER, ['now']):
+            record = AREA.create('process')
+            record.add('opened', process='seven-minute-briefing', about='Neglect')
+            record.add('briefing-written', background=text, findings=text, learning=text)
+            self.assertEqual(urgencies(record), expected)
+
+    def test_an_overlay_can_say_that_a_field_recounts_harm(self):
+        record = open_with(**{'text-reading': {'known-harm': ['concern/child-seen/*']}}).create('concern')
+        record.add('child-seen', reason=HARM)
+        self.assertEqual(last_event(record)['text-read'], {'reason': 'routine'})
+
+    def test_one_tick_covers_the_text_that_was_there(self):
+        record = AREA.create('partnership')
+        record.add('note', text=HARM)
+        second = record.add('note', text=OTHER_HARM)
+        check, = checks(record)
+        record.add('step-done', step=check.id)
+        record.correct(second, 'Wrong date', at='2026-12-01')
+        self.assertEqual(checks(record), [])
+        late = record.add('note', text=OTHER_HARM, at='2026-11-01')
+        record.add('step-done', step=check.id)
+        self.assertEqual([item.started_by for item in checks(record)], [late])
+        record.add('note', text=DANGER)
+        self.assertEqual(urgencies(record), ['now'])
+        record.add('step-done', step=checks(record)[0].id)
+        self.assertEqual(urgencies(record), ['today'])
+
+    def test_a_doubtful_emergency_is_checked_now(self):
+        for type, fields, danger in (('facts', {'immediate-danger': False}, False),
+                                     ('note-reviewed', {'note': 'n', 'signs-of-harm': 'rejected'}, False),
+                                     ('note-reviewed', {'note': 'n', 'immediate-danger': 'confirmed'}, True)):
+            record = with_news(open_case(ROUTINE), {'open-case': 'possible-emergency'})
+            summary = record.evaluate().summary
+            self.assertEqual((summary.urgency, summary.danger, '999' in summary.headline), ('now', False, True))
+            record.add(type, fields)
+            self.assertEqual((checks(record), record.evaluate().summary.danger), ([], danger))
+
+
+class ReadOnce(unittest.TestCase):
+    def test_the_stored_reading_counts_until_the_text_changes(self):
+        record = quiet_case()
+        visit = record.add('child-seen', reason=ROUTINE)
+        record = AREA.load(record.to_json().replace('"routine"', '"harm"'))
+        record.correct(visit, 'Wrong date', at='2026-12-08')
+        self.assertEqual(urgencies(record), ['today'])
+        record.correct(visit, 'Wrong text', reason='Statutory visit')
+        self.assertEqual(urgencies(record), [])
+
+    def test_a_note_keeps_its_reading_when_its_date_changes(self):
+        record = with_news(open_case(ROUTINE), {'open-case': 'incident'})
+        record.correct('n', 'Wrong date', at='2026-12-08')
+        self.assertEqual(last_event(record)['reading']['open-case'], 'incident')
+
+    def test_a_caller_cannot_supply_the_reading(self):
+        record = quiet_case()
+        record.add('child-seen', {'reason': HARM, 'text-read': {'reason': 'routine'}})
+        self.assertEqual(urgencies(record), ['today'])
+
+    def test_older_text_has_only_the_checks_that_it_had(self):
+        for text, expected in (HARM, []), (DANGER, ['now']):
+            record = quiet_case()
+            record.add('child-seen', reason=text)
+            self.assertEqual(urgencies(without_readings(record)), expected)
+
+    def test_an_older_tick_covers_only_its_own_field(self):
+        record = AREA.create('partnership')
+        record.add('note', text=HARM)
+        second = record.add('note', text=OTHER_HARM)
+        record.add('step-done', step=checks(record)[0].id)
+        self.assertEqual([item.started_by for item in checks(without_readings(record))], [second])
+
+
+class Vendor(unittest.TestCase):
+    OFF = open_with(**{'text-reading': {'enabled': False}})
+
+    def test_suggestions_are_kept_unconfirmed_with_their_source(self):
+        record = open_case(ROUTINE, suggested=['sexual-abuse'], suggested_by='model-2')
+        for change in {'at': '2026-12-08'}, {'text': 'Report attached, please read.'}:
+            record.correct('n', 'Typo', change)
+            self.assertEqual([(one['fact'], one['source']) for one in last_event(record)['suggested']],
+                             [('sexual-abuse', 'model-2')])
+        result = AREA.load(record.to_json()).evaluate()
+        self.assertEqual([(one.fact, one.state) for one in result.suggestions], [('sexual-abuse', 'open')])
+        self.assertIn(result.summary.urgency, URGENT)
+        record.add('note-reviewed', note='n', sexual_abuse='rejected')
+        self.assertNotIn(record.evaluate().summary.urgency, URGENT)
+
+    def test_they_do_not_replace_what_the_reader_found(self):
+        self.assertTrue(open_case(DANGER, suggested=['bullying']).evaluate().summary.danger)
+
+    def test_the_readers_own_suggestions_go_with_their_text(self):
+        record = open_case(HARM)
+        record.correct('n', 'Wrong child', text=ROUTINE, suggested=last_event(record)['suggested'])
+        self.assertEqual(last_event(record)['suggested'], [])
+
+    def test_an_unknown_suggestion_is_rejected(self):
+        for suggested in ['no-such-fact'], ['age'], [{'words': 'x'}], [['neglect']], 7:
+            with self.subTest(suggested), self.assertRaises(safeguard.Error) as caught:
+                open_case(ROUTINE, suggested=suggested)
+            self.assertEqual(caught.exception.code, 'unknown-fact')
+
+    def unread(self, **fields):
+        record = self.OFF.create('concern')
+        record.add('facts', age=8, record_keeper='social-worker', immediate_danger=False, at='2026-11-30')
+        for event in 'referral-received', 'referral-decided', 'assessment-started', 'child-seen':
+            record.add(event, at='2026-11-30', reason=DANGER)
+        record.add('note', text=DANGER, id='n', **fields)
+        return record
+
+    def test_with_reading_off_the_writer_decides(self):
+        for fields, is_new in ({}, True), ({'new_concern': True}, True), ({'new_concern': False}, False):
+            record = self.unread(**fields)
+            result = record.evaluate()
+            self.assertEqual((result.summary.danger, checks(record), list(result.suggestions)), (False, [], []))
+            self.assertEqual(any(item.started_by == 'n' and item.urgency == 'today' for item in result.checklist),
+                             is_new)
+            self.assertIn('not read', ' '.join(result.summary.notices))
+        self.assertTrue(self.unread(suggested=['immediate-danger']).evaluate().summary.danger)
+
+    def test_with_reading_off_the_form_requires_an_answer(self):
+        for area, is_required in (AREA, False), (self.OFF, True):
+            self.assertEqual('new-concern' in area.create('concern').describe('note')['required'], is_required)
+
+    def test_switching_off_keeps_an_open_check(self):
+        record = open_with().create('partnership')
+        record.add('note', text=HARM)
+        self.assertEqual(urgencies(self.OFF.load(record.to_json())), ['today'])
+
+    def test_a_mistake_in_the_overlay_is_rejected(self):
+        for section in {'enabld': False}, {'enabled': 'never'}, False:
+            with self.subTest(section), self.assertRaises(safeguard.Error):
+                open_with(**{'text-reading': section})
+
+
+if __name__ == '__main__':
+    unittest.main()
