@@ -184,6 +184,8 @@ safeguard_result_check_free_text (SafeguardResult *result, SafeguardEvent *event
     ask_for_check (result, event, field, reading);
   else if (reading == SAFEGUARD_PROSE_HARM)
     ask_for_note (result, event);
+  else
+    safeguard_result_take_safety_warning (result, make_warning (event, SAFEGUARD_PROSE_TOO_LONG));
 }
 
 /* --- finding the answers */

@@ -3,13 +3,17 @@
 
 #include <string.h>
 
+#include "older/safeguard-words-danger-private.h"
+#include "older/safeguard-words-harm-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-replaced-version-private.h"
 #include "safeguard-step-wording-private.h"
 #include "safeguard-history-index-private.h"
+#include "safeguard-words-private.h"
 
 #define DEFAULTS "/org/safeguard/defaults/text-reading.yaml"
+#define RETURN "information-received"
 #define MAX_LABEL_WORDS 5
 
 /* The stored names of SafeguardProse. */
@@ -214,47 +218,55 @@ safeguard_text_reading_is_stored (SafeguardEvent *event, const char *field)
   return get_stored (event, field) != NULL;
 }
 
-/* Earlier versions read text as a first concern, so that reading decides whether it has a check. */
+static SafeguardProse
+read_older_incident (const SafeguardContext *context, SafeguardEvent *event, const char *text)
+{
+  const char *type = safeguard_event_get_event_type (event);
+  gboolean is_decision = is_listed (get_default ("decisions-before"), type);
+  g_autoptr (GDate) known = safeguard_day_number_to_date (context->incident_day);
+  g_autoptr (GDate) written
+      = safeguard_day_number_to_date (safeguard_event_peek_moment (event)->day);
+  SafeguardDangerDate date
+      = safeguard_words_date_danger (text, known, written,
+                                     is_decision                  ? SAFEGUARD_ENTRY_TEXT_DECISION
+                                     : g_str_equal (type, RETURN) ? SAFEGUARD_ENTRY_TEXT_RETURN
+                                                                  : SAFEGUARD_ENTRY_TEXT_OTHER);
+
+  if (date == SAFEGUARD_DANGER_DATE_NEW)
+    return SAFEGUARD_PROSE_DANGER;
+  if (date == SAFEGUARD_DANGER_DATE_UNDATED)
+    return is_decision ? SAFEGUARD_PROSE_UNDER_REVIEW : SAFEGUARD_PROSE_PAST_DANGER;
+
+  return date == SAFEGUARD_DANGER_DATE_EARLIER
+                 && (safeguard_event_is_note (event) ? context->has_harm
+                                                     : safeguard_words_suggest_danger (text))
+             ? SAFEGUARD_PROSE_UNDER_REVIEW
+             : SAFEGUARD_PROSE_ROUTINE;
+}
+
+/* Reads @text as version 1.5 did, so that an upgrade neither adds nor ends a check. */
 static SafeguardProse
 read_older (const SafeguardContext *context,
             SafeguardEvent *event,
-            const SafeguardNode *value,
+            const char *text,
             gboolean is_pack_text)
 {
   const char *type = safeguard_event_get_event_type (event);
 
-  if (context->incident_day != 0 && !is_pack_text && !safeguard_text_reading_ends_danger (type))
-    {
-      SafeguardProseCheck check = find_check (context->policy, "incident", type, value);
+  if (is_pack_text && strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
+    return SAFEGUARD_PROSE_TOO_LONG;
 
-      if (check == SAFEGUARD_PROSE_FOR_ALL && !g_str_equal (type, "information-received"))
-        check = SAFEGUARD_PROSE_FOR_DANGER;
+  SafeguardProse reading
+      = context->incident_day != 0 && !is_pack_text && !safeguard_text_reading_ends_danger (type)
+            ? read_older_incident (context, event, text)
+        : safeguard_words_suggest_danger (text)               ? SAFEGUARD_PROSE_DANGER
+        : is_pack_text && safeguard_words_suggest_harm (text) ? SAFEGUARD_PROSE_HARM
+                                                              : SAFEGUARD_PROSE_ROUTINE;
 
-      SafeguardProse dated = read_text (value->text, check, context->incident_day,
-                                        safeguard_event_peek_moment (event)->day);
-
-      if (dated != SAFEGUARD_PROSE_HARM)
-        return dated;
-
-      return safeguard_words_may_be_going_on (value->text) ? SAFEGUARD_PROSE_DANGER
-                                                           : SAFEGUARD_PROSE_ROUTINE;
-    }
-
-  SafeguardProse first = safeguard_words_read_as_first_concern (value->text);
-
-  if (first == SAFEGUARD_PROSE_DANGER)
-    return safeguard_words_read_prose (value->text, SAFEGUARD_PROSE_FOR_DANGER)
-                   == SAFEGUARD_PROSE_PRESENT_DANGER
-               ? SAFEGUARD_PROSE_PRESENT_DANGER
-               : first;
-  if (!is_pack_text)
-    return SAFEGUARD_PROSE_ROUTINE;
-  if (first == SAFEGUARD_PROSE_HARM && safeguard_words_mention_someone (value->text))
-    return first;
-
-  SafeguardProse now = safeguard_words_read_prose (value->text, SAFEGUARD_PROSE_FOR_ALL);
-
-  return now == SAFEGUARD_PROSE_TOO_LONG ? now : MIN (first, now);
+  return reading == SAFEGUARD_PROSE_DANGER
+                 && safeguard_words_state_present_danger (text, g_str_equal (type, RETURN))
+             ? SAFEGUARD_PROSE_PRESENT_DANGER
+             : reading;
 }
 
 /* Reading text is slow and an event never changes, so the event keeps the answer for the last
@@ -266,12 +278,13 @@ get_older (const SafeguardContext *context,
            gboolean is_pack_text)
 {
   const guint n = G_N_ELEMENTS (names);
-  g_autofree char *key = g_strdup_printf ("safeguard-reading-%d-%s", is_pack_text, value->key);
+  g_autofree char *key
+      = g_strdup_printf ("safeguard-reading-%d-%d-%s", is_pack_text, context->has_harm, value->key);
   guint kept = GPOINTER_TO_UINT (g_object_get_data (G_OBJECT (event), key));
 
   if (kept == 0 || kept / n != context->incident_day)
     {
-      kept = context->incident_day * n + read_older (context, event, value, is_pack_text);
+      kept = context->incident_day * n + read_older (context, event, value->text, is_pack_text);
       g_object_set_data (G_OBJECT (event), key, GUINT_TO_POINTER (kept));
     }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Compares the changes that two policies make to the default casework rules. */
+/* Compares the changes that two policies make to the default casework rules, and to how text is
+ * read. */
 #include "safeguard-policy-diff-private.h"
 
 #include "safeguard-casework-additions-private.h"
@@ -69,6 +70,20 @@ add_rule (GTree *values, guint side, const SafeguardNode *rule)
                    value);
 }
 
+/* Every layer's `known-harm` applies, so a higher one does not hide a lower one. */
+static void
+add_text_reading (GTree *values, guint side, const SafeguardPack *pack)
+{
+  const SafeguardNode *enabled = safeguard_pack_find (pack, "text-reading.enabled");
+  const SafeguardNode *known = safeguard_pack_find (pack, "text-reading.known-harm");
+
+  if (enabled != NULL)
+    set_value (values, g_strdup ("text-reading.enabled"), side, enabled);
+  if (known != NULL)
+    SAFEGUARD_NODE_FOREACH (field, known)
+      set_value (values, g_strconcat ("text-reading.known-harm.", field->text, NULL), side, field);
+}
+
 static int
 compare_paths (gconstpointer first, gconstpointer second, gpointer unused)
 {
@@ -99,6 +114,7 @@ safeguard_policy_casework_diff (SafeguardLayers *const sides[2], SafeguardDiffer
         const SafeguardNode *section
             = safeguard_pack_find (safeguard_layers_get_pack (sides[side], i), "casework");
 
+        add_text_reading (values, side, safeguard_layers_get_pack (sides[side], i));
         if (section == NULL)
           continue;
         SAFEGUARD_NODE_FOREACH (part, section)

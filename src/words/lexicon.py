@@ -151,6 +151,7 @@ class Lists:
 
     def __init__(self, folder: pathlib.Path) -> None:
         self.folder = folder
+        self.is_older = folder.parent.name == 'older'  # see older/README.md
         self.spelling = dict(re.split(r'\s*=\s*', line, maxsplit=1) for line in self.lines('spelling.txt'))
         self.labels: dict[str, int] = {name: number for number, name in enumerate(KNOWN)}
         self.members: dict[tuple[str, ...], set[int]] = {}
@@ -227,7 +228,9 @@ class Lists:
                       for one, plus, other in (sign.partition('+') for sign in self.points) if plus)
 
     def lines(self, name: str) -> Iterator[str]:
-        for line in (self.folder / name).read_text(encoding='utf-8').splitlines():
+        is_shared = self.is_older and not (self.folder / name).exists()
+        folder = self.folder.parents[1] / 'lists' if is_shared else self.folder
+        for line in (folder / name).read_text(encoding='utf-8').splitlines():
             line = line.split('#')[0].strip()
             if line:
                 yield line
@@ -410,6 +413,7 @@ def main(folder: str, source: str, *notes: str) -> None:
     if notes:
         lists.take_signs_of(map(pathlib.Path, notes))
     lines = ['/* SPDX-License-Identifier: LGPL-2.1-or-later */', '/* Made from the lists of words. */',
+             *(['#include "older/safeguard-older-reader-private.h"'] if lists.is_older else []),
              '#include "safeguard-lexicon-private.h"', *tables(lists)]
     pathlib.Path(source).write_text('\n'.join(lines) + '\n', encoding='utf-8')
 

@@ -8,6 +8,11 @@
  *
  * In all these functions, @found is what safeguard_words_find() returned for @words. */
 
+/* See older/README.md. */
+#ifndef SAFEGUARD_IS_OLDER_READER
+#define SAFEGUARD_IS_OLDER_READER 0
+#endif
+
 /* The words from @from up to, but not including, @to. */
 typedef struct
 {

@@ -3,6 +3,9 @@
 
 #include <glib.h>
 
+/* How the word that stands for a name begins, in lower case. */
+#define SAFEGUARD_NEUTRAL_NAME "qq"
+
 /* Returns @text without what must not affect a score. Every name becomes the same unknown word.
  * Identities, sentences that only describe someone and standing safety advice become spaces. The
  * other bytes keep their places. If @keeps_age, a sentence that gives an age stays. (transfer full)

@@ -235,7 +235,7 @@ mask_people (Word *first, const char *end, gboolean keeps_age)
 static SafeguardPattern advice = {
     "(?<![\\w,] )" CONDITION "(?:(?!" STATEMENT "|" NEW_CLAUSE ")[^.;!?\\n])*?(?<!we |i |not |n't |you |they )" CALL "|"
     "(?<!we |i |not |n't )" CALL "(?: straight away| immediately| at once)? " CONDITION
-    "(?:(?!" STATEMENT "| and | - )[^.,;:!?\\n])*+(?!\\?)"};
+    "(?:(?!" STATEMENT "| and | - |(?<=you can |possible |you get this |you see this |you read this )(?:s?he|they|dad|mum))[^.,;:!?\\n])*+(?!\\?)"};
 /* clang-format on */
 
 /* "If he stops breathing, call 999" does not say that anything has happened. */

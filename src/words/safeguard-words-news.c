@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-points-private.h"
+#include "safeguard-words-neutral-private.h"
 
 /* Decides whether a note on an open case reports anything new.
  *
@@ -8,13 +9,14 @@
  *
  * The numbers are in points. learn/README.md says how they were chosen. */
 
-#define CONCERN_LIMIT (-12)
+#define CONCERN_LIMIT (SAFEGUARD_IS_OLDER_READER ? -24 : -12)
 /* Fewer points are enough if the note would also be referred as a first concern. */
 #define REFERRED_LIMIT (-24)
-#define INCIDENT_LIMIT 12
+#define INCIDENT_LIMIT (SAFEGUARD_IS_OLDER_READER ? 20 : 12)
 #define FIELD_LIMIT 20
+#define ONE_CHILD_LIMIT (-40)
 #define MAX_TOPIC_WORDS 2
-#define EMERGENCY_LIMIT (-70)
+#define EMERGENCY_LIMIT (SAFEGUARD_IS_OLDER_READER ? -60 : -70)
 /* Sudden illness can be an emergency without sounding like harm. It needs this many points. */
 #define DANGER_ALONE_LIMIT (-30)
 /* Danger that a first concern would show needs this many points to be possible, and to be stated.
@@ -120,6 +122,35 @@ may_be_new (const GArray *found, const SafeguardTriage *triage, int harm)
          || safeguard_found_get_highest (triage->in_sentences) >= SAFEGUARD_LEADS_TO_SIGN;
 }
 
+/* A name counts the same as a pronoun. */
+static gboolean
+mentions_someone (const SafeguardWords *words)
+{
+  static const char *const pronouns[] = {"he", "she", "him", "his", "her", NULL};
+
+  for (guint i = 0; i < words->words->len; i++)
+    {
+      const char *written = words->letters->str + safeguard_words_get (words, i)->written;
+
+      if (g_str_has_prefix (written, SAFEGUARD_NEUTRAL_NAME) || g_strv_contains (pronouns, written))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Most fields are not about a child, so they need more evidence than a note. */
+static int
+get_field_limit (const SafeguardWords *words, const GArray *found, const SafeguardTriage *triage)
+{
+  if (triage->level < SAFEGUARD_LEADS_TO_SIGN || words->n_written <= MAX_TOPIC_WORDS)
+    return FIELD_LIMIT;
+
+  return safeguard_found_get_highest (found) >= SAFEGUARD_LEADS_TO_SIGN && mentions_someone (words)
+             ? ONE_CHILD_LIMIT
+             : CONCERN_LIMIT;
+}
+
 SafeguardNoteNews
 safeguard_words_find_news (const SafeguardWords *words,
                            const GArray *found,
@@ -131,11 +162,7 @@ safeguard_words_find_news (const SafeguardWords *words,
     return SAFEGUARD_NEWS_ROUTINE;
 
   Scores scores = score_note (words, found);
-  /* Most fields are not about a child, so they need more evidence. */
-  gboolean is_new = is_field ? scores.harm > (triage->level >= SAFEGUARD_LEADS_TO_SIGN
-                                                      && words->n_written > MAX_TOPIC_WORDS
-                                                  ? CONCERN_LIMIT
-                                                  : FIELD_LIMIT)
+  gboolean is_new = is_field ? scores.harm > get_field_limit (words, found, triage)
                              : may_be_new (found, triage, scores.harm);
   int danger_limit = is_new && !is_field ? EMERGENCY_LIMIT : DANGER_ALONE_LIMIT;
   int possible_limit
@@ -148,7 +175,7 @@ safeguard_words_find_news (const SafeguardWords *words,
     return SAFEGUARD_NEWS_EMERGENCY;
   if (scores.danger > CERTAIN_ALONE_LIMIT && scores.harm > INCIDENT_LIMIT && !triage->is_phrase)
     return SAFEGUARD_NEWS_EMERGENCY;
-  if (is_danger ? is_new || scores.danger > possible_limit
+  if (is_danger ? SAFEGUARD_IS_OLDER_READER || is_new || scores.danger > possible_limit
                 : scores.danger > danger_limit && !triage->is_phrase)
     return SAFEGUARD_NEWS_POSSIBLE_EMERGENCY;
   if ((is_new && (scores.harm > INCIDENT_LIMIT || triage->level == SAFEGUARD_LEADS_TO_ENQUIRIES))

@@ -32,12 +32,3 @@ SafeguardProse safeguard_words_read_incident_prose (const char *text,
                                                     SafeguardProseCheck check,
                                                     const GDate *known,
                                                     const GDate *written);
-
-/* --- for text that was stored before version 1.6 */
-
-/* The most that @text describes if it is read as a first concern. */
-SafeguardProse safeguard_words_read_as_first_concern (const char *text);
-/* Whether @text is about a particular person. */
-gboolean safeguard_words_mention_someone (const char *text);
-/* Whether @text is in the present tense, and is not about injuries under review. */
-gboolean safeguard_words_may_be_going_on (const char *text);

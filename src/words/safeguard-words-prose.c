@@ -51,28 +51,6 @@ judge (Reading reading)
   return reading.news >= SAFEGUARD_NEWS_CONCERN ? SAFEGUARD_PROSE_HARM : SAFEGUARD_PROSE_ROUTINE;
 }
 
-SafeguardProse
-safeguard_words_read_as_first_concern (const char *text)
-{
-  SafeguardLeadsTo stated = read_text (text).stated;
-
-  return stated == SAFEGUARD_LEADS_TO_DANGER ? SAFEGUARD_PROSE_DANGER
-         : stated >= SAFEGUARD_LEADS_TO_SIGN ? SAFEGUARD_PROSE_HARM
-                                             : SAFEGUARD_PROSE_ROUTINE;
-}
-
-gboolean
-safeguard_words_mention_someone (const char *text)
-{
-  return says (text, &PATTERN_SOMEONE);
-}
-
-gboolean
-safeguard_words_may_be_going_on (const char *text)
-{
-  return says (text, &PATTERN_PRESENT_TENSE) && !says (text, &PATTERN_IN_TREATMENT);
-}
-
 /* --- the present */
 
 /* (transfer full) */
@@ -278,6 +256,24 @@ has_any_danger (Reading reading)
              && MAX (reading.stated, reading.past) == SAFEGUARD_LEADS_TO_DANGER);
 }
 
+/* Whether all the harm in undated @text is in clauses about the case under review. */
+static gboolean
+is_case_history (const char *text)
+{
+  if (!says (text, &PATTERN_CASE_HISTORY) || says (text, &PATTERN_FRESH_REPORT))
+    return FALSE;
+
+  g_autofree char *plain = blank_out (normalise (text), &PATTERN_CONJUNCTION);
+  g_auto (GStrv) clauses = g_strsplit (plain, ",", -1);
+  g_autoptr (GString) rest = g_string_new (NULL);
+
+  for (char **clause = clauses; *clause != NULL; clause++)
+    if (!has (*clause, &PATTERN_CASE_HISTORY))
+      g_string_append_printf (rest, "%s,", *clause);
+
+  return judge (read_text (rest->str)) == SAFEGUARD_PROSE_ROUTINE;
+}
+
 static SafeguardProse
 read_part (const char *text, When when, SafeguardProseCheck check)
 {
@@ -296,7 +292,8 @@ read_part (const char *text, When when, SafeguardProseCheck check)
                    && !says (text, &PATTERN_FRESH_REPORT)
                ? SAFEGUARD_PROSE_PAST_DANGER
                : SAFEGUARD_PROSE_DANGER;
-  if (is_known || check == SAFEGUARD_PROSE_FOR_DANGER || judge (reading) == SAFEGUARD_PROSE_ROUTINE)
+  if (is_known || check == SAFEGUARD_PROSE_FOR_DANGER || judge (reading) == SAFEGUARD_PROSE_ROUTINE
+      || (when == WHEN_UNKNOWN && is_case_history (text)))
     return SAFEGUARD_PROSE_ROUTINE;
 
   /* Further harm in a family where a child was seriously harmed cannot wait. */

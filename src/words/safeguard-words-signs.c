@@ -59,7 +59,7 @@ add_ending (SafeguardSigns *self, const SafeguardWords *words, const SafeguardWo
     add_pair (self, SAFEGUARD_PAIR_ED, word->stem);
   else if (g_str_has_suffix (written, "ing"))
     add_pair (self, SAFEGUARD_PAIR_ING, word->stem);
-  else if (g_str_has_suffix (written, "s") && !word->is_small)
+  else if (g_str_has_suffix (written, "s") && (SAFEGUARD_IS_OLDER_READER || !word->is_small))
     add_pair (self, SAFEGUARD_PAIR_S, word->stem);
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-points-private.h"
+#include "safeguard-words-neutral-private.h"
 
 #include <string.h>
 
@@ -14,10 +15,10 @@
 #define LEX (&safeguard_lexicon)
 
 /* The points that each response needs. They are below even odds where a miss is the worse error. */
-#define HELP_LIMIT 14
-#define HARM_LIMIT (-10)
-#define GRAVE_LIMIT (-11)
-#define DANGER_LIMIT (-15)
+#define HELP_LIMIT (SAFEGUARD_IS_OLDER_READER ? 17 : 14)
+#define HARM_LIMIT (SAFEGUARD_IS_OLDER_READER ? -9 : -10)
+#define GRAVE_LIMIT (SAFEGUARD_IS_OLDER_READER ? -10 : -11)
+#define DANGER_LIMIT (SAFEGUARD_IS_OLDER_READER ? -14 : -15)
 /* These are added if a frame states something that leads to the response. */
 #define HELP_BONUS 12
 #define HARM_BONUS 3
@@ -34,7 +35,7 @@
 /* A note that misses a referral by less than this gets a question about harm. It is about a child
  * in need if it also has this score for help. */
 #define NEAR_HARM 12
-#define NEED_SCORE 48
+#define NEED_SCORE (SAFEGUARD_IS_OLDER_READER ? 30 : 48)
 
 /* A text with no more words than this is a phrase. So is a text with hardly any words that the
  * frames do not account for. */
@@ -158,6 +159,21 @@ is_all_denied (const GArray *found)
   return found->len > 0;
 }
 
+/* The number of words in an opening such as "Sam is", or 0. */
+static guint
+measure_subject (const SafeguardWords *words)
+{
+  if (SAFEGUARD_IS_OLDER_READER || words->words->len < 2)
+    return 0;
+
+  const char *who = words->letters->str + safeguard_words_get (words, 0)->written;
+  const char *verb = words->letters->str + safeguard_words_get (words, 1)->written;
+  gboolean is_child = g_str_has_prefix (who, SAFEGUARD_NEUTRAL_NAME) || g_str_equal (who, "he")
+                      || g_str_equal (who, "she") || g_str_equal (who, "baby");
+
+  return is_child && g_str_equal (verb, "is") ? 2 : 0;
+}
+
 /* The points cannot judge a single word or an age, which occur in notes of every kind. */
 static gboolean
 says_too_little (const SafeguardWords *words, const GArray *found)
@@ -168,7 +184,8 @@ says_too_little (const SafeguardWords *words, const GArray *found)
     {
       const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
 
-      if (strcmp (LEX->meanings[one->meaning].id, "age") == 0 && one->runs.run[0].from == 0
+      if (strcmp (LEX->meanings[one->meaning].id, "age") == 0
+          && one->runs.run[0].from <= measure_subject (words)
           && one->runs.run[one->runs.n - 1].to == words->words->len)
         return TRUE;
     }
@@ -472,6 +489,11 @@ safeguard_triage_supports (const SafeguardTriage *self, const SafeguardMeaning *
   /* Poisoning needs a doctor even if it was some time ago and the child seems well. */
   if (strcmp (meaning->id, "overdose") == 0)
     return self->level >= SAFEGUARD_LEADS_TO_SIGN;
+  /* In an account of an emergency, words such as "fits" or "not speaking" rarely mean a lasting
+   * need. */
+  if (!SAFEGUARD_IS_OLDER_READER && strcmp (meaning->id, "additional-need") == 0
+      && self->level == SAFEGUARD_LEADS_TO_DANGER && !self->is_phrase)
+    return FALSE;
   /* The points are poor at telling these levels from the one below, so the frames do that. */
   if (meaning->leads_to == SAFEGUARD_LEADS_TO_NEED
       || meaning->leads_to == SAFEGUARD_LEADS_TO_ENQUIRIES)

@@ -127,7 +127,18 @@ doubt_unsupported (GArray *found, const SafeguardTriage *triage)
     }
 }
 
-/* Some frames only match a sentence that is read by itself. Adds those that raise the answer. */
+static gboolean
+has_meaning (const GArray *found, guint meaning)
+{
+  for (guint i = 0; i < found->len; i++)
+    if (g_array_index (found, SafeguardFound, i).meaning == meaning)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Some frames only match a sentence that is read by itself. Adds those that raise the answer, or
+ * name another harm. */
 static void
 add_from_sentences (GArray *found, const SafeguardTriage *triage)
 {
@@ -137,8 +148,12 @@ add_from_sentences (GArray *found, const SafeguardTriage *triage)
     {
       const SafeguardFound *one = &g_array_index (triage->in_sentences, SafeguardFound, i);
       const SafeguardMeaning *meaning = &LEX->meanings[one->meaning];
+      gboolean matters
+          = meaning->leads_to > highest
+            || (!SAFEGUARD_IS_OLDER_READER && meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN
+                && !has_meaning (found, one->meaning));
 
-      if (meaning->leads_to > highest && safeguard_triage_supports (triage, meaning))
+      if (matters && safeguard_triage_supports (triage, meaning))
         g_array_append_val (found, *one);
     }
 }
@@ -230,7 +245,10 @@ mentions_harm (const GPtrArray *taken)
 static SafeguardPattern depends_on_age
     = {"(?<!mum is |mother is |mum |not )pregnant|pregnancy test|miscarri\\w+|abortion|termination|"
        "sexually active|(had|has|having) sex|sleeping with|sexual relationship|morning after pill|"
-       "contracepti\\w+|chlamydia"};
+       "contracepti\\w+|chlamydia|"
+       "marry|married|marriage|wedding|engaged to|fianc\\w+|unsupervised|unattended|babysit\\w*|"
+       "(left|home|out|lives|living|walks|walking)( \\w+){0,4} (alone|by (him|her)self|on "
+       "(his|her) own)"};
 
 static GPtrArray *
 read_text (const char *text,

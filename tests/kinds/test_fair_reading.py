@@ -70,6 +70,14 @@ class Fairness(unittest.TestCase):
                      'He is 6 weeks old. He has a bruise on his cheek.'):
             self.assertEqual([urgency in URGENT for urgency, _ in answers(text)], [True, True], text)
 
+    def test_an_age_counts_when_the_harm_depends_on_it(self):
+        for text in 'She is 14. She is getting married next week.', 'He is 4. He walks to the shop by himself at night.':
+            self.assertIn(answers(text)[1][0], URGENT, text)
+
+    def test_a_babys_age_alone_is_not_harm(self):
+        for text in 'Sam is 6 weeks old.', 'She is 3 months old', 'He is ten days old.':
+            self.assertEqual([urgency in URGENT for urgency, _ in answers(text)], [False, False], text)
+
     def test_english_as_a_second_language(self):
         changed, lost = [0, 0], [0, 0]
         for row in ROWS:
@@ -104,6 +112,7 @@ class Meaning(unittest.TestCase):
     def test_advice_hides_no_emergency(self):
         for text in ('He is choking and has gone blue. If a child is in danger, call 999.',
                      'Should I call 999 if he is not breathing?', 'Call 999 if you can, he is not breathing.',
+                     'Call the police if you can he is stabbing her',
                      'If anyone is there, the baby is not breathing, call 999',
                      'The plan says to ring 999 if he has a fit and he is unconscious now.',
                      "Theo told me on the phone that his mother was sleeping and that she wouldn't wake up."):

@@ -145,19 +145,14 @@ class HarmUnderReview(unittest.TestCase):
 
     def test_an_account_or_background_in_a_return_is_not_new_harm(self):
         for text in ('The baby was admitted on 12 May with bruising to the face and a fractured skull.',
+                     'The baby has a fractured skull and rib fractures.', 'She is in hospital with serious injuries.',
                      'Her brother is safe with his grandmother and has no injuries.',
-                     'Her brother was hit by his father in 2022.',
+                     'Her brother was hit by his father in 2022.', 'He would hit her when he had been drinking.',
                      'The family was threatened with eviction in January.', 'He has not made threats to kill.',
                      'An older sibling, born in 2018, was adopted because of neglect.',
                      'There were no death threats.', 'Father says he will get them back through the court.',
                      'We have since reviewed our policy on bruising in babies who are not mobile.'):
             self.assertEqual(self.receive(text).summary.urgency, 'by', text)
-
-    def test_undated_harm_in_a_return_is_checked_today(self):
-        for text in ('The baby has a fractured skull and rib fractures.', 'She is in hospital with serious injuries.',
-                     'He would hit her when he had been drinking.'):
-            result = self.receive(text)
-            self.assertEqual((self.checks(result), result.summary.urgency), ([], 'today'), text)
 
     def test_a_reason_can_say_what_the_child_suffered(self):
         def decide(reason):

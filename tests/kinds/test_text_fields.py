@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Every text field is read once, by one rule. A vendor can add suggestions, or switch reading off."""
 import json
+import pathlib
 import unittest
 
+import older_checks
 import safeguard
 from test_added_fields import open_with
 from test_case_notes import AREA, URGENT, open_case, with_news
@@ -87,6 +89,13 @@ class OneRule(unittest.TestCase):
             record.add('briefing-written', background=text, findings=text, learning=text)
             self.assertEqual(urgencies(record), expected)
 
+    def test_the_injuries_under_review_do_not_hide_other_harm(self):
+        record = AREA.create('incident')
+        record.add('authority-aware', at='2026-12-01')
+        record.add('facts', child_seriously_harmed=True, at='2026-12-01')
+        record.add('information-received', by='police', summary='She has a fractured arm and her uncle rapes her.')
+        self.assertTrue(checks(record))
+
     def test_an_overlay_can_say_that_a_field_recounts_harm(self):
         record = open_with(**{'text-reading': {'known-harm': ['concern/child-seen/*']}}).create('concern')
         record.add('child-seen', reason=HARM)
@@ -144,6 +153,16 @@ class ReadOnce(unittest.TestCase):
             record = quiet_case()
             record.add('child-seen', reason=text)
             self.assertEqual(urgencies(without_readings(record)), expected)
+
+    def test_an_upgrade_neither_ends_nor_adds_a_check(self):
+        expected = pathlib.Path(__file__).with_name('older-checks.txt').read_text(encoding='utf-8').split()
+        self.assertEqual(list(older_checks.list_checks(older_checks.read_texts())), expected)
+
+    def test_an_older_check_needs_the_answer_that_it_needed(self):
+        record = quiet_case()
+        record.add('child-seen', reason=DANGER)
+        record.add('immediate-danger-ended')
+        self.assertEqual((urgencies(record), urgencies(without_readings(record))), ([], ['now']))
 
     def test_an_older_tick_covers_only_its_own_field(self):
         record = AREA.create('partnership')

@@ -329,7 +329,7 @@ class NoteTest(unittest.TestCase):
     def test_a_finding_about_practice_does_not_hide_a_child(self):
         for text in ('The response to domestic abuse needs to improve. One boy is being beaten by his stepfather.',
                      'The voice of the child was clear: she said that her dad hits her.',
-                     'The voice of the child revealed sexual abuse.',
+                     'The voice of the child revealed sexual abuse.', 'Recognition of neglect was slow for Maya.',
                      'The child was seen with a black eye in 2 of 5 visits.',
                      'Attendance fell to 60% because of neglect.', 'The audit found that Kai is self-harming.',
                      'Some children here are victims of sexual abuse.', 'We heard of pupils who self-harm.',

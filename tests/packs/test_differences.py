@@ -62,7 +62,6 @@ TOLD = {
     'the layout of a document, and the title of a table':
         r'pack\.record-documents|(record-document|document-section)\..+|(act|partnership-event)\.table',
     'compared as written, whatever the key: see test_casework': r'casework(-[a-z]+)?\..+',
-    'how text is read, which changes no rule': r'pack\.text-reading(\..+)?',
     'there is one way': r'level-table\.pick',
 }
 TYPES = {'object': dict, 'array': list, 'string': (str, int), 'boolean': bool, 'integer': int, 'number': (int, float)}

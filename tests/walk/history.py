@@ -43,6 +43,7 @@ SETTINGS = (
     Setting('cheshire-west-and-chester', date(2019, 10, 1)), Setting('salford', date(2019, 10, 1)),
     Setting('salford', date(2022, 6, 1)), Setting('devon'), Setting('birmingham'), Setting('kent'), Setting('croydon'),
     Setting('manchester'), Setting('norfolk'))
+UNREAD = Setting('rutland', overlay='unread.yaml')
 LIMITS = Setting('rutland', overlay='limits.yaml')
 
 

@@ -9,7 +9,7 @@ from datetime import date
 from typing import Any
 
 import safeguard
-from history import CASES, DAY, Entry, History, Json, LIMITS, OPEN, PARTNERS, Setting
+from history import CASES, DAY, Entry, History, Json, LIMITS, OPEN, PARTNERS, Setting, UNREAD
 
 AGENCIES = ('police', 'health', 'Elm Academy', 'probation')
 NOTES = ('She has an unexplained bruise on her arm.', 'He is often hungry and his clothes are dirty.',
@@ -159,6 +159,9 @@ def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
         return history.add('note', {'text': 'Discussed by telephone.'})
     if history.kind in ('audit', 'partnership') and len(history.entries) == 6 and history.today.day % 2 == 0:
         return history.add('recommendation-received', {'recommendation': 'R1', 'what': 'Update the guidance'})
+    if history.setting == UNREAD and len(history.entries) in (2, 5):
+        fields = rng.choice(({}, {'new-concern': 'no'}, {'suggested': ['neglect'], 'suggested-by': 'our-model'}))
+        return history.add('note', {'text': rng.choice(NOTES), **fields})
     if history.kind == 'concern' and len(history.entries) in (3, 6) and history.today.day % 3 == 0:
         return history.add('transferred', {'to': rng.choice(('kent', 'stockport', history.setting.council))})
     if history.kind == 'concern' and len(history.entries) == 1 and history.today.day % 2 == 0:

@@ -23,7 +23,7 @@ import sys
 from dataclasses import replace
 from typing import Iterator
 
-from history import History, KINDS, LIMITS, SETTINGS
+from history import History, KINDS, LIMITS, SETTINGS, UNREAD
 from invariants import INVARIANTS, Invariant, is_valid
 from user import walk
 
@@ -71,6 +71,8 @@ def sample(seed: int, kinds: list[str], walks: int) -> Iterator[History]:
             setting = SETTINGS[(number + 5 * (seed - 1)) % len(SETTINGS)]
             if kind == 'dispute' and number >= walks:
                 setting = LIMITS
+            if kind == 'concern' and number == walks and seed % 3 == 0:
+                setting = UNREAD
             seen = [history for history in walk(setting, kind, rng) if history.entries]
             for history in rng.sample(seen[:-1], min(2, len(seen[:-1]))) + seen[-1:]:
                 yield history.later(rng.choice((0, 0, 1, 8)))

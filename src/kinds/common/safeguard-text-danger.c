@@ -294,6 +294,14 @@ covers (const Entry *answer, const Entry *entry)
   const SafeguardMoment *answered = safeguard_event_peek_moment (answer->event);
   const SafeguardMoment *happened = safeguard_event_peek_moment (entry->event);
 
+  /* In version 1.5, this event did not answer a check on a field. */
+  if (is_type (answer->event, "immediate-danger-ended")
+      && !is_type (entry->event, SAFEGUARD_EVENT_NOTE)
+      && safeguard_node_get (safeguard_event_peek_payload (entry->event, NULL),
+                             SAFEGUARD_FIELD_TEXT_READ)
+             == NULL)
+    return FALSE;
+
   return answer->answered > entry->described
          && (answered->has_time && happened->has_time ? answered->instant >= happened->instant
                                                       : answered->day >= happened->day);

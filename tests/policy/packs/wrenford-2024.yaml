@@ -330,6 +330,8 @@ documents:
 record-documents:
   chronology: {name: Chronology, sections: [{heading: What happened, show: history}]}
 
+text-reading: {enabled: true, known-harm: [concern/child-seen/reason]}
+
 casework:
   steps:
     plan-visit: {do: Visit the child at home., suggests: 2 weeks}
