@@ -53,11 +53,16 @@ judge (Reading reading)
 
 /* --- the present */
 
+/* With a capital letter, these would be taken for names, and the date would be lost. */
+static SafeguardPattern short_month = {"jan|feb|mar|apr|jun|jul|aug|sept?|oct|nov|dec"};
+
 /* (transfer full) */
 static char **
 split_sentences (const char *text)
 {
-  g_autofree char *whole = safeguard_words_dup_neutral (text);
+  g_autofree char *dated
+      = g_regex_replace (safeguard_pattern_compile (&short_month), text, -1, 0, "\\L\\0", 0, NULL);
+  g_autofree char *whole = safeguard_words_dup_neutral (dated != NULL ? dated : text);
 
   /* A full stop inside a date or a time does not end the sentence. */
   for (char *c = whole; *c != '\0'; c++)

@@ -489,10 +489,9 @@ safeguard_triage_supports (const SafeguardTriage *self, const SafeguardMeaning *
   /* Poisoning needs a doctor even if it was some time ago and the child seems well. */
   if (strcmp (meaning->id, "overdose") == 0)
     return self->level >= SAFEGUARD_LEADS_TO_SIGN;
-  /* In an account of an emergency, words such as "fits" or "not speaking" rarely mean a lasting
-   * need. */
+  /* In an account of harm, the words for a need usually describe the effect of that harm. */
   if (!SAFEGUARD_IS_OLDER_READER && strcmp (meaning->id, "additional-need") == 0
-      && self->level == SAFEGUARD_LEADS_TO_DANGER && !self->is_phrase)
+      && self->level >= SAFEGUARD_LEADS_TO_SIGN && !self->is_phrase)
     return FALSE;
   /* The points are poor at telling these levels from the one below, so the frames do that. */
   if (meaning->leads_to == SAFEGUARD_LEADS_TO_NEED

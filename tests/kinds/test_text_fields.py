@@ -96,6 +96,14 @@ class OneRule(unittest.TestCase):
         record.add('information-received', by='police', summary='She has a fractured arm and her uncle rapes her.')
         self.assertTrue(checks(record))
 
+    def test_a_short_month_is_a_date_and_not_a_name(self):
+        for day, expected in ('20 Aug', ['now']), ('31 Jul', []):
+            record = AREA.create('incident')
+            record.add('authority-aware', at='2026-08-01')
+            record.add('facts', child_seriously_harmed=True, at='2026-08-01')
+            record.add('criteria-met', at='2026-08-21', reason=f'She was found unconscious on {day}.')
+            self.assertEqual(urgencies(record), expected, day)
+
     def test_an_overlay_can_say_that_a_field_recounts_harm(self):
         record = open_with(**{'text-reading': {'known-harm': ['concern/child-seen/*']}}).create('concern')
         record.add('child-seen', reason=HARM)

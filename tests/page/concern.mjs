@@ -16,7 +16,7 @@ export const evaluate = (pages, record, now = '2026-12-24T05:40') => pages.progr
 
 /** The events without the fields that the library adds. */
 export const entries = record => record.events.map(event => Object.fromEntries(Object.entries(event).filter(([name]) =>
-  !['id', 'at', 'recorded', 'suggested', 'reading', 'note-checksum'].includes(name))));
+  !['id', 'at', 'recorded', 'suggested', 'reading', 'text-read', 'note-checksum'].includes(name))));
 
 /** Opens a file from the start page. */
 export async function openFile(page, file) {
