@@ -31,7 +31,8 @@ OPEN_TO_THE_COMMAND = 'safeguard-relative-date-private.h'
 # The kinds of record depend on area, which may reach them only through their table.
 TABLE_OF_KINDS = 'safeguard_kind_find'
 _INCLUDE = re.compile(r'^\s*#\s*include\s+["<]([^">]+)[">]', re.M)
-_MEMBER = re.compile(r'^(?:.*/)?(?:tools_)?(?P<room>[a-z]+)(?:_[a-z]+)?_safeguard-[\w-]+\.c\.o:')
+_MEMBER = re.compile(r'^(?:.*/)?(?:tools_|meson-generated_[._]*(?=words_))?'
+                     r'(?P<room>[a-z]+)(?:_[a-z]+)?_safeguard-[\w-]+\.c\.o:')
 
 
 def forbidden(user, used):
