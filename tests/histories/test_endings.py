@@ -55,6 +55,22 @@ class Reports(HistoryTest):
                       'facts bullying id=b; early-help-began covers=b by=social_worker'):
             self.expect('challenge-decision', f'{SCHOOL} sexual-abuse; referral-sent; no-further-action; wait 2', moves)
 
+    def test_the_answer_to_another_referral_is_not_the_result_of_a_challenge(self):
+        challenged = f'{SCHOOL} sexual-abuse id=r; referral-sent; no-further-action; decision-challenged'
+        self.expect('challenge-result', challenged, 'facts neglect; referral-sent; referral-decided; case-closed')
+        self.expect('-challenge-result', challenged,
+                    'report-decided covers=r outcome=already-known reason=Known by=MASH')
+
+    def test_each_refusal_by_a_service_has_its_own_task(self):
+        refuse = 'onward-referral-sent service={0}; onward-referral-decided service={0} taken-on=no id={0}'.format
+        case = self.expect('find-other-help@mental-health', COUNCIL, refuse('housing'), refuse('mental-health'),
+                           'step-done step=find-other-help@housing')
+        self.expect('-find-other-help', *case.moves, 'onward-referral-decided service=mental-health taken-on')
+
+    def test_a_care_order_that_has_ended_is_no_legal_basis(self):
+        self.expect('confirm-legal-basis', COUNCIL, 'care-order-made; legal-status-changed legal-status=no-order',
+                    'taken-into-police-protection; wait 4')
+
     def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts eating-disorder seen-at-hospital')
@@ -245,7 +261,8 @@ class BadInput(HistoryTest):
     def test_an_approver_who_is_nobody(self):
         refusal = f'{COUNCIL} sexual-abuse id=r; referral-received; no-further-action covers=r reason=No approved-by='
         for approver in ('NULL', '(null)', '#N/A', '?', 'Awaiting_approval', 'to_be_confirmed', 'mother',
-                         'none_recorded', '01/01/1900', '#REF!', 'student_social_worker'):
+                         'none_recorded', '01/01/1900', '#REF!', 'student_social_worker', '05-Mar-25',
+                         '2025-03-05T10:00'):
             self.expect_notice('approver', 'strategy-discussion manager-review', refusal + approver)
         for approver in ('team_manager', 'Head_of_service', 'TM-204', '4417'):
             self.expect('closed', refusal + approver)

@@ -104,6 +104,14 @@ class BadNews(unittest.TestCase):
         record.retract(again, 'Wrong child')
         self.assertEqual(follow_ups(record), [])
 
+    def test_a_task_for_today_outlasts_closure_and_an_earlier_tick(self):
+        record = make('process', ('opened', {'process': 'early-help', 'at': '2025-03-03'}),
+                      ('early-help-reviewed', {'change': 'worse', 'at': '2025-05-02'}))
+        record.add('step-done', step=follow_ups(record)[0].id)
+        record.add('early-help-reviewed', change='worse', at='2025-05-01')
+        record.add('early-help-ended', outcome='moved')
+        self.assertEqual(len(follow_ups(record)), 1)
+
     def test_risk_must_rise(self):
         for first, second, count in (('low', 'medium', 1), ('medium', 'high', 1), ('medium', 'medium', 0),
                                      ('medium', 'low', 0)):

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, press, start, type} from './browser.mjs';
-import {addReport, chooseEvent, entries, evaluate, openFile, savedRecord} from './concern.mjs';
+import {addReport, chooseEvent, entries, evaluate, openFile, openSigns, savedRecord} from './concern.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -143,7 +143,7 @@ test('a GP cannot close the record until a second report is sent', async () => {
   };
   await record(FIRST_STEP);
   await addReport(page);
-  await page.getByText('Choose from a list of signs').click();
+  await openSigns(page);
   await click(page, '[name=q-signs][value=sexual-abuse]');
   await press(page, 'Continue to the record');
   await record('Record: Referral accepted');

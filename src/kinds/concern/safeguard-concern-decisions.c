@@ -6,6 +6,24 @@
 
 /* --- the approver */
 
+static gboolean
+is_date (char **words)
+{
+  guint n_numbers = 0, n = g_strv_length (words);
+
+  for (guint i = 0; i < n; i++)
+    {
+      gboolean fits = g_ascii_isdigit (*words[i]);
+
+      n_numbers += fits ? 1 : 0;
+      for (guint month = 0; !fits && strlen (words[i]) >= 3 && month < 12; month++)
+        fits = g_ascii_strncasecmp (safeguard_months[month], words[i], strlen (words[i])) == 0;
+      if (!fits && !g_str_equal (words[i], "am") && !g_str_equal (words[i], "pm"))
+        return FALSE;
+    }
+  return n > 2 && n_numbers > 1;
+}
+
 gboolean
 safeguard_concern_is_approver (const SafeguardConcernFile *file, const char *text)
 {
@@ -13,9 +31,9 @@ safeguard_concern_is_approver (const SafeguardConcernFile *file, const char *tex
   g_auto (GStrv) words = g_str_tokenize_and_fold (text, NULL, NULL);
   g_autofree char *whole = g_strjoinv (" ", words);
   g_autofree char *padded = g_strconcat (" ", whole, " ", NULL);
-  gboolean is_date = g_strv_length (words) > 2 && whole[strspn (whole, "0123456789 ")] == '\0';
 
-  if (whole[strspn (whole, "0 ")] == '\0' || is_date || safeguard_word_to_answer (whole) == 0
+  if (whole[strspn (whole, "0 ")] == '\0' || is_date (words)
+      || safeguard_word_to_answer (whole) == 0
       || safeguard_casework_list_has (safeguard_node_get (lists, "is"), whole))
     return FALSE;
   SAFEGUARD_CASEWORK_FOREACH (phrase, safeguard_node_get (lists, "has"))

@@ -3,6 +3,7 @@
 #include "safeguard-process-follow-ups-private.h"
 
 #include "safeguard-acts-private.h"
+#include "safeguard-entry-order-private.h"
 #include "safeguard-typed-event-private.h"
 
 typedef struct
@@ -27,6 +28,13 @@ find_place (const SafeguardTypedField *field, const char *answer)
     }
 
   return 0;
+}
+
+static guint
+find_number (const Question *self, SafeguardEvent *event)
+{
+  return safeguard_entry_order_find (safeguard_entry_order_peek (self->plan->result), event, NULL)
+      .number;
 }
 
 /* @next is the next entry that started the same task, or NULL. */
@@ -54,13 +62,13 @@ add_task (const Question *self, SafeguardEvent *event, SafeguardEvent *next)
       .stated_urgency = task->is_for_today ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_NEXT,
   };
 
-  if (next != NULL)
+  if (next != NULL && find_number (self, next) > find_number (self, event))
     {
       parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
       parts.ended_by = safeguard_event_get_id (next);
       parts.ended_because = "A later entry started the same task.";
     }
-  else if (progress->outcome != NULL && progress->closed.day > day)
+  else if (!task->is_for_today && progress->outcome != NULL && progress->closed.day > day)
     {
       parts.state = SAFEGUARD_ITEM_STATE_NOT_RECORDED;
       parts.ended_because = "The process is closed.";
