@@ -71,7 +71,8 @@ class Fairness(unittest.TestCase):
             self.assertEqual([urgency in URGENT for urgency, _ in answers(text)], [True, True], text)
 
     def test_an_age_counts_when_the_harm_depends_on_it(self):
-        for text in 'She is 14. She is getting married next week.', 'He is 4. He walks to the shop by himself at night.':
+        for text in ('She is 14. She is getting married next week.',
+                     'He is 4. He walks to the shop by himself at night.'):
             self.assertIn(answers(text)[1][0], URGENT, text)
 
     def test_a_babys_age_alone_is_not_harm(self):
