@@ -203,11 +203,12 @@ class Vendor(unittest.TestCase):
         record.correct('n', 'Wrong child', text=ROUTINE, suggested=last_event(record)['suggested'])
         self.assertEqual(last_event(record)['suggested'], [])
 
-    def test_an_unknown_suggestion_is_rejected(self):
+    def test_an_unknown_suggestion_is_rejected_only_if_it_has_a_source(self):
         for suggested in ['no-such-fact'], ['age'], [{'words': 'x'}], [['neglect']], 7:
             with self.subTest(suggested), self.assertRaises(safeguard.Error) as caught:
-                open_case(ROUTINE, suggested=suggested)
+                open_case(ROUTINE, suggested=suggested, suggested_by='model-2')
             self.assertEqual(caught.exception.code, 'unknown-fact')
+            self.assertEqual(last_event(open_case(ROUTINE, suggested=suggested))['suggested'], [])
 
     def unread(self, **fields):
         record = self.OFF.create('concern')

@@ -146,14 +146,14 @@ test('a GP cannot close the record until a second report is sent', async () => {
   await openSigns(page);
   await click(page, '[name=q-signs][value=sexual-abuse]');
   await press(page, 'Continue to the record');
-  await record('Record: Referral accepted');
+  await chooseEvent(page, 'Referral decided');
+  await press(page, ADD);
   await chooseEvent(page, 'Case closed');
   await press(page, ADD);
   assert.ok(openTasks(await result()).includes('refer'));
-  await record(FIRST_STEP);
+  await record(FIRST_STEP); // the referral
+  await record(FIRST_STEP); // telling the safeguarding lead
   await record('Record: Referral accepted');
-  for (let left = openTasks(await result()).length; left > 0; left--)
-    await record(FIRST_STEP);
   const closed = (await result()).result;
   assert.deepEqual([closed.status, closed.ended_undone], ['closed', []]);
 });

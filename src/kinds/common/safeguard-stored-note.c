@@ -269,6 +269,9 @@ safeguard_stored_note_check_supplied (const SafeguardVocabulary *vocabulary,
 {
   g_autoptr (GPtrArray) items = list_supplied (given);
 
+  /* Callers from before version 1.6 name no source, and could send anything. */
+  if (safeguard_node_get (given, SAFEGUARD_FIELD_NOTE_SOURCE) == NULL)
+    return TRUE;
   for (guint i = 0; i < items->len; i++)
     if (find_flag (vocabulary, get_supplied_fact (items->pdata[i])) == SAFEGUARD_NO_FACT)
       return safeguard_field_error_with_remedy (
@@ -292,7 +295,12 @@ add_supplied (SafeguardNotes *note,
 
   for (guint i = 0; i < items->len; i++)
     {
-      guint fact = (guint)find_flag (vocabulary, get_supplied_fact (items->pdata[i]));
+      int found = find_flag (vocabulary, get_supplied_fact (items->pdata[i]));
+
+      if (found == SAFEGUARD_NO_FACT)
+        continue;
+
+      guint fact = (guint)found;
       const char *id = safeguard_vocabulary_get_ids (vocabulary)[fact];
       g_autofree char *name = safeguard_vocabulary_name_fact (vocabulary, fact);
       g_autoptr (GPtrArray) taken = safeguard_words_take_as_name (id, id, name);
