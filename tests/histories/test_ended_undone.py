@@ -49,6 +49,7 @@ class Listing(unittest.TestCase):
                 (['initial-conference'], 'referral-received; strategy-discussion; child-seen; assessment-completed; '
                                          f'section-47-enquiry-completed {APPROVED}; no-further-action'),
                 (['temporary-approval'], 'became-looked-after placement-type=temporary-carer; placement-made'),
+                (['still-missing'], 'went-missing; tick; wait 2; child-seen at=2025-03-03'),
                 (['first-review-conference'], f'{PROTECTION_PLAN}; conference-held-elsewhere'),
                 (['first-review-conference', 'manager-review/delay'],
                  f'{PROTECTION_PLAN}; wait 200; child-protection-plan-ended')):

@@ -71,6 +71,10 @@ class Reports(HistoryTest):
         self.expect('confirm-legal-basis', COUNCIL, 'care-order-made; legal-status-changed legal-status=no-order',
                     'taken-into-police-protection; wait 4')
 
+    def test_the_child_is_seen_again_after_new_harm_during_an_enquiry(self):
+        self.expect('see-in-enquiry', COUNCIL, 'referral-received; strategy-discussion; child-seen; wait 5',
+                    'facts sexual-abuse; strategy-discussion')
+
     def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts eating-disorder seen-at-hospital')
@@ -262,7 +266,7 @@ class BadInput(HistoryTest):
         refusal = f'{COUNCIL} sexual-abuse id=r; referral-received; no-further-action covers=r reason=No approved-by='
         for approver in ('NULL', '(null)', '#N/A', '?', 'Awaiting_approval', 'to_be_confirmed', 'mother',
                          'none_recorded', '01/01/1900', '#REF!', 'student_social_worker', '05-Mar-25',
-                         '2025-03-05T10:00'):
+                         '2025-03-05T10:00', 'Wed_5th_of_March'):
             self.expect_notice('approver', 'strategy-discussion manager-review', refusal + approver)
         for approver in ('team_manager', 'Head_of_service', 'TM-204', '4417'):
             self.expect('closed', refusal + approver)

@@ -1,27 +1,42 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads a decision: who approved it, and which reports it is about. */
 #include "safeguard-concern-file-private.h"
+#include "safeguard-written-day-private.h"
 
 #include <string.h>
 
 /* --- the approver */
 
 static gboolean
+abbreviates (const char *word, const char *name)
+{
+  return strlen (word) >= 3 && g_ascii_strncasecmp (name, word, strlen (word)) == 0;
+}
+
+static gboolean
+is_word_of_date (const char *word)
+{
+  for (guint month = 0; month < 12; month++)
+    if (abbreviates (word, safeguard_months[month]))
+      return TRUE;
+  for (guint day = G_DATE_MONDAY; day <= G_DATE_SUNDAY; day++)
+    if (abbreviates (word, safeguard_weekday_get_name (day)))
+      return TRUE;
+  return g_strv_contains ((const char *const[]){"am", "pm", "of", "on", "at", NULL}, word);
+}
+
+/* One or two numbers alone may be a staff number. */
+static gboolean
 is_date (char **words)
 {
   guint n_numbers = 0, n = g_strv_length (words);
 
   for (guint i = 0; i < n; i++)
-    {
-      gboolean fits = g_ascii_isdigit (*words[i]);
-
-      n_numbers += fits ? 1 : 0;
-      for (guint month = 0; !fits && strlen (words[i]) >= 3 && month < 12; month++)
-        fits = g_ascii_strncasecmp (safeguard_months[month], words[i], strlen (words[i])) == 0;
-      if (!fits && !g_str_equal (words[i], "am") && !g_str_equal (words[i], "pm"))
-        return FALSE;
-    }
-  return n > 2 && n_numbers > 1;
+    if (g_ascii_isdigit (*words[i]))
+      n_numbers++;
+    else if (!is_word_of_date (words[i]))
+      return FALSE;
+  return n_numbers > 2 || (n_numbers > 0 && n > n_numbers);
 }
 
 gboolean
