@@ -50,6 +50,9 @@ class Listing(unittest.TestCase):
                                          f'section-47-enquiry-completed {APPROVED}; no-further-action'),
                 (['temporary-approval'], 'became-looked-after placement-type=temporary-carer; placement-made'),
                 (['still-missing'], 'went-missing; tick; wait 2; child-seen at=2025-03-03'),
+                (['assessment'], 'referral-received; child-seen; wait 20; case-closed'),
+                (['referral-decision'], 'child-in-need-plan-began; wait 1; referral-received; '
+                                        'imported stage=child-in-need-plan at=2025-03-04'),
                 (['first-review-conference'], f'{PROTECTION_PLAN}; conference-held-elsewhere'),
                 (['first-review-conference', 'manager-review/delay'],
                  f'{PROTECTION_PLAN}; wait 200; child-protection-plan-ended')):
@@ -60,6 +63,10 @@ class Listing(unittest.TestCase):
         self.assertIn('chase-referral', play(first, 'case-closed; wait 20', second, 'assessment-completed').ended)
         self.assertIn('challenge-decision',
                       play(first, second, 'no-further-action covers=r; wait 1; child-in-need-plan-began').ended)
+
+    def test_a_bare_decision_does_not_overturn_a_refusal(self):
+        case = play(f'{SCHOOL} sexual-abuse; referral-sent; no-further-action; referral-decided')
+        self.assertEqual(case.ended, ['challenge-decision'])
 
     def test_a_move_does_not_replace_an_overdue_statutory_visit(self):
         case = play(COUNCIL, 'private-fostering-notified; private-fostering-visited; wait 90; transferred-out')

@@ -75,11 +75,20 @@ class Reports(HistoryTest):
         self.expect('see-in-enquiry', COUNCIL, 'referral-received; strategy-discussion; child-seen; wait 5',
                     'facts sexual-abuse; strategy-discussion')
 
+    def test_a_care_order_does_not_find_a_new_carer(self):
+        self.expect('find-carer', TEEN, CARE, 'wait 20; facts nobody-to-care; care-order-made')
+
+    def test_a_school_chases_a_contact_and_a_referral_after_a_move(self):
+        for moves in 'contact-received', 'referral-received; wait 3; transferred-out':
+            self.expect('chase-referral', f'{SCHOOL} sexual-abuse', moves)
+
     def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts eating-disorder seen-at-hospital')
         self.expect('medical-assessment', COUNCIL, 'facts non-accidental-injury; strategy-discussion; wait 3',
                     'facts eating-disorder seen-by-childrens-doctor')
+        case = self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury; facts seen-at-hospital')
+        self.expect('open -call-999', *case.moves, 'facts seen-at-hospital')
         self.expect('open -call-999', TEEN, 'facts overdose; wait 2; facts overdose seen-at-hospital')
         self.expect('medical-assessment', COUNCIL, NEED_PLAN, 'facts sexual-abuse; strategy-discussion; wait 6',
                     'facts unexplained-injury seen-by-childrens-doctor')
