@@ -133,5 +133,5 @@ def serious_harm_is_always_referred(loss):
 @intended
 def treatment_for_another_sign(loss):
     """Treatment for a later sign does not answer an emergency, so what follows that emergency still waits."""
-    return (follows(loss, 'facts .*seen-at-hospital') and 'call-999' in loss.case.view.steps
+    return (follows(loss, '(facts|observed) .*seen-at-hospital') and 'call-999' in loss.case.view.steps
             and not ending_of(loss) and (loss.what == 'warning' or kept_open(loss, {'call-999'})))
