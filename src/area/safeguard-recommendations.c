@@ -49,6 +49,25 @@ is_for_kind (const SafeguardKind *kind)
   return g_strv_contains (kinds, kind->name);
 }
 
+/* Whether a pack gives this record an event with @type as its id or as another name. */
+static gboolean
+is_from_pack (const SafeguardKind *kind, const SafeguardContext *context, const char *type)
+{
+  g_autoptr (SafeguardFields) fields = kind->describe (context, type, NULL);
+
+  if (fields == NULL || g_str_equal (fields->type, type))
+    return fields != NULL;
+
+  /* A process can also describe the acts of other processes, which do not count. */
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+
+  kind->add_types (context, builder);
+
+  g_auto (GStrv) types = g_strv_builder_end (builder);
+
+  return g_strv_contains ((const char *const *)types, fields->type);
+}
+
 gboolean
 safeguard_recommendations_include (const SafeguardKind *kind,
                                    const SafeguardContext *context,
@@ -57,12 +76,7 @@ safeguard_recommendations_include (const SafeguardKind *kind,
   if ((!g_str_equal (type, RECEIVED) && !g_str_equal (type, ANSWERED)) || !is_for_kind (kind))
     return FALSE;
 
-  /* A pack that has its own event with either id keeps it. */
-  g_autoptr (SafeguardFields) received = kind->describe (context, RECEIVED, NULL);
-  g_autoptr (SafeguardFields) answered = kind->describe (context, ANSWERED, NULL);
-
-  return (received == NULL || !g_str_equal (received->type, RECEIVED))
-         && (answered == NULL || !g_str_equal (answered->type, ANSWERED));
+  return !is_from_pack (kind, context, RECEIVED) && !is_from_pack (kind, context, ANSWERED);
 }
 
 void

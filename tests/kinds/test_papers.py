@@ -55,8 +55,21 @@ class Report(unittest.TestCase):
             self.assertEqual(list(report.answer['faults']), [])
         self.assertIn('£10,900', AREA.report([fund], '2026-27').to_html())
 
+    def test_an_overpayment_goes_to_the_partners_oldest_debt(self):
+        for payer, pence, unpaid in (('police', 30_000, [0, 0]), ('police', 25_000, [0, 5_000]),
+                                     ('health', 30_000, [10_000, 10_000])):
+            fund = AREA.create('fund')
+            for year, partner in (2024, 'police'), (2025, 'police'), (2026, payer):
+                fund.add('pledged', at=f'{year}-04-01', from_=partner, pence=10_000)
+            fund.add('received', at='2026-06-02', from_=payer, pence=pence)
+            report = AREA.report([fund], '2026-27')
+            self.assertEqual([row['unpaid'] for row in report.table('arrears')], [*unpaid, sum(unpaid)])
+            self.assertEqual('still owed £' in report.to_html(), any(unpaid))
+            self.assertEqual(list(report.answer['faults']), [])
+
     def test_post_holders_need_approval(self):
         record = AREA.create('partnership')
+        record.add('organisation-joined', at='2024-04-01', agency='health', organisation='The care board')
         for year, letter in zip(range(2024, 2028), 'ABCD'):
             record.add('appointed', at=f'{year}-06-01', post='police-lead', person=f'Officer {letter}')
         self.assertEqual(cells(AREA.report([record], '2026-27').table('post_holders'), 'person'),
@@ -86,6 +99,22 @@ class Report(unittest.TestCase):
         for words in set(), {'Zebedee', 'Quokka'}:
             page = approved_report([audit], '2026-27', 'Neglect', *words)
             self.assertEqual(set(re.findall('Zebedee|Quokka|Wombat', page)), words)
+            self.assertNotIn(['Other', '1'], [row[:2] for row in printed_rows(page)])
+        withheld = {one['text'] for one in AREA.report([audit], '2026-27').answer['withheld']}
+        self.assertLessEqual({'Zebedee', 'Quokka', 'Wombat'}, withheld)
+
+    def test_each_audit_has_its_own_table(self):
+        audits = [AREA.create('audit', f'A{number}') for number in range(3)]
+        for number, audit in enumerate(audits):
+            audit.add('opened', at='2026-05-01', under='section-11', standards=['Zebedee'],
+                      grades=['Training', 'Wombat'], lowest_met='Training')
+            audit.add('return-requested', at='2026-05-01', agencies=['health'], due='2026-07-01')
+            standard = next(name for name in audit.describe('return-received')['properties'] if 'zebedee' in name)
+            audit.add('return-received', {standard: 'training'}, at=f'2026-06-0{number + 1}', by='health')
+        report = AREA.report(audits, '2026-27')
+        for suffix in '', '_2', '_3':
+            self.assertEqual(cells(report.table('audit_grades' + suffix), 'grade_1'), [(1,)])
+        self.assertIn('Training', [one['text'] for one in report.answer['published']])
 
     def test_figures_name_their_agency_unless_it_is_private(self):
         for area in FIRST, SECOND:
@@ -109,7 +138,12 @@ class Agenda(unittest.TestCase):
         meeting.add('planned', at='2026-04-01', body='executive', date='2026-06-09')
         meeting.add('opened', at='2026-06-09', body='executive')
         meeting.add('attended', at='2026-06-09', person='A', agency='health')
-        for day, groups in ('04-30', []), ('06-01', ['Training']), ('06-10', []):
+        record.add('subgroup-reported', at='2026-06-09', group='Audit', progress='Late', decisions_needed='Add a month')
+        for day, arrivals, groups in (('04-30', [], []), ('06-01', [], ['Training']),
+                                      ('06-10', [], ['Training', 'Audit']),
+                                      ('06-10', ['police', 'local-authority'], ['Audit'])):
+            for agency in arrivals:
+                meeting.add('attended', at='2026-06-09', person=agency, agency=agency)
             agenda = AREA.year([record, meeting], on=f'2026-{day}').table('agenda')
             self.assertEqual([row['who'] for row in agenda if row['who'] in ('Training', 'Audit')], groups)
 

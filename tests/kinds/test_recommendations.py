@@ -68,6 +68,17 @@ class Recommendations(unittest.TestCase):
         table = next(table for table in record.evaluate().tables if table.id == 'recommendation-received')
         self.assertEqual(len(table.rows), 1)
 
+    def test_a_pack_keeps_its_other_name_for_an_act(self):
+        for name in 'recommendation-received', 'recommendation-answered':
+            area = open_area('governance: {procedures: {advice: {name: Advice, '
+                             'stages: [{id: work, name: Work, holder: police}], '
+                             'acts: {begun: {name: It begins, also: [opened], enters: work}, '
+                             'got: {name: Advice arrives, also: [%s], closes: completed}}}}}' % name)
+            record = area.create('process')
+            record.add('opened', process='advice')
+            record.add(name)
+            self.assertEqual(record.evaluate().status, 'closed')
+
     def test_danger_in_a_response_is_checked(self):
         for record in make_records():
             record.add('recommendation-answered', recommendation='R1', response='The baby is not breathing')

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-report-stored-private.h"
 #include "safeguard-office-words-private.h"
 #include "safeguard-partner-ids-private.h"
 #include "safeguard-policy-private.h"
@@ -132,14 +133,16 @@ safeguard_report_decide_label (const SafeguardYearlyReport *self,
                                           : (SafeguardLabel){SAFEGUARD_LABEL_IS_WITHHELD};
 }
 
-/* Indicators and quotations cannot be added up. Nor can priorities that were picked out one by one
- * for their slow progress: their "Other" would not be that of the full table. */
+/* Indicators, audit standards and quotations cannot be added up. Nor can priorities that were
+ * picked out one by one for their slow progress: their "Other" would not be that of the full table.
+ */
 gboolean
 safeguard_report_omits_private_rows (const SafeguardListing *listing)
 {
   const char *first = g_array_index (listing->columns, SafeguardListingColumn, 0).id;
 
   return strcmp (first, "indicator") == 0 || strcmp (listing->id, "little_progress") == 0
+         || g_str_has_prefix (listing->id, SAFEGUARD_REPORT_AUDIT_GRADES)
          || safeguard_label_kind_of_column (first) == SAFEGUARD_LABEL_PROSE;
 }
 

@@ -17,6 +17,8 @@ typedef struct
   gboolean ends_in_total;   /* its last row adds up the others */
   GHashTable *safe_rows;    /* from a label to whether it is exempt from suppression; or NULL */
   gboolean has_no_summary;  /* no sentences are written about it */
+  const SafeguardListing
+      *typed_grades; /* an audit's own table, if its grades were typed; or NULL */
 } SafeguardReportTable;
 
 typedef struct

@@ -162,6 +162,15 @@ add_table (Reader *self, const char *part, const SafeguardListing *listing)
     }
 }
 
+/* The grades are the headings between the standard and the count of agencies with no grade. */
+static void
+add_grades (Reader *self, const char *part, const SafeguardListing *typed)
+{
+  for (guint i = 1; typed != NULL && i + 1 < typed->columns->len; i++)
+    add_label (self, part, SAFEGUARD_LABEL_TOPIC,
+               g_array_index (typed->columns, SafeguardListingColumn, i).heading);
+}
+
 static void
 add_section (Reader *self, const SafeguardReportSection *section)
 {
@@ -181,9 +190,14 @@ add_section (Reader *self, const SafeguardReportSection *section)
       g_array_append_val (self->proof->published, entry);
     }
   for (guint i = 0; i < section->tables->len; i++)
-    if (!g_array_index (section->tables, SafeguardReportTable, i).is_internal)
-      add_table (self, section->id,
-                 g_array_index (section->tables, SafeguardReportTable, i).listing);
+    {
+      const SafeguardReportTable *table = &g_array_index (section->tables, SafeguardReportTable, i);
+
+      if (table->is_internal)
+        continue;
+      add_table (self, section->id, table->listing);
+      add_grades (self, section->id, table->typed_grades);
+    }
   self->files = NULL;
 }
 

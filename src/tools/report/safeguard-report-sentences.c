@@ -603,10 +603,11 @@ describe_contributions (Writer *self)
 static void
 describe_arrears (Writer *self)
 {
-  SAY (self,
-       "Partners still owed $ at ~. The amounts paid during the year include any arrears from "
-       "earlier years.",
-       total (self, "unpaid"));
+  if (total (self, "unpaid") > 0)
+    SAY (self,
+         "Partners still owed $ at ~. The amounts paid during the year include any arrears from "
+         "earlier years.",
+         total (self, "unpaid"));
 }
 
 static void

@@ -3,6 +3,7 @@
 
 #include "safeguard-report-making-private.h"
 
+#define SAFEGUARD_REPORT_AUDIT_GRADES "audit_grades"
 #define SAFEGUARD_REPORT_POST_HOLDERS "post_holders"
 
 /* Each adds a table to the last section, if the stored records have any rows for it. */

@@ -8,6 +8,7 @@
 #include "safeguard-listing-table-private.h"
 #include "safeguard-office-stored-private.h"
 #include "safeguard-office-typed-private.h"
+#include "safeguard-partnership-private.h"
 #include "safeguard-recommendations-private.h"
 #include "safeguard-report-labels-private.h"
 #include "safeguard-year-area-records-private.h"
@@ -27,6 +28,43 @@ ensure_table (const SafeguardReportMaking *self,
 
 /* --- arrears */
 
+/* Negative if the pledge was overpaid. */
+static gint64
+get_unpaid (const SafeguardPromise *promise)
+{
+  return promise->pledged - promise->given_up - promise->received;
+}
+
+/* Returns @promise with its share of the partner's overpayments, which go to the oldest debt first.
+ */
+static SafeguardPromise
+offset_overpayments (const SafeguardReportMaking *self,
+                     const SafeguardBook *book,
+                     SafeguardPromise promise)
+{
+  gint64 credit = 0;
+  SafeguardDayNumber last = promise.received_last;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, other, book->promises_by_year)
+    {
+      if (other->contributor != promise.contributor || other->pledged == 0
+          || other->year > (gint)self->report->year)
+        continue;
+      if (get_unpaid (other) < 0)
+        last = MAX (last, other->received_last);
+      if (get_unpaid (other) < 0 || other->year < promise.year)
+        credit -= get_unpaid (other);
+    }
+  credit = MIN (credit, get_unpaid (&promise));
+  if (credit > 0)
+    {
+      promise.received += credit;
+      promise.received_last = last;
+    }
+
+  return promise;
+}
+
 static void
 add_pledge (const SafeguardReportMaking *self,
             const SafeguardBook *book,
@@ -40,7 +78,7 @@ add_pledge (const SafeguardReportMaking *self,
       SAFEGUARD_REPORT_PENCE ("unpaid", "Still owed"),
       {NULL},
   };
-  gint64 agreed = promise->pledged - promise->given_up, unpaid = agreed - promise->received;
+  gint64 agreed = promise->pledged - promise->given_up, unpaid = get_unpaid (promise);
   gboolean was_paid_late = promise->year < (gint)self->report->year
                            && safeguard_report_is_in_year (self, promise->received_last);
 
@@ -74,7 +112,11 @@ safeguard_report_add_arrears (const SafeguardReportMaking *self)
       if (fund == NULL)
         continue;
       SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, promise, fund->book->promises_by_year)
-        add_pledge (self, fund->book, promise);
+        {
+          SafeguardPromise net = offset_overpayments (self, fund->book, *promise);
+
+          add_pledge (self, fund->book, &net);
+        }
     }
   if (safeguard_report_find_table (self->report, "arrears") != NULL)
     safeguard_report_add_total (self->report);
@@ -95,8 +137,8 @@ has_grades (const SafeguardListing *standards)
 }
 
 /* An audit's own standards and grades are labels that may need approval. Those in the packs do not.
- */
-static void
+ * Returns whether it has its own grades. */
+static gboolean
 protect_typed_names (const SafeguardReportMaking *self,
                      SafeguardResult *result,
                      SafeguardListing *listing)
@@ -118,6 +160,21 @@ protect_typed_names (const SafeguardReportMaking *self,
                                         : safeguard_report_print (self->report, "Grade %u%s", i,
                                                                   i == 1 ? " (best)" : "");
     }
+
+  return safeguard_node_get (typed, "grades") != NULL;
+}
+
+/* The tables of grades are together at the end of @tables. */
+static const char *
+make_grades_id (const SafeguardReportMaking *self, const GArray *tables)
+{
+  for (guint i = 0; i < tables->len; i++)
+    if (g_str_equal (g_array_index (tables, SafeguardReportTable, i).listing->id,
+                     SAFEGUARD_REPORT_AUDIT_GRADES))
+      return safeguard_report_print (self->report, SAFEGUARD_REPORT_AUDIT_GRADES "_%u",
+                                     tables->len - i + 1);
+
+  return SAFEGUARD_REPORT_AUDIT_GRADES;
 }
 
 void
@@ -133,15 +190,15 @@ safeguard_report_add_grades (const SafeguardReportMaking *self, const SafeguardY
 
   SafeguardListing *listing = safeguard_listing_copy (safeguard_table_peek_listing (table));
   g_autofree char *done = safeguard_listing_say_number (audit->done, SAFEGUARD_COLUMN_DAY);
+  GArray *tables = safeguard_report_find_section (self->report, "audits")->tables;
+  SafeguardReportTable added = {listing, .has_no_summary = TRUE};
 
-  listing->id = "audit_grades";
-  for (guint n = 2; safeguard_report_find_table (self->report, listing->id) != NULL; n++)
-    listing->id = safeguard_report_print (self->report, "audit_grades_%u", n);
+  listing->id = make_grades_id (self, tables);
   listing->title = safeguard_report_print (self->report, "%s (%s, completed on %s)", listing->title,
                                            audit->kind, done);
-  protect_typed_names (self, stored->result, listing);
-  g_array_append_vals (safeguard_report_find_section (self->report, "audits")->tables,
-                       &(SafeguardReportTable){listing, .has_no_summary = TRUE}, 1);
+  if (protect_typed_names (self, stored->result, listing))
+    added.typed_grades = safeguard_table_peek_listing (table);
+  g_array_append_val (tables, added);
 }
 
 /* --- posts */
@@ -187,8 +244,24 @@ safeguard_report_add_post_holders (const SafeguardReportMaking *self)
                 ? safeguard_result_find_table (stored->result, "posts")
                 : NULL;
 
-      for (guint row = 0; row < safeguard_stored_count_rows (posts); row++)
-        add_post_holder (self, posts, row);
+      if (posts == NULL)
+        continue;
+
+      const SafeguardPartnershipRuling *ruling
+          = safeguard_result_find_part (stored->result, SAFEGUARD_TYPE_PARTNERSHIP_RULING);
+      const GPtrArray *terms = ruling->partnership->terms;
+
+      /* The table has a row for each term, unless it was replaced on the day that it began. */
+      for (guint i = 0, row = 0; i < terms->len; i++)
+        {
+          const SafeguardTenure *term = terms->pdata[i];
+
+          if (term->until != 0 && term->until < term->from)
+            continue;
+          if (term->kind != SAFEGUARD_TERM_ORGANISATION)
+            add_post_holder (self, posts, row);
+          row++;
+        }
     }
 }
 

@@ -9,6 +9,7 @@
 #include "safeguard-office-words-private.h"
 #include "safeguard-typed-entries-private.h"
 #include "safeguard-year-area-records-private.h"
+#include "safeguard-year-quorum-private.h"
 
 static const char *
 keep (SafeguardAgenda *self, char *text)
@@ -153,7 +154,28 @@ get_field (const SafeguardTypedEntries *entries, guint row, const char *id)
   return NULL;
 }
 
-/* The decisions that subgroups have asked for since the last meeting. */
+/* The date of the last meeting that is not known to have been inquorate, or 0. */
+static SafeguardDayNumber
+find_last_deciding_day (const SafeguardAgenda *self)
+{
+  const GArray *meetings = self->asked.records->meetings;
+  SafeguardDayNumber last = 0;
+
+  for (guint i = meetings->len; i-- > 0;)
+    {
+      const SafeguardYearMeeting *meeting = &g_array_index (meetings, SafeguardYearMeeting, i);
+
+      if (meeting->day > MAX (last, SAFEGUARD_SOME_DAY)
+          && (meeting->group != NULL ? g_strcmp0 (meeting->group, self->body) == 0 : self->is_first)
+          && safeguard_year_meeting_was_held (meeting, self->asked.on)
+          && !safeguard_year_meeting_was_inquorate (&self->asked, meeting))
+        last = meeting->day;
+    }
+
+  return last;
+}
+
+/* The decisions that subgroups have asked for. A request on a meeting's date may have missed it. */
 static void
 add_requests (SafeguardAgenda *self, const SafeguardYearStored *stored)
 {
@@ -161,14 +183,16 @@ add_requests (SafeguardAgenda *self, const SafeguardYearStored *stored)
 
   if (stored->result == NULL || stored->record->kind != &safeguard_kind_partnership)
     return;
+
+  SafeguardDayNumber since = find_last_deciding_day (self);
+
   for (guint i = 0; (entries = safeguard_typed_entries_get (stored->result, i)) != NULL; i++)
     for (guint row = 0; row < entries->events->len; row++)
       {
         const char *request = get_field (entries, row, "decisions-needed");
         SafeguardDayNumber day = safeguard_event_peek_moment (entries->events->pdata[row])->day;
 
-        if (request != NULL && !safeguard_office_says ("no-action", request)
-            && (!self->has_met || day > self->last))
+        if (request != NULL && !safeguard_office_says ("no-action", request) && day >= since)
           add_row (self, SAFEGUARD_AGENDA_PLAN,
                    (SafeguardAgendaItem){NULL, request, get_field (entries, row, "group"), 0,
                                          &stored->at, "Decision"});

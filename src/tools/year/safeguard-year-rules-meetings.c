@@ -4,6 +4,7 @@
 #include "safeguard-area-private.h"
 #include "safeguard-area-record-private.h"
 #include "safeguard-meeting-private.h"
+#include "safeguard-year-quorum-private.h"
 
 /* Whether meetings were quorate, from evaluating each as a record of the area. */
 
@@ -212,6 +213,15 @@ judge (const SafeguardYearAsked *asked,
             : 0;
 
   return at_best == quorate || at_best == 0 ? at_best : SAFEGUARD_QUORATE_UNDETERMINED;
+}
+
+gboolean
+safeguard_year_meeting_was_inquorate (const SafeguardYearAsked *asked,
+                                      const SafeguardYearMeeting *meeting)
+{
+  gboolean is_suggested = FALSE;
+
+  return judge (asked, meeting, &is_suggested, NULL) == SAFEGUARD_QUORATE_NO;
 }
 
 static void
