@@ -78,17 +78,28 @@ class Reports(HistoryTest):
     def test_a_care_order_does_not_find_a_new_carer(self):
         self.expect('find-carer', TEEN, CARE, 'wait 20; facts nobody-to-care; care-order-made')
 
-    def test_a_school_chases_a_contact_and_a_referral_after_a_move(self):
-        for moves in 'contact-received', 'referral-received; wait 3; transferred-out':
+    def test_a_school_chases_until_social_care_decides(self):
+        for moves in ('contact-received', 'referral-received; wait 3; transferred-out',
+                      'referral-sent; assessment-completed by=teacher'):
             self.expect('chase-referral', f'{SCHOOL} sexual-abuse', moves)
+
+    def test_only_the_reporter_or_keeper_can_say_that_a_report_was_not_new(self):
+        again = 'facts overdose seen-at-hospital; wait 9; facts overdose reporter=teacher; facts happened-again=no'
+        self.expect('call-999', TEEN, f'{again} reporter=parent')
+        self.expect('open -call-999', TEEN, f'{again} reporter=teacher')
+
+    def test_a_parent_cannot_end_danger_that_a_teacher_entered(self):
+        self.expect('danger', 'facts age=9; immediate-danger by=teacher; immediate-danger-ended by=parent')
 
     def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts eating-disorder seen-at-hospital')
         self.expect('medical-assessment', COUNCIL, 'facts non-accidental-injury; strategy-discussion; wait 3',
                     'facts eating-disorder seen-by-childrens-doctor')
-        case = self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury; facts seen-at-hospital')
+        case = self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury; wait 1',
+                           'facts seen-at-hospital')
         self.expect('open -call-999', *case.moves, 'facts seen-at-hospital')
+        self.expect('call-999', TEEN, 'facts overdose neglect; wait 2; facts bullying neglect seen-at-hospital')
         self.expect('open -call-999', TEEN, 'facts overdose; wait 2; facts overdose seen-at-hospital')
         self.expect('medical-assessment', COUNCIL, NEED_PLAN, 'facts sexual-abuse; strategy-discussion; wait 6',
                     'facts unexplained-injury seen-by-childrens-doctor')
