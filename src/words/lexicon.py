@@ -390,10 +390,12 @@ def tables(lists: Lists) -> Iterator[str]:
     yield from numbers('guint8', 'person_words', (PERSON_WORDS.index(lists.people[word]) for word in people))
     yield from texts('kept', sorted(lists.lines('not-slips.txt'), key=str.encode))
 
+    yield from numbers('guint8', 'needs_context', (int('context' in fact[3]) for fact in lists.facts))
+    yield from numbers('guint8', 'is_effect', (int('effect' in fact[3]) for fact in lists.facts))
     yield 'static const SafeguardMeaning meanings[] = {'
     for meaning, leads, fact, kind, name in lists.facts:
         suggests = 'NULL' if fact == '-' else f'"{fact}"'
-        yield f'  {{"{meaning}", "{name}", SAFEGUARD_LEADS_TO_{leads.upper()}, {suggests}, {int(kind == "abuse")}}},'
+        yield f'  {{"{meaning}", "{name}", SAFEGUARD_LEADS_TO_{leads.upper()}, {suggests}, {int("abuse" in kind)}}},'
     yield '};'
     yield 'const SafeguardLexicon safeguard_lexicon = {'
     for name in ('words', 'typed', 'meant', 'kept', 'either', 'or_else', 'stems', 'members', 'labels', 'frames',
@@ -401,7 +403,7 @@ def tables(lists: Lists) -> Iterator[str]:
         yield f'  .{name} = {name.upper()},'
     for name in ('element_flags', 'part_from', 'frame_meaning', 'frame_flags', 'frame_from', 'phrase_meaning',
                  'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'pair_highs', 'pair_lows', 'meanings',
-                 'label_bits', 'topics', 'person_words'):
+                 'label_bits', 'topics', 'person_words', 'needs_context', 'is_effect'):
         yield f'  .{name} = {name},'
     yield f'  .n_classes = {lists.n_classes}, .n_frames = {len(lists.frames)},'
     yield f'  .n_meanings = {len(lists.facts)},'

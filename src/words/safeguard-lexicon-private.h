@@ -155,6 +155,7 @@ typedef struct
   const guint *first_sign;               /* of each kind; one more place than there are kinds */
   const guint16 *pair_highs, *pair_lows; /* the halves of the sorted keys of the pairs */
   const SafeguardMeaning *meanings;
+  const guint8 *needs_context, *is_effect; /* each meaning's marks in facts.txt */
   guint n_classes, n_frames;
   guint n_meanings; /* one extra entry is for harmless phrases */
 } SafeguardLexicon;

@@ -489,8 +489,7 @@ safeguard_triage_supports (const SafeguardTriage *self, const SafeguardMeaning *
   /* Poisoning needs a doctor even if it was some time ago and the child seems well. */
   if (strcmp (meaning->id, "overdose") == 0)
     return self->level >= SAFEGUARD_LEADS_TO_SIGN;
-  /* In an account of harm, the words for a need usually describe the effect of that harm. */
-  if (!SAFEGUARD_IS_OLDER_READER && strcmp (meaning->id, "additional-need") == 0
+  if (!SAFEGUARD_IS_OLDER_READER && LEX->is_effect[meaning - LEX->meanings]
       && self->level >= SAFEGUARD_LEADS_TO_SIGN && !self->is_phrase)
     return FALSE;
   /* The points are poor at telling these levels from the one below, so the frames do that. */

@@ -142,9 +142,6 @@ has_meaning (const GArray *found, guint meaning)
 static void
 add_from_sentences (GArray *found, const SafeguardTriage *triage)
 {
-  /* In the training notes, one sentence is usually wrong about these. */
-  static const char *const need_context[]
-      = {"unexplained-injury", "signs-of-harm", "domestic-abuse", "goes-missing", NULL};
   SafeguardLeadsTo highest = safeguard_found_get_highest (found);
 
   for (guint i = 0; i < triage->in_sentences->len; i++)
@@ -154,8 +151,7 @@ add_from_sentences (GArray *found, const SafeguardTriage *triage)
       gboolean matters
           = meaning->leads_to > highest
             || (!SAFEGUARD_IS_OLDER_READER && meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN
-                && !g_strv_contains (need_context, meaning->id)
-                && !has_meaning (found, one->meaning));
+                && !LEX->needs_context[one->meaning] && !has_meaning (found, one->meaning));
 
       if (matters && safeguard_triage_supports (triage, meaning))
         g_array_append_val (found, *one);

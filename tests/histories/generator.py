@@ -160,7 +160,8 @@ class Author:
 def invent(seed, keeper=None):
     """Returns a case with a child, a report, the work that leads to some stage, and then a few random moves."""
     author = Author(str(seed))
-    author.enter(f'facts {keeper or author.pick(KEEPERS)} {author.pick(AGES)}; {author.report()}; {author.pick(STAGES)}')
+    author.enter(f'facts {keeper or author.pick(KEEPERS)} {author.pick(AGES)}; {author.report()}; '
+                 f'{author.pick(STAGES)}')
     weights = {author.report: 3, author.pair_of_reports: 1.5, author.answer: 1.5, author.decision: 4, author.turn: 4,
                author.any_event: 2, author.task: 3, author.wait: 3, author.late_entry: 1.5, author.correction: 1,
                author.rare_move: 0.6}
