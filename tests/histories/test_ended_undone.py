@@ -53,6 +53,9 @@ class Listing(unittest.TestCase):
                 (['assessment'], 'referral-received; child-seen; wait 20; case-closed'),
                 (['referral-decision'], 'child-in-need-plan-began; wait 1; referral-received; '
                                         'imported stage=child-in-need-plan at=2025-03-04'),
+                (['unsuitable-accommodation'], 'home-changed lives=bed-and-breakfast; home-changed lives=abroad'),
+                (['assessment'], 'facts neglect; referral-received; referral-decided; child-seen; facts neglect id=b; '
+                                 'no-further-action covers=b'),
                 (['first-review-conference'], f'{PROTECTION_PLAN}; conference-held-elsewhere'),
                 (['first-review-conference', 'manager-review/delay'],
                  f'{PROTECTION_PLAN}; wait 200; child-protection-plan-ended')):

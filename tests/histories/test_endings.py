@@ -319,6 +319,13 @@ class BadInput(HistoryTest):
         for plan in 'early-help-began', 'child-in-need-plan-began':
             self.expect('manager-review/delay', f'facts age=9; {plan}; wait 215')
 
+    def test_a_first_review_that_is_entered_twice(self):
+        self.expect_notice('duplicate', 'open', COUNCIL, 'became-looked-after',
+                           *['wait 9; looked-after-first-review-held'] * 2)
+
+    def test_a_hospital_visit_that_leaves_an_emergency_open(self):
+        self.expect_notice('hospital', 'danger', TEEN, 'facts overdose; wait 1; facts seen-at-hospital bullying')
+
     def test_a_corrected_keeper(self):
         self.expect_notice('keeper', 'open', COUNCIL, NEED_PLAN, 'wait 40; correct e1 record-keeper=nurse')
 

@@ -180,7 +180,8 @@ has_one_open_report (const SafeguardCasework *casework)
   return found != NULL;
 }
 
-/* Whether a report in this episode is more serious than any that the entry being read lists. */
+/* Whether the entry being read leaves out a report that is at least as serious as those it lists.
+ */
 static gboolean
 leaves_out_worse (const SafeguardCasework *casework)
 {
@@ -192,10 +193,10 @@ leaves_out_worse (const SafeguardCasework *casework)
 
       if (report->listed_by == casework->entry)
         listed = MAX (listed, report->meaning.severity);
-      if (report->named_by == NULL && safeguard_case_entry_covers (casework->entry, report))
+      else if (report->named_by == NULL && safeguard_case_entry_covers (casework->entry, report))
         worst = MAX (worst, report->meaning.severity);
     }
-  return worst > listed;
+  return worst > SAFEGUARD_SEVERITY_NONE && worst >= listed;
 }
 
 /* A decision that lists entries or signs is about those alone. */
