@@ -1177,7 +1177,7 @@ thresholds:
            ended-by: [assessment-completed, initial-conference-held, no-further-action]}
     - when: eating-disorder
       steps:
-        - {do: Get a physical check from a doctor and a referral to the eating disorder team., who: "the family, or their GP", by: today,
+        - &physical-check {do: Get a physical check from a doctor and a referral to the eating disorder team., who: "the family, or their GP", by: today,
            id: refer-eating-disorder, done: Referral to the eating disorder team requested}
         - {do: Begin treatment., who: the eating disorder team, by: "within one week if urgent, otherwise four weeks",
            id: treat-eating-disorder, done: Treatment started, urgency: next}
@@ -1882,7 +1882,8 @@ thresholds:
       urgency: next
       headline: Offer the family an early help assessment
       steps:
-        - do: If safe, agree with the family who leads the early help assessment.
+        - &begin-early-help
+          do: If safe, agree with the family who leads the early help assessment.
           who: "school, health or another service"
           by: today
           contact: true
@@ -1896,6 +1897,10 @@ thresholds:
       family: agree
       tell-family: "yes"
       in-case:
+        - when: {all: [eating-disorder, {none: [help-refused]}]}
+          urgency: today
+          headline: Get a physical check from a doctor today
+          steps: [*physical-check, *begin-early-help]
         - when: help-refused
           headline: Ask why the family said no, and offer help again
           steps:

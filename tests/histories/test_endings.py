@@ -52,7 +52,7 @@ class Reports(HistoryTest):
 
     def test_another_report_does_not_end_the_challenge_to_a_refusal(self):
         for moves in ('facts neglect; referral-sent', 'facts abuse id=b; strategy-discussion covers=b',
-                      'facts bullying id=b; early-help-began covers=b by=social_worker'):
+                      'facts bullying id=b; early-help-began covers=b by=social_worker', 'assessment-started by=teacher'):
             self.expect('challenge-decision', f'{SCHOOL} sexual-abuse; referral-sent; no-further-action; wait 2', moves)
 
     def test_the_answer_to_another_referral_is_not_the_result_of_a_challenge(self):
