@@ -80,7 +80,7 @@ class Reports(HistoryTest):
 
     def test_a_school_chases_until_social_care_decides(self):
         for moves in ('contact-received', 'referral-received; wait 3; transferred-out',
-                      'referral-sent; assessment-completed by=teacher'):
+                      'referral-sent; assessment-completed by=teacher', 'referral-received; early-help-began'):
             self.expect('chase-referral', f'{SCHOOL} sexual-abuse', moves)
 
     def test_only_the_reporter_or_keeper_can_say_that_a_report_was_not_new(self):
@@ -90,6 +90,9 @@ class Reports(HistoryTest):
 
     def test_a_parent_cannot_end_danger_that_a_teacher_entered(self):
         self.expect('danger', 'facts age=9; immediate-danger by=teacher; immediate-danger-ended by=parent')
+
+    def test_a_repeated_departure_keeps_the_handover(self):
+        self.expect('handover-out', COUNCIL, NEED_PLAN, 'transferred-out; transferred-out')
 
     def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')
