@@ -94,6 +94,14 @@ class Reports(HistoryTest):
     def test_a_repeated_departure_keeps_the_handover(self):
         self.expect('handover-out', COUNCIL, NEED_PLAN, 'transferred-out; transferred-out')
 
+    def test_restating_open_work_answers_nothing_new(self):
+        enquiry = 'abuse; referral-received; strategy-discussion; wait 3'
+        self.expect('chase-referral', f'{SCHOOL} {enquiry}; facts neglect; referral-sent; section-47-enquiry-started')
+        case = self.expect('decide-on-harm', f'{COUNCIL} {enquiry}; facts neglect; referral-received',
+                           'section-47-enquiry-started')
+        self.assertEqual(case.ended, ['referral-decision'])
+        self.expect('find-carer', TEEN, CARE, 'wait 20; facts nobody-to-care; became-looked-after')
+
     def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts eating-disorder seen-at-hospital')
