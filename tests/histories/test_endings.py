@@ -102,6 +102,12 @@ class Reports(HistoryTest):
         self.assertEqual(case.ended, ['referral-decision'])
         self.expect('find-carer', TEEN, CARE, 'wait 20; facts nobody-to-care; became-looked-after')
 
+    def test_a_new_referral_or_contact_is_decided_apart_from_earlier_work(self):
+        self.expect('manager-review', COUNCIL, ACCEPTED, 'assessment-completed; wait 9; referral-received',
+                    'no-further-action')
+        self.assertEqual(play(COUNCIL, ACCEPTED, 'wait 9; contact-received; child-in-need-plan-began').ended,
+                         ['contact-decision'])
+
     def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts eating-disorder seen-at-hospital')
