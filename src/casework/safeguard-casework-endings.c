@@ -80,6 +80,8 @@ can_end (const SafeguardCasework *self, const SafeguardCaseTask *task)
     return task->report->revised_by == entry || safeguard_case_entry_covers (entry, task->report);
   if (task->period != NULL && task->period->closed_by != NULL)
     return TRUE;
+  if (task->renewed_by != NULL && safeguard_moment_compare (&entry->at, &task->renewed_by->at) < 0)
+    return FALSE;
   /* An event that is entered twice does not complete the work that it started. */
   if (task->timescale != NULL && entry->rule != NULL && entry->rule == task->entry->rule
       && entry->at.day == task->entry->at.day)

@@ -56,6 +56,9 @@ class Listing(unittest.TestCase):
                 (['unsuitable-accommodation'], 'home-changed lives=bed-and-breakfast; home-changed lives=abroad'),
                 (['assessment'], 'facts neglect; referral-received; referral-decided; child-seen; facts neglect id=b; '
                                  'no-further-action covers=b'),
+                (['contact-decision'], 'referral-received; referral-decided; contact-received; assessment-started'),
+                (['confirm-legal-basis'], 'became-looked-after; taken-into-police-protection; wait 5; '
+                                          'looked-after-review-held'),
                 (['first-review-conference'], f'{PROTECTION_PLAN}; conference-held-elsewhere'),
                 (['first-review-conference', 'manager-review/delay'],
                  f'{PROTECTION_PLAN}; wait 200; child-protection-plan-ended')):

@@ -108,6 +108,10 @@ class Reports(HistoryTest):
         self.assertEqual(play(COUNCIL, ACCEPTED, 'wait 9; contact-received; child-in-need-plan-began').ended,
                          ['contact-decision'])
 
+    def test_a_morning_decision_does_not_answer_an_afternoon_referral(self):
+        self.expect('chase-referral', f'{SCHOOL} neglect; referral-sent; wait 2; facts abuse at=2025-03-04T15:00',
+                    'referral-sent at=2025-03-04T15:30; referral-decided at=2025-03-04T10:00')
+
     def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts eating-disorder seen-at-hospital')
