@@ -1177,7 +1177,7 @@ thresholds:
            ended-by: [assessment-completed, initial-conference-held, no-further-action]}
     - when: eating-disorder
       steps:
-        - &physical-check {do: Get a physical check from a doctor and a referral to the eating disorder team., who: "the family, or their GP", by: today,
+        - {do: Get a physical check from a doctor and a referral to the eating disorder team., who: "the family, or their GP", by: today,
            id: refer-eating-disorder, done: Referral to the eating disorder team requested}
         - {do: Begin treatment., who: the eating disorder team, by: "within one week if urgent, otherwise four weeks",
            id: treat-eating-disorder, done: Treatment started, urgency: next}
@@ -1882,8 +1882,7 @@ thresholds:
       urgency: next
       headline: Offer the family an early help assessment
       steps:
-        - &begin-early-help
-          do: If safe, agree with the family who leads the early help assessment.
+        - do: If safe, agree with the family who leads the early help assessment.
           who: "school, health or another service"
           by: today
           contact: true
@@ -1900,7 +1899,6 @@ thresholds:
         - when: {all: [eating-disorder, {none: [help-refused]}]}
           urgency: today
           headline: Get a physical check from a doctor today
-          steps: [*physical-check, *begin-early-help]
         - when: help-refused
           headline: Ask why the family said no, and offer help again
           steps:

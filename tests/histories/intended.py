@@ -51,8 +51,9 @@ def plan_takes_over(loss):
 @intended
 def decision_ends_chasing(loss):
     """Social care's decision ends another agency's chasing."""
-    ending = ending_of(loss) if loss.what == 'chase-referral' else {}
-    return ending.get('by') in SOCIAL_CARE and ending['type'] in (
+    is_challenged = kept_open(loss, {'challenge-decision'})
+    ending = dict(loss.case.record.current_events[-1]) if is_challenged else ending_of(loss)
+    return loss.what == 'chase-referral' and ending.get('by') in SOCIAL_CARE and ending['type'] in (
         'report-decided', 'judgement', 'signs-of-harm-decided', 'early-help-began')
 
 
@@ -78,11 +79,12 @@ def emergency_continues(loss):
 
 @intended
 def lesser_task_ranks_lower(loss):
-    """A lesser task stays open, but ranks below a response to harm that the last release had ended."""
-    is_lesser = loss.what in ('weigh-harm', 'decide-response', 'refer-young-carer', 'find-out')
+    """A lesser task stays open, but ranks below a response that the last release had ended."""
+    is_lesser = loss.what in ('weigh-harm', 'decide-response', 'refer-young-carer', 'find-out', 'begin-early-help')
     is_still_today = loss.what in ('refer', 'refer-unborn-baby') and any(
         task.id == loss.task.id and task.urgency == 'today' for task in loss.case.view.tasks)
-    return loss.how == 'less urgent' and (is_lesser or is_still_today) and kept_open(loss, FOR_HARM | {'call-999'})
+    return loss.how == 'less urgent' and (is_lesser or is_still_today) and kept_open(
+        loss, FOR_HARM | {'call-999', 'decide-response'})
 
 
 @intended
@@ -91,6 +93,15 @@ def closure_leaves_work_open(loss):
     return (loss.what in FOR_A_NEED | {'decide-next-step', 'find-out'} and follows(loss, 'case-closed|no-further')
             and not ending_of(loss) and any(STAGE_WORK.match(task.step) and task.id not in loss.old.ids
                                             for task in loss.case.view.tasks))
+
+
+@intended
+def private_fostering_stays_open(loss):
+    """Closure does not end private fostering, so the case has an open case's task in place of a closed one's."""
+    instead = {'refer': 'update-social-worker', 'tell-lead': 'update-social-worker', 'make-safe': 'check-note',
+               'manager-review': 'finish-closing'}
+    return (follows(loss, 'private-fostering-notified') and not ending_of(loss)
+            and {'finish-closing', instead.get(loss.what)} <= loss.case.view.steps)
 
 
 @intended
@@ -107,7 +118,9 @@ def old_closure_screens_lesser_signs(loss):
     closures = {event.id for event in loss.case.record.current_events if event.id in screened
                 and event.type in CLOSURES and 'approval-offered' not in event}
     return bool(closures) and (loss.task is None or loss.task.started_by in closures
-                               or ending_of(loss).get('id') in closures)
+                               or ending_of(loss).get('id') in closures
+                               or loss.what == 'manager-review' and not {'decide-on-harm', 'check-note',
+                                                                         'strategy-discussion'} & loss.case.view.steps)
 
 
 @intended

@@ -58,6 +58,9 @@ class Reports(HistoryTest):
     def test_the_answer_to_another_referral_is_not_the_result_of_a_challenge(self):
         challenged = f'{SCHOOL} sexual-abuse id=r; referral-sent; no-further-action; decision-challenged'
         self.expect('challenge-result', challenged, 'facts neglect; referral-sent; referral-decided; case-closed')
+        self.assertEqual(play(challenged, 'facts neglect; referral-sent; referral-decided; referral-decided').ended,
+                         ['challenge-result'])
+        self.expect('-challenge-result', challenged, 'referral-sent; referral-decided')
         self.expect('-challenge-result', challenged,
                     'report-decided covers=r outcome=already-known reason=Known by=MASH')
 
@@ -111,6 +114,10 @@ class Reports(HistoryTest):
     def test_a_morning_decision_does_not_answer_an_afternoon_referral(self):
         self.expect('chase-referral', f'{SCHOOL} neglect; referral-sent; wait 2; facts abuse at=2025-03-04T15:00',
                     'referral-sent at=2025-03-04T15:30; referral-decided at=2025-03-04T10:00')
+
+    def test_an_open_emergency_does_not_hide_an_unborn_babys_plan(self):
+        self.expect('plan-for-baby', 'facts record-keeper=nurse unborn-child expected-birth=2025-05-20; facts overdose',
+                    'facts domestic-abuse')
 
     def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')

@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Checks the fixed histories. If a change is intended, run ./run snapshot and read the differences."""
 import unittest
+from pathlib import Path
+
+import yaml
 
 from snapshot import find_dependent, read_rules, read_snapshot, replay
 
@@ -27,6 +30,15 @@ class Snapshot(unittest.TestCase):
         for state in read_rules()['states']:
             with self.subTest(state):
                 self.assertIsNotNone(find_dependent(state, [lines for states, lines in histories if state in states]))
+
+    def test_no_state_has_another_name_for_a_fact(self):
+        """Such a state would add that fact to later reports."""
+        duties = Path(__file__).resolve().parents[2] / 'src/packs/england-duties.yaml'
+        facts = yaml.load(duties.read_text(), yaml.CSafeLoader)['facts'].values()
+        names = {name for fact in facts if isinstance(fact, dict) for name in fact.get('also', [])}
+        rules = read_rules()
+        self.assertIn('overdosed', names)
+        self.assertEqual(names & {*rules['states'], *rules['for-advice']['states']}, set())
 
     def test_no_task_depends_on_the_section_for_advice(self):
         rules = read_rules()
