@@ -148,3 +148,17 @@ def treatment_for_another_sign(loss):
     """Treatment for a later sign does not answer an emergency, so what follows that emergency still waits."""
     return (follows(loss, '(facts|observed) .*seen-at-hospital') and 'call-999' in loss.case.view.steps
             and not ending_of(loss) and (loss.what == 'warning' or kept_open(loss, {'call-999'})))
+
+
+@intended
+def note_is_not_read_again(loss):
+    """An examination for a later sign does not make an older note's check more urgent. It stays for today."""
+    return (loss.what == 'check-note' and 'seen-by-childrens-doctor' in loss.case.moves[-1]
+            and any((task.id, task.urgency) == (loss.task.id, 'today') for task in loss.case.view.tasks))
+
+
+@intended
+def babys_plan_comes_first(loss):
+    """The decision on a referral keeps its date, but ranks below a baby's safety plan that was missing."""
+    return ((loss.what, loss.how) == ('referral-decision', 'less urgent') and kept_open(loss, {'plan-for-baby'})
+            and any((task.id, task.due) == (loss.task.id, loss.task.due) for task in loss.case.view.tasks))

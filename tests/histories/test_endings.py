@@ -119,6 +119,10 @@ class Reports(HistoryTest):
         self.expect('plan-for-baby', 'facts record-keeper=nurse unborn-child expected-birth=2025-05-20; facts overdose',
                     'facts domestic-abuse')
 
+    def test_referring_a_need_from_before_a_refusal_is_no_challenge(self):
+        self.expect('challenge-decision', f'{SCHOOL} sexual-abuse; referral-sent; wait 1; facts young-carer',
+                    'no-further-action; referral-sent')
+
     def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts eating-disorder seen-at-hospital')
