@@ -52,7 +52,8 @@ class Reports(HistoryTest):
 
     def test_another_report_does_not_end_the_challenge_to_a_refusal(self):
         for moves in ('facts neglect; referral-sent', 'facts abuse id=b; strategy-discussion covers=b',
-                      'facts bullying id=b; early-help-began covers=b by=social_worker', 'assessment-started by=teacher'):
+                      'facts bullying id=b; early-help-began covers=b by=social_worker',
+                      'assessment-started by=teacher'):
             self.expect('challenge-decision', f'{SCHOOL} sexual-abuse; referral-sent; no-further-action; wait 2', moves)
 
     def test_the_answer_to_another_referral_is_not_the_result_of_a_challenge(self):
@@ -122,6 +123,10 @@ class Reports(HistoryTest):
     def test_referring_a_need_from_before_a_refusal_is_no_challenge(self):
         self.expect('challenge-decision', f'{SCHOOL} sexual-abuse; referral-sent; wait 1; facts young-carer',
                     'no-further-action; referral-sent')
+
+    def test_a_decision_about_serious_harm_does_not_hide_a_later_death(self):
+        self.expect('open-incident', f'{COUNCIL} abuse child-seriously-harmed; criteria-not-met; wait 5',
+                    'child-death-known')
 
     def test_later_treatment_for_other_harm_leaves_the_medical_work(self):
         self.expect('call-999', TEEN, 'facts overdose; wait 2; facts unexplained-injury seen-at-hospital')
