@@ -51,8 +51,8 @@ def plan_takes_over(loss):
 @intended
 def decision_ends_chasing(loss):
     """Social care's decision ends another agency's chasing."""
-    is_challenged = kept_open(loss, {'challenge-decision'})
-    ending = dict(loss.case.record.current_events[-1]) if is_challenged else ending_of(loss)
+    # An earlier task, with another id, may have been chasing this referral too.
+    ending = ending_of(loss) or dict(loss.case.record.current_events[-1])
     return loss.what == 'chase-referral' and ending.get('by') in SOCIAL_CARE and ending['type'] in (
         'report-decided', 'judgement', 'signs-of-harm-decided', 'early-help-began')
 
@@ -69,6 +69,15 @@ def decision_is_not_referred_back(loss):
 def harm_is_not_a_need(loss):
     """A "no" about something else leaves the task about harm open, in place of those about a need."""
     return loss.what in FOR_A_NEED | {'refer'} and follows(loss, A_NO) and kept_open(loss, FOR_HARM)
+
+
+@intended
+def parents_denial_starts_nothing(loss):
+    """A parent's "no" does not change someone else's report, so it starts no task for that report."""
+    return (loss.what in ('consider-need', 'decide-on-harm') and not ending_of(loss)
+            and loss.task.started_by == loss.case.record.current_events[-1].id
+            and re.match(f'{A_NO}.* reporter=parent', loss.case.moves[-1]) is not None
+            and bool({'refer', 'update-social-worker'} & loss.case.view.steps))
 
 
 @intended
@@ -99,7 +108,7 @@ def closure_leaves_work_open(loss):
 def private_fostering_stays_open(loss):
     """Closure does not end private fostering, so the case has an open case's task in place of a closed one's."""
     instead = {'refer': 'update-social-worker', 'tell-lead': 'update-social-worker', 'make-safe': 'check-note',
-               'manager-review': 'finish-closing'}
+               'call-social-care': 'update-social-worker', 'manager-review': 'finish-closing'}
     return (follows(loss, 'private-fostering-notified') and not ending_of(loss)
             and {'finish-closing', instead.get(loss.what)} <= loss.case.view.steps)
 
