@@ -42,7 +42,7 @@ async function noteWhere(fits, notes) {
 
 const inferredDanger = () => noteWhere(({summary}) => summary.danger && summary.conditional, [
   'She says she is going to the bridge tonight', 'He has a knife', 'He said goodbye to everyone and gave his things away',
-  'Her dad threatened to kill her', 'The toddler was seen alone by the canal']);
+  'Her dad threatened to kill her', 'The toddler was seen alone by the canal', 'He says he will jump']);
 const hintedHarm = () => noteWhere(({summary, suggested}) => summary.action.startsWith('refer') && suggested.length === 0, [
   'He says that something bad happens at night and he must not tell', 'She says there is a secret game at bedtime',
   'He goes rigid and silent whenever the lodger is mentioned', 'She asked what happens to people who tell']);
