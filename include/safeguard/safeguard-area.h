@@ -127,6 +127,13 @@ gboolean safeguard_area_record_retract (SafeguardAreaRecord *self,
                                         GVariant *fields,
                                         GError **error);
 
+SAFEGUARD_AVAILABLE_IN_1_6
+SafeguardTable *safeguard_area_record_update_from (SafeguardAreaRecord *self,
+                                                   SafeguardAreaRecord *source,
+                                                   const char *relation,
+                                                   GVariant *fields,
+                                                   GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
 SAFEGUARD_AVAILABLE_IN_1_3
 SafeguardResult *safeguard_area_record_evaluate (SafeguardAreaRecord *self,
                                                  GDateTime *at,
