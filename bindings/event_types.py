@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Writes the fields of the national and model events for mypy and TypeScript, from the library's describe().
+"""Writes the national and model events as constants for C, and their fields as types for mypy and TypeScript.
 
 Usage: event_types.py [--check]
 
@@ -42,6 +42,20 @@ NOT_IN_MENUS = '''allegation-against-staff first-day-in-care first-review-confer
     looked-after-second-review-held private-fostering-known'''.split()
 OTHER_ANSWERS = {'true', 'false', '1', '0', 'y', 'n', 'on', 'off'}
 BAR = '|'  # separates choices
+HEADER_START = f'''/* {LICENCE} */
+/* {NOTICE} */
+#pragma once
+
+#if !defined(SAFEGUARD_INSIDE) && !defined(SAFEGUARD_COMPILATION)
+#error "Only <safeguard/safeguard.h> can be included directly."
+#endif
+
+/* Pass a kind to safeguard_area_create(), and one of its events to safeguard_area_record_add().
+ * These are the national and model events. An area's own rules can add or replace events, so build
+ * menus from safeguard_area_record_list_event_types(). */
+
+/* clang-format off */
+'''
 
 # The events that have the same fields, and the names of those fields by type.
 Group = Tuple[List[str], Dict[str, List[str]]]
@@ -135,17 +149,34 @@ def typescript(groups: List[Group], spellings: Spellings) -> str:
                          for events, by_type in groups) + ' {}\n')
 
 
+def c_header() -> str:
+    """An event's constant includes its kind, so that the compiler rejects an event that the kind does not have."""
+    def define(prefix: str, value: str) -> str:
+        name = f'{prefix}_{value}'.upper().replace('-', '_')
+        line = f'#define SAFEGUARD_{name} "{value}"'
+        return (line if len(line) <= 100 else line.replace(' "', ' \\\n  "')) + '\n'
+
+    events: Dict[str, Set[str]] = {kind: set() for kind in KINDS}
+    for record in make_records():
+        events[record.kind].update(record.list_event_types())
+    blocks = [''.join(define('kind', kind) for kind in KINDS)]
+    blocks += [''.join(define(f'{kind}_event', event) for event in sorted(events[kind])) for kind in KINDS]
+    return HEADER_START + '\n'.join(blocks) + '/* clang-format on */\n'
+
+
 def main() -> None:
     spellings: Spellings = {}
     groups = read_groups(spellings)
     declarations = HERE / 'node' / 'events.d.ts'
     by_hand = declarations.read_text(encoding='utf-8').partition(f'// {NOTICE}')[0]
     for path, text in ((HERE / 'python' / 'safeguard' / '_event_types.py', python(groups, spellings)),
-                       (declarations, by_hand + typescript(groups, spellings))):
-        if '--check' not in sys.argv:
-            path.write_text(text, encoding='utf-8')
-        elif path.read_text(encoding='utf-8') != text:
+                       (declarations, by_hand + typescript(groups, spellings)),
+                       (HERE.parent / 'include' / 'safeguard' / 'safeguard-constants.h', c_header())):
+        if path.exists() and path.read_text(encoding='utf-8') == text:
+            continue
+        if '--check' in sys.argv:
             sys.exit(f'{path} is out of date. Run: ./run event-types')
+        path.write_text(text, encoding='utf-8')
 
 
 if __name__ == '__main__':

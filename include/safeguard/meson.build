@@ -15,6 +15,7 @@ safeguard_headers = files(
   'safeguard-clock.h',
   'safeguard-code.h',
   'safeguard-concern.h',
+  'safeguard-constants.h',
   'safeguard-day.h',
   'safeguard-declare.h',
   'safeguard-diary.h',

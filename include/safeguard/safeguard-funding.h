@@ -145,6 +145,12 @@ gint64 safeguard_fund_ruling_get_brought_forward (SafeguardFundRuling *self);
 SAFEGUARD_AVAILABLE_IN_1_0
 gint64 safeguard_fund_ruling_get_carried_forward (SafeguardFundRuling *self);
 
+SAFEGUARD_AVAILABLE_IN_1_6
+gboolean safeguard_fund_ruling_has_balance (SafeguardFundRuling *self);
+
+SAFEGUARD_AVAILABLE_IN_1_6
+gint64 safeguard_fund_ruling_get_balance (SafeguardFundRuling *self);
+
 SAFEGUARD_AVAILABLE_IN_1_0
 gint64
 safeguard_fund_ruling_get_reserve (SafeguardFundRuling *self, const char *reserve, GError **error);

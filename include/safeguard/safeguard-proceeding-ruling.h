@@ -26,6 +26,9 @@ const char *safeguard_proceeding_ruling_get_kind (SafeguardProceedingRuling *sel
 SAFEGUARD_AVAILABLE_IN_1_0
 const char *safeguard_proceeding_ruling_get_stage (SafeguardProceedingRuling *self);
 
+SAFEGUARD_AVAILABLE_IN_1_6
+const char *safeguard_proceeding_ruling_get_stage_name (SafeguardProceedingRuling *self);
+
 SAFEGUARD_AVAILABLE_IN_1_0
 char **
 safeguard_proceeding_ruling_get_holders (SafeguardProceedingRuling *self) G_GNUC_WARN_UNUSED_RESULT;

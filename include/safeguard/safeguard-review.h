@@ -27,6 +27,10 @@ SafeguardReview *safeguard_review_new (SafeguardReviews *reviews,
 SAFEGUARD_AVAILABLE_IN_1_0
 SAFEGUARD_DECLARE_SEALED_TYPE (SafeguardReviewRuling, safeguard_review_ruling, REVIEW_RULING)
 
+SAFEGUARD_AVAILABLE_IN_1_6
+char **
+safeguard_review_ruling_dup_returns_missing (SafeguardReviewRuling *self) G_GNUC_WARN_UNUSED_RESULT;
+
 SAFEGUARD_AVAILABLE_IN_1_0
 SafeguardReviewRuling *safeguard_reviews_follow (SafeguardReviews *self,
                                                  SafeguardReview *review,

@@ -11,6 +11,11 @@
 #include <safeguard/safeguard-arrangements.h>
 #include <safeguard/safeguard-catalogue.h>
 
+/* The kinds of record and their events. The library generates these, so it does not use them. */
+#ifndef SAFEGUARD_COMPILATION
+#include <safeguard/safeguard-constants.h>
+#endif
+
 /* The parts of records and results. */
 #include <safeguard/safeguard-citation.h>
 #include <safeguard/safeguard-clock.h>
