@@ -4,7 +4,6 @@
 #include "safeguard-escalation-private.h"
 #include "safeguard-governance-private.h"
 #include "safeguard-funding-private.h"
-#include "safeguard-journey-private.h"
 #include "safeguard-layers-private.h"
 #include "safeguard-particulars-private.h"
 #include "safeguard-reviews-private.h"

@@ -5,7 +5,7 @@
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-calendar-private.h"
 #include "safeguard-governance-diff-private.h"
-#include "safeguard-journey-steps-private.h"
+#include "safeguard-journey-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-overlay-risks-private.h"
 #include "safeguard-pack-check-private.h"
