@@ -23,7 +23,7 @@ Slug: coverage
 libsafeguard includes five published documents in full, as packs. For each section of each
 document, this page lists the ids of the rules that cite it, or the reason why no rule does.
 A section with no rules and no reason fails the tests, and `safeguard policy check` warns
-about it. [The pack format](pack-format.html) explains the kinds of rule.
+about it. [The pack format](reference-pack-format.html) explains the kinds of rule.
 
 A citation does not prove that every line of a section is covered. Points that no rule covers
 are listed as *left out*, with the reason.

@@ -4,7 +4,7 @@
 #include <glib.h>
 
 /* The only way in which the library, the command and the bindings write a file. The rules are in
- * doc/outputs.md. */
+ * doc/reference/outputs.md. */
 
 typedef struct
 {

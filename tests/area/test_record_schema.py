@@ -22,7 +22,7 @@ class Schema(unittest.TestCase):
         lines = subprocess.run([WRITER, '--print-records'], capture_output=True, check=True).stdout.splitlines()
         written = [json.loads(line) for line in lines]
         self.assertEqual({record['kind'] for record in written}, set(SCHEMA['properties']['kind']['enum']))
-        page = (ROOT / 'doc' / 'record-format.md').read_text(encoding='utf-8')
+        page = (ROOT / 'doc' / 'reference' / 'record-format.md').read_text(encoding='utf-8')
         for record in [*written, *KEPT, json.loads(re.search(r'```json\n(.*?)```', page, re.S)[1])]:
             VALIDATOR.validate(record)
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Runs each output on the largest input that doc/limits.md allows, with 2 GB of address space.
+"""Runs each output on the largest input that doc/reference/limits.md allows, with 2 GB of address space.
 
 largest-inputs.py SAFEGUARD [FRACTION [PATTERN]]
 

@@ -104,7 +104,7 @@ class ToCheckTest(CommandTest):
         self.assertNotIn('no set timescale', told)
 
     def test_the_manual_lists_the_national_actors(self):
-        page = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'doc', 'pack-format.md').read_text(encoding='utf-8')
+        page = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'doc/reference/pack-format.md').read_text('utf-8')
         table = page.split('| Who | Ids |')[1].split('\n\n')[0]
         actors = self.answer('policy', 'show', '--section', 'procedures', '--on', '2026-12-01', 'england')['actors']
         self.assertEqual(set(re.findall(r'`([a-z-]+)`', table)), {actor['id'] for actor in actors})

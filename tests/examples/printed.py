@@ -11,9 +11,9 @@ import textwrap
 ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
 COMMAND = pathlib.Path(os.environ['SAFEGUARD'])
 FILES = ROOT / 'examples' / 'files'
-PAGES = ['README.md', *(f'doc/{path.name}' for path in sorted((ROOT / 'doc').glob('*.md')))]
+PAGES = ['README.md', *(str(path.relative_to(ROOT)) for path in sorted((ROOT / 'doc').rglob('*.md')))]
 # Followed step by step, in tests of their own.
-for followed in ('writing-a-pack', 'c', 'dotnet', 'gjs', 'http', 'javascript', 'java', 'sql'):
+for followed in ('writing-a-pack', 'c', 'dotnet', 'http', 'javascript', 'java', 'sql'):
     PAGES.remove(f'doc/{followed}.md')
 
 BLOCK = re.compile(r'^```(\w*)\n(.*?)^```$', re.M | re.S)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""One test for each row of doc/systems.md, in the area and year of its source.
+"""One test for each row of doc/reference/systems.md, in the area and year of its source.
 
 Rules, limits and published figures are from the source. The cases are invented.
 """
@@ -499,7 +499,8 @@ class Systems(unittest.TestCase):
 
 class Manual(unittest.TestCase):
     def test_each_system_in_the_manual_has_a_test(self):
-        names = re.findall(r'^\| (?!System |---)(.+?) \|', (ROOT / 'doc/systems.md').read_text(encoding='utf-8'), re.M)
+        page = (ROOT / 'doc/reference/systems.md').read_text(encoding='utf-8')
+        names = re.findall(r'^\| (?!System |---)(.+?) \|', page, re.M)
         self.assertEqual(len(names), 58)
         self.assertEqual(sorted('test_' + re.sub('[ -]', '_', name.lower().replace("'", '')) for name in names),
                          unittest.defaultTestLoader.getTestCaseNames(Systems))

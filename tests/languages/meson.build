@@ -91,7 +91,7 @@ endif
 
 language_pages += ['c.md', 'caseload.md']
 if has_node and find_program('npm', required: false).found()
-  extended_pages += 'javascript.md'
+  extended_pages += 'javascript.md#in-node'
 endif
 tsc = find_program('tsc', required: false)
 if has_node and tsc.found()
@@ -193,7 +193,7 @@ if extended_doors.length() > 0
 endif
 pages_env = language_env
 if get_option('introspection')
-  language_pages += 'gjs.md'
+  language_pages += 'javascript.md#gjs'
   language_programs += [safeguard_gir, gjs_signatures]
   pages_env.set('GI_TYPELIB_PATH', typelib_folder)
   pages_env.set('GJS_PATH', gjs_path)

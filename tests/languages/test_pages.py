@@ -79,9 +79,17 @@ def python_tutorial():
     return program, output_pattern(output)
 
 
+def read_page(name):
+    """A whole page, or one of its main sections if the name has an anchor, as in javascript.md#gjs."""
+    file, _, anchor = name.partition('#')
+    page = (ROOT / 'doc' / file).read_text(encoding='utf-8')
+    sections = {text.partition('\n')[0].lower().replace(' ', '-'): text for text in page.split('\n## ')}
+    return sections[anchor] if anchor else page
+
+
 def follow(test, name, run=run, place=None):
     """In a new folder of the place, by a function that runs commands there."""
-    page = (ROOT / 'doc' / name).read_text(encoding='utf-8')
+    page = read_page(name)
     printed, n_checked = None, 0
     with tempfile.TemporaryDirectory(dir=place) as folder:
         write_files(page, pathlib.Path(folder))

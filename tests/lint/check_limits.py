@@ -3,7 +3,7 @@
 
 Usage: check_limits.py SOURCE-ROOT
 
-A row of doc/limits.md begins with the figure and ends with the file and the name of the constant;
+A row of doc/reference/limits.md begins with the figure and ends with the file and the name of the constant;
 so does a figure in a sentence: "40,000,000 steps (`FILE` `NAME`)".
 """
 import ast
@@ -56,9 +56,9 @@ def check(root: pathlib.Path, page: str) -> list[str]:
 
 def main(root: str) -> int:
     """Prints what is wrong."""
-    complaints = check(pathlib.Path(root), (pathlib.Path(root) / 'doc/limits.md').read_text('utf-8'))
+    complaints = check(pathlib.Path(root), (pathlib.Path(root) / 'doc/reference/limits.md').read_text('utf-8'))
     for complaint in complaints:
-        print(f'doc/limits.md: {complaint}')
+        print(f'doc/reference/limits.md: {complaint}')
     return 1 if complaints else 0
 
 

@@ -52,11 +52,12 @@ def about_lists(root):
     """Where a page under doc/ is forgotten."""
     linked = {match['target'] for match in _LINK.finditer(house.text_of(root / 'doc' / 'README.md'))}
     in_manual = house.text_of(root / 'doc' / 'meson.build')
-    for path in sorted((root / 'doc').glob('*.md')):
-        if path.name not in {*linked, 'README.md'}:
-            yield f'doc/README.md: {path.name} is not listed'
-        if f"'{path.name}'" not in in_manual:
-            yield f'doc/meson.build: {path.name} is not in the manual'
+    for path in sorted((root / 'doc').rglob('*.md')):
+        name = path.relative_to(root / 'doc').as_posix()
+        if name not in {*linked, 'README.md'}:
+            yield f'doc/README.md: {name} is not listed'
+        if f"'{name}'" not in in_manual:
+            yield f'doc/meson.build: {name} is not in the manual'
 
 
 def main(argument):

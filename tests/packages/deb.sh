@@ -43,7 +43,7 @@ build/case-system >said.txt
 grep -q "^Tell children's social care today" said.txt
 
 cd "$source/tests/languages"
-PYTHONPATH=$root/usr/lib/python3/dist-packages SAFEGUARD_PAGES='dotnet.md java.md javascript.md' \
+PYTHONPATH=$root/usr/lib/python3/dist-packages SAFEGUARD_PAGES='dotnet.md java.md javascript.md#in-node' \
   SAFEGUARD_PLAIN='' SAFEGUARD_DOORS='{}' \
   SAFEGUARD_LIBRARY=$lib/libsafeguard-1.so.0 SAFEGUARD_SQLITE=$lib/safeguard-1/safeguard.so \
   /usr/bin/python3 -m unittest test_pages test_sql.PostgresqlTest.test_the_page

@@ -130,7 +130,7 @@ class DebsTest(unittest.TestCase):
 
     def test_gjs(self):
         with self.installed('gir1.2-safeguard-1', brought=['gjs']) as root:
-            test_pages.follow(self, 'gjs.md', root.run, root.folder / 'tmp')
+            test_pages.follow(self, 'javascript.md#gjs', root.run, root.folder / 'tmp')
 
     def test_node(self):
         """A server has the package alone. Then as its page says, but for npm, which is a way to copy files."""

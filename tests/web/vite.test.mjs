@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env node */
-// The package in SAFEGUARD_WEB as doc/web.md gives it to a developer: packed, installed, and used in Vite.
+// The package in SAFEGUARD_WEB as doc/javascript.md gives it to a developer: packed, installed, and used in Vite.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync} from 'node:fs';
@@ -10,7 +10,7 @@ import {after, before, test} from 'node:test';
 import {build, createServer, preview} from 'vite';
 import {PATIENCE, launch} from '../page/browser.mjs';
 
-const MANUAL = readFileSync(new URL('../../doc/web.md', import.meta.url), 'utf8');
+const MANUAL = readFileSync(new URL('../../doc/javascript.md', import.meta.url), 'utf8');
 const printed = name => MANUAL.split(`// ${name}\n`)[1].split('```')[0];
 const ASKS = `
 let waited = false;

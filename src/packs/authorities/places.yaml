@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Places and codes that people give in place of a council with children's services. The library reads this file only
-# when a name is not in england.yaml. `also` lists other names, as ids. doc/places.md describes the answers.
+# when a name is not in england.yaml. `also` lists other names, as ids. doc/reference/places.md describes the answers.
 #
 # Sources of the names, codes and home pages:
 #   Office for National Statistics, geography look-ups for 2025, and the Department for Education's council codes.

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # The ways in which a task can turn out, by kind of record and then by the task's step or event. These defaults apply to every
-# edition, including pinned ones. doc/pack-format.md describes `task-outcomes`, with which a pack can replace any list.
+# edition, including pinned ones. doc/reference/pack-format.md describes `task-outcomes`, with which a pack can replace any list.
 concern:
   referral-decision:
     - &accepted {act: referral-decided, name: Referral accepted}

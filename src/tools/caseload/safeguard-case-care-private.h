@@ -4,8 +4,8 @@
 #include "safeguard-case-count-private.h"
 
 /* The measures of looked-after children, and the time since a child on a plan was visited.
- * doc/looked-after.md has the definitions. Their data creates no duties, so it is kept apart from
- * the rows, and costs nothing if the files do not have it. */
+ * doc/reference/looked-after.md has the definitions. Their data creates no duties, so it is kept
+ * apart from the rows, and costs nothing if the files do not have it. */
 
 /* --- the records (safeguard-case-care-records.c) */
 
