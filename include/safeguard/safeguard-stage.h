@@ -95,5 +95,7 @@ SAFEGUARD_AVAILABLE_IN_1_3
 SafeguardClock *safeguard_next_step_get_clock (SafeguardNextStep *self);
 SAFEGUARD_AVAILABLE_IN_1_4
 const char *safeguard_next_step_get_checklist_id (SafeguardNextStep *self);
+SAFEGUARD_AVAILABLE_IN_1_6
+const char *const *safeguard_next_step_get_checklist_ids (SafeguardNextStep *self);
 
 G_END_DECLS
