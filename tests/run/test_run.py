@@ -100,7 +100,7 @@ class RunTest(unittest.TestCase):
         lines = (ROOT / '.ci/packages.txt').read_text().splitlines()
         write(self.clone, {'.ci/packages.txt': ''.join(line.partition(' ')[0] + '\n' for line in lines)})
         self.environment = {**os.environ, 'PATH': f'{top / "bin"}:{os.environ["PATH"]}',
-                            'INSTALLED': str(self.installed)}
+                            'INSTALLED': str(self.installed), 'SAFEGUARD_OPTIMISE': ''}
 
     def call(self, command, status=0):
         done = subprocess.run(command.split(), cwd=self.clone, env=self.environment, stdin=subprocess.DEVNULL,
@@ -176,9 +176,23 @@ class RunTest(unittest.TestCase):
 
     def test_an_unrelated_option_set_by_hand_stays(self):
         self.call('./run build')
-        self.call('meson configure build -Doptimization=1')
+        self.call('meson configure build -Dwarning_level=2')
         self.call('./run build')
-        self.assertIn('optimization = 1', self.built('meson-private/cmd_line.txt').read_text())
+        self.assertIn('warning_level = 2', self.built('meson-private/cmd_line.txt').read_text())
+
+    def test_the_build_is_quick_unless_asked_to_optimise(self):
+        options = self.built('meson-private/cmd_line.txt')
+        self.call('./run demo')
+        self.assertIn('optimization = g', options.read_text())
+        self.call('env SAFEGUARD_OPTIMISE=1 ./run build')
+        self.assertIn('optimization = 2', options.read_text())
+
+    def test_a_long_build_shows_its_progress_and_its_failure(self):
+        self.assertNotIn('%', self.call('./run demo'))
+        write(self.clone.with_name('bin'), {'ninja': 'seq -f "[%g/200] step" 70; echo no room; exit 1'}, script=True)
+        output = self.call('./run demo', status=1)
+        self.assertEqual([word for word in output.split() if word.endswith('%')], ['10%', '20%', '30%'])
+        self.assertIn('no room', output)
 
     def test_an_interrupted_setup(self):
         self.check_results_stay('tarball', 'build')
