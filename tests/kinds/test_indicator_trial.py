@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Scores the trials in doc/error-rates.md. Do not change the catalogue to fit them.
+"""Scores two trials, of which doc/error-rates.md reports the harder. Do not change the catalogue to fit them.
 
 The children in both files are invented, and their responses and indicators are model-labelled. The column
 based-on credits the council whose published thresholds suggested the response.
