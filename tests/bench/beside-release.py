@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Compares the jobs in doc/performance.md with an earlier release, by processor time and memory in the same run.
+"""Compares the command's main jobs with an earlier release, by processor time and memory in the same run.
 
 Usage: beside-release.py COMMAND EARLIER-COMMAND [GROUP...]
 
