@@ -19,6 +19,8 @@ executable('safeguard-web', 'module.c', glib_start,
     '-sALLOW_MEMORY_GROWTH=1', '-sMAXIMUM_MEMORY=4GB', '-sSTACK_SIZE=4MB',
     # GLib calls functions through pointers of other shapes.
     '-sEMULATE_FUNCTION_POINTER_CASTS=1',
+    # Data that has been split around its zeros compresses less well.
+    '-sBINARYEN_EXTRA_PASSES=-O1,--skip-pass=memory-packing',
     '-sEXPORTED_FUNCTIONS=_' + ',_'.join(web_functions),
     '-sEXPORTED_RUNTIME_METHODS=UTF8ToString,stringToNewUTF8,FS,HEAPU8',
   ],
