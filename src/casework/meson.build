@@ -6,6 +6,7 @@ safeguard_sources += files(
   'safeguard-casework-drift.c',
   'safeguard-casework-endings.c',
   'safeguard-casework-holds.c',
+  'safeguard-casework-index.c',
   'safeguard-casework-reopening.c',
   'safeguard-casework-reports.c',
   'safeguard-casework-rules.c',

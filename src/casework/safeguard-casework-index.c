@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Indexes the compiled rules, so that an entry tests only those that it might meet. */
+#include "safeguard-casework-rules-private.h"
+
+static gboolean
+needs_asking (const SafeguardWhen *when)
+{
+  gboolean is_all = when->type == SAFEGUARD_WHEN_ALL;
+
+  if (!is_all && when->type != SAFEGUARD_WHEN_ANY)
+    return when->type == SAFEGUARD_WHEN_ASKED;
+  for (const SafeguardWhen *part = when->first; part != NULL; part = part->next)
+    if (needs_asking (part) == is_all)
+      return is_all;
+  return !is_all;
+}
+
+static guint64
+get_bits (const SafeguardWhen *when)
+{
+  return when == NULL ? 0 : when->word_bits != 0 ? when->word_bits : G_MAXUINT64;
+}
+
+static void
+add_remembered (SafeguardCaseworkStep *step, const SafeguardWhen *when)
+{
+  if (when != NULL)
+    step->remembers |= when->remembers;
+}
+
+static void
+index_step (SafeguardCaseworkRules *rules, SafeguardCaseworkStep *step)
+{
+  const SafeguardWhen *const about_task[]
+      = {step->done_by, step->ended_by,      step->replaced_by, step->quiet,
+         step->unsure,  step->stays_overdue, step->included};
+
+  if (step->for_report != NULL && !needs_asking (step->for_report))
+    g_ptr_array_add (rules->unasked_steps, step);
+  step->start_bits = get_bits (step->starts) | get_bits (step->local_starts);
+  for (guint i = 0; i < G_N_ELEMENTS (about_task); i++)
+    add_remembered (step, about_task[i]);
+  for (const SafeguardCaseworkAdvice *advice = step->advice; advice != NULL; advice = advice->next)
+    add_remembered (step, advice->when);
+}
+
+static void
+clear_pattern (gpointer pattern)
+{
+  g_pattern_spec_free (((SafeguardSignPattern *)pattern)->spec);
+}
+
+static void
+index_kind (SafeguardCaseworkRules *rules, const SafeguardCaseworkRule *kind)
+{
+  SAFEGUARD_CASEWORK_FOREACH (sign, safeguard_casework_rule_get (kind, "signs"))
+    if (sign->kind == SAFEGUARD_NODE_SCALAR)
+      {
+        SafeguardSignPattern pattern = {kind, g_pattern_spec_new (sign->text)};
+
+        if (*sign->text != '*' && *sign->text != '?')
+          pattern.initial = *sign->text;
+        g_array_append_val (rules->sign_patterns, pattern);
+      }
+}
+
+void
+safeguard_casework_rules_index (SafeguardCaseworkRules *self)
+{
+  const GPtrArray *events = self->parts[SAFEGUARD_CASEWORK_EVENTS],
+                  *states = self->parts[SAFEGUARD_CASEWORK_STATES],
+                  *kinds = self->parts[SAFEGUARD_CASEWORK_KINDS],
+                  *steps = self->parts[SAFEGUARD_CASEWORK_STEPS];
+
+  self->implied_events = g_ptr_array_new ();
+  self->unasked_steps = g_ptr_array_new ();
+  self->sign_patterns = g_array_new (FALSE, FALSE, sizeof (SafeguardSignPattern));
+  g_array_set_clear_func (self->sign_patterns, clear_pattern);
+  for (guint i = 0; i < events->len; i++)
+    if (((SafeguardCaseworkRule *)events->pdata[i])->when != NULL)
+      g_ptr_array_add (self->implied_events, events->pdata[i]);
+  for (guint i = 0; i < states->len; i++)
+    {
+      SafeguardCaseworkState *state = states->pdata[i];
+
+      state->change_bits = get_bits (state->from) | get_bits (state->until);
+    }
+  for (guint i = 0; i < kinds->len; i++)
+    index_kind (self, kinds->pdata[i]);
+  for (guint i = 0; i < steps->len; i++)
+    index_step (self, steps->pdata[i]);
+}
