@@ -58,8 +58,13 @@ add_packs (GArray *times, const GPtrArray *packs)
 {
   for (guint i = 0; i < packs->len; i++)
     {
-      add_day (times, safeguard_pack_get_from (packs->pdata[i]));
-      add_day (times, safeguard_pack_get_to (packs->pdata[i]));
+      SafeguardDayNumber first = safeguard_pack_get_from (packs->pdata[i]),
+                         last = safeguard_pack_get_to (packs->pdata[i]);
+
+      if (first != 0)
+        add_time (times, safeguard_day_number_to_instant (first));
+      if (last != 0)
+        add_time (times, safeguard_day_number_to_instant (last + 1));
     }
 }
 
@@ -106,30 +111,30 @@ list_times (SafeguardResult *result, GArray *times)
 
   add_known_times (result, times);
   safeguard_day_number_to_ymd (context->at.day, &year, &month, &day);
-  if (safeguard_day_number_from_ymd (month > 3 ? year + 1 : year, 3, 31, &year_end))
+  if (!result->kind->is_about_child
+      && safeguard_day_number_from_ymd (month > 3 ? year + 1 : year, 3, 31, &year_end))
     add_day (times, year_end);
-  /* Every day of the first week is tried, because some steps wait for a working day. */
-  for (guint n = 1; n < 2 * MAX_DAYS; n += n < 7 ? 1 : n)
-    {
-      gint64 time = safeguard_day_number_to_instant (context->at.day + MIN (n, MAX_DAYS));
 
-      g_array_append_val (times, time);
-    }
+  const gint64 ends[] = {safeguard_day_number_to_instant (context->at.day + 1),
+                         safeguard_day_number_to_instant (context->at.day + MAX_DAYS)};
+
+  g_array_append_vals (times, ends, G_N_ELEMENTS (ends));
   g_array_sort (times, compare_times);
 }
 
-/* Most changes happen at midnight, so this finds the date before the time. */
+/* Most changes happen at midnight, so this finds the date before the time. It tries near dates
+ * first. */
 static gint64
 bisect (const Search *self, gint64 same, gint64 changed)
 {
-  while (changed - same > 1)
+  for (guint reach = 1; changed - same > 1; reach = MIN (2 * reach, MAX_DAYS))
     {
       SafeguardDayNumber first = safeguard_moment_from_instant (same).day;
       SafeguardDayNumber last = safeguard_moment_from_instant (changed - 1).day;
       gint64 middle = same + (changed - same) / 2;
 
       if (first < last)
-        middle = safeguard_day_number_to_instant ((first + last + 1) / 2);
+        middle = safeguard_day_number_to_instant (MIN ((first + last + 1) / 2, first + reach));
       else if (changed == safeguard_day_number_to_instant (last + 1))
         middle = changed - 1;
       *(has_changed (self, middle) ? &changed : &same) = middle;
