@@ -492,12 +492,8 @@ append_escaped (SafeguardJson *self, const char *text)
 
   for (;; from = g_utf8_next_char (from))
     {
-      const char *plain = from;
-      char word[WORD];
+      const char *plain = from = append_ascii (self, from, end);
 
-      while ((gsize)(end - from) >= WORD
-             && (mark_special (copy_piece (word, from, WORD)) & EACH (0x80)) == 0)
-        from += WORD;
       while (!needs_escape (from))
         from = g_utf8_next_char (from);
       append (self, plain, (gsize)(from - plain));

@@ -779,8 +779,9 @@ safeguard_facts_get_n_known (const SafeguardFacts *self)
   guint n_facts = self->vocabulary->n_facts;
   guint n_known = 0;
 
-  for (guint fact = 0; fact < n_facts; fact++)
-    n_known += safeguard_facts_is_known (self, fact) ? 1 : 0;
+  for (guint fact = safeguard_facts_find_known (self, 0); fact < n_facts;
+       fact = safeguard_facts_find_known (self, fact + 1))
+    n_known++;
 
   return n_known;
 }

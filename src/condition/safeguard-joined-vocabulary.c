@@ -253,7 +253,8 @@ safeguard_joined_vocabulary_join_facts (const SafeguardJoinedVocabulary *self,
       if (!safeguard_vocabulary_is_alike (self->own[side],
                                           safeguard_facts_get_vocabulary (sides[side])))
         return NULL;
-      for (guint own = 0; own < self->n_facts[side]; own++)
+      for (guint own = safeguard_facts_find_known (sides[side], 0); own < self->n_facts[side];
+           own = safeguard_facts_find_known (sides[side], own + 1))
         join_fact (self, side, own, sides[side], facts);
     }
 

@@ -35,7 +35,8 @@ struct _SafeguardPolicyComparison
   char **unheard[2];
   GListModel *gaps[2]; /* of SafeguardGap: why that policy is silent */
   char *move;
-  GListModel *reasons;
+  GListModel *differences;
+  GListModel *reasons; /* found when first asked for, because counting cases needs none */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardPolicyComparison, safeguard_policy_comparison, G_TYPE_OBJECT)
@@ -56,6 +57,7 @@ safeguard_policy_comparison_finalize (GObject *object)
     }
   g_free (self->move);
   g_clear_object (&self->reasons);
+  g_clear_object (&self->differences);
 
   G_OBJECT_CLASS (safeguard_policy_comparison_parent_class)->finalize (object);
 }
@@ -163,9 +165,9 @@ is_reason (const SafeguardPolicyComparison *self, SafeguardPolicyDifference *dif
 
 /* The differences between the policies in which the case lies, the fewest facts first. */
 static GListModel *
-find_reasons (const SafeguardPolicyComparison *self, SafeguardPolicyDiff *diff)
+find_reasons (const SafeguardPolicyComparison *self)
 {
-  GListModel *all = safeguard_policy_diff_get_differences (diff);
+  GListModel *all = self->differences;
   GPtrArray *reasons = g_ptr_array_new ();
 
   for (guint i = 0; i < g_list_model_get_n_items (all); i++)
@@ -270,7 +272,7 @@ safeguard_policy_comparison_new (SafeguardPolicyDiff *diff,
   explain_silence (self, diff, 0);
   explain_silence (self, diff, 1);
   self->move = make_move (&self->stances[0], &self->stances[1]);
-  self->reasons = find_reasons (self, diff);
+  self->differences = g_object_ref (safeguard_policy_diff_get_differences (diff));
 
   return self;
 }
@@ -654,6 +656,9 @@ safeguard_policy_comparison_get_reasons (SafeguardPolicyComparison *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_POLICY_COMPARISON (self), NULL);
 
+  if (self->differences != NULL && g_once_init_enter (&self->reasons))
+    g_once_init_leave (&self->reasons, find_reasons (self));
+
   return self->reasons;
 }
 
@@ -780,5 +785,6 @@ safeguard_policy_comparison_write (SafeguardPolicyComparison *self,
   write_ruling (self, 0, with_rulings, builder);
   safeguard_json_set_name (builder, "second");
   write_ruling (self, 1, with_rulings, builder);
-  safeguard_json_add_list (builder, "reasons", self->reasons, safeguard_policy_difference_write);
+  safeguard_json_add_list (builder, "reasons", safeguard_policy_comparison_get_reasons (self),
+                           safeguard_policy_difference_write);
 }

@@ -64,8 +64,8 @@ add_responses (SafeguardThresholds *thresholds, GPtrArray *choices)
     }
 }
 
-GPtrArray *
-safeguard_level_choices_list (SafeguardThresholds *thresholds, gboolean with_model)
+static GPtrArray *
+make_choices (SafeguardThresholds *thresholds, gboolean with_model)
 {
   const GPtrArray *numbered = safeguard_list_peek_all (thresholds->levels);
   const SafeguardNode *definitions;
@@ -101,6 +101,24 @@ safeguard_level_choices_list (SafeguardThresholds *thresholds, gboolean with_mod
     add_responses (thresholds, choices);
 
   return choices;
+}
+
+/* Every judgement in a record needs the list, so the rules keep it. */
+GPtrArray *
+safeguard_level_choices_list (SafeguardThresholds *thresholds, gboolean with_model)
+{
+  const char *key = with_model ? "safeguard-all-level-choices" : "safeguard-own-level-choices";
+  GPtrArray *choices = g_object_get_data (G_OBJECT (thresholds), key);
+
+  if (choices != NULL)
+    return g_ptr_array_ref (choices);
+  choices = make_choices (thresholds, with_model);
+
+  /* Another thread may have made it first. */
+  return g_object_replace_data (G_OBJECT (thresholds), key, NULL, choices,
+                                (GDestroyNotify)g_ptr_array_unref, NULL)
+             ? g_ptr_array_ref (choices)
+             : choices;
 }
 
 SafeguardLevel *

@@ -192,13 +192,35 @@ read_signs (SafeguardSigns *self, const SafeguardNode *node, guint64 *words, Saf
     add_named (self, ids[i], words);
 }
 
+/* "duty-social-worker" and "Duty social worker" are one role. */
+static char *
+spell_role (const char *by)
+{
+  g_autofree char *lower = g_utf8_strdown (by, -1);
+  GString *out = g_string_new (" ");
+
+  for (const char *c = lower; *c != '\0'; c = g_utf8_next_char (c))
+    {
+      gunichar letter = g_utf8_get_char (c);
+
+      if (g_unichar_isalnum (letter))
+        g_string_append_unichar (out, letter);
+      else if (letter != '\'' && letter != 0x2019 && out->str[out->len - 1] != ' ')
+        g_string_append_c (out, ' ');
+    }
+  if (out->str[out->len - 1] != ' ')
+    g_string_append_c (out, ' ');
+
+  return g_string_free (out, FALSE);
+}
+
 static void
 read_roles (GPtrArray *roles, const SafeguardNode *node, SafeguardIssueLog *log)
 {
   g_autofree const char **names = safeguard_node_as_texts (node, log);
 
   for (guint i = 0; names != NULL && names[i] != NULL; i++)
-    g_ptr_array_add (roles, g_strdup (names[i]));
+    g_ptr_array_add (roles, spell_role (names[i]));
 }
 
 static void
@@ -565,28 +587,6 @@ safeguard_signs_add_next (const SafeguardSigns *self, const SafeguardFacts *fact
   add_others (self->next, facts, out);
 }
 
-/* "duty-social-worker" and "Duty social worker" are one role. */
-static char *
-spell_role (const char *by)
-{
-  g_autofree char *lower = g_utf8_strdown (by, -1);
-  GString *out = g_string_new (" ");
-
-  for (const char *c = lower; *c != '\0'; c = g_utf8_next_char (c))
-    {
-      gunichar letter = g_utf8_get_char (c);
-
-      if (g_unichar_isalnum (letter))
-        g_string_append_unichar (out, letter);
-      else if (letter != '\'' && letter != 0x2019 && out->str[out->len - 1] != ' ')
-        g_string_append_c (out, ' ');
-    }
-  if (out->str[out->len - 1] != ' ')
-    g_string_append_c (out, ' ');
-
-  return g_string_free (out, FALSE);
-}
-
 static gboolean
 has_any (const char *role, const char *const *words)
 {
@@ -603,13 +603,9 @@ is_social_care (const SafeguardSigns *self, const char *role)
 {
   static const char *const others[] = {" no ", " not ", " former ", " ex ", " told ", NULL};
 
-  for (guint i = 0; !has_any (role, others) && i < self->social_care->len; i++)
-    {
-      g_autofree char *name = spell_role (g_ptr_array_index (self->social_care, i));
-
-      if (strstr (role, name) != NULL)
-        return TRUE;
-    }
+  for (guint i = 0; i < self->social_care->len; i++)
+    if (strstr (role, self->social_care->pdata[i]) != NULL)
+      return !has_any (role, others);
 
   return FALSE;
 }
@@ -631,12 +627,8 @@ is_family (const SafeguardSigns *self, const char *role)
         rest[1] = '\0';
     }
   for (guint i = 0; i < self->family->len; i++)
-    {
-      g_autofree char *name = spell_role (g_ptr_array_index (self->family, i));
-
-      if (g_str_has_suffix (who, name))
-        return TRUE;
-    }
+    if (g_str_has_suffix (who, self->family->pdata[i]))
+      return TRUE;
 
   return FALSE;
 }

@@ -3,12 +3,13 @@
 
 Usage: beside-release.py COMMAND EARLIER-COMMAND [GROUP...]
 
-The groups are one, serve, disputes, concerns, indicators, packs, census, office and fund, which all run by default, and
-many-packs and many-children, which take several minutes each. The two commands take turns. Each time is the least of
-its runs, because other work on the machine can only add to it. A memory figure can be this script's own.
+The groups are one, serve, disputes, concerns, contacts, indicators, packs, census, office and fund, which all run by
+default, and many-packs and many-children, which take several minutes each. The two commands take turns. Each time is
+the least of its runs, because other work on the machine can only add to it. A memory figure can be this script's own.
 """
 from __future__ import annotations
 
+import datetime
 import functools
 import importlib
 import json
@@ -66,6 +67,27 @@ def concerns(folder: Path) -> Iterator[Job]:
         yield Job(f'assess, {size} lines', ('assess', *STOCKPORT, waits.write_concerns(folder / 'c.jsonl', size)))
 
 
+def write_contacts(file: Path, size: int) -> Path:
+    """Stored concerns, each with its facts and a judgement, over 300 days."""
+    signs = ('neglect', 'domestic-abuse', 'self-harm', 'additional-need', 'complex-needs', 'significant-harm')
+    with file.open('w', encoding='utf-8') as out:
+        for number in range(size):
+            at = (datetime.date(2019, 10, 1) + datetime.timedelta(number % 300)).isoformat()
+            dates = {'at': at, 'recorded': f'{at}T12:00:00+00:00'}
+            facts = {sign: 'yes' for bit, sign in enumerate(signs) if number >> bit & 1}
+            judgement = {'level': 1 + number % 7 % 4, 'by': 'team-manager', 'reason': 'Agreed at the daily meeting.'}
+            events = [{'id': 'e1', 'type': 'facts', 'age': number % 17, **dates, **facts},
+                      {'id': 'e2', 'type': 'judgement', **dates, **judgement}]
+            print(json.dumps({'safeguard-record': 1, 'kind': 'concern', 'id': f'c-{number}', 'area': 'stockport',
+                              'events': events}), file=out)
+    return file
+
+
+def contacts(folder: Path) -> Iterator[Job]:
+    yield Job('policy impact, 20000 contacts', ('policy', 'impact', 'stockport-2017', 'stockport-2019', '--facts',
+                                                write_contacts(folder / 'contacts.jsonl', 20_000)))
+
+
 def indicators(folder: Path) -> Iterator[Job]:
     for size in (10, 30, 100):
         yield Job(f'policy diff, {size} indicators',
@@ -109,7 +131,8 @@ def fund(folder: Path) -> Iterator[Job]:
 
 Group = Callable[[Path], Iterator[Job]]
 USUAL: dict[str, Group] = {'one': one, 'serve': serve, 'disputes': disputes, 'concerns': concerns,
-                           'indicators': indicators, 'packs': packs, 'census': census, 'office': office, 'fund': fund}
+                           'contacts': contacts, 'indicators': indicators, 'packs': packs, 'census': census,
+                           'office': office, 'fund': fund}
 GROUPS: dict[str, Group] = {**USUAL, 'many-packs': functools.partial(packs, sizes=(3_000,)),
                             'many-children': functools.partial(census, sizes=(1_000_000,))}
 

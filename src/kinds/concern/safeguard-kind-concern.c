@@ -98,6 +98,19 @@ describe_report (SafeguardPolicy *policy, SafeguardThresholds *thresholds, const
 }
 
 static SafeguardFields *
+describe_judgement (SafeguardPolicy *policy, SafeguardThresholds *thresholds)
+{
+  const char *key = "concern/judgement";
+  SafeguardFields *fields = safeguard_fields_find_kept (policy, key);
+
+  if (fields != NULL)
+    return fields;
+  fields = safeguard_judgement_event_describe (thresholds);
+  return safeguard_fields_keep (policy, key,
+                                safeguard_concern_add_pack_fields (thresholds, fields));
+}
+
+static SafeguardFields *
 describe (const SafeguardContext *context, const char *type, GError **error)
 {
   if (g_str_equal (type, SAFEGUARD_EVENT_NOTE_REVIEWED))
@@ -117,8 +130,7 @@ describe (const SafeguardContext *context, const char *type, GError **error)
   if (g_str_equal (type, SAFEGUARD_EVENT_TRANSFERRED))
     return safeguard_transfer_describe ();
   if (is_judgement (type))
-    return safeguard_concern_add_pack_fields (thresholds,
-                                              safeguard_judgement_event_describe (thresholds));
+    return describe_judgement (context->policy, thresholds);
 
   SafeguardFields *fields = safeguard_timescale_event_describe (thresholds, type, error);
 
