@@ -13,6 +13,10 @@ const GPtrArray *safeguard_history_get_firsts (SafeguardHistory *self);
  * record's own. */
 gboolean
 safeguard_history_is_agreed (SafeguardHistory *self, SafeguardEvent *event, SafeguardEvent *except);
+/* The same, for the recommendation that @event names. */
+gboolean safeguard_history_is_recommended (SafeguardHistory *self,
+                                           SafeguardEvent *event,
+                                           SafeguardEvent *except);
 /* The events of a record's own history, with NULL where one was retracted. */
 const GPtrArray *safeguard_history_get_slots (SafeguardHistory *self);
 /* The slot of @event, or of the event that it corrects. Otherwise, the number of slots. */

@@ -10,6 +10,14 @@
 #include "safeguard-pack-fields-private.h"
 #include "safeguard-record-private.h"
 
+/* What later events can name by a reference, such as "A1". */
+typedef enum
+{
+  ACTION,
+  RECOMMENDATION,
+  N_REFERENCES,
+} Reference;
+
 struct _SafeguardHistory
 {
   GPtrArray *slots;      /* of SafeguardEvent; NULL where one was retracted */
@@ -19,10 +27,10 @@ struct _SafeguardHistory
   GPtrArray *versions; /* of SafeguardEvent; NULL until the first correction */
 
   /* These are NULL until they are needed. */
-  GPtrArray *firsts;      /* two borrowed events for each type */
-  GHashTable *types;      /* from a type to its place in @firsts */
-  GHashTable *agreements; /* from an action's reference to the slot + 1 that agreed it */
-  GHashTable *ids;        /* @positions for a shared history */
+  GPtrArray *firsts;                    /* two borrowed events for each type */
+  GHashTable *types;                    /* from a type to its place in @firsts */
+  GHashTable *references[N_REFERENCES]; /* from a reference to the slot + 1 that introduced it */
+  GHashTable *ids;                      /* @positions for a shared history */
 };
 
 static void
@@ -54,7 +62,8 @@ void
 safeguard_history_free (SafeguardHistory *self)
 {
   clear_firsts (self);
-  g_clear_pointer (&self->agreements, g_hash_table_unref);
+  for (Reference kind = 0; kind < N_REFERENCES; kind++)
+    g_clear_pointer (&self->references[kind], g_hash_table_unref);
   g_clear_pointer (&self->ids, g_hash_table_unref);
   g_clear_pointer (&self->events, g_ptr_array_unref);
   g_clear_pointer (&self->positions, g_hash_table_unref);
@@ -182,50 +191,79 @@ safeguard_history_find_slot (SafeguardHistory *self, SafeguardEvent *event)
 }
 
 static const char *
-get_agreed (SafeguardEvent *event)
+get_reference (SafeguardEvent *event, Reference kind)
 {
-  return event != NULL
-                 && g_str_equal (safeguard_event_get_event_type (event),
-                                 SAFEGUARD_PLAN_EVENT_AGREED)
-             ? safeguard_event_peek_particular (event, "action")
+  return safeguard_event_peek_particular (event, kind == ACTION ? "action" : "recommendation");
+}
+
+/* The reference that @event introduces, or NULL. */
+static const char *
+get_new_reference (SafeguardEvent *event, Reference kind)
+{
+  const char *type = kind == ACTION ? SAFEGUARD_PLAN_EVENT_AGREED : "recommendation-received";
+
+  return event != NULL && g_str_equal (safeguard_event_get_event_type (event), type)
+             ? get_reference (event, kind)
              : NULL;
 }
 
 /* The event may have been corrected or retracted since it was indexed. */
 static SafeguardEvent *
-find_agreement (SafeguardHistory *self, const char *reference)
+find_introduction (SafeguardHistory *self, Reference kind, const char *reference)
 {
-  guint position = GPOINTER_TO_UINT (g_hash_table_lookup (self->agreements, reference));
+  guint position = GPOINTER_TO_UINT (g_hash_table_lookup (self->references[kind], reference));
   SafeguardEvent *event = position > 0 ? self->slots->pdata[position - 1] : NULL;
-  const char *current = get_agreed (event);
+  const char *current = get_new_reference (event, kind);
 
   return current != NULL && safeguard_action_reference_equal (current, reference) ? event : NULL;
 }
 
 static void
-index_agreement (SafeguardHistory *self, guint position)
+index_references (SafeguardHistory *self, guint position)
 {
-  const char *reference
-      = self->agreements != NULL ? get_agreed (self->slots->pdata[position - 1]) : NULL;
+  for (Reference kind = 0; kind < N_REFERENCES; kind++)
+    {
+      const char *reference = self->references[kind] != NULL
+                                  ? get_new_reference (self->slots->pdata[position - 1], kind)
+                                  : NULL;
 
-  if (reference != NULL && find_agreement (self, reference) == NULL)
-    g_hash_table_insert (self->agreements, g_strdup (reference), GUINT_TO_POINTER (position));
+      if (reference != NULL && find_introduction (self, kind, reference) == NULL)
+        g_hash_table_insert (self->references[kind], g_strdup (reference),
+                             GUINT_TO_POINTER (position));
+    }
+}
+
+static gboolean
+is_introduced (SafeguardHistory *self,
+               Reference kind,
+               SafeguardEvent *event,
+               SafeguardEvent *except)
+{
+  if (self->references[kind] == NULL)
+    {
+      self->references[kind] = g_hash_table_new_full (
+          safeguard_action_reference_hash, safeguard_action_reference_equal, g_free, NULL);
+      for (guint i = 0; i < self->slots->len; i++)
+        index_references (self, i + 1);
+    }
+
+  SafeguardEvent *found = find_introduction (self, kind, get_reference (event, kind));
+
+  return found != NULL && found != except;
 }
 
 gboolean
 safeguard_history_is_agreed (SafeguardHistory *self, SafeguardEvent *event, SafeguardEvent *except)
 {
-  if (self->agreements == NULL)
-    {
-      self->agreements = g_hash_table_new_full (safeguard_action_reference_hash,
-                                                safeguard_action_reference_equal, g_free, NULL);
-      for (guint i = 0; i < self->slots->len; i++)
-        index_agreement (self, i + 1);
-    }
+  return is_introduced (self, ACTION, event, except);
+}
 
-  SafeguardEvent *found = find_agreement (self, safeguard_event_peek_particular (event, "action"));
-
-  return found != NULL && found != except;
+gboolean
+safeguard_history_is_recommended (SafeguardHistory *self,
+                                  SafeguardEvent *event,
+                                  SafeguardEvent *except)
+{
+  return is_introduced (self, RECOMMENDATION, event, except);
 }
 
 void
@@ -244,7 +282,7 @@ safeguard_history_apply (SafeguardHistory *self, SafeguardEvent *stored)
     {
       g_ptr_array_add (self->slots, g_object_ref (stored));
       index_type (self, stored);
-      index_agreement (self, position);
+      index_references (self, position);
       if (self->events != NULL)
         g_ptr_array_add (self->events, stored);
       if (self->versions != NULL)
@@ -261,7 +299,7 @@ safeguard_history_apply (SafeguardHistory *self, SafeguardEvent *stored)
   if (self->firsts != NULL && g_ptr_array_find (self->firsts, old, NULL))
     clear_firsts (self);
   index_type (self, self->slots->pdata[position - 1]);
-  index_agreement (self, position);
+  index_references (self, position);
   self->has_gaps |= self->slots->pdata[position - 1] == NULL;
   if (self->slots->pdata[position - 1] != NULL)
     g_ptr_array_add (self->versions, g_object_ref (self->slots->pdata[position - 1]));

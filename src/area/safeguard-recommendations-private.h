@@ -6,6 +6,7 @@
 /* The recommendations of a review, audit, scrutiny or inspection. The kind does not see their
  * events in an evaluation, because they are kept with those about actions. */
 
+#define SAFEGUARD_EVENT_RECOMMENDATION_ANSWERED "recommendation-answered"
 #define SAFEGUARD_TABLE_RECOMMENDATIONS "recommendation-progress"
 
 /* Whether @type is such an event in this kind of record. */
@@ -27,3 +28,14 @@ void safeguard_recommendations_propose (SafeguardPlan *plan);
 /* Offers a response, if any recommendation is waiting for one. */
 void safeguard_recommendations_add_steps (SafeguardResult *result, GPtrArray *out);
 void safeguard_recommendations_add_table (SafeguardResult *result, GPtrArray *out);
+
+/* An action can name a recommendation in another record, as "X1/R1". Index every result, and then
+ * link every result, before reading any of their checklists or tables. */
+GHashTable *safeguard_recommendations_index_new (void);
+void safeguard_recommendations_index_add (GHashTable *index, SafeguardResult *result);
+/* Adds the actions of @result to the recommendations that they name, without their words if
+ * @is_private. @unknown gets a new string with the reference of each action that finds none. */
+void safeguard_recommendations_link (GHashTable *index,
+                                     SafeguardResult *result,
+                                     gboolean is_private,
+                                     GPtrArray *unknown);

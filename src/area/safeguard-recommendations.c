@@ -4,21 +4,24 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-area-record-private.h"
 #include "safeguard-free-text-private.h"
+#include "safeguard-history-index-private.h"
 #include "safeguard-history-steal-private.h"
 #include "safeguard-listing-private.h"
 #include "safeguard-local-review-private.h"
 
 #define RECEIVED "recommendation-received"
-#define ANSWERED "recommendation-answered"
+#define ANSWERED SAFEGUARD_EVENT_RECOMMENDATION_ANSWERED
 #define REFERENCE "recommendation"
 #define LINK "for-recommendation"
 #define DATA "safeguard-recommendations"
+#define OUTWARD "safeguard-outward-actions"
 
 typedef struct
 {
   SafeguardEvent *received;
   SafeguardEvent *answered; /* the latest response, or NULL */
   GPtrArray *agreed;        /* the events that agree its actions */
+  GArray *elsewhere;        /* of SafeguardPlanAction: its actions in other records */
 } Recommendation;
 
 static const char *
@@ -47,6 +50,12 @@ is_for_kind (const SafeguardKind *kind)
   static const char *const kinds[] = {"incident", "audit", "process", "partnership", NULL};
 
   return g_strv_contains (kinds, kind->name);
+}
+
+static gboolean
+can_name_one (const SafeguardKind *kind)
+{
+  return kind->has_agenda || is_for_kind (kind);
 }
 
 /* Whether a pack gives this record an event with @type as its id or as another name. */
@@ -126,8 +135,10 @@ safeguard_recommendations_describe (const char *type)
 void
 safeguard_recommendations_add_link (const SafeguardKind *kind, SafeguardFields *fields)
 {
-  if (is_for_kind (kind) && g_str_equal (fields->type, SAFEGUARD_PLAN_EVENT_AGREED))
-    add_text (fields, LINK, "Recommendation that it is for, such as R1");
+  if (can_name_one (kind) && g_str_equal (fields->type, SAFEGUARD_PLAN_EVENT_AGREED))
+    add_text (fields, LINK, "Recommendation that it is for")->description
+        = g_strdup ("Its reference, such as R1. If it is in another record, start with that "
+                    "record's id, as in X1/R1.");
 }
 
 gboolean
@@ -136,20 +147,11 @@ safeguard_recommendations_check (const SafeguardContext *context,
                                  SafeguardEvent *replaced,
                                  GError **error)
 {
-  const GPtrArray *events = safeguard_history_get_events (context->history);
-  const char *reference = get_text (event, REFERENCE);
-  gboolean is_known = FALSE;
-
-  if (reference == NULL)
+  if (get_text (event, REFERENCE) == NULL)
     return TRUE;
-  for (guint i = 0; !is_known && i < events->len; i++)
-    {
-      SafeguardEvent *other = events->pdata[i];
 
-      is_known = other != replaced && has_type (other, RECEIVED)
-                 && get_text (other, REFERENCE) != NULL
-                 && safeguard_action_reference_equal (get_text (other, REFERENCE), reference);
-    }
+  gboolean is_known = safeguard_history_is_recommended (context->history, event, replaced);
+
   if (is_known && has_type (event, RECEIVED))
     return safeguard_field_error_with_remedy (
         error, SAFEGUARD_ERROR_DUPLICATE_ID, REFERENCE,
@@ -167,9 +169,20 @@ safeguard_recommendations_check (const SafeguardContext *context,
 /* --- the result */
 
 static void
+clear_action (gpointer data)
+{
+  SafeguardPlanAction *action = data;
+
+  g_free ((char *)action->reference);
+  g_free ((char *)action->what);
+  g_free ((char *)action->evidence);
+}
+
+static void
 free_recommendation (gpointer data)
 {
   g_ptr_array_unref (((Recommendation *)data)->agreed);
+  g_array_unref (((Recommendation *)data)->elsewhere);
   g_free (data);
 }
 
@@ -213,7 +226,9 @@ receive (SafeguardResult *result, SafeguardEvent *event, GHashTable *index, GPtr
 
   Recommendation *one = g_new (Recommendation, 1);
 
-  *one = (Recommendation){event, NULL, g_ptr_array_new ()};
+  *one = (Recommendation){event, NULL, g_ptr_array_new (),
+                          g_array_new (FALSE, FALSE, sizeof (SafeguardPlanAction))};
+  g_array_set_clear_func (one->elsewhere, clear_action);
   g_ptr_array_add (all, one);
   g_hash_table_insert (index, (char *)reference, one);
 }
@@ -227,7 +242,9 @@ follow_up (SafeguardResult *result, SafeguardEvent *event, GHashTable *index)
 
   if (is_response)
     safeguard_result_check_free_text (result, event, "response");
-  if (one == NULL)
+  if (one == NULL && !is_response && reference != NULL && strchr (reference, '/') != NULL)
+    g_ptr_array_add (g_object_get_data (G_OBJECT (result), OUTWARD), event);
+  else if (one == NULL)
     warn (result, event, "names a recommendation that is not in this record");
   else if (is_response)
     one->answered = event;
@@ -240,14 +257,16 @@ safeguard_recommendations_read (SafeguardResult *result)
 {
   SafeguardContext *context = &result->context;
 
-  if (!is_for_kind (result->kind))
+  if (!can_name_one (result->kind))
     return;
 
   g_autoptr (GPtrArray) events = g_ptr_array_new ();
 
   select_events (safeguard_history_get_events (context->history), events);
   select_events (context->action_events, events);
-  if (events->len == 0 || !safeguard_recommendations_include (result->kind, context, RECEIVED))
+  if (events->len == 0
+      || (is_for_kind (result->kind)
+          && !safeguard_recommendations_include (result->kind, context, RECEIVED)))
     return;
 
   g_autoptr (GPtrArray) own = safeguard_history_steal (context->history, is_own_event);
@@ -257,6 +276,8 @@ safeguard_recommendations_read (SafeguardResult *result)
   GPtrArray *all = g_ptr_array_new_with_free_func (free_recommendation);
 
   g_object_set_data_full (G_OBJECT (result), DATA, all, (GDestroyNotify)g_ptr_array_unref);
+  g_object_set_data_full (G_OBJECT (result), OUTWARD, g_ptr_array_new (),
+                          (GDestroyNotify)g_ptr_array_unref);
   if (context->action_events == NULL)
     context->action_events = g_ptr_array_new_with_free_func (g_object_unref);
   for (guint i = 0; i < own->len; i++)
@@ -268,8 +289,6 @@ safeguard_recommendations_read (SafeguardResult *result)
     if (!has_type (events->pdata[order[i]], RECEIVED))
       follow_up (result, events->pdata[order[i]], index);
 }
-
-/* --- views */
 
 /* NULL if the action was dropped, or is not counted. */
 static const SafeguardPlanAction *
@@ -283,6 +302,69 @@ find_action (SafeguardResult *result, SafeguardEvent *agreed)
 
   return action != NULL && action->status != SAFEGUARD_PLAN_DROPPED ? action : NULL;
 }
+
+/* --- actions in other records */
+
+GHashTable *
+safeguard_recommendations_index_new (void)
+{
+  return g_hash_table_new_full (safeguard_action_reference_hash, safeguard_action_reference_equal,
+                                g_free, NULL);
+}
+
+void
+safeguard_recommendations_index_add (GHashTable *index, SafeguardResult *result)
+{
+  const GPtrArray *all = g_object_get_data (G_OBJECT (result), DATA);
+
+  for (guint i = 0; all != NULL && i < all->len; i++)
+    {
+      Recommendation *one = all->pdata[i];
+      char *key = g_strjoin ("/", result->context.id, get_text (one->received, REFERENCE), NULL);
+
+      /* Two records can have the same id, and then the action could mean either. */
+      g_hash_table_insert (index, key, g_hash_table_contains (index, key) ? NULL : one);
+    }
+}
+
+void
+safeguard_recommendations_link (GHashTable *index,
+                                SafeguardResult *result,
+                                gboolean is_private,
+                                GPtrArray *unknown)
+{
+  const GPtrArray *events = g_object_get_data (G_OBJECT (result), OUTWARD);
+
+  for (guint i = 0; events != NULL && i < events->len; i++)
+    {
+      const SafeguardPlanAction *action = find_action (result, events->pdata[i]);
+      Recommendation *one = g_hash_table_lookup (index, get_text (events->pdata[i], LINK));
+
+      if (action == NULL)
+        continue;
+
+      char *reference = g_strjoin ("/", result->context.id, action->reference, NULL);
+
+      if (one == NULL)
+        {
+          g_ptr_array_add (unknown, reference);
+          continue;
+        }
+
+      SafeguardPlanAction copy = {.reference = reference,
+                                  .what = is_private ? NULL : g_strdup (action->what),
+                                  .evidence = is_private ? NULL : g_strdup (action->evidence),
+                                  .status = action->status,
+                                  .agreed = action->agreed,
+                                  .completed = action->completed,
+                                  .moderated = action->moderated,
+                                  .signed_off = action->signed_off};
+
+      g_array_append_val (one->elsewhere, copy);
+    }
+}
+
+/* --- views */
 
 /* The event that agreed its first remaining action, or otherwise its response; or NULL. */
 static SafeguardEvent *
@@ -304,6 +386,9 @@ safeguard_recommendations_propose (SafeguardPlan *plan)
     {
       const Recommendation *one = all->pdata[i];
       SafeguardEvent *answer = find_answer (plan->result, one);
+      SafeguardDayNumber day = answer == NULL && one->elsewhere->len > 0
+                                   ? g_array_index (one->elsewhere, SafeguardPlanAction, 0).agreed
+                                   : get_day (answer);
       const char *reference = get_text (one->received, REFERENCE);
       /* A task goes on agendas, so it leaves out words that may be about a child. */
       g_autofree char *line = safeguard_actions_make_line (reference);
@@ -317,9 +402,9 @@ safeguard_recommendations_propose (SafeguardPlan *plan)
           .name = name,
           .to_do_label = to_do,
           .done_label = done,
-          .headline = answer == NULL ? to_do : NULL,
-          .state = answer != NULL ? SAFEGUARD_ITEM_STATE_DONE : SAFEGUARD_ITEM_STATE_DUE,
-          .done = get_day (answer),
+          .headline = day == 0 ? to_do : NULL,
+          .state = day != 0 ? SAFEGUARD_ITEM_STATE_DONE : SAFEGUARD_ITEM_STATE_DUE,
+          .done = day,
           .section = "Recommendations",
           .who = "the safeguarding partners",
           .act = ANSWERED,
@@ -333,7 +418,7 @@ safeguard_recommendations_propose (SafeguardPlan *plan)
       };
 
       safeguard_plan_add (plan, &parts);
-      if (answer == NULL && plan->status == SAFEGUARD_RECORD_STATUS_CLOSED)
+      if (day == 0 && plan->status == SAFEGUARD_RECORD_STATUS_CLOSED)
         plan->status = SAFEGUARD_RECORD_STATUS_OPEN;
     }
 }
@@ -349,16 +434,21 @@ safeguard_recommendations_add_steps (SafeguardResult *result, GPtrArray *out)
   g_autoptr (SafeguardFields) fields = describe_response (SAFEGUARD_FIELD_CHOICE);
   SafeguardField *field = safeguard_fields_find (fields, REFERENCE);
 
+  /* References are unique, so there is no need to search the choices for each one. */
+  field->choices = g_ptr_array_new_with_free_func (g_free);
+  field->choice_titles = g_ptr_array_new_with_free_func (g_free);
   for (guint i = 0; i < all->len; i++)
     {
       const Recommendation *one = all->pdata[i];
       const char *reference = get_text (one->received, REFERENCE);
-      g_autofree char *title = g_strjoin (": ", reference, get_text (one->received, "what"), NULL);
 
-      if (find_answer (result, one) == NULL)
-        safeguard_field_add_choice (field, reference, title);
+      if (find_answer (result, one) != NULL || one->elsewhere->len > 0)
+        continue;
+      g_ptr_array_add (field->choices, g_strdup (reference));
+      g_ptr_array_add (field->choice_titles,
+                       g_strjoin (": ", reference, get_text (one->received, "what"), NULL));
     }
-  if (field->choices != NULL && field->choices->len > 0)
+  if (field->choices->len > 0)
     safeguard_result_add_step (result, out, fields, NULL);
 }
 
@@ -426,6 +516,8 @@ safeguard_recommendations_add_table (SafeguardResult *result, GPtrArray *out)
           if (action != NULL)
             put_row (table, one, action);
         }
+      for (guint j = 0; j < one->elsewhere->len; j++)
+        put_row (table, one, &g_array_index (one->elsewhere, SafeguardPlanAction, j));
       if (safeguard_listing_get_n_rows (table) == n_rows)
         put_row (table, one, NULL);
     }

@@ -60,6 +60,41 @@ class Recommendations(unittest.TestCase):
             self.assertEqual(states(record), ['due'])
             self.assertIn('not in this record', ' '.join(record.evaluate().summary.notices))
 
+    def test_a_corrected_or_retracted_reference_is_free_again(self):
+        record = make_records()[3]
+        record.correct('first', 'A typo', recommendation='R2')
+        record.add('recommendation-answered', recommendation='r2', response=WORK)
+        record.retract(record.add('recommendation-received', recommendation='R1', what=WHAT), 'Wrong record')
+        record.add('recommendation-received', recommendation='R1', what=WHAT)
+        self.assertEqual(states(record), ['done', 'due'])
+
+    def test_an_action_in_another_record(self):
+        def position(*records):
+            year = AREA.year(list(records))
+            return sum('R1' in row['what'] for row in year.table('tasks')), len(year.table('faults'))
+
+        for record in make_records():
+            meeting = AREA.create('meeting', 'E1')
+            meeting.add('opened', at=DAY, body='executive')
+            meeting.add('attended', at=DAY, person='A', agency='health')
+            meeting.add('action-agreed', at=DAY, id='a', action='A1', what=WORK, for_recommendation=f'{record.id}/R2')
+            self.assertEqual(position(record, meeting), (1, 1))
+            meeting.correct('a', 'A typo', for_recommendation=f'{record.id}/r1')
+            done = meeting.add('action-completed', at='2025-09-01', action='A1', evidence=EVIDENCE)
+            self.assertEqual(position(meeting, record), (0, 0))
+            table = AREA.report([record, meeting], '2025-26').table('recommendation_progress')
+            self.assertEqual(cells(table, 'response', 'state', 'evidence'), [(WORK, 'Completed', EVIDENCE)])
+            meeting.retract(done, 'Not done')
+            meeting.add('action-dropped', at='2025-09-01', action='A1', reason='It costs too much')
+            self.assertEqual(position(record, meeting), (1, 0))
+
+    def test_words_about_a_child_stay_in_their_record(self):
+        plan = AREA.create('process')
+        plan.add('opened', at=DAY, process='early-help')
+        plan.add('action-agreed', at=DAY, action='A1', what=WORK, for_recommendation='X1/R1')
+        table = AREA.report([make_records()[0], plan], '2025-26').table('recommendation_progress')
+        self.assertEqual(cells(table, 'response', 'state'), [(None, 'Open')])
+
     def test_a_pack_keeps_its_own_event(self):
         area = open_area('governance: {events: {recommendation-received: '
                          '{name: Advice arrives, fields: {topic: {name: Topic, type: text}}}}}')

@@ -10,6 +10,7 @@
 #include "safeguard-meeting-series-private.h"
 #include "safeguard-office-typed-private.h"
 #include "safeguard-outlook-private.h"
+#include "safeguard-recommendations-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-texts-private.h"
 #include "safeguard-worded-item-private.h"
@@ -20,6 +21,7 @@ typedef struct
   GHashTable *sheet_rows; /* from make_key() to a position in its list, from 1 */
   const SafeguardYearStored *stored;
   const char *id, *kind; /* of that record */
+  const char *source;    /* of its actions */
   SafeguardTable *table;
   guint row;
 } Reader;
@@ -144,6 +146,46 @@ find_end (const Reader *self)
   return day;
 }
 
+/* The step of a process that the packs mark with `counts-as: @role`, or NULL. */
+static const SafeguardItemParts *
+find_marked_step (const SafeguardPlan *plan, const char *role)
+{
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+      g_autofree char *mark = item->act != NULL
+                                  ? safeguard_plan_word_step (plan, item->act, "counts-as", NULL)
+                                  : NULL;
+
+      if (g_strcmp0 (mark, role) == 0 && item->state != SAFEGUARD_ITEM_STATE_NOT_NEEDED)
+        return item;
+    }
+
+  return NULL;
+}
+
+/* Their words may be about a child, and the year's tables go to many people. */
+static gboolean
+has_private_actions (SafeguardResult *result)
+{
+  return result->kind == &safeguard_kind_dispute
+         || (result->kind == &safeguard_kind_process
+             && !safeguard_stored_process_is_about (result, "partnership"));
+}
+
+static const char *
+name_source (SafeguardResult *result)
+{
+  if (result->kind == &safeguard_kind_audit
+      || (result->kind == &safeguard_kind_process
+          && find_marked_step (safeguard_result_peek_plan (result), "audit-done") != NULL))
+    return "Audit";
+
+  return result->kind == &safeguard_kind_incident ? "Review"
+         : result->kind->has_agenda               ? "Meeting"
+                                                  : "Other";
+}
+
 static void
 add_action (const Reader *self)
 {
@@ -153,11 +195,6 @@ add_action (const Reader *self)
   g_auto (GStrv) names = g_strsplit (owner != NULL ? owner : "", "; ", -1);
   const char **owners = g_new0 (const char *, g_strv_length (names) + 1);
   SafeguardDayNumber ended = find_end (self), dropped = get_day (self, "dropped");
-  /* These words may be about a child, and the year's tables go to many people. */
-  gboolean is_private
-      = g_str_equal (self->kind, "dispute")
-        || (g_str_equal (self->kind, "process")
-            && !safeguard_stored_process_is_about (self->stored->result, "partnership"));
   const char *priority = get_text (self, "priority");
 
   for (guint i = 0; names[i] != NULL; i++)
@@ -166,14 +203,11 @@ add_action (const Reader *self)
   *action = (SafeguardYearAction){
       .at = self->stored->at,
       .ref = safeguard_texts_print (self->records->texts, "%s/%s", self->id, ref),
-      .title = is_private
+      .title = has_private_actions (self->stored->result)
                    ? safeguard_texts_print (self->records->texts, "See the %s record", self->kind)
                    : what,
       .group = self->stored->group != NULL ? self->stored->group : action->group,
-      .source = g_str_equal (self->kind, "incident")  ? "Review"
-                : g_str_equal (self->kind, "meeting") ? "Meeting"
-                : g_str_equal (self->kind, "audit")   ? "Audit"
-                                                      : "Other",
+      .source = self->source,
       .priority = priority != NULL ? priority : action->priority,
       .owners = owners,
       .raised = get_day (self, "agreed"),
@@ -285,24 +319,6 @@ add_audit (const Reader *self, const SafeguardAudit *audit)
       last = MAX (last, safeguard_audit_get_day (request->received));
     }
   row->done = last != 0 && row->received == row->asked ? last : row->reported;
-}
-
-/* The step of a process that the packs mark with `counts-as: @role`, or NULL. */
-static const SafeguardItemParts *
-find_marked_step (const SafeguardPlan *plan, const char *role)
-{
-  for (guint i = 0; i < plan->items->len; i++)
-    {
-      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
-      g_autofree char *mark = item->act != NULL
-                                  ? safeguard_plan_word_step (plan, item->act, "counts-as", NULL)
-                                  : NULL;
-
-      if (g_strcmp0 (mark, role) == 0 && item->state != SAFEGUARD_ITEM_STATE_NOT_NEEDED)
-        return item;
-    }
-
-  return NULL;
 }
 
 static const char *
@@ -433,6 +449,7 @@ add_result (Reader *self, guint fund_year)
   SafeguardFundRuling *fund = safeguard_result_get_fund (result);
 
   g_hash_table_insert (self->records->results, self->stored->record, (gpointer)self->stored);
+  self->source = name_source (result);
   if (!safeguard_stored_process_is_about (result, "child"))
     add_rows (self, "actions", "actions", add_action);
   add_rows (self, "risk", "risks", add_risk);
@@ -456,6 +473,33 @@ add_fault (SafeguardYearRecords *self,
                                 g_string_chunk_insert (self->texts, text), may_hide};
 
   g_array_append_val (self->remarks, remark);
+}
+
+static void
+link_recommendations (SafeguardYearRecords *self)
+{
+  g_autoptr (GHashTable) index = safeguard_recommendations_index_new ();
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
+    if (stored->result != NULL)
+      safeguard_recommendations_index_add (index, stored->result);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
+    {
+      g_autoptr (GPtrArray) unknown = g_ptr_array_new_with_free_func (g_free);
+
+      if (stored->result != NULL)
+        safeguard_recommendations_link (index, stored->result, has_private_actions (stored->result),
+                                        unknown);
+      for (guint i = 0; i < unknown->len; i++)
+        {
+          g_autofree char *text
+              = g_strdup_printf ("the recommendation for action %s cannot be identified. Check its "
+                                 "reference and date, and include its record once",
+                                 (char *)unknown->pdata[i]);
+
+          add_fault (self, stored, text, FALSE);
+        }
+    }
 }
 
 static void
@@ -517,6 +561,7 @@ safeguard_year_records_add_results (SafeguardYearRecords *self,
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
     evaluate (self, stored, on);
   follow_up_meetings (self);
+  link_recommendations (self);
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
     if (stored->result != NULL)
       add_result (&(Reader){self, sheet_rows, stored, safeguard_area_record_get_id (stored->record),
