@@ -7,7 +7,7 @@ from datetime import date
 
 import safeguard
 
-ADOPTED = pathlib.Path(__file__).parents[2] / 'examples/partnership/ours.yaml'
+ADOPTED = pathlib.Path(__file__).with_name('adopted-model.yaml')
 HARM = {'child-seriously-harmed': True, 'abuse-or-neglect-known-or-suspected': True, 'in-area': True}
 STRATEGY = 'immediate-action-done/strategy-discussion'
 START = ('authority-aware', '2026-05-13'), ('facts', '2026-05-13', HARM)
@@ -276,7 +276,7 @@ class Timetable(unittest.TestCase):
         self.assertEqual([item.id for item in result.checklist if item.state == 'overdue'], ['local-review-published'])
 
     def test_an_unwritten_report_is_not_shared_or_sent(self):
-        for draft, state in ((), 'later'), ([('review-written', '2027-03-24')], 'overdue'):
+        for draft, state in ((), 'later'), ([('review-written', '2027-03-24')], 'due'):
             result = evaluate('2027-03-25', *REVIEW, *self.HOLD, *draft)
             for id in 'local-review-signed-off', 'report-shared-with-family', 'report-sent-before-publication':
                 self.assertEqual(find(result, id).state, state, id)

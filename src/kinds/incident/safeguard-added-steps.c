@@ -62,24 +62,6 @@ was_missed (const SafeguardIncidentPlan *self, const char *timescale, SafeguardD
   return FALSE;
 }
 
-/* When the last hold ended, or 0. A date before that is of no use as a suggestion. */
-static SafeguardDayNumber
-find_last_resumption (const SafeguardIncidentPlan *self)
-{
-  const GPtrArray *holds = self->process->progress->holds.all;
-  SafeguardDayNumber last = 0;
-
-  for (guint i = 0; i < holds->len; i++)
-    {
-      const SafeguardProcessHold *hold = holds->pdata[i];
-
-      if (hold->ended != NULL)
-        last = MAX (last, safeguard_event_peek_moment (hold->ended)->day);
-    }
-
-  return last;
-}
-
 static void
 add_step (const SafeguardIncidentPlan *self,
           SafeguardPack *pack,
@@ -116,7 +98,7 @@ add_step (const SafeguardIncidentPlan *self,
     parts.state = SAFEGUARD_ITEM_STATE_LATER;
   if (other != NULL && !has_ended)
     parts.due = safeguard_checklist_item_peek_parts (other)->due;
-  if (parts.due < find_last_resumption (self))
+  if (parts.due < safeguard_incident_find_last_resumption (self))
     parts.due = 0;
   parts.suggested = parts.due != 0;
   if (!is_started)

@@ -77,6 +77,8 @@ void safeguard_incident_propose_actions (const SafeguardIncidentPlan *self);
 void safeguard_incident_propose_further_deaths (const SafeguardIncidentPlan *self);
 /* Makes steps wait for the draft, and keeps local dates within the deadline that they serve. */
 void safeguard_incident_fit_local_dates (const SafeguardIncidentPlan *self);
+/* When the last hold ended, or 0. */
+SafeguardDayNumber safeguard_incident_find_last_resumption (const SafeguardIncidentPlan *self);
 /* Whether that took @item off its own timescale. */
 gboolean safeguard_incident_item_is_retimed (SafeguardChecklistItem *item);
 /* Chooses and words the steps of the rapid review that the summary shows. @asked is the headline's

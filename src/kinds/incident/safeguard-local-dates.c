@@ -102,6 +102,42 @@ wait_for_earlier_step (const SafeguardIncidentPlan *self, SafeguardChecklistItem
     safeguard_checklist_item_set_parts (item, &parts);
 }
 
+SafeguardDayNumber
+safeguard_incident_find_last_resumption (const SafeguardIncidentPlan *self)
+{
+  const GPtrArray *holds = self->process->progress->holds.all;
+  SafeguardDayNumber last = 0;
+
+  for (guint i = 0; i < holds->len; i++)
+    {
+      const SafeguardProcessHold *hold = holds->pdata[i];
+
+      if (hold->ended != NULL)
+        last = MAX (last, safeguard_event_peek_moment (hold->ended)->day);
+    }
+
+  return last;
+}
+
+/* A step that waited for the draft cannot be due on a date that a hold has overtaken. */
+static void
+clear_overtaken_date (const SafeguardIncidentPlan *self,
+                      SafeguardChecklistItem *item,
+                      SafeguardDayNumber resumed)
+{
+  const char *rule = safeguard_incident_item_get_rule (item);
+  SafeguardItemParts parts = *PARTS (item);
+
+  if (!safeguard_item_parts_is_open (&parts) || parts.clock == NULL || !parts.clock->rule->before
+      || parts.due >= resumed || safeguard_review_step_find (self->changes, rule)->waits_for == NULL
+      || safeguard_review_step_say (self->changes, rule, "on-hold") == NULL)
+    return;
+  parts.state = SAFEGUARD_ITEM_STATE_DUE;
+  parts.rank_day = parts.due;
+  parts.is_minor = FALSE;
+  retime (item, parts, 0);
+}
+
 /* The steps that lead up to the item at @position get its date, if their own is later. */
 static void
 keep_within_deadline (const SafeguardIncidentPlan *self, guint position)
@@ -134,8 +170,13 @@ keep_within_deadline (const SafeguardIncidentPlan *self, guint position)
 void
 safeguard_incident_fit_local_dates (const SafeguardIncidentPlan *self)
 {
+  SafeguardDayNumber resumed = safeguard_incident_find_last_resumption (self);
+
   for (guint i = 0; i < self->plan->items->len; i++)
-    wait_for_earlier_step (self, self->plan->items->pdata[i]);
+    {
+      wait_for_earlier_step (self, self->plan->items->pdata[i]);
+      clear_overtaken_date (self, self->plan->items->pdata[i], resumed);
+    }
   for (guint i = 0; self->rapid_stage != SAFEGUARD_NO_STAGE && i < self->plan->items->len; i++)
     keep_within_deadline (self, i);
 }
