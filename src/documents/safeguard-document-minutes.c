@@ -4,6 +4,7 @@
 #include "safeguard-composer-private.h"
 
 #include "safeguard-actions-private.h"
+#include "safeguard-actors-partners-private.h"
 #include "safeguard-kind-meeting-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-meeting-business-private.h"
@@ -81,7 +82,7 @@ add_attendees (SafeguardComposer *self, const SafeguardMeeting *meeting)
       const SafeguardAttendee *attendee = meeting->attendees->pdata[i];
       const char *id = safeguard_attendee_get_agency (attendee);
       const char *agency
-          = id != NULL ? safeguard_actors_name (meeting->governance->actors, id) : NULL;
+          = id != NULL ? safeguard_actors_name_member (meeting->governance->actors, id) : NULL;
       const char *role = attendee->seat != NULL ? attendee->seat->name : attendee->role;
       /* A form that only ticks the members gives each one's role as the person. */
       gboolean is_unnamed
@@ -131,7 +132,7 @@ add_apologies (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
   for (guint i = 0; i < all->len; i++)
     {
       const SafeguardApology *one = &g_array_index (all, SafeguardApology, i);
-      const char *parts[] = {one->seat, one->agency != NULL ? safeguard_actors_name (
+      const char *parts[] = {one->seat, one->agency != NULL ? safeguard_actors_name_member (
                                             ruling->meeting->governance->actors, one->agency)
                                                             : NULL};
       g_autoptr (GString) line = g_string_new (one->person);
@@ -209,6 +210,14 @@ has_ballot (const SafeguardVote *vote, guint place)
   return FALSE;
 }
 
+static const char *
+name_voter (SafeguardVote *vote, const SafeguardVoterEntry *entry)
+{
+  return entry->seat != NULL
+             ? entry->seat->name
+             : safeguard_actors_name_member (vote->governance->actors, entry->voter);
+}
+
 static void
 add_ballots (SafeguardComposer *self, SafeguardVote *vote)
 {
@@ -221,7 +230,7 @@ add_ballots (SafeguardComposer *self, SafeguardVote *vote)
       for (guint i = 0; i < vote->entries->len; i++)
         {
           const SafeguardVoterEntry *entry = vote->entries->pdata[i];
-          const char *name = safeguard_vote_name (vote, entry);
+          const char *name = name_voter (vote, entry);
 
           if (entry->ballot == ballot)
             add_line (self, lines,
@@ -234,11 +243,11 @@ add_ballots (SafeguardComposer *self, SafeguardVote *vote)
   for (guint i = 0; vote->rule->voters[i] != NULL; i++)
     if (!has_ballot (vote, i))
       add_line (self, lines,
-                safeguard_actors_name (vote->governance->actors, vote->rule->voters[i]));
+                safeguard_actors_name_member (vote->governance->actors, vote->rule->voters[i]));
   flush_lines (self, "no-ballot", lines);
   for (guint i = 0; i < vote->entries->len; i++)
     if (((const SafeguardVoterEntry *)vote->entries->pdata[i])->conflict)
-      add_line (self, lines, safeguard_vote_name (vote, vote->entries->pdata[i]));
+      add_line (self, lines, name_voter (vote, vote->entries->pdata[i]));
   flush_lines (self, "conflicts", lines);
 }
 
@@ -255,10 +264,11 @@ add_sign_offs (SafeguardComposer *self, SafeguardVote *vote)
       const char *id = by != NULL ? safeguard_actors_find_called (actors, by, NULL) : NULL;
       SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[i])->day;
 
-      add_line (self, lines,
-                safeguard_composer_fill (self, "signed-off-on", "who",
-                                         id != NULL ? safeguard_actors_name (actors, id) : by,
-                                         "date", safeguard_composer_date (self, day), NULL));
+      add_line (
+          self, lines,
+          safeguard_composer_fill (self, "signed-off-on", "who",
+                                   id != NULL ? safeguard_actors_name_member (actors, id) : by,
+                                   "date", safeguard_composer_date (self, day), NULL));
     }
   flush_lines (self, "signed-off", lines);
 }
@@ -485,7 +495,8 @@ add_actions (SafeguardComposer *self, const Item *item, guint level, const char 
       safeguard_listing_put_text (table, safeguard_event_peek_particular (event, "action"));
       safeguard_listing_put_text (table, safeguard_event_peek_particular (event, "what"));
       put_name (self, table,
-                owner != NULL && actors != NULL ? safeguard_actors_name (actors, owner) : owner);
+                owner != NULL && actors != NULL ? safeguard_actors_name_member (actors, owner)
+                                                : owner);
       put_name (self, table,
                 safeguard_event_read_day (event, "due", &due, NULL)
                     ? safeguard_composer_date (self, due)
@@ -517,8 +528,9 @@ add_interests (SafeguardComposer *self, SafeguardMeetingRuling *ruling, const It
 
       if (who == NULL && ruling != NULL)
         who = safeguard_composer_capitalise (
-            self, safeguard_actors_name (ruling->meeting->governance->actors,
-                                         safeguard_meeting_find_declarer (ruling->meeting, event)));
+            self, safeguard_actors_name_member (
+                      ruling->meeting->governance->actors,
+                      safeguard_meeting_find_declarer (ruling->meeting, event)));
       safeguard_paper_add_paragraph (
           self->paper, safeguard_composer_fill (
                            self, stood_aside ? "interest-stood-aside" : "interest", "who", who,

@@ -174,6 +174,10 @@ static void
 compose (SafeguardComposer *self)
 {
   safeguard_record_sections_begin (self, safeguard_node_say (self->layout, "name"));
+  /* Other papers give an action as "X1/A1", so its plan must say which record it is from. */
+  if (safeguard_layout_is_default (self->layout)
+      && g_strcmp0 (safeguard_node_say (self->layout, "needs"), "actions") == 0)
+    safeguard_composer_add_field (self, "reference", self->context->id);
   SAFEGUARD_NODE_FOREACH (section, safeguard_node_get (self->layout, "sections"))
     add_section (self, section);
 }

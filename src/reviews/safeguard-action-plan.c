@@ -2,6 +2,7 @@
 /* Works out the status of each action from the events. */
 #include "safeguard-action-plan-private.h"
 
+#include "safeguard-actors-partners-private.h"
 #include "safeguard-agreed-date-private.h"
 #include "safeguard-clock-private.h"
 
@@ -117,7 +118,8 @@ read_owner_and_due (SafeguardActionPlan *self,
   read_text (self, event, "priority", &action->priority);
   /* An id is shown as its name. Anything else stays as it was typed. */
   if (owner != NULL)
-    action->owner = self->actors != NULL ? safeguard_actors_name (self->actors, owner) : owner;
+    action->owner
+        = self->actors != NULL ? safeguard_actors_name_member (self->actors, owner) : owner;
 
   return TRUE;
 }

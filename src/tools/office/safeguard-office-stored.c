@@ -158,11 +158,8 @@ safeguard_office_name_stored_agency (SafeguardOffice *self,
   /* An area has only one of each partner, so every record can share a partner's name. */
   gboolean is_partner = g_strcmp0 (safeguard_actors_find (actors, id, NULL), id) == 0
                         && safeguard_actors_is_partner (actors, id);
-  const char *full = is_partner ? safeguard_actors_name (actors, id) : name;
+  const char *full = is_partner ? safeguard_actors_name_member (actors, id) : name;
 
-  /* "The local authority" could be any of the councils that share a partnership. */
-  if (g_strcmp0 (id, "local-authority") == 0 && safeguard_actors_get_first_council (actors) != NULL)
-    full = safeguard_actors_get_first_council (actors);
   name = safeguard_office_tidy_name (self,
                                      g_str_has_prefix (name, "a ") ? name + strlen ("a ") : name);
   found = safeguard_office_find_agency (self, name);

@@ -2,6 +2,7 @@
 /* The tables that come from stored records' own results at the end of the year. */
 #include "safeguard-report-stored-private.h"
 
+#include "safeguard-actors-partners-private.h"
 #include "safeguard-audit-private.h"
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-ledger-private.h"
@@ -203,8 +204,25 @@ safeguard_report_add_grades (const SafeguardReportMaking *self, const SafeguardY
 
 /* --- posts */
 
+/* The first of several councils has posts such as "the council's chief executive". Returns its name
+ * for one of those, and otherwise NULL. */
+static const char *
+find_unnamed_council (SafeguardResult *result, const SafeguardTenure *term)
+{
+  SafeguardGovernance *governance = safeguard_stored_get_governance (result);
+  const SafeguardSeat *seat
+      = governance != NULL ? safeguard_governance_find_seat (governance, term->place, NULL) : NULL;
+
+  return seat != NULL && g_strcmp0 (seat->agency, "local-authority") == 0
+             ? safeguard_actors_get_first_council (governance->actors)
+             : NULL;
+}
+
 static void
-add_post_holder (const SafeguardReportMaking *self, SafeguardTable *posts, guint row)
+add_post_holder (const SafeguardReportMaking *self,
+                 SafeguardTable *posts,
+                 guint row,
+                 const char *council)
 {
   /* The name comes first, so a row is published only if the name is approved. */
   static const SafeguardListingColumn columns[] = {
@@ -224,11 +242,11 @@ add_post_holder (const SafeguardReportMaking *self, SafeguardTable *posts, guint
   SafeguardListing *listing
       = ensure_table (self, SAFEGUARD_REPORT_POST_HOLDERS, "Post holders during the year", columns,
                       SAFEGUARD_REPORT_NO_SUMMARY);
+  g_autofree char *post
+      = g_strjoin (", ", safeguard_stored_get_text (posts, row, "post"), council, NULL);
 
   safeguard_listing_put_text (listing, safeguard_stored_get_text (posts, row, "person"));
-  safeguard_listing_put_text (
-      listing,
-      safeguard_year_keep_label (&self->asked, safeguard_stored_get_text (posts, row, "post")));
+  safeguard_listing_put_text (listing, safeguard_year_keep_label (&self->asked, post));
   safeguard_listing_put_text (listing, safeguard_stored_get_text (posts, row, "role"));
   safeguard_listing_put_day (listing, from);
   safeguard_listing_put_day (listing, until);
@@ -259,7 +277,7 @@ safeguard_report_add_post_holders (const SafeguardReportMaking *self)
           if (term->until != 0 && term->until < term->from)
             continue;
           if (term->kind != SAFEGUARD_TERM_ORGANISATION)
-            add_post_holder (self, posts, row);
+            add_post_holder (self, posts, row, find_unnamed_council (stored->result, term));
           row++;
         }
     }

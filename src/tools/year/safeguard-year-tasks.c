@@ -4,8 +4,13 @@
 #include "safeguard-year-area-records-private.h"
 
 #include "safeguard-actions-private.h"
+#include "safeguard-actors-partners-private.h"
+#include "safeguard-governance-private.h"
 #include "safeguard-office-stored-private.h"
+#include "safeguard-partner-ids-private.h"
+#include "safeguard-policy-private.h"
 #include "safeguard-rapid-review-private.h"
+#include "safeguard-returns-private.h"
 #include "safeguard-clock-private.h"
 
 static gboolean
@@ -50,13 +55,35 @@ is_task (const SafeguardYearAsked *asked,
               && safeguard_year_is_on_hold (stored->result));
 }
 
+/* In a child's case, a duty of "the local authority" falls on the council whose record it is. */
+static const char *
+find_owner (const SafeguardYearStored *stored, const SafeguardItemParts *item)
+{
+  SafeguardGovernance *governance = is_kind (stored, "incident") || is_kind (stored, "process")
+                                        ? safeguard_stored_get_governance (stored->result)
+                                        : NULL;
+  const char *first
+      = governance != NULL ? safeguard_actors_get_first_council (governance->actors) : NULL;
+
+  if (first == NULL || item->who == NULL || g_str_equal (item->who, first)
+      || g_strcmp0 (safeguard_returns_find_partner (governance->actors, item->who),
+                    "local-authority")
+             != 0)
+    return item->who;
+
+  const char *own = safeguard_partners_name_own_council (
+      safeguard_policy_peek_layers (stored->result->context.policy));
+
+  return own != NULL ? own : item->who;
+}
+
 static SafeguardYearTask
 make_task (const SafeguardYearAsked *asked,
            const SafeguardYearStored *stored,
            SafeguardChecklistItem *item)
 {
   const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (item);
-  const char *owner = safeguard_year_records_find_name (asked->records, parts->who);
+  const char *owner = safeguard_year_records_find_name (asked->records, find_owner (stored, parts));
   gboolean is_immediate = g_strcmp0 (parts->act, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE) == 0;
   SafeguardEvent *start
       = is_immediate && parts->started_by != NULL
