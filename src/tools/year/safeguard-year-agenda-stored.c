@@ -6,7 +6,9 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-meeting-business-private.h"
 #include "safeguard-office-stored-private.h"
+#include "safeguard-office-typed-private.h"
 #include "safeguard-office-words-private.h"
+#include "safeguard-recommendations-private.h"
 #include "safeguard-typed-entries-private.h"
 #include "safeguard-year-area-records-private.h"
 #include "safeguard-year-quorum-private.h"
@@ -87,8 +89,7 @@ add_review (SafeguardAgenda *self,
                             safeguard_year_step_of_item (publication).due, &stored->at});
 
   g_hash_table_add (listed, publication);
-  if (is_held)
-    g_hash_table_insert (rows, stored->record, position);
+  g_hash_table_insert (rows, stored->record, position);
 }
 
 static void
@@ -125,6 +126,25 @@ is_for_meeting (const SafeguardAgenda *self, const SafeguardYearTask *task)
     return FALSE;
 
   return item->due <= self->until && (task->owed.due != 0 || !item->is_minor);
+}
+
+/* Day-to-day work that is not late, and that the members have no part in. */
+static gboolean
+is_routine (const SafeguardAgenda *self, const SafeguardYearTask *task)
+{
+  SafeguardResult *result = task->stored->result;
+  const SafeguardItemParts *item = task->parts;
+
+  if (item->urgency >= SAFEGUARD_URGENCY_TODAY
+      || g_strcmp0 (item->act, SAFEGUARD_EVENT_RECOMMENDATION_ANSWERED) == 0
+      || g_strcmp0 (item->act, "escalated") == 0
+      || (self->body != NULL && g_strcmp0 (task->owed.owner, self->body) == 0))
+    return FALSE;
+
+  return safeguard_stored_process_is_about (result, "child")
+         || (item->due == 0
+             && (result->kind == &safeguard_kind_process || result->kind == &safeguard_kind_audit
+                 || result->kind == &safeguard_kind_risk));
 }
 
 /* The planned meetings since the last one that were neither held nor cancelled. */
@@ -209,7 +229,7 @@ safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *
 
   g_autoptr (GArray) tasks = safeguard_year_find_tasks (&asked);
   g_autoptr (GPtrArray) missed = safeguard_year_list_missed_meetings (&asked, self->last);
-  /* An open dispute, a review on hold or a high risk has one row, which takes in its steps. */
+  /* An open dispute, an unpublished review or a high risk has one row, which takes in its steps. */
   g_autoptr (GHashTable) rows = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
 
@@ -227,18 +247,22 @@ safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *
       const SafeguardYearOwed *step = &task->owed;
       guint position = GPOINTER_TO_UINT (g_hash_table_lookup (rows, task->stored->record));
       gboolean is_risk = g_str_equal (step->kind, "risk");
+      gboolean is_dispute = g_str_equal (step->kind, "dispute");
+      gboolean needs_own_date
+          = step->due != 0 && !is_dispute
+            && (is_risk || (position != 0 && !safeguard_year_is_on_hold (task->stored->result)));
 
-      if (!is_for_meeting (self, task) || g_hash_table_contains (listed, task->item))
+      if (!is_for_meeting (self, task) || g_hash_table_contains (listed, task->item)
+          || (position == 0 && is_routine (self, task)))
         continue;
-      if (position == 0 || step->is_urgent || (is_risk && step->due != 0))
+      if (position == 0 || step->is_urgent || needs_own_date)
         add_row (self, SAFEGUARD_AGENDA_STEPS,
                  (SafeguardAgendaItem){step->ref, step->what, step->owner, step->due, step->at});
       else if (safeguard_item_parts_is_open (task->parts))
         {
-          GArray *items
-              = self->items[g_str_equal (step->kind, "dispute") ? SAFEGUARD_AGENDA_DISPUTES
-                            : is_risk                           ? SAFEGUARD_AGENDA_RISKS
-                                                                : SAFEGUARD_AGENDA_REVIEWS];
+          GArray *items = self->items[is_dispute ? SAFEGUARD_AGENDA_DISPUTES
+                                      : is_risk  ? SAFEGUARD_AGENDA_RISKS
+                                                 : SAFEGUARD_AGENDA_REVIEWS];
           SafeguardAgendaItem *row = &g_array_index (items, SafeguardAgendaItem, position - 1);
 
           row->steps
