@@ -243,8 +243,8 @@ interface Events extends
     | 'viewing-harmful-content' | 'young-carer', ['yes' | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' |
     'off' | 'on' | 'true' | 'y']> & Record<'age', 'integer'> & Record<'child' | 'record-keeper' | 'reporter', 'text'> &
     Record<'date-of-birth' | 'expected-birth', 'date'>>,
-  Record<'figure-reported', Record<'agency' | 'comment' | 'measure', 'text'> & Record<'percentage', 'any'> &
-    Record<'quarter', 'date'> & Record<'snapshot' | 'total', 'integer'>>,
+  Record<'figure-reported', Record<'agency' | 'comment' | 'measure', 'text'> & Record<'percentage' | 'rate', 'any'> &
+    Record<'quarter', 'date'> & Record<'snapshot' | 'total' | 'yearly-total', 'integer'>>,
   Record<'findings-reported', Record<'by' | 'improvements' | 'reason' | 'strengths', 'text'>>,
   Record<'good-practice-recognised' | 'improvements-considered' | 'learning-shared', Record<'by' | 'reason' | 'what',
     'text'>>,

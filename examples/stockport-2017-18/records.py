@@ -45,11 +45,11 @@ def make_partnership() -> AreaRecord:
     for measure, before, now in ('Children on a child protection plan', 239, 332), ('Children in care', 331, 363):
         record.add('figure-reported', at='2017-04-28', measure=measure, quarter='2017-03-31', snapshot=before)
         record.add('figure-reported', at='2018-04-27', measure=measure, quarter='2018-03-31', snapshot=now)
-    # The report gives only each year's total, so the last quarter has all of it.
     for measure, year, total in YEARLY_TOTALS:
-        for quarter, number in ((f'{year - 1}-06-30', 0), (f'{year - 1}-09-30', 0), (f'{year - 1}-12-31', 0),
-                                (f'{year}-03-31', total)):
-            record.add('figure-reported', at=f'{year}-04-27', measure=measure, quarter=quarter, total=number)
+        record.add('figure-reported', at=f'{year}-04-27', measure=measure, quarter=f'{year}-03-31', yearly_total=total)
+    for year, rate in (2017, 97.8), (2018, 110.6):
+        record.add('figure-reported', at=f'{year}-04-27', measure='Domestic abuse referrals per 10,000',
+                   quarter=f'{year}-03-31', rate=rate)
     record.add('action-agreed', at=START, action='A1', what='Ratify the strategy', priority='Domestic abuse')
     record.add('action-completed', at=END, action='A1')
     record.add('action-agreed', at=START, action='A2', what='Introduce Graded Care Profile 2', priority='Neglect')
@@ -108,6 +108,6 @@ def make_records() -> List[AreaRecord]:
 
 if __name__ == '__main__':
     report = AREA.report(make_records(), '2017-18')
-    for name in 'training', 'agency_training_reported_totals', 'audits', 'reviews', 'statement':
+    for name in 'activity', 'training', 'agency_training_reported_totals', 'audits', 'reviews', 'statement':
         for row in report.table(name):
             print(*(value for value in row.values() if value is not None), sep=' | ')

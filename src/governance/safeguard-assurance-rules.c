@@ -54,6 +54,8 @@ safeguard_assurance_rules_compile (SafeguardLayers *layers,
                                                    "governance/checklists", vocabulary, log);
   safeguard_workstreams_compile (self, log);
   safeguard_procedures_check_openings (self->procedures, log);
+  for (guint i = 0; i < self->procedures->len; i++)
+    safeguard_procedure_check_lists (self->procedures->pdata[i], log);
   /* This only checks them. A record reads them when it needs them. */
   g_ptr_array_unref (safeguard_typed_events_read_partnership (layers, log));
   safeguard_provisions_compile (self, log);

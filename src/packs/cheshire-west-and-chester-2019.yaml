@@ -2,7 +2,7 @@
 # Cheshire West and Chester's arrangements of June 2019, in the project's own words. Its continuum of
 # need is a picture in the document, so there are no thresholds here.
 safeguard-pack: 1
-needs-library: "1.5"
+needs-library: "1.6"
 id: cheshire-west-and-chester-2019
 area: cheshire-west-and-chester
 title: Cheshire West and Chester Safeguarding Children Partnership arrangements (2019)
@@ -2406,6 +2406,7 @@ governance:
           cite: {document: arrangements, section: section 4.8}
     audit:
       name: A multi-agency audit
+      about: partnership
       cite: {document: arrangements, section: section 6.1}
       stages:
         - id: programme
@@ -2750,7 +2751,7 @@ governance:
           stage: [work]
           table: Terms
           fields:
-            boards: {name: Boards, type: text, required: true}
+            boards: {name: Boards, type: text, required: true, help: Put a semicolon between their names.}
             roles: {name: Roles and lead responsibilities, type: text}
             reporting: {name: Reporting and challenge, type: text}
           cite: *board-agreement
@@ -2762,7 +2763,7 @@ governance:
           repeats: true
           table: Approvals
           fields:
-            board: {name: Board, type: text, required: true}
+            board: {name: Board, type: text, required: true, once-for-each: {in: boards, do: "Ask {name} to approve the agreement."}}
           cite: *board-agreement
         agreement-signed:
           name: The agreement is signed
@@ -2875,10 +2876,12 @@ governance:
           name: Number during the quarter
           type: count
           in-year: figure-total
-          help: Give only one of the three figures.
+          help: Give only one figure.
         snapshot: {name: Number at the end of the quarter, type: count, in-year: figure-snapshot}
         percentage: {name: Percentage, type: number, in-year: figure-percentage, least: 0, most: 100}
         comment: {name: Comment, type: text}
+        yearly-total: {name: Number during the whole year, type: count, in-year: figure-yearly-total}
+        rate: {name: "Rate, such as per 10,000 children", type: number, in-year: figure-rate, least: 0}
       cite: {document: arrangements, section: section 6.1}
     subgroup-reported:
       name: A subgroup reports on its work

@@ -2,7 +2,7 @@
 # Salford's arrangements of 2022/23, in the project's own words. Its levels of need stand in a document
 # that the arrangements link to, so there are no thresholds here.
 safeguard-pack: 1
-needs-library: "1.5"
+needs-library: "1.6"
 id: salford-2022
 area: salford
 title: Salford Safeguarding Children Partnership, multi-agency safeguarding arrangements (2022/23)
@@ -2041,6 +2041,52 @@ governance:
           stage: [work]
           closes: cancelled
           cite: *training
+    audit:
+      name: A multi-agency audit
+      also: [multi-agency-audit]
+      about: partnership
+      x-outline: until-model
+      cite: &audit {document: arrangements, section: section 5.1}
+      stages:
+        - id: work
+          name: The audit and its findings
+          holder: practice-review
+          cite: *audit
+      acts:
+        topic-agreed:
+          name: The topic is agreed
+          also: [opened]
+          enters: work
+          cite: *audit
+        audit-conducted:
+          name: The audit is carried out
+          to-do: Carry out the audit.
+          stage: [work]
+          table: Cases audited
+          fields:
+            requested: {name: Cases requested, type: count, in-year: audit-requested}
+            cases: {name: Cases audited, type: count, in-year: audit-cases}
+            good: {name: Good or better, type: count, in-year: audit-good}
+          cite: *audit
+        findings-reported:
+          name: The findings are reported
+          to-do: Report the findings, and agree any actions.
+          stage: [work]
+          expects: [audit-conducted]
+          closes: completed
+          table: Audit reports
+          report-section: audits
+          counts-children: false
+          fields:
+            strengths: {name: What works well, type: text, in-year: list}
+            improvements: {name: What needs to improve, type: text, in-year: list}
+          cite: *audit
+        withdrawn:
+          name: The work is stopped
+          stage: [work]
+          requires: [reason]
+          closes: withdrawn
+          cite: *audit
     training-needs:
       name: A training needs analysis
       also: [training-needs-analysis]
@@ -2243,7 +2289,7 @@ governance:
           stage: [work]
           table: Terms
           fields:
-            boards: {name: Boards, type: text, required: true}
+            boards: {name: Boards, type: text, required: true, help: Put a semicolon between their names.}
             roles: {name: Roles and lead responsibilities, type: text}
             reporting: {name: Reporting and challenge, type: text}
           cite: *board-agreement
@@ -2255,7 +2301,7 @@ governance:
           repeats: true
           table: Approvals
           fields:
-            board: {name: Board, type: text, required: true}
+            board: {name: Board, type: text, required: true, once-for-each: {in: boards, do: "Ask {name} to approve the agreement."}}
           cite: *board-agreement
         agreement-signed:
           name: The agreement is signed
@@ -2327,10 +2373,12 @@ governance:
           name: Number during the quarter
           type: count
           in-year: figure-total
-          help: Give only one of the three figures.
+          help: Give only one figure.
         snapshot: {name: Number at the end of the quarter, type: count, in-year: figure-snapshot}
         percentage: {name: Percentage, type: number, in-year: figure-percentage, least: 0, most: 100}
         comment: {name: Comment, type: text}
+        yearly-total: {name: Number during the whole year, type: count, in-year: figure-yearly-total}
+        rate: {name: "Rate, such as per 10,000 children", type: number, in-year: figure-rate, least: 0}
       cite: {document: arrangements, section: section 5.1, paragraph: Monitor performance}
     subgroup-reported:
       name: A subgroup reports on its work

@@ -2,7 +2,7 @@
 # Stockport's board of about 2010, as its Statement of Commitment has it, in the project's own words. It
 # prints no levels of need and no ladder for disagreements.
 safeguard-pack: 1
-needs-library: "1.5"
+needs-library: "1.6"
 id: stockport-2010
 area: stockport
 title: Stockport Local Safeguarding Children Board, Statement of Commitment (about 2010)
@@ -2549,10 +2549,12 @@ governance:
           name: Number during the quarter
           type: count
           in-year: figure-total
-          help: Give only one of the three figures.
+          help: Give only one figure.
         snapshot: {name: Number at the end of the quarter, type: count, in-year: figure-snapshot}
         percentage: {name: Percentage, type: number, in-year: figure-percentage, least: 0, most: 100}
         comment: {name: Comment, type: text}
+        yearly-total: {name: Number during the whole year, type: count, in-year: figure-yearly-total}
+        rate: {name: "Rate, such as per 10,000 children", type: number, in-year: figure-rate, least: 0}
       cite: {document: commitment, section: Appendix 2}
     subgroup-reported:
       name: A subgroup reports on its work

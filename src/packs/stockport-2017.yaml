@@ -2696,6 +2696,7 @@ governance:
   procedures:
     section-11-audit:
       name: The section 11 audit and moderation day, as described in the annual report
+      about: partnership
       cite:
         - {document: report, section: Serious Case Review improvement plan}
         - {document: report, section: Section 11 Audits}
@@ -2805,6 +2806,7 @@ governance:
     audit:
       name: A multi-agency audit
       also: [multi-agency-audit]
+      about: partnership
       x-outline: true
       cite: &audit {document: report, section: Quality Assurance Sub Group}
       stages:
@@ -3337,6 +3339,7 @@ governance:
               choices: {low: Low, medium: Medium, high: High}
               required: true
               in-year: count
+              follow-up: {values: [high], urgency: today, do: The risk is high. Ask children's social care whether it needs a strategy discussion.}
             review-on: {name: Date of the next review, type: date, due-for: risk-reviewed}
           cite: *complex-safeguarding
         risk-reviewed:
@@ -3480,6 +3483,8 @@ governance:
                 missing-education: Missing education
               required: true
               help: If the child is now missing education, start a record of that process too.
+              closes-as: [missing-education]
+              follow-up: {values: [missing-education], do: Start a record for a child missing education.}
           cite: *home-education
     missing-education:
       name: Tracing a child who is missing education
@@ -3561,7 +3566,7 @@ governance:
           stage: [work]
           table: Terms
           fields:
-            boards: {name: Boards, type: text, required: true}
+            boards: {name: Boards, type: text, required: true, help: Put a semicolon between their names.}
             roles: {name: Roles and lead responsibilities, type: text}
             reporting: {name: Reporting and challenge, type: text}
           cite: *board-agreement
@@ -3573,7 +3578,7 @@ governance:
           repeats: true
           table: Approvals
           fields:
-            board: {name: Board, type: text, required: true}
+            board: {name: Board, type: text, required: true, once-for-each: {in: boards, do: "Ask {name} to approve the agreement."}}
           cite: *board-agreement
         agreement-signed:
           name: The agreement is signed
@@ -3600,10 +3605,12 @@ governance:
           name: Number during the quarter
           type: count
           in-year: figure-total
-          help: Give only one of the three figures.
+          help: Give only one figure.
         snapshot: {name: Number at the end of the quarter, type: count, in-year: figure-snapshot}
         percentage: {name: Percentage, type: number, in-year: figure-percentage, least: 0, most: 100}
         comment: {name: Comment, type: text}
+        yearly-total: {name: Number during the whole year, type: count, in-year: figure-yearly-total}
+        rate: {name: "Rate, such as per 10,000 children", type: number, in-year: figure-rate, least: 0}
       cite: {document: report, section: Quality Assurance Sub Group}
     subgroup-reported:
       name: A subgroup reports on its work

@@ -2326,6 +2326,7 @@ governance:
           cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     audit:
       name: An audit in the yearly programme
+      about: partnership
       cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
       stages:
         - id: planned
@@ -2398,6 +2399,63 @@ governance:
           closes: verified
           cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     # The document describes the work below, but gives no forms. The fields, order and urgency are ours.
+    training:
+      name: A training course
+      also: [course, training-course]
+      about: partnership
+      x-outline: until-model
+      cite: &training {document: arrangements, section: Governance arrangements, paragraph: Training and Development}
+      stages:
+        - id: work
+          name: Delivery and evaluation
+          holder: training-and-development
+          cite: *training
+      acts:
+        training-planned:
+          name: The course is planned
+          also: [opened]
+          enters: work
+          cite: *training
+        training-held:
+          name: The course is held
+          to-do: Hold the course, and record who attended.
+          stage: [work]
+          table: Attendance
+          fields:
+            places: {name: Places, type: count, in-year: course-places}
+            booked: {name: Booked, type: count, in-year: course-booked}
+            attended: {name: Attended, type: count, in-year: course-attended}
+            absent: {name: Did not attend, type: count, in-year: course-absent}
+          cite: *training
+        agency-attended:
+          name: An agency's attendance is recorded
+          stage: [work]
+          repeats: true
+          expects: [training-held]
+          table: Attendance by agency
+          fields:
+            agency: {name: Agency, type: text, in-year: course-agency, required: true}
+            attended: {name: Attended, type: count, in-year: course-from-agency, required: true}
+          cite: *training
+        training-evaluated:
+          name: The course is evaluated
+          to-do: Ask learners to evaluate the course.
+          stage: [work]
+          expects: [training-held]
+          closes: completed
+          table: Course evaluations
+          report-section: training
+          counts-children: false
+          fields:
+            responses: {name: Forms returned, type: count, in-year: sum}
+            satisfaction: {name: "Satisfaction, as a percentage", type: number, least: 0, most: 100}
+            impact: {name: Examples of the impact, type: text}
+          cite: *training
+        training-cancelled:
+          name: The course is cancelled
+          stage: [work]
+          closes: cancelled
+          cite: *training
     training-needs:
       name: A training needs analysis
       also: [training-needs-analysis]
@@ -2669,7 +2727,7 @@ governance:
       name: An early help assessment and plan
       also: [early-help-assessment, early-help-plan]
       about: child
-      x-outline: true
+      x-outline: until-model
       cite: &early-help {document: arrangements, section: Local Context, paragraph: Effective Support - Stockport Early Help Model and Continuum of Need}
       stages:
         - id: work
@@ -2773,7 +2831,7 @@ governance:
           stage: [work]
           table: Terms
           fields:
-            boards: {name: Boards, type: text, required: true}
+            boards: {name: Boards, type: text, required: true, help: Put a semicolon between their names.}
             roles: {name: Roles and lead responsibilities, type: text}
             reporting: {name: Reporting and challenge, type: text}
           cite: *board-agreement
@@ -2785,7 +2843,7 @@ governance:
           repeats: true
           table: Approvals
           fields:
-            board: {name: Board, type: text, required: true}
+            board: {name: Board, type: text, required: true, once-for-each: {in: boards, do: "Ask {name} to approve the agreement."}}
           cite: *board-agreement
         agreement-signed:
           name: The agreement is signed
@@ -2898,10 +2956,12 @@ governance:
           name: Number during the quarter
           type: count
           in-year: figure-total
-          help: Give only one of the three figures.
+          help: Give only one figure.
         snapshot: {name: Number at the end of the quarter, type: count, in-year: figure-snapshot}
         percentage: {name: Percentage, type: number, in-year: figure-percentage, least: 0, most: 100}
         comment: {name: Comment, type: text}
+        yearly-total: {name: Number during the whole year, type: count, in-year: figure-yearly-total}
+        rate: {name: "Rate, such as per 10,000 children", type: number, in-year: figure-rate, least: 0}
       cite: {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
     subgroup-reported:
       name: A subgroup reports on its work

@@ -21,3 +21,5 @@ void safeguard_layers_drop_outlines (SafeguardLayers *layers);
 SafeguardPack *safeguard_model_peek_processes (void);
 /* Checks that each `adds-to` for a process names an act of the area or of the model. */
 void safeguard_layers_check_added_acts (const SafeguardLayers *layers, SafeguardIssueLog *log);
+/* Drops each process with `x-outline: until-model`, if @layers have the suggested one. */
+void safeguard_layers_yield_to_model (SafeguardLayers *layers);

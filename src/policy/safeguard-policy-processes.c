@@ -20,6 +20,21 @@ has_alias (const SafeguardNode *procedure, const char *name)
   return also != NULL && g_strv_contains (also, name);
 }
 
+static gboolean
+has_suggestions (const SafeguardLayers *layers)
+{
+  return safeguard_layers_wants_model (layers)
+         && safeguard_layers_get_on (layers)
+                >= safeguard_pack_get_from (safeguard_model_peek_processes ());
+}
+
+/* Whether it is an outline that the suggested process replaces, once there is one. */
+static gboolean
+yields_to_model (const SafeguardNode *procedure)
+{
+  return g_strcmp0 (safeguard_node_say (procedure, "x-outline"), "until-model") == 0;
+}
+
 static const char *
 find_process (SafeguardPolicy *self, const char *name)
 {
@@ -32,6 +47,8 @@ find_process (SafeguardPolicy *self, const char *name)
     {
       const SafeguardRule *rule = &g_array_index (rules, SafeguardRule, i);
 
+      if (yields_to_model (rule->node) && has_suggestions (safeguard_policy_peek_layers (self)))
+        continue;
       if (g_str_equal (rule->id, name))
         return rule->id;
       if (has_alias (rule->node, name))
@@ -97,9 +114,7 @@ safeguard_policy_with_processes (SafeguardPolicy *self, GError **error)
 {
   SafeguardLayers *layers = safeguard_policy_peek_layers (self);
 
-  if (!safeguard_layers_wants_model (layers)
-      || safeguard_layers_get_on (layers)
-             < safeguard_pack_get_from (safeguard_model_peek_processes ()))
+  if (!has_suggestions (layers))
     return g_object_ref (self);
 
   gconstpointer kept = safeguard_layers_keep (layers, SAFEGUARD_KEPT_PROCESSES, NULL, NULL);
@@ -199,7 +214,7 @@ is_redefined (const SafeguardLayers *layers, guint layer, const char *id)
 }
 
 static void
-drop_outlines (SafeguardLayers *layers, guint layer)
+drop_outlines (SafeguardLayers *layers, guint layer, gboolean is_for_model)
 {
   SafeguardPack *pack = safeguard_layers_get_pack (layers, layer);
   const SafeguardNode *procedures = safeguard_pack_find (pack, PROCEDURES);
@@ -210,6 +225,7 @@ drop_outlines (SafeguardLayers *layers, guint layer)
   SAFEGUARD_NODE_FOREACH (procedure, procedures)
     {
       if (safeguard_node_get (procedure, "x-outline") == NULL
+          || (is_for_model && !yields_to_model (procedure))
           || !is_redefined (layers, layer, procedure->key))
         continue;
       if (amendment == NULL)
@@ -238,5 +254,12 @@ safeguard_layers_drop_outlines (SafeguardLayers *layers)
   while (top > 0 && safeguard_pack_is_bundled (safeguard_layers_get_pack (layers, top - 1)))
     top--;
   for (guint i = 0; i + 1 < top; i++)
-    drop_outlines (layers, i);
+    drop_outlines (layers, i, FALSE);
+}
+
+void
+safeguard_layers_yield_to_model (SafeguardLayers *layers)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    drop_outlines (layers, i, TRUE);
 }

@@ -371,7 +371,10 @@ safeguard_policy_compile_with (SafeguardLayers *layers, SafeguardPack *unit, Saf
   self->layers = layers;
   complete_layers (layers, log);
   if (unit != NULL)
-    insert_above_national (layers, unit);
+    {
+      insert_above_national (layers, unit);
+      safeguard_layers_yield_to_model (layers);
+    }
   /* For consumers: what a frame says beyond this version belongs to what its rulings warn of. */
   for (guint i = 0;
        !safeguard_issue_log_is_strict (log) && i < safeguard_layers_get_n_packs (layers); i++)

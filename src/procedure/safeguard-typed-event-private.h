@@ -51,6 +51,7 @@ typedef struct
   const SafeguardNode *completes; /* a map from a choice to a duty; or NULL */
   const SafeguardNode *closes_as; /* the answers that are outcomes of a process; or NULL */
   SafeguardFollowUp follow_up;
+  const char *each_in, *each_to_do; /* from `once-for-each`; or NULL */
 } SafeguardTypedField;
 
 typedef struct _SafeguardTypedEvent
@@ -83,6 +84,8 @@ const GPtrArray *safeguard_procedure_peek_typed_events (const SafeguardProcedure
 const SafeguardTypedEvent *safeguard_procedure_peek_opening (const SafeguardProcedure *self);
 /* Every process is opened with one form, so a field must mean the same in all of @procedures. */
 void safeguard_procedures_check_openings (const GPtrArray *procedures, SafeguardIssueLog *log);
+/* Logs an error for each `once-for-each` that could not work. */
+void safeguard_procedure_check_lists (const SafeguardProcedure *self, SafeguardIssueLog *log);
 /* Returns NULL if none of @events has @id. */
 const SafeguardTypedEvent *safeguard_typed_events_find (const GPtrArray *events, const char *id);
 /* The one of @answers that @event gives to the field. @answers and the result may be NULL. */

@@ -146,6 +146,19 @@ read_follow_up (SafeguardTypedField *self, const SafeguardNode *node, SafeguardI
 }
 
 static void
+read_once_for_each (SafeguardTypedField *self, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  static const char *const keys[] = {"in", "do", NULL};
+
+  if (node == NULL || !safeguard_node_check_keys (node, keys, log))
+    return;
+  self->each_in = safeguard_node_as_id (safeguard_node_require (node, "in", log), log);
+  self->each_to_do = safeguard_node_require_text (node, "do", log);
+  if (self->type != SAFEGUARD_TYPED_TEXT)
+    reject (node, log, self->id, "has 'once-for-each', so its type must be 'text'");
+}
+
+static void
 read_field (SafeguardTypedField *self, const SafeguardNode *node, SafeguardIssueLog *log)
 {
   check_id (node, log);
@@ -167,6 +180,7 @@ read_field (SafeguardTypedField *self, const SafeguardNode *node, SafeguardIssue
   read_choices (self, node, log);
   read_range (self, node, log);
   read_follow_up (self, safeguard_node_get (node, "follow-up"), log);
+  read_once_for_each (self, safeguard_node_get (node, "once-for-each"), log);
   self->closes_as = safeguard_node_get (node, "closes-as");
   check_answers (self, self->closes_as, log);
   self->due_for = safeguard_node_as_id (safeguard_node_get (node, "due-for"), log);
@@ -274,6 +288,7 @@ read_owner (SafeguardTypedEvent *self, SafeguardIssueLog *log)
                              "'%s' needs another id, because libsafeguard uses this one", self->id);
   safeguard_typed_event_forbid (self,
                                 (const char *const[]){"due-for", "follow-up", "closes-as",
+                                                      "once-for-each",
                                                       event != NULL ? "completes" : NULL, NULL},
                                 log);
 }
@@ -433,6 +448,41 @@ safeguard_procedures_check_openings (const GPtrArray *procedures, SafeguardIssue
                     "also opens another process, so it must be the same there or have another id");
           g_hash_table_insert (seen, (gpointer)field->key, (gpointer)field);
         }
+    }
+}
+
+/* Whether one of @events, other than @except, has a text field with @id. */
+static gboolean
+has_text_field (const GPtrArray *events, const SafeguardTypedEvent *except, const char *id)
+{
+  for (guint i = 0; i < events->len; i++)
+    {
+      const SafeguardTypedEvent *event = events->pdata[i];
+
+      for (guint j = 0; event != except && j < event->n_fields; j++)
+        if (event->fields[j].type == SAFEGUARD_TYPED_TEXT && g_str_equal (event->fields[j].id, id))
+          return TRUE;
+    }
+
+  return FALSE;
+}
+
+void
+safeguard_procedure_check_lists (const SafeguardProcedure *self, SafeguardIssueLog *log)
+{
+  for (guint i = 0; i < self->typed_events->len; i++)
+    {
+      const SafeguardTypedEvent *event = self->typed_events->pdata[i];
+
+      for (guint j = 0; j < event->n_fields; j++)
+        if (event->fields[j].each_in != NULL
+            && (!has_text_field (self->typed_events, event, event->fields[j].each_in)
+                || !safeguard_procedure_get_act (
+                        self, (guint)safeguard_procedure_find_act (self, event->id, NULL))
+                        ->repeats))
+          reject (event->node, log, event->fields[j].id,
+                  "has 'once-for-each', so its act must repeat and 'in' must name another act's "
+                  "text field");
     }
 }
 

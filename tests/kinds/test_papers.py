@@ -129,7 +129,52 @@ class Report(unittest.TestCase):
             self.assertEqual(list(report.answer['faults']), [])
 
 
+class Figures(unittest.TestCase):
+    def scorecard(self, *figures):
+        record = AREA.create('partnership')
+        for measure, quarter, field, value in figures:
+            record.add('figure-reported', {field: value}, at=quarter, measure=measure, quarter=quarter)
+        return record
+
+    def test_a_yearly_total_comes_before_the_sum_of_its_quarters(self):
+        record = self.scorecard(('Referrals', '2025-05-01', 'yearly-total', 329), *(
+            ('Referrals', day, 'total', 100) for day in ('2026-06-30', '2026-09-30', '2026-12-31', '2027-03-31')))
+        for total in 400, 311:
+            figures = AREA.report([record], '2026-27').table('figures')
+            self.assertEqual(cells(figures, 'last_year', 'this_year', 'quarters_missing'), [(329, total, 0)])
+            record.add('figure-reported', at='2027-03-30', measure='Referrals', quarter='2027-03-30', yearly_total=311)
+
+    def test_a_yearly_measure_is_missing_only_once_a_year(self):
+        record = self.scorecard(('Referrals', '2026-03-31', 'yearly-total', 329), ('Rate', '2026-03-31', 'rate', 97.8),
+                                *(('Contacts', day, 'total', 90) for day in ('2026-09-30', '2027-03-31')))
+        for on, missing in ('2026-10-05', []), ('2027-04-05', ['Referrals', 'Rate']):
+            rows = AREA.year([record], on=on).table('figures')
+            self.assertEqual([row['indicator'] for row in rows if row['value'] == 'missing'], missing)
+            self.assertEqual(len(rows), 3)
+
+    def test_rates_are_not_added_up_and_reveal_no_hidden_count(self):
+        for count, shown in (300, ['300', '30']), (3, ['*', '*']):
+            record = self.scorecard(('Children in need', '2026-06-30', 'yearly-total', count),
+                                    ('Children in need per 10,000', '2026-12-31', 'rate', 110.6),
+                                    ('Children in need per 10,000', '2027-03-31', 'rate', 30),
+                                    ('Referrals', '2027-03-31', 'yearly-total', 900))
+            rows = printed_rows(AREA.report([record], '2026-27').to_html())
+            self.assertEqual([row[-1] for row in rows if 'in need' in row[0]], shown)
+
+
 class Agenda(unittest.TestCase):
+    def test_routine_work_is_left_off_until_it_is_late_or_urgent(self):
+        records = {name: AREA.create('process', name) for name in ('training', 'early-help', 'marac', 'scrutiny')}
+        for name, record in records.items():
+            record.add('opened', at='2027-06-01', process=name)
+        records['scrutiny'].add('recommendation-received', at='2027-06-01', recommendation='1', what='Meet more often')
+        records['early-help'].add('early-help-assessed', at='2027-06-01', needs='Routines')
+        records['early-help'].add('early-help-planned', at='2027-06-01', goals='Sleep', review_on='2027-06-10')
+        for on, late in ('2027-06-02', set()), ('2027-06-11', {'early-help'}):
+            year = AREA.year(list(records.values()), on=on)
+            self.assertEqual({row['ref'] for row in year.table('tasks')}, set(records))
+            self.assertEqual({row['ref'] for row in year.table('agenda')}, {'marac', 'scrutiny'} | late)
+
     def test_a_request_lasts_until_the_executive_meets(self):
         record, meeting = AREA.create('partnership'), AREA.create('meeting')
         record.add('subgroup-reported', at='2026-05-01', group='Training', progress='On course',
@@ -167,6 +212,11 @@ class Incident(unittest.TestCase):
                 self.assertEqual(FIRST.load(record.to_json()).evaluate().votes[0].outcome,
                                  {own: 'carried', None: 'not-carried'}.get(in_favour, 'referred'))
 
+    def test_the_year_gives_its_own_council_the_duty_to_notify(self):
+        for area, name in (FIRST, 'Middlesbrough Council'), (SECOND, 'Redcar and Cleveland Council'):
+            owners = {row['owner'] for row in FIRST.year([incident(area, DAY)]).table('tasks')}
+            self.assertEqual({owner for owner in owners if 'Council' in str(owner)}, {name})
+
     def test_only_recorded_ages_are_printed(self):
         record = incident(child='A', age=0)
         record.add('facts', HARM, at='2025-02-03', child='B', age=7)
@@ -182,10 +232,11 @@ class Incident(unittest.TestCase):
             advice.append(record.evaluate('2025-02-04').summary.family)
         self.assertEqual([one == advice[0] for one in advice], [True, True, False])
 
-    def test_the_date_for_ofsted_is_not_from_before_a_hold(self):
+    def test_the_dates_for_ofsted_and_the_panel_are_not_from_before_a_hold(self):
         def due():
-            return next(item.due for item in record.evaluate('2026-07-02').checklist
-                        if item.id == 'report-sent-to-ofsted' and item.state == 'due')
+            return [item.due for item in record.evaluate('2026-07-02').checklist
+                    if item.id in ('report-sent-to-ofsted', 'report-sent-before-publication')
+                    and item.state != 'overdue']
 
         record = incident()
         for act in 'notification-sent', 'local-review-decided', 'rapid-review-sent':
@@ -193,9 +244,9 @@ class Incident(unittest.TestCase):
         record.add('put-on-hold', at='2025-05-01', waiting_for='criminal-proceedings')
         record.add('hold-ended', at='2026-05-01')
         record.add('review-written', at='2026-07-01')
-        self.assertIsNone(due())
+        self.assertEqual(due(), [None, None])
         record.add('publication-planned', at='2026-07-01', date='2026-09-01')
-        self.assertEqual(due(), date(2026, 8, 20))  # Seven working days, across a bank holiday.
+        self.assertEqual(due(), [date(2026, 8, 20)] * 2)  # Seven working days, across a bank holiday.
 
 
 if __name__ == '__main__':

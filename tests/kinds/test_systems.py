@@ -153,6 +153,9 @@ class Systems(unittest.TestCase):
         self.assertIsNone(to_do(record)['home-education-reviewed'].due)
         record.add('home-education-ended', outcome='returned-to-school')
         self.assertEqual(totals(record)['Outcome: Returned to school'], 1)
+        self.assert_closes(record)
+        lost = process(STOCKPORT_2017, 'home-education', event('home-education-ended', outcome='missing-education'))
+        self.assertEqual([item.started_by for item in to_do(lost).values()], ['e2'])
 
     def test_prevent(self):
         concern = make(STOCKPORT_2017, 'concern', event('facts', radicalisation=True))
@@ -193,7 +196,8 @@ class Systems(unittest.TestCase):
         record = process(STOCKPORT_2017, 'complex-safeguarding', 'social-care-informed',
                          event('risk-assessed', risk='high', concerns=['sexual-exploitation', 'going-missing']),
                          event('risk-reviewed', risk='medium'))
-        self.assertEqual(list(to_do(record)), ['risk-reviewed'])
+        self.assertEqual({act: item.urgency for act, item in to_do(record).items()},
+                         {'risk-reviewed': 'next', 'step-done': 'today'})
         self.assertEqual(totals(record)['Level of risk: High'], 1)
 
     def test_transitions(self):
@@ -406,6 +410,11 @@ class Systems(unittest.TestCase):
         record = process(CHESHIRE, 'audit', event('audit-conducted', cases=20, good=14), about='Random 20')
         self.assertEqual(cells(CHESHIRE.report([record], '2019-20').table('audits'), 'received', 'good_or_better'),
                          [(20, 14)])
+        record = process(SALFORD, 'audit')
+        self.assert_closes(record, 'audit-conducted', 'findings-reported')
+        record.add(*ACTION)
+        self.assertIn('Update the leaflet', cells(SALFORD.year([record]).table('agenda'), 'item'))
+        self.assertEqual(cells(SALFORD.report([record], '2022-23').table('actions_by_source'), 'source')[0], 'Audit')
 
     def test_front_line_visits(self):
         record = process(STOCKPORT_2017, 'front-line-visit')
@@ -430,6 +439,7 @@ class Systems(unittest.TestCase):
     def test_activity_figures(self):
         self.assertEqual((ACTIVITY['Children on a child protection plan'], ACTIVITY['Children in care']),
                          ((239, 332), (331, 363)))
+        self.assertEqual(ACTIVITY['Domestic abuse referrals per 10,000'], (97.8, 110.6))
 
     def test_listening_loops(self):
         record = process(SALFORD, 'listening-loop')
@@ -463,6 +473,7 @@ class Systems(unittest.TestCase):
         self.assertEqual(cells(CHESHIRE.year([record]).table('training'), 'came', 'learners'), [(18, 'Police 4')])
         earlier = process(STOCKPORT_2017, 'training', 'training-held')
         self.assertEqual(to_do(earlier)['training-evaluated'].due, date(2018, 3, 10))
+        self.assert_closes(process(STOCKPORT, 'training'), 'training-held', 'training-evaluated')
 
     def test_annual_report(self):
         self.assertEqual(len(REPORT.table('course_rows')), 2)
@@ -495,6 +506,49 @@ class Systems(unittest.TestCase):
     def test_business_cases(self):
         record = make(STOCKPORT_2010, 'fund', event('case-submitted', heading='projects-and-developments', pence=5000))
         self.assertEqual([item.act for item in record.evaluate().checklist].count('tested'), 5)
+
+
+class Outlines(unittest.TestCase):
+    def test_the_suggested_process_takes_over(self):
+        stockport, salford = (safeguard.Area.open(name, now='2026-09-01') for name in ('stockport', 'salford'))
+        record = process(stockport, 'early-help', event('early-help-assessed', needs='Routines'),
+                         event('early-help-planned', goals='Enough sleep'))
+        review = to_do(record)['early-help-reviewed']
+        self.assertEqual((review.due, review.suggested), (date(2026, 11, 24), True))
+        self.assertIn('re-audited', to_do(process(salford, 'audit', 'audit-conducted', 'findings-reported')))
+        course = process(stockport, 'training', 'training-held', 'training-evaluated')
+        self.assertIn('training-followed-up', to_do(course))
+
+
+class Agreements(unittest.TestCase):
+    BOARDS = ['Adults Board', 'Health and Wellbeing Board', 'Family Partnership']
+
+    def draft(self, form='{}; {}; {}'):
+        return process(STOCKPORT, 'board-agreement', event('agreement-drafted', boards=form.format(*self.BOARDS)))
+
+    def waiting(self, record):
+        return [item.subject or item.act for item in record.evaluate().checklist if item.state == 'due']
+
+    def test_each_board_has_a_task_until_it_approves(self):
+        for form in '{}; {}; {};', '{}\r\n{}\r\n{}', '{}, {}, and {}', '{}, {} and {}':
+            record = self.draft(form)
+            for board in 'the health and wellbeing board', 'Another board', self.BOARDS[1]:
+                record.add('board-agreed', board=board)
+                self.assertEqual(self.waiting(record), self.BOARDS[::2])
+            entries = [record.add('board-agreed', board=board) for board in self.BOARDS[::2]]
+            self.assertEqual(self.waiting(record), ['agreement-signed'])
+            record.retract(entries[0], 'It has not met')
+            self.assertEqual(self.waiting(record), self.BOARDS[:1])
+            self.assertIn(self.BOARDS[0], record.evaluate().summary.headline)
+
+    def test_signing_early_names_the_missing_boards(self):
+        record = self.draft()
+        self.assertEqual(self.waiting(record), self.BOARDS)
+        record.add('board-agreed', board=self.BOARDS[0])
+        record.add('agreement-signed')
+        self.assertEqual(record.evaluate().status, 'closed')
+        self.assertEqual([board in str(record.evaluate().summary.notices) for board in self.BOARDS],
+                         [False, True, True])
 
 
 class Manual(unittest.TestCase):

@@ -24,6 +24,8 @@ ALLOWED = {
     'concern-decisions:safeguard_concern_is_approver': 'reads what a user typed',
     'concern-observed:is_in_topic': 'a stored TOPIC/ROW may come from an edition that is not loaded',
     'concern-patterns:add_indicators': "a pack's own wildcard, such as TOPIC/*",
+    'process-lists:list_waiting': 'reads what a user typed',
+    'process-lists:remove_entered_part': 'reads what a user typed',
     'text-reading:is_listed': "a pack's own wildcard, such as KIND/*/FIELD",
     'event-error:reword_as': 'keeps the short form of an error that has not changed',
     'record-text:find_member': 'parses JSON',

@@ -33,7 +33,7 @@ NOT_WORK = ('facts', 'note', 'immediate-risk', 'at-risk', 'vote', 'paused', 'wit
 RECURRING = ('review-conference-held', 'looked-after-child-visited')
 # The first match takes an item's subject. Spending counts against a grant only if `grant` names it, not `note`.
 SUBJECT_FIELDS = ('case', 'action', 'from', 'agency', 'agencies', 'grant', 'note', 'review', 'decision', 'waiting-for',
-                  'duty', 'post', 'by', 'recommendation')
+                  'duty', 'post', 'board', 'by', 'recommendation')
 NOTIFIABLE = {'child-seriously-harmed': 'yes', 'abuse-or-neglect-known-or-suspected': 'yes', 'in-area': 'yes'}
 CONCERN_NEWS = ('referral-received', 'referral-received', 'strategy-discussion', 'significant-harm-suspected',
                 'initial-conference-held', 'became-looked-after', 'taken-into-police-protection')

@@ -7,6 +7,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-policy-processes-private.h"
 #include "safeguard-process-follow-ups-private.h"
+#include "safeguard-process-lists-private.h"
 #include "safeguard-process-opening-private.h"
 #include "safeguard-process-restarts-private.h"
 #include "safeguard-process-rounds-private.h"
@@ -671,6 +672,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   if (peek_ruling (result) != NULL)
     {
       propose_process (plan, peek_ruling (result));
+      safeguard_process_lists_propose (plan, peek_ruling (result));
       safeguard_follow_ups_propose (plan, peek_ruling (result));
       safeguard_restarts_propose (plan, peek_ruling (result), opened);
     }

@@ -152,6 +152,7 @@ governance:
     audit:
       name: A multi-agency audit
       also: [multi-agency-audit]
+      about: partnership
       cite: *audit
       stages:
         - id: fieldwork
@@ -1279,7 +1280,7 @@ governance:
           stage: [work]
           table: Terms
           fields:
-            boards: {name: Boards, type: text, required: true}
+            boards: {name: Boards, type: text, required: true, help: Put a semicolon between their names.}
             roles: {name: Roles and lead responsibilities, type: text}
             reporting: {name: Reporting and challenge, type: text}
           cite: *board-agreement
@@ -1291,7 +1292,7 @@ governance:
           repeats: true
           table: Approvals
           fields:
-            board: {name: Board, type: text, required: true}
+            board: {name: Board, type: text, required: true, once-for-each: {in: boards, do: "Ask {name} to approve the agreement."}}
           cite: *board-agreement
         agreement-signed:
           name: The agreement is signed
@@ -1318,10 +1319,12 @@ governance:
           name: Number during the quarter
           type: count
           in-year: figure-total
-          help: Give only one of the three figures.
+          help: Give only one figure.
         snapshot: {name: Number at the end of the quarter, type: count, in-year: figure-snapshot}
         percentage: {name: Percentage, type: number, in-year: figure-percentage, least: 0, most: 100}
         comment: {name: Comment, type: text}
+        yearly-total: {name: Number during the whole year, type: count, in-year: figure-yearly-total}
+        rate: {name: "Rate, such as per 10,000 children", type: number, in-year: figure-rate, least: 0}
       cite: *reporting
     subgroup-reported:
       name: A subgroup reports on its work

@@ -188,8 +188,8 @@ add_feedback (const Reader *self, const Values *values, const Values *response)
 
 /* --- the scorecard */
 
-static GArray *
-ensure_figures (const Reader *self, const Values *values, SafeguardYearIndicatorKind kind)
+static SafeguardYearIndicator *
+ensure_indicator (const Reader *self, const Values *values, SafeguardYearIndicatorKind kind)
 {
   GArray *all = self->records->indicators;
   const char *title = values->cells[SAFEGUARD_USE_FIGURE_NAME].text;
@@ -200,8 +200,10 @@ ensure_figures (const Reader *self, const Values *values, SafeguardYearIndicator
 
   if (position == 0)
     {
-      position = g_array_append_vals (
-                     all, &(SafeguardYearIndicator){self->stored->at, NULL, title, agency, kind}, 1)
+      position = g_array_append_vals (all,
+                                      &(SafeguardYearIndicator){self->stored->at, NULL, title,
+                                                                agency, kind, .is_yearly = TRUE},
+                                      1)
                      ->len;
       g_hash_table_insert (self->indicators, g_steal_pointer (&key), GUINT_TO_POINTER (position));
     }
@@ -211,7 +213,7 @@ ensure_figures (const Reader *self, const Values *values, SafeguardYearIndicator
   if (indicator->figures == NULL)
     indicator->figures = g_array_new (FALSE, TRUE, sizeof (SafeguardYearFigure));
 
-  return indicator->figures;
+  return indicator;
 }
 
 static int
@@ -220,22 +222,51 @@ compare_quarters (SafeguardQuarter a, SafeguardQuarter b)
   return (int)(a.year * 4 + a.number) - (int)(b.year * 4 + b.number);
 }
 
-/* A later figure for the same quarter replaces the earlier one. */
-static void
-put_figure (GArray *figures, SafeguardYearFigure figure)
+static SafeguardYearFigure *
+ensure_figure (const Reader *self, GArray *figures, SafeguardQuarter quarter)
 {
   guint i = 0;
 
-  while (
-      i < figures->len
-      && compare_quarters (g_array_index (figures, SafeguardYearFigure, i).quarter, figure.quarter)
-             < 0)
+  while (i < figures->len
+         && compare_quarters (g_array_index (figures, SafeguardYearFigure, i).quarter, quarter) < 0)
     i++;
-  if (i < figures->len
-      && compare_quarters (g_array_index (figures, SafeguardYearFigure, i).quarter, figure.quarter)
-             == 0)
-    g_array_remove_index (figures, i);
-  g_array_insert_val (figures, i, figure);
+  if (i == figures->len
+      || compare_quarters (g_array_index (figures, SafeguardYearFigure, i).quarter, quarter) != 0)
+    g_array_insert_vals (figures, i, &(SafeguardYearFigure){self->stored->at, quarter}, 1);
+
+  return &g_array_index (figures, SafeguardYearFigure, i);
+}
+
+/* A later figure for the same quarter replaces the earlier one. */
+static void
+put_figure (const Reader *self,
+            SafeguardYearIndicator *indicator,
+            SafeguardQuarter quarter,
+            double value)
+{
+  SafeguardYearFigure *figure = ensure_figure (self, indicator->figures, quarter);
+
+  figure->at = self->stored->at;
+  figure->state = SAFEGUARD_FIGURE_GIVEN;
+  figure->value = value;
+  figure->has_sign = indicator->kind == SAFEGUARD_INDICATOR_PERCENT;
+  indicator->is_yearly &= indicator->kind == SAFEGUARD_INDICATOR_RATE && quarter.number == 4;
+}
+
+/* Once a year has a total, none of its quarters is missing. */
+static void
+put_yearly_total (const Reader *self, SafeguardYearIndicator *indicator, guint year, double value)
+{
+  SafeguardYearFigure *figure = NULL;
+
+  for (guint i = 1; i <= 4; i++)
+    {
+      figure = ensure_figure (self, indicator->figures, (SafeguardQuarter){year, i});
+      if (figure->state == SAFEGUARD_FIGURE_MISSING)
+        figure->state = SAFEGUARD_FIGURE_NOT_COLLECTED;
+    }
+  figure->has_yearly_total = TRUE;
+  figure->yearly_total = value;
 }
 
 static void
@@ -244,7 +275,8 @@ add_figures (const Reader *self, const Values *values)
   static const SafeguardYearUse uses[]
       = {[SAFEGUARD_INDICATOR_NUMBER] = SAFEGUARD_USE_FIGURE_TOTAL,
          [SAFEGUARD_INDICATOR_ON_THE_DAY] = SAFEGUARD_USE_FIGURE_SNAPSHOT,
-         [SAFEGUARD_INDICATOR_PERCENT] = SAFEGUARD_USE_FIGURE_PERCENTAGE};
+         [SAFEGUARD_INDICATOR_PERCENT] = SAFEGUARD_USE_FIGURE_PERCENTAGE,
+         [SAFEGUARD_INDICATOR_RATE] = SAFEGUARD_USE_FIGURE_RATE};
 
   if (values->cells[SAFEGUARD_USE_FIGURE_NAME].text == NULL
       || safeguard_year_records_withholds (self->records, "figures", NULL))
@@ -261,10 +293,11 @@ add_figures (const Reader *self, const Values *values)
 
   for (guint kind = 0; kind < G_N_ELEMENTS (uses); kind++)
     if (values->cells[uses[kind]].has_number)
-      put_figure (ensure_figures (self, values, kind),
-                  (SafeguardYearFigure){self->stored->at, quarter, SAFEGUARD_FIGURE_GIVEN,
-                                        values->cells[uses[kind]].number,
-                                        kind == SAFEGUARD_INDICATOR_PERCENT});
+      put_figure (self, ensure_indicator (self, values, kind), quarter,
+                  values->cells[uses[kind]].number);
+  if (values->cells[SAFEGUARD_USE_FIGURE_YEARLY_TOTAL].has_number)
+    put_yearly_total (self, ensure_indicator (self, values, SAFEGUARD_INDICATOR_NUMBER),
+                      quarter.year, values->cells[SAFEGUARD_USE_FIGURE_YEARLY_TOTAL].number);
 }
 
 /* --- each record */

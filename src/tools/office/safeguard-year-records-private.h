@@ -131,8 +131,10 @@ typedef struct
   SafeguardCellPlace at;
   SafeguardQuarter quarter;
   SafeguardYearFigureState state;
-  double value;      /* a percentage runs to 100 */
-  gboolean has_sign; /* "0.4%" */
+  double value;              /* a percentage runs to 100 */
+  gboolean has_sign;         /* "0.4%" */
+  gboolean has_yearly_total; /* only in the last quarter */
+  double yearly_total;
 } SafeguardYearFigure;
 
 typedef enum
@@ -140,6 +142,7 @@ typedef enum
   SAFEGUARD_INDICATOR_NUMBER,
   SAFEGUARD_INDICATOR_ON_THE_DAY, /* counted at the end of the quarter */
   SAFEGUARD_INDICATOR_PERCENT,
+  SAFEGUARD_INDICATOR_RATE, /* such as per 10,000 children. The last quarter's is the year's */
 } SafeguardYearIndicatorKind;
 
 typedef struct
@@ -149,6 +152,7 @@ typedef struct
   SafeguardYearIndicatorKind kind;
   int better;      /* 1 if higher is better, -1 if lower is, 0 if not known */
   GArray *figures; /* of SafeguardYearFigure, the oldest first; a quarter without one is missing */
+  gboolean is_yearly; /* only the last quarter is expected to have a figure */
 } SafeguardYearIndicator;
 
 typedef struct

@@ -25,7 +25,7 @@ list_year_counts (const SafeguardReportSums *sums)
         const Count *count = sums->lists[year]->pdata[i];
         SafeguardReportYearCount one
             = {count->is_known ? count->value : NAN, year == 0, count->is_hidden,
-               count->fellows != NULL, count->is_indicator};
+               count->fellows != NULL, count->is_indicator && !count->is_yearly_total};
 
         g_array_append_val (listed, one);
       }

@@ -12,8 +12,13 @@
 static gboolean
 find_whole (const SafeguardYearIndicator *indicator, guint year, double *out)
 {
-  *out = 0;
-  for (guint i = indicator->kind == SAFEGUARD_INDICATOR_ON_THE_DAY ? 4 : 1; i <= 4; i++)
+  SafeguardYearFigure last
+      = safeguard_year_indicator_get_figure (indicator, (SafeguardQuarter){year, 4});
+
+  *out = last.yearly_total;
+  if (last.has_yearly_total)
+    return TRUE;
+  for (guint i = indicator->kind == SAFEGUARD_INDICATOR_NUMBER ? 1 : 4; i <= 4; i++)
     {
       SafeguardYearFigure figure
           = safeguard_year_indicator_get_figure (indicator, (SafeguardQuarter){year, i});

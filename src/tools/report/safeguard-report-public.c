@@ -63,6 +63,21 @@ hide_derived (const SafeguardListing *listing, GHashTable *labels, gboolean hide
     }
 }
 
+/* A rate that happens to be a whole number could reveal a hidden count as much as any other. */
+static void
+hide_rates (const SafeguardYearRecords *records, const SafeguardListing *activity)
+{
+  guint row = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIndicator, one, records->indicators)
+    {
+      for (guint i = 1; one->kind == SAFEGUARD_INDICATOR_RATE && i < activity->columns->len; i++)
+        if (safeguard_listing_get_cell (activity, row, i)->has_number)
+          safeguard_report_hide (safeguard_listing_get_cell (activity, row, i));
+      row += one->kind != SAFEGUARD_INDICATOR_PERCENT;
+    }
+}
+
 /* --- labels */
 
 static SafeguardLabel
@@ -264,7 +279,7 @@ safeguard_report_list_public (const SafeguardYearlyReport *self)
   g_autoptr (GArray) of_children = g_array_new (FALSE, FALSE, sizeof (SafeguardReportTable));
   g_autoptr (GHashTable) labels = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GPtrArray) originals = g_ptr_array_new ();
-  SafeguardListing *shares = NULL;
+  SafeguardListing *shares = NULL, *activity = NULL;
 
   for (guint i = 0; i < self->sections->len; i++)
     {
@@ -286,6 +301,8 @@ safeguard_report_list_public (const SafeguardYearlyReport *self)
             g_array_append_val (of_children, table);
           if (g_str_equal (table.listing->id, "activity_by_quarter"))
             shares = table.listing;
+          else if (g_str_equal (table.listing->id, "activity"))
+            activity = table.listing;
         }
     }
 
@@ -295,6 +312,8 @@ safeguard_report_list_public (const SafeguardYearlyReport *self)
   for (guint i = 0; i < of_children->len; i++)
     hide_derived (g_array_index (of_children, SafeguardReportTable, i).listing, labels,
                   safeguard_report_hides_activity (counts));
+  if (activity != NULL && self->records != NULL && safeguard_report_hides_activity (counts))
+    hide_rates (self->records, activity);
   if (shares != NULL)
     safeguard_report_suppress_shares (self, shares, counts);
   for (guint i = 0; i < listings->len; i++)

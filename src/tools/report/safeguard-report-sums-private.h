@@ -15,7 +15,8 @@ typedef struct
   double quarters[4]; /* of an indicator; NAN: not given */
   GPtrArray *fellows; /* its year's activity, with indicators last; NULL for other counts */
   gboolean is_known, is_indicator, is_on_the_day, is_total, is_hidden, is_explored;
-  guint id; /* in the disclosure: its index in the counts, plus 1 */
+  gboolean is_yearly_total; /* it was given for the year, so its quarters need not add up to it */
+  guint id;                 /* in the disclosure: its index in the counts, plus 1 */
 } SafeguardReportCount;
 
 typedef struct

@@ -445,6 +445,10 @@ add_years (Sums *self,
             }
           count->fellows = self->activity[i];
           count->is_indicator = one != NULL;
+          count->is_yearly_total
+              = one != NULL
+                && safeguard_year_indicator_get_figure (one, (SafeguardQuarter){year - 1 + i, 4})
+                       .has_yearly_total;
           count->is_on_the_day = one != NULL && one->kind == SAFEGUARD_INDICATOR_ON_THE_DAY;
           g_ptr_array_insert (count->fellows, one != NULL ? -1 : 0, count);
           for (guint q = 0; one != NULL && q < 4; q++)
@@ -452,7 +456,9 @@ add_years (Sums *self,
               SafeguardYearFigure figure = safeguard_year_indicator_get_figure (
                   one, (SafeguardQuarter){year - 1 + i, q + 1});
 
-              count->quarters[q] = figure.state == SAFEGUARD_FIGURE_GIVEN ? figure.value : NAN;
+              count->quarters[q] = !count->is_yearly_total && figure.state == SAFEGUARD_FIGURE_GIVEN
+                                       ? figure.value
+                                       : NAN;
             }
         }
     }

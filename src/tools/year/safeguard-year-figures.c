@@ -62,7 +62,8 @@ put_figure (SafeguardListing *listing, SafeguardYearFigure figure)
   if (figure.state == SAFEGUARD_FIGURE_GIVEN)
     safeguard_listing_put_number (listing, TRUE, figure.value);
   else
-    safeguard_listing_put_text (listing, words[figure.state]);
+    safeguard_listing_put_text (listing, figure.has_yearly_total ? "yearly total only"
+                                                                 : words[figure.state]);
 }
 
 /* "up 12 (3.4%), worse", "down 1.5 points"; (transfer full) */
@@ -108,7 +109,7 @@ put_change (SafeguardListing *listing,
 SafeguardListing *
 safeguard_year_list_figures (const SafeguardYearAsked *asked)
 {
-  static const char *const kinds[] = {"number", "number on the day", "percent"};
+  static const char *const kinds[] = {"number", "number on the day", "percent", "rate"};
   static const SafeguardListingColumn columns[] = {
       {"ref", "Ref"},
       {"indicator", "Indicator"},

@@ -254,7 +254,11 @@ safeguard_year_indicator_get_figure (const SafeguardYearIndicator *self, Safegua
         high = middle;
     }
 
-  return (SafeguardYearFigure){self->at, quarter, SAFEGUARD_FIGURE_MISSING, 0};
+  return (SafeguardYearFigure){self->at, quarter,
+                               self->is_yearly && quarter.number < 4
+                                   ? SAFEGUARD_FIGURE_NOT_COLLECTED
+                                   : SAFEGUARD_FIGURE_MISSING,
+                               0};
 }
 
 /* A double cannot store decimals exactly, and 0.35 - 0.1 must round to 0.3. So figures are
