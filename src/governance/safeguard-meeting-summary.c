@@ -190,6 +190,19 @@ safeguard_meeting_ruling_is_in_doubt (SafeguardMeetingRuling *self)
          && g_object_get_data (G_OBJECT (self), LACKS_TIME) != NULL;
 }
 
+/* If @finding is too long, this leaves out the group's name so that the answer is not cut off. */
+static char *
+make_short (SafeguardMeetingRuling *self, const char *finding, const char *verb)
+{
+  if (g_utf8_strlen (finding, -1) <= SAFEGUARD_BRIEF_MAX_LETTERS)
+    return g_strdup (finding);
+  if (self->answer.answer != SAFEGUARD_QUORATE_YES
+      && safeguard_meeting_is_suggested (self->meeting))
+    return g_strdup ("The suggested quorum was not met.");
+
+  return g_strdup_printf ("The meeting %s.", verb);
+}
+
 static void
 set_headline (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
 {
@@ -206,7 +219,7 @@ set_headline (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
   const char *verb = is_in_doubt ? "may not have had a quorum" : verbs[self->answer.answer];
 
   out->brief = is_in_doubt ? g_strdup ("May not have had a quorum")
-                           : safeguard_summary_shorten (out->headline);
+                           : make_short (self, out->headline, verb);
   g_free (out->headline);
   out->headline
       = g_strdup_printf ("%s %s on %s%s%s.", name, verb, when, *who != '\0' ? ". " : "", sentence);
