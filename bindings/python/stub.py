@@ -251,6 +251,8 @@ class Stub:
             yield holder
 
     def lines(self):
+        for constant in self.space.findall(CORE + 'constant'):
+            yield f'{constant.get("name")}: {self.type_of(constant, False)}'
         for kind in ('enumeration', 'bitfield'):
             for holder in self.space.findall(CORE + kind):
                 yield from self.enumeration(holder)

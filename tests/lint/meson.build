@@ -64,6 +64,12 @@ endif
 
 # The ABI is that of the ordinary build: sanitizers and coverage change it.
 if get_option('introspection') and get_option('b_sanitize') == 'none' and not get_option('b_coverage')
+  test('abi-constants', python,
+    args: [files('check_constants.py'), safeguard_gir[0],
+      files('../../include/safeguard/safeguard-constants.h', '../abi/constants.txt')],
+    env: lint_env,
+    suite: 'abi',
+  )
   test('abi-enums', python,
     args: [files('check_enums.py'), safeguard_gir[0], files('..' / 'abi' / 'enums.txt')],
     env: lint_env,

@@ -8,6 +8,7 @@ import unittest
 import xml.etree.ElementTree as ElementTree
 
 import check_codes
+import check_constants
 import check_enums
 import check_floors
 import check_gir
@@ -178,6 +179,13 @@ class Enums(unittest.TestCase):
         found = list(check_enums.compare(before, now))
         self.assertEqual([line.split()[0] for line in found], ['B', 'C', 'D'])
         self.assertEqual(list(check_enums.compare(before, before)), [])
+
+    def test_constants(self):
+        name = 'SAFEGUARD_FUND_EVENT_IN_KIND'
+        for released, declared, introspected, n_problems in (
+                ({name}, {name}, {name: 'in-kind'}, 0), (set(), {name}, {name: 'in-kind'}, 0), ({name}, set(), {}, 1),
+                ({name}, {name}, {}, 1), ({name}, {name}, {name: 'received'}, 1)):
+            self.assertEqual(len(list(check_constants.compare(released, declared, introspected))), n_problems)
 
 
 class Links(unittest.TestCase):
