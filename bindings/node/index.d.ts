@@ -1145,6 +1145,7 @@ export namespace results {
     readonly next: readonly NextStep[];
     readonly reference: string | null;
     readonly stage: string | null;
+    readonly stageName: string | null;
     readonly state: string;
     readonly visits: readonly StageVisit[];
     readonly whistleblowing: string;
@@ -1152,6 +1153,7 @@ export namespace results {
     readonly urgent: boolean;
   }
   interface ReviewRuling extends ProceedingRuling {
+    readonly returnsMissing: string[];
   }
   interface DisputeRuling extends ProceedingRuling {
     readonly goesTo: string | null;
@@ -1170,6 +1172,7 @@ export namespace results {
     readonly trace: readonly Trace[];
   }
   interface FundRuling extends Ruling {
+    readonly balance: number;
     readonly broughtForward: number;
     readonly carriedForward: number;
     readonly exceptions: readonly Finding[];
@@ -1179,6 +1182,7 @@ export namespace results {
     readonly incomeTotal: number;
     readonly subtotals: readonly FundLine[];
     readonly year: string;
+    hasBalance(): boolean;
   }
   interface Summary extends Value {
     readonly action: Action;

@@ -85,6 +85,7 @@ module.exports = {
     ['next', 'LIST', 'LATER', 'NextStep'],
     ['reference', 'TEXT', 'NOW'],
     ['stage', 'TEXT', 'NOW'],
+    ['stage_name', 'TEXT', 'NOW'],
     ['state', 'TEXT', 'NOW'],
     ['visits', 'LIST', 'LATER', 'StageVisit'],
     ['whistleblowing', 'TEXT', 'NOW'],
@@ -92,6 +93,7 @@ module.exports = {
     ['urgent', 'BOOLEAN', 'NOW'],
   ]},
   ReviewRuling: {parent: 'ProceedingRuling', attributes: [
+    ['returns_missing', 'TEXTS', 'NOW'],
   ]},
   DisputeRuling: {parent: 'ProceedingRuling', attributes: [
     ['goes_to', 'TEXT', 'NOW'],
@@ -108,6 +110,7 @@ module.exports = {
     ['trace', 'LIST', 'LATER', 'Trace'],
   ]},
   FundRuling: {parent: 'Ruling', attributes: [
+    ['balance', 'INTEGER', 'NOW'],
     ['brought_forward', 'INTEGER', 'NOW'],
     ['carried_forward', 'INTEGER', 'NOW'],
     ['exceptions', 'LIST', 'LATER', 'Finding'],
@@ -117,6 +120,7 @@ module.exports = {
     ['income_total', 'INTEGER', 'NOW'],
     ['subtotals', 'LIST', 'LATER', 'FundLine'],
     ['year', 'TEXT', 'NOW'],
+    ['has_balance', 'BOOLEAN', 'METHOD'],
   ]},
   Summary: {parent: null, attributes: [
     ['action', 'ENUM', 'NOW', 'Action'],

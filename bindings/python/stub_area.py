@@ -70,3 +70,4 @@ MEMBERS['Result'].update(
     next_change='@property\ndef next_change(self) -> Optional[datetime.datetime]: ...',
     changes_since='def changes_since(self, earlier: Union["Result", str, dict[str, Any]]) '
                   '-> Tuple["ResultChange", ...]: ...')
+MEMBERS['ReviewRuling'] = {'returns_missing': '@property\ndef returns_missing(self) -> list[str]: ...'}

@@ -453,6 +453,48 @@ safeguard_fund_ruling_get_carried_forward (SafeguardFundRuling *self)
 }
 
 /**
+ * safeguard_fund_ruling_has_balance:
+ * @self: a fund's result
+ *
+ * Checks whether the balance is known. That needs an opening balance, or some income in the year.
+ *
+ * Returns: %TRUE if [method@FundRuling.get_balance] gives a known amount
+ *
+ * Since: 1.6
+ */
+gboolean
+safeguard_fund_ruling_has_balance (SafeguardFundRuling *self)
+{
+  g_return_val_if_fail (IS_FILLED (self), FALSE);
+
+  gint64 pence;
+
+  return safeguard_statement_get_balance (self->book, self->year, &pence);
+}
+
+/**
+ * safeguard_fund_ruling_get_balance:
+ * @self: a fund's result
+ *
+ * Gets the money that is left: the opening balance, plus the year's income, less its spending.
+ * This includes money that is committed or in a reserve, but not contributions that are unpaid.
+ *
+ * Returns: the pence, which are negative for an overspend; 0 if
+ *   [method@FundRuling.has_balance] returns %FALSE
+ *
+ * Since: 1.6
+ */
+gint64
+safeguard_fund_ruling_get_balance (SafeguardFundRuling *self)
+{
+  g_return_val_if_fail (IS_FILLED (self), 0);
+
+  gint64 pence;
+
+  return safeguard_statement_get_balance (self->book, self->year, &pence) ? pence : 0;
+}
+
+/**
  * safeguard_fund_ruling_get_reserve:
  * @self: a ruling
  * @reserve: the id of a reserve

@@ -691,6 +691,28 @@ safeguard_proceeding_ruling_get_stage (SafeguardProceedingRuling *self)
 }
 
 /**
+ * safeguard_proceeding_ruling_get_stage_name:
+ * @self: the result for a review or dispute
+ *
+ * Gets the name of the current stage, to show to people.
+ *
+ * Returns: (transfer none) (nullable): the name; %NULL if [method@ProceedingRuling.get_stage]
+ *   returns %NULL
+ *
+ * Since: 1.6
+ */
+const char *
+safeguard_proceeding_ruling_get_stage_name (SafeguardProceedingRuling *self)
+{
+  g_return_val_if_fail (IS_FILLED (self), NULL);
+
+  if (self->progress->stage == SAFEGUARD_NO_STAGE)
+    return NULL;
+
+  return safeguard_procedure_get_stage (self->procedure, (guint)self->progress->stage)->name;
+}
+
+/**
  * safeguard_proceeding_ruling_get_holders:
  * @self: a ruling
  *

@@ -314,3 +314,29 @@ safeguard_reviews_follow_with_view (SafeguardReviews *self,
 
   return check_view (self, view, moment, error) ? follow (self, review, view, moment, error) : NULL;
 }
+
+/**
+ * safeguard_review_ruling_dup_returns_missing:
+ * @self: a review's result
+ *
+ * Lists the agencies that were asked for information and have not sent it. An agency is listed
+ * once for each missing return.
+ *
+ * Returns: (transfer full) (array zero-terminated=1): the agencies, as the record names them
+ *
+ * Since: 1.6
+ */
+char **
+safeguard_review_ruling_dup_returns_missing (SafeguardReviewRuling *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_REVIEW_RULING (self), NULL);
+  g_return_val_if_fail (SAFEGUARD_PROCEEDING_RULING (self)->returns != NULL, NULL);
+
+  const GPtrArray *missing = SAFEGUARD_PROCEEDING_RULING (self)->returns->missing;
+  char **agencies = g_new0 (char *, missing->len + 1);
+
+  for (guint i = 0; i < missing->len; i++)
+    agencies[i] = g_strdup (missing->pdata[i]);
+
+  return agencies;
+}

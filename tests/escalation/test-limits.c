@@ -324,6 +324,7 @@ test_an_overlay_brings_the_stages (void)
   SafeguardProceedingRuling *proceeding = SAFEGUARD_PROCEEDING_RULING (ruling);
 
   g_assert_cmpstr (safeguard_proceeding_ruling_get_stage (proceeding), ==, "two");
+  g_assert_cmpstr (safeguard_proceeding_ruling_get_stage_name (proceeding), ==, "Two");
   g_assert_null (safeguard_proceeding_ruling_get_reference (proceeding));
   g_assert_false (has_finding (ruling, "procedure-by-reference"));
   g_assert_true (has_finding (ruling, "clock-due"));

@@ -359,6 +359,8 @@ test_carry_forward_conserves (void)
           g_assert_cmpint (safeguard_fund_ruling_get_carried_forward (ruling), ==, left);
           g_assert_false (has_finding (ruling, "underspend-to-carry"));
           all += left;
+          g_assert_true (safeguard_fund_ruling_has_balance (ruling));
+          g_assert_cmpint (safeguard_fund_ruling_get_balance (ruling), ==, all);
         }
       g_assert_cmpint (safeguard_fund_get_held (fund), ==, all);
     }

@@ -16,6 +16,25 @@ function makeIncident(at = '2026-12-21') {
     return incident;
 }
 
+await test('the typed results have a balance, a stage name and missing returns', () => {
+    const fund = leeds.create(Safeguard.KIND_FUND);
+    fund.add(Safeguard.FUND_EVENT_SPENT, {heading: 'training', pence: 700});
+    assertEqual(fund.evaluate().fund.hasBalance(), false);
+    fund.add(Safeguard.FUND_EVENT_RECEIVED, {from: 'police', pence: 1000});
+    assertEqual(fund.evaluate().fund.balance, 300);
+    const incident = makeIncident();
+    assertEqual(incident.evaluate().review.stageName, 'An incident has been identified');
+    incident.add(Safeguard.INCIDENT_EVENT_INFORMATION_REQUESTED, {agencies: ['police']});
+    assertEqual(incident.evaluate().review.returnsMissing, ['police']);
+});
+
+await test('an overdue task is found by its id or its enumerator', () => {
+    const {checklist} = makeIncident('2026-12-01').evaluate();
+    const overdue = checklist.filter(item => item.stateId === 'overdue').map(item => item.act);
+    assertEqual(overdue.includes('notification-sent'), true);
+    assertEqual(checklist.filter(item => item.state === Safeguard.ItemState.OVERDUE).map(item => item.act), overdue);
+});
+
 await test('an area opens with or without options', () => {
     const area = Area.open('Leeds');
     assertEqual([area.id, area.name], ['leeds', 'Leeds']);

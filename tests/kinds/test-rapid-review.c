@@ -230,6 +230,12 @@ test_missing_returns (void)
   assert_item (record, "2026-12-24", RETURN ("police"), "done suggested 12-30 on 12-17");
   g_assert_true (offers (record, "2026-12-24", "reminder-sent"));
 
+  g_autoptr (SafeguardResult) result = evaluate (record, "2026-12-24");
+  g_auto (GStrv) missing
+      = safeguard_review_ruling_dup_returns_missing (safeguard_result_get_review (result));
+
+  g_assert_cmpstrv (missing, ((const char *[]){"school", "GP", NULL}));
+
   /* The model's date is never overdue. */
   assert_item (record, "2027-01-04", RETURN ("gp"), "due suggested 12-30");
   g_assert_cmpint (get_urgency (record, "2027-01-04"), ==, SAFEGUARD_URGENCY_BY);

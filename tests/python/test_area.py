@@ -32,6 +32,33 @@ def copied(value):
     return pickle.loads(pickle.dumps(value))
 
 
+class MainAnswers(unittest.TestCase):
+    def test_the_balance_is_unknown_until_there_is_income(self):
+        fund = LEEDS.create(Safeguard.KIND_FUND)
+        fund.add(Safeguard.FUND_EVENT_SPENT, at='2026-02-02', heading='training', pence=700)
+        fund.add(Safeguard.FUND_EVENT_RECEIVED, at='2026-03-02', from_='police', pence=500)
+        fund.add(Safeguard.FUND_EVENT_RECEIVED, at='2026-05-01', from_='police', pence=1000)
+        statements = [fund.evaluate(at).fund for at in ('2026-02-03', '2026-03-03', '2026-05-02')]
+        self.assertEqual([(one.has_balance(), one.balance) for one in statements],
+                         [(False, 0), (True, -200), (True, 800)])
+
+    def test_a_retracted_return_is_missing_again(self):
+        incident = make_incident()
+        self.assertEqual(incident.evaluate().review.returns_missing, [])
+        incident.add('information-requested', agencies=['police', 'health'])
+        received = incident.add('information-received', by='police')
+        self.assertEqual(incident.evaluate().review.returns_missing, ['health'])
+        incident.retract(received, 'Wrong record')
+        self.assertCountEqual(incident.evaluate().review.returns_missing, ['police', 'health'])
+
+    def test_only_an_open_dispute_has_a_stage_name(self):
+        dispute = LEEDS.create('dispute')
+        dispute.add('raised', by='school', parties=['school', 'local-authority'])
+        self.assertEqual(dispute.evaluate().dispute.stage_name, 'The two practitioners')
+        dispute.add('resolved')
+        self.assertIsNone(dispute.evaluate().dispute.stage_name)
+
+
 class Changes(unittest.TestCase):
     def test_the_notification_becomes_overdue(self):
         incident = make_incident()

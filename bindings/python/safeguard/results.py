@@ -105,6 +105,7 @@ class ProceedingRuling(Ruling):
     next: v.Attribute[Tuple[NextStep, ...]] = v.Attribute(v.objects('NextStep'), is_later=True)
     reference: v.Attribute[Optional[str]] = v.Attribute()
     stage: v.Attribute[Optional[str]] = v.Attribute()
+    stage_name: v.Attribute[Optional[str]] = v.Attribute()
     state: v.Attribute[str] = v.Attribute()
     visits: v.Attribute[Tuple[StageVisit, ...]] = v.Attribute(v.objects('StageVisit'), is_later=True)
     whistleblowing: v.Attribute[str] = v.Attribute()
@@ -114,6 +115,7 @@ class ProceedingRuling(Ruling):
 
 class ReviewRuling(ProceedingRuling):
     __slots__ = ()
+    returns_missing: v.Attribute[List[str]] = v.Attribute(v.texts)
 
 
 class DisputeRuling(ProceedingRuling):
@@ -138,6 +140,7 @@ class VoteRuling(Ruling):
 
 class FundRuling(Ruling):
     __slots__ = ()
+    balance: v.Attribute[int] = v.Attribute()
     brought_forward: v.Attribute[int] = v.Attribute()
     carried_forward: v.Attribute[int] = v.Attribute()
     exceptions: v.Attribute[Tuple[Finding, ...]] = v.Attribute(v.objects('Finding'), is_later=True)
@@ -147,6 +150,7 @@ class FundRuling(Ruling):
     income_total: v.Attribute[int] = v.Attribute()
     subtotals: v.Attribute[Tuple[FundLine, ...]] = v.Attribute(v.objects('FundLine'), is_later=True)
     year: v.Attribute[str] = v.Attribute()
+    has_balance: v.Method[bool] = v.Method()
 
 
 class Summary(v.Value):

@@ -309,6 +309,10 @@ def _adapt_item(klass: Any) -> None:
     klass.done = property(lambda self: self.dup_done(), doc=klass.dup_done.__doc__)
 
 
+def _adapt_review(klass: Any) -> None:
+    klass.returns_missing = property(lambda self: self.dup_returns_missing(), doc=klass.dup_returns_missing.__doc__)
+
+
 def _adapt_table(klass: Any) -> None:
     def get_rows(self: Any) -> Any:
         """A new list with a dict for each row, by column id. `rows.to_pandas()` gives a DataFrame."""
@@ -374,5 +378,6 @@ def adapt() -> None:
     _adapt_result(_raw.Result)
     _adapt_step(_raw.NextStep)
     _adapt_item(_raw.ChecklistItem)
+    _adapt_review(_raw.ReviewRuling)
     _adapt_table(_raw.Table)
     _adapt_event(_raw.Event)
