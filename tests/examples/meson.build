@@ -32,6 +32,14 @@ test('examples', python,
   suite: 'examples',
   timeout: 120,
 )
+example_demo = executable('example-demo', '..' / '..' / 'examples' / 'demo' / 'demo.c', dependencies: safeguard_dep)
+test('examples-demo', python,
+  args: [files('test_demo.py'), example_demo, get_option('introspection') ? [gjs.full_path()] : []],
+  depends: example_depends,
+  env: example_env,
+  suite: ['examples', 'extended'],
+  timeout: 300,
+)
 test('examples-door-page', python,
   args: [files('test_door_page.py')],
   depends: example_door,

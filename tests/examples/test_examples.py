@@ -109,23 +109,7 @@ class ExamplesTest(unittest.TestCase):
             done = printed.run([sys.executable, '-c', blocks['python']], ROOT, date)
             self.assertEqual((done.stdout, done.stderr), (blocks['text'], ''))
 
-    def test_demo_shows_the_five_subjects(self):
-        with tempfile.TemporaryDirectory() as folder:
-            shown = run([ROOT / 'examples' / 'run-demo'], DEMO_OUTPUT=folder)
-            today = pathlib.Path(folder, 'today')
-            answers = {name: json.loads((today / f'{name}.json').read_text(encoding='utf-8'))
-                       for name in ('thresholds', 'governance', 'rapid-review', 'escalation', 'fund')}
-            headlines = [(today / f'{name}.txt').read_text(encoding='utf-8').splitlines()[0] for name in answers]
-        self.assert_says(shown, folder, *headlines)
-        self.assertEqual(answers['thresholds']['summary']['action'], 'refer-today')
-        self.assertEqual(answers['governance']['result']['quorate'], 'no')
-        self.assertEqual(answers['rapid-review']['result']['notifiable'], 'yes')
-        self.assertEqual(answers['escalation']['result']['stage'], 'practitioners')
-        fund = answers['fund']['result']
-        self.assertEqual([sum(line['pence'] for line in fund[side]) for side in ('income', 'expenditure')],
-                         [20_000_000, 4_500_000])
-
-    def test_demo(self):
+    def test_stockport_cases(self):
         with tempfile.TemporaryDirectory() as folder:
             run([ROOT / 'examples' / 'stockport' / 'run-demo'], DEMO_OUTPUT=folder)
             texts = {path.stem: path.read_text(encoding='utf-8') for path in pathlib.Path(folder).glob('*.txt')}

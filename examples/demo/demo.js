@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The demo: keeps a record for each of the five subjects, and prints the answer after each event.
+// Usage: gjs -m demo.js [AREA]
+import GLib from 'gi://GLib';
+import Safeguard from 'gi://Safeguard?version=1';
+
+const area = Safeguard.Area.open(ARGV[0] ?? 'leeds');
+const today = GLib.DateTime.new_now_utc();
+
+/**
+ * @param {string} kind
+ * @param {string} title
+ * @returns {Safeguard.AreaRecord}
+ */
+function start(kind, title) {
+    print(`\n${title}`);
+    return area.create(kind);
+}
+
+/**
+ * Adds an event, and prints the answer as at noon on its date. A vote has its own answer.
+ *
+ * @param {Safeguard.AreaRecord} record
+ * @param {number} daysAgo
+ * @param {string} label
+ * @param {string} event
+ * @param {Record<string, unknown>} fields
+ */
+function enter(record, daysAgo, label, event, fields = {}) {
+    const date = today.add_days(-daysAgo).format('%F');
+    record.add(event, {at: date, ...fields});
+    const result = record.evaluate(`${date}T12:00`);
+    const answer = event === Safeguard.MEETING_EVENT_VOTE ? result.votes[0] : result;
+    print(`  ${date}  ${label.padEnd(34)}${answer.summary.short}`);
+}
+
+const concern = start(Safeguard.KIND_CONCERN, "1. Thresholds: a child's case, from a teacher's concern to closure");
+enter(concern, 120, 'A teacher reports neglect', Safeguard.CONCERN_EVENT_FACTS,
+    {'record-keeper': 'social-worker', reporter: 'teacher', age: 7, neglect: true});
+enter(concern, 120, 'The referral is logged', Safeguard.CONCERN_EVENT_REFERRAL_RECEIVED);
+enter(concern, 120, 'The referral is accepted', Safeguard.CONCERN_EVENT_REFERRAL_DECIDED);
+enter(concern, 117, 'The child is seen', Safeguard.CONCERN_EVENT_CHILD_SEEN, {alone: true});
+enter(concern, 90, 'The assessment is completed', Safeguard.CONCERN_EVENT_ASSESSMENT_COMPLETED);
+enter(concern, 90, 'A child in need plan begins', Safeguard.CONCERN_EVENT_CHILD_IN_NEED_PLAN_BEGAN);
+enter(concern, 70, 'Neglect is reported again', Safeguard.CONCERN_EVENT_FACTS, {id: 'repeat', neglect: true});
+enter(concern, 70, 'The plan covers it', Safeguard.CONCERN_EVENT_REPORT_DECIDED,
+    {covers: 'repeat', outcome: 'within-plan', reason: 'Known'});
+enter(concern, 5, 'The work is finished', Safeguard.CONCERN_EVENT_CASE_CLOSED);
+
+const meeting = start(Safeguard.KIND_MEETING, '2. Governance: the executive meets to agree its budget');
+enter(meeting, 1, 'The meeting opens', Safeguard.MEETING_EVENT_OPENED, {body: 'executive'});
+enter(meeting, 1, 'The council attends', Safeguard.MEETING_EVENT_ATTENDED, {person: 'p1', agency: 'local-authority'});
+enter(meeting, 1, 'Health attends', Safeguard.MEETING_EVENT_ATTENDED, {person: 'p2', agency: 'health'});
+enter(meeting, 1, 'The police attend', Safeguard.MEETING_EVENT_ATTENDED, {person: 'p3', agency: 'police'});
+enter(meeting, 1, 'The police vote against it', Safeguard.MEETING_EVENT_VOTE,
+    {decision: 'budget', 'local-authority': 'yes', health: 'yes', police: 'no'});
+
+const incident = start(Safeguard.KIND_INCIDENT, '3. Rapid reviews: a child is seriously harmed, and abuse is suspected');
+enter(incident, 20, 'The harm is reported', Safeguard.INCIDENT_EVENT_FACTS,
+    {'child-seriously-harmed': true, 'abuse-or-neglect-known-or-suspected': true, 'in-area': true});
+enter(incident, 20, 'The council is informed', Safeguard.INCIDENT_EVENT_AUTHORITY_AWARE);
+enter(incident, 20, 'Other children are made safe', Safeguard.INCIDENT_EVENT_IMMEDIATE_ACTION_DONE,
+    {action: 'other-children'});
+enter(incident, 20, 'A strategy discussion is held', Safeguard.INCIDENT_EVENT_IMMEDIATE_ACTION_DONE,
+    {action: 'strategy-discussion'});
+enter(incident, 18, 'The national panel is notified', Safeguard.INCIDENT_EVENT_NOTIFICATION_SENT);
+enter(incident, 1, 'The rapid review is sent', Safeguard.INCIDENT_EVENT_RAPID_REVIEW_SENT);
+
+const dispute = start(Safeguard.KIND_DISPUTE, "4. Escalation: a school disagrees with children's social care");
+enter(dispute, 6, 'The school challenges a decision', Safeguard.DISPUTE_EVENT_RAISED,
+    {by: 'school', parties: ['school', 'local-authority']});
+enter(dispute, 5, 'Social care responds', Safeguard.DISPUTE_EVENT_RESPONDED, {by: 'local-authority'});
+enter(dispute, 4, 'The school escalates', Safeguard.DISPUTE_EVENT_ESCALATED, {by: 'school'});
+enter(dispute, 3, 'The child is in danger', Safeguard.DISPUTE_EVENT_IMMEDIATE_RISK);
+enter(dispute, 3, 'The child is made safe', Safeguard.DISPUTE_EVENT_IMMEDIATE_RISK_ENDED);
+enter(dispute, 2, 'The managers agree', Safeguard.DISPUTE_EVENT_RESOLVED);
+
+const fund = start(Safeguard.KIND_FUND, '5. The pooled fund: three partners pay in');
+enter(fund, 0, 'The council pays its share', Safeguard.FUND_EVENT_RECEIVED,
+    {from: 'local-authority', pence: 12000000});
+enter(fund, 0, 'Health pays its share', Safeguard.FUND_EVENT_RECEIVED, {from: 'health', pence: 6000000});
+enter(fund, 0, 'The police pay their share', Safeguard.FUND_EVENT_RECEIVED, {from: 'police', pence: 2000000});
+enter(fund, 0, 'Training is paid for', Safeguard.FUND_EVENT_SPENT, {heading: 'training', pence: 4500000});
