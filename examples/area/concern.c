@@ -3,8 +3,6 @@
 #include <locale.h>
 #include <safeguard/safeguard.h>
 
-#define FIELDS g_variant_new_parsed
-
 static gboolean
 run (GError **error)
 {
@@ -12,21 +10,36 @@ run (GError **error)
   g_autoptr (SafeguardAreaRecord) record = NULL;
   g_autoptr (SafeguardResult) result = NULL;
   const char *note;
+  GVariantDict fields;
 
   if (!(area = safeguard_area_open ("stockport", error))
-      || !(record = safeguard_area_create (area, "concern", NULL, error))
-      || !(
-          note = safeguard_area_record_add (
-              record, "note", FIELDS ("{'text': <%s>}", "bruise on baby, mum says he fell"), error))
-      || !safeguard_area_record_add (record, "note-reviewed",
-                                     FIELDS ("{'note': <%s>, 'unexplained-injury': <'confirmed'>, "
-                                             "'domestic-abuse': <'rejected'>}",
-                                             note),
-                                     error)
-      || !safeguard_area_record_add (
-          record, "facts", FIELDS ("{'significant-harm': <true>, 'immediate-danger': <false>}"),
-          error)
-      || !(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))
+      || !(record = safeguard_area_create (area, SAFEGUARD_KIND_CONCERN, NULL, error)))
+    return FALSE;
+
+  g_variant_dict_init (&fields, NULL);
+  g_variant_dict_insert_value (&fields, "text",
+                               g_variant_new_string ("bruise on baby, mum says he fell"));
+  note = safeguard_area_record_add (record, SAFEGUARD_CONCERN_EVENT_NOTE,
+                                    g_variant_dict_end (&fields), error);
+  if (note == NULL)
+    return FALSE;
+
+  g_variant_dict_init (&fields, NULL);
+  g_variant_dict_insert_value (&fields, "note", g_variant_new_string (note));
+  g_variant_dict_insert_value (&fields, "unexplained-injury", g_variant_new_string ("confirmed"));
+  g_variant_dict_insert_value (&fields, "domestic-abuse", g_variant_new_string ("rejected"));
+  if (!safeguard_area_record_add (record, SAFEGUARD_CONCERN_EVENT_NOTE_REVIEWED,
+                                  g_variant_dict_end (&fields), error))
+    return FALSE;
+
+  g_variant_dict_init (&fields, NULL);
+  g_variant_dict_insert_value (&fields, "significant-harm", g_variant_new_boolean (TRUE));
+  g_variant_dict_insert_value (&fields, "immediate-danger", g_variant_new_boolean (FALSE));
+  if (!safeguard_area_record_add (record, SAFEGUARD_CONCERN_EVENT_FACTS,
+                                  g_variant_dict_end (&fields), error))
+    return FALSE;
+
+  if (!(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))
     return FALSE;
 
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));

@@ -3,8 +3,6 @@
 #include <locale.h>
 #include <safeguard/safeguard.h>
 
-#define FIELDS g_variant_new_parsed
-
 static char *
 days_ago (int days)
 {
@@ -21,16 +19,28 @@ run (GError **error)
   g_autoptr (SafeguardAreaRecord) record = NULL;
   g_autoptr (SafeguardResult) result = NULL;
   g_autofree char *last_week = days_ago (7);
+  const char *parties[] = {"school", "local-authority", NULL};
+  GVariantDict fields;
 
   if (!(area = safeguard_area_open ("leeds", error))
-      || !(record = safeguard_area_create (area, "dispute", NULL, error))
-      || !safeguard_area_record_add (record, "raised",
-                                     FIELDS ("{'at': <%s>, 'by': <'school'>, "
-                                             "'parties': <['school', 'local-authority']>}",
-                                             last_week),
-                                     error)
-      || !safeguard_area_record_add (record, "escalated", FIELDS ("{'by': <'school'>}"), error)
-      || !(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))
+      || !(record = safeguard_area_create (area, SAFEGUARD_KIND_DISPUTE, NULL, error)))
+    return FALSE;
+
+  g_variant_dict_init (&fields, NULL);
+  g_variant_dict_insert_value (&fields, "at", g_variant_new_string (last_week));
+  g_variant_dict_insert_value (&fields, "by", g_variant_new_string ("school"));
+  g_variant_dict_insert_value (&fields, "parties", g_variant_new_strv (parties, -1));
+  if (!safeguard_area_record_add (record, SAFEGUARD_DISPUTE_EVENT_RAISED,
+                                  g_variant_dict_end (&fields), error))
+    return FALSE;
+
+  g_variant_dict_init (&fields, NULL);
+  g_variant_dict_insert_value (&fields, "by", g_variant_new_string ("school"));
+  if (!safeguard_area_record_add (record, SAFEGUARD_DISPUTE_EVENT_ESCALATED,
+                                  g_variant_dict_end (&fields), error))
+    return FALSE;
+
+  if (!(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))
     return FALSE;
 
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* A fund: print this financial year's income and expenditure. */
+/* A fund: print this financial year's income, expenditure and balance. */
 #include <locale.h>
 #include <safeguard/safeguard.h>
-
-#define FIELDS g_variant_new_parsed
 
 static void
 print_lines (GListModel *lines)
@@ -27,19 +25,31 @@ run (GError **error)
   g_autoptr (SafeguardResult) result = NULL;
   const char *partners[] = {"local-authority", "health", "police"};
   const gint64 pence[] = {12000000, 6000000, 2000000};
+  GVariantDict fields;
 
   if (!(catalogue = safeguard_catalogue_new_installed (packs, NULL, error))
       || !(area = safeguard_area_open_full ("leeds", catalogue, NULL, error))
-      || !(record = safeguard_area_create (area, "fund", NULL, error)))
+      || !(record = safeguard_area_create (area, SAFEGUARD_KIND_FUND, NULL, error)))
     return FALSE;
+
   for (gsize i = 0; i < G_N_ELEMENTS (partners); i++)
-    if (!safeguard_area_record_add (record, "received",
-                                    FIELDS ("{'from': <%s>, 'pence': <%x>}", partners[i], pence[i]),
-                                    error))
-      return FALSE;
-  if (!safeguard_area_record_add (
-          record, "spent", FIELDS ("{'heading': <'partnership-work'>, 'pence': <4500000>}"), error)
-      || !(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))
+    {
+      g_variant_dict_init (&fields, NULL);
+      g_variant_dict_insert_value (&fields, "from", g_variant_new_string (partners[i]));
+      g_variant_dict_insert_value (&fields, "pence", g_variant_new_int64 (pence[i]));
+      if (!safeguard_area_record_add (record, SAFEGUARD_FUND_EVENT_RECEIVED,
+                                      g_variant_dict_end (&fields), error))
+        return FALSE;
+    }
+
+  g_variant_dict_init (&fields, NULL);
+  g_variant_dict_insert_value (&fields, "heading", g_variant_new_string ("partnership-work"));
+  g_variant_dict_insert_value (&fields, "pence", g_variant_new_int64 (4500000));
+  if (!safeguard_area_record_add (record, SAFEGUARD_FUND_EVENT_SPENT, g_variant_dict_end (&fields),
+                                  error))
+    return FALSE;
+
+  if (!(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))
     return FALSE;
 
   SafeguardFundRuling *statement = safeguard_result_get_fund (result);
@@ -48,6 +58,9 @@ run (GError **error)
 
   print_lines (income);
   print_lines (expenditure);
+  if (safeguard_fund_ruling_has_balance (statement))
+    g_print ("%-40s%12.2f\n", "Balance",
+             (double)safeguard_fund_ruling_get_balance (statement) / 100);
 
   return TRUE;
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""A fund: print this financial year's income and expenditure."""
+"""A fund: print this financial year's income, expenditure and balance."""
 from safeguard import Area
 
 fund = Area.open("leeds", packs=["ours.yaml"]).create("fund")
@@ -9,3 +9,5 @@ fund.add("spent", heading="partnership-work", pence=4500000)
 statement = fund.evaluate().fund
 for line in statement.income + statement.expenditure:
     print(f"{line.name:40}{line.pence / 100:12,.2f}")
+if statement.has_balance():
+    print(f"{'Balance':40}{statement.balance / 100:12,.2f}")

@@ -3,8 +3,6 @@
 #include <locale.h>
 #include <safeguard/safeguard.h>
 
-#define FIELDS g_variant_new_parsed
-
 static char *
 days_ago (int days)
 {
@@ -23,19 +21,33 @@ run (GError **error)
   g_autofree char *mistyped = days_ago (30);
   g_autofree char *yesterday = days_ago (1);
   const char *aware;
+  GVariantDict fields;
 
   if (!(area = safeguard_area_open ("leeds", error))
-      || !(record = safeguard_area_create (area, "incident", "r-1", error))
-      || !(aware = safeguard_area_record_add (
-               record, "authority-aware",
-               FIELDS ("{'at': <%s>, 'by': <'local-authority'>}", mistyped), error))
-      || !safeguard_area_record_add (
-          record, "facts",
-          FIELDS ("{'child-seriously-harmed': <true>, 'in-area': <true>, "
-                  "'abuse-or-neglect-known-or-suspected': <true>}"),
-          error)
-      || !safeguard_area_record_correct (record, aware, "Wrong date entered",
-                                         FIELDS ("{'at': <%s>}", yesterday), error))
+      || !(record = safeguard_area_create (area, SAFEGUARD_KIND_INCIDENT, "r-1", error)))
+    return FALSE;
+
+  g_variant_dict_init (&fields, NULL);
+  g_variant_dict_insert_value (&fields, "at", g_variant_new_string (mistyped));
+  g_variant_dict_insert_value (&fields, "by", g_variant_new_string ("local-authority"));
+  aware = safeguard_area_record_add (record, SAFEGUARD_INCIDENT_EVENT_AUTHORITY_AWARE,
+                                     g_variant_dict_end (&fields), error);
+  if (aware == NULL)
+    return FALSE;
+
+  g_variant_dict_init (&fields, NULL);
+  g_variant_dict_insert_value (&fields, "child-seriously-harmed", g_variant_new_boolean (TRUE));
+  g_variant_dict_insert_value (&fields, "in-area", g_variant_new_boolean (TRUE));
+  g_variant_dict_insert_value (&fields, "abuse-or-neglect-known-or-suspected",
+                               g_variant_new_boolean (TRUE));
+  if (!safeguard_area_record_add (record, SAFEGUARD_INCIDENT_EVENT_FACTS,
+                                  g_variant_dict_end (&fields), error))
+    return FALSE;
+
+  g_variant_dict_init (&fields, NULL);
+  g_variant_dict_insert_value (&fields, "at", g_variant_new_string (yesterday));
+  if (!safeguard_area_record_correct (record, aware, "Wrong date entered",
+                                      g_variant_dict_end (&fields), error))
     return FALSE;
 
   g_autofree char *stored = safeguard_area_record_to_json (record);

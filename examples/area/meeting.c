@@ -3,8 +3,6 @@
 #include <locale.h>
 #include <safeguard/safeguard.h>
 
-#define FIELDS g_variant_new_parsed
-
 static gboolean
 run (GError **error)
 {
@@ -14,22 +12,39 @@ run (GError **error)
   g_autoptr (SafeguardAreaRecord) record = NULL;
   g_autoptr (SafeguardResult) result = NULL;
   const char *people[][2] = {{"p1", "local-authority"}, {"p2", "health"}, {"p3", "police"}};
+  GVariantDict fields;
 
   if (!(catalogue = safeguard_catalogue_new_installed (packs, NULL, error))
       || !(area = safeguard_area_open_full ("leeds", catalogue, NULL, error))
-      || !(record = safeguard_area_create (area, "meeting", NULL, error))
-      || !safeguard_area_record_add (record, "opened", FIELDS ("{'body': <'executive'>}"), error))
+      || !(record = safeguard_area_create (area, SAFEGUARD_KIND_MEETING, NULL, error)))
     return FALSE;
+
+  g_variant_dict_init (&fields, NULL);
+  g_variant_dict_insert_value (&fields, "body", g_variant_new_string ("executive"));
+  if (!safeguard_area_record_add (record, SAFEGUARD_MEETING_EVENT_OPENED,
+                                  g_variant_dict_end (&fields), error))
+    return FALSE;
+
   for (gsize i = 0; i < G_N_ELEMENTS (people); i++)
-    if (!safeguard_area_record_add (
-            record, "attended",
-            FIELDS ("{'person': <%s>, 'agency': <%s>}", people[i][0], people[i][1]), error))
-      return FALSE;
-  if (!safeguard_area_record_add (record, "vote",
-                                  FIELDS ("{'decision': <'budget'>, 'local-authority': <'no'>, "
-                                          "'health': <'yes'>, 'police': <'yes'>}"),
-                                  error)
-      || !(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))
+    {
+      g_variant_dict_init (&fields, NULL);
+      g_variant_dict_insert_value (&fields, "person", g_variant_new_string (people[i][0]));
+      g_variant_dict_insert_value (&fields, "agency", g_variant_new_string (people[i][1]));
+      if (!safeguard_area_record_add (record, SAFEGUARD_MEETING_EVENT_ATTENDED,
+                                      g_variant_dict_end (&fields), error))
+        return FALSE;
+    }
+
+  g_variant_dict_init (&fields, NULL);
+  g_variant_dict_insert_value (&fields, "decision", g_variant_new_string ("budget"));
+  g_variant_dict_insert_value (&fields, "local-authority", g_variant_new_string ("no"));
+  g_variant_dict_insert_value (&fields, "health", g_variant_new_string ("yes"));
+  g_variant_dict_insert_value (&fields, "police", g_variant_new_string ("yes"));
+  if (!safeguard_area_record_add (record, SAFEGUARD_MEETING_EVENT_VOTE,
+                                  g_variant_dict_end (&fields), error))
+    return FALSE;
+
+  if (!(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))
     return FALSE;
 
   SafeguardQuorate quorate

@@ -18,11 +18,13 @@
  * you can reproduce any earlier result. Only [method@AreaRecord.erase] removes anything.
  *
  * ```c
- * GVariant *entered = g_variant_new_parsed ("{'at': <'2026-12-12'>}");
- * GVariant *corrected = g_variant_new_parsed ("{'at': <'2026-12-21'>}");
- * const char *id = safeguard_area_record_add (record, "authority-aware", entered, &error);
+ * const char *id
+ *     = safeguard_area_record_add (record, SAFEGUARD_INCIDENT_EVENT_AUTHORITY_AWARE, NULL, &error);
+ * GVariantDict fields;
  *
- * safeguard_area_record_correct (record, id, "Wrong date entered", corrected, &error);
+ * g_variant_dict_init (&fields, NULL);
+ * g_variant_dict_insert_value (&fields, "at", g_variant_new_string ("2026-12-21"));
+ * safeguard_area_record_correct (record, id, "Wrong date", g_variant_dict_end (&fields), &error);
  * ```
  *
  * Any number of threads can use a record at once.

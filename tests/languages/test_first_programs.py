@@ -80,7 +80,7 @@ class FirstProgramsTest(unittest.TestCase):
     def test_fund(self):
         for language, lines in self.outputs('fund'):
             pounds = [line.split()[-1].replace(',', '') for line in lines]
-            self.assertEqual(pounds, ['120000.00', '60000.00', '20000.00', '45000.00'], language)
+            self.assertEqual(pounds, ['120000.00', '60000.00', '20000.00', '45000.00', '155000.00'], language)
 
     @unittest.skipUnless('TSC' in os.environ, 'TypeScript or the Node.js package is missing')
     def test_javascript_types(self):
