@@ -10,13 +10,15 @@ cli_env = environment({
 } + no_installed_packs)
 # These start hundreds of processes or read very large files, which is too slow for ./run test and the sanitizers.
 many_questions = ['as_printed', 'overlays', 'documents', 'conformance', 'large', 'news', 'policies', 'screens', 'search', 'who']
+# These try every kind of bad file or argument.
+sweeps = ['extracts', 'fund_files', 'own_rules', 'refusals', 'replacing']
 foreach name : ['adoption', 'answers', 'areas_held', 'as_printed', 'assurance', 'authors', 'beside', 'check', 'circumstances', 'confirming_notes', 'conformance', 'contact', 'danger', 'dates', 'delayed', 'diary', 'dispute_notes', 'documents', 'extracts', 'first_days', 'fund', 'fund_budget', 'fund_files', 'model_fund', 'gaps', 'governance', 'indicator_table', 'installed', 'journey', 'journey_notes', 'keeping_records',
   'lapsed', 'large', 'law', 'levels', 'model', 'model_governance', 'model_questions', 'near_names', 'news', 'note_requests', 'overlays', 'owed', 'own_rules', 'partnerships', 'pinned', 'place_search', 'places', 'planner', 'policies', 'proceedings', 'progress', 'questions', 'reading', 'refusals', 'replacing', 'routes', 'safe_advice', 'said_in_packs', 'screens', 'search', 'serve', 'short_packs', 'shown', 'signed', 'spellings', 'stored_records', 'suggested_dates', 'summaries', 'to_check', 'tonight', 'usage', 'what_was_done', 'who', 'written']
   test('cli-' + name, python,
     args: [files('test_' + name + '.py')],
     depends: safeguard_cli,
     env: cli_env,
-    suite: many_questions.contains(name) ? ['cli', 'many-questions', 'extended'] : 'cli',
+    suite: ['cli', name in many_questions ? ['many-questions', 'extended'] : [], name in sweeps ? 'extended' : []],
     timeout: 300,
     # The longest begin first, so that none runs alone at the end.
     priority: many_questions.contains(name) ? 10 : 0,
@@ -35,7 +37,7 @@ if host_machine.system() == 'linux' and get_option('b_sanitize') == 'none'
     failing_env.prepend('LD_LIBRARY_PATH', meson.project_build_root() / 'src')
   endif
   test('cli-failed_writes', python, args: [files('test_failed_writes.py')], depends: [safeguard_cli, libsafeguard, failing_disk],
-    env: failing_env, suite: 'cli', timeout: 300)
+    env: failing_env, suite: ['cli', 'extended'], timeout: 300)
 endif
 
 # This compares the command with the Python package, which loads the shared library.

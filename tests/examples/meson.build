@@ -61,7 +61,7 @@ test('examples-unwritten', python,
   args: [files('test_unwritten.py')],
   depends: safeguard_cli,
   env: example_env,
-  suite: 'examples',
+  suite: ['examples', 'extended'],
   timeout: 300,
 )
 # Sanitizers do not bear the library that sets a clock; what they look for, the tests of the command find.

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+sweeps = ['case_properties', 'three_years']
 
 foreach name : ['case_duties', 'case_notes', 'case_summaries', 'incident_steps', 'meeting_series', 'setbacks', 'sign_advice',
   'fair_reading', 'systems', 'text_fields', 'three_years', 'typed_fields']
   test('kinds-' + name.replace('_', '-'), python, args: files('test_' + name + '.py'), depends: libsafeguard,
-    env: language_env, suite: 'languages', timeout: 300)
+    env: language_env, suite: ['languages', name in sweeps ? 'extended' : []], timeout: 300)
 endforeach
 
 test('kinds-outcomes', python, args: files('test_outcomes.py'), depends: [libsafeguard, safeguard_cli], env: input_env,
@@ -11,7 +12,7 @@ test('kinds-outcomes', python, args: files('test_outcomes.py'), depends: [libsaf
 
 foreach name : ['casework', 'case_properties', 'hazards', 'ordinary_cases']
   test('kinds-' + name.replace('_', '-'), python, args: files('test_' + name + '.py'), depends: libsafeguard,
-    env: language_env, suite: 'languages', timeout: 300)
+    env: language_env, suite: ['languages', name in sweeps ? 'extended' : []], timeout: 300)
 endforeach
 
 foreach name : ['business-checklists', 'dispute-checklist', 'incident-history', 'indicator-trial', 'indicators',

@@ -14,7 +14,7 @@ test('report-apart', python, args: files('test_apart.py'), depends: safeguard_cl
 test('report-edges', python, args: files('test_edges.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 test('report-secrets', python, args: files('test_secrets.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 test('report-private', python, args: files('test_private.py'), depends: safeguard_cli, env: cli_env,
-  suite: ['report', 'many-questions'], timeout: 120)
+  suite: ['report', 'many-questions', 'extended'], timeout: 120)
 test('report-unknown', python, args: files('test_unknown.py'), depends: safeguard_cli, env: cli_env, suite: 'report')
 test('report-former-labels', python, args: files('test_former_labels.py'), depends: safeguard_cli, env: cli_env, suite: 'report')
 test('report-disputes', python, args: files('test_disputes.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
