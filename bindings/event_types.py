@@ -31,7 +31,7 @@ NOT_IN_FORMS = {
     'facts': '* additional-needs age-dispute overdosed protective-factors sign-of-harm young-carers',
     'judgement': 'level-id level-name level-duty level-response', 'moderated': '*', 'note': 'suggested reading',
     'note-reviewed': '*', 'observed': '* note topics', 'opened': 'nobody-attended place chair',
-    'referral-received': 'in-need',
+    'imported': 'not-held', 'referral-received': 'in-need',
     'reminder-sent': 'to', 'return-received': '*', 'signed-off': 'vote', 'signs-of-harm-decided': 'about',
     'stood-down': 'seat', 'substitute-named': 'seat', 'vote': '*', 'raised': 'score', 'reviewed': 'score',
     'scored': 'score', 'contributions-agreed': 'by reason',

@@ -259,7 +259,7 @@ interface Events extends
     '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> & Record<'review-on', 'date'>>,
   Record<'immediate-action-determined', Record<'action' | 'by' | 'owner' | 'reason', 'text'> & Record<'due', 'date'>>,
   Record<'immediate-action-done', Record<'action' | 'by' | 'outcome', 'text'>>,
-  Record<'imported', Record<'stage', 'text'>>,
+  Record<'imported', Record<'not-held', 'any'> & Record<'stage', 'text'>>,
   Record<'in-kind', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' |
     'reason', 'text'> & Record<'pence', 'integer'>>,
   Record<'information-received', Record<'by' | 'reason' | 'summary', 'text'> & Record<'nil', ['yes' | 'no' | '0' | '1' |

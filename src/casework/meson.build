@@ -7,6 +7,7 @@ safeguard_sources += files(
   'safeguard-casework-endings.c',
   'safeguard-casework-holds.c',
   'safeguard-casework-index.c',
+  'safeguard-casework-imports.c',
   'safeguard-casework-reopening.c',
   'safeguard-casework-reports.c',
   'safeguard-casework-rules.c',

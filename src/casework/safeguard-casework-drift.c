@@ -26,6 +26,9 @@ safeguard_casework_find_drift_day (const SafeguardCasework *self, const Safeguar
   SafeguardDayNumber from = MAX (MAX (task->from.day, task->suggested),
                                  MAX (task->entry->imported_on, self->delay_reviewed));
 
+  /* Nobody could tick a task in the previous system. */
+  if (task->act == NULL && task->report == NULL)
+    from = MAX (from, self->moved_on);
   if (task->reopened_by != NULL)
     from = MAX (from, task->reopened_by->at.day);
 

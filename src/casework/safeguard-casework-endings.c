@@ -184,7 +184,7 @@ is_dropped (const SafeguardCasework *self, const SafeguardCaseTask *task)
   return (task->timescale == NULL || task->report != NULL
           || task->timescale->kind == SAFEGUARD_TIMESCALE_KIND_DUTY)
          && !safeguard_casework_is_awaited (self, task) && !safeguard_casework_is_quiet (self, task)
-         && !is_replaced (self, task);
+         && !safeguard_casework_is_not_held (self, task) && !is_replaced (self, task);
 }
 
 /* A review of a closure answers every report before it. Any other answers those of its decision. */

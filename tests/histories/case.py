@@ -22,7 +22,7 @@ from typing import NamedTuple
 import safeguard
 
 START = datetime(2025, 3, 3, 9)
-LISTS = ('covers', 'indicators', 'signs')
+LISTS = ('covers', 'indicators', 'not-held', 'signs')
 URGENCIES = {'now': 3, 'today': 2}
 WARNINGS = {'not-first': 2, 'victim-only': 1}
 

@@ -6,6 +6,7 @@ from datetime import date
 
 from history import History, Setting
 from invariants import INVARIANTS
+from user import NOT_HELD
 
 CHESHIRE, SALFORD, RUTLAND = Setting('cheshire-west-and-chester'), Setting('salford'), Setting('rutland')
 LIMITS, ADOPTED = Setting('rutland', overlay='limits.yaml'), Setting('rutland', overlay='adopted.yaml')
@@ -68,6 +69,17 @@ class FoundTest(unittest.TestCase):
             for setting, kind, text in cases:
                 with self.subTest(text):
                     self.assertEqual(rules[name].faults(make_history(setting, kind, text)), {})
+
+    def test_imports_that_lack_events(self):
+        for subject in ('checklist', 'views'):
+            importlib.import_module(f'about_{subject}')
+        for stage, days in ('child-protection-plan', 1), ('looked-after', 40):
+            history = make_history(RUTLAND, 'concern', 'facts 2026-09-01 record-keeper=social-worker age=8').later(60)
+            history = history.add('imported', {'at': '2026-09-01', 'stage': stage, 'not-held': NOT_HELD}).later(days)
+            for rule in INVARIANTS:
+                if 'concern' in rule.kinds and rule.share >= 0.1:
+                    with self.subTest(rule.name, stage=stage):
+                        self.assertEqual(rule.faults(history).keys() - {'skipped'}, set())
 
 
 if __name__ == '__main__':

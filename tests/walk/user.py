@@ -35,6 +35,7 @@ RECURRING = ('review-conference-held', 'looked-after-child-visited')
 SUBJECT_FIELDS = ('case', 'action', 'from', 'agency', 'agencies', 'grant', 'note', 'review', 'decision', 'waiting-for',
                   'duty', 'post', 'board', 'by', 'recommendation')
 NOTIFIABLE = {'child-seriously-harmed': 'yes', 'abuse-or-neglect-known-or-suspected': 'yes', 'in-area': 'yes'}
+NOT_HELD = ['child-seen', 'core-group-held', 'looked-after-child-visited', 'initial-health-assessment-completed']
 CONCERN_NEWS = ('referral-received', 'referral-received', 'strategy-discussion', 'significant-harm-suspected',
                 'initial-conference-held', 'became-looked-after', 'taken-into-police-protection')
 CONCERN_TURNS = ('no-further-action', 'case-closed', 'early-help-began', 'child-protection-plan-began')
@@ -177,7 +178,10 @@ def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
                           ('home-changed', 'legal-status-changed', 'onward-referral-sent')[history.today.day % 3]))
         return history.add(act, fill(history.record.describe(act), history.today, rng, 1))
     if history.kind in (*CASES, 'process') and len(history.entries) == 2 and history.today.day % 5 == 0:
-        return history.add('imported', fill(history.record.describe('imported'), history.today, rng))
+        fields = fill(history.record.describe('imported'), history.today, rng)
+        if history.kind == 'concern' and history.today.day % 10 == 5:
+            fields |= {'not-held': NOT_HELD, 'at': str(history.today - 60 * DAY)}
+        return history.add('imported', fields)
     if history.setting == LIMITS and rng.random() < (0.4 if history.entries else 1):
         fields = rng.choice(({}, {'priority': 'urgent'}, {'priority': 'urgent', 'time': '09:15'}, {'time': '16:00'}))
         if not history.entries:

@@ -219,7 +219,7 @@ EVENTS = [
     ('home-education-reviewed', {'text': 'by findings reason', 'yes|no': 'child-seen', 'date': 'review-on'}),
     ('immediate-action-determined', {'text': 'action by owner reason', 'date': 'due'}),
     ('immediate-action-done', {'text': 'action by outcome'}),
-    ('imported', {'text': 'stage'}),
+    ('imported', {'any': 'not-held', 'text': 'stage'}),
     ('in-kind', {'any': 'currency digest generated outcome source', 'text': 'from reason', 'integer': 'pence'}),
     ('information-received', {'text': 'by reason summary', 'yes|no': 'nil'}),
     ('information-requested', {'list': 'agencies', 'text': 'by reason', 'date': 'due'}),

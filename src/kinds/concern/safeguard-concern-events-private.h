@@ -49,3 +49,5 @@ gboolean safeguard_concern_convert (SafeguardAreaRecord *record, const char *tex
 void safeguard_concern_add_date_findings (const SafeguardContext *context,
                                           SafeguardResult *result,
                                           GPtrArray *out);
+/* Adds an import's list of the events that the previous system lacks. */
+void safeguard_concern_add_not_held (SafeguardThresholds *thresholds, SafeguardFields *fields);

@@ -142,6 +142,33 @@ safeguard_concern_add_pack_fields (SafeguardThresholds *thresholds, SafeguardFie
 }
 
 void
+safeguard_concern_add_not_held (SafeguardThresholds *thresholds, SafeguardFields *fields)
+{
+  const GPtrArray *events
+      = safeguard_thresholds_peek_casework (thresholds)->parts[SAFEGUARD_CASEWORK_EVENTS];
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  SafeguardField *field = safeguard_fields_add (
+      fields, SAFEGUARD_FIELD_NOT_HELD, "Which types of event did the previous system not record?",
+      SAFEGUARD_FIELD_CHOICES);
+
+  field->is_hidden = TRUE;
+  field->unknown_choice = SAFEGUARD_ERROR_UNKNOWN_EVENT;
+  safeguard_concern_add_event_types (thresholds, builder);
+  for (guint i = 0; i < events->len; i++)
+    SAFEGUARD_CASEWORK_FOREACH (name, safeguard_casework_rule_get (events->pdata[i], "also"))
+      g_strv_builder_add (builder, name->text);
+
+  g_auto (GStrv) types = g_strv_builder_end (builder);
+
+  for (char **type = types; *type != NULL; type++)
+    {
+      g_autofree char *title = make_title (thresholds, *type);
+
+      safeguard_field_add_choice (field, *type, title);
+    }
+}
+
+void
 safeguard_concern_read_pack_fields (SafeguardResult *result, SafeguardThresholds *thresholds)
 {
   const GPtrArray *types

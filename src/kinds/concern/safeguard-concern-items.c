@@ -275,6 +275,9 @@ safeguard_concern_items_add_tasks (SafeguardConcernItems *self)
       const SafeguardCaseTask *task = tasks->pdata[i];
       const SafeguardCaseTask *first = can_share (task) ? g_hash_table_lookup (firsts, task) : task;
 
+      if (task->is_unknown && task->ended_by == NULL && task->reopened_by == NULL
+          && safeguard_casework_find_question (self->file->casework, task) != task)
+        continue;
       if ((task->timescale == NULL || task->timescale->kind != SAFEGUARD_TIMESCALE_KIND_NOT_BEFORE)
           && (first == task || task->is_dropped || get_note (task) != NULL))
         add_task (self, task, make_id (self, first, first_starts));

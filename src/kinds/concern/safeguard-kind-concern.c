@@ -111,6 +111,19 @@ describe_judgement (SafeguardPolicy *policy, SafeguardThresholds *thresholds)
 }
 
 static SafeguardFields *
+describe_import (SafeguardPolicy *policy, SafeguardThresholds *thresholds)
+{
+  const char *key = "concern/imported";
+  SafeguardFields *fields = safeguard_fields_find_kept (policy, key);
+
+  if (fields != NULL)
+    return fields;
+  fields = safeguard_imported_describe (NULL);
+  safeguard_concern_add_not_held (thresholds, fields);
+  return safeguard_fields_keep (policy, key, fields);
+}
+
+static SafeguardFields *
 describe (const SafeguardContext *context, const char *type, GError **error)
 {
   if (g_str_equal (type, SAFEGUARD_EVENT_NOTE_REVIEWED))
@@ -126,7 +139,7 @@ describe (const SafeguardContext *context, const char *type, GError **error)
     return safeguard_referral_details_describe ();
 
   if (g_str_equal (type, SAFEGUARD_EVENT_IMPORTED))
-    return safeguard_imported_describe (NULL);
+    return describe_import (context->policy, thresholds);
   if (g_str_equal (type, SAFEGUARD_EVENT_TRANSFERRED))
     return safeguard_transfer_describe ();
   if (is_judgement (type))
