@@ -13,3 +13,5 @@ foreach name : ['markup', 'readers', 'response']
     executable('test-' + name, 'test-' + name + '.c', dependencies: [safeguard_dep, json_dep]),
     env: fatal_env, suite: ['unit', 'caseload'], protocol: 'tap')
 endforeach
+test('caseload-migration', python, args: files('test_migration.py'), depends: libsafeguard, env: language_env,
+  suite: ['languages', 'examples'], timeout: 120)
