@@ -18,24 +18,30 @@ timescales:
 
 casework:
   events:
-    family-help-began: {name: Family Help began}
-    family-help-assessed: {name: Family Help assessment completed}
-    family-help-plan-began: {name: Family Help plan began}
+    family-help-began:
+      name: Family Help began
+      fields: &decision  # Without these, a decision would not need a manager's approval.
+        covers: {name: "Which reports does this decision cover?", type: text}
+        approved-by: {name: "Which manager approved this? Give their role", type: text}
+    family-help-assessed: {name: Family Help assessment completed, fields: *decision}
+    family-help-plan-began: {name: Family Help plan began, fields: *decision}
     family-help-reviewed: {name: Family Help plan reviewed, when: [child-in-need-review-held]}
-    family-help-ended: {name: Family Help ended}
+    family-help-ended: {name: Family Help ended, fields: *decision}
     # The old and new events count as each other, so stored records still work.
     # Starting Family Help is not a decision by social care, so it counts as early help and answers no report of harm.
     early-help-began: {when: {add: [family-help-began]}}
+    early-help-ended: {when: {add: [family-help-ended]}}
     assessment-completed: {when: {add: [family-help-assessed]}}
     child-in-need-plan-began: {when: {add: [[family-help-plan-began, {not: harm-not-referred}]]}}
     child-in-need-review-held: {when: {add: [family-help-reviewed]}}
-    child-in-need-plan-ended: {when: {add: [family-help-ended, early-help-ended]}}
+    child-in-need-plan-ended: {when: {add: [family-help-ended]}}
   terms:
     # A plan would end these tasks, so it counts only once the harm has been passed on.
     harm-not-referred: [[{unanswered: possible-harm}, {any: [{open: refer}, {open: weigh-harm}, {open: call-social-care}]}]]
   stages:
-    assessment: {opens: {add: [[early-help-began, {none: [planned, {in: assessment}]}]]}}
-    early-help: {"off": Family Help replaces it}
+    # An assessment means that social care has the case. So another agency must still refer, and harm still needs its answer.
+    assessment: {opens: {add: [[early-help-began, {is: kept-by-social-care}, {none: [planned, {in: assessment}, {unanswered: possible-harm}]}]]}}
+    early-help: {name: Family Help}
     need-plan: {name: Family Help plan, offers: [family-help-ended]}
   offers:
     early-help-began: []
@@ -43,6 +49,7 @@ casework:
     begin-early-help: {do: Offer the family Family Help., act: family-help-began}
     assessment: {do: Complete the Family Help assessment., act: family-help-assessed}
     decide-next-step: {do: "Agree a Family Help plan, or close the case.", act: family-help-plan-began}
+    early-help-visit: {starts: {add: [[{in: assessment}, {any: [early-help-began, child-seen]}]]}}
     need-plan-review: {"off": the Family Help review replaces it}
     family-help-review: {in: need-plan, do: Review the Family Help plan with the family., who: lead practitioner}
   reasons:

@@ -144,7 +144,7 @@ class LocalChangesTest(unittest.TestCase):
     def test_each_dropped_rule_has_its_reason(self):
         path = PACKS.parents[1] / 'examples/overlay/family-help.yaml'
         rules = read_pack(path)['casework']
-        reasons = rules['reasons'] | {'stages.early-help': rules['stages']['early-help']['off']}
+        reasons = rules['reasons'] | {'steps.need-plan-review': rules['steps']['need-plan-review']['off']}
         rows = find_rows(write('rutland', [path]))
         self.assertEqual({name: rows[name][1] for name in reasons}, reasons)
 
