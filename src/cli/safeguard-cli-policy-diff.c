@@ -42,6 +42,46 @@ heading_of (const char *room)
   return room;
 }
 
+static guint
+count_losses (JsonObject *answer)
+{
+  return safeguard_json_length (safeguard_json_object (answer, "histories"), "losses");
+}
+
+static void
+print_loss (JsonObject *loss, SafeguardPage *page)
+{
+  g_autofree char *history = safeguard_json_joined (loss, "history");
+  g_autofree char *text = g_strdup_printf ("%s (%s)", safeguard_json_text (loss, "message"),
+                                           safeguard_json_text (loss, "id"));
+
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  - ", text);
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "    After: ", history);
+}
+
+/* Starts no further loss once the page has @max_lines. */
+static void
+print_histories (JsonObject *answer, guint max_lines, SafeguardPage *page)
+{
+  JsonObject *histories = safeguard_json_object (answer, "histories");
+  guint n = count_losses (answer);
+
+  if (histories == NULL)
+    return;
+
+  g_autofree char *number = safeguard_json_number (histories, "number");
+  g_autofree char *unfinished = safeguard_json_number (histories, "unfinished");
+  g_autoptr (GString) heading = g_string_new (NULL);
+
+  g_string_printf (heading, "Lost, later or less urgent in %s example cases", number);
+  if (json_object_get_int_member (histories, "unfinished") > 0)
+    g_string_append_printf (heading, " (%s could not be finished)", unfinished);
+  g_string_append_printf (heading, ": %u", n);
+  safeguard_page_line (page, SAFEGUARD_TONE_STRONG, heading->str);
+  for (guint i = 0; i < n && safeguard_page_count_lines (page, 0) < max_lines; i++)
+    print_loss (safeguard_json_element (histories, "losses", i), page);
+}
+
 static void
 print_whole (JsonObject *answer, SafeguardPage *page)
 {
@@ -49,7 +89,8 @@ print_whole (JsonObject *answer, SafeguardPage *page)
   const char *room = NULL;
 
   safeguard_cli_print_sides (answer, page);
-  if (n == 0)
+  print_histories (answer, G_MAXUINT, page);
+  if (n == 0 && count_losses (answer) == 0)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
                               "The two policies give the same results.");
   for (guint i = 0; i < n; i++)
@@ -200,6 +241,9 @@ print_part (JsonObject *answer, guint part, SafeguardPage *page)
   g_autoptr (GPtrArray) lines = g_ptr_array_new_with_free_func (g_free);
   guint n = 0;
 
+  /* Lost work needs the space. */
+  if (count_losses (answer) > 0)
+    first = 0;
   for (int weight = 4; weight >= 0; weight--)
     for (guint i = 0; i < safeguard_json_length (answer, "differences"); i++)
       {
@@ -250,6 +294,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
                          safeguard_json_text (safeguard_json_object (answer, "first"), "label"),
                          safeguard_json_text (safeguard_json_object (answer, "second"), "label"));
 
+  print_histories (answer, SAFEGUARD_FIRST_SCREEN / 2 - 2, page);
   safeguard_page_heading (page, heading);
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     print_part (answer, i, page);
@@ -281,7 +326,7 @@ const SafeguardCliVerb safeguard_cli_policy_diff = {
                "area on two dates, give only A, with --on and --to.\n\n"
                "Changes to wording, names or order are not counted as differences. --explain\n"
                "shows every difference with its sources. --release-note prints them as a release\n"
-               "note in Markdown.\n\n"
+               "note in Markdown. An overlay is also tried on example cases, to find lost work.\n\n"
                "Examples:\n"
                "  safeguard policy diff england-2018 england-2023\n"
                "  safeguard policy diff --on 2019-10-01 --to 2024-06-01 stockport\n"

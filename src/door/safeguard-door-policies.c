@@ -7,6 +7,7 @@
 #include "safeguard-told-differences-private.h"
 #include "safeguard-disclosure-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-lost-work-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-place-names-private.h"
@@ -101,11 +102,49 @@ find_named (SafeguardRequest *request,
   return policy;
 }
 
+/* An overlay takes the date and the model of the @other policy, so that only its own changes
+ * differ.
+ * @other may be NULL. */
+static SafeguardPolicy *
+read_text (SafeguardRequest *request,
+           const SafeguardPackText *text,
+           SafeguardDayNumber day,
+           SafeguardPolicy *other,
+           GError **error)
+{
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_catalogue_read_policy_text (request->catalogue, text, day, error);
+
+  if (policy == NULL || other == NULL)
+    return g_steal_pointer (&policy);
+
+  const SafeguardLayers *layers = safeguard_policy_peek_layers (other);
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardPack) pack = safeguard_catalogue_read_pack (request->catalogue, text, log);
+
+  if (!safeguard_pack_is_overlay (pack))
+    return g_steal_pointer (&policy);
+  if (day == 0)
+    day = MAX (safeguard_layers_get_on (layers), safeguard_pack_get_from (pack));
+  if (safeguard_pack_get_to (pack) != 0)
+    day = MIN (day, safeguard_pack_get_to (pack));
+  if (!safeguard_layers_wants_model (layers))
+    return safeguard_catalogue_read_policy_text (request->catalogue, text, day, error);
+
+  g_autoptr (SafeguardCatalogue) with
+      = safeguard_catalogue_with_text (request->catalogue, text, NULL, error);
+
+  return with != NULL
+             ? safeguard_catalogue_get_best (with, safeguard_pack_get_area (pack), day, TRUE, error)
+             : NULL;
+}
+
 /* A pack in the request, or one of the texts beside it. */
 static SafeguardPolicy *
 read_pack (SafeguardRequest *request,
            const SafeguardNode *node,
            SafeguardDayNumber day,
+           SafeguardPolicy *other,
            GError **error)
 {
   const char *text = safeguard_node_as_text (safeguard_node_get (node, "pack-text"), request->log);
@@ -117,7 +156,7 @@ read_pack (SafeguardRequest *request,
       g_autoptr (GBytes) bytes = g_bytes_new (text, strlen (text));
       SafeguardPackText said = {name != NULL ? name : "pack", NULL, bytes};
 
-      return safeguard_catalogue_read_policy_text (request->catalogue, &said, day, error);
+      return read_text (request, &said, day, other, error);
     }
   if (!safeguard_node_as_integer (safeguard_node_require (node, "file", request->log), 0,
                                   (gint64)request->n_beside - 1, request->log, &file))
@@ -129,11 +168,11 @@ read_pack (SafeguardRequest *request,
   const SafeguardBeside *beside = &request->beside[file];
   SafeguardPackText pack = {beside->name, beside->path, beside->bytes};
 
-  return safeguard_catalogue_read_policy_text (request->catalogue, &pack, day, error);
+  return read_text (request, &pack, day, other, error);
 }
 
 static SafeguardPolicy *
-read_side (SafeguardRequest *request, const char *key, GError **error)
+read_side (SafeguardRequest *request, const char *key, SafeguardPolicy *other, GError **error)
 {
   const SafeguardNode *node = safeguard_node_require (request->root, key, request->log);
   const SafeguardNode *policy;
@@ -153,21 +192,76 @@ read_side (SafeguardRequest *request, const char *key, GError **error)
     return NULL;
 
   return name != NULL ? find_named (request, policy, name, day, error)
-                      : read_pack (request, node, day, error);
+                      : read_pack (request, node, day, other, error);
 }
 
 static SafeguardPolicyDiff *
 compare_policies (SafeguardRequest *request, GError **error)
 {
-  g_autoptr (SafeguardPolicy) first = read_side (request, "first", error);
-  g_autoptr (SafeguardPolicy) second = first != NULL ? read_side (request, "second", error) : NULL;
+  g_autoptr (SafeguardPolicy) first = read_side (request, "first", NULL, error);
+  g_autoptr (SafeguardPolicy) second
+      = first != NULL ? read_side (request, "second", first, error) : NULL;
 
   return second != NULL ? safeguard_policy_diff_new (first, second) : NULL;
+}
+
+/* A complete pack is compared rule by rule, apart from its casework. */
+static gboolean
+can_lose_work (const SafeguardPack *pack)
+{
+  static const char *const sections[] = {"calendar",     "decides",    "facts",     "record-steps",
+                                         "text-reading", "thresholds", "timescales"};
+
+  for (guint i = 0; safeguard_pack_is_overlay (pack) && i < G_N_ELEMENTS (sections); i++)
+    if (safeguard_pack_find (pack, sections[i]) != NULL)
+      return TRUE;
+
+  return safeguard_pack_find (pack, "casework") != NULL;
+}
+
+/* Whether @policy has such a pack of the user's own that @other lacks. */
+static gboolean
+has_own_rules (SafeguardPolicy *policy, SafeguardPolicy *other)
+{
+  const SafeguardLayers *layers = safeguard_policy_peek_layers (policy),
+                        *others = safeguard_policy_peek_layers (other);
+
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+      gboolean is_shared = safeguard_pack_is_published (pack);
+
+      for (guint j = 0; j < safeguard_layers_get_n_packs (others); j++)
+        is_shared |= safeguard_layers_get_pack (others, j) == pack;
+      if (!is_shared && can_lose_work (pack))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Returns a notice for the summary, or NULL. */
+static const char *
+write_histories (const SafeguardRequest *request, SafeguardPolicyDiff *diff, SafeguardJson *builder)
+{
+  SafeguardPolicy *first = safeguard_policy_diff_get_first (diff),
+                  *second = safeguard_policy_diff_get_second (diff);
+
+  if (!has_own_rules (first, second) && !has_own_rules (second, first))
+    return NULL;
+#ifdef __EMSCRIPTEN__
+  return "The web build does not check example cases for lost work.";
+#else
+  return safeguard_lost_work_write (request->catalogue, first, second, builder) > 0
+             ? "In example cases, work or a warning is lost, later or less urgent."
+             : NULL;
+#endif
 }
 
 static void
 write_diff_summary (const SafeguardRequest *request,
                     SafeguardPolicyDiff *diff,
+                    const char *notice,
                     SafeguardJson *builder)
 {
   SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
@@ -178,6 +272,7 @@ write_diff_summary (const SafeguardRequest *request,
       = safeguard_headline_count (told->len, "difference was", "differences were");
 
   parts.headline = g_strdup_printf ("%s found between %s and %s.", found, labels[0], labels[1]);
+  safeguard_summary_add_notice (&parts, notice);
   if (safeguard_policy_diff_get_unfinished (diff)[0] != NULL)
     safeguard_summary_add_notice (
         &parts, "Some rules could not be compared in full, so there may be other differences.");
@@ -204,7 +299,8 @@ safeguard_door_policy_diff (SafeguardRequest *request, SafeguardJson *builder, G
     }
   else
     safeguard_policy_diff_write (diff, builder);
-  write_diff_summary (request, diff, builder);
+  write_diff_summary (request, diff, note ? NULL : write_histories (request, diff, builder),
+                      builder);
 
   return TRUE;
 }

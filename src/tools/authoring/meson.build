@@ -33,3 +33,14 @@ safeguard_sources += files(
   'safeguard-own-rules-timescales.c',
   'safeguard-own-rules.c',
 )
+
+# `policy diff` plays the snapshot's histories. The web build has no room for them.
+if host_machine.system() != 'emscripten'
+  safeguard_sources += files('safeguard-lost-work.c', 'safeguard-replay.c')
+  # Without its header, so that a new history does not recompile the library.
+  safeguard_generated += gnome.compile_resources('safeguard-histories', 'safeguard-histories.gresource.xml',
+    c_name: 'safeguard_histories',
+    source_dir: '../../../tests/histories',
+    extra_args: ['--internal'],
+  )[0]
+endif
