@@ -75,7 +75,8 @@ if get_option('introspection') and get_option('b_sanitize') == 'none' and not ge
     env: lint_env,
     suite: 'abi',
   )
-  if find_program('abidiff', required: false).found()
+  # abidiff reads the types from the debugging information.
+  if get_option('debug') and find_program('abidiff', required: false).found()
     test('abi-symbols', shell,
       args: [
         files('check-abi.sh'), files('..' / 'abi' / 'safeguard-1.abi'), libsafeguard, include_folder,

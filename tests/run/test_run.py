@@ -187,6 +187,15 @@ class RunTest(unittest.TestCase):
         self.call('env SAFEGUARD_OPTIMISE=1 ./run build')
         self.assertIn('optimization = 2', options.read_text())
 
+    def test_the_abi_is_read_from_a_build_with_types(self):
+        write(self.clone, dict.fromkeys(('tests/lint/abi-dump.sh', 'tests/lint/check_enums.py',
+                                         'tests/lint/check_constants.py', 'tests/abi/safeguard-1.abi'), ''))
+        for command in ('./run abi-baseline', 'env SAFEGUARD_OPTIMISE=1 ./run build'):
+            self.call(command)
+            options = self.built('meson-private/cmd_line.txt').read_text().lower()
+            self.assertIn('debug = true', options)
+            self.assertNotIn('-g1', options)
+
     def test_a_long_build_shows_its_progress_and_its_failure(self):
         self.assertNotIn('%', self.call('./run demo'))
         write(self.clone.with_name('bin'), {'ninja': 'seq -f "[%g/200] step" 70; echo no room; exit 1'}, script=True)
