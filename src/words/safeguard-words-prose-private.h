@@ -32,3 +32,7 @@ SafeguardProse safeguard_words_read_incident_prose (const char *text,
                                                     SafeguardProseCheck check,
                                                     const GDate *known,
                                                     const GDate *written);
+/* The latest Julian day that the normalised text @plain can refer to, or 0 if it has no date. The
+ * older reader uses this too. */
+guint32
+safeguard_words_find_latest_date (const char *plain, const GDate *known, const GDate *written);

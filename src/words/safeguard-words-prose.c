@@ -190,9 +190,8 @@ read_date (const GMatchInfo *match, const GDate *written)
   return g_date_get_julian (&date);
 }
 
-/* The latest Julian day that @plain can refer to, or 0 if it has no date. */
-static guint32
-find_latest_date (const char *plain, const GDate *known, const GDate *written)
+guint32
+safeguard_words_find_latest_date (const char *plain, const GDate *known, const GDate *written)
 {
   SafeguardPattern *const dates[] = {&PATTERN_DATE, &PATTERN_DATE_IN_FIGURES, &PATTERN_YEAR};
   guint32 today = g_date_get_julian (written);
@@ -227,7 +226,8 @@ static When
 find_when (const char *sentence, const GDate *known, const GDate *written, When *context)
 {
   g_autofree char *plain = normalise (sentence);
-  guint32 date = find_latest_date (plain, known, written), incident = g_date_get_julian (known);
+  guint32 date = safeguard_words_find_latest_date (plain, known, written),
+          incident = g_date_get_julian (known);
 
   if (has (plain, &PATTERN_RESPONSE))
     date = MIN (date, incident);

@@ -5,6 +5,9 @@
 
 /* Reads free text for danger and its date, using `lists/dangers.def`. Every result is a guess. */
 
+/* Only for a build without the older points. Whether @text just misses the limit for danger, or for
+ * harm, but would get that check if it were added today. It may have an open check. */
+gboolean safeguard_words_is_near_miss (const char *text, gboolean for_danger);
 /* Whether @text may describe immediate danger. */
 gboolean safeguard_words_suggest_danger (const char *text);
 /* Whether @text plainly says that a child is in danger now. If @is_history, as in an agency's

@@ -4,13 +4,40 @@
 #include "safeguard-words-danger-private.h"
 
 #include "safeguard-plain-words-private.h"
+#include "safeguard-points-private.h"
 #include "safeguard-words-dispute-private.h"
 #include "safeguard-words-harm-private.h"
-#include "safeguard-words-news-private.h"
-#include "safeguard-words-private.h"
+#include "safeguard-words-prose-private.h"
 
 #define PATTERN(name, pattern) static SafeguardPattern PATTERN_##name = NORMALISED (pattern);
 #include "lists/dangers.def"
+
+/* Retraining moves most scores by fewer points than this. */
+#define DRIFT 10
+
+gboolean
+safeguard_words_is_near_miss (const char *text, gboolean for_danger)
+{
+  SafeguardWords words;
+  SafeguardTriage triage;
+
+  if (SAFEGUARD_IS_OLDER_READER || strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
+    return FALSE;
+  safeguard_words_init (&words, text);
+
+  g_autoptr (GArray) found = safeguard_words_find (&words);
+
+  safeguard_triage_init (&triage, &words, found);
+
+  int score = triage.score[for_danger ? SAFEGUARD_COLUMN_DANGER : SAFEGUARD_COLUMN_HARM];
+
+  safeguard_triage_clear (&triage);
+  safeguard_words_clear (&words);
+
+  return score > -DRIFT && score <= 0
+         && safeguard_words_read_prose (text, SAFEGUARD_PROSE_FOR_ALL)
+                >= (for_danger ? SAFEGUARD_PROSE_DANGER : SAFEGUARD_PROSE_HARM);
+}
 
 gboolean
 safeguard_words_suggest_danger (const char *text)
@@ -26,7 +53,7 @@ safeguard_words_suggest_danger (const char *text)
         return TRUE;
     }
 
-  return says (text, &PATTERN_IN_DANGER_OF);
+  return says (text, &PATTERN_IN_DANGER_OF) || safeguard_words_is_near_miss (text, TRUE);
 }
 
 static gboolean
@@ -89,73 +116,6 @@ safeguard_words_state_present_danger (const char *text, gboolean is_history)
   return is_plain_danger (present->str);
 }
 
-/* The number or the month in the group @name, or 0. */
-static guint
-fetch_number (const GMatchInfo *match, const char *name)
-{
-  static const char *const months[]
-      = {"jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"};
-  g_autofree char *text = g_match_info_fetch_named (match, name);
-
-  if (text == NULL)
-    return 0;
-  for (guint i = 0; i < G_N_ELEMENTS (months); i++)
-    if (g_str_has_prefix (text, months[i]))
-      return i + 1;
-
-  return (guint)g_ascii_strtoull (text, NULL, 10);
-}
-
-/* The latest Julian day that the date in @match can mean. An unreadable date is never past. */
-static guint32
-read_date (const GMatchInfo *match, const GDate *written)
-{
-  GDateDay day = (GDateDay)fetch_number (match, "day");
-  guint month = fetch_number (match, "month");
-  GDateYear year = (GDateYear)fetch_number (match, "year");
-  GDate date;
-
-  if (month == 0 && year != 0)
-    month = G_DATE_DECEMBER;
-  /* Next month is more likely to be a plan than to be 11 months ago. */
-  if (year == 0)
-    year = g_date_get_year (written) - (month > g_date_get_month (written) + 1u);
-  else if (year < 100)
-    year += 2000;
-  if (day == 0 && g_date_valid_month (month))
-    day = g_date_get_days_in_month (month, year);
-  if (!g_date_valid_dmy (day, month, year))
-    return G_MAXUINT32;
-  g_date_clear (&date, 1);
-  g_date_set_dmy (&date, day, month, year);
-
-  return g_date_get_julian (&date);
-}
-
-/* The latest Julian day that @plain can refer to, or 0 if it has no date. */
-static guint32
-find_latest_date (const char *plain, const GDate *known, const GDate *written)
-{
-  SafeguardPattern *const dates[] = {&PATTERN_DATE, &PATTERN_DATE_IN_FIGURES, &PATTERN_YEAR};
-  guint32 today = g_date_get_julian (written);
-  guint32 latest = has (plain, &PATTERN_RECENTLY)          ? today
-                   : has (plain, &PATTERN_BY_THE_INCIDENT) ? g_date_get_julian (known)
-                   : has (plain, &PATTERN_BEFORE_THIS_YEAR)
-                       ? today - g_date_get_day_of_year (written)
-                       : 0;
-
-  for (guint i = 0; i < G_N_ELEMENTS (dates); i++)
-    {
-      g_autoptr (GMatchInfo) match = NULL;
-
-      g_regex_match (safeguard_pattern_compile (dates[i]), plain, 0, &match);
-      for (; g_match_info_matches (match); g_match_info_next (match, NULL))
-        latest = MAX (latest, read_date (match, written));
-    }
-
-  return latest;
-}
-
 static gboolean
 is_news (const char *plain)
 {
@@ -177,7 +137,8 @@ reports (const char *text, SafeguardLeadsTo severity)
         return TRUE;
     }
 
-  return says (text, &PATTERN_IN_DANGER_OF) || says (text, &PATTERN_PAST_EMERGENCY);
+  return says (text, &PATTERN_IN_DANGER_OF) || says (text, &PATTERN_PAST_EMERGENCY)
+         || safeguard_words_is_near_miss (text, severity == SAFEGUARD_LEADS_TO_DANGER);
 }
 
 /* If @past is given, the clauses before its first match count as the present too. */
@@ -207,7 +168,7 @@ is_all_earlier (char **sentences, const GDate *known, const GDate *written, Safe
   for (; *sentences != NULL; sentences++)
     {
       g_autofree char *plain = normalise (*sentences);
-      guint32 date = find_latest_date (plain, known, written);
+      guint32 date = safeguard_words_find_latest_date (plain, known, written);
 
       if (is_news (plain)
           || (date != 0 ? date > g_date_get_julian (known) : past == NULL || !has (plain, past)))
@@ -231,7 +192,7 @@ has_later_harm (char **sentences, const GDate *known, const GDate *written)
     {
       g_autofree char *plain = normalise (*sentences);
 
-      if (find_latest_date (plain, known, written) > g_date_get_julian (known)
+      if (safeguard_words_find_latest_date (plain, known, written) > g_date_get_julian (known)
           && !has (plain, &PATTERN_RESPONSE))
         g_string_append_printf (later, "%s. ", *sentences);
     }
@@ -298,7 +259,7 @@ has_other_harm (const char *text, char **sentences, const GDate *known, const GD
       if (has (plain, &PATTERN_PRESENT_TENSE))
         plain = blank_out (plain, &PATTERN_BIRTH);
 
-      guint32 date = find_latest_date (plain, known, written);
+      guint32 date = safeguard_words_find_latest_date (plain, known, written);
       gboolean is_background = date != 0 && date + MAX_DAYS_UNKNOWN < g_date_get_julian (known)
                                && !has (plain, &PATTERN_NEW_HARM);
       gboolean is_earlier = date != 0 && date <= g_date_get_julian (known);
@@ -359,7 +320,8 @@ safeguard_words_date_danger (const char *text,
 
   /* A sentence with no date can take its time, or its child, from another. */
   g_autofree char *all = normalise (whole);
-  guint32 latest = find_latest_date (all, known, written), incident = g_date_get_julian (known);
+  guint32 latest = safeguard_words_find_latest_date (all, known, written),
+          incident = g_date_get_julian (known);
   gboolean has_news = is_news (all) || latest > incident;
   gboolean is_about_incident
       = !has_news

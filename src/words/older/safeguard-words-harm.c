@@ -4,6 +4,7 @@
 #include "safeguard-words-harm-private.h"
 
 #include "safeguard-pattern-private.h"
+#include "safeguard-words-danger-private.h"
 #include "safeguard-words-dispute-private.h"
 #include "safeguard-words-private.h"
 
@@ -172,7 +173,7 @@ safeguard_words_suggest_harm (const char *text)
       = may_be_about_a_case (text) ? g_strdup (text) : remove_sentences (text, is_general);
 
   if (mentions (particular, &person))
-    return states (text, SAFEGUARD_LEADS_TO_SIGN);
+    return states (text, SAFEGUARD_LEADS_TO_SIGN) || safeguard_words_is_near_miss (text, FALSE);
 
   g_autofree char *rest = remove_sentences (particular, is_about_work);
 
