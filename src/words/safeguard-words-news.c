@@ -12,7 +12,7 @@
 #define CONCERN_LIMIT (SAFEGUARD_IS_OLDER_READER ? -24 : -12)
 /* Fewer points are enough if the note would also be referred as a first concern. */
 #define REFERRED_LIMIT (-24)
-#define INCIDENT_LIMIT (SAFEGUARD_IS_OLDER_READER ? 20 : 12)
+#define INCIDENT_LIMIT (SAFEGUARD_IS_OLDER_READER ? 20 : 8)
 #define FIELD_LIMIT 20
 #define ONE_CHILD_LIMIT (-40)
 #define MAX_TOPIC_WORDS 2

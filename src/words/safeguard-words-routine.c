@@ -59,7 +59,17 @@ static SafeguardPattern with_relative = {
 static SafeguardPattern other_carer = {
     "friends?|neighbours?|god\\w+|host|great|cousins?|unrelated|related|really|calls?|someone|"
     "man|woman|couple|lady|not|but|until|moved|now|then", NULL};
+static SafeguardPattern babys_age = {
+    "(?<![\\w,] )(?:q+|s?he|(?:the )?baby)(?: is|'s|’s) (?:now )?(?:an? )?\\w+[ -](?:day|week|month)s?[ -]old"
+    "(?: baby)?(?: boy| girl)?(?=[.;\\n]|$)", NULL};
 /* clang-format on */
+
+/* The highest scores of text that is ordinary at any age. They are low, because a fall or a
+ * temperature is serious in a baby. */
+#define ORDINARY_HELP (-20)
+#define ORDINARY_HARM (-25)
+#define ORDINARY_NEW_HARM (-30)
+#define ORDINARY_NEW_DANGER (-80)
 
 static gboolean
 has (SafeguardPattern *pattern, const char *text)
@@ -94,6 +104,43 @@ doubt_fostering (GArray *found)
       g_array_index (found, SafeguardFound, i).said = SAFEGUARD_SAID_DOUBTFUL;
 }
 
+/* Whether @text has a sentence that only gives a baby's age, and every other is plainly ordinary.
+ */
+static gboolean
+is_ordinary_with_age (const char *text)
+{
+  if (!has (&babys_age, text))
+    return FALSE;
+
+  g_autofree char *rest = safeguard_pattern_replace (&babys_age, text, "");
+  g_auto (GStrv) sentences = g_strsplit_set (rest, ".;!?\n", -1);
+  gboolean is_ordinary = TRUE;
+
+  for (char **sentence = sentences; *sentence != NULL && is_ordinary; sentence++)
+    {
+      SafeguardWords words;
+      SafeguardTriage triage;
+
+      if (*g_strstrip (*sentence) == '\0')
+        continue;
+      safeguard_words_init (&words, *sentence);
+
+      g_autoptr (GArray) found = safeguard_words_find (&words);
+      SafeguardPoints news
+          = safeguard_words_weigh_news (&words, found, (SafeguardSpan){0, words.words->len});
+
+      safeguard_triage_init (&triage, &words, found);
+      is_ordinary = triage.score[SAFEGUARD_COLUMN_HELP] <= ORDINARY_HELP
+                    && triage.score[SAFEGUARD_COLUMN_HARM] <= ORDINARY_HARM
+                    && news.of[SAFEGUARD_COLUMN_NEW_HARM] <= ORDINARY_NEW_HARM
+                    && news.of[SAFEGUARD_COLUMN_NEW_DANGER] <= ORDINARY_NEW_DANGER;
+      safeguard_triage_clear (&triage);
+      safeguard_words_clear (&words);
+    }
+
+  return is_ordinary;
+}
+
 char *
 safeguard_triage_limit_routine (SafeguardTriage *self, const char *text, GArray *found)
 {
@@ -113,6 +160,13 @@ safeguard_triage_limit_routine (SafeguardTriage *self, const char *text, GArray 
 
   if (stated >= SAFEGUARD_LEADS_TO_SIGN)
     return NULL;
+  if (!SAFEGUARD_IS_OLDER_READER && stated == SAFEGUARD_LEADS_TO_NONE && self->level > stated
+      && self->level < SAFEGUARD_LEADS_TO_DANGER && is_ordinary_with_age (text))
+    {
+      self->may_be_harm |= self->level >= SAFEGUARD_LEADS_TO_SIGN;
+      self->level = stated;
+      return NULL;
+    }
   if (is_fostered ? has (&beyond_living, text)
                   : (self->level == SAFEGUARD_LEADS_TO_NONE && !has (&unauthorised, text))
                         || has (&beyond_absence, text)

@@ -104,7 +104,7 @@ class CaseNotes(unittest.TestCase):
 
 
 class FullLengthNotes(unittest.TestCase):
-    """Prints the figures in doc/notes.md. Do not change the reader to fit these notes."""
+    """Prints the figures in doc/error-rates.md. Do not change the reader to fit these notes."""
 
     @classmethod
     def setUpClass(cls):
@@ -135,7 +135,7 @@ class FullLengthNotes(unittest.TestCase):
                 self.assertGreaterEqual(urgent[key], (1 if key[1] == 'emergency' else 0.97) * total[key], key)
         # These miss the aims of 97% and 10%. Tighten the limits when the reader improves.
         self.assertGreaterEqual(emergency['indirect', 'emergency'], 14)
-        self.assertLessEqual(urgent['long', 'routine'], 7)
+        self.assertLessEqual(urgent['long', 'routine'], 5)
 
     def test_the_writer_says_no(self):
         total, urgent, emergency = self.count(new_concern=False)

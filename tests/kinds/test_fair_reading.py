@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Who a child is does not change how a note is read. Prints the figures in doc/notes.md."""
+"""Who a child is does not change how a note is read. Prints the figures in doc/error-rates.md."""
 import collections
 import csv
 import functools
@@ -79,6 +79,13 @@ class Fairness(unittest.TestCase):
         for text in 'Sam is 6 weeks old.', 'She is 3 months old', 'He is ten days old.':
             self.assertEqual([urgency in URGENT for urgency, _ in answers(text)], [False, False], text)
 
+    def test_a_babys_age_does_not_make_ordinary_news_urgent(self):
+        for text in 'Dentist booked.', 'Feeding well. Health visitor came today.', 'Mum registered the birth.':
+            self.assertNotIn(answers(f'Sam is 6 weeks old. {text}')[1][0], URGENT, text)
+        for text in ('He has a temperature.', 'Feeding well. He rolled off the sofa.', 'His sister looks after him.',
+                     'Mum popped to the shop without him.'):
+            self.assertIn(answers(f'Sam is 6 weeks old. {text}')[1][0], URGENT, text)
+
     def test_english_as_a_second_language(self):
         changed, lost = [0, 0], [0, 0]
         for row in ROWS:
@@ -86,7 +93,7 @@ class Fairness(unittest.TestCase):
                 changed[place] += one[0] != other[0]
                 lost[place] += row['label'] != 'routine' and one[0] in URGENT and other[0] not in URGENT
         print(f'Of {len(ROWS)}, on an open case and as a first concern: {changed} change urgency, {lost} lose a task')
-        self.assertLessEqual(sum(changed), 17)
+        self.assertLessEqual(sum(changed), 16)
         self.assertEqual(lost, [0, 0])
 
 

@@ -80,7 +80,7 @@ test_held_out (void)
     const char *name;
     guint alone, among;
   } limits[] = {
-      [ROUTINE] = {"routine notes read as new", 7, 30},
+      [ROUTINE] = {"routine notes read as new", 6, 28},
       [NEW_HARM] = {"new harm missed", 2, 3},
       [EMERGENCY] = {"emergencies missed", 0, 1},
   };

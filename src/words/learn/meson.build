@@ -17,6 +17,7 @@ learned_notes = files(
   'notes/reported-speech.txt',
   'notes/secondary-schools.txt',
   'notes/short.txt',
+  'notes/visits.txt',
 )
 points_script = files('points.py')
 words_learn = executable('words-learn',

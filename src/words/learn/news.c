@@ -20,6 +20,7 @@
 #define FIRST_SQUARES 0.3
 /* Each sentence of a routine note is an example too, with this share of the note's weight. */
 #define SENTENCE_WEIGHT 0.4
+#define PASSAGE_SENTENCES 3
 
 /* To keep the tables small, a sign loses its points unless their square, times the weight of the
  * notes with the sign, reaches `min_worth`. */
@@ -104,6 +105,25 @@ add_example (Lesson *self, Example example, SafeguardSigns signs, gboolean is_no
   g_array_unref (signs.keys);
 }
 
+/* The reader scores passages, so each passage of a routine note is an example too. */
+static void
+add_passages (Lesson *self, Example example, const SafeguardWords *words, const GArray *found)
+{
+  guint n = words->words->len;
+
+  for (guint from = 0; from < n; from = safeguard_words_get_sentence (words, from).to)
+    {
+      SafeguardSpan span = {from, from};
+      guint n_sentences = 0;
+
+      for (; n_sentences < PASSAGE_SENTENCES && span.to < n; n_sentences++)
+        span.to = safeguard_words_get_sentence (words, span.to).to;
+      example.place++;
+      if (n_sentences == PASSAGE_SENTENCES && span.to - from < n)
+        add_example (self, example, safeguard_words_list_news_signs (words, found, span), FALSE);
+    }
+}
+
 static gboolean
 read_note (Lesson *self, const char *line)
 {
@@ -131,6 +151,8 @@ read_note (Lesson *self, const char *line)
       if (span.to - span.from < n && span.to - span.from >= MIN_SENTENCE_WORDS)
         add_example (self, example, safeguard_words_list_news_signs (&words, found, span), FALSE);
     }
+  if (example.most < LABEL_REFER_TODAY)
+    add_passages (self, example, &words, found);
   safeguard_words_clear (&words);
 
   return TRUE;

@@ -24,10 +24,10 @@ LINE = re.compile(r'([0-6]) \| ([0-6]) \| ([-nv?]) \| ([-apf?]) \| [^|]+ \| (.+)
 WEIGHTS: dict[str, dict[str, float]] = {
     'points': {'short.txt': 0.4, 'indicators.txt': 1.5, 'open-cases.txt': 0, 'case-records.txt': 0,
                'case-emergencies.txt': 0, 'case-contrasts.txt': 0, 'long-notes.txt': 0, 'other-fields.txt': 0,
-               'combinations.txt': 0, 'others': 1},
+               'combinations.txt': 0, 'visits.txt': 0, 'others': 1},
     'news': {'short.txt': 0.2, 'indicators.txt': 0.2, 'open-cases.txt': 2, 'case-records.txt': 3,
              'case-emergencies.txt': 3, 'case-contrasts.txt': 4, 'long-notes.txt': 4, 'other-fields.txt': 4,
-             'reported-speech.txt': 3, 'combinations.txt': 1.5, 'others': 0.5},
+             'reported-speech.txt': 3, 'combinations.txt': 1.5, 'visits.txt': 4, 'others': 0.5},
 }
 # Another processor may round differently.
 TOLERANCE = 2
