@@ -20,5 +20,8 @@ void safeguard_free_text_finish (SafeguardResult *result);
 char *safeguard_free_text_dup_harm_notice (SafeguardResult *result);
 /* Whether @id names one of the checks. */
 gboolean safeguard_free_text_has_check (SafeguardResult *result, const char *id);
+/* Marks @item as a kind's own check for danger. While it is open, other text gets no second item.
+ */
+void safeguard_free_text_set_item (SafeguardChecklistItem *item);
 /* Adds the checks that are done, and one item for the rest. */
 void safeguard_free_text_propose (SafeguardPlan *plan);

@@ -9,6 +9,7 @@
 #define MAX_ENTRIES_NAMED 10
 
 SAFEGUARD_DEFINE_QUARK (danger_quark, "safeguard-free-text-danger")
+SAFEGUARD_DEFINE_QUARK (ids_quark, "safeguard-free-text-ids")
 
 const char *
 safeguard_event_peek_danger_field (SafeguardEvent *event)
@@ -97,9 +98,15 @@ ask_for_check (SafeguardResult *result,
                  reading > SAFEGUARD_PROSE_TOO_LONG ? SAFEGUARD_PROSE_DANGER : reading};
 
   if (peek_checks (result) == NULL)
-    g_object_set_qdata_full (G_OBJECT (result), danger_quark (),
-                             g_ptr_array_new_with_free_func (free_check),
-                             (GDestroyNotify)g_ptr_array_unref);
+    {
+      g_object_set_qdata_full (G_OBJECT (result), danger_quark (),
+                               g_ptr_array_new_with_free_func (free_check),
+                               (GDestroyNotify)g_ptr_array_unref);
+      g_object_set_qdata_full (G_OBJECT (result), ids_quark (),
+                               g_hash_table_new (g_str_hash, g_str_equal),
+                               (GDestroyNotify)g_hash_table_unref);
+    }
+  g_hash_table_add (g_object_get_qdata (G_OBJECT (result), ids_quark ()), check.id);
   g_ptr_array_add (peek_checks (result), g_memdup2 (&check, sizeof check));
 }
 
@@ -360,13 +367,9 @@ safeguard_free_text_dup_harm_notice (SafeguardResult *result)
 gboolean
 safeguard_free_text_has_check (SafeguardResult *result, const char *id)
 {
-  const GPtrArray *checks = peek_checks (result);
+  GHashTable *ids = g_object_get_qdata (G_OBJECT (result), ids_quark ());
 
-  for (guint i = 0; checks != NULL && i < checks->len; i++)
-    if (g_str_equal (((const Check *)checks->pdata[i])->id, id))
-      return TRUE;
-
-  return FALSE;
+  return ids != NULL && g_hash_table_contains (ids, id);
 }
 
 /* --- the checklist */
@@ -450,6 +453,35 @@ add_item (SafeguardPlan *plan, const Check *check)
 }
 
 void
+safeguard_free_text_set_item (SafeguardChecklistItem *item)
+{
+  g_object_set_qdata (G_OBJECT (item), danger_quark (), item);
+}
+
+/* Adds the entries of @check to the kind's own open item. Returns FALSE if there is none. */
+static gboolean
+join_item (SafeguardPlan *plan, const Check *check)
+{
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+      if (g_object_get_qdata (plan->items->pdata[i], danger_quark ()) == NULL
+          || !safeguard_item_parts_is_open (&parts))
+        continue;
+
+      g_autofree char *more = say_why (peek_checks (plan->result), check);
+      g_autofree char *why = g_strjoin (" ", parts.why, more, NULL);
+
+      parts.why = why;
+      safeguard_checklist_item_set_parts (plan->items->pdata[i], &parts);
+      return TRUE;
+    }
+
+  return FALSE;
+}
+
+void
 safeguard_free_text_propose (SafeguardPlan *plan)
 {
   const GPtrArray *checks = peek_checks (plan->result);
@@ -460,7 +492,7 @@ safeguard_free_text_propose (SafeguardPlan *plan)
     {
       const Check *check = checks->pdata[i];
 
-      if (check->answer != NULL ? !check->is_covered : n_open++ == 0)
+      if (check->answer != NULL ? !check->is_covered : n_open++ == 0 && !join_item (plan, check))
         add_item (plan, check);
     }
   if (notice != NULL)

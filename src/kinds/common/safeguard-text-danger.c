@@ -196,6 +196,7 @@ typedef struct
   SafeguardEvent *event;
   guint answered, described;
   SafeguardEvent *review; /* that found no danger in this note, or NULL */
+  guint last_answered;    /* in a list of answers, the highest `answered` up to this one */
 } Entry;
 
 /* Returns an Entry for each event's id. (transfer full) */
@@ -256,7 +257,7 @@ static GPtrArray *
 list_answers (const GPtrArray *events, GHashTable *entries)
 {
   GPtrArray *answers = g_ptr_array_new ();
-  guint reopened = 0;
+  guint reopened = 0, last_answered = 0;
   gboolean is_at_risk = FALSE;
 
   for (guint i = 0; i < events->len; i++)
@@ -280,7 +281,10 @@ list_answers (const GPtrArray *events, GHashTable *entries)
           reopened = MAX (reopened, entry->answered);
         }
       else if (answer == ANSWER_RULED_OUT && entry->answered >= reopened)
-        g_ptr_array_add (answers, entry);
+        {
+          entry->last_answered = last_answered = MAX (last_answered, entry->answered);
+          g_ptr_array_add (answers, entry);
+        }
     }
 
   return answers;
@@ -313,7 +317,8 @@ find_answer (const GPtrArray *answers, GHashTable *entries, SafeguardEvent *even
 {
   const Entry *entry = g_hash_table_lookup (entries, safeguard_event_get_id (event));
 
-  for (guint i = answers->len; i-- > 0;)
+  for (guint i = answers->len;
+       i-- > 0 && ((const Entry *)answers->pdata[i])->last_answered > entry->described;)
     if (covers (answers->pdata[i], entry))
       return ((const Entry *)answers->pdata[i])->event;
 
@@ -466,7 +471,7 @@ safeguard_text_danger_propose (const SafeguardContext *context,
           put_first (plan, &parts);
           is_asked = TRUE;
         }
-      safeguard_plan_add (plan, &parts);
+      safeguard_free_text_set_item (safeguard_plan_add (plan, &parts));
     }
   add_notice (context, TRUE, &plan->answer);
 }
