@@ -8,11 +8,20 @@
 #include "safeguard-danger-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-reading-switch-private.h"
+#include "safeguard-text-reading-private.h"
 
 static SafeguardVocabulary *
 collect_words (SafeguardArea *area)
 {
-  return safeguard_danger_collect_words (safeguard_area_peek_catalogue (area));
+  SafeguardVocabulary *words
+      = safeguard_danger_collect_words (safeguard_area_peek_catalogue (area));
+  g_autoptr (SafeguardPolicy) policy = safeguard_area_find_policy (area, NULL, NULL);
+
+  safeguard_vocabulary_set_allows_reading (words,
+                                           policy == NULL || safeguard_text_reading_is_on (policy));
+
+  return words;
 }
 
 static gboolean

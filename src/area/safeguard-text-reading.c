@@ -7,6 +7,7 @@
 #include "older/safeguard-words-harm-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-policy-private.h"
+#include "safeguard-reading-switch-private.h"
 #include "safeguard-replaced-version-private.h"
 #include "safeguard-step-wording-private.h"
 #include "safeguard-history-index-private.h"
@@ -45,13 +46,7 @@ is_listed (const SafeguardNode *patterns, const char *path)
 gboolean
 safeguard_text_reading_is_on (SafeguardPolicy *policy)
 {
-  const SafeguardNode *enabled
-      = safeguard_layers_get (safeguard_policy_peek_layers (policy), "text-reading.enabled", NULL);
-  gboolean is_on = TRUE;
-
-  safeguard_node_as_boolean (enabled, NULL, &is_on);
-
-  return is_on;
+  return safeguard_layers_allow_reading (safeguard_policy_peek_layers (policy));
 }
 
 gboolean

@@ -21,6 +21,7 @@ safeguard_sources += files(
   'safeguard-judge.c',
   'safeguard-match.c',
   'safeguard-notes.c',
+  'safeguard-reading-switch.c',
   'safeguard-questions.c',
   'safeguard-regions.c',
   'safeguard-smallest-change.c',

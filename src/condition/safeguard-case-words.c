@@ -6,7 +6,7 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-note-age-private.h"
-#include "safeguard-readings-private.h"
+#include "safeguard-reading-switch-private.h"
 
 /* Adds people's own words to a case, as suggestions. */
 
@@ -94,6 +94,12 @@ can_take (SafeguardCase *self, const char *text, const GPtrArray *taken)
   return understood;
 }
 
+static gboolean
+allows_reading (SafeguardCase *self)
+{
+  return safeguard_vocabulary_allows_reading (safeguard_facts_get_vocabulary (self->facts));
+}
+
 static SafeguardNotes *
 ensure_notes (SafeguardCase *self)
 {
@@ -110,7 +116,7 @@ add_reading (SafeguardCase *self,
              const SafeguardNoteTraits *traits)
 {
   SafeguardNotes *notes = ensure_notes (self);
-  int age = notes->age < 0 ? safeguard_words_read_age (text) : -1;
+  int age = notes->age < 0 && allows_reading (self) ? safeguard_words_read_age (text) : -1;
 
   safeguard_notes_add (notes, safeguard_facts_get_vocabulary (self->facts), taken, traits);
   if (age >= 0
@@ -136,7 +142,8 @@ safeguard_case_take_words (SafeguardCase *self, const char *text, GError **error
       return NULL;
     }
 
-  SafeguardNoteReading reading = safeguard_readings_read (self, text);
+  SafeguardNoteReading reading
+      = safeguard_vocabulary_read_note (safeguard_facts_get_vocabulary (self->facts), self, text);
   g_autoptr (GPtrArray) taken = reading.taken;
 
   if (!can_take (self, text, taken))
@@ -217,7 +224,10 @@ safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **take
   const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self->facts);
   g_autoptr (GError) failure = NULL, unread = NULL;
 
-  *taken = take_other_name (self, said);
+  *taken = allows_reading (self) ? take_other_name (self, said) : NULL;
+  /* With no reader, one word can only be a fact. */
+  if (!allows_reading (self) && strchr (said, ' ') == NULL)
+    return safeguard_case_add_present (self, said, error);
   /* Finding the nearest name is slower than reading a note. */
   if ((strchr (said, ' ') != NULL || (strchr (said, '-') == NULL && safeguard_words_have (said)))
       && safeguard_vocabulary_understand (vocabulary, said) < 0)
@@ -244,7 +254,8 @@ safeguard_case_add_said (SafeguardCase *self, const char *said, GPtrArray **take
  * gives cautious advice and its summary is provisional.
  * [method@Ruling.get_suggestions] lists the suggestions.
  *
- * A concern accepts any note of three or more words.
+ * A concern accepts any note of three or more words. If an overlay switches reading off, every
+ * note counts as possible harm.
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_FACT if the case is not a concern and
  * nothing in the note is recognised; %SAFEGUARD_ERROR_TOO_LARGE if the note is too long to be read.

@@ -5,6 +5,7 @@
 #include "safeguard-ids-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-note-age-private.h"
+#include "safeguard-reading-switch-private.h"
 
 #include <string.h>
 
@@ -35,6 +36,7 @@ struct _SafeguardVocabulary
   SafeguardAtom *atoms;
   GStringChunk *texts; /* the single strings of the facts and the atoms */
   int max_note_age;
+  gboolean forbids_reading;
 };
 
 static SafeguardFactRange
@@ -922,4 +924,16 @@ void
 safeguard_vocabulary_set_max_note_age (SafeguardVocabulary *self, int age)
 {
   self->max_note_age = age;
+}
+
+gboolean
+safeguard_vocabulary_allows_reading (const SafeguardVocabulary *self)
+{
+  return !self->forbids_reading;
+}
+
+void
+safeguard_vocabulary_set_allows_reading (SafeguardVocabulary *self, gboolean allows)
+{
+  self->forbids_reading = !allows;
 }

@@ -2,6 +2,7 @@
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-concern-events-private.h"
 #include "safeguard-concern-coverage-private.h"
+#include "safeguard-input-danger-private.h"
 #include "safeguard-journey-private.h"
 #include "safeguard-case-file-private.h"
 #include "safeguard-concern-private.h"
@@ -162,6 +163,10 @@ take_words (SafeguardRequest *request,
   report.end = events->len;
   if (!report.is_fact)
     {
+      /* With no reader, a mistyped event must not pass as a note. */
+      if (words == NULL && !safeguard_door_allows_reading (request->door, request->document))
+        return FALSE;
+
       g_autoptr (GPtrArray) taken = safeguard_journey_add_words (journey, text, entry, at);
 
       if (taken == NULL)

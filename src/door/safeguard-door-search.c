@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-answer-summary-private.h"
+#include "safeguard-input-danger-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-search-private.h"
 #include "safeguard-words-private.h"
@@ -63,6 +64,8 @@ write_summary (const SafeguardRequest *request, SafeguardLeadsTo concern, Safegu
       parts.urgency = SAFEGUARD_URGENCY_TODAY;
       parts.conditional = TRUE;
     }
+  if (!safeguard_door_allows_reading (request->door, request->document))
+    g_ptr_array_add (parts.notices, g_strdup ("Text is not read for harm or danger."));
   safeguard_answer_summary_write (request, &parts, builder);
 }
 
@@ -75,7 +78,9 @@ safeguard_door_search (SafeguardRequest *request, SafeguardJson *builder, GError
   if (query == NULL)
     return safeguard_request_check (request, error);
 
-  SafeguardLeadsTo concern = read_as_note (query);
+  SafeguardLeadsTo concern = safeguard_door_allows_reading (request->door, request->document)
+                                 ? read_as_note (query)
+                                 : SAFEGUARD_LEADS_TO_NONE;
 
   if (concern == SAFEGUARD_LEADS_TO_DANGER)
     {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-door-place-private.h"
+#include "safeguard-input-danger-private.h"
 #include "safeguard-issue-hiding-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
@@ -11,6 +12,7 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-newest-private.h"
 #include "safeguard-policy-show-private.h"
+#include "safeguard-reading-switch-private.h"
 #include "safeguard-stored-input-private.h"
 
 /**
@@ -29,7 +31,7 @@ struct _SafeguardDoor
   GObject parent_instance;
 
   SafeguardCatalogue *catalogue;
-  gsize danger; /* see safeguard_door_get_danger() */
+  gsize danger[2]; /* with reading off and on: see safeguard_door_get_danger() */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardDoor, safeguard_door, G_TYPE_OBJECT)
@@ -38,8 +40,9 @@ static void
 safeguard_door_finalize (GObject *object)
 {
   g_clear_object (&SAFEGUARD_DOOR (object)->catalogue);
-  if (SAFEGUARD_DOOR (object)->danger != 0)
-    safeguard_vocabulary_unref ((SafeguardVocabulary *)SAFEGUARD_DOOR (object)->danger);
+  for (guint i = 0; i < G_N_ELEMENTS (SAFEGUARD_DOOR (object)->danger); i++)
+    if (SAFEGUARD_DOOR (object)->danger[i] != 0)
+      safeguard_vocabulary_unref ((SafeguardVocabulary *)SAFEGUARD_DOOR (object)->danger[i]);
 
   G_OBJECT_CLASS (safeguard_door_parent_class)->finalize (object);
 }
@@ -337,17 +340,34 @@ end_answer (SafeguardJson *answer, const SafeguardRequest *request, SafeguardCat
   add_versions (catalogue, answer);
 }
 
-const SafeguardVocabulary *
-safeguard_door_get_danger (SafeguardDoor *self)
+static const SafeguardVocabulary *
+ensure_danger (SafeguardDoor *self, gboolean allows_reading)
 {
   /* Newer packs than those that are pinned know more words for it. */
   SafeguardCatalogue *newest = safeguard_catalogue_peek_newest (self->catalogue);
 
-  if (g_once_init_enter (&self->danger))
-    g_once_init_leave (&self->danger, (gsize)safeguard_danger_collect_words (
-                                          newest != NULL ? newest : self->catalogue));
+  if (g_once_init_enter (&self->danger[allows_reading]))
+    {
+      SafeguardVocabulary *words
+          = safeguard_danger_collect_words (newest != NULL ? newest : self->catalogue);
 
-  return (const SafeguardVocabulary *)self->danger;
+      safeguard_vocabulary_set_allows_reading (words, allows_reading);
+      g_once_init_leave (&self->danger[allows_reading], (gsize)words);
+    }
+
+  return (const SafeguardVocabulary *)self->danger[allows_reading];
+}
+
+const SafeguardVocabulary *
+safeguard_door_get_danger (SafeguardDoor *self)
+{
+  return ensure_danger (self, TRUE);
+}
+
+const SafeguardVocabulary *
+safeguard_door_get_danger_for (SafeguardDoor *self, const SafeguardDocument *request)
+{
+  return ensure_danger (self, safeguard_door_allows_reading (self, request));
 }
 
 /* The id of one case among many, out of what was read of it. (transfer full) (nullable) */

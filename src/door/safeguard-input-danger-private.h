@@ -19,3 +19,10 @@ gboolean safeguard_danger_search_file (const SafeguardDangerSearch *self,
                                        const SafeguardBeside *file);
 gboolean
 safeguard_danger_search_request (const SafeguardDangerSearch *self, const char *text, gsize length);
+
+/* Whether the area that @request names allows text to be read. @request may be NULL. */
+gboolean safeguard_door_allows_reading (SafeguardDoor *self, const SafeguardDocument *request);
+/* As safeguard_door_get_danger(), for searching the input of @request. If reading is off, only the
+ * names of facts and events count. */
+const SafeguardVocabulary *safeguard_door_get_danger_for (SafeguardDoor *self,
+                                                          const SafeguardDocument *request);

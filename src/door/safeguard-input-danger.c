@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-area-record-private.h"
+#include "safeguard-catalogue-dangers-private.h"
 #include "safeguard-document-json-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-error-danger-private.h"
@@ -85,7 +86,7 @@ safeguard_danger_search_node (const SafeguardDangerSearch *self, const Safeguard
       return FALSE;
     }
 
-  const SafeguardVocabulary *words = safeguard_door_get_danger (self->door);
+  const SafeguardVocabulary *words = safeguard_door_get_danger_for (self->door, self->request);
   SafeguardAnswer danger = safeguard_stored_record_has_danger (
       node, safeguard_door_peek_catalogue (self->door), find_now (self->request));
   const SafeguardNode *place
@@ -110,8 +111,8 @@ search_text (const SafeguardDangerSearch *self,
       && contains_record (document->root))
     return safeguard_danger_search_node (self, document->root);
 
-  return safeguard_danger_read (safeguard_door_get_danger (self->door), name, text, length,
-                                document, self->found);
+  return safeguard_danger_read (safeguard_door_get_danger_for (self->door, self->request), name,
+                                text, length, document, self->found);
 }
 
 gboolean
@@ -133,4 +134,18 @@ gboolean
 safeguard_danger_search_request (const SafeguardDangerSearch *self, const char *text, gsize length)
 {
   return search_text (self, "request", text, length, self->request);
+}
+
+gboolean
+safeguard_door_allows_reading (SafeguardDoor *self, const SafeguardDocument *request)
+{
+  const SafeguardNode *root = request != NULL ? request->root : NULL;
+  const char *names[] = {safeguard_node_say (root, "policy"), safeguard_node_say (root, "area"),
+                         safeguard_node_say (safeguard_node_get (root, "input"), "area")};
+  const char *area = NULL;
+
+  for (guint i = 0; area == NULL && i < G_N_ELEMENTS (names); i++)
+    area = names[i];
+
+  return safeguard_catalogue_allows_reading (safeguard_door_peek_catalogue (self), area);
 }

@@ -5,8 +5,10 @@
 
 #include "safeguard-case-file-private.h"
 #include "safeguard-case-words-private.h"
+#include "safeguard-input-danger-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-reading-switch-private.h"
 
 /* A lenient request leaves out and reports what it cannot read, so that one word does not stop an
  * answer. Danger in those parts still counts. */
@@ -36,7 +38,8 @@ safeguard_request_check_or_spare (SafeguardRequest *request, GError **error)
 void
 safeguard_request_hear (SafeguardRequest *request, const SafeguardNode *node)
 {
-  const SafeguardVocabulary *words = safeguard_door_get_danger (request->door);
+  const SafeguardVocabulary *words
+      = safeguard_door_get_danger_for (request->door, request->document);
   const SafeguardNode *found = safeguard_danger_find (words, node);
 
   if (found != NULL)
@@ -124,7 +127,9 @@ leave_out_keys (SafeguardRequest *request, const char *const *keys, gboolean har
       GError *error = NULL;
 
       if (g_strv_contains (keys, child->key) || g_str_has_prefix (child->key, "x-")
-          || is_harmless (child) != harmless || safeguard_request_is_told (child))
+          || is_harmless (child) != harmless
+          || (safeguard_door_allows_reading (request->door, request->document)
+              && safeguard_request_is_told (child)))
         continue;
       safeguard_error_set (&error, SAFEGUARD_ERROR_UNKNOWN_KEY, NULL,
                            safeguard_nearest (child->key, keys),
@@ -192,12 +197,16 @@ safeguard_request_hear_of_case (SafeguardRequest *request,
       return;
     }
 
-  const SafeguardVocabulary *dangers = safeguard_door_get_danger (request->door);
+  const SafeguardVocabulary *dangers
+      = safeguard_door_get_danger_for (request->door, request->document);
 
   for (guint i = 0; i < safeguard_vocabulary_get_n_facts (dangers); i++)
     {
       const SafeguardFactDeclaration *danger = safeguard_vocabulary_get_fact (dangers, i);
       g_autoptr (SafeguardVocabulary) words = safeguard_vocabulary_new (danger, 1);
+
+      safeguard_vocabulary_set_allows_reading (words,
+                                               safeguard_vocabulary_allows_reading (dangers));
 
       const SafeguardNode *found = safeguard_danger_find (words, node);
       g_autoptr (GPtrArray) taken = NULL;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-document-write-private.h"
+#include "safeguard-input-danger-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-relative-date-private.h"
 #include "safeguard-request-types-private.h"
@@ -212,6 +213,14 @@ get_text (SafeguardRequest *request, const SafeguardNode *record)
   const SafeguardNode *node = safeguard_node_get (record, "note");
   const char *text = safeguard_node_as_text (node, request->log);
 
+  if (text != NULL && !safeguard_door_allows_reading (request->door, request->document))
+    {
+      safeguard_node_complain_with_remedy (node, request->log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                           "List the events in a record instead.",
+                                           "the note was not read, because reading is switched "
+                                           "off. If a child is in danger, call 999");
+      return NULL;
+    }
   if (text == NULL || strlen (text) <= SAFEGUARD_WORDS_MAX_LENGTH)
     return text;
   safeguard_node_complain_with_remedy (

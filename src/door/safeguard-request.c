@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-concern-events-private.h"
 #include "safeguard-concern-file-private.h"
+#include "safeguard-input-danger-private.h"
 #include "safeguard-request-private.h"
 
 #include "safeguard-issue-hiding-private.h"
@@ -534,7 +535,7 @@ fill_case (SafeguardRequest *request,
 
   if (!safeguard_case_reader_read (&reader, node, error))
     return FALSE;
-  if (request->spares)
+  if (request->spares && safeguard_door_allows_reading (request->door, request->document))
     SAFEGUARD_NODE_FOREACH (box, node)
       if (safeguard_request_is_told (box))
         safeguard_case_reader_take_box (&reader, box);

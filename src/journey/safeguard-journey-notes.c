@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-journey-private.h"
-#include "safeguard-readings-private.h"
+#include "safeguard-reading-switch-private.h"
 
 #include <string.h>
 
@@ -227,7 +227,8 @@ safeguard_journey_add_words (SafeguardJourney *self,
                              const SafeguardStepEntry *named,
                              const SafeguardMoment *at)
 {
-  SafeguardNoteReading reading = safeguard_readings_read (self, words);
+  SafeguardNoteReading reading = safeguard_vocabulary_read_note (
+      safeguard_journeys_peek_vocabulary (self->journeys), self, words);
   Note *note = note_new (self, at, reading.taken);
 
   note->traits = reading.traits;

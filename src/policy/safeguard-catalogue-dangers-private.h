@@ -6,3 +6,6 @@
 
 /* The facts that mean immediate danger in any pack of @catalogue. (transfer full) */
 SafeguardVocabulary *safeguard_catalogue_list_dangers (SafeguardCatalogue *catalogue);
+/* Whether text with no reliable date may be read for @area. If @area is NULL or unknown, any pack
+ * that switches reading off counts. */
+gboolean safeguard_catalogue_allows_reading (SafeguardCatalogue *catalogue, const char *area);

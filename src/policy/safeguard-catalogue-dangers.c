@@ -2,6 +2,8 @@
 #include "safeguard-catalogue-dangers-private.h"
 
 #include "safeguard-notes-private.h"
+#include "safeguard-policy-private.h"
+#include "safeguard-reading-switch-private.h"
 
 /* Any fact that is enough to bring this duty means danger. */
 #define PROTECTION "immediate-protection"
@@ -70,4 +72,34 @@ safeguard_catalogue_list_dangers (SafeguardCatalogue *catalogue)
 
   return safeguard_vocabulary_new ((const SafeguardFactDeclaration *)(void *)facts->data,
                                    facts->len);
+}
+
+gboolean
+safeguard_catalogue_allows_reading (SafeguardCatalogue *catalogue, const char *area)
+{
+  const SafeguardEditions *editions = safeguard_catalogue_peek_editions (catalogue);
+
+  for (guint i = 0; i < safeguard_editions_get_n_packs (editions); i++)
+    {
+      const SafeguardPack *pack = safeguard_editions_get_pack (editions, i);
+      gboolean is_on = TRUE;
+
+      if (!safeguard_pack_is_bundled (pack))
+        safeguard_node_as_boolean (safeguard_pack_find (pack, SAFEGUARD_READING_SWITCH), NULL,
+                                   &is_on);
+      if (is_on)
+        continue;
+
+      g_autoptr (SafeguardPolicy) policy
+          = area != NULL ? safeguard_catalogue_get_best (catalogue, area,
+                                                         safeguard_pack_get_from (pack), TRUE, NULL)
+                         : NULL;
+
+      if (policy == NULL
+          || safeguard_pack_is_for_area (pack, safeguard_catalogue_find_area (catalogue, area))
+          || !safeguard_layers_allow_reading (safeguard_policy_peek_layers (policy)))
+        return FALSE;
+    }
+
+  return TRUE;
 }

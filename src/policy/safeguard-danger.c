@@ -6,6 +6,7 @@
 #include "safeguard-document-json-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-encoding-private.h"
+#include "safeguard-reading-switch-private.h"
 #include "safeguard-scraps-private.h"
 #include "safeguard-words-private.h"
 
@@ -67,7 +68,7 @@ is_among (const SafeguardVocabulary *words, const SafeguardMeaning *danger)
 static gboolean
 describes_danger (const SafeguardVocabulary *words, const char *text)
 {
-  if (strchr (text, ' ') == NULL)
+  if (strchr (text, ' ') == NULL || !safeguard_vocabulary_allows_reading (words))
     return FALSE;
 
   g_autoptr (GPtrArray) taken = safeguard_words_read (text);

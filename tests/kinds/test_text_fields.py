@@ -125,6 +125,27 @@ class OneRule(unittest.TestCase):
         record.add('step-done', step=checks(record)[0].id)
         self.assertEqual(urgencies(record), ['today'])
 
+    def test_harm_and_danger_share_one_item_and_each_needs_an_answer(self):
+        for kind in KINDS:
+            for texts in (HARM, DANGER), (DANGER, HARM):
+                with self.subTest(kind, first=texts[0]):
+                    record = AREA.create(kind)
+                    for number, text in enumerate(texts):
+                        record.add('action-agreed', action=f'A{number}', what='Visit the home', owner='Lead')
+                        record.add('action-completed', action=f'A{number}', evidence=text)
+                    check, = checks(record)
+                    self.assertEqual(check.urgency, 'now')
+                    fields = {'facts': {'immediate-danger': False}, 'step-done': {'step': check.id}}
+                    answer = record.add(check.act, fields.get(check.act, {}))
+                    self.assertEqual(urgencies(record), ['today'])
+                    record.retract(answer, 'Not checked')
+                    self.assertEqual(urgencies(record), ['now'])
+
+    def test_the_name_of_a_team_is_routine(self):
+        record = quiet_case()
+        record.add('child-seen', reason='Front door')
+        self.assertEqual(last_event(record)['text-read'], {'reason': 'routine'})
+
     def test_a_doubtful_emergency_is_checked_now(self):
         for type, fields, danger in (('facts', {'immediate-danger': False}, False),
                                      ('note-reviewed', {'note': 'n', 'signs-of-harm': 'rejected'}, False),
@@ -241,6 +262,48 @@ class Vendor(unittest.TestCase):
         for section in {'enabld': False}, {'enabled': 'never'}, False:
             with self.subTest(section), self.assertRaises(safeguard.Error):
                 open_with(**{'text-reading': section})
+
+
+class ReadingOffElsewhere(unittest.TestCase):
+    """Rutland has switched reading off, and Leeds has not."""
+    DOOR = safeguard.Door(pathlib.Path(__file__).resolve().parents[1] / 'walk/unread.yaml')
+
+    def ask(self, verb, area, **keys):
+        return self.DOOR.ask(verb, policy=area, lapsed=True, today='2026-12-01', **keys)
+
+    def reject(self, verb, area, record):
+        with self.assertRaises(safeguard.Error) as caught:
+            self.ask(verb, area, input=record)
+        return caught.exception
+
+    def test_search(self):
+        for area, is_read in ('rutland', False), ('leeds', True):
+            answer = self.ask('search', area, query=DANGER)
+            self.assertEqual((answer['may_be_a_concern'], answer['summary']['danger']), (is_read, is_read))
+
+    def test_an_error_warns_only_of_recorded_danger(self):
+        self.assertIsNone(self.reject('assess', 'rutland', {'wrong': DANGER}).danger)
+        self.assertTrue(self.reject('assess', 'leeds', {'wrong': DANGER}).danger)
+        self.assertTrue(self.reject('assess', 'rutland', {'wrong': 1, 'present': ['immediate-danger']}).danger)
+        for area, is_read in (Vendor.OFF, False), (AREA, True):
+            with self.assertRaises(safeguard.Error) as caught:
+                area.create('concern').add('note', text=DANGER, at='never')
+            self.assertEqual('999' in str(caught.exception), is_read)
+
+    def test_an_older_request_treats_every_note_the_same(self):
+        for verb in 'assess', 'incident':
+            one, other = (self.ask(verb, 'rutland', input={'present': [text]}) for text in (DANGER, ROUTINE))
+            self.assertEqual((one['summary'], one['taken']), (other['summary'], other['taken']))
+            self.assertEqual(one['summary']['urgency'], 'today')
+
+    def test_a_note_cannot_replace_events(self):
+        for verb in 'journey', 'dispute':
+            self.assertEqual(self.reject(verb, 'rutland', {'note': DANGER}).path, 'input.note')
+
+    def test_a_typo_is_still_an_error(self):
+        self.assertEqual(self.reject('assess', 'rutland', {'present': ['bananas']}).code, 'unknown-fact')
+        record = {'id': 'a', 'events': [{'type': 'referal-recieved', 'at': '2026-12-01'}]}
+        self.assertEqual(self.reject('journey', 'rutland', record).code, 'unknown-event')
 
 
 if __name__ == '__main__':

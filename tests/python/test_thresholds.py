@@ -2,6 +2,7 @@
 """Concerns and the rulings on them, as a script reads them."""
 import datetime
 import json
+import pathlib
 import struct
 import unittest
 import zoneinfo
@@ -67,6 +68,16 @@ class Concerns(ThresholdsCase):
         with self.assertRaises(GLib.Error) as caught:
             concern.add_note('bananas')
         self.assertEqual(caught.exception.nick, 'unknown-fact')
+
+    def test_with_reading_off_every_note_is_possible_harm(self):
+        catalogue = Safeguard.Catalogue.new([str(pathlib.Path(__file__).resolve().parents[1] / 'walk/unread.yaml')])
+        thresholds = catalogue.get_policy_with_model('rutland', date(2026, 12, 1)).thresholds
+        for note in 'The baby is not breathing.', 'The dentist is booked.':
+            concern = Safeguard.Concern.new(thresholds)
+            concern.add_note(note)
+            ruling = thresholds.assess(concern)
+            self.assertEqual((ruling.get_summary().get_action(), list(ruling.get_suggestions())),
+                             (Safeguard.Action.REFER_TODAY, []))
 
     def test_what_is_refused(self):
         for noted, nick in (({'present': ['significant-ham']}, 'unknown-fact'),

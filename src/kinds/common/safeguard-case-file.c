@@ -8,6 +8,7 @@
 #include "safeguard-concern-private.h"
 #include "safeguard-flag-words-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-reading-switch-private.h"
 #include "safeguard-reporter-private.h"
 #include "safeguard-whole-number-private.h"
 
@@ -163,7 +164,9 @@ safeguard_case_reader_take_box (const SafeguardCaseReader *self, const Safeguard
       g_autoptr (GPtrArray) meant = safeguard_words_read (heading);
       g_autofree char *denied = answer == 0 ? deny_heading (heading) : NULL;
 
-      if (denied != NULL)
+      if (denied != NULL
+          && safeguard_vocabulary_allows_reading (
+              safeguard_facts_get_vocabulary (self->record->facts)))
         return take_text (self, denied);
 
       /* A box that is not ticked says that nobody ticked it. */
@@ -277,13 +280,16 @@ fill_flags (const SafeguardCaseReader *self,
 
 /* "disabled": "AUT": a description instead of yes or no. */
 static gboolean
-is_filled_in (const SafeguardNode *flag)
+is_filled_in (const SafeguardCaseReader *self, const SafeguardNode *flag)
 {
   int answer;
-  g_autoptr (GPtrArray) taken = flag->kind == SAFEGUARD_NODE_SCALAR && g_ascii_isalpha (*flag->text)
-                                        && !safeguard_flag_read (flag->text, &answer)
-                                    ? safeguard_words_read (flag->text)
-                                    : NULL;
+  g_autoptr (GPtrArray) taken
+      = flag->kind == SAFEGUARD_NODE_SCALAR && g_ascii_isalpha (*flag->text)
+                && !safeguard_flag_read (flag->text, &answer)
+            ? safeguard_vocabulary_read_note (safeguard_facts_get_vocabulary (self->record->facts),
+                                              NULL, flag->text)
+                  .taken
+            : NULL;
 
   return taken != NULL ? taken->len > 0 : flag->kind == SAFEGUARD_NODE_LIST;
 }
@@ -296,7 +302,7 @@ fill_fact (const SafeguardCaseReader *self, const SafeguardNode *fact, GError **
   gint64 number = 0;
   char *end = NULL;
 
-  if ((type < 0 || (type == SAFEGUARD_FACT_FLAG && is_filled_in (fact)))
+  if ((type < 0 || (type == SAFEGUARD_FACT_FLAG && is_filled_in (self, fact)))
       && safeguard_case_reader_take_box (self, fact))
     return TRUE;
 

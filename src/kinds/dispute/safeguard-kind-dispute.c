@@ -766,7 +766,9 @@ convert_risk (SafeguardAreaRecord *record,
                                          now.instant))
       at = *safeguard_event_peek_moment (events->pdata[i]);
 
-  const SafeguardNote *note = *risk = safeguard_note_find_risk (text, &at, harm);
+  g_autoptr (SafeguardPolicy) policy = safeguard_area_get_policy (record->area, now.day, NULL);
+  gboolean is_read = policy == NULL || safeguard_text_reading_is_on (policy);
+  const SafeguardNote *note = *risk = safeguard_note_find_risk (is_read ? text : "", &at, harm);
 
   return note->events->len == 0
          || safeguard_area_record_import_written (record, write_note_event, note->events->pdata[0],
