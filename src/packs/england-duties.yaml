@@ -2,7 +2,7 @@
 # What is owed to a child in any area of England, with or without arrangements of its own, and the facts
 # that every area asks for. An area's own facts, levels and words come on top.
 safeguard-pack: 1
-needs-library: "1.5"
+needs-library: "1.6"
 id: england-duties
 area: england-duties
 title: England, duties towards a child in any area
@@ -1010,6 +1010,9 @@ thresholds:
         - {document: working-together, editions: {england-2023: {paragraph: "155"}}}
         - {document: working-together, editions: {england-2023: {paragraph: "187"}}}
     - when: unborn-child
+      prompt:
+        headline: Find out today if the unborn baby is at risk
+        do: Talk to the mother, alone if possible. If you cannot rule out harm, tell children's social care.
       steps:
         - {do: "Explain your concerns, and say when the baby is due.", who: "midwife, or anyone concerned", by: as soon as you have a concern, contact: true, not-for: social-worker,
            cite: &cite-refer-unborn-baby {document: working-together, editions: {england-2023: {paragraph: "150"}}},
@@ -1064,6 +1067,7 @@ thresholds:
            id: ask-housing, done: Housing team asked, ended-by: [assessment-completed, initial-conference-held]}
       cite: {document: working-together, editions: {england-2023: {paragraph: "257 and 258"}}}
     - when: home-educated
+      prompt: {headline: Ask how home education is going, do: &ask-needs "Ask whether the child needs any help, and record anything that concerns you.", routine: true}
       steps:
         - do: If the education may not be suitable, ask the parents how the child is taught.
           who: the council's education service
@@ -1075,6 +1079,7 @@ thresholds:
         - {document: education-act-1996, section: section 437}
         - {document: working-together, editions: {england-2023: {paragraph: "130"}}}
     - when: kinship-care
+      prompt: {headline: Ask what support the child and carer need, do: *ask-needs, routine: true}
       steps:
         - {do: "Find out who cares for the child, and who the child trusts. Care by a close relative, such as a grandparent, is not private fostering.",
            who: someone who knows the child, by: as soon as you can,
@@ -1176,6 +1181,7 @@ thresholds:
            id: ask-who-cares, done: Asked who cares for whom, urgency: next,
            ended-by: [assessment-completed, initial-conference-held, no-further-action]}
     - when: eating-disorder
+      prompt: {headline: Get a physical check from a doctor today}
       steps:
         - {do: Get a physical check from a doctor and a referral to the eating disorder team., who: "the family, or their GP", by: today,
            id: refer-eating-disorder, done: Referral to the eating disorder team requested}
@@ -1193,6 +1199,9 @@ thresholds:
            id: stop-bullying, done: Bullying dealt with, ended-by: [assessment-completed, child-protection-plan-began]}
       cite: {document: schools-guidance, paragraph: "32 and 33"}
     - when: missing-from-education
+      prompt:
+        headline: Find out why the child is not in school
+        do: Contact the family. If you cannot rule out harm, tell children's social care.
       steps:
         - do: Find out why the child is absent, and who has seen them. It can be a sign of harm. Report 10 unauthorised days to the council.
           who: the school or the council
@@ -1441,6 +1450,21 @@ thresholds:
                cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - strategy-discussion
+        # The personal legal duty leads, unless the reporter does not have it.
+        - when: {all: [fgm-found, harmful-practice, &no-fgm-duty {reporter: {one-of: [public, parent, police-officer]}}]}
+          headline: Tell children's social care today. Do not warn the family.
+        - when: {all: [fgm-found, harmful-practice]}
+          headline: &fgm Report the FGM to the police yourself, and tell children's social care today
+          short: &fgm-short "Today: tell the police and social care"
+          steps: &fgm-steps
+            - &report-fgm
+              {do: "Report the FGM to the police yourself, on 101.", who: &who-reports "the teacher, nurse, doctor or social worker who found it or was told",
+               clock: fgm-report, cite: {document: fgm-act-2003, section: section 5B},
+               id: fgm-report, done: FGM reported to the police, counts-from: fgm-found}
+            - {do: "Tell children's social care. Mention any sisters or travel plans.", who: the person with the concern, by: today, contact: true,
+               cite: *cite-refer,
+               id: refer, done: Referral made, done-by: referral-received}
+            - strategy-discussion
         - when: {any: [harmful-practice, forced-marriage, honour-based-abuse]}
           headline: Tell children's social care today. Do not warn the family.
           steps:
@@ -1502,8 +1526,9 @@ thresholds:
             - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, urgency: now, anywhere: true,
                id: plan-for-baby, done: Safety plan made for the baby}
             - strategy-discussion
-        - when: fgm-found
-          headline: Tell children's social care today. Teachers and health and care professionals must also tell the police themselves.
+        - when: {all: [fgm-found, *no-fgm-duty]}
+          headline: Tell children's social care today. Do not warn the family.
+        - {when: fgm-found, headline: *fgm, short: *fgm-short, steps: *fgm-steps}
         - when: {any: [non-accidental-injury, sexual-abuse]}
           headline: Tell children's social care today, before the child goes home
           steps:
@@ -1884,7 +1909,8 @@ thresholds:
       steps:
         - do: If safe, agree with the family who leads the early help assessment.
           who: "school, health or another service"
-          by: today
+          by: soon
+          urgency: next
           contact: true
           not-for: public
           cite: {document: working-together, editions: {england-2023: {paragraph: "131"}}}
@@ -1896,9 +1922,6 @@ thresholds:
       family: agree
       tell-family: "yes"
       in-case:
-        - when: {all: [eating-disorder, {none: [help-refused]}]}
-          urgency: today
-          headline: Get a physical check from a doctor today
         - when: help-refused
           headline: Ask why the family said no, and offer help again
           steps:
@@ -1907,6 +1930,20 @@ thresholds:
                ended-by: [early-help-began, referral-received]}
             - {do: "If they still decline and the child's needs are unmet, tell children's social care.", who: someone who knows the family, by: today, contact: true, not-for: social-worker,
                id: refer-if-declined, done: Referral considered, ended-by: [early-help-began, referral-received]}
+        # The first match is used, so these keep the usual wording beside a need that one service can often meet.
+        - when:
+            any: [complex-needs, increasing-unmet-need, needs-unclear, mental-health-problems-in-the-family,
+                  learning-disability-in-the-family, illness-in-the-family, parent-in-prison, eating-disorder,
+                  child-misuses-substances, bullying, anti-social-behaviour, child-mental-ill-health, returned-from-care,
+                  missing-from-education, excluded-from-school, viewing-harmful-content]
+          headline: Offer the family an early help assessment
+        - when: {any: [special-educational-needs, bereaved]}
+          headline: Agree what support the child needs
+          steps:
+            - {do: "If safe, agree support with the family. Offer an assessment only if one service is not enough.",
+               who: "school, health or another service", by: soon, urgency: next, contact: true, not-for: public,
+               cite: {document: working-together, editions: {england-2023: {paragraph: "131"}}},
+               id: begin-early-help, done: Early help started, ended-by: referral-received, done-by: early-help-began, office-hours: true}
       do: begin an early help assessment
       who: a lead practitioner from any agency that knows the family
       agreement: services need the family's agreement, but you can share the concern without it
@@ -1935,10 +1972,7 @@ thresholds:
       name: Report of female genital mutilation
       when: fgm-found
       stays: true
-      steps:
-        - {do: "Report the FGM to the police yourself, on 101.", who: &who-reports "the teacher, nurse, doctor or social worker who found it or was told", clock: fgm-report,
-           cite: {document: fgm-act-2003, section: section 5B},
-           id: fgm-report, done: FGM reported to the police, counts-from: fgm-found}
+      steps: [*report-fgm]
       do: report the FGM to the police yourself, on 101
       who: *who-reports
       by: the end of the next working day. The Act allows one month at most

@@ -4,6 +4,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-duty-step-private.h"
 #include "safeguard-keys-private.h"
+#include "safeguard-sign-prompt-private.h"
 #include "safeguard-table-used-private.h"
 
 #define SECTION "thresholds.beside-any-duty"
@@ -17,6 +18,7 @@ typedef struct
   GPtrArray *steps; /* of SafeguardDutyStep */
   guint64 needed;   /* see safeguard_table_fold_needed() */
   char **facts;     /* those that @when mentions */
+  SafeguardSignPrompt prompt;
 } Advice;
 
 struct _SafeguardSignAdvice
@@ -44,6 +46,21 @@ list_facts (const SafeguardDecisionTable *when, const SafeguardVocabulary *vocab
     g_strv_builder_add (ids, safeguard_vocabulary_get_fact (vocabulary, i)->id);
 
   return g_strv_builder_end (ids);
+}
+
+static void
+read_prompt (Advice *advice, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  SafeguardSignPrompt *prompt = &advice->prompt;
+
+  if (node == NULL || !safeguard_node_check_keys (node, safeguard_pack_sign_prompt_keys, log))
+    return;
+  if (safeguard_node_get (node, "do") == NULL && advice->steps->len > 0)
+    prompt->step = ((SafeguardDutyStep *)advice->steps->pdata[0])->id;
+  else if ((prompt->act = safeguard_node_require_text (node, "do", log)) == NULL)
+    return;
+  prompt->headline = safeguard_node_require_text (node, "headline", log);
+  safeguard_node_as_boolean (safeguard_node_get (node, "routine"), log, &prompt->is_routine);
 }
 
 static void
@@ -82,6 +99,7 @@ read_advice (SafeguardSignAdvice *self,
         if (step != NULL)
           g_ptr_array_add (advice.steps, step);
       }
+  read_prompt (&advice, safeguard_node_get (node, "prompt"), log);
   g_array_append_val (self->list, advice);
 }
 
@@ -280,4 +298,42 @@ safeguard_sign_advice_list_more_cautious (const SafeguardSignAdvice *self,
   for (guint i = 0; i < self->list->len; i++)
     if (g_array_index (self->list, Advice, i).tell_family > *tell)
       g_ptr_array_add (out, g_array_index (self->list, Advice, i).when);
+}
+
+static gboolean
+is_alone (const Advice *advice, const SafeguardFacts *facts)
+{
+  for (guint i = 0; i < safeguard_vocabulary_get_n_facts (safeguard_facts_get_vocabulary (facts));
+       i++)
+    {
+      const SafeguardFactDeclaration *fact
+          = safeguard_vocabulary_get_fact (safeguard_facts_get_vocabulary (facts), i);
+
+      if (fact->type == SAFEGUARD_FACT_FLAG
+          && safeguard_facts_get_flag (facts, i) == SAFEGUARD_TRUTH_PRESENT
+          && !g_strv_contains ((const char *const *)advice->facts, fact->id))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+const SafeguardSignPrompt *
+safeguard_sign_advice_find_prompt (const SafeguardSignAdvice *self,
+                                   const SafeguardFacts *facts,
+                                   gboolean has_step)
+{
+  guint64 present = safeguard_facts_fold_present (facts);
+
+  for (guint i = 0; i < self->list->len; i++)
+    {
+      const Advice *advice = &g_array_index (self->list, Advice, i);
+
+      if (advice->prompt.headline != NULL && (advice->prompt.step != NULL) == has_step
+          && applies (advice, facts, present)
+          && (!advice->prompt.is_routine || is_alone (advice, facts)))
+        return &advice->prompt;
+    }
+
+  return NULL;
 }

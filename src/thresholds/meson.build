@@ -12,6 +12,7 @@ safeguard_sources += files(
   'safeguard-level-fallback.c',
   'safeguard-level-judgements.c',
   'safeguard-level-notes.c',
+  'safeguard-level-prompts.c',
   'safeguard-level-row.c',
   'safeguard-level-ruling-findings.c',
   'safeguard-level-ruling-result.c',

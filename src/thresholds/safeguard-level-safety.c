@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-level-ruling-private.h"
+#include "safeguard-duty-step-private.h"
 
 #include <string.h>
 
@@ -474,6 +475,22 @@ is_referred (SafeguardConcern *concern)
                                                                  "referral-received", &received);
 }
 
+/* Until harm is ruled out, a low duty's case can reword its first step, but not replace it. */
+static GPtrArray *
+find_reworded_steps (SafeguardLevelRuling *self, SafeguardDuty *duty)
+{
+  const GPtrArray *usual = safeguard_duty_peek_steps (duty);
+  const GPtrArray *own = safeguard_duty_peek_steps (
+      safeguard_duty_choose_variant (duty, self->in_law, SAFEGUARD_DUTY_VARIANT_GENERAL));
+
+  if (usual == NULL || usual->len == 0 || own->len == 0)
+    return NULL;
+
+  const SafeguardDutyStep *first = usual->pdata[0], *other = own->pdata[0];
+
+  return g_str_equal (first->id, other->id) ? (GPtrArray *)own : NULL;
+}
+
 /* Words the duty for this case. If children's social care has the contact, it is asked to decide
  * instead of to refer. A low duty follows the questions about danger and harm. (transfer full) */
 static SafeguardDuty *
@@ -504,7 +521,8 @@ word_duty (SafeguardLevelRuling *self, SafeguardConcern *concern, SafeguardDuty 
 
   return safeguard_duty_new_reworded (
       duty, SAFEGUARD_URGENCY_TODAY,
-      &(SafeguardDutyTexts){.headline = headline, .brief = headline, .act = act}, NULL);
+      &(SafeguardDutyTexts){.headline = headline, .brief = headline, .act = act},
+      find_reworded_steps (self, duty));
 }
 
 /* The time of the last event for @fact up to @at, or NULL. */

@@ -6,6 +6,7 @@
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-duty-step-private.h"
+#include "safeguard-level-prompts-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-own-steps-private.h"
 #include "safeguard-report-answer-private.h"
@@ -420,6 +421,7 @@ say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
           : self->not_understood[0] != NULL && self->harm.danger != SAFEGUARD_ANSWER_UNDETERMINED
               ? "summary-ask-meaning"
               : "summary-not-known"));
+      safeguard_level_ruling_fit_headline (self, out);
       return;
     }
 
@@ -441,6 +443,7 @@ say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 
       out->urgency = SAFEGUARD_URGENCY_NEXT;
       out->headline = g_strdup (own != NULL ? own : safeguard_phrase ("summary-ask-the-child"));
+      safeguard_level_ruling_fit_headline (self, out);
     }
   else if (keeps_to_decision (self))
     {
@@ -615,7 +618,9 @@ summarise_duty (SafeguardLevelRuling *self,
 
   /* Before a low response, someone must talk to the child to rule out harm. */
   if (refers && safeguard_level_ruling_asks_before_low (self))
-    safeguard_own_step_insert (out, self->thresholds->layers, 0, "rule-out-harm", contact);
+    safeguard_level_ruling_fit_question (
+        self,
+        safeguard_own_step_insert (out, self->thresholds->layers, 0, "rule-out-harm", contact));
   else if (refers && keeps_to_decision (self))
     safeguard_own_step_insert (out, self->thresholds->layers, 0, "watch", contact);
   if (may_wait (self, out))
@@ -661,6 +666,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
   if (confirmed != self)
     safeguard_level_ruling_summarise_notes (confirmed, out);
   safeguard_level_ruling_summarise_judgement (confirmed, out);
+  safeguard_level_ruling_lead_with_sign (confirmed, out);
   add_level_to_why (confirmed, out);
   safeguard_level_ruling_summarise_level (confirmed, out);
 }
@@ -674,6 +680,8 @@ safeguard_level_ruling_get_headline (SafeguardLevelRuling *self)
    * wording. */
   if (self->clocks.clocks->len > 0 || self->cautious != NULL || self->judgements != NULL
       || self->suggested_level != NULL || self->reporter != NULL
+      || (self->action <= SAFEGUARD_ACTION_CHILD_IN_NEED
+          && safeguard_duties_find_prompt (self->thresholds->duties, self->in_law, TRUE) != NULL)
       || safeguard_level_ruling_get_audience (self) != SAFEGUARD_AUDIENCE_ANYONE)
     return safeguard_ruling_get_summary (SAFEGUARD_RULING (self));
   say_headline (self, &parts);

@@ -3,7 +3,7 @@
  * kept. They hold none of a report's own words. */
 #include "safeguard-report-answer-private.h"
 #include "safeguard-concern-steps-private.h"
-#include "safeguard-level-ruling-private.h"
+#include "safeguard-level-prompts-private.h"
 #include "safeguard-own-steps-private.h"
 #include "safeguard-topics-private.h"
 
@@ -78,7 +78,8 @@ safeguard_level_ruling_complete_steps (SafeguardLevelRuling *self,
     }
   if (advice->duty == NULL && !summary->danger
       && (advice->assumed == NULL || advice->action != SAFEGUARD_ACTION_RECORD))
-    safeguard_own_step_insert (summary, self->thresholds->layers, 0, "find-out", NULL);
+    safeguard_level_ruling_fit_question (
+        advice, safeguard_own_step_insert (summary, self->thresholds->layers, 0, "find-out", NULL));
 }
 
 static gboolean

@@ -32,7 +32,7 @@ OWED = (
     ('honour-based-abuse', 'suspected-harm', 'the person with the concern', 'today'),
     ('abuse-linked-to-faith-or-belief', 'suspected-harm', 'social worker', 'today'),
     ('fgm-found', 'suspected-harm', 'the teacher, nurse, doctor or social worker who found it or was told',
-     'by Tue 29 Dec 2026'),
+     'today'),
     # No duty by themselves, and somebody who asks.
     ('mental-health-problems-in-the-family', 'early-help', 'someone who knows the parent', 'now'),
     ('learning-disability-in-the-family', 'early-help', 'someone who knows the family', 'as soon as you can'),
@@ -114,7 +114,8 @@ class Owed(CommandTest):
                 with self.subTest(fact=fact):
                     answer = self.assess({fact})
                     self.assertEqual(answer['result']['danger'], 'undetermined')
-                    self.assertRegex(answer['summary']['headline'], '^(Find out|Talk to the child) today')
+                    own = {'eating-disorder': '^Get a physical check', 'home-educated': '^Ask', 'kinship-care': '^Ask'}
+                self.assertRegex(answer['summary']['headline'], own.get(fact, '^(Find out|Talk to the child) today'))
 
     def test_age_changes_what_a_sign_means(self):
         for present, age, duty, words in AGES:

@@ -119,7 +119,7 @@ class AdviceItemsTest(unittest.TestCase):
 
     def test_a_long_record_still_answers_a_new_report(self):
         record = concern(on(1, neglect=True), *[on(2, age=9)] * 60, on(3, 'case-closed'), on(4, fgm_found=True))
-        self.assertEqual(record.evaluate().next_steps[0].act, 'referral-received')
+        self.assertEqual([step.act for step in record.evaluate().next_steps[:2]], ['fgm-reported', 'referral-received'])
         self.assertEqual([str(one.due) for one in record.evaluate().due], ['2026-12-07'])
 
     def test_a_step_for_today_comes_first_without_making_the_case_urgent(self):

@@ -31,6 +31,39 @@ class SignAdvice(unittest.TestCase):
             self.assertEqual(case.result.summary.tell_family, tell)
             self.assertEqual(('refer' in case.tasks, 'support-young-victim' in case.tasks), (True, bool(is_outside)))
 
+    def test_a_circumstance_alone_is_not_urgent(self):
+        for fact in ('home_educated', 'kinship_care'):
+            for more, urgency in (({}, 'next'), ({'help_refused': True}, 'today'), ({'neglect': True}, 'today')):
+                self.assertEqual(summary(**{fact: True}, **more).urgency, urgency, (fact, more))
+
+    def test_a_single_need_does_not_always_need_an_assessment(self):
+        for fact in ('bereaved', 'special_educational_needs'):
+            for has_more in (False, True):
+                answer = summary(complex_needs=has_more or None, **{fact: True})
+                self.assertEqual(('only if' in str(answer), answer.action), (not has_more, 'early-help'))
+
+    def test_nobody_is_asked_to_talk_to_an_absent_or_unborn_child(self):
+        for facts, word in (({'missing_from_education': True}, 'school'), ({'unborn_child': True}, 'unborn'),
+                            ({'unborn_child': True, 'parent_in_prison': True}, 'unborn')):
+            answer = summary(date_of_birth=None, **facts)
+            self.assertIn(word, answer.headline)
+            self.assertNotIn('Talk to the child', str(answer))
+
+    def test_a_physical_check_leads_any_milder_answer(self):
+        for keeper in (None, 'teacher', 'parent'):
+            for more in ({}, {'disabled': True}, {'help_refused': True}):
+                case = Case(keeper, eating_disorder=True, **more)
+                self.assertEqual((case.result.summary.urgency, case.shown[0]), ('today', 'refer-eating-disorder'))
+        self.assertEqual(Case('teacher', eating_disorder=True, abuse=True).shown[0], 'refer')
+
+    def test_the_duty_to_report_fgm_leads_for_those_who_have_it(self):
+        for keeper, first in (('teacher', 'fgm-report'), ('gp', 'fgm-report'), (None, 'fgm-report'),
+                              ('public', 'refer')):
+            case = Case(keeper, fgm_found=True, harmful_practice=True)
+            self.assertEqual((case.shown[0], case.tasks['refer'].urgency), (first, 'today'), keeper)
+            self.assertIn('refer', case.shown)
+            self.assertNotIn('police', case.add('fgm-reported').result.summary.headline)
+
     def test_serious_harm_cannot_be_ruled_out(self):
         tasks = Case('teacher', child_seriously_harmed=True).tasks
         self.assertEqual(('refer' in tasks, 'weigh-harm' in tasks), (True, False))

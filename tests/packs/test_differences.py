@@ -35,7 +35,7 @@ TOLD = {
         r'|(first-screen|first-screen-step|screen-step|timescale-screen|timescale-words)\..+'
         r'|duty-step\.(?!counts-from).+'
         r'|pack\.partnership|level\.(assessment|contact)|thresholds\.unnumbered-levels'
-        r'|sign-advice\.(family|steps)|act\.(to-)?do|stage\.do|decides\.by|fund-tie\.says'
+        r'|sign-advice\.(family|steps)|sign-prompt\.(do|headline)|act\.(to-)?do|stage\.do|decides\.by|fund-tie\.says'
         r'|(pack|reviews|thresholds|escalation|governance)\.(names|steps|families|first-screens|event-names'
         r'|timescale-words|order-of-questions)|timescale\.(applies-to|at-once|at-once-by|first-screen)',
     'the labels and layout of a checklist, which change no due date':

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A mild answer starts with a general question about harm. That does not suit every child, such as
+ * one who is absent or not yet born, so a sign can have its own `prompt`. */
+#include "safeguard-level-prompts-private.h"
+
+#include "safeguard-duty-step-private.h"
+
+static const SafeguardSignPrompt *
+find_question (SafeguardLevelRuling *self)
+{
+  /* Words that were not understood may describe something else too. */
+  if (self->nothing_fits || safeguard_level_ruling_is_unclear (self)
+      || (self->duty != NULL && !safeguard_level_ruling_asks_before_low (self)))
+    return NULL;
+
+  const SafeguardSignPrompt *prompt
+      = safeguard_duties_find_prompt (self->thresholds->duties, self->in_law, FALSE);
+
+  /* So may a note. And social care decides on every contact that day. */
+  gboolean can_wait
+      = self->duty == NULL && self->assumed == NULL
+        && safeguard_level_ruling_get_audience (self) != SAFEGUARD_AUDIENCE_SOCIAL_WORKER;
+
+  return prompt != NULL && prompt->is_routine && !can_wait ? NULL : prompt;
+}
+
+static void
+set_text (char **place, const char *text)
+{
+  g_free (*place);
+  *place = g_strdup (text);
+}
+
+void
+safeguard_level_ruling_fit_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardSignPrompt *prompt = find_question (self);
+
+  /* A note has its own headline. */
+  if (prompt == NULL || self->assumed != NULL)
+    return;
+  set_text (&out->headline, prompt->headline);
+  if (prompt->is_routine)
+    out->urgency = SAFEGUARD_URGENCY_NEXT;
+}
+
+void
+safeguard_level_ruling_fit_question (SafeguardLevelRuling *self, SafeguardSummaryStep *step)
+{
+  const SafeguardSignPrompt *prompt = find_question (self);
+
+  /* The question can say to tell social care. */
+  if (prompt == NULL
+      || safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
+    return;
+  set_text (&step->act, prompt->act);
+  if (!prompt->is_routine)
+    return;
+  set_text (&step->by, "as soon as you can");
+  step->urgency = SAFEGUARD_URGENCY_NEXT;
+}
+
+void
+safeguard_level_ruling_lead_with_sign (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardSignPrompt *prompt
+      = safeguard_duties_find_prompt (self->thresholds->duties, self->in_law, TRUE);
+  SafeguardSummaryStep *step
+      = prompt != NULL ? safeguard_summary_find_step (out, prompt->step) : NULL;
+  guint place = 0;
+
+  if (step == NULL || step->urgency <= out->urgency)
+    return;
+  g_ptr_array_find (out->steps, step, &place);
+  g_ptr_array_insert (out->steps, 0, g_ptr_array_steal_index (out->steps, place));
+  out->urgency = step->urgency;
+  out->conditional = FALSE;
+  set_text (&out->headline, prompt->headline);
+  set_text (&out->brief, NULL);
+}
