@@ -1262,6 +1262,7 @@ export namespace results {
     readonly schema: EventSchema;
     readonly clock: Clock | null;
     readonly checklistId: string | null;
+    readonly checklistIds: string[];
   }
   interface ChecklistItem extends Value {
     readonly id: string;

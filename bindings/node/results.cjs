@@ -192,6 +192,7 @@ module.exports = {
     ['schema', 'JSON', 'NOW'],
     ['clock', 'OBJECT', 'NOW', 'Clock'],
     ['checklist_id', 'TEXT', 'NOW'],
+    ['checklist_ids', 'TEXTS', 'NOW'],
   ]},
   ChecklistItem: {parent: null, attributes: [
     ['id', 'TEXT', 'NOW'],

@@ -74,12 +74,22 @@ link_outcome (const Outcome *outcome, const SafeguardItemParts *item, GPtrArray 
 {
   const char *name = safeguard_node_say (outcome->rule, "name");
 
+  safeguard_next_step_add_item (outcome->step, item->id);
   if (safeguard_next_step_get_checklist_id (outcome->step) == NULL)
     join_task (steps, outcome->step, item->id);
   /* The form for a tick offers other tasks too. */
   if (name != NULL && g_str_equal (safeguard_next_step_get_checklist_id (outcome->step), item->id)
       && !g_str_equal (safeguard_next_step_get_act (outcome->step), SAFEGUARD_EVENT_STEP_DONE))
     safeguard_next_step_set_name (outcome->step, name);
+}
+
+static void
+link_own_event (const SafeguardItemParts *item, const GPtrArray *steps)
+{
+  guint place;
+
+  if (safeguard_item_parts_is_open (item) && safeguard_next_steps_find (steps, item->act, &place))
+    safeguard_next_step_add_item (steps->pdata[place], item->id);
 }
 
 void
@@ -93,11 +103,27 @@ safeguard_plan_link_outcomes (const SafeguardPlan *plan, GPtrArray *steps)
 
       for (guint j = 0; outcomes != NULL && j < outcomes->len; j++)
         link_outcome (&g_array_index (outcomes, Outcome, j), item, steps);
+      if (outcomes == NULL || outcomes->len == 0)
+        link_own_event (item, steps);
     }
 }
 
+static gboolean
+takes_detail (SafeguardResult *result, const char *act, const SafeguardItemParts *item)
+{
+  if (g_str_equal (act, item->act))
+    return TRUE;
+
+  g_autoptr (SafeguardFields) fields = result->kind->describe (&result->context, act, NULL);
+
+  return fields != NULL && safeguard_fields_find (fields, item->detail_field) != NULL;
+}
+
 static void
-write_outcome (const Outcome *outcome, const SafeguardItemParts *item, SafeguardJson *json)
+write_outcome (SafeguardResult *result,
+               const Outcome *outcome,
+               const SafeguardItemParts *item,
+               SafeguardJson *json)
 {
   const char *act = safeguard_next_step_get_act (outcome->step);
   const char *name = safeguard_node_say (outcome->rule, "name");
@@ -115,7 +141,7 @@ write_outcome (const Outcome *outcome, const SafeguardItemParts *item, Safeguard
     safeguard_json_add_texts (json, list, (const char *const[]){item->subject, NULL});
   else if (item->subject != NULL && item->subject_field != NULL)
     safeguard_json_add_text (json, item->subject_field, item->subject);
-  if (item->detail != NULL && g_str_equal (act, item->act))
+  if (item->detail != NULL && takes_detail (result, act, item))
     safeguard_json_add_text (json, item->detail_field, item->detail);
   safeguard_json_end_object (json);
   safeguard_json_end_object (json);
@@ -139,7 +165,7 @@ safeguard_result_write_outcomes (SafeguardResult *result, SafeguardJson *json)
         continue;
       safeguard_json_begin_list (json, item->id);
       for (guint j = 0; j < outcomes->len; j++)
-        write_outcome (&g_array_index (outcomes, Outcome, j), item, json);
+        write_outcome (result, &g_array_index (outcomes, Outcome, j), item, json);
       safeguard_json_end_array (json);
     }
   safeguard_json_end_object (json);

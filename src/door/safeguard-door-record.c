@@ -813,6 +813,7 @@ write_next_step (gpointer step, SafeguardJson *json)
   safeguard_json_add_text (json, "act", safeguard_next_step_get_act (step));
   safeguard_json_add_text (json, "name", safeguard_next_step_get_name (step));
   safeguard_json_add_text (json, "checklist_id", safeguard_next_step_get_checklist_id (step));
+  safeguard_json_add_texts (json, "checklist_ids", safeguard_next_step_get_checklist_ids (step));
   safeguard_json_set_name (json, "schema");
   safeguard_node_append_json (safeguard_document_get_root (schema), json);
   safeguard_json_end_object (json);

@@ -20,6 +20,8 @@ SafeguardNextStep *safeguard_next_step_with_form (SafeguardNextStep *step,
                                                   SafeguardClock *clock);
 /* Call it at most once, before the step is shared. @clock may be NULL. */
 void safeguard_next_step_set_item (SafeguardNextStep *self, const char *id, SafeguardClock *clock);
+/* Adds to the items that the step can record. Call it before the step is shared. */
+void safeguard_next_step_add_item (SafeguardNextStep *self, const char *id);
 /* Call it before the step is shared. The form must own @name, as it does a string in its policy. */
 void safeguard_next_step_set_name (SafeguardNextStep *self, const char *name);
 /* Whether one of @steps is for @act. @place, unless NULL, gets the position of the first. */

@@ -35,6 +35,7 @@ struct _SafeguardNextStep
   char *schema;          /* NULL until it is read */
   SafeguardClock *clock; /* or NULL */
   char *checklist_id;    /* or NULL */
+  GArray *checklist_ids; /* of strings, or NULL */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardNextStep, safeguard_next_step, G_TYPE_OBJECT)
@@ -59,6 +60,8 @@ safeguard_next_step_finalize (GObject *object)
     self->form.free_data (self->form.data);
   g_free (self->schema);
   g_free (self->checklist_id);
+  if (self->checklist_ids != NULL)
+    g_strfreev ((gpointer)g_array_free (self->checklist_ids, FALSE));
   g_clear_object (&self->clock);
 
   G_OBJECT_CLASS (safeguard_next_step_parent_class)->finalize (object);
@@ -436,6 +439,8 @@ safeguard_next_step_write (gpointer step, SafeguardJson *builder)
       safeguard_json_set_name (builder, "schema");
       safeguard_node_append_json (safeguard_document_get_root (schema), builder);
       safeguard_json_add_text (builder, "checklist_id", self->checklist_id);
+      safeguard_json_add_texts (builder, "checklist_ids",
+                                safeguard_next_step_get_checklist_ids (self));
       safeguard_json_set_name (builder, "clock");
       if (self->clock != NULL)
         safeguard_clock_write (self->clock, builder, FALSE);
@@ -462,6 +467,35 @@ safeguard_next_step_get_checklist_id (SafeguardNextStep *self)
   g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
 
   return self->checklist_id;
+}
+
+/**
+ * safeguard_next_step_get_checklist_ids:
+ * @self: a step
+ *
+ * Gets every open [class@ChecklistItem] whose outcome the step can record, most urgent first. Tasks
+ * that take the same event share one step, such as the returns from several agencies.
+ *
+ * Returns: (transfer none) (array zero-terminated=1): the items' ids. The list can be empty
+ *
+ * Since: 1.6
+ */
+const char *const *
+safeguard_next_step_get_checklist_ids (SafeguardNextStep *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_NEXT_STEP (self), NULL);
+
+  return self->checklist_ids != NULL ? (gconstpointer)self->checklist_ids->data : nobody;
+}
+
+void
+safeguard_next_step_add_item (SafeguardNextStep *self, const char *id)
+{
+  char *copy = g_strdup (id);
+
+  if (self->checklist_ids == NULL)
+    self->checklist_ids = g_array_new (TRUE, FALSE, sizeof (char *));
+  g_array_append_val (self->checklist_ids, copy);
 }
 
 void

@@ -69,6 +69,7 @@ await test('each view names its checklist item', () => {
     assertEqual(result.statusId, 'open');
     for (const view of [result.due, result.nextSteps, result.summary.shownSteps])
         assert(view.some(entry => entry.checklistId === 'notification-sent'));
+    assert(result.nextSteps.some(step => step.checklistIds.includes('notification-sent')));
 });
 
 await test('a summary divides its notices', () => {

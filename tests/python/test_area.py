@@ -380,6 +380,7 @@ class ChecklistTest(unittest.TestCase):
         self.assertIn('Working Together', item.citations[0].document)
         for view in result.due, result.next_steps, result.summary.shown_steps:
             self.assertIn(item.id, [entry.checklist_id for entry in view])
+        self.assertIn(item.id, [id for step in result.next_steps for id in step.checklist_ids])
 
     def test_a_summary_divides_its_notices(self):
         record = Safeguard.Area.open('kirklees', now=NOW).create('concern')

@@ -134,6 +134,14 @@ def every_due_date_has_a_next_step(history: History) -> Faults:
 
 
 @invariant()
+def every_task_is_named_by_its_steps(history: History) -> Faults:
+    steps = history.result.next_steps
+    tasks = {item.id for item in history.result.checklist if item.state in OPEN}
+    for id in sorted(tasks ^ {id for step in steps for id in step.checklist_ids}):
+        yield without_numbers(id), 'has no next step' if id in tasks else 'is not open'
+
+
+@invariant()
 def every_view_names_an_item(history: History) -> Faults:
     """A timescale that has not started has no due date, but its item may suggest one."""
     result = history.result

@@ -228,6 +228,7 @@ class NextStep(v.Value):
     schema: v.Attribute[Dict[str, Any]] = v.Attribute(v.parsed)
     clock: v.Attribute[Union[Clock, MaybeNone]] = v.Attribute(v.objects('Clock'))
     checklist_id: v.Attribute[Optional[str]] = v.Attribute()
+    checklist_ids: v.Attribute[List[str]] = v.Attribute(v.texts)
 
 
 class ChecklistItem(v.Value):
