@@ -2,6 +2,8 @@
 /* Numbers a record's open tasks, and finds what recording one of them needs. */
 #include "safeguard-cli-change-private.h"
 
+#include <string.h>
+
 #define MIN_NUMBER 100
 #define MIN_LONG_NUMBER 100000000
 
@@ -139,21 +141,39 @@ safeguard_cli_number_tasks (JsonObject *answer)
   return g_hash_table_size (numbers);
 }
 
+/* Counts the summary's tasks from 1, and then the rest of the checklist. */
 static JsonObject *
-find_first_task (JsonObject *answer, GHashTable *numbers)
+find_by_position (JsonObject *answer, GHashTable *numbers, guint64 position)
 {
   JsonObject *summary = safeguard_json_object (answer, "summary");
+  guint n_steps = safeguard_json_length (summary, "steps");
+  g_autoptr (GHashTable) counted = g_hash_table_new (g_str_hash, g_str_equal);
 
-  for (guint i = 0; i < safeguard_json_length (summary, "steps"); i++)
+  for (guint i = 0; i < n_steps + safeguard_json_length (answer, "checklist"); i++)
     {
       const char *id
-          = safeguard_json_text (safeguard_json_element (summary, "steps", i), "checklist_id");
+          = i < n_steps
+                ? safeguard_json_text (safeguard_json_element (summary, "steps", i), "checklist_id")
+                : safeguard_json_text (safeguard_json_element (answer, "checklist", i - n_steps),
+                                       "id");
 
-      if (safeguard_cli_get_task_number (numbers, id) != 0)
+      if (safeguard_cli_get_task_number (numbers, id) != 0
+          && g_hash_table_add (counted, (gpointer)id) && g_hash_table_size (counted) == position)
         return find_item (answer, id);
     }
 
   return NULL;
+}
+
+gboolean
+safeguard_cli_is_position_unsafe (JsonObject *answer,
+                                  JsonObject *task,
+                                  guint64 number,
+                                  const char *last_event)
+{
+  return number > 1 && number < MIN_NUMBER && safeguard_json_text (task, "due") != NULL
+         && !safeguard_json_boolean (task, "suggested")
+         && find_in (answer, "checklist", "ended_by", last_event) != NULL;
 }
 
 JsonObject *
@@ -161,9 +181,9 @@ safeguard_cli_find_task (JsonObject *answer, guint64 number)
 {
   g_autoptr (GHashTable) numbers = safeguard_cli_index_tasks (answer);
 
-  /* Scripts use 1 for the summary's first task. */
-  if (number == 1)
-    return find_first_task (answer, numbers);
+  /* Scripts written for version 1.5 give a position. No list prints one. */
+  if (number < MIN_NUMBER)
+    return find_by_position (answer, numbers, number);
 
   for (guint i = 0; i < safeguard_json_length (answer, "checklist"); i++)
     {
@@ -218,6 +238,46 @@ safeguard_cli_find_step (JsonObject *answer, const char *type, JsonObject *task)
   return g_strcmp0 (safeguard_json_text (step, "act"), type) == 0
              ? step
              : find_in (result, "next_steps", "act", type);
+}
+
+static gboolean
+requires_field (JsonObject *answer, JsonObject *task, const char *act, const char *name)
+{
+  JsonObject *schema
+      = safeguard_json_object (safeguard_cli_find_step (answer, act, task), "schema");
+
+  for (guint i = 0; i < safeguard_json_length (schema, "required"); i++)
+    if (g_str_equal (
+            json_array_get_string_element (json_object_get_array_member (schema, "required"), i),
+            name))
+      return TRUE;
+
+  return FALSE;
+}
+
+gboolean
+safeguard_cli_implies_own_event (JsonObject *answer, JsonObject *task, char **words)
+{
+  JsonObject *all = safeguard_json_object (answer, "outcomes");
+  const char *id = safeguard_json_text (task, "id");
+
+  for (; *words != NULL && strchr (*words, '=') != NULL; words++)
+    {
+      g_autofree char *name = g_strndup (*words, strcspn (*words, ":="));
+      guint n = 0;
+
+      /* Any outcome can have a reason, and the task already gives its subject. */
+      if (g_str_equal (name, "reason")
+          || safeguard_json_text (safeguard_json_object (task, "fields"), name) != NULL)
+        continue;
+      for (guint i = 0; i < safeguard_json_length (all, id); i++)
+        n += requires_field (
+            answer, task, safeguard_json_text (safeguard_json_element (all, id, i), "act"), name);
+      if (n == 1 && requires_field (answer, task, safeguard_json_text (task, "act"), name))
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 void
