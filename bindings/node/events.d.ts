@@ -73,7 +73,7 @@ export {};
 
 // Written by ./run event-types. Do not edit.
 type Common = Record<'at', 'date'> & Record<'id' | 'recorded-by' | 'time' | 'strand' | 'under' | 'latest' |
-  'suggested-by' | 'note' | 'approval-offered', 'any'>;
+  'suggested-by' | 'note' | 'approval-offered' | 'duties-shown', 'any'>;
 interface Events extends
   Record<'absence-reported' | 'abuse' | 'abuse-linked-to-faith-or-belief' | 'abuse-or-neglect-known-or-suspected' |
     'abuse-suspected' | 'acknowledged' | 'action-plan-agreed' | 'action-plan-required' | 'action-plan-submitted' |
@@ -139,12 +139,11 @@ interface Events extends
     | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' | 'off' | 'on' | 'true' | 'y']> & Record<'person' |
     'post', 'text'> & Record<'seat', 'any'> & Record<'until', 'date'>>,
   Record<'arrived' | 'left', Record<'by', 'text'>>,
-  Record<'assessment-completed' | 'child-in-need-plan-began' | 'child-in-need-review-held' |
-    'child-protection-plan-began' | 'first-review-conference-held' | 'looked-after-first-review-held' |
-    'looked-after-later-review-held' | 'looked-after-review-held' | 'looked-after-second-review-held' |
-    'review-conference-held' | 'section-47-enquiry-completed', Record<'approved-by' | 'by' | 'reason', 'text'> &
-    Record<'covers', 'list'> & Record<'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' |
-    'true' | 'y']>>,
+  Record<'assessment-completed' | 'child-in-need-plan-began' | 'child-protection-plan-began' |
+    'first-review-conference-held' | 'looked-after-first-review-held' | 'looked-after-later-review-held' |
+    'looked-after-review-held' | 'looked-after-second-review-held' | 'review-conference-held' |
+    'section-47-enquiry-completed', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'covers', 'list'> &
+    Record<'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'attended', Record<'agency' | 'for' | 'person' | 'role', 'text'> & Record<'as', ['member' | 'substitute' |
     'observer' | 'adviser' | 'a-member' | 'a-substitute' | 'an-adviser' | 'an-observer']> & Record<'authority' |
     'nominated', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
@@ -175,6 +174,8 @@ interface Events extends
   Record<'channel-reviewed' | 'transition-reviewed', Record<'by' | 'progress' | 'reason', 'text'> & Record<'review-on',
     'date'>>,
   Record<'channel-support-agreed', Record<'by' | 'reason' | 'support', 'text'> & Record<'review-on', 'date'>>,
+  Record<'child-in-need-review-held', Record<'approved-by' | 'by' | 'change' | 'reason', 'text'> & Record<'covers',
+    'list'> & Record<'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'child-seen' | 'private-fostering-visited', Record<'alone', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' |
     'on' | 'true' | 'y']> & Record<'by' | 'reason', 'text'>>,
   Record<'committed', Record<'case' | 'heading', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |

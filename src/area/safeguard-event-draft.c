@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Turns the fields that a caller gave into the event that is stored. */
 #include "safeguard-event-draft-private.h"
+#include "safeguard-duties-shown-private.h"
 
 #include <string.h>
 
@@ -172,6 +173,15 @@ keep_judged_level (const Draft *self, SafeguardJson *json)
   return TRUE;
 }
 
+/* Correcting an older event must not make its duties overdue. */
+static gboolean
+predates_duties (const Draft *self)
+{
+  return self->replaced != NULL
+         && safeguard_fields_find (self->fields, SAFEGUARD_FIELD_DUTIES_SHOWN) != NULL
+         && safeguard_event_peek_particular (self->replaced, SAFEGUARD_FIELD_DUTIES_SHOWN) == NULL;
+}
+
 /* A note is not read again if its text and its suggestions are unchanged. Returns whether it has
  * written the derived fields as they were. */
 static gboolean
@@ -221,8 +231,8 @@ write_completed (gpointer draft, SafeguardJson *json)
       safeguard_json_set_name (json, value->key);
       safeguard_field_write_value (value, json);
     }
-  if (self->kind != NULL && self->kind->complete != NULL && !keep_judged_level (self, json)
-      && !keep_note_reading (self, json)
+  if (self->kind != NULL && self->kind->complete != NULL && !predates_duties (self)
+      && !keep_judged_level (self, json) && !keep_note_reading (self, json)
       && !self->kind->complete (self->context, self->fields, self->checked, json, &self->error))
     return;
   if (self->kind != NULL)

@@ -169,6 +169,29 @@ class Numbers(RecordTest):
             self.assert_misused(('add', 'r.json', numbers.pop(school)), 'no open task')
         self.assertEqual(self.returns(), numbers)
 
+    def test_a_position_still_works(self):
+        self.new('concern', 'facts record-keeper=teacher abuse=yes immediate-danger=no')
+        self.add('2')
+        self.assertEqual(self.events()[-1]['step'], 'tell-lead@e1')
+
+    def test_counting_down_one_list_meets_no_deadline_by_accident(self):
+        self.new('incident', 'authority-aware', 'notification-sent',
+                 'facts child-seriously-harmed=yes in-area=yes abuse-or-neglect-known-or-suspected=yes')
+        self.add('1')
+        steps = self.answer('show', 'r.json')['summary']['steps']
+        position = str([step['checklist_id'] for step in steps].index('rapid-review-sent') + 1)
+        self.assert_misused(('add', 'r.json', position), 'rapid-review-sent')
+        self.add(position + ' rapid-review-sent')
+        self.assertEqual(self.events()[-1]['type'], 'rapid-review-sent')
+
+    def test_an_earlier_years_contribution_is_chased(self):
+        self.new('fund', 'pledged from=police pence=£2,000 at=2025-05-01',
+                 'contribution-requested from=police at=2025-05-02')
+        number = self.number_of('received')[0]
+        self.add(number + ' contribution-requested')
+        self.assertEqual([self.events()[-1][name] for name in ('from', 'year')], ['police', '2025-26'])
+        self.assertEqual(self.number_of('received')[0], number)
+
     def test_an_outcome_is_never_guessed(self):
         self.start_audit(2)
         number = self.returns()['School 1']
@@ -240,6 +263,7 @@ class Numbers(RecordTest):
                  'facts neglect=yes')
         self.add(self.number_of('report-decided')[0] + ' outcome=already-known reason=Same', 'facts neglect=yes')
         user = typist.Typist(self, [PROGRAM, 'add', 'r.json', self.number_of('report-decided')[0]], self.folder)
+        user.answer('Outcome [', '1')
         user.answer('at [', '.')
         user.answer('outcome [', '1')
         user.answer('reason [', 'Same')

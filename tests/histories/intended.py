@@ -171,3 +171,15 @@ def babys_plan_comes_first(loss):
     """The decision on a referral keeps its date, but ranks below a baby's safety plan that was missing."""
     return ((loss.what, loss.how) == ('referral-decision', 'less urgent') and kept_open(loss, {'plan-for-baby'})
             and any((task.id, task.due) == (loss.task.id, loss.task.due) for task in loss.case.view.tasks))
+
+
+@intended
+def contact_is_one_decision(loss):
+    """If no need was reported, the decision on the contact is also the decision on how to respond."""
+    return loss.what == 'decide-response' and (ending_of(loss) or {}).get('type') == 'contact-received'
+
+
+@intended
+def circumstance_alone_can_wait(loss):
+    """Home education or kinship care alone needs no check for danger that day."""
+    return (loss.what, loss.how) == ('find-out', 'less urgent') and follows(loss, '.*(home-educated|kinship-care)')

@@ -42,12 +42,24 @@ class Outcomes(unittest.TestCase):
              ['information-provided', 'reminder-sent', 'request-refused']),
             ('meeting', [('planned', {'body': 'executive', 'date': '2026-12-01'})], ['opened', 'cancelled']),
             ('fund', [('case-submitted', {'heading': 'training', 'pence': 100})], ['decided', 'case-refused']),
+            ('fund', [('pledged', {'from': 'police', 'pence': 100}), ('contribution-requested', {'from': 'police'})],
+             ['received', 'contribution-requested', 'lapsed']),
             ('risk', [('raised', {'what': 'Vacancies', 'likelihood': 1, 'impact': 1})], ['reviewed', 'closed']),
             ('partnership', [('action-agreed', {'action': 'A1', 'what': 'Book a room'})],
              ['action-completed', 'action-dropped']),
         ):
             with self.subTest(kind):
                 self.assertLessEqual(set(acts), offered(make(kind, *events), acts[0]))
+
+    def test_a_shared_step_names_every_task(self):
+        record = make('audit', *AUDIT)
+        for count in (2, 1):
+            result = record.evaluate()
+            tasks = {item.id for item in result.checklist if item.state == 'overdue'}
+            self.assertEqual(len(tasks), count)
+            self.assertEqual({step.act for step in result.next_steps if set(step.checklist_ids) == tasks},
+                             {'return-received', 'reminder-sent', 'excused'})
+            record.add('excused', agencies=[['Oak', 'Elm'][count - 1]], reason='Closed')
 
     def write_pack(self, outcomes):
         path = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / 'ours.yaml'

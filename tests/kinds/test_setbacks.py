@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A concern follows up what goes badly, and has the duties of the Care Planning Regulations."""
+import re
 import unittest
 
 import safeguard
@@ -8,7 +9,7 @@ from test_case_duties import Case, assessed, on_plan
 
 def choose(case, task, act):
     """Records one of the outcomes that are offered for a task."""
-    step, = (step for step in case.result.next_steps if (step.checklist_id, step.act) == (case.tasks[task].id, act))
+    step, = (step for step in case.result.next_steps if step.act == act and case.tasks[task].id in step.checklist_ids)
     return case.add(step.act)
 
 
@@ -43,6 +44,33 @@ class Setbacks(unittest.TestCase):
             choose(case.on(day), 'plan-visit', 'visit-attempted')
         self.assertEqual(case.tasks['manager-review/visits'].urgency, 'today')
         self.assertNotIn('manager-review/visits', case.add('child-seen', 'visit-attempted').tasks)
+
+    def test_a_worse_review_needs_a_decision(self):
+        for start, review in (('early-help-began', 'early-help-reviewed'),
+                              ('child-in-need-plan-began', 'child-in-need-review-held')):
+            case = Case().add(start).add(review, change='the-same')
+            self.assertNotIn('act-on-worse-review', case.tasks)
+            case.add(review, review, change='worse').add(review, change='better').add('case-closed')
+            task = case.tasks['act-on-worse-review']
+            self.assertEqual(task.urgency, 'today')
+            self.assertNotIn('act-on-worse-review', case.add('step-done', step=task.id).tasks)
+
+    def test_a_new_report_can_lead_to_a_discussion(self):
+        case = on_plan().on('2025-04-01').add('facts', neglect=True)
+        self.assertNotIn('decide-on-harm', choose(case, 'decide-on-harm', 'strategy-discussion').tasks)
+
+    def test_a_contact_is_one_decision(self):
+        self.assertEqual(list(Case().add('contact-received').tasks), ['contact-decision'])
+
+    def test_advice_never_leads_above_an_overdue_legal_duty(self):
+        for fact in ('mental_health_problems_in_the_family', 'bereaved', 'child_misuses_substances', 'kinship_care',
+                     'disabled', 'child_protection_plan'):
+            for keeper, start in (('social-worker', 'became-looked-after'), (None, 'private-fostering-notified')):
+                case = Case(keeper).add(start).on('2025-04-14').add('facts', **{fact: True})
+                with self.subTest(fact, start=start):
+                    self.assertIn('law', [item.basis for item in case.items('overdue').values()])
+                    self.assertTrue(case.advice)
+                    self.assertIn(case.tasks[case.shown[0]].urgency, ('today', 'now'))
 
     def test_where_the_child_lives(self):
         for lives, tasks in (('hospital', {'plan-leaving-hospital'}), ('abroad', {'child-abroad'}),
@@ -100,7 +128,7 @@ def placed(placement='other'):
 
 
 class Care(unittest.TestCase):
-    def test_plans_are_dated_but_never_overdue(self):
+    def test_plans_that_were_entered_months_later_are_never_overdue(self):
         case = placed().on('2025-03-25')
         dates = {'placement-plan': '2025-03-10', 'reviewing-officer': '2025-03-10', 'care-plan': '2025-03-17'}
         self.assertEqual({name: case.due(name) for name in dates}, dates)
@@ -142,6 +170,56 @@ class Care(unittest.TestCase):
                          ['2025-04-08'])
         self.assertIn('need to be told', case.result.summary.family)
         self.assertNotIn('notify-looked-after-death', assessed().add('child-death-known').tasks)
+
+
+def placed_live(placement='other', **facts):
+    """The placement is entered within days, so its duties were on the checklist."""
+    area = safeguard.Area.open('rutland', now='2025-05-30T12:00')
+    return Case(area=area, **facts).add('became-looked-after', placement_type=placement)
+
+
+class CareDeadlines(unittest.TestCase):
+    def test_each_is_overdue_from_the_next_day(self):
+        for placement, task, due, late in (('other', 'placement-plan', '2025-03-10', '2025-03-11'),
+                                           ('other', 'care-plan', '2025-03-17', '2025-03-18'),
+                                           ('parent-before-assessment', 'assess-parent', '2025-03-17', '2025-03-18'),
+                                           ('temporary-carer', 'temporary-approval', '2025-06-22', '2025-06-23')):
+            case = placed_live(placement)
+            self.assertEqual([case.on(day).tasks[task].state for day in (due, late)], ['due', 'overdue'], task)
+            self.assertIn(case.tasks[task].id, [clock.checklist_id for clock in case.result.due if clock.overdue])
+            self.assertEqual((case.tasks[task].basis, case.tasks['reviewing-officer'].state), ('law', 'due'))
+
+    def test_a_stored_placement_is_spared_even_if_it_is_corrected(self):
+        case = placed_live()
+        case.record = case.record.area.load(re.sub(r',"duties-shown":[^,}]+', '', case.record.to_json()))
+        case.record.correct(case.last, 'Wrong date', at='2025-03-04')
+        case.on('2025-03-25').add('looked-after-child-visited')
+        self.assertEqual([case.tasks[name].state for name in ('placement-plan', 'care-plan')], ['due', 'due'])
+        self.assertEqual(case.add('placement-made').on('2025-04-02').tasks['placement-plan'].state, 'overdue')
+
+    def test_leaving_care_is_assessed_three_months_after_turning_16(self):
+        case = placed_live(date_of_birth='2009-09-10')
+        self.assertNotIn('leaving-care-assessment', case.on('2025-09-09').tasks)
+        task = case.on('2025-12-11').tasks['leaving-care-assessment']
+        self.assertEqual((str(task.due), task.state), ('2025-12-10', 'overdue'))
+        case.record = Case().record.area.load(case.record.to_json())
+        case.add('step-done', step=task.id)
+        self.assertEqual(case.tasks.keys() & {'leaving-care-assessment', 'pathway-plan'}, {'pathway-plan'})
+
+    def test_the_date_is_suggested_if_eligibility_is_not_certain(self):
+        for born in ('2008-12-01', '2009-04-01'):
+            self.assertTrue(placed_live(date_of_birth=born).on('2026-01-05').tasks['leaving-care-assessment'].suggested)
+
+    def test_ending_care_needs_approval(self):
+        for born, events, fields, is_asked in (('2017-06', [], {}, False), ('2008-06', [], {}, True),
+                                               ('2017-06', ['looked-after-review-held'], {}, True),
+                                               ('2008-06', [], {'approved_by': 'director'}, False)):
+            case = placed_live(date_of_birth=born).on('2025-03-31' if events else '2025-03-05').add(*events)
+            self.assertEqual('approve-leaving' in case.add('ceased-to-be-looked-after', **fields).tasks, is_asked)
+
+    def test_the_end_of_police_protection_needs_a_legal_basis(self):
+        case = placed_live().add('taken-into-police-protection').on('2025-03-04').add('police-protection-ended')
+        self.assertEqual(case.tasks['confirm-legal-basis'].urgency, 'today')
 
 
 if __name__ == '__main__':

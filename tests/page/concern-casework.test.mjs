@@ -84,7 +84,7 @@ test('a school whose first note is serious records that it sent a referral', asy
 test('one form answers a repeated report', async () => {
   const page = await openFile(await pages.open(), stored([{type: 'facts', 'record-keeper': 'social-worker', reporter: 'teacher', neglect: 'yes'},
     {type: 'referral-received'}, {type: 'referral-decided'}, {type: 'facts', at: '2026-12-23', neglect: 'yes'}]));
-  await press(page, FIRST_STEP);
+  await press(page, 'Record: Decision on a report');
   await page.getByLabel('It was already known').check();
   await page.getByLabel('Reason', {exact: true}).fill('The referral said so');
   await press(page, ADD);
@@ -132,6 +132,17 @@ test('a social worker’s first form records when the referral arrived', async (
   const record = await savedRecord(page);
   assert.deepEqual(record.events.filter(event => event.type === 'referral-received').map(event => event.at), ['2026-12-21']);
   assert.equal((await evaluate(pages, record)).checklist.find(({id}) => id === 'referral-decision').due, '2026-12-22');
+});
+
+test('a GP’s referral of a bruised baby is refused, challenged and then accepted', async () => {
+  const page = await openFile(await pages.open(), stored([{type: 'facts', 'record-keeper': 'gp', age: 0, 'non-mobile-baby-with-bruise': 'yes'}]));
+  for (const button of [FIRST_STEP, /^Referral refused: no further action: /, /^Decision challenged: /, /^Referral accepted: /]) {
+    await press(page, button);
+    await press(page, ADD);
+  }
+  const record = await savedRecord(page);
+  assert.deepEqual(record.events.map(event => event.type), ['facts', 'referral-sent', 'no-further-action', 'decision-challenged', 'referral-decided']);
+  assert.deepEqual(openTasks(await evaluate(pages, record)), ['see-paediatrician']);
 });
 
 test('a GP cannot close the record until a second report is sent', async () => {

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Written by ./run event-types. Do not edit.
 """The national and model events, and their fields by type."""
-COMMON = {'date': 'at', 'any': 'id recorded-by time strand under latest suggested-by note approval-offered'}
+COMMON = {'date': 'at', 'any': 'id recorded-by time strand under latest suggested-by note approval-offered duties-shown'}
 SPELLINGS = {
     'accepted|returned':
         'returned-for-more-work-or-evidence',
@@ -98,11 +98,10 @@ EVENTS = [
       'any': 'seat',
       'date': 'until'}),
     ('arrived left', {'text': 'by'}),
-    ('assessment-completed child-in-need-plan-began child-in-need-review-held '
-     'child-protection-plan-began first-review-conference-held '
-     'looked-after-first-review-held looked-after-later-review-held '
-     'looked-after-review-held looked-after-second-review-held review-conference-held '
-     'section-47-enquiry-completed',
+    ('assessment-completed child-in-need-plan-began child-protection-plan-began '
+     'first-review-conference-held looked-after-first-review-held '
+     'looked-after-later-review-held looked-after-review-held '
+     'looked-after-second-review-held review-conference-held section-47-enquiry-completed',
      {'text': 'approved-by by reason',
       'list': 'covers',
       'yes|no': 'warning-lifted'}),
@@ -137,6 +136,10 @@ EVENTS = [
     ('channel-panel-held', {'text': 'by decision reason'}),
     ('channel-reviewed transition-reviewed', {'text': 'by progress reason', 'date': 'review-on'}),
     ('channel-support-agreed', {'text': 'by reason support', 'date': 'review-on'}),
+    ('child-in-need-review-held',
+     {'text': 'approved-by by change reason',
+      'list': 'covers',
+      'yes|no': 'warning-lifted'}),
     ('child-seen private-fostering-visited', {'yes|no': 'alone', 'text': 'by reason'}),
     ('committed', {'text': 'case heading', 'any': 'currency digest generated outcome source', 'integer': 'pence'}),
     ('contribution-requested', {'any': 'currency digest generated outcome source', 'text': 'from year'}),

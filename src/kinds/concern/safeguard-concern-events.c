@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The events of a concern that the packs define: their forms, and when they are offered. */
 #include "safeguard-concern-events-private.h"
+#include "safeguard-duties-shown-private.h"
 #include "safeguard-acts-private.h"
 #include "safeguard-case-events-private.h"
 #include "safeguard-concern-file-private.h"
@@ -129,6 +130,11 @@ safeguard_concern_add_pack_fields (SafeguardThresholds *thresholds, SafeguardFie
   if (g_str_equal (fields->type, SAFEGUARD_EVENT_STEP_REOPENED))
     safeguard_fields_find (fields, SAFEGUARD_FIELD_STEP)->is_asked = TRUE;
 
+  SafeguardField *shown = safeguard_fields_find (fields, SAFEGUARD_FIELD_DUTIES_SHOWN);
+
+  if (shown != NULL)
+    shown->is_derived = TRUE;
+
   SafeguardField *covers = safeguard_fields_find (fields, SAFEGUARD_FIELD_COVERS);
 
   if (covers == NULL)
@@ -198,6 +204,8 @@ safeguard_concern_complete_decision (const SafeguardFields *fields, SafeguardJso
 {
   if (safeguard_fields_find (fields, SAFEGUARD_FIELD_APPROVAL_OFFERED) != NULL)
     safeguard_json_add_boolean (json, SAFEGUARD_FIELD_APPROVAL_OFFERED, TRUE);
+  if (safeguard_fields_find (fields, SAFEGUARD_FIELD_DUTIES_SHOWN) != NULL)
+    safeguard_json_add_boolean (json, SAFEGUARD_FIELD_DUTIES_SHOWN, TRUE);
 }
 
 gboolean

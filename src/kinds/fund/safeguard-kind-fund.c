@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The kind of record "fund": a partnership's money, and its statement for a financial year. */
 #include "safeguard-kind-fund-private.h"
+#include "safeguard-task-outcomes-private.h"
 
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-outlook-private.h"
@@ -86,13 +87,39 @@ add_step (SafeguardResult *result,
     safeguard_fields_find (fields, funding->contributors->len > 0 ? "from" : "heading")->is_required
         = TRUE;
   /* Nobody knows the id of a business case by heart. */
-  if (item != NULL && g_strcmp0 (item->subject_field, "case") == 0)
+  if (item != NULL && g_strcmp0 (item->subject_field, "case") == 0
+      && safeguard_fields_find (fields, "case") != NULL)
     {
       safeguard_fields_find (fields, item->subject_field)->preset = g_strdup (item->subject);
-      if (type != SAFEGUARD_FUND_CASE_REFUSED)
+      if (g_str_equal (fields->type, item->act))
         safeguard_fields_find (fields, item->detail_field)->preset = g_strdup (item->detail);
     }
+  /* Only an unpaid promise can be given up. */
+  if (item != NULL && g_strcmp0 (item->subject_field, "from") == 0
+      && (type == SAFEGUARD_FUND_WAIVED || type == SAFEGUARD_FUND_LAPSED))
+    {
+      SafeguardField *year = safeguard_fields_find (fields, "year");
+
+      safeguard_fields_find (fields, "from")->preset = g_strdup (item->subject);
+      year->preset = g_strdup (item->detail);
+      year->is_required = TRUE;
+    }
   safeguard_result_add_step (result, out, fields, NULL);
+}
+
+static void
+add_step_once (SafeguardResult *result,
+               const char *act,
+               const SafeguardItemParts *item,
+               gboolean *is_added,
+               GPtrArray *out)
+{
+  SafeguardFundType type;
+
+  if (act == NULL || !safeguard_fund_type_find (act, &type, NULL) || is_added[type])
+    return;
+  add_step (result, type, item, out);
+  is_added[type] = TRUE;
 }
 
 /* Every form is made here, because only the statement has the record's own contributors. */
@@ -112,15 +139,21 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
   for (guint i = 0; i < items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
-      SafeguardFundType type;
 
-      if (!safeguard_item_parts_is_open (item) || !safeguard_fund_type_find (item->act, &type, NULL)
-          || is_added[type])
+      if (!safeguard_item_parts_is_open (item))
         continue;
-      add_step (result, type, item, out);
-      if (type == SAFEGUARD_FUND_DECIDED)
-        add_step (result, SAFEGUARD_FUND_CASE_REFUSED, item, out);
-      is_added[type] = TRUE;
+      add_step_once (result, item->act, item, is_added, out);
+
+      /* The first entry is about no year or business case, so it cannot go badly. */
+      const SafeguardNode *outcomes
+          = item->detail != NULL || item->subject != NULL ? safeguard_task_outcomes_find (
+                SAFEGUARD_RULING (result)->layers, result->kind->name, NULL, item->act)
+                                                          : NULL;
+
+      if (outcomes == NULL)
+        continue;
+      SAFEGUARD_NODE_FOREACH (outcome, outcomes)
+        add_step_once (result, safeguard_task_outcome_get_act (outcome), item, is_added, out);
     }
 }
 

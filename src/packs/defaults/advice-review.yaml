@@ -103,6 +103,9 @@ cases:
       says: The first visit, review and health assessment take place
       after: care
       events: [looked-after-child-visited, looked-after-review-held, initial-health-assessment-completed]
+    care-under-16:
+      says: The child is 16 when care begins. For a child under 16, the leaving-care duties start on that birthday
+      events: [facts: {record-keeper: social-worker, age: 16, immediate-danger: false}, became-looked-after]
     private-fostering: {says: The council is notified of private fostering, events: [*child, private-fostering-notified]}
     pregnancy:
       says: A risk to an unborn baby is referred

@@ -8,13 +8,17 @@ concern:
   chase-referral: [*accepted, *refused, &chased {act: referral-chased, name: "Chased, but no answer yet"}]
   challenge-decision: [{act: step-done, name: Decision accepted}, decision-challenged]
   challenge-result: [*accepted, *refused, *chased, {act: step-done, name: Challenge withdrawn}]
+  chase-service: [*chased]
+  decide-on-harm: [strategy-discussion]
   child-seen: &visit [visit-attempted]
   looked-after-first-visit-held: *visit
   looked-after-child-visited: *visit
   private-fostering-visited: *visit
+  return-home-interview-held: *visit
+  confirm-placement: [{act: step-done, name: Placement confirmed}, placement-made]
   temporary-approval: [{act: step-done, name: Carer fully approved}, temporary-approval-extended, placement-made]
   contact-decision: [referral-received, early-help-began, no-further-action]
-  decide-next-step: [child-in-need-plan-began, early-help-began, no-further-action]
+  decide-next-step: [assessment-started, child-in-need-plan-began, early-help-began, no-further-action]
   initial-conference-held: [conference-not-required]
   police-protection: [emergency-protection-order-made]
   emergency-protection-order: [emergency-protection-order-extended, care-order-made]
@@ -27,6 +31,7 @@ incident:
   local-review-published: [publication-withheld]
 
 dispute:
+  responded: [escalated]
   resolved: [responded, escalated]
   escalated: [responded, resolved]
   decided: [resolved, escalated]
@@ -35,6 +40,9 @@ meeting:
   opened: [cancelled]
 
 fund:
+  contributions-agreed: [{act: contributions-discussed, name: "Discussed, but not agreed"}]
+  pledged: [cut-notified]
+  received: [{act: contribution-requested, name: "Chased, but not paid yet"}, lapsed]
   decided: [case-refused]
   signed: [case-refused]
 
@@ -50,6 +58,9 @@ process:
   action-plan-submitted: [referred-to-lead-partners]
   improvement-confirmed: [referred-to-lead-partners]
   information-provided: [reminder-sent, request-refused]
+  work-signed-off: [withdrawn]
+  policy-approved: [withdrawn]
+  agreement-signed: [withdrawn]
   training-held: [training-cancelled]
   early-help-assessed: [early-help-ended]
   early-help-planned: [early-help-ended]

@@ -1050,6 +1050,7 @@ governance:
                 no-support-needed: No support needed
                 support-declined: Support declined
               closes-as: [support-declined]
+              follow-up: {values: [support-declined], do: "Decide whether the young person is at risk without support. If so, tell adult social care."}
               required: true
           cite: *transition
     home-education:
@@ -1115,6 +1116,7 @@ governance:
               required: true
               help: If the child is now missing education, start a record of that process too.
               closes-as: [missing-education]
+              follow-up: {values: [missing-education], do: Start a record for a child missing education.}
           cite: *home-education
     missing-education:
       name: Tracing a child who is missing education
