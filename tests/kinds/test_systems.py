@@ -547,6 +547,8 @@ class Agreements(unittest.TestCase):
         record.add('board-agreed', board=self.BOARDS[0])
         record.add('agreement-signed')
         self.assertEqual(record.evaluate().status, 'closed')
+        self.assertEqual([item.state for item in record.evaluate().checklist if item.subject],
+                         ['done', 'not-recorded', 'not-recorded'])
         self.assertEqual([board in str(record.evaluate().summary.notices) for board in self.BOARDS],
                          [False, True, True])
 

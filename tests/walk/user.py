@@ -21,6 +21,7 @@ WORDS: dict[str, tuple[str, ...]] = {
     'agency-name': ('Oak Primary School',),  # Documents keep a name as it was typed, so a sentence is unfair here.
     'approved-by': ('team manager', 'NULL'),
     'recommendation': ('R1', 'R2'),
+    'boards': ('Adults Board; Family Partnership',), 'board': ('Adults Board', 'Family Partnership'),
     'seat': ('Lay member',),
     'item': ('Budget', 'Training plan'), 'review': ('Review A', 'Review B'), 'name': ('Autumn round',),
     'what': ('Update the guidance',)}

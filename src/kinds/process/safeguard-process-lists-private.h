@@ -4,6 +4,6 @@
 #include "safeguard-plan-private.h"
 #include "safeguard-proceeding-private.h"
 
-/* Gives each act with `once-for-each` a task for every name that has no entry yet. Call this once
+/* Gives each act with `once-for-each` a task for every name in its list. Call this once
  * @plan has the steps of the process. */
 void safeguard_process_lists_propose (SafeguardPlan *plan, SafeguardProceedingRuling *ruling);

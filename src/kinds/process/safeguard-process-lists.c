@@ -9,148 +9,172 @@
 
 #define AND " and "
 
-/* The text from the latest entry that gives @field, or NULL. */
+/* The text from the latest entry that counts and gives @field, or NULL. */
 static const char *
 find_list (SafeguardResult *result, const char *field)
 {
-  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  const SafeguardTypedEntries *entries;
   const char *text = NULL;
 
-  for (guint i = events->len; text == NULL && i-- > 0;)
-    text = safeguard_event_peek_particular (events->pdata[i], field);
+  for (guint i = 0; (entries = safeguard_typed_entries_get (result, i)) != NULL; i++)
+    for (guint j = entries->events->len; text == NULL && j-- > 0;)
+      text = safeguard_event_peek_particular (entries->events->pdata[j], field);
 
   return text;
 }
 
-/* "A and B" may be one name or two. It is two if either has an entry. Returns the part of @name
- * that is left, and changes @name to do so. */
-static char *
-remove_entered_part (char *name, GHashTable *entered)
+typedef struct
 {
+  SafeguardPlan *plan;
+  SafeguardProceedingRuling *ruling;
+  const SafeguardTypedEvent *act;
+  const SafeguardTypedField *field;
+  GHashTable *entries; /* from a name to the first event that gives it */
+  GPtrArray *names;
+} List;
+
+/* "A and B" may be one name or two. It is two if either has an entry, and then this cuts @name
+ * short and returns the second. Otherwise it returns NULL. */
+static char *
+split_pair (const List *self, char *name)
+{
+  if (g_hash_table_contains (self->entries, name))
+    return NULL;
   for (char *join = strstr (name, AND); join != NULL; join = strstr (join + 1, AND))
     {
       *join = '\0';
-      if (g_hash_table_contains (entered, name))
+      if (g_hash_table_contains (self->entries, name)
+          || g_hash_table_contains (self->entries, join + strlen (AND)))
         return join + strlen (AND);
-      if (g_hash_table_contains (entered, join + strlen (AND)))
-        return name;
       *join = ' ';
     }
 
-  return name;
+  return NULL;
 }
 
-/* The names in @list that have no entry. (transfer full) */
-static GPtrArray *
-list_waiting (const char *list, const GPtrArray *events, const char *field)
+static void
+read_names (const List *self, const char *text)
 {
-  g_auto (GStrv) names = g_strsplit_set (list, strpbrk (list, ";\n") != NULL ? ";\n" : ",", -1);
-  g_autoptr (GHashTable) entered = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, NULL, NULL);
+  g_auto (GStrv) parts = g_strsplit_set (text, strpbrk (text, ";\n") != NULL ? ";\n" : ",", -1);
   g_autoptr (GHashTable) seen = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, NULL, NULL);
-  GPtrArray *waiting = g_ptr_array_new_with_free_func (g_free);
 
-  for (guint i = 0; i < events->len; i++)
-    if (safeguard_event_peek_particular (events->pdata[i], field) != NULL)
-      g_hash_table_add (entered, (char *)safeguard_event_peek_particular (events->pdata[i], field));
-  for (guint i = 0; names[i] != NULL; i++)
+  for (guint i = 0; parts[i] != NULL; i++)
     {
-      char *name
-          = g_strstrip (g_str_has_prefix (names[i], AND) ? names[i] + strlen (AND) : names[i]);
+      char *first
+          = g_strstrip (g_str_has_prefix (parts[i], AND) ? parts[i] + strlen (AND) : parts[i]);
+      char *names[] = {first, parts[i + 1] == NULL ? split_pair (self, first) : NULL, NULL};
 
-      if (names[i + 1] == NULL && !g_hash_table_contains (entered, name))
-        name = remove_entered_part (name, entered);
-      if (*name != '\0' && !g_hash_table_contains (entered, name) && g_hash_table_add (seen, name))
-        g_ptr_array_add (waiting, g_strdup (name));
+      for (char **name = names; *name != NULL; name++)
+        if (**name != '\0' && g_hash_table_add (seen, *name))
+          g_ptr_array_add (self->names, g_strdup (*name));
     }
-
-  return waiting;
 }
 
 /* @step is the act's own item. */
 static void
-add_task (SafeguardPlan *plan,
-          const SafeguardItemParts *step,
-          const SafeguardTypedField *field,
-          const char *name,
-          const char *holder)
+add_task (const List *self, const SafeguardItemParts *step, const char *name)
 {
+  SafeguardEvent *entry = g_hash_table_lookup (self->entries, name);
+  g_autofree char *holder = safeguard_proceeding_ruling_get_holder_name (self->ruling);
   g_autofree char *id = safeguard_item_make_id (step->id, name, NULL);
   g_autofree char *line = safeguard_actions_make_line (name);
   g_autofree char *title = g_strdup_printf ("%s (%s)", step->name, line);
-  g_autoptr (GString) to_do = g_string_new (field->each_to_do);
+  g_autoptr (GString) to_do = g_string_new (self->field->each_to_do);
 
   g_string_replace (to_do, "{name}", line, 0);
 
-  SafeguardItemParts parts = {.id = id,
-                              .name = title,
-                              .section = step->section,
-                              .state = SAFEGUARD_ITEM_STATE_DUE,
-                              .who = step->who != NULL ? step->who : holder,
-                              .due = step->due,
-                              .suggested = step->suggested,
-                              .act = step->act,
-                              .subject = name,
-                              .subject_field = g_intern_string (field->id),
-                              .to_do_label = to_do->str,
-                              .citations = step->citations};
+  SafeguardItemParts parts
+      = {.id = id,
+         .name = title,
+         .section = step->section,
+         .state = SAFEGUARD_ITEM_STATE_DUE,
+         .who = step->who != NULL || g_strcmp0 (holder, "") == 0 ? step->who : holder,
+         .due = step->due,
+         .suggested = step->suggested,
+         .act = self->act->id,
+         .subject = name,
+         .subject_field = g_intern_string (self->field->id),
+         .to_do_label = to_do->str,
+         .citations = step->citations};
 
-  parts.state = safeguard_item_parts_find_state (&parts, plan->result->context.at.day);
-  safeguard_plan_add (plan, &parts);
+  if (entry != NULL)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_DONE;
+      parts.done = safeguard_event_peek_moment (entry)->day;
+      parts.ended_by = safeguard_event_get_id (entry);
+    }
+  else if (self->ruling->progress->outcome != NULL)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+      parts.ended_because = "The process is closed.";
+    }
+  else if (step->state == SAFEGUARD_ITEM_STATE_LATER)
+    parts.state = step->state;
+  else
+    parts.state = safeguard_item_parts_find_state (&parts, self->plan->result->context.at.day);
+  safeguard_plan_add (self->plan, &parts);
 }
 
+/* The tasks go after the act's own item. While any is open, that item and the ending wait. */
 static void
-propose_waiting (SafeguardPlan *plan,
-                 SafeguardProceedingRuling *ruling,
-                 const char *act_id,
-                 const SafeguardTypedField *field,
-                 const GPtrArray *waiting)
+add_tasks (const List *self, gboolean is_waiting)
 {
   g_autoptr (GPtrArray) steps = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autofree char *holder = safeguard_proceeding_ruling_get_holder_name (ruling);
 
-  for (guint i = 0; i < plan->items->len; i++)
-    g_ptr_array_add (steps, g_object_ref (plan->items->pdata[i]));
-  g_ptr_array_set_size (plan->items, 0);
+  for (guint i = 0; i < self->plan->items->len; i++)
+    g_ptr_array_add (steps, g_object_ref (self->plan->items->pdata[i]));
+  g_ptr_array_set_size (self->plan->items, 0);
   for (guint i = 0; i < steps->len; i++)
     {
-      SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (steps->pdata[i]);
-      const SafeguardActRule *act = safeguard_acts_find (ruling->procedure, parts.id);
-      gboolean is_listed
-          = g_str_equal (parts.id, act_id) && parts.state != SAFEGUARD_ITEM_STATE_LATER;
+      const SafeguardItemParts *step = safeguard_checklist_item_peek_parts (steps->pdata[i]);
+      const SafeguardActRule *act = safeguard_acts_find (self->ruling->procedure, step->id);
+      gboolean is_own = g_str_equal (step->id, self->act->id);
+      SafeguardItemParts parts = *step;
 
-      if (act != NULL && act->closes != NULL && parts.state == SAFEGUARD_ITEM_STATE_DUE)
+      if (is_waiting && parts.state == SAFEGUARD_ITEM_STATE_DUE
+          && (is_own || (act != NULL && act->closes != NULL)))
         parts.state = SAFEGUARD_ITEM_STATE_LATER;
-      if (!is_listed || !safeguard_item_parts_is_open (&parts))
-        safeguard_plan_add (plan, &parts);
-      for (guint j = 0; is_listed && j < waiting->len; j++)
-        add_task (plan, &parts, field, waiting->pdata[j], holder);
+      safeguard_plan_add (self->plan, &parts);
+      for (guint j = 0; is_own && j < self->names->len; j++)
+        add_task (self, step, self->names->pdata[j]);
     }
 }
 
 static void
 follow_list (SafeguardPlan *plan,
              SafeguardProceedingRuling *ruling,
-             const SafeguardTypedEntries *entries,
+             const SafeguardTypedEntries *typed,
              const SafeguardTypedField *field)
 {
-  const char *list = find_list (plan->result, field->each_in), *outcome = ruling->progress->outcome;
-  g_autoptr (GPtrArray) waiting
-      = list != NULL ? list_waiting (list, entries->events, field->id) : NULL;
+  const char *text = find_list (plan->result, field->each_in);
 
-  if (waiting == NULL || waiting->len == 0
-      || (outcome != NULL && !g_str_equal (outcome, "completed")))
+  if (text == NULL)
     return;
-  if (outcome == NULL)
-    {
-      propose_waiting (plan, ruling, entries->type->id, field, waiting);
-      return;
-    }
-  g_ptr_array_add (waiting, NULL);
 
-  g_autofree char *names = g_strjoinv ("; ", (char **)waiting->pdata);
-  g_autofree char *line = safeguard_actions_make_line (names);
+  g_autoptr (GHashTable) entries = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, NULL, NULL);
+  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GString) missing = g_string_new (NULL);
+  List self = {plan, ruling, typed->type, field, entries, names};
+
+  for (guint i = typed->events->len; i-- > 0;)
+    {
+      const char *name = safeguard_event_peek_particular (typed->events->pdata[i], field->id);
+
+      if (name != NULL)
+        g_hash_table_insert (entries, (char *)name, typed->events->pdata[i]);
+    }
+  read_names (&self, text);
+  for (guint i = 0; i < names->len; i++)
+    if (!g_hash_table_contains (entries, names->pdata[i]))
+      g_string_append_printf (missing, "%s%s", missing->len > 0 ? "; " : "",
+                              (char *)names->pdata[i]);
+  add_tasks (&self, missing->len > 0);
+  if (missing->len == 0 || g_strcmp0 (ruling->progress->outcome, "completed") != 0)
+    return;
+
+  g_autofree char *line = safeguard_actions_make_line (missing->str);
   g_autofree char *notice
-      = g_strdup_printf ("There is no entry under '%s' for %s.", entries->type->title, line);
+      = g_strdup_printf ("There is no entry under '%s' for %s.", typed->type->title, line);
 
   safeguard_summary_add_notice (&plan->answer, notice);
 }
