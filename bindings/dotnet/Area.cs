@@ -136,6 +136,22 @@ namespace Safeguard
             Amend("erased", id, reason, fields);
         }
 
+        /// <summary>Adds the entries of source that affect this record. Two concerns need the relation "same-child" or
+        /// "sibling". Show every row whose outcome is "to-decide".</summary>
+        public RecordUpdate[] UpdateFrom(AreaRecord source, string relation = null, object fields = null)
+        {
+            string members = Members.Write("relation", relation, "fields", fields)
+                + ",\"source\":" + Area.Required("source", source).ToJson();
+
+            lock (text)
+            {
+                var answer = Door.Read<RecordAnswer>(Area.Ask("update", Area.Now() + members, ToJson()));
+
+                Update(answer);
+                return answer.Updates;
+            }
+        }
+
         /// <summary>Says what must be done at a time, which defaults to now. It ignores anything recorded after
         /// known.</summary>
         public AreaResult Evaluate(object at = null, object known = null)
@@ -274,6 +290,16 @@ namespace Safeguard
         }
     }
 
+    /// <summary>What an update did with one entry. Anything but the outcome can be null.</summary>
+    [DataContract]
+    public sealed class RecordUpdate
+    {
+        [DataMember(Name = "source_event")] public string SourceEvent { get; private set; }
+        [DataMember(Name = "event")] public string Event { get; private set; }
+        [DataMember(Name = "outcome")] public string Outcome { get; private set; }
+        [DataMember(Name = "why")] public string Why { get; private set; }
+    }
+
     /// <summary>One step on a record's checklist.</summary>
     [DataContract]
     public sealed class ChecklistItem
@@ -345,6 +371,7 @@ namespace Safeguard
         [DataMember(Name = "event_text")] internal string EventText = null;
         [DataMember(Name = "event_id")] internal string EventId = null;
         [DataMember(Name = "content")] internal string Content = null;
+        [DataMember(Name = "updates")] internal RecordUpdate[] Updates = null;
         [DataMember(Name = "status")] internal string Status = null;
         [DataMember(Name = "result")] internal RecordAnswer Result = null;
         [DataMember(Name = "summary")] internal Summary Summary = null;

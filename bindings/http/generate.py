@@ -70,7 +70,9 @@ def add_answers(defs: Json) -> None:
     add_row_types(defs)
     add_event_type(defs)
     defs['brief']['properties']['tables'] = list_of('table')
-    for name in ('record-open', 'record-add'):
+    for name in ('value', 'record_texts'):
+        del defs['record-update']['properties'][name]
+    for name in ('record-open', 'record-add', 'record-update'):
         defs[name]['properties']['record'] = RECORD
         defs[name]['properties']['danger'] = ref('danger')
     defs.update({

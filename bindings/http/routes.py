@@ -38,6 +38,8 @@ RECORD = {'type': 'object', 'description': 'The whole record. Store it, and send
 MEMBERS: dict[str, Json] = {
     'area': {'description': 'The council, by its name or id.'},
     'record': RECORD,
+    'source': {**RECORD, 'description': 'The record to update from.'},
+    'relation': {'description': 'For two concerns: `same-child` or `sibling`.'},
     'records': {'items': RECORD, 'description': 'The records, from any areas.'},
     'events': {'type': 'array', 'items': {'$ref': '#/$defs/event'},
                'description': 'Events to add, oldest first. If one is rejected, none is added.'},
@@ -48,7 +50,8 @@ MEMBERS: dict[str, Json] = {
     'kind': {'description': 'concern, incident, dispute, meeting, fund, audit, risk, partnership or process.'},
     'type': {'description': 'The type of event, such as `authority-aware`. The route `describe` lists them.'},
     'fields': {'description': "The event's fields. A null is ignored, so use an empty string to remove a field. "
-                              'For `load`, your own `x-` members of the record.'},
+                              'For `load`, your own `x-` members of the record. '
+                              'For `update`, `accept` and `recorded-by`.'},
     'corrects': {'description': 'The id of the event.'},
     'earlier': {'description': 'The text of an earlier result or calendar file, to find what has changed.'},
     'attribute': {'description': 'Return only this part, such as `levels` or `bodies`.'},
@@ -65,6 +68,9 @@ REFERRAL = [{'id': 'e1', 'type': 'referral-received', 'at': '2026-12-01'}]
 CONCERN = {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'leeds', 'events': REFERRAL}
 ONE, MANY = {'record': INCIDENT}, {'records': [INCIDENT, CONCERN]}
 MISTAKE = {'record': CONCERN, 'corrects': 'e1', 'reason': 'Entered by mistake'}
+FACTS = {'id': 'e1', 'type': 'facts', 'at': '2026-12-01'}
+REFERRED = {'record': {**CONCERN, 'events': [{**FACTS, 'record-keeper': 'social-worker'}]},
+            'source': {**CONCERN, 'id': 's-1', 'events': [{**FACTS, 'neglect': 'yes'}]}, 'relation': 'same-child'}
 CHRONOLOGY = {'record': CONCERN, 'table': 'chronology'}
 REVIEW: Json = {**ONE, 'document': {'name': 'rapid-review'}}
 
@@ -95,6 +101,8 @@ ROUTES = [
     Route('/v1/records/transfer', 'transferRecord', 'Transfer a concern to another council', 'record-open',
           {'verb': 'record-transfer'}, 'record* area* fields overlays',
           {'record': CONCERN, 'area': 'kent', 'fields': {'at': '2026-12-10'}}),
+    Route('/v1/records/update', 'updateRecord', 'Update a record from another', 'record-update',
+          {'verb': 'record-update'}, 'record* source* relation fields', REFERRED),
     Route('/v1/records/describe', 'describeEvents', 'List the events that a record accepts, with their fields',
           'record-describe', {'verb': 'record-describe'}, 'record* type', {**ONE, 'type': 'notification-sent'}),
     Route('/v1/records/evaluate', 'evaluateRecord', 'Get the summary and checklist', 'brief', BRIEF,

@@ -5,9 +5,12 @@ import static safeguard.Area.members;
 import static safeguard.Area.required;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.time.temporal.Temporal;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import safeguard.Door.SafeguardException;
 
@@ -70,6 +73,22 @@ public final class AreaRecord {
     /** Removes an event for good. Earlier results still have its text. {@code fields} may be null. */
     public void erase(String id, String reason, Map<String, ?> fields) {
         amend("erased", id, reason, fields);
+    }
+
+    /**
+     * Adds the entries of {@code source} that affect this record. Show every row whose outcome is "to-decide".
+     * {@code relation} is "same-child" or "sibling" for two concerns, and otherwise null. {@code fields} may be null.
+     */
+    public List<Update> updateFrom(AreaRecord source, String relation, Map<String, ?> fields) {
+        JsonObject request = members("source", JsonParser.parseString(required("source", source).toJson()),
+            "relation", relation, "fields", fields);
+
+        synchronized (this) {
+            JsonObject answer = area.ask("update", toJson(), request, members("now", area.now()));
+
+            update(answer);
+            return Arrays.asList(Area.GSON.fromJson(answer.get("updates"), Update[].class));
+        }
     }
 
     /** Says what must be done now. */
@@ -159,5 +178,19 @@ public final class AreaRecord {
             text.append(revision > 0 ? "," : "").append(answer.get("event_text").getAsString());
         revision = answer.get("revision").getAsInt();
         token = answer.has("kept") ? answer.get("kept").getAsString() : null;
+    }
+
+    /** What an update did with one entry. Anything but the outcome can be null. */
+    public static final class Update {
+        private String sourceEvent;
+        private String event;
+        private String outcome;
+        private String why;
+
+        public String sourceEvent() { return sourceEvent; }
+        public String event() { return event; }
+        /** "added", "changed", "left" or "to-decide". */
+        public String outcome() { return outcome; }
+        public String why() { return why; }
     }
 }

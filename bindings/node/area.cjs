@@ -381,6 +381,21 @@ class AreaRecord {
   }
 
   /**
+   * @param {AreaRecord} source
+   * @param {string | null} [relation]
+   * @param {object | null} [fields]
+   */
+  updateFrom(source, relation, fields) {
+    if (!(source instanceof AreaRecord))
+      refuse('wrong-type', `expected a record, but found ${typeOf(source)}`, 'source');
+    const {client} = this.#revision;
+    const keys = `${optionalKey('relation', relation)}${optionalKey('fields', fields)},"whole":true,"source":${source.toJson()}`;
+    const answer = client.ask('update', client.now() + keys, this.toJson());
+    this.#revision = new Revision(client, answer.record_text.slice(0, -']}'.length), answer);
+    return new classes.Table(answer.value, (/** @type {string} */ name) => answer.value[name], '');
+  }
+
+  /**
    * @param {string} name
    * @param {unknown} value
    */

@@ -126,8 +126,8 @@ interface Events extends
   Record<'action-dropped' | 'action-signed-off', Record<'action' | 'by' | 'reason', 'text'>>,
   Record<'action-moderated', Record<'action' | 'by' | 'reason', 'text'> & Record<'due', 'date'> & Record<'outcome',
     ['accepted' | 'returned' | 'returned-for-more-work-or-evidence']>>,
-  Record<'action-reviewed', Record<'action' | 'meeting' | 'progress' | 'status' | 'what', 'text'> & Record<'due',
-    'date'>>,
+  Record<'action-reviewed', Record<'action' | 'meeting' | 'progress' | 'status' | 'what', 'text'> &
+    Record<'completed-on' | 'due', 'date'>>,
   Record<'adviser-reported' | 'channel-closed' | 'child-located' | 'early-help-ended' | 'home-education-ended' |
     'mediated' | 'outcome-recorded' | 'resolved' | 'transition-completed' | 'withdrawn', Record<'by' | 'outcome' |
     'reason', 'text'>>,

@@ -1004,6 +1004,9 @@ export class AreaRecord<Rules = any> {
   correct(id: string, reason: string, fields: Fields): void;
   /** Removes an event, its corrections and anything derived from it, for good. The fields can have `recorded-by` and `only`. */
   erase(id: string, reason: string, fields?: Fields | null): void;
+  /** Adds the entries of `source` that affect this record. Two concerns need a relation. Show every `to-decide` row. */
+  updateFrom(source: AreaRecord, relation?: 'same-child' | 'sibling' | null,
+    fields?: {accept?: readonly string[], recordedBy?: string, 'recorded-by'?: string} | null): results.Table;
   /** Stores a JSON value with the record. `null` removes it. */
   setExtra(name: `x-${string}`, value: unknown): void;
   /** Returns one of your own members of the record, or `null`. */

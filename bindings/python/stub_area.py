@@ -26,6 +26,8 @@ MEMBERS = {
                  '-> bool: ...\n'
                  f'@overload\ndef {name}(self, id: str, /, *, reason: str, **named: _Field) -> bool: ...'
            for name in ('correct', 'retract', 'erase')},
+        'update_from': 'def update_from(self, source: "AreaRecord", relation: Optional[str] = ..., '
+                       'fields: _Fields = ..., /, **named: _Field) -> "Table": ...',
         'set_extra': 'def set_extra(self, name: str, value: Any) -> bool: ...',
         'find_extra': 'def find_extra(self, name: str) -> Any: ...',
         'describe': 'def describe(self, type: str) -> dict[str, Any]: ...',

@@ -554,17 +554,20 @@ put_progress (SafeguardComposer *self, SafeguardListing *table, SafeguardEvent *
   g_autofree char *reference = g_strconcat (safeguard_event_peek_particular (event, "meeting"), "/",
                                             safeguard_event_peek_particular (event, "action"),
                                             what != NULL ? ": " : NULL, what, NULL);
-  SafeguardDayNumber due = 0;
-  gboolean has_due = safeguard_event_read_day (event, "due", &due, NULL) && due != 0;
-  const char *id = g_str_equal (status, "completed") ? "status-completed"
+  gboolean is_completed = g_str_equal (status, "completed");
+  const char *field = is_completed ? SAFEGUARD_FIELD_COMPLETED_ON : "due";
+  SafeguardDayNumber day = 0;
+  gboolean has_day = safeguard_event_read_day (event, field, &day, NULL) && day != 0;
+  const char *id = is_completed && has_day           ? "status-completed-on"
+                   : is_completed                    ? "status-completed"
                    : g_str_equal (status, "dropped") ? "status-dropped"
-                   : has_due                         ? "status-new-date"
+                   : has_day                         ? "status-new-date"
                                                      : "status-open";
 
   safeguard_listing_put_text (table, reference);
   safeguard_listing_put_text (table, safeguard_event_peek_particular (event, "progress"));
   safeguard_listing_put_text (
-      table, safeguard_composer_fill (self, id, "date", safeguard_composer_date (self, due), NULL));
+      table, safeguard_composer_fill (self, id, "date", safeguard_composer_date (self, day), NULL));
 }
 
 static void

@@ -40,6 +40,7 @@ safeguard_sources += files(
   'safeguard-door-report-check.c',
   'safeguard-door-report.c',
   'safeguard-door-search.c',
+  'safeguard-door-update.c',
   'safeguard-door-who.c',
   'safeguard-door-wording.c',
   'safeguard-door-working-days.c',

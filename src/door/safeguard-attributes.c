@@ -275,6 +275,8 @@ safeguard_object_write_attribute (gpointer object,
 
   if (G_IS_LIST_MODEL (object))
     put_list (&walk, object, NOW, write_PolicyItem);
+  else if (SAFEGUARD_IS_TABLE (object))
+    put_object (&walk, object, NOW, write_Table);
   else if (SAFEGUARD_IS_RESULT_CHANGE (object))
     put_object (&walk, object, NOW, write_ResultChange);
   else

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The requests record-open, record-add, record-describe, record-evaluate and record-document. */
+/* The requests about one record, such as record-add and record-evaluate. */
 #include "safeguard-answer-summary-private.h"
 
 #include <string.h>
@@ -13,6 +13,7 @@
 #include "safeguard-concern-form-private.h"
 #include "safeguard-documents-private.h"
 #include "safeguard-door-files-private.h"
+#include "safeguard-door-update-private.h"
 #include "safeguard-erasure-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-types-private.h"
@@ -598,6 +599,33 @@ safeguard_door_record_transfer (SafeguardRequest *request, SafeguardJson *builde
          && set_record (&self, safeguard_area_transfer_node (self.area, record, fields, error))
          && safeguard_transfer_check_overlays (self.area, request->root, error)
          && write_new_record (&self, builder);
+}
+
+gboolean
+safeguard_door_record_update (SafeguardRequest *request, SafeguardJson *builder, GError **error)
+{
+  g_auto (Opened) self = {.request = request, .is_compact = get_flag (request, "compact")};
+  gboolean is_whole = get_flag (request, "whole");
+
+  if (safeguard_node_get (request->root, "inputs") != NULL)
+    return open_area (&self, error)
+           && safeguard_request_update_inputs (request, self.area, builder, error);
+
+  g_autoptr (SafeguardTable) table
+      = open_required (&self, NULL, error)
+            ? safeguard_request_update_record (request, self.held->record, error)
+            : NULL;
+
+  if (table == NULL)
+    return FALSE;
+  safeguard_door_begin_answer (builder);
+  safeguard_updates_write (table, is_whole, builder);
+  write_opened (&self, FALSE, builder);
+  if (!self.is_compact)
+    write_summary (&self, builder);
+  safeguard_json_end_object (builder);
+
+  return TRUE;
 }
 
 static int

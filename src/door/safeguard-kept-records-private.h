@@ -24,7 +24,7 @@ typedef gboolean (*SafeguardKeepFunc) (SafeguardKeptRecord *record, gpointer dat
 /* Evaluates each of the request's records at the requested time. A repeated id is an error. Returns
  * SafeguardKeptRecords, or NULL on error. (transfer full) */
 GPtrArray *safeguard_request_judge_records (SafeguardRequest *request, GError **error);
-/* The same, calling @keep for each record as soon as it has been evaluated, and for meetings last.
+/* The same, calling @keep for each record once it is evaluated. Linked records come last.
  * If any input is a stored record, @unreadable gets a SafeguardUnreadable for each that fails, and
  * the rest are still used. It may be NULL. The thread's current GCancellable stops the work. */
 GPtrArray *safeguard_request_judge_each (SafeguardRequest *request,

@@ -2,16 +2,17 @@
 #include "safeguard-kept-records-private.h"
 
 #include "safeguard-area-record-private.h"
+#include "safeguard-event-draft-private.h"
 #include "safeguard-funding-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-meeting-series-private.h"
 #include "safeguard-request-inputs-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-stored-input-private.h"
 #include "safeguard-unreadable-private.h"
+#include "safeguard-update-private.h"
 
 #include <string.h>
 
@@ -232,16 +233,6 @@ safeguard_ruling_find_proceeding (SafeguardRuling *ruling)
   return SAFEGUARD_IS_PROCEEDING_RULING (ruling) ? SAFEGUARD_PROCEEDING_RULING (ruling) : NULL;
 }
 
-/* A meeting that waits for later meetings' matters arising. A result is much larger than its
- * input, so the input is read again. */
-typedef struct
-{
-  SafeguardKeptRecord *record;
-  guint position; /* in the series */
-  const SafeguardBeside *file;
-  const SafeguardNode *node; /* if @file is NULL */
-} WaitingMeeting;
-
 /* The records of one request, while they are evaluated. */
 typedef struct
 {
@@ -249,8 +240,9 @@ typedef struct
   SafeguardKeepFunc keep;
   gpointer data;
   GPtrArray *records;
-  SafeguardMeetingSeries *series;
-  GArray *meetings;    /* of WaitingMeeting */
+  gboolean may_have_links;
+  GPtrArray *waiting;  /* those of @records that another record may update */
+  GPtrArray *loaded;   /* the SafeguardAreaRecord of each, which is much smaller than its result */
   GHashTable *ids;     /* from an id to the interned area and kind of a stored record, or NULL */
   GHashTable *areas;   /* from a name to its SafeguardArea */
   GPtrArray *warnings; /* of SafeguardIssue */
@@ -263,8 +255,8 @@ static void
 batch_clear (Batch *self)
 {
   g_clear_pointer (&self->records, g_ptr_array_unref);
-  safeguard_meeting_series_free (self->series);
-  g_array_unref (self->meetings);
+  g_ptr_array_unref (self->waiting);
+  g_ptr_array_unref (self->loaded);
   g_hash_table_unref (self->ids);
   g_hash_table_unref (self->areas);
   g_ptr_array_unref (self->warnings);
@@ -318,12 +310,8 @@ name_stored (Batch *self, SafeguardKeptRecord *record, SafeguardResult *result, 
   return add_id (self, record->id, owner, error);
 }
 
-/* @file is NULL if @input is a node. */
 static gboolean
-add_stored (Batch *self,
-            const SafeguardStoredInput *input,
-            const SafeguardBeside *file,
-            GError **error)
+add_stored (Batch *self, const SafeguardStoredInput *input, GError **error)
 {
   g_autoptr (SafeguardAreaRecord) loaded
       = safeguard_stored_input_load (input, self->request, self->areas, error);
@@ -358,17 +346,16 @@ add_stored (Batch *self,
           safeguard_issue_new (SAFEGUARD_ERROR_WRONG_VALUE, SAFEGUARD_ISSUE_SEVERITY_WARNING,
                                &(SafeguardPlace){.source = input->name}, NULL, message));
     }
-  if (!result->kind->has_agenda)
+  if (!self->may_have_links || result->kind == &safeguard_kind_concern)
     return finish_record (self, record, error);
 
-  WaitingMeeting meeting
-      = {record, safeguard_meeting_series_add (self->series, result), file, input->node};
+  gint64 instant = self->request->known;
+  g_autoptr (GDateTime) known = instant != G_MAXINT64 ? safeguard_recorded_new (instant) : NULL;
 
-  /* Nothing is left for a later meeting to complete or reopen. */
-  if (result->actions == NULL
-      && safeguard_result_get_status (result) == SAFEGUARD_RECORD_STATUS_CLOSED)
-    return finish_record (self, record, error);
-  g_array_append_val (self->meetings, meeting);
+  g_ptr_array_add (self->waiting, record);
+  g_ptr_array_add (self->loaded, known != NULL
+                                     ? safeguard_record_as_known (SAFEGUARD_RECORD (loaded), known)
+                                     : g_object_ref (SAFEGUARD_RECORD (loaded)));
   g_clear_object (&record->ruling);
 
   return TRUE;
@@ -380,7 +367,7 @@ add_node (Batch *self, const SafeguardNode *node, GError **error)
   g_auto (SafeguardStoredInput) stored = {NULL};
 
   if (safeguard_stored_input_from_node (&stored, node))
-    return add_stored (self, &stored, NULL, error);
+    return add_stored (self, &stored, error);
 
   SafeguardKeptRecord *record = kept_record_new (self->request, node, error);
 
@@ -410,38 +397,40 @@ may_continue (const Batch *self, guint done, guint all, GError **error)
   return FALSE;
 }
 
-/* A list may have only some of the meetings, so a matter arising that matches none is not a fault.
- */
+/* A list may have only some of the records, so it reports no faults between them. */
 static gboolean
-finish_meetings (Batch *self, GError **error)
+finish_waiting (Batch *self, GError **error)
 {
-  for (guint i = 0; i < self->meetings->len; i++)
+  if (self->loaded->len == 0)
+    return TRUE;
+
+  SafeguardMoment at
+      = safeguard_area_get_now (safeguard_area_record_get_area (self->loaded->pdata[0]));
+
+  safeguard_records_update_all (self->loaded, &at, NULL, NULL);
+  for (guint i = 0; i < self->waiting->len; i++)
     {
-      const WaitingMeeting *meeting = &g_array_index (self->meetings, WaitingMeeting, i);
-      g_auto (SafeguardStoredInput) input = {NULL};
+      SafeguardKeptRecord *record = self->waiting->pdata[i];
 
       if (!may_continue (self, self->records->len - 1, self->records->len, error))
         return FALSE;
-      if (meeting->file != NULL)
-        safeguard_stored_input_from_bytes (&input, meeting->file->name, meeting->file->bytes);
-      else
-        safeguard_stored_input_from_node (&input, meeting->node);
-
-      g_autoptr (SafeguardAreaRecord) loaded
-          = safeguard_stored_input_load (&input, self->request, self->areas, error);
-      g_autoptr (SafeguardResult) own
-          = loaded != NULL ? safeguard_stored_input_evaluate (&input, self->request, loaded, error)
-                           : NULL;
-
-      if (own == NULL)
-        return FALSE;
-      meeting->record->ruling = SAFEGUARD_RULING (
-          safeguard_meeting_series_follow_up (self->series, meeting->position, own));
-      if (!finish_record (self, meeting->record, error))
+      record->ruling = (SafeguardRuling *)safeguard_stored_input_evaluate (
+          &(SafeguardStoredInput){record->id}, self->request, self->loaded->pdata[i], error);
+      if (record->ruling == NULL || !finish_record (self, record, error))
         return FALSE;
     }
 
   return TRUE;
+}
+
+static gboolean
+may_have_links (const SafeguardRequest *request)
+{
+  for (guint i = 0; i < request->n_beside; i++)
+    if (safeguard_bytes_may_have_links (request->beside[i].bytes))
+      return TRUE;
+
+  return safeguard_node_may_have_links (safeguard_node_get (request->root, "inputs"));
 }
 
 /* Removes any trace of a record that failed. There were @n_before records before it. */
@@ -514,7 +503,7 @@ try_file (Batch *self, const SafeguardBeside *file, GError **error)
                                      "the record is empty or could not be opened");
   else if (!safeguard_stored_input_from_bytes (&stored, file->name, file->bytes))
     document = safeguard_document_read_record (file->name, text, length, &failure);
-  else if (add_stored (self, &stored, file, &failure))
+  else if (add_stored (self, &stored, &failure))
     return TRUE;
   if (document == NULL)
     return set_aside (self, n_before, safeguard_unreadable_new (self->request, file, NULL, failure),
@@ -614,7 +603,7 @@ add_all (Batch *self, GError **error)
       if (!safeguard_stored_input_from_bytes (&stored, text->name, text->bytes))
         g_array_append_vals (others, text, 1);
       else if (!may_continue (self, i, request->n_beside, error)
-               || !add_stored (self, &stored, text, error))
+               || !add_stored (self, &stored, error))
         return FALSE;
     }
 
@@ -633,8 +622,9 @@ safeguard_request_judge_each (SafeguardRequest *request,
          .keep = keep,
          .data = data,
          .records = g_ptr_array_new_with_free_func ((GDestroyNotify)kept_record_free),
-         .series = safeguard_meeting_series_new (),
-         .meetings = g_array_new (FALSE, FALSE, sizeof (WaitingMeeting)),
+         .may_have_links = may_have_links (request),
+         .waiting = g_ptr_array_new (),
+         .loaded = g_ptr_array_new_with_free_func (g_object_unref),
          .ids = g_hash_table_new (g_str_hash, g_str_equal),
          .areas = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref),
          .warnings = g_ptr_array_new_with_free_func (g_object_unref)};
@@ -642,7 +632,7 @@ safeguard_request_judge_each (SafeguardRequest *request,
   if (unreadable != NULL && has_stored_record (request))
     self.unreadable = unreadable;
   if (!(self.unreadable != NULL ? try_each : add_all) (&self, error)
-      || !finish_meetings (&self, error))
+      || !finish_waiting (&self, error))
     return NULL;
   g_ptr_array_extend (request->left_out, self.warnings, safeguard_list_copy_object, NULL);
   /* Stored records always use the model arrangements. */

@@ -90,6 +90,7 @@
     <file alias="england-casework.yaml">defaults/england-casework.yaml</file>
     <file alias="incident-casework.yaml">defaults/incident-casework.yaml</file>
     <file alias="form-groups.yaml">defaults/form-groups.yaml</file>
+    <file alias="record-links.yaml">defaults/record-links.yaml</file>
     <file alias="import-stages.yaml">defaults/import-stages.yaml</file>
     <file alias="record-documents.yaml">defaults/record-documents.yaml</file>
     <file alias="record-steps.yaml">defaults/record-steps.yaml</file>

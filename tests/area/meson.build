@@ -11,11 +11,14 @@ test('area-record-schema', python, args: [files('test_record_schema.py'), meson.
 test('area-transfer',
   executable('test-area-transfer', 'test-transfer.c', dependencies: safeguard_dep),
   env: {'G_TEST_SRCDIR': meson.current_source_dir()}, suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
+test('area-update',
+  executable('test-area-update', 'test-update.c', dependencies: safeguard_dep),
+  suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 test('area-changes',
   executable('test-area-changes', 'test-changes.c', dependencies: safeguard_dep),
   suite: ['unit', 'area'], protocol: 'tap', timeout: 120)
 
-foreach name : ['overlays', 'retries']
+foreach name : ['links', 'overlays', 'retries', 'updates']
   test('area-' + name, python, args: files('test_' + name + '.py'), depends: libsafeguard, env: language_env,
     suite: ['languages', 'area'], timeout: 120)
 endforeach

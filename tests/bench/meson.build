@@ -49,6 +49,8 @@ benchmark('long-case', python, args: files('long-case.py'), depends: libsafeguar
 benchmark('next-change', python, args: files('next-change.py'), depends: libsafeguard, env: language_env, timeout: 600)
 benchmark('record-growth', python, args: files('record-growth.py'), depends: libsafeguard, env: language_env,
   timeout: 3600)
+benchmark('update-growth', python, args: files('update-growth.py'), depends: libsafeguard, env: language_env,
+  timeout: 600)
 benchmark('beside-ids', python, args: [files('beside-ids.py'), safeguard_cli,
     meson.project_source_root() / 'src' / 'words' / 'lists' / 'phrases.txt'],
   timeout: 300)

@@ -249,6 +249,15 @@ await test('an imported plan is transferred', () => {
     assertEqual(moved.evaluate().due.map(clock => clock.dueText), ['2026-11-16', '2026-12-22', '2027-02-02']);
 });
 
+await test('a record is updated from another', () => {
+    const ours = leeds.create('concern'), theirs = leeds.create('concern');
+    ours.add('facts', {'record-keeper': 'social-worker'});
+    theirs.add('neglect');
+    const table = ours.updateFrom(theirs, 'sibling', {recordedBy: 'u-1', accept: ['e1']});
+    assertEqual([table.get_text(0, 2), ours.revision], ['added', 2]);
+    assertEqual(leeds.create('risk').updateFrom(leeds.create('meeting')).get_n_rows(), 0);
+});
+
 await test('the year and the report take records', () => {
     const record = makeIncident('2026-06-01');
     assertEqual(leeds.year([record]).answer('2026-12-22').includes(record.id), true);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 sweeps = ['case_properties', 'three_years']
 
-foreach name : ['case_duties', 'case_notes', 'case_summaries', 'incident_steps', 'meeting_series', 'setbacks', 'sign_advice',
+foreach name : ['case_duties', 'case_notes', 'case_summaries', 'incident_steps', 'meeting_business', 'setbacks', 'sign_advice',
   'fair_reading', 'systems', 'text_fields', 'three_years', 'typed_fields']
   test('kinds-' + name.replace('_', '-'), python, args: files('test_' + name + '.py'), depends: libsafeguard,
     env: language_env, suite: ['languages', name in sweeps ? 'extended' : []], timeout: 300)

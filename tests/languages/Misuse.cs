@@ -110,6 +110,13 @@ static class Misuse
         Refused("missing-layer", () => Safeguard.Area.Open("Kent").Transfer(moving));
         moving.Add("contact-received", new { x_none = (string)null });
         Expect("a null of your own", moving.ToJson().Contains("x-none"), false);
+        var sibling = moving.Area.Create("concern");
+
+        sibling.Add("neglect");
+        Refused("wrong-value", () => moving.UpdateFrom(sibling));
+        moving.Add("facts", new { record_keeper = "social-worker" });
+        Expect("an update", moving.UpdateFrom(sibling, "sibling", new { accept = new[] { "e1" } })[0].SourceEvent, "e1");
+        Expect("the revision after an update", moving.Revision, 3);
         Refused("wrong-type", () => door.Answer(Shares("10.5")));
         Refused("missing-key", () => door.Answer(Shares("null")));
         Expect("2^53 + 1", door.Answer(Shares("9007199254740993")).Contains("9007199254740993"), true);

@@ -117,6 +117,13 @@ final class Misuse {
             AreaRecord moving = Area.open("Rutland", own, Clock.systemUTC()).create("concern");
 
             refused("missing-layer", () -> Area.open("Kent").transfer(moving, null));
+            AreaRecord sibling = moving.area().create("concern");
+
+            sibling.add("neglect");
+            refused("wrong-value", () -> moving.updateFrom(sibling, null, null));
+            moving.add("facts", java.util.Collections.singletonMap("record-keeper", "social-worker"));
+            expect("an update", moving.updateFrom(sibling, "sibling", null).get(0).sourceEvent(), "e1");
+            expect("the revision after an update", moving.revision(), 2);
         }
         refused("wrong-type", () -> door.answer(shares(10.5)));
         refused("missing-key", () -> door.answer(shares(null)));

@@ -22,6 +22,16 @@ test('an imported plan is transferred', async () => {
   assert.deepEqual(moved.evaluate().due.map(clock => clock.dueText), ['2026-11-16', '2026-12-22', '2027-02-02']);
 });
 
+test('a record is updated from another', async () => {
+  const area = await opened;
+  const ours = area.create('concern'), theirs = area.create('concern');
+  ours.add('facts', {'record-keeper': 'social-worker'});
+  theirs.add('neglect');
+  const table = ours.updateFrom(theirs, 'sibling', {recordedBy: 'u-1', accept: ['e1']});
+  assert.deepEqual([table.rows[0].outcome, ours.revision], ['added', 2]);
+  assert.throws(() => ours.updateFrom(theirs), {code: 'wrong-value'});
+});
+
 test('a result does not change with its record', async () => {
   const record = await incident();
   const result = record.evaluate();

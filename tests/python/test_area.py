@@ -426,6 +426,12 @@ class ChecklistTest(unittest.TestCase):
         self.assertEqual([str(clock.due) for clock in moved.evaluate().due], ['2026-11-16', '2026-12-22', '2027-02-02'])
         self.assertEqual((moved.area.id, moved.as_known('2026-12-21').area.id), ('kent', 'leeds'))
 
+    def test_a_record_is_updated_from_another(self):
+        ours, theirs = LEEDS.create('concern'), LEEDS.create('concern')
+        ours.add('facts', record_keeper='social-worker')
+        table = ours.update_from(theirs, 'sibling', accept=[theirs.add('neglect')], recorded_by='u-1')
+        self.assertEqual((table.rows[0]['outcome'], ours.revision), ('added', 2))
+
     def test_the_year_and_the_report_take_records(self):
         record = make_incident('2026-06-01')
         self.assertIn('r-1', LEEDS.year([record]).answer('2026-12-22'))

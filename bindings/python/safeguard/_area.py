@@ -407,6 +407,23 @@ class AreaRecord:
         self._change(',"type":"erased"' + _text('corrects', id) + _text('reason', reason), fields, named)
         self._erased.append(self.revision)
 
+    def update_from(self, source: AreaRecord, relation: Optional[str] = None,
+                    fields: Optional[Fields] = None, /, **named: Any) -> results.Table:
+        """Adds the entries of `source` that affect this record. Two concerns need 'same-child' or 'sibling'.
+
+        Show every row whose outcome is 'to-decide'. The fields can have `recorded_by`, and `accept` to list the
+        withheld entries that a person has approved.
+        """
+        if not isinstance(source, AreaRecord):
+            raise refusal('wrong-type', f'expected a record, but found {type(source).__name__}', 'source')
+        relation = named.pop('relation', None) if relation is None else relation
+        keys = '' if relation is None else _text('relation', relation)
+        keys += f',"whole":true,"fields":{self._write_fields("", fields, named)},"source":{source.to_json()}'
+        with self._lock:
+            answer = self.area._ask('update', self.area._now() + keys, self.to_json().encode())
+            self._replace_text(answer)
+        return results.Table(answer['value'])
+
     def set_extra(self, name: str, value: Any) -> None:
         """Stores a JSON value with the record, under a name that starts with 'x-'. None removes it."""
         _text('name', name)

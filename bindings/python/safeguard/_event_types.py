@@ -84,7 +84,7 @@ EVENTS = [
     ('action-completed', {'text': 'action by evidence reason'}),
     ('action-dropped action-signed-off', {'text': 'action by reason'}),
     ('action-moderated', {'text': 'action by reason', 'date': 'due', 'accepted|returned': 'outcome'}),
-    ('action-reviewed', {'text': 'action meeting progress status what', 'date': 'due'}),
+    ('action-reviewed', {'text': 'action meeting progress status what', 'date': 'completed-on due'}),
     ('adviser-reported channel-closed child-located early-help-ended home-education-ended '
      'mediated outcome-recorded resolved transition-completed withdrawn',
      {'text': 'by outcome reason'}),

@@ -9,7 +9,6 @@ safeguard_sources += files(
   'safeguard-meeting-members.c',
   'safeguard-meeting-result-summary.c',
   'safeguard-meeting-schedule.c',
-  'safeguard-meeting-series.c',
   'safeguard-meeting-tables.c',
   'safeguard-meeting-unused.c',
   'safeguard-meeting-votes.c',

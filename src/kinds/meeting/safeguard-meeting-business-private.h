@@ -9,6 +9,7 @@
 /* A meeting's schedule, apologies, decisions and matters arising. */
 
 #define SAFEGUARD_MEETING_STEP_QUORUM "quorum"
+#define SAFEGUARD_FIELD_COMPLETED_ON "completed-on"
 
 typedef enum
 {

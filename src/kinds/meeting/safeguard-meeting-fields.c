@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-governance-private.h"
+#include "safeguard-meeting-business-private.h"
 
 /* The rules understand more names than a form offers. */
 static SafeguardField *
@@ -143,6 +144,12 @@ describe_action_review (const char *type)
   safeguard_field_add_choice (status, "dropped", "Dropped");
   add_text (fields, "progress", "What progress was reported?");
   safeguard_fields_add (fields, "due", "New due date", SAFEGUARD_FIELD_DATE);
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_COMPLETED_ON, "When was it completed?",
+                        SAFEGUARD_FIELD_DATE)
+      ->description
+      = g_strdup ("Leave this empty if the action's own record has the date.");
+  safeguard_fields_find (fields, "meeting")->description
+      = g_strdup ("Or that of the review, audit or other record that has the action.");
 
   return fields;
 }

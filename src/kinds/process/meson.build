@@ -6,4 +6,5 @@ safeguard_sources += files(
   'safeguard-process-opening.c',
   'safeguard-process-restarts.c',
   'safeguard-process-rounds.c',
+  'safeguard-process-subject.c',
 )

@@ -8,6 +8,7 @@
 #include "safeguard-office-stored-readers-private.h"
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-record-private.h"
+#include "safeguard-update-private.h"
 
 typedef struct
 {
@@ -19,6 +20,7 @@ typedef struct
   const char *incident_file; /* the first */
   guint n_incidents, n_listed;
   GArray *meetings, *funds, *others; /* of SafeguardLoadedRecord */
+  GPtrArray *loaded_files;
 } Reader;
 
 static SafeguardYearDispute
@@ -186,21 +188,16 @@ count_others (SafeguardOffice *self, const GArray *others)
 }
 
 static void
-read_file (Reader *self,
-           const SafeguardStoredFile *file,
-           SafeguardCatalogue *packs,
-           GHashTable *areas)
+read_record (Reader *self, const SafeguardStoredFile *file, SafeguardAreaRecord *record)
 {
   SafeguardOffice *office = self->office;
   g_autoptr (GError) error = NULL;
-  g_autoptr (SafeguardAreaRecord) record
-      = safeguard_office_load_stored (file->bytes, packs, areas, &error);
-  const char *kind = record != NULL ? safeguard_area_record_get_kind (record) : "";
+  const char *kind = safeguard_area_record_get_kind (record);
 
-  if (record != NULL && safeguard_record_overlays_find_missing (record) != NULL)
+  if (safeguard_record_overlays_find_missing (record) != NULL)
     safeguard_office_warn (office, (SafeguardCellPlace){file->name},
                            "the record was kept under local rules that are not loaded");
-  if (record != NULL && !g_str_equal (kind, "incident") && !g_str_equal (kind, "dispute"))
+  if (!g_str_equal (kind, "incident") && !g_str_equal (kind, "dispute"))
     {
       g_ptr_array_add (office->records->stored, g_object_ref (record));
       list_record (self,
@@ -220,8 +217,7 @@ read_file (Reader *self,
       return;
     }
 
-  g_autoptr (SafeguardResult) result
-      = record != NULL ? safeguard_office_evaluate_stored (record, &error) : NULL;
+  g_autoptr (SafeguardResult) result = safeguard_office_evaluate_stored (record, &error);
   g_autoptr (SafeguardDisputeLog) log = result != NULL ? safeguard_dispute_log_new (result) : NULL;
 
   if (log == NULL)
@@ -245,6 +241,42 @@ read_file (Reader *self,
   dispute.record = record;
   g_ptr_array_add (office->records->stored, g_object_ref (record));
   add_dispute (self, &dispute, log->area);
+}
+
+static void
+add_fault (guint position, const char *text, gpointer reader)
+{
+  Reader *self = reader;
+  const SafeguardStoredFile *file = self->loaded_files->pdata[position];
+
+  safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_FAULT,
+                           (SafeguardCellPlace){file->name}, "%s", text);
+}
+
+static void
+read_files (Reader *self, const GArray *files, SafeguardCatalogue *packs, GHashTable *areas)
+{
+  g_autoptr (GPtrArray) records = g_ptr_array_new_with_free_func (g_object_unref);
+
+  self->loaded_files = g_ptr_array_new ();
+  SAFEGUARD_OFFICE_FOREACH (SafeguardStoredFile, file, files)
+    {
+      g_autoptr (GError) error = NULL;
+      SafeguardAreaRecord *record
+          = safeguard_office_load_stored (file->bytes, packs, areas, &error);
+
+      if (record == NULL)
+        {
+          safeguard_office_warn_stored (self->office, file->name, error);
+          continue;
+        }
+      g_ptr_array_add (records, record);
+      g_ptr_array_add (self->loaded_files, file);
+    }
+  safeguard_records_update_all (records, NULL, add_fault, self);
+  for (guint i = 0; i < records->len; i++)
+    read_record (self, self->loaded_files->pdata[i], records->pdata[i]);
+  g_clear_pointer (&self->loaded_files, g_ptr_array_unref);
 }
 
 static void
@@ -322,8 +354,7 @@ safeguard_office_read_stored_records (SafeguardOffice *self,
         g_hash_table_insert (rows, (gpointer)name_row (self, row->ref, row->raised),
                              GUINT_TO_POINTER (i + 1));
     }
-  SAFEGUARD_OFFICE_FOREACH (SafeguardStoredFile, file, files)
-    read_file (&reader, file, packs, areas);
+  read_files (&reader, files, packs, areas);
 
   SafeguardYearSource source = {{g_array_index (files, SafeguardStoredFile, 0).name},
                                 "disputes",

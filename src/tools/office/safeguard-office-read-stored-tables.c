@@ -7,7 +7,6 @@
 #include "safeguard-audit-private.h"
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-ledger-private.h"
-#include "safeguard-meeting-series-private.h"
 #include "safeguard-office-typed-private.h"
 #include "safeguard-outlook-private.h"
 #include "safeguard-recommendations-private.h"
@@ -520,34 +519,6 @@ evaluate (SafeguardYearRecords *self, SafeguardYearStored *stored, SafeguardDayN
   add_fault (self, stored, text, TRUE);
 }
 
-static void
-follow_up_meetings (SafeguardYearRecords *self)
-{
-  g_autoptr (GPtrArray) meetings = g_ptr_array_new ();
-  g_autoptr (SafeguardMeetingSeries) series = safeguard_meeting_series_new ();
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
-    if (stored->result != NULL && stored->result->kind->has_agenda)
-      {
-        g_ptr_array_add (meetings, stored);
-        safeguard_meeting_series_add (series, stored->result);
-      }
-  for (guint i = 0; i < meetings->len; i++)
-    {
-      SafeguardYearStored *stored = meetings->pdata[i];
-      g_autoptr (SafeguardResult) own = stored->result;
-
-      stored->result = safeguard_meeting_series_follow_up (series, i, own);
-    }
-  for (guint i = 0; i < meetings->len; i++)
-    {
-      const GPtrArray *faults = safeguard_meeting_series_peek_faults (series, i);
-
-      for (guint j = 0; j < faults->len; j++)
-        add_fault (self, meetings->pdata[i], faults->pdata[j], FALSE);
-    }
-}
-
 void
 safeguard_year_records_add_results (SafeguardYearRecords *self,
                                     SafeguardDayNumber on,
@@ -560,7 +531,6 @@ safeguard_year_records_add_results (SafeguardYearRecords *self,
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
     evaluate (self, stored, on);
-  follow_up_meetings (self);
   link_recommendations (self);
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
     if (stored->result != NULL)

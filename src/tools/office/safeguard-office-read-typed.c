@@ -23,31 +23,6 @@ typedef struct
   GHashTable *sheet_courses, *indicators; /* from make_key() to a position, from 1 */
 } Reader;
 
-static const SafeguardProcedure *
-find_procedure (SafeguardResult *result)
-{
-  const SafeguardProceedingRuling *ruling
-      = safeguard_result_find_part (result, SAFEGUARD_TYPE_WORKSTREAM_RULING);
-
-  return ruling != NULL ? ruling->procedure : NULL;
-}
-
-gboolean
-safeguard_stored_process_is_about (SafeguardResult *result, const char *subject)
-{
-  const SafeguardProcedure *procedure = find_procedure (result);
-
-  if (procedure == NULL)
-    return FALSE;
-
-  g_autofree char *path = g_strconcat ("governance.procedures.",
-                                       safeguard_procedure_get_id (procedure), ".about", NULL);
-  const SafeguardNode *about
-      = safeguard_layers_get (safeguard_procedure_peek_layers (procedure), path, NULL);
-
-  return about != NULL && g_strcmp0 (about->text, subject) == 0;
-}
-
 /* Numbers are added to those that @self has, and later text replaces earlier text. */
 static void
 read_row (Values *self, const SafeguardTypedEntries *entries, guint row)
@@ -307,7 +282,7 @@ static void
 add_result (const Reader *self, SafeguardResult *result)
 {
   g_autoptr (GArray) learners = g_array_new (FALSE, TRUE, sizeof (SafeguardYearLearners));
-  gboolean is_process = find_procedure (result) != NULL;
+  gboolean is_process = safeguard_stored_process_get_id (result) != NULL;
   const SafeguardTypedEntries *entries;
   Values whole = read_all (result);
 

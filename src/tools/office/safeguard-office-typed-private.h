@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-process-subject-private.h"
 #include "safeguard-year-records-private.h"
 
 /* What the year takes from the fields and processes that packs declare. */
@@ -13,8 +14,6 @@ void safeguard_year_records_add_typed (SafeguardYearRecords *self, SafeguardDayN
 gboolean safeguard_stored_has_typed_fields (SafeguardResult *result);
 /* Sets the numbers of cases that @result gives. */
 void safeguard_year_audit_read_typed (SafeguardYearAudit *audit, SafeguardResult *result);
-/* Whether @result is a process whose pack says `about: @subject`. */
-gboolean safeguard_stored_process_is_about (SafeguardResult *result, const char *subject);
 
 typedef struct
 {

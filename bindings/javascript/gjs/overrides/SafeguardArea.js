@@ -199,6 +199,7 @@ function adaptRecord(prototype) {
     replace(prototype, 'add', (add, type, fields) => add(type, pack(fields)));
     for (const name of ['correct', 'retract', 'erase'])
         replace(prototype, name, (change, id, reason, fields) => change(id, reason, pack(fields)));
+    replace(prototype, 'update_from', (update, source, relation, fields) => update(source, relation ?? null, pack(fields)));
     replace(prototype, 'set_extra', (set, name, value) => set(name, toJson(value ?? null)));
     replace(prototype, 'find_extra', (find, name) => JSON.parse(find(name)));
     replace(prototype, 'describe', (describe, type) => JSON.parse(describe(type)));

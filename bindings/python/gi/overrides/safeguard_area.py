@@ -237,7 +237,7 @@ def _adapt_record(klass: Any) -> None:
     add_variant, correct_variant, retract_variant, describe_text = \
         klass.add, klass.correct, klass.retract, klass.describe
     erase_variant, set_text, find_text = klass.erase, klass.set_extra, klass.find_extra
-    evaluate_at, make_document = klass.evaluate, klass.document
+    evaluate_at, make_document, update_variant = klass.evaluate, klass.document, klass.update_from
 
     def add(self: Any, type: Optional[str] = None, fields: Fields = None, /, **named: Any) -> Any:
         type = _argument('type', type, named)
@@ -258,6 +258,10 @@ def _adapt_record(klass: Any) -> None:
         id, reason = _argument('id', id, named), _argument('reason', reason, named)
         return erase_variant(self, id, reason, _pack(fields, named))
 
+    def update_from(self: Any, source: Any, relation: Optional[str] = None, fields: Fields = None, /,
+                    **named: Any) -> Any:
+        return update_variant(self, source, _argument('relation', relation, named), _pack(fields, named))
+
     def set_extra(self: Any, name: str, value: Any) -> Any:
         return set_text(self, name, json.dumps(value, allow_nan=False, default=_to_plain))
 
@@ -273,9 +277,9 @@ def _adapt_record(klass: Any) -> None:
     def document(self: Any, name: str, format: Optional[str] = None, to: Optional[str] = None, at: Any = None) -> Any:
         return make_document(self, name, format, to, _time('at', at))
 
-    for method in (add, correct, retract, erase, set_extra, find_extra, describe, evaluate, document):
+    for method in (add, correct, retract, erase, update_from, set_extra, find_extra, describe, evaluate, document):
         _replace(klass, method)  # type: ignore[arg-type]
-    for name in ('add', 'correct', 'retract', 'erase', 'set_extra', 'describe', 'document', 'evaluate'):
+    for name in ('add', 'correct', 'retract', 'erase', 'update_from', 'set_extra', 'describe', 'document', 'evaluate'):
         setattr(klass, name, _with_path(getattr(klass, name)))
     klass.current_events = property(lambda self: self.dup_current_events(), doc=klass.dup_current_events.__doc__)
     klass.__reduce_ex__ = lambda self, _protocol: (_reload, (self.area, self.to_json()))

@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+safeguard_sources += files(
+  'safeguard-link-blanks.c',
+  'safeguard-link-concerns.c',
+  'safeguard-link-endings.c',
+  'safeguard-link-matters.c',
+  'safeguard-link-offers.c',
+  'safeguard-link-progress.c',
+  'safeguard-link-reports.c',
+  'safeguard-linked-record.c',
+  'safeguard-update-all.c',
+  'safeguard-update.c',
+)

@@ -1,0 +1,399 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Updates one concern from another, about the same child or a sibling. */
+#include "safeguard-link-private.h"
+
+#include <string.h>
+
+#include "safeguard-concern-file-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-record-overlays-private.h"
+
+/* Each needs an evaluation. If none of them closed the case, its reports arrive without `accept`.
+ */
+#define MAX_CLOSURES_TRIED 8
+
+/* The most exact comes first. */
+static const char *const age_fields[]
+    = {SAFEGUARD_FIELD_BIRTH, SAFEGUARD_FIELD_AGE, SAFEGUARD_FIELD_EXPECTED_BIRTH};
+
+typedef struct
+{
+  SafeguardLink *link;
+  gboolean is_sibling;
+  guint n_closed;      /* how many of the source's stored events came before its closure */
+  GHashTable *live;    /* the ids of the source's entries that have open work */
+  SafeguardEvent *age; /* gives the age that the target lacks; or NULL */
+  GPtrArray *offers;
+  GPtrArray *arrivals; /* the offers that are new to the target */
+} Update;
+
+static gboolean
+is_kept_by_social_care (SafeguardLinkedRecord *record)
+{
+  return g_strcmp0 (safeguard_concern_peek_file (record->result)->keeper,
+                    SAFEGUARD_ROLE_SOCIAL_WORKER)
+         == 0;
+}
+
+/* NULL if it is not known. */
+static const char *
+get_age (SafeguardEvent *event, const char *field)
+{
+  const char *text = safeguard_event_peek_particular (event, field);
+
+  return text != NULL && strpbrk (text, "0123456789") != NULL ? text : NULL;
+}
+
+static SafeguardEvent *
+find_age (SafeguardLinkedRecord *record)
+{
+  const GPtrArray *events = safeguard_linked_record_get_events (record);
+
+  for (guint field = 0; field < G_N_ELEMENTS (age_fields); field++)
+    for (guint i = events->len; i-- > 0;)
+      if (get_age (events->pdata[i], age_fields[field]) != NULL)
+        return events->pdata[i];
+
+  return NULL;
+}
+
+/* As YYYY-MM, or NULL. (transfer full) */
+static char *
+find_birth_month (SafeguardLinkedRecord *record)
+{
+  SafeguardEvent *event = find_age (record);
+  const char *text = event != NULL ? get_age (event, SAFEGUARD_FIELD_BIRTH) : NULL;
+  SafeguardMoment born;
+  g_autofree char *date = text != NULL && safeguard_moment_parse (text, NULL, &born, NULL)
+                              ? safeguard_day_number_to_iso (born.day)
+                              : NULL;
+
+  return g_strndup (date != NULL ? date : text, strlen ("YYYY-MM"));
+}
+
+static gboolean
+check_pair (SafeguardLink *link, gboolean is_sibling)
+{
+  g_autofree char *one = find_birth_month (link->target);
+  g_autofree char *other = find_birth_month (link->source);
+
+  if (!is_kept_by_social_care (link->target))
+    return safeguard_field_error_with_remedy (
+        &link->error, SAFEGUARD_ERROR_WRONG_VALUE, "relation",
+        "Update social care's record instead. If this is their record, give 'record-keeper' as "
+        "'social-worker'.",
+        "a concern can only be updated if children's social care keeps it");
+
+  return is_sibling || one == NULL || other == NULL || g_str_equal (one, other)
+         || safeguard_field_error_with_remedy (
+             &link->error, SAFEGUARD_ERROR_WRONG_VALUE, "relation",
+             "Check that they are about the same child. If so, correct the wrong date of birth.",
+             "the two records have different months of birth");
+}
+
+/* A closure that only awaits a manager's review counts, and that review is listed as open work. */
+static gboolean
+is_closed (SafeguardResult *result)
+{
+  const SafeguardCasework *casework = safeguard_concern_peek_file (result)->casework;
+  gboolean is_answered = casework->closure != NULL;
+
+  for (guint i = 0; is_answered && i < casework->reports->len; i++)
+    is_answered = !safeguard_casework_has_work (casework, casework->reports->pdata[i]);
+
+  return is_answered || safeguard_result_get_status (result) == SAFEGUARD_RECORD_STATUS_CLOSED;
+}
+
+/* Looks at the source as it was at each closure, so that reopening it changes nothing. */
+static guint
+count_closed_events (SafeguardLink *link)
+{
+  SafeguardLinkedRecord *source = link->source;
+  const GPtrArray *entries = safeguard_linked_record_get_entries (source);
+  const GPtrArray *stored = SAFEGUARD_RECORD (source->record)->events;
+  guint n_tried = 0;
+
+  for (guint i = entries->len; i-- > 0 && n_tried < MAX_CLOSURES_TRIED && link->error == NULL;)
+    {
+      const SafeguardLinkedEntry *entry = entries->pdata[i];
+      SafeguardEvent *event = safeguard_linked_record_get_current (source, entry);
+      guint end = entry->position + 1;
+
+      if (event == NULL
+          || !safeguard_link_rules_have ("concern", "closures",
+                                         safeguard_event_get_event_type (event)))
+        continue;
+      /* A closure can have tasks of its own. */
+      while (end < stored->len
+             && safeguard_event_is_of_type (stored->pdata[end], SAFEGUARD_EVENT_STEP_DONE))
+        end++;
+
+      g_autoptr (SafeguardAreaRecord) then = safeguard_area_record_copy (source->record, end);
+      g_autoptr (SafeguardResult) result
+          = safeguard_area_record_evaluate_now (then, link->now, G_MAXINT64, &link->error);
+
+      if (result != NULL && is_closed (result))
+        return entry->position;
+      n_tried++;
+    }
+
+  return 0;
+}
+
+static gboolean
+has_changed (SafeguardLink *link,
+             const SafeguardLinkedEntry *entry,
+             const SafeguardLinkedEntry *copy)
+{
+  if (entry == NULL)
+    return FALSE;
+
+  gboolean is_gone = safeguard_linked_record_get_current (link->source, entry) == NULL;
+
+  /* A copy that was only corrected or retracted still has the erased text. */
+  if (entry->is_erased && !copy->is_erased && (is_gone || entry->version > copy->first_version))
+    return TRUE;
+
+  return safeguard_linked_record_get_current (link->target, copy) != NULL
+         && (is_gone || entry->version > copy->version);
+}
+
+/* Only a person can withdraw a report about a child. */
+static void
+list_changes (SafeguardLink *link)
+{
+  const GPtrArray *entries = safeguard_linked_record_get_entries (link->target);
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const SafeguardLinkedEntry *copy = entries->pdata[i];
+      const SafeguardLinkedEntry *entry = safeguard_linked_record_find (link->source, copy->id);
+
+      if (!copy->is_copy)
+        continue;
+      if (!has_changed (link, entry, copy))
+        entry = safeguard_linked_record_find_origin (link->source, copy->origin);
+      if (has_changed (link, entry, copy))
+        safeguard_link_add_row (link, (SafeguardLinkRow){SAFEGUARD_LINK_TO_DECIDE,
+                                                         safeguard_link_name_change (link, entry),
+                                                         entry->id, copy->id});
+    }
+}
+
+/* @copies are the target's entries with the same origin, here and below. Returns FALSE if @entry
+ * was erased there, is out of date, or came from there. */
+static gboolean
+may_arrive (SafeguardLink *link,
+            const SafeguardLinkedEntry *entry,
+            const SafeguardLinkedEntry *copies)
+{
+  gboolean may = TRUE;
+
+  for (const SafeguardLinkedEntry *copy = copies; copy != NULL; copy = copy->earlier)
+    {
+      if (copy->is_erased
+          && !(entry->is_erased && copies->version >= entry->version
+               && safeguard_linked_record_get_current (link->target, copies) != NULL))
+        safeguard_link_ask (link, entry, "erased-here", NULL);
+      if (copy->is_erased || copy->first_version > entry->version
+          || (!copy->is_copy && entry->is_copy && entry->version == entry->first_version))
+        may = FALSE;
+    }
+
+  return may;
+}
+
+static gboolean
+has_arrived (SafeguardOffer *offer, const SafeguardLinkedEntry *copies)
+{
+  for (const SafeguardLinkedEntry *copy = copies; copy != NULL; copy = copy->earlier)
+    for (guint i = 0; i < copy->forms->len; i++)
+      if (safeguard_offer_is_in (offer, copy->forms->pdata[i]))
+        return TRUE;
+
+  return FALSE;
+}
+
+/* Returns FALSE if the target's rules reject @offer. */
+static gboolean
+consider (Update *self, SafeguardOffer *offer, const SafeguardLinkedEntry *copies)
+{
+  if (has_arrived (offer, copies))
+    return TRUE;
+  if (offer->ending == NULL && offer->entry->position < self->n_closed
+      && !safeguard_link_is_accepted (self->link, offer->entry))
+    {
+      safeguard_link_ask (self->link, offer->entry, "answered", NULL);
+      return TRUE;
+    }
+  offer->event = safeguard_link_store (self->link, offer);
+  if (offer->event == NULL)
+    safeguard_link_ask (self->link, offer->entry, "not-understood", NULL);
+  else if (!has_arrived (offer, copies))
+    g_ptr_array_add (self->arrivals, offer);
+
+  return offer->event != NULL;
+}
+
+static void
+offer_age (Update *self, const SafeguardLinkedEntry *entry)
+{
+  SafeguardOffer *offer
+      = safeguard_link_offer (self->link, entry, SAFEGUARD_EVENT_FACTS, self->offers);
+
+  offer->ending = SAFEGUARD_FIELD_AGE;
+  for (guint i = 0; i < G_N_ELEMENTS (age_fields); i++)
+    if (get_age (self->age, age_fields[i]) != NULL)
+      safeguard_json_add_text (offer->json, age_fields[i], get_age (self->age, age_fields[i]));
+}
+
+/* Without the source's own rules, an event of theirs could be a report. */
+static gboolean
+is_understood (SafeguardAreaRecord *source, SafeguardEvent *event)
+{
+  if (safeguard_record_overlays_find_missing (source) == NULL)
+    return TRUE;
+
+  g_autoptr (SafeguardFields) fields
+      = safeguard_area_record_get_fields (source, safeguard_event_get_event_type (event), NULL);
+
+  return fields != NULL;
+}
+
+static void
+leave (Update *self, const SafeguardLinkedEntry *entry, SafeguardEvent *event)
+{
+  /* A sibling's note or judgement may be about harm that nobody has confirmed yet. */
+  gboolean matters = !self->is_sibling || safeguard_event_is_of_type (event, SAFEGUARD_EVENT_NOTE)
+                     || safeguard_event_is_of_type (event, SAFEGUARD_EVENT_JUDGEMENT);
+
+  if (!is_understood (self->link->source->record, event))
+    safeguard_link_ask (self->link, entry, "not-understood", NULL);
+  else if (matters && g_hash_table_contains (self->live, entry->id))
+    safeguard_link_ask (self->link, entry, "open-work", NULL);
+  else
+    safeguard_link_add_row (self->link, (SafeguardLinkRow){SAFEGUARD_LINK_LEFT, NULL, entry->id});
+}
+
+static void
+read_entry (Update *self, const SafeguardLinkedEntry *entry)
+{
+  SafeguardLink *link = self->link;
+  SafeguardEvent *event = safeguard_linked_record_get_current (link->source, entry);
+  const SafeguardLinkedEntry *copies
+      = safeguard_linked_record_find_origin (link->target, entry->origin);
+
+  /* Another part of the same entry may have arrived in this update. */
+  while (copies != NULL && copies->position >= link->target->result->revision)
+    copies = copies->earlier;
+  if (event == NULL || !may_arrive (link, entry, copies))
+    return;
+
+  SafeguardOffer *report
+      = (self->is_sibling ? safeguard_link_offer_to_sibling
+                          : safeguard_link_offer_report) (link, entry, self->offers);
+
+  if (report != NULL && !consider (self, report, copies))
+    consider (self, safeguard_link_offer_known_part (link, report, self->offers), copies);
+
+  guint first = self->offers->len;
+
+  if (!self->is_sibling)
+    safeguard_link_offer_endings (link, entry, self->offers);
+  if (event == self->age)
+    offer_age (self, entry);
+  if (report == NULL && first == self->offers->len)
+    leave (self, entry, event);
+  for (guint i = first; i < self->offers->len; i++)
+    consider (self, self->offers->pdata[i], copies);
+}
+
+/* A later entry in the target can hide an emergency that arrives with an earlier date. */
+static void
+list_hidden_emergencies (SafeguardLink *link, const GPtrArray *items, SafeguardResult *updated)
+{
+  g_autoptr (GHashTable) work = safeguard_concern_list_work (updated);
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+      g_autofree char *step = safeguard_case_tick_dup_step (item->id);
+
+      if (safeguard_item_parts_is_open (item) && !g_hash_table_contains (work, step)
+          && safeguard_link_rules_have ("concern", "emergencies", step))
+        safeguard_link_ask (link, safeguard_linked_record_find (link->source, item->started_by),
+                            "open-work", NULL);
+    }
+}
+
+static GPtrArray *
+list_arrivals (Update *self)
+{
+  GPtrArray *events = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->arrivals->len; i++)
+    {
+      const SafeguardOffer *offer = self->arrivals->pdata[i];
+
+      if (offer->is_withheld)
+        {
+          safeguard_link_ask (self->link, offer->entry, "would-end-work", NULL);
+          continue;
+        }
+      g_ptr_array_add (events, offer->event);
+      safeguard_link_add_row (self->link,
+                              (SafeguardLinkRow){SAFEGUARD_LINK_ADDED, NULL, offer->entry->id,
+                                                 safeguard_event_get_id (offer->event)});
+    }
+
+  return events;
+}
+
+static gboolean
+evaluate (SafeguardLink *link, SafeguardLinkedRecord *record)
+{
+  record->result
+      = safeguard_area_record_evaluate_now (record->record, link->now, G_MAXINT64, &link->error);
+
+  return record->result != NULL;
+}
+
+GPtrArray *
+safeguard_link_concerns (SafeguardLink *link, gboolean is_sibling)
+{
+  if (!evaluate (link, link->target) || !check_pair (link, is_sibling)
+      || !evaluate (link, link->source))
+    return NULL;
+
+  const GPtrArray *entries = safeguard_linked_record_get_entries (link->source);
+  const GPtrArray *items
+      = safeguard_list_peek_all (safeguard_result_get_checklist (link->source->result));
+  g_autoptr (GHashTable) live = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GPtrArray) offers = safeguard_offers_new ();
+  g_autoptr (GPtrArray) arrivals = g_ptr_array_new ();
+  Update self = {link, is_sibling, .live = live, .offers = offers, .arrivals = arrivals};
+
+  if (is_kept_by_social_care (link->source))
+    self.n_closed = count_closed_events (link);
+  if (!is_sibling && find_age (link->target) == NULL)
+    self.age = find_age (link->source);
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      if (safeguard_item_parts_is_open (item) && item->started_by != NULL)
+        g_hash_table_add (live, (gpointer)item->started_by);
+    }
+  list_changes (link);
+  for (guint i = 0; i < entries->len && link->error == NULL; i++)
+    read_entry (&self, entries->pdata[i]);
+
+  g_autoptr (SafeguardResult) updated = safeguard_link_withhold_endings (link, arrivals);
+
+  if (updated == NULL)
+    return NULL;
+  if (!is_sibling)
+    list_hidden_emergencies (link, items, updated);
+
+  return list_arrivals (&self);
+}

@@ -1,0 +1,332 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What a meeting's matters arising mean for the records that they name. */
+#include "safeguard-link-private.h"
+
+#include "safeguard-actions-private.h"
+#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-business-private.h"
+#include "safeguard-meeting-private.h"
+#include "safeguard-name-key-private.h"
+#include "safeguard-vote-steps-private.h"
+
+#define DECISIONS_KEY "safeguard-linked-decisions"
+
+static gboolean
+is_confirmation (SafeguardEvent *event)
+{
+  return safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_DECISION_CONFIRMED;
+}
+
+const char *
+safeguard_matter_get_record (SafeguardEvent *event)
+{
+  return is_confirmation (event)
+                 || safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_ACTION_REVIEWED
+             ? safeguard_event_peek_particular (event, "meeting")
+             : NULL;
+}
+
+gboolean
+safeguard_matter_fits (SafeguardEvent *event, SafeguardLinkedRecord *record)
+{
+  if (record->start > safeguard_event_peek_moment (event)->day)
+    return FALSE;
+  if (is_confirmation (event))
+    return record->record->kind == &safeguard_kind_meeting;
+
+  g_autoptr (GPtrArray) agreed = safeguard_linked_record_list_about (
+      record, SAFEGUARD_PLAN_EVENT_AGREED, safeguard_event_peek_particular (event, "action"));
+
+  return agreed->len > 0;
+}
+
+/* --- actions */
+
+/* An action in the target, at the time of the meeting. */
+typedef struct
+{
+  SafeguardPlanStatus status;       /* open, completed or dropped */
+  const SafeguardLinkedEntry *last; /* the entry that set the status, or NULL */
+  SafeguardDayNumber since;
+} Action;
+
+static Action
+read_action (SafeguardLink *self, const char *reference, const SafeguardMoment *until)
+{
+  static const char *const types[] = {SAFEGUARD_PLAN_EVENT_COMPLETED, SAFEGUARD_PLAN_EVENT_DROPPED,
+                                      SAFEGUARD_PLAN_EVENT_MODERATED};
+  Action action = {SAFEGUARD_PLAN_OPEN, NULL, self->target->start};
+  g_autoptr (GPtrArray) events = g_ptr_array_new ();
+
+  for (guint i = 0; i < G_N_ELEMENTS (types); i++)
+    g_ptr_array_extend_and_steal (
+        events, safeguard_linked_record_list_about (self->target, types[i], reference));
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      const SafeguardMoment *at = safeguard_event_peek_moment (event);
+      const SafeguardLinkedEntry *entry
+          = safeguard_linked_record_find (self->target, safeguard_event_get_id (event));
+      /* An earlier call may have copied this entry of the minutes, or one after it. */
+      gboolean is_ahead
+          = entry->is_copy && !g_hash_table_contains (self->target->applied, entry->origin)
+            && safeguard_linked_record_find_origin (self->source, entry->origin) != NULL;
+
+      if (is_ahead || safeguard_moment_compare (at, until) > 0 || at->day < action.since
+          || (at->day == action.since && action.last != NULL
+              && entry->position < action.last->position)
+          || g_strcmp0 (safeguard_event_peek_particular (event, "outcome"), "accepted") == 0)
+        continue;
+      action = (Action){SAFEGUARD_PLAN_OPEN, entry, at->day};
+      if (safeguard_event_is_of_type (event, SAFEGUARD_PLAN_EVENT_COMPLETED))
+        action.status = SAFEGUARD_PLAN_COMPLETED;
+      else if (safeguard_event_is_of_type (event, SAFEGUARD_PLAN_EVENT_DROPPED))
+        action.status = SAFEGUARD_PLAN_DROPPED;
+    }
+
+  return action;
+}
+
+/* 0 if the field is not a date. */
+static SafeguardDayNumber
+read_day (SafeguardEvent *event, const char *field)
+{
+  SafeguardDayNumber day = 0;
+
+  return safeguard_event_read_day (event, field, &day, NULL) ? day : 0;
+}
+
+static void
+set_doubt (GPtrArray *offers, const char *doubt, const char *problem)
+{
+  for (guint i = 0; i < offers->len; i++)
+    {
+      ((SafeguardOffer *)offers->pdata[i])->doubt = doubt;
+      ((SafeguardOffer *)offers->pdata[i])->problem = problem;
+    }
+}
+
+static const char *
+offer_review (SafeguardLink *self,
+              const SafeguardLinkedEntry *entry,
+              SafeguardEvent *event,
+              GPtrArray *offers)
+{
+  static const char differs[] = "the action has a different status in";
+  const char *reference = safeguard_event_peek_particular (event, "action");
+  const char *said = safeguard_event_peek_particular (event, "status"), *problem = NULL;
+  SafeguardPlanStatus status = g_strcmp0 (said, "completed") == 0 ? SAFEGUARD_PLAN_COMPLETED
+                               : g_strcmp0 (said, "dropped") == 0 ? SAFEGUARD_PLAN_DROPPED
+                                                                  : SAFEGUARD_PLAN_OPEN;
+  Action action = read_action (self, reference, safeguard_event_peek_moment (event));
+  gboolean has_ended_otherwise = action.status != SAFEGUARD_PLAN_OPEN && action.status != status;
+  SafeguardDayNumber done = read_day (event, SAFEGUARD_FIELD_COMPLETED_ON),
+                     due = read_day (event, "due");
+  SafeguardOffer *reopening
+      = safeguard_link_offer (self, entry, SAFEGUARD_PLAN_EVENT_MODERATED, offers);
+  SafeguardOffer *offer = safeguard_link_offer (self, entry, SAFEGUARD_PLAN_EVENT_CHANGED, offers);
+  g_autofree char *reason = g_strconcat ("See ", self->source->record->id, NULL);
+
+  safeguard_json_add_text (reopening->json, "action", reference);
+  safeguard_json_add_text (reopening->json, "outcome", "returned");
+  reopening->is_redundant = !has_ended_otherwise;
+  safeguard_json_add_text (offer->json, "action", reference);
+  offer->is_redundant = status != SAFEGUARD_PLAN_OPEN && action.status == status;
+  if (status == SAFEGUARD_PLAN_COMPLETED)
+    {
+      offer->type = SAFEGUARD_PLAN_EVENT_COMPLETED;
+      if (done != 0
+          && (done > offer->at.day
+              || (offer->is_redundant ? done != action.since : done < action.since)))
+        problem = "the date of completion does not fit the action's dates in";
+      else if (done != 0 && done < offer->at.day)
+        offer->at = reopening->at = safeguard_moment_from_day (done);
+    }
+  else if (status == SAFEGUARD_PLAN_DROPPED)
+    {
+      offer->type = SAFEGUARD_PLAN_EVENT_DROPPED;
+      safeguard_json_add_text (offer->json, "reason", reason);
+    }
+  else if (due != 0)
+    safeguard_json_add_day (offer->json, "due", due);
+  else
+    g_ptr_array_remove (offers, offer);
+
+  if (safeguard_linked_record_is_private (self->target))
+    set_doubt (offers, "about-a-child",
+               "the action may be about a child, so record its progress in");
+  /* Later minutes replace earlier ones. */
+  if (!has_ended_otherwise || g_hash_table_contains (self->target->applied, action.last->origin))
+    return problem;
+  /* A list must not lose a meeting's action that the members say is still open. */
+  if (self->is_automatic && status == SAFEGUARD_PLAN_OPEN && !action.last->is_copy
+      && self->target->record->kind == &safeguard_kind_meeting)
+    set_doubt (offers, NULL, differs);
+  else
+    set_doubt (offers, "differs", differs);
+
+  return problem;
+}
+
+/* --- decisions */
+
+/* Whether @group is the meeting's own, or one above it. */
+static gboolean
+reports_to (const SafeguardMeeting *meeting, const char *group)
+{
+  const SafeguardBody *body = meeting->body;
+
+  /* The count ends a loop in the rules. */
+  for (guint i = 0; body != NULL && i <= meeting->governance->bodies->len; i++)
+    {
+      if (g_strcmp0 (body->id, group) == 0)
+        return TRUE;
+      body = body->reports_to != NULL
+                 ? safeguard_governance_find_body (meeting->governance, body->reports_to, NULL)
+                 : NULL;
+    }
+
+  return FALSE;
+}
+
+/* Rules often leave out who a subgroup reports to, so an executive or a board can confirm any
+ * decision that is not from above it. */
+static gboolean
+may_confirm (const SafeguardMeetingRuling *later, const SafeguardMeetingRuling *earlier)
+{
+  static const char *const senior[] = {"executive", "board", "partnership", NULL};
+
+  if (later == NULL || earlier == NULL)
+    return TRUE;
+
+  const SafeguardBody *body = later->meeting->body;
+
+  return reports_to (earlier->meeting, body->id)
+         || (body->kind != NULL && g_strv_contains (senior, body->kind)
+             && !reports_to (later->meeting, earlier->meeting->body->id));
+}
+
+/* A result's agreed decisions. They are marked as confirmed when that is offered. */
+typedef struct
+{
+  GArray *all;
+  GPtrArray *agreed;
+  GHashTable *by_words; /* of arrays like @agreed */
+  guint n_waiting;
+  gboolean lacks_quorum;
+} Decisions;
+
+static void
+free_decisions (gpointer data)
+{
+  Decisions *self = data;
+
+  g_hash_table_unref (self->by_words);
+  g_ptr_array_unref (self->agreed);
+  g_array_unref (self->all);
+  g_free (self);
+}
+
+static Decisions *
+peek_decisions (SafeguardResult *result)
+{
+  Decisions *self = g_object_get_data (G_OBJECT (result), DECISIONS_KEY);
+  const GPtrArray *items = safeguard_result_peek_plan (result)->items;
+
+  if (self != NULL)
+    return self;
+  self = g_new0 (Decisions, 1);
+  self->all = safeguard_meeting_list_decisions (result);
+  self->agreed = g_ptr_array_new ();
+  self->by_words = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL,
+                                             (GDestroyNotify)g_ptr_array_unref);
+  for (guint i = 0; i < self->all->len; i++)
+    {
+      SafeguardMeetingDecision *one = &g_array_index (self->all, SafeguardMeetingDecision, i);
+
+      if (!one->is_agreed)
+        continue;
+      g_ptr_array_add (self->agreed, one);
+      safeguard_link_index_add (self->by_words, one->what, one);
+      self->n_waiting += one->is_in_doubt && one->confirmed == 0;
+    }
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      self->lacks_quorum |= g_str_equal (item->id, SAFEGUARD_MEETING_STEP_QUORUM)
+                            && safeguard_item_parts_is_open (item);
+    }
+  g_object_set_data_full (G_OBJECT (result), DECISIONS_KEY, self, free_decisions);
+
+  return self;
+}
+
+static void
+offer_step (SafeguardLink *self,
+            const SafeguardLinkedEntry *entry,
+            const char *step,
+            gboolean is_needed,
+            GPtrArray *offers)
+{
+  SafeguardOffer *offer = safeguard_link_offer (self, entry, SAFEGUARD_EVENT_STEP_DONE, offers);
+
+  safeguard_json_add_text (offer->json, SAFEGUARD_FIELD_STEP, step);
+  offer->is_redundant = !is_needed;
+}
+
+static const char *
+offer_confirmation (SafeguardLink *self,
+                    const SafeguardLinkedEntry *entry,
+                    SafeguardEvent *event,
+                    GPtrArray *offers)
+{
+  SafeguardResult *later = safeguard_linked_record_evaluate (self->source);
+  SafeguardResult *earlier = safeguard_linked_record_evaluate (self->target);
+
+  if (later == NULL || earlier == NULL || !safeguard_meeting_can_confirm (later, event))
+    return NULL;
+  if (!may_confirm (safeguard_result_get_meeting (later), safeguard_result_get_meeting (earlier)))
+    return "only the same group or one above it can confirm the decisions in";
+
+  Decisions *decisions = peek_decisions (earlier);
+  const char *what = safeguard_event_peek_particular (event, "what");
+  const GPtrArray *named
+      = what != NULL ? g_hash_table_lookup (decisions->by_words, what) : decisions->agreed;
+  SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
+
+  if (named == NULL)
+    return "the confirmation matches no decision in";
+  for (guint i = 0; i < named->len; i++)
+    {
+      SafeguardMeetingDecision *one = named->pdata[i];
+      g_autofree char *step = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_CONFIRM,
+                                                      safeguard_event_get_id (one->event), NULL);
+      gboolean is_needed = one->is_in_doubt && (one->confirmed == 0 || one->confirmed > day);
+
+      offer_step (self, entry, step, is_needed, offers);
+      decisions->n_waiting -= is_needed && one->confirmed == 0;
+      one->confirmed = is_needed ? day : one->confirmed;
+    }
+  offer_step (self, entry, SAFEGUARD_MEETING_STEP_QUORUM,
+              decisions->lacks_quorum && decisions->n_waiting == 0, offers);
+  decisions->lacks_quorum &= decisions->n_waiting > 0;
+
+  return NULL;
+}
+
+const char *
+safeguard_link_offer_matter (SafeguardLink *self,
+                             const SafeguardLinkedEntry *entry,
+                             GPtrArray *offers)
+{
+  SafeguardEvent *event = safeguard_linked_record_get_current (self->source, entry);
+
+  if (!safeguard_name_matches (safeguard_matter_get_record (event), self->target->record->id,
+                               SAFEGUARD_NAME_OF_PERSON))
+    return NULL;
+  if (!safeguard_matter_fits (event, self->target))
+    return "the matter arising matches nothing in";
+
+  return (is_confirmation (event) ? offer_confirmation : offer_review) (self, entry, event, offers);
+}

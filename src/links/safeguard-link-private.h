@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-area-record-private.h"
+#include "safeguard-area-transfer-private.h"
+#include "safeguard-result-private.h"
+
+/* A link passes entries from a source record to a target. */
+
+#define SAFEGUARD_EVENT_REVIEW_STARTED "review-started"
+
+/* --- safeguard-linked-record.c */
+
+typedef struct _SafeguardLinkedEntry SafeguardLinkedEntry;
+
+/* An event, with its corrections. */
+struct _SafeguardLinkedEntry
+{
+  const char *id;
+  char *origin;        /* the same in every record that the entry reaches */
+  guint first_version; /* the version that arrived, or 0 */
+  guint version;       /* goes up with each change */
+  guint position;      /* of its last correction, among the stored events */
+  GPtrArray *forms;    /* the stored event and its corrections */
+  gboolean is_copy;
+  gboolean is_erased;            /* wholly or partly */
+  gboolean is_withdrawn;         /* an update retracted it */
+  SafeguardLinkedEntry *earlier; /* with the same origin, or NULL */
+};
+
+/* A record that no other thread has, with indexes that are made on demand. */
+typedef struct
+{
+  SafeguardAreaRecord *record;
+  SafeguardDayNumber start; /* of its earliest event, or 0 */
+  GPtrArray *entries;
+  GHashTable *by_id, *by_origin, *by_subject;
+  guint n_indexed;
+  GHashTable *applied; /* the origins of the entries that it has been offered */
+  SafeguardResult *result;
+  GError *failure; /* why there is no result */
+} SafeguardLinkedRecord;
+
+SafeguardLinkedRecord *safeguard_linked_record_new (SafeguardAreaRecord *record);
+void safeguard_linked_record_free (SafeguardLinkedRecord *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardLinkedRecord, safeguard_linked_record_free)
+
+/* Whether an update made @id. */
+gboolean safeguard_event_id_is_copy (const char *id);
+/* Adds @value to the GPtrArray that @index has under @key, which it borrows. */
+void safeguard_link_index_add (GHashTable *index, const char *key, gpointer value);
+/* A copy with at most the first @n_events stored events. (transfer full) */
+SafeguardAreaRecord *safeguard_area_record_copy (SafeguardAreaRecord *self, guint n_events);
+const GPtrArray *safeguard_linked_record_get_events (SafeguardLinkedRecord *self);
+const GPtrArray *safeguard_linked_record_get_entries (SafeguardLinkedRecord *self);
+/* These return NULL if there is none. */
+SafeguardLinkedEntry *safeguard_linked_record_find (SafeguardLinkedRecord *self, const char *id);
+SafeguardLinkedEntry *safeguard_linked_record_find_origin (SafeguardLinkedRecord *self,
+                                                           const char *origin);
+SafeguardEvent *safeguard_linked_record_get_current (SafeguardLinkedRecord *self,
+                                                     const SafeguardLinkedEntry *entry);
+/* The current events of @type that name @subject as their action, review or duty. (transfer
+ * container) */
+GPtrArray *safeguard_linked_record_list_about (SafeguardLinkedRecord *self,
+                                               const char *type,
+                                               const char *subject);
+/* An unused id that records where @entry came from. (transfer full) */
+char *safeguard_linked_record_make_id (SafeguardLinkedRecord *self,
+                                       const SafeguardLinkedEntry *entry);
+/* The result after its last event, which is kept until someone clears it. Returns NULL on failure.
+ */
+SafeguardResult *safeguard_linked_record_evaluate (SafeguardLinkedRecord *self);
+/* Whether the agenda must leave out the words of its actions. */
+gboolean safeguard_linked_record_is_private (SafeguardLinkedRecord *self);
+
+/* --- safeguard-link-offers.c */
+
+typedef enum
+{
+  SAFEGUARD_LINK_ADDED,
+  SAFEGUARD_LINK_CHANGED,
+  SAFEGUARD_LINK_LEFT,
+  SAFEGUARD_LINK_TO_DECIDE,
+} SafeguardLinkOutcome;
+
+/* Any string may be NULL. */
+typedef struct
+{
+  SafeguardLinkOutcome outcome;
+  const char *why;
+  const char *source_event, *event;
+  const char *problem; /* for the year's faults. The other record's id follows it */
+} SafeguardLinkRow;
+
+typedef struct
+{
+  SafeguardLinkedRecord *target, *source;
+  SafeguardMoment now;   /* not used if the link is automatic */
+  gboolean is_automatic; /* the target will not be saved */
+  const char *recorded_by;
+  GHashTable *accepted; /* a set of the source's entries, or NULL */
+  GArray *rows;         /* of SafeguardLinkRow */
+  GError *error;        /* once this is set, nothing more is stored */
+} SafeguardLink;
+
+/* An event that the target could have. */
+typedef struct
+{
+  const SafeguardLinkedEntry *entry; /* in the source */
+  const char *type;
+  SafeguardMoment at;
+  SafeguardJson *json; /* write its fields here, before anything else is done with it */
+  SafeguardDocument *fields;
+  const char *doubt, *problem; /* why a person must accept it, or NULL */
+  gboolean is_redundant;       /* the target does not need it, but can keep a copy */
+
+  /* Only between concerns. */
+  const char *ending;    /* the fact or event, if it could end work */
+  SafeguardEvent *event; /* as the target would store it */
+  gboolean is_withheld;
+} SafeguardOffer;
+
+/* A member of src/packs/defaults/record-links.yaml, or NULL. */
+const SafeguardNode *safeguard_link_rules_get (const char *section, const char *key);
+/* Whether that list matches @id, which may be NULL. */
+gboolean safeguard_link_rules_have (const char *section, const char *key, const char *id);
+
+GPtrArray *safeguard_offers_new (void);
+/* The offer has the date of @entry, which must be current. */
+SafeguardOffer *safeguard_link_offer (SafeguardLink *self,
+                                      const SafeguardLinkedEntry *entry,
+                                      const char *type,
+                                      GPtrArray *offers);
+/* Returns NULL if they are too large to read. The target then rejects the offer. */
+const SafeguardNode *safeguard_offer_get_fields (SafeguardOffer *self);
+/* Whether @event says everything that the offer does. */
+gboolean safeguard_offer_is_in (SafeguardOffer *self, SafeguardEvent *event);
+
+void safeguard_link_add_row (SafeguardLink *self, SafeguardLinkRow row);
+/* Adds a row to decide, about an entry of the source. */
+void safeguard_link_ask (SafeguardLink *self,
+                         const SafeguardLinkedEntry *entry,
+                         const char *why,
+                         const char *problem);
+gboolean safeguard_link_is_accepted (SafeguardLink *self, const SafeguardLinkedEntry *entry);
+/* "corrected", "retracted" or "erased", for an entry of the source. */
+const char *safeguard_link_name_change (SafeguardLink *self, const SafeguardLinkedEntry *entry);
+/* These change the target. They return the stored event, or NULL if its rules reject the change. */
+SafeguardEvent *safeguard_link_store (SafeguardLink *self, SafeguardOffer *offer);
+SafeguardEvent *safeguard_link_withdraw (SafeguardLink *self,
+                                         const SafeguardLinkedEntry *copy,
+                                         const SafeguardLinkedEntry *entry);
+SafeguardEvent *safeguard_link_fill (SafeguardLink *self,
+                                     SafeguardEvent *event,
+                                     const char *field,
+                                     const char *value);
+
+/* --- safeguard-link-concerns.c */
+
+/* Returns the events to append to the target, which is left with others too. Returns NULL and sets
+ * the link's error on failure. (transfer container) */
+GPtrArray *safeguard_link_concerns (SafeguardLink *self, gboolean is_sibling);
+
+/* --- safeguard-link-reports.c. Both records must have a result. */
+
+/* Returns NULL if @entry reports nothing. */
+SafeguardOffer *safeguard_link_offer_report (SafeguardLink *self,
+                                             const SafeguardLinkedEntry *entry,
+                                             GPtrArray *offers);
+SafeguardOffer *safeguard_link_offer_to_sibling (SafeguardLink *self,
+                                                 const SafeguardLinkedEntry *entry,
+                                                 GPtrArray *offers);
+void safeguard_link_offer_endings (SafeguardLink *self,
+                                   const SafeguardLinkedEntry *entry,
+                                   GPtrArray *offers);
+/* Offers as much of @report as the target's rules understand. */
+SafeguardOffer *
+safeguard_link_offer_known_part (SafeguardLink *self, SafeguardOffer *report, GPtrArray *offers);
+
+/* --- safeguard-link-endings.c */
+
+/* The steps and warnings that are open in a concern, as a set of strings. (transfer full) */
+GHashTable *safeguard_concern_list_work (SafeguardResult *result);
+/* Withholds those of @arrivals that would end work in the target's result. Returns the result with
+ * the rest, or NULL and sets the link's error. (transfer full) */
+SafeguardResult *safeguard_link_withhold_endings (SafeguardLink *self, const GPtrArray *arrivals);
+
+/* --- safeguard-link-progress.c. Follow every entry's changes before adding any progress. */
+
+void safeguard_link_follow_changes (SafeguardLink *self, const SafeguardLinkedEntry *entry);
+void safeguard_link_add_progress (SafeguardLink *self, const SafeguardLinkedEntry *entry);
+
+/* --- safeguard-link-matters.c */
+
+/* The id of the record that a matter arising is about, or NULL for any other event. */
+const char *safeguard_matter_get_record (SafeguardEvent *event);
+/* Whether @record had started, and has the action if there is one. Its id is not checked. */
+gboolean safeguard_matter_fits (SafeguardEvent *event, SafeguardLinkedRecord *record);
+/* Returns the problem if the matter cannot be counted, and otherwise NULL. */
+const char *safeguard_link_offer_matter (SafeguardLink *self,
+                                         const SafeguardLinkedEntry *entry,
+                                         GPtrArray *offers);
+
+/* --- safeguard-link-blanks.c */
+
+void safeguard_link_fill_posts (SafeguardLink *self);
+/* @entry is in the target. */
+void safeguard_link_fill_action (SafeguardLink *self, const SafeguardLinkedEntry *entry);

@@ -1,0 +1,273 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Passes progress between a partnership's own records. A copy follows its source. */
+#include "safeguard-link-private.h"
+
+#include "safeguard-history-index-private.h"
+#include "safeguard-kind-partnership-private.h"
+#include "safeguard-process-subject-private.h"
+
+static SafeguardDayNumber
+get_day (SafeguardEvent *event)
+{
+  return safeguard_event_peek_moment (event)->day;
+}
+
+/* Until a partnership's record is opened, an earlier entry would make its duties start earlier. */
+static gboolean
+can_record_duty (SafeguardLinkedRecord *partnership, const char *duty, SafeguardDayNumber day)
+{
+  const GPtrArray *firsts
+      = safeguard_history_get_firsts (safeguard_area_record_peek_history (partnership->record));
+  gboolean has_begun = partnership->start != 0 && partnership->start <= day;
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_area_get_policy (partnership->record->area, day, NULL);
+  g_autoptr (SafeguardFields) fields
+      = policy != NULL ? safeguard_duties_describe (&(SafeguardContext){.policy = policy},
+                                                    SAFEGUARD_EVENT_DUTY_DONE, NULL)
+                       : NULL;
+  GPtrArray *duties = fields != NULL ? safeguard_fields_find (fields, "duty")->choices : NULL;
+
+  for (guint i = 0; i < firsts->len; i++)
+    has_begun |= safeguard_event_is_of_type (firsts->pdata[i], "opened");
+
+  return has_begun && duties != NULL
+         && g_ptr_array_find_with_equal_func (duties, duty, g_str_equal, NULL);
+}
+
+static void
+offer_duty (SafeguardLink *self,
+            const SafeguardLinkedEntry *entry,
+            SafeguardEvent *event,
+            GPtrArray *offers)
+{
+  const SafeguardNode *rule
+      = safeguard_link_rules_get ("duties", safeguard_event_get_event_type (event));
+  const char *duty = safeguard_node_say (rule, "duty");
+
+  if (duty == NULL || !can_record_duty (self->target, duty, get_day (event))
+      || safeguard_linked_record_evaluate (self->source) == NULL
+      || g_strcmp0 (safeguard_stored_process_get_id (self->source->result),
+                    safeguard_node_say (rule, "process"))
+             != 0)
+    return;
+
+  SafeguardOffer *offer = safeguard_link_offer (self, entry, SAFEGUARD_EVENT_DUTY_DONE, offers);
+  g_autoptr (GPtrArray) done = safeguard_linked_record_list_about (self->target, offer->type, duty);
+
+  safeguard_json_add_text (offer->json, "duty", duty);
+  for (guint i = 0; i < done->len; i++)
+    offer->is_redundant |= get_day (done->pdata[i]) == offer->at.day;
+}
+
+static gboolean
+is_restarted (SafeguardLinkedRecord *incident, SafeguardEvent *end)
+{
+  const GPtrArray *events = safeguard_linked_record_get_events (incident);
+  gboolean is_entered_later = FALSE;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+
+      if ((get_day (event) > get_day (end)
+           || (get_day (event) == get_day (end) && is_entered_later))
+          && safeguard_link_rules_have ("review", "restarts",
+                                        safeguard_event_get_event_type (event)))
+        return TRUE;
+      is_entered_later |= event == end;
+    }
+
+  return FALSE;
+}
+
+static void
+offer_end_of_review (SafeguardLink *self,
+                     const SafeguardLinkedEntry *entry,
+                     SafeguardEvent *event,
+                     GPtrArray *offers)
+{
+  if (!safeguard_link_rules_have ("review", "ends", safeguard_event_get_event_type (event)))
+    return;
+
+  const char *id = self->source->record->id;
+  g_autoptr (GPtrArray) starts
+      = safeguard_linked_record_list_about (self->target, SAFEGUARD_EVENT_REVIEW_STARTED, id);
+  g_autoptr (GPtrArray) ends
+      = safeguard_linked_record_list_about (self->target, "review-ended", id);
+
+  if (starts->len == 0
+      || (ends->len > 0
+          && safeguard_linked_record_find_origin (self->target, entry->origin) == NULL)
+      || is_restarted (self->source, event))
+    return;
+
+  SafeguardOffer *offer = safeguard_link_offer (self, entry, "review-ended", offers);
+
+  safeguard_json_add_text (offer->json, "review",
+                           safeguard_event_peek_particular (starts->pdata[0], "review"));
+  offer->is_redundant = ends->len > 0;
+  for (guint i = 0; i < starts->len; i++)
+    offer->is_redundant |= get_day (starts->pdata[i]) > offer->at.day;
+}
+
+/* Returns a problem, or NULL. */
+static const char *
+make_offers (SafeguardLink *self, const SafeguardLinkedEntry *entry, GPtrArray *offers)
+{
+  const SafeguardKind *from = self->source->record->kind, *to = self->target->record->kind;
+  SafeguardEvent *event = safeguard_linked_record_get_current (self->source, entry);
+
+  if (event == NULL)
+    return NULL;
+  if (from == &safeguard_kind_process && to == &safeguard_kind_partnership)
+    offer_duty (self, entry, event, offers);
+  else if (from == &safeguard_kind_incident && to == &safeguard_kind_fund)
+    offer_end_of_review (self, entry, event, offers);
+
+  return from == &safeguard_kind_meeting ? safeguard_link_offer_matter (self, entry, offers) : NULL;
+}
+
+/* Whether the target has seen a later version of @entry. */
+static gboolean
+is_out_of_date (SafeguardLink *self,
+                const SafeguardLinkedEntry *entry,
+                const SafeguardLinkedEntry *copies)
+{
+  for (const SafeguardLinkedEntry *copy = copies; copy != NULL; copy = copy->earlier)
+    if ((copy->is_withdrawn ? copy->version : copy->first_version) > entry->version)
+      return safeguard_linked_record_get_current (self->source, entry) != NULL;
+
+  return FALSE;
+}
+
+/* One entry gives at most one event of each type, apart from the steps that it marks as done. */
+static const char *
+get_key (const char *type, const SafeguardNode *fields)
+{
+  const char *step = safeguard_node_say (fields, SAFEGUARD_FIELD_STEP);
+
+  return step != NULL ? step : type;
+}
+
+/* Maps each of @copies to the offer that it arrived as, if that is still made. (transfer full) */
+static GHashTable *
+match_copies (const SafeguardLinkedEntry *copies, const GPtrArray *offers)
+{
+  g_autoptr (GHashTable) by_key = g_hash_table_new (g_str_hash, g_str_equal);
+  GHashTable *matches = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; copies != NULL && i < offers->len; i++)
+    {
+      SafeguardOffer *offer = offers->pdata[i];
+
+      g_hash_table_insert (
+          by_key, (gpointer)get_key (offer->type, safeguard_offer_get_fields (offer)), offer);
+    }
+  for (const SafeguardLinkedEntry *copy = copies; copy != NULL; copy = copy->earlier)
+    {
+      SafeguardEvent *first = copy->forms->pdata[0];
+      SafeguardOffer *offer
+          = g_hash_table_lookup (by_key, get_key (safeguard_event_get_event_type (first),
+                                                  safeguard_event_peek_payload (first, NULL)));
+
+      if (offer != NULL && !copy->is_withdrawn
+          && (copy->is_erased || safeguard_offer_is_in (offer, first)))
+        g_hash_table_insert (matches, (gpointer)copy, offer);
+    }
+
+  return matches;
+}
+
+void
+safeguard_link_follow_changes (SafeguardLink *self, const SafeguardLinkedEntry *entry)
+{
+  const SafeguardLinkedEntry *copies
+      = safeguard_linked_record_find_origin (self->target, entry->origin);
+  g_autoptr (GPtrArray) offers = safeguard_offers_new ();
+
+  if (copies == NULL || entry->is_copy || is_out_of_date (self, entry, copies))
+    return;
+  make_offers (self, entry, offers);
+
+  g_autoptr (GHashTable) matches = match_copies (copies, offers);
+  gboolean is_gone = safeguard_linked_record_get_current (self->source, entry) == NULL;
+
+  for (const SafeguardLinkedEntry *copy = copies; copy != NULL; copy = copy->earlier)
+    {
+      SafeguardLinkRow row = {SAFEGUARD_LINK_TO_DECIDE, "differs", entry->id, copy->id,
+                              "the entry no longer agrees with its copy in"};
+
+      if (!copy->is_copy || g_hash_table_contains (matches, copy)
+          || safeguard_linked_record_get_current (self->target, copy) == NULL)
+        continue;
+      if (is_gone || entry->version > copy->first_version)
+        {
+          row.why = safeguard_link_name_change (self, entry);
+          if (safeguard_link_withdraw (self, copy, entry) != NULL)
+            row.outcome = SAFEGUARD_LINK_CHANGED;
+        }
+      safeguard_link_add_row (self, row);
+    }
+}
+
+static void
+add_offer (SafeguardLink *self, SafeguardOffer *offer)
+{
+  gboolean is_accepted = safeguard_link_is_accepted (self, offer->entry);
+
+  if (offer->problem != NULL && !is_accepted)
+    safeguard_link_ask (self, offer->entry, offer->doubt, offer->problem);
+  if (offer->doubt != NULL && !is_accepted)
+    return;
+
+  SafeguardEvent *event = safeguard_link_store (self, offer);
+
+  if (event != NULL)
+    safeguard_link_add_row (self, (SafeguardLinkRow){SAFEGUARD_LINK_ADDED, NULL, offer->entry->id,
+                                                     safeguard_event_get_id (event)});
+  else
+    safeguard_link_ask (self, offer->entry, "not-understood",
+                        "the entry could not be counted, so record it in");
+}
+
+void
+safeguard_link_add_progress (SafeguardLink *self, const SafeguardLinkedEntry *entry)
+{
+  const SafeguardLinkedEntry *copies
+      = safeguard_linked_record_find_origin (self->target, entry->origin);
+  g_autoptr (GPtrArray) offers = safeguard_offers_new ();
+
+  if (entry->is_copy || is_out_of_date (self, entry, copies))
+    return;
+
+  const char *problem = make_offers (self, entry, offers);
+  g_autoptr (GHashTable) matches = match_copies (copies, offers);
+
+  g_hash_table_add (self->target->applied, entry->origin);
+  if (problem != NULL)
+    safeguard_link_ask (self, entry, "differs", problem);
+  for (const SafeguardLinkedEntry *copy = copies; copy != NULL && offers->len > 0;
+       copy = copy->earlier)
+    {
+      SafeguardOffer *offer = g_hash_table_lookup (matches, copy);
+      gboolean is_gone = safeguard_linked_record_get_current (self->target, copy) == NULL;
+
+      if (copy->is_erased && is_gone)
+        {
+          safeguard_link_ask (self, entry, "erased-here", "the entry's copy was erased from");
+          return;
+        }
+      if (offer == NULL)
+        continue;
+      /* Only a person can bring back what a person retracted. */
+      if (is_gone && !offer->is_redundant)
+        {
+          offer->doubt = "differs";
+          offer->problem = "the entry's copy was retracted in";
+        }
+      offer->is_redundant |= !is_gone;
+    }
+  for (guint i = 0; i < offers->len; i++)
+    if (!((SafeguardOffer *)offers->pdata[i])->is_redundant)
+      add_offer (self, offers->pdata[i]);
+}

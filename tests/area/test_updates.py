@@ -1,0 +1,202 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""One concern is updated from another. Every detail is invented."""
+import json
+import pathlib
+import random
+import tempfile
+import unittest
+
+import safeguard
+
+NOW = '2026-05-15T17:00'
+AREA = safeguard.Area.open('leeds', now=NOW)
+EMERGENCIES = {'call-999', 'get-medical-help', 'see-paediatrician', 'report-missing'}
+
+
+def concern(id, keeper='social-worker', **facts):
+    record = AREA.create('concern', id)
+    record.add('facts', id='first', at='2026-05-11', record_keeper=keeper, **facts)
+    return record
+
+
+def referrer(**facts):
+    return concern('nursery', 'safeguarding-lead', **facts)
+
+
+def copy(record):
+    return AREA.load(record.to_json())
+
+
+def open_items(record):
+    return [item for item in record.evaluate().checklist if item.state in ('due', 'overdue')]
+
+
+def work(record):
+    return {item.id.partition('@')[0] for item in open_items(record)}
+
+
+def warns(record):
+    return record.evaluate().summary.tell_family == 'not-first'
+
+
+def update(target, source, relation='same-child', **fields):
+    """Returns the reasons in the rows to decide."""
+    return {row['why'] for row in target.update_from(source, relation, **fields).rows if row['outcome'] == 'to-decide'}
+
+
+class SameChild(unittest.TestCase):
+    def test_only_reports_and_a_missing_age_arrive(self):
+        target = concern('C1')
+        source = referrer(abuse=True, neglect=False, good_progress=True, date_of_birth='2022-02-02', x_room='yes')
+        source.add('case-closed')
+        update(target, source, recorded_by='u-4')
+        common = {'id', 'type', 'at', 'recorded', 'recorded-by'}
+        self.assertEqual([(set(dict(event)) - common, event['recorded-by']) for event in target.events[1:]],
+                         [({'abuse'}, 'u-4'), ({'date-of-birth'}, 'u-4')])
+        self.assertTrue(warns(target))
+
+    def test_an_ending_needs_a_person_only_if_it_ends_work_here(self):
+        target, source = concern('C1'), referrer(immediate_danger=True)
+        source.add('immediate-danger-ended', at='2026-05-12')
+        target.add('facts', at='2026-05-13', immediate_danger=True)
+        late = source.add('immediate-danger-ended', at='2026-05-14')
+        rows = target.update_from(source, 'same-child').rows
+        self.assertEqual([(row['outcome'], row['why']) for row in rows],
+                         [('added', None), ('added', None), ('to-decide', 'would-end-work')])
+        self.assertIn('call-999', work(target))
+        self.assertEqual(update(target, source, accept=[late]), set())
+        self.assertFalse(target.evaluate().summary.danger)
+
+    def test_a_duplicates_open_work_and_closed_history_are_listed(self):
+        target, source = concern('C1'), concern('C2', additional_need=True)
+        source.add('referral-received', at='2026-05-11')
+        self.assertEqual(update(copy(target), source), {'open-work'})
+        source.add('no-further-action', at='2026-05-12', approved_by='team manager')
+        source.add('facts', at='2026-05-14', neglect=True)
+        self.assertEqual((update(target, source), target.revision), ({'answered'}, 2))
+        self.assertEqual((update(target, source, accept=['first']), target.revision), (set(), 3))
+
+    def test_a_closure_under_review_withholds_only_answered_reports(self):
+        for is_discussed in False, True:
+            target, source = concern('C1'), concern('C2', abuse=True)
+            source.add('referral-received')
+            if is_discussed:
+                source.add('strategy-discussion', enquiry=False, warning_lifted=True)
+            source.add('case-closed')
+            self.assertEqual('answered' in update(target, source), is_discussed)
+            self.assertEqual('strategy-discussion' in work(target), not is_discussed)
+
+    def test_a_change_is_listed_until_a_person_applies_it(self):
+        for why, method, fields in (('corrected', 'correct', {'overdose': False, 'neglect': True}),
+                                    ('retracted', 'retract', {}), ('erased', 'erase', {})):
+            target, source = concern('C1'), referrer(overdose=True)
+            update(target, source)
+            getattr(source, method)('first', 'A mistake', fields)
+            self.assertEqual([update(target, source) for _ in range(2)], [{why}] * 2)
+            self.assertIn('call-999', work(target))
+            self.assertEqual('neglect' in target.to_json(), why == 'corrected')
+            target.retract(target.events[1].id, 'As the nursery says')
+            self.assertEqual(update(target, source), {'erased'} & {why})
+
+    def test_erased_and_older_text_stays_out(self):
+        target, other, source = concern('C1'), concern('C2'), referrer()
+        note = source.add('note', text='The lodger said that she is often hungry.')
+        older = copy(source)
+        update(target, source)
+        target.erase(target.events[-1].id, 'Another child')
+        source.correct(note, 'Too much detail', text='She is often hungry.')
+        for version in source, older:
+            self.assertEqual(update(target, version), {'erased-here'})
+            update(other, version)
+        self.assertNotIn('hungry', target.to_json())
+        self.assertEqual([event['text'] for event in other.events[1:]], ['She is often hungry.'])
+
+    def test_an_entry_arrives_once_by_any_route(self):
+        for id in 'nursery', 'é' * 100, 'a@b/c~1.0':
+            target, between, source = concern('C1'), concern('C2'), concern(id, 'teacher', neglect=True)
+            update(between, source)
+            for route in between, source, safeguard.Area.open('york', now=NOW).transfer(source):
+                update(target, route)
+            self.assertEqual(target.revision, 2)
+            update(target, concern(id, 'teacher', overdose=True))
+            self.assertIn('call-999', work(target))
+
+    def test_another_readers_suggestions_arrive_with_the_note(self):
+        target, source = concern('C1'), referrer()
+        source.add('note', text='Seen at lunch.', suggested=['overdose'], suggested_by='our-reader')
+        self.assertEqual([update(target, source) for _ in range(2)], [set()] * 2)
+        self.assertEqual([event['suggested'] for event in target.events[1:]], [source.events[1]['suggested']])
+
+    def test_an_unknown_sign_arrives_as_possible_harm(self):
+        with tempfile.TemporaryDirectory() as folder:
+            pack = pathlib.Path(folder, 'york.yaml')
+            pack.write_text(json.dumps({'safeguard-pack': 1, 'id': 'own', 'title': 'Own', 'overlays': ['york'],
+                                        'in-force': {'from': '2026-01-01'}, 'facts': {'no-bed': {'ask': 'No bed?'}}}))
+            source = safeguard.Area.open('york', now=NOW, packs=pack).create('concern')
+            source.add('facts', no_bed=True, neglect=True)
+        target = concern('C1')
+        self.assertEqual([update(target, source) for _ in range(2)], [{'not-understood'}] * 2)
+        self.assertEqual([(event['neglect'], event['signs-of-harm']) for event in target.events[1:]], [('yes', 'yes')])
+
+
+class Sibling(unittest.TestCase):
+    def test_confirmed_harm_gives_one_fact_that_goes_no_further(self):
+        for type, fields in (('facts', {'abuse': True}), ('neglect', {'reason': 'Left alone'}),
+                             ('observed', {'indicators': ['warmth/humiliated']})):
+            target, source, third = concern('C1'), concern('C2', date_of_birth='2019-01-01'), concern('C3')
+            source.add(type, fields)
+            source.add('note', text='He has a bruise on his ear.')
+            update(target, source, 'sibling')
+            update(third, target, 'sibling')
+            self.assertEqual([set(dict(event)) for event in target.events[1:]],
+                             [{'id', 'type', 'at', 'recorded', 'sibling-harmed'}])
+            self.assertEqual((warns(target), third.revision), (True, 1))
+
+
+class AnyPair(unittest.TestCase):
+    def test_an_error_names_its_field_and_changes_nothing(self):
+        ours, theirs = concern('C1', date_of_birth='2020-03'), referrer(immediate_danger=True)
+        twin, meeting = concern('C2', date_of_birth='2020-04-01'), AREA.create('meeting')
+        for target, source, relation, fields, expected in (
+                (ours, theirs, None, {}, 'wrong-value relation'), (ours, theirs, 'cousin', {}, 'wrong-value relation'),
+                (theirs, ours, 'sibling', {}, 'wrong-value relation'),
+                (ours, twin, 'same-child', {}, 'wrong-value relation'),
+                (ours, copy(ours), 'sibling', {}, 'wrong-value source'),
+                (meeting, ours, None, {}, 'wrong-value source'), (ours, meeting, None, {}, 'wrong-value source'),
+                (meeting, AREA.create('risk'), 'sibling', {}, 'wrong-value relation'),
+                (meeting, safeguard.Area.open('york').create('risk'), None, {}, 'other-policy source'),
+                (ours, 'C2', None, {}, 'wrong-type source'),
+                (ours, theirs, 'same-child', {'accept': ['e9']}, 'unknown-entry accept'),
+                (ours, theirs, 'same-child', {'at': NOW}, 'unknown-key at')):
+            before = target.to_json()
+            with self.assertRaises(safeguard.Error) as caught:
+                target.update_from(source, relation, fields)
+            error = caught.exception
+            self.assertEqual((f'{error.code} {error.path}', target.to_json()), (expected, before))
+            self.assertEqual(bool(error.danger), theirs in (target, source), expected)
+
+    def test_random_pairs_lose_no_emergency_and_never_echo(self):
+        events = [('facts', {fact: True}) for fact in ('abuse', 'overdose', 'immediate-danger', 'seen-at-hospital',
+                                                       'non-mobile-baby-with-bruise', 'seen-by-childrens-doctor')]
+        events += [(type, {}) for type in ('went-missing', 'child-found-or-returned', 'immediate-danger-ended',
+                                           'referral-received', 'strategy-discussion', 'child-death-known')]
+        for seed in range(60):
+            rng, relation = random.Random(seed), 'same-child' if seed % 4 else 'sibling'
+            target, source = pair = concern('C1'), concern('C2')
+            for _ in range(8):
+                rng.choice(pair).add(*rng.choice(events), at=f'2026-05-{rng.randint(12, 15)}')
+            stored, wanted, warned = target.to_json()[:-2], work(target), warns(target)
+            listed = {row['source_event'] for row in target.update_from(source, relation).rows
+                      if row['why'] == 'open-work'}
+            if relation == 'same-child':
+                wanted |= {item.id.partition('@')[0] for item in open_items(source) if item.started_by not in listed}
+            self.assertLessEqual(wanted & EMERGENCIES, work(target), seed)
+            self.assertGreaterEqual(warns(target), warned, seed)
+            once = target.to_json()
+            for one, other in pair, pair[::-1], pair:
+                update(one, other, relation)
+            self.assertEqual((target.to_json(), once[:len(stored)]), (once, stored), seed)
+
+
+if __name__ == '__main__':
+    unittest.main()
