@@ -30,6 +30,17 @@ async function choose(page, files) {
   await answered(page);
 }
 
+test('the list applies matters arising', async () => {
+  const page = await pages.open();
+  const agreed = ['A1', 'A2'].map(action => ({type: 'action-agreed', at: '2026-10-01', action, what: 'Write the plan', due: '2026-11-02'}));
+  await choose(page, [
+    fileOf('first.json', recordOf('meeting', 'M1', 'leeds', [{type: 'opened', at: '2026-10-01', body: 'executive'}, ...agreed])),
+    fileOf('second.json', recordOf('meeting', 'M2', 'leeds', [{type: 'opened', at: '2026-12-01', body: 'executive'},
+      {type: 'action-reviewed', at: '2026-12-01', meeting: 'M1', action: 'A1', status: 'completed'}])),
+  ]);
+  assert.deepEqual([...new Set((await page.innerText('#due-dates')).match(/\bA\d/g))], ['A2']);
+});
+
 task('several saved records give one list of what is due', () => pages, async ({open, check}) => {
   const page = await open();
   assert.deepEqual((await page.locator('main h2').allInnerTexts()).slice(0, 5),

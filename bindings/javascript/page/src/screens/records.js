@@ -9,7 +9,7 @@ import {button, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {isUnsaved} from '../unsaved.js';
 import {count, counted} from '../long-table.js';
-import {Rejected} from '../records/area-record.js';
+import {AreaRecord, Rejected} from '../records/area-record.js';
 import {saveCalendar} from '../records/parts.js';
 import {loadRecord} from '../records/record-screen.js';
 import {savedFilesField} from '../records/saved-files-field.js';
@@ -17,7 +17,6 @@ import {capitalised} from '../records/step-fields.js';
 import {missingRulesNote} from '../rules/saved-with.js';
 
 /** @typedef {import('../types').Opened & {name: string, file: string}} Listed */
-/** @typedef {import('../records/area-record.js').AreaRecord} AreaRecord */
 /** @typedef {import('../records/types').ChecklistItem} Task */
 /** @typedef {{listed: Listed, record: AreaRecord, summary: import('../types').Summary, due: import('../records/types').Clock[], tasks: Task[]}} Row */
 
@@ -132,6 +131,33 @@ function otherTasks(checklist, due) {
   return checklist.filter(({id, state}) => ['due', 'overdue'].includes(state) && !shown.has(id));
 }
 
+/** @param {AreaRecord} record */
+async function evaluate(record) {
+  const {summary, result, checklist = []} = await record.evaluate({'with-checklist': true, 'with-tables': false});
+  return {summary, due: result.due, tasks: otherTasks(checklist, result.due)};
+}
+
+/**
+ * Applies what the records say about each other, such as a meeting's matters arising.
+ * @param {Row[]} rows
+ * @returns {Promise<string[]>} any error
+ */
+async function updateRows(rows) {
+  const linked = rows.filter(row => row.record.kind !== 'concern');
+  try {
+    const copies = linked.length > 1 ? await AreaRecord.readTogether(linked.map(row => row.record)) : [];
+    for (const [index, copy] of copies.entries()) {
+      if (copy.text !== linked[index].record.text)
+        Object.assign(linked[index], await evaluate(copy));
+    }
+    return [];
+  } catch (error) {
+    if (!(error instanceof Rejected))
+      throw error;
+    return [`The list leaves out matters arising: ${error.message}`];
+  }
+}
+
 /**
  * A step can be for today although the answer as a whole is not urgent.
  * @param {Row} row
@@ -229,8 +255,8 @@ export function records(tools) {
     for (const one of listed) {
       try {
         const record = await loadRecord(tools, one.answers);
-        const {summary, result, checklist = []} = await record.evaluate({'with-checklist': true, 'with-tables': false});
-        rows.push({listed: one, record, summary, due: result.due, tasks: otherTasks(checklist, result.due)});
+        const {summary, due, tasks} = await evaluate(record);
+        rows.push({listed: one, record, summary, due, tasks});
         dangers.push(summary.danger ? {...summary, safety_notices: [`This is about the record ${record.id}.`, ...summary.safety_notices]} : null);
       } catch (error) {
         if (!(error instanceof Rejected))
@@ -244,6 +270,9 @@ export function records(tools) {
       if (mine !== latest)
         return;
     }
+    errors.push(...await updateRows(rows));
+    if (mine !== latest)
+      return;
     markOutOfDate(page, false);
     const danger = mostCertain(dangers);
     const inDanger = danger ? listed[dangers.indexOf(danger)] : undefined;
