@@ -9,6 +9,8 @@ KINDS = {'concern': 'Concern', 'incident': 'Rapid review', 'dispute': 'Escalatio
 # Without secure_delete, SQLite leaves erased text in the file's unused pages.
 SETUP = '''PRAGMA secure_delete = ON;
 CREATE TABLE IF NOT EXISTS records (id TEXT PRIMARY KEY, text TEXT, revision INTEGER);
+CREATE TABLE IF NOT EXISTS links (id TEXT, source TEXT, relation TEXT, PRIMARY KEY (id, source));
+CREATE TABLE IF NOT EXISTS dismissed (id TEXT, key TEXT);
 CREATE TABLE IF NOT EXISTS briefs (id TEXT PRIMARY KEY, brief TEXT, seen INTEGER, rules TEXT, wake REAL)'''
 
 

@@ -5,13 +5,14 @@ import contextlib
 import sqlite3
 from html import escape
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from typing import Any, Mapping, Optional
-from urllib.parse import parse_qsl, urlencode, urlsplit
+from typing import Any, Optional
+from urllib.parse import parse_qsl, urlsplit
 
+import links
+from controls import Values, address, draw_field, draw_table
 from safeguard import Area, AreaRecord, Error
 from store import KINDS, connect, insert
 
-Values = Mapping[str, Any]
 MAX_FORM_BYTES = 1_000_000
 CONFLICT = 'Your change was not saved, because someone else changed this record. Check it and try again.'
 HEADERS = {'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-store', 'Content-Security-Policy':
@@ -22,32 +23,6 @@ HEAD = '''<!doctype html><html lang="en-GB"><meta name="viewport" content="width
 pre { white-space: pre-wrap } label { display: block; margin: .6rem 0 } summary { cursor: pointer; padding: .2rem }
 label > * { display: block; font: inherit; max-width: 100% } th, td { text-align: left; padding: .2rem 1rem .2rem 0 }
 [role=alert] { border: 3px solid #b00; padding: .6rem; white-space: pre-wrap }</style><a href="/">All records</a>'''
-
-
-def draw_field(name: str, schema: Values, value: Any, required: bool) -> str:
-    """Draws one property of a step's schema. No choice is selected for the user."""
-    is_list = schema['type'] == 'array'
-    chosen = [str(item) for item in value] if isinstance(value, list) else [str(value)] if value != '' else []
-    choices = {choice['enum'][0]: choice['title'] for choice in schema.get('items', schema).get('oneOf', [])}
-    common = f'name="{escape(name)}{"[]" * is_list}"{" required" * required}'
-    text = escape('\n'.join(chosen))
-    if choices:
-        choices = {**({} if is_list else {'': ''}), **{item: item for item in chosen}, **choices}
-        options = ''.join(f'<option value="{escape(key)}"{" selected" * (key in chosen)}>{escape(title)}</option>'
-                          for key, title in choices.items())
-        control = f'<select {common}{" multiple size=8" * is_list}>{options}</select>'
-    elif schema.get('format') == 'date' or 'x-format' in schema:  # A date input cannot show a time.
-        control = f'<input type="{"text" if "T" in text else "date"}" {common} value="{text}">'
-    elif name == 'time':
-        control = f'<input type="time" {common} value="{text}">'
-    elif schema['type'] == 'integer':
-        control = f'<input type="number" {common} value="{text}">'
-    else:
-        control = f'<textarea cols="60" {common}>{text}</textarea>'
-    # A browser sends nothing for an empty list, but a correction must be able to clear it.
-    empty = f'<input type="hidden" name="{escape(name)}[]">' * is_list
-    hint = escape(schema.get('description', ''))
-    return f'<label>{escape(schema["title"])}<small>{hint}</small>{control}</label>{empty}'
 
 
 def draw_form(record: AreaRecord, key: str, title: str, schema: Values, stored: Optional[Values], typed: Values) -> str:
@@ -69,16 +44,6 @@ def draw_form(record: AreaRecord, key: str, title: str, schema: Values, stored: 
             f'<form method="post">{fields}{buttons}</form></details>')
 
 
-def draw_table(id: str, headings: list[str], rows: list[list[str]]) -> str:
-    """The cells are already HTML."""
-    body = ''.join('<tr><td>' + '<td>'.join(row) for row in rows)
-    return f'<table id="{id}"><thead><tr><th>{"<th>".join(headings)}<tbody>{body}</table>' if rows else '<p>None.</p>'
-
-
-def address(id: str, **more: str) -> str:
-    return '/?' + urlencode({'id': id, **more})
-
-
 def describe(record: AreaRecord, type: str) -> Values:
     try:
         return record.describe(type)
@@ -86,7 +51,7 @@ def describe(record: AreaRecord, type: str) -> Values:
         return {'title': error.message, 'properties': {}, 'required': []}
 
 
-def draw_record(record: AreaRecord, typed: Values) -> str:
+def draw_record(db: sqlite3.Connection, record: AreaRecord, typed: Values) -> str:
     result = record.evaluate()
     steps = [draw_form(record, f'step:{step.act}', step.name, step.schema, None, typed) for step in result.next_steps]
     if record.kind != 'dispute':  # The step asks only for the facts that matter most now.
@@ -100,10 +65,12 @@ def draw_record(record: AreaRecord, typed: Values) -> str:
     documents = [[f'<a download="{one.name}.docx" href="{escape(address(record.id, name=one.name, to=one.to or ""))}">'
                   f'{escape(one.title)}</a>', escape(one.to_name or '')] for one in result.documents]
     return (f'<h1>{KINDS[record.kind]} {escape(record.id)}</h1><pre>{escape(str(result.summary))}</pre>'
+            f'{links.draw_questions(db, record)}'
             f'<h2>Checklist</h2>{draw_table("checklist", ["Stage", "Step", "Status", "Who", "Due", "Done"], items)}'
             f'<h2>Documents</h2>{draw_table("documents", ["Word file", "To"], documents)}'
             f'<h2>Record a step</h2>{"".join(steps)}<h2>Events</h2>{"".join(events) or "<p>None.</p>"}'
-            f'<h2>Corrections</h2>{draw_table("corrections", ["Entered", "Event", "Type", "Reason"], changes)}')
+            f'<h2>Corrections</h2>{draw_table("corrections", ["Entered", "Event", "Type", "Reason"], changes)}'
+            f'{links.draw_links(db, record)}')
 
 
 def draw_index(area: Area, db: sqlite3.Connection) -> str:
@@ -120,6 +87,8 @@ def draw_index(area: Area, db: sqlite3.Connection) -> str:
             alerts = f'<p role="alert">{link}: {escape(result.summary.headline)}</p>{alerts}'
         elif result.summary.urgency in ('now', 'today'):  # Urgent work may have no due date.
             alerts += f'<p><b>{link}: {escape(result.summary.headline)}</b></p>'
+        if any(links.list_questions(db, record)):
+            alerts += f'<p><b>{link}: A linked record has something for you to decide.</b></p>'
         records.append([link, KINDS[record.kind], escape(result.summary.headline)])
         due += [[escape(clock.due_text or 'No fixed date'), link, escape(clock.name), escape(clock.holder_name or ''),
                  '<b>overdue</b>' if clock.overdue else clock.state.replace('-', ' ')] for clock in result.due]
@@ -133,7 +102,9 @@ def draw_index(area: Area, db: sqlite3.Connection) -> str:
 def save(db: sqlite3.Connection, record: AreaRecord, form: Values) -> bool:
     """Applies a form. Returns False if the record has changed since the form was drawn."""
     fields = {name: value for name, value in form.items() if not name.startswith('_')}
-    if form['_action'] in ('retract', 'erase'):
+    if form['_action'] in links.BUTTONS:
+        links.apply(db, record, form['_action'], form['_source'], form['_value'])
+    elif form['_action'] in ('retract', 'erase'):
         getattr(record, form['_action'])(form['_target'], form['_reason'])
     elif form['_action'] == 'correct':
         record.correct(form['_target'], form['_reason'], fields)
@@ -142,8 +113,11 @@ def save(db: sqlite3.Connection, record: AreaRecord, form: Values) -> bool:
     with db:
         if form['_action'] == 'erase':  # The nightly job's copy of the result may have the erased text.
             db.execute('DELETE FROM briefs WHERE id = ?', (record.id,))
-        return db.execute('UPDATE records SET text = ?, revision = ? WHERE id = ? AND revision = ?',
-                          (record.to_json(), record.revision, record.id, form['_revision'])).rowcount == 1
+        if db.execute('UPDATE records SET text = ?, revision = ? WHERE id = ? AND revision = ?',
+                      (record.to_json(), record.revision, record.id, form['_revision'])).rowcount == 1:
+            return True
+        db.rollback()
+        return False
 
 
 def respond(area: Area, db: sqlite3.Connection, query: Values, form: Values) -> tuple[int, str, Any]:
@@ -161,15 +135,15 @@ def respond(area: Area, db: sqlite3.Connection, query: Values, form: Values) -> 
     if 'name' in query:
         return 200, '', record.document(query['name'], 'docx', query.get('to'))
     if not form:
-        return 200, '', draw_record(record, {})
+        return 200, '', draw_record(db, record, {})
     try:
         if save(db, changed, form):
             return 303, '', address(id)
     except Error as error:
-        return 422, f'{error}\nYour change was not saved.', draw_record(record, form)
+        return 422, f'{error}\nYour change was not saved.', draw_record(db, record, form)
     summary = changed.evaluate().summary  # Danger must be shown even if it was not saved.
     message = f'{summary.headline}\n{CONFLICT}' if summary.danger else CONFLICT
-    return 409, message, draw_record(record, form if form['_action'] == 'add' else {})
+    return 409, message, draw_record(db, record, form if form['_action'] == 'add' else {})
 
 
 class Handler(BaseHTTPRequestHandler):

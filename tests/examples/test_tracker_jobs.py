@@ -41,6 +41,25 @@ class JobsTest(unittest.TestCase):
         self.file.write_text(json.dumps(events))
         self.job('import', kind, 'r-1', self.file)
 
+    def test_a_linked_record_shows_what_a_person_must_decide(self):
+        def press(action, value, revision):
+            form = {'_action': action, '_source': 'school', '_value': value, '_revision': revision}
+            status = tracker.respond(LEEDS, self.db, {'id': 'ours'}, form)[0]
+            page = tracker.respond(LEEDS, self.db, {'id': 'ours'}, {})[2]
+            return status, page.count('value="accept"'), page.count('value="dismiss"')
+
+        ours, school = LEEDS.create('concern', 'ours'), LEEDS.create('concern', 'school')
+        ours.add('facts', at='2026-12-21', record_keeper='social-worker', immediate_danger=True, overdose=True)
+        school.add('immediate-danger-ended')
+        school.add('seen-at-hospital')
+        for record in ours, school:
+            tracker.insert(self.db, record)
+        self.assertEqual(press('link', 'cousin', 1), (422, 0, 0))
+        self.assertEqual(press('link', 'same-child', 0), (409, 0, 0))
+        self.assertEqual(press('link', 'same-child', 1), (303, 2, 2))
+        self.assertEqual(press('dismiss', next(tracker.links.list_questions(self.db, ours)).key, 1), (303, 1, 1))
+        self.assertEqual(press('accept', 'e2', 1), (303, 0, 0))
+
     def test_a_record_is_skipped_until_it_or_the_rules_change(self):
         self.bring_in('incident', INCIDENT)
         self.assertIn('r-1: ', self.job('nightly'))
