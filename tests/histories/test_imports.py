@@ -56,6 +56,11 @@ class NotHeld(unittest.TestCase):
         self.assertEqual(list_overdue(again), list_overdue(case))
         self.assertIn('looked-after-first-visit', list_overdue(play(IN_CARE, 'placement-made; wait 9')))
 
+    def test_a_tick_is_late_only_if_it_was_due_after_the_import(self):
+        case = play(IN_CARE, 'placement-made at=2025-01-27')
+        self.assertEqual((list_overdue(case), 'placement-plan' in case.view.steps), ({}, True))
+        self.assertIn('placement-plan', list_overdue(play(IN_CARE, 'placement-made at=2025-02-28; wait 9')))
+
     def test_a_later_correction_excuses_nothing_more(self):
         case = play(IN_CARE, 'placement-made; wait 30; correct i at=2024-01-09')
         self.assertIn('looked-after-first-visit', list_overdue(case))
