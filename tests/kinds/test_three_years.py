@@ -13,8 +13,10 @@ from datetime import date, timedelta
 
 EXAMPLE = runpy.run_path(str(pathlib.Path(__file__).parents[2] / 'examples/partnership/three_years.py'))
 PARTNERSHIP = EXAMPLE['Partnership']()
-AREA, RECORDS = PARTNERSHIP.area, PARTNERSHIP.records
-ALL = list(RECORDS.values())
+AREA, ALL = PARTNERSHIP.area, list(PARTNERSHIP.records.values())
+SOURCES = {'P1': [f'I{year}' for year in EXAMPLE['YEARS']], 'R1': ['E6'],
+           **{record.id: ['P1'] for record in ALL if record.kind == 'meeting'}}
+RECORDS = {record.id: PARTNERSHIP.updated(record.id, *SOURCES.get(record.id, ())) for record in ALL}
 YEAR = AREA.year(ALL)
 BALANCES = {2024: 3_500_000, 2025: 4_000_000, 2026: 7_500_000}
 DATES = [date(year, 7, 1) + timedelta(days) for year in EXAMPLE['YEARS']
@@ -56,11 +58,11 @@ class Properties(unittest.TestCase):
     def test_every_open_task_appears_in_its_records_words(self):
         compared = 0
         for on in DATES:
-            confirmed = ('E10', 'quorum') if on >= date(2026, 12, 8) else None
+            answered = {('E10', 'quorum'): date(2026, 12, 8), ('I2025', 'recommendation-answered/1'): date(2025, 12, 9)}
             own = Counter((id, item.to_do_label.rstrip('.'), item.state, None if item.suggested else item.due)
                           for id, result in begun(on).items() for item in result.checklist
                           if item.state in ('due', 'overdue') and item.act != 'action-completed'
-                          and (id, item.id) != confirmed)
+                          and on < answered.get((id, item.id), date.max))
             self.assertEqual(Counter(cells(YEAR.table('tasks', on=on), 'ref', 'what', 'state', 'due')), own, on)
             self.assertLessEqual({None if id == 'P1' else id for id, _, state, _ in own if state == 'overdue'},
                                  {row['ref'] for row in YEAR.table('agenda', on=on)})
@@ -102,7 +104,8 @@ class Properties(unittest.TestCase):
             self.assertEqual(cells(report.table('statement'), 'amount')[-1], (BALANCES[year],))
             self.assertEqual(cells(YEAR.table('fund', on=f'{year + 1}-03-31'), 'pence')[-1], (BALANCES[year],))
             self.assertEqual([row['number'] for row in report.table('reviews')], [1, 1, 1, 1, year == 2025, 1])
-            self.assertIn(('Meeting', meetings[1]), cells(report.table('actions_by_source'), 'source', 'raised'))
+            self.assertIn(('Meeting', meetings[1] + (year == 2025)),
+                          cells(report.table('actions_by_source'), 'source', 'raised'))
 
     def test_an_unrelated_record_changes_nothing_else(self):
         def rows(year, on, without):
@@ -113,7 +116,7 @@ class Properties(unittest.TestCase):
 
         for id, on in ('D1', '2026-02-01'), ('F1', '2026-04-10'), ('S1', '2025-11-01'), ('R2', '2027-03-01'), \
                 ('R1', '2025-02-10'), ('C2024', '2024-08-01'), ('K1', '2027-03-01'):
-            others = [record for record in ALL if record is not RECORDS[id]]
+            others = [record for record in ALL if record.id != id]
             random.Random(id).shuffle(others)
             expected = rows(YEAR, on, id)
             self.assertTrue(expected['attendance'])
@@ -121,6 +124,23 @@ class Properties(unittest.TestCase):
 
 
 class Papers(unittest.TestCase):
+    def test_facts_that_are_typed_once_reach_every_paper(self):
+        events = [dict(event) for record in ALL for event in record.events]
+        self.assertFalse([event for event in events if event.keys() & {'role', 'seat', 'chair'}
+                          or event.get('duty') == 'independent-scrutiny'
+                          or (event['type'] == 'action-reviewed' and 'what' in event)])
+        self.assertEqual(list(YEAR.table('faults')), [])
+        self.assertCountEqual([row['ref'] for row in YEAR.table('agenda')],
+                              [None] * 3 + ['E7/A2', 'E11/A1', 'R2', 'R3', 'K1', 'D2', 'F1'])
+        minutes = PARTNERSHIP.updated('E11', 'P1', 'E10').document('minutes', 'html').decode()
+        self.assertIn('E10/A1: Circulate', minutes)
+        plan = RECORDS['R1'].document('action-plan', 'html').decode()
+        self.assertIn('R1', plan)
+        for text in minutes, plan:
+            self.assertEqual(('Hartlepool Council' in text, 'local authority' in text), (True, False))
+        self.assertIn(('A2', date(2025, 8, 26)),
+                      cells(RECORDS['R1'].evaluate().find_table('actions').rows, 'action', 'completed'))
+
     def test_a_held_review_is_one_row_and_undated_work_is_on_the_agenda(self):
         self.assertEqual([row['ref'] for row in YEAR.table('late')].count('R2'), 1)
         refs = [row['ref'] for row in YEAR.table('agenda')]
@@ -146,7 +166,7 @@ class Papers(unittest.TestCase):
                       cells(report.table('contributions'), 'agency', 'last_year', 'agreed', 'paid'))
         self.assertEqual(cells(report.table('in_kind'), 'agency', 'value')[0], ('Police', 1_200_000))
         self.assertEqual(cells(report.table('audits'), 'state'), [('reported',)] * 2)
-        self.assertIn('"reported",3,3', str(public['audits']))
+        self.assertIn('"reported",4,4', str(public['audits']))
         self.assertIn('Local reviews published",1', str(public['reviews']))
         self.assertIn('Serious incidents identified","*"', str(public['reviews']))
 
@@ -163,7 +183,7 @@ class Papers(unittest.TestCase):
             with zipfile.ZipFile(pathlib.Path(folder, 'report-2025.docx')) as paper:
                 text = paper.read('word/document.xml').decode()
         self.assertEqual(text.count('['), text.count(' to write: '))
-        for words in EXAMPLE['SAID'], 'the health partner and the police':
+        for words in EXAMPLE['SAID'], EXAMPLE['EVIDENCE'], EXAMPLE['RESPONSE'], 'Referrals (Hartlepool Council)':
             self.assertIn(words, text)
 
     def test_a_late_payment_counts_once_and_settles_only_its_own_pledge(self):
