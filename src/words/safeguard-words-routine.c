@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Notes that only say who a child lives with, or how long they have been off school.
+/* Notes that only give a child's carer, an absence from school or routine news of a baby.
  *
- * Each has its own procedure, but the points mistake it for harm, because serious notes often begin
+ * The points mistake these for harm, because serious notes often begin
  * in the same way. So these are matched against lists of neutral words. If a note has any other
  * word, the points decide as usual. */
 #include "safeguard-points-private.h"
@@ -62,14 +62,14 @@ static SafeguardPattern other_carer = {
 static SafeguardPattern babys_age = {
     "(?<![\\w,] )(?:q+|s?he|(?:the )?baby)(?: is|'s|’s) (?:now )?(?:an? )?\\w+[ -](?:day|week|month)s?[ -]old"
     "(?: baby)?(?: boy| girl)?(?=[.;\\n]|$)", NULL};
+/* Low points do not show that a sentence is safe for a baby: "He feeds once a day". */
+static SafeguardPattern baby_news = {
+    "(?:(?:(?:q+|s?he|(?:the |mum and )?baby) (?:is|are) )?(?:(?:feeding|doing|growing) well|gaining weight|thriving)|"
+    "(?:dentist|jabs|immunisations|vaccinations)(?: is| are)? (?:booked|up to date)|"
+    "(?:q+|s?he|(?:the )?baby) had (?:his|her) (?:jabs|immunisations|vaccinations)|"
+    "(?:the )?(?:health visitor|midwife) (?:came|visited)|(?:mum|dad) registered the birth|no concerns)"
+    "(?: today| yesterday)?(?=[.;\\n]|$)", NULL};
 /* clang-format on */
-
-/* The highest scores of text that is ordinary at any age. They are low, because a fall or a
- * temperature is serious in a baby. */
-#define ORDINARY_HELP (-20)
-#define ORDINARY_HARM (-25)
-#define ORDINARY_NEW_HARM (-30)
-#define ORDINARY_NEW_DANGER (-80)
 
 static gboolean
 has (SafeguardPattern *pattern, const char *text)
@@ -104,41 +104,17 @@ doubt_fostering (GArray *found)
       g_array_index (found, SafeguardFound, i).said = SAFEGUARD_SAID_DOUBTFUL;
 }
 
-/* Whether @text has a sentence that only gives a baby's age, and every other is plainly ordinary.
- */
+/* Whether @text only gives a baby's age and routine news. */
 static gboolean
-is_ordinary_with_age (const char *text)
+is_routine_baby_note (const char *text)
 {
   if (!has (&babys_age, text))
     return FALSE;
 
-  g_autofree char *rest = safeguard_pattern_replace (&babys_age, text, "");
-  g_auto (GStrv) sentences = g_strsplit_set (rest, ".;!?\n", -1);
-  gboolean is_ordinary = TRUE;
+  g_autofree char *news = safeguard_pattern_replace (&babys_age, text, "");
+  g_autofree char *rest = safeguard_pattern_replace (&baby_news, news, "");
 
-  for (char **sentence = sentences; *sentence != NULL && is_ordinary; sentence++)
-    {
-      SafeguardWords words;
-      SafeguardTriage triage;
-
-      if (*g_strstrip (*sentence) == '\0')
-        continue;
-      safeguard_words_init (&words, *sentence);
-
-      g_autoptr (GArray) found = safeguard_words_find (&words);
-      SafeguardPoints news
-          = safeguard_words_weigh_news (&words, found, (SafeguardSpan){0, words.words->len});
-
-      safeguard_triage_init (&triage, &words, found);
-      is_ordinary = triage.score[SAFEGUARD_COLUMN_HELP] <= ORDINARY_HELP
-                    && triage.score[SAFEGUARD_COLUMN_HARM] <= ORDINARY_HARM
-                    && news.of[SAFEGUARD_COLUMN_NEW_HARM] <= ORDINARY_NEW_HARM
-                    && news.of[SAFEGUARD_COLUMN_NEW_DANGER] <= ORDINARY_NEW_DANGER;
-      safeguard_triage_clear (&triage);
-      safeguard_words_clear (&words);
-    }
-
-  return is_ordinary;
+  return rest[strspn (rest, " .;\r\n")] == '\0';
 }
 
 char *
@@ -161,7 +137,7 @@ safeguard_triage_limit_routine (SafeguardTriage *self, const char *text, GArray 
   if (stated >= SAFEGUARD_LEADS_TO_SIGN)
     return NULL;
   if (!SAFEGUARD_IS_OLDER_READER && stated == SAFEGUARD_LEADS_TO_NONE && self->level > stated
-      && self->level < SAFEGUARD_LEADS_TO_DANGER && is_ordinary_with_age (text))
+      && self->level < SAFEGUARD_LEADS_TO_DANGER && is_routine_baby_note (text))
     {
       self->may_be_harm |= self->level >= SAFEGUARD_LEADS_TO_SIGN;
       self->level = stated;

@@ -83,7 +83,8 @@ class Fairness(unittest.TestCase):
         for text in 'Dentist booked.', 'Feeding well. Health visitor came today.', 'Mum registered the birth.':
             self.assertNotIn(answers(f'Sam is 6 weeks old. {text}')[1][0], URGENT, text)
         for text in ('He has a temperature.', 'Feeding well. He rolled off the sofa.', 'His sister looks after him.',
-                     'Mum popped to the shop without him.'):
+                     'Mum popped to the shop without him.', 'Mum went on holiday.', 'He feeds once a day.',
+                     'He is not feeding well.'):
             self.assertIn(answers(f'Sam is 6 weeks old. {text}')[1][0], URGENT, text)
 
     def test_english_as_a_second_language(self):
