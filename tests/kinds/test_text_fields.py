@@ -296,6 +296,12 @@ class ReadingOffElsewhere(unittest.TestCase):
             self.assertEqual((one['summary'], one['taken']), (other['summary'], other['taken']))
             self.assertEqual(one['summary']['urgency'], 'today')
 
+    def test_an_unclear_answer_about_danger_is_not_taken_as_a_note(self):
+        for facts in {'immediate-danger': 'yes he has a knife'}, {'immediate-danger': 'yse'}, {'imediate danger': True}:
+            self.assertTrue(self.reject('assess', 'rutland', {'facts': facts}).danger, facts)
+        error = self.reject('assess', 'rutland', {'facts': {'Is the child breathing?': 'no'}})
+        self.assertEqual(error.code, 'unknown-fact')
+
     def test_a_note_cannot_replace_events(self):
         for verb in 'journey', 'dispute':
             self.assertEqual(self.reject(verb, 'rutland', {'note': DANGER}).path, 'input.note')

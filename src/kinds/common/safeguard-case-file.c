@@ -107,6 +107,12 @@ safeguard_case_file_divide_heading (const char *heading)
 }
 
 static gboolean
+allows_reading (const SafeguardCaseReader *self)
+{
+  return safeguard_vocabulary_allows_reading (safeguard_facts_get_vocabulary (self->record->facts));
+}
+
+static gboolean
 take_text (const SafeguardCaseReader *self, const char *text)
 {
   g_autoptr (GPtrArray) taken = safeguard_case_take_words (self->record, text, NULL);
@@ -161,23 +167,25 @@ safeguard_case_reader_take_box (const SafeguardCaseReader *self, const Safeguard
 
   if (box->kind == SAFEGUARD_NODE_SCALAR && safeguard_flag_read (box->text, &answer))
     {
+      gboolean is_fact = safeguard_vocabulary_understand (
+                             safeguard_facts_get_vocabulary (self->record->facts), heading)
+                         != SAFEGUARD_NO_FACT;
+
+      /* With no reader, the answer to "Is the child breathing?" must be rejected, not lost. */
+      if (!is_fact && !allows_reading (self))
+        return FALSE;
+
       g_autoptr (GPtrArray) meant = safeguard_words_read (heading);
       g_autofree char *denied = answer == 0 ? deny_heading (heading) : NULL;
 
-      if (denied != NULL
-          && safeguard_vocabulary_allows_reading (
-              safeguard_facts_get_vocabulary (self->record->facts)))
+      if (denied != NULL)
         return take_text (self, denied);
 
       /* A box that is not ticked says that nobody ticked it. */
       if (answer != 1)
         return meant->len > 0 && !self->is_loading;
 
-      return (meant->len > 0
-              || safeguard_vocabulary_understand (
-                     safeguard_facts_get_vocabulary (self->record->facts), heading)
-                     != SAFEGUARD_NO_FACT)
-             && add_said (self, heading, NULL);
+      return (meant->len > 0 || is_fact) && add_said (self, heading, NULL);
     }
   if (box->kind == SAFEGUARD_NODE_SCALAR)
     return take_value (self, heading, box);
@@ -280,16 +288,13 @@ fill_flags (const SafeguardCaseReader *self,
 
 /* "disabled": "AUT": a description instead of yes or no. */
 static gboolean
-is_filled_in (const SafeguardCaseReader *self, const SafeguardNode *flag)
+is_filled_in (const SafeguardNode *flag)
 {
   int answer;
-  g_autoptr (GPtrArray) taken
-      = flag->kind == SAFEGUARD_NODE_SCALAR && g_ascii_isalpha (*flag->text)
-                && !safeguard_flag_read (flag->text, &answer)
-            ? safeguard_vocabulary_read_note (safeguard_facts_get_vocabulary (self->record->facts),
-                                              NULL, flag->text)
-                  .taken
-            : NULL;
+  g_autoptr (GPtrArray) taken = flag->kind == SAFEGUARD_NODE_SCALAR && g_ascii_isalpha (*flag->text)
+                                        && !safeguard_flag_read (flag->text, &answer)
+                                    ? safeguard_words_read (flag->text)
+                                    : NULL;
 
   return taken != NULL ? taken->len > 0 : flag->kind == SAFEGUARD_NODE_LIST;
 }
@@ -302,7 +307,7 @@ fill_fact (const SafeguardCaseReader *self, const SafeguardNode *fact, GError **
   gint64 number = 0;
   char *end = NULL;
 
-  if ((type < 0 || (type == SAFEGUARD_FACT_FLAG && is_filled_in (self, fact)))
+  if ((type < 0 || (type == SAFEGUARD_FACT_FLAG && allows_reading (self) && is_filled_in (fact)))
       && safeguard_case_reader_take_box (self, fact))
     return TRUE;
 
