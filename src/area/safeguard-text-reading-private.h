@@ -26,6 +26,8 @@ void safeguard_text_reading_write (const SafeguardKind *kind,
                                    SafeguardEvent *replaced,
                                    SafeguardJson *json);
 gboolean safeguard_text_reading_is_stored (SafeguardEvent *event, const char *field);
+/* Whether a field that may describe danger also needs a check for harm. */
+gboolean safeguard_text_reading_has_harm_too (SafeguardEvent *event, const char *field);
 /* What a field of @event may describe. Text with no stored reading is checked as it was before
  * version 1.6: for danger in some built-in fields, and for harm too if @is_pack_text. */
 SafeguardProse safeguard_text_reading_get (const SafeguardContext *context,

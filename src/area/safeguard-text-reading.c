@@ -15,6 +15,9 @@
 
 #define DEFAULTS "/org/safeguard/defaults/text-reading.yaml"
 #define RETURN "information-received"
+/* The stored names of text that needs both checks. */
+#define DANGER_AND_HARM "danger-and-harm"
+#define PRESENT_DANGER_AND_HARM "present-" DANGER_AND_HARM
 #define MAX_LABEL_WORDS 5
 
 /* The stored names of SafeguardProse. */
@@ -148,7 +151,8 @@ get_stored (SafeguardEvent *event, const char *field)
       field);
 }
 
-static SafeguardProse
+/* Returns the name to store. */
+static const char *
 read_new (const SafeguardKind *kind,
           const SafeguardContext *context,
           const char *type,
@@ -156,7 +160,7 @@ read_new (const SafeguardKind *kind,
           SafeguardDayNumber day)
 {
   if (!safeguard_text_reading_is_on (context->policy))
-    return SAFEGUARD_PROSE_NOT_READ;
+    return names[SAFEGUARD_PROSE_NOT_READ];
 
   SafeguardProseCheck check = find_check (context->policy, kind->name, type, value);
   /* The answer to a check may name the other child or the later date that raised it. */
@@ -167,9 +171,16 @@ read_new (const SafeguardKind *kind,
   if (is_dated && g_str_equal (type, SAFEGUARD_EVENT_NOTE))
     check = SAFEGUARD_PROSE_FOR_DANGER;
 
-  return read_text (
+  SafeguardProse reading = read_text (
       value->text, check,
       is_dated ? kind->find_day (safeguard_history_get_firsts (context->history), day) : 0, day);
+
+  /* In an incident, the harm is usually the harm under review. */
+  if (reading < SAFEGUARD_PROSE_DANGER || check != SAFEGUARD_PROSE_FOR_ALL || is_dated
+      || !safeguard_words_describe_harm_too (value->text))
+    return names[reading];
+
+  return reading == SAFEGUARD_PROSE_DANGER ? DANGER_AND_HARM : PRESENT_DANGER_AND_HARM;
 }
 
 void
@@ -191,7 +202,7 @@ safeguard_text_reading_write (const SafeguardKind *kind,
           && g_strcmp0 (value->text, safeguard_event_peek_particular (replaced, value->key)) == 0)
         name = get_stored (replaced, value->key);
       else if (is_prose (kind, fields, value))
-        name = names[read_new (kind, context, fields->type, value, day)];
+        name = read_new (kind, context, fields->type, value, day);
       if (name == NULL)
         continue;
       if (n++ == 0)
@@ -211,6 +222,14 @@ gboolean
 safeguard_text_reading_is_stored (SafeguardEvent *event, const char *field)
 {
   return get_stored (event, field) != NULL;
+}
+
+gboolean
+safeguard_text_reading_has_harm_too (SafeguardEvent *event, const char *field)
+{
+  const char *stored = get_stored (event, field);
+
+  return stored != NULL && g_str_has_suffix (stored, DANGER_AND_HARM);
 }
 
 static SafeguardProse
@@ -302,9 +321,10 @@ safeguard_text_reading_get (const SafeguardContext *context,
   for (guint i = 0; stored != NULL && i < G_N_ELEMENTS (names); i++)
     if (g_str_equal (stored, names[i]))
       return i;
-  /* A name that this version does not know still needs a check. */
+  /* Any other name needs a check for danger, even if this version does not know it. */
   if (stored != NULL)
-    return SAFEGUARD_PROSE_DANGER;
+    return g_str_equal (stored, PRESENT_DANGER_AND_HARM) ? SAFEGUARD_PROSE_PRESENT_DANGER
+                                                         : SAFEGUARD_PROSE_DANGER;
 
   gboolean was_checked = is_pack_text || is_listed (get_default ("checked-before"), field)
                          || (context->incident_day != 0 && safeguard_event_is_note (event)

@@ -18,6 +18,7 @@ typedef struct
   SafeguardNoteNews news;
   SafeguardLeadsTo stated, past; /* as a first concern */
   gboolean is_plain_danger;
+  gboolean names_harm; /* other than danger */
 } Reading;
 
 static Reading
@@ -31,6 +32,9 @@ read_text (const char *text)
     {
       const SafeguardTaken *one = taken->pdata[i];
 
+      reading.names_harm |= one->said == SAFEGUARD_SAID_PRESENT
+                            && one->meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN
+                            && one->meaning->leads_to < SAFEGUARD_LEADS_TO_DANGER;
       if (one->said == SAFEGUARD_SAID_PRESENT)
         reading.stated = MAX (reading.stated, one->meaning->leads_to);
       else if (one->said == SAFEGUARD_SAID_PAST)
@@ -143,6 +147,18 @@ safeguard_words_read_prose (const char *text, SafeguardProseCheck check)
   SafeguardProse present = read_present (masked, check != SAFEGUARD_PROSE_FOR_DANGER);
 
   return check == SAFEGUARD_PROSE_FOR_PRESENT_DANGER ? present : MAX (whole, present);
+}
+
+gboolean
+safeguard_words_describe_harm_too (const char *text)
+{
+  g_auto (GStrv) sentences = split_sentences (text);
+  gboolean has_harm = read_text (text).names_harm;
+
+  for (char **sentence = sentences; *sentence != NULL && !has_harm; sentence++)
+    has_harm = judge (read_text (*sentence)) == SAFEGUARD_PROSE_HARM;
+
+  return has_harm;
 }
 
 /* --- an incident */

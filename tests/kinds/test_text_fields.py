@@ -141,6 +141,21 @@ class OneRule(unittest.TestCase):
                     record.retract(answer, 'Not checked')
                     self.assertEqual(urgencies(record), ['now'])
 
+    def test_ruling_out_danger_leaves_harm_in_the_same_field(self):
+        for kind in sorted(set(KINDS) - {'incident'}):
+            for text, left in (f'{HARM} {DANGER}', ['today']), (DANGER, []):
+                with self.subTest(kind, text=text):
+                    record = AREA.create(kind)
+                    record.add('action-agreed', action='A1', what='Visit the home', owner='Lead')
+                    record.add('action-completed', action='A1', evidence=text)
+                    check, = checks(record)
+                    fields = {'facts': {'immediate-danger': False}, 'step-done': {'step': check.id}}
+                    record.add(check.act, fields.get(check.act, {}))
+                    self.assertEqual(urgencies(record), left)
+                    for check in checks(record):
+                        record.add('step-done', step=check.id)
+                    self.assertEqual(checks(record), [])
+
     def test_the_name_of_a_team_is_routine(self):
         record = quiet_case()
         record.add('child-seen', reason='Front door')
