@@ -6,7 +6,7 @@
  * word, the points decide as usual. */
 #include "safeguard-points-private.h"
 
-#include "safeguard-pattern-private.h"
+#include "safeguard-plain-words-private.h"
 
 /* clang-format off */
 /* A higher number could be an adult's age or a long absence. */
@@ -72,12 +72,6 @@ static SafeguardPattern baby_news = {
 /* clang-format on */
 
 static gboolean
-has (SafeguardPattern *pattern, const char *text)
-{
-  return g_regex_match (safeguard_pattern_compile (pattern), text, 0, NULL);
-}
-
-static gboolean
 states (const SafeguardFound *one, const char *id)
 {
   return one->said == SAFEGUARD_SAID_PRESENT
@@ -108,7 +102,7 @@ doubt_fostering (GArray *found)
 static gboolean
 is_routine_baby_note (const char *text)
 {
-  if (!has (&babys_age, text))
+  if (!has (text, &babys_age))
     return FALSE;
 
   g_autofree char *news = safeguard_pattern_replace (&babys_age, text, "");
@@ -122,7 +116,7 @@ safeguard_triage_limit_routine (SafeguardTriage *self, const char *text, GArray 
 {
   gboolean is_fostered = find_stated (found, "privately-fostered") != NULL;
   gboolean is_with_relative
-      = is_fostered && has (&with_relative, text) && !has (&other_carer, text);
+      = is_fostered && has (text, &with_relative) && !has (text, &other_carer);
   char *absent = NULL;
 
   if (is_with_relative)
@@ -143,9 +137,9 @@ safeguard_triage_limit_routine (SafeguardTriage *self, const char *text, GArray 
       self->level = stated;
       return NULL;
     }
-  if (is_fostered ? has (&beyond_living, text)
-                  : (self->level == SAFEGUARD_LEADS_TO_NONE && !has (&unauthorised, text))
-                        || has (&beyond_absence, text)
+  if (is_fostered ? has (text, &beyond_living)
+                  : (self->level == SAFEGUARD_LEADS_TO_NONE && !has (text, &unauthorised))
+                        || has (text, &beyond_absence)
                         || (absent = safeguard_pattern_find (&absence, text)) == NULL)
     return NULL;
   self->may_be_harm

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include <glib.h>
+#include "safeguard-words-private.h"
 
 /* Reads free text for danger and its date, using `lists/dangers.def`. Every result is a guess. */
 
 /* Only for a build without the older points. Whether @text just misses the limit for danger, or for
  * harm, but would get that check if it were added today. It may have an open check. */
 gboolean safeguard_words_is_near_miss (const char *text, gboolean for_danger);
+/* Whether @text states something at least as serious as @severity. */
+gboolean
+safeguard_words_state (const char *text, SafeguardLeadsTo severity, gboolean includes_past);
 /* Whether @text may describe immediate danger. */
 gboolean safeguard_words_suggest_danger (const char *text);
 /* Whether @text plainly says that a child is in danger now. If @is_history, as in an agency's
@@ -20,7 +23,6 @@ typedef enum
   SAFEGUARD_DANGER_DATE_EARLIER, /* it dates all the danger on or before the incident */
   SAFEGUARD_DANGER_DATE_UNDATED, /* it is all in the past, and may be the incident */
   SAFEGUARD_DANGER_DATE_NEW,     /* some of the danger is later, or may still be happening */
-  SAFEGUARD_N_DANGER_DATES,
 } SafeguardDangerDate;
 
 typedef enum

@@ -40,7 +40,7 @@ safeguard_words_is_near_miss (const char *text, gboolean for_danger)
 }
 
 gboolean
-safeguard_words_suggest_danger (const char *text)
+safeguard_words_state (const char *text, SafeguardLeadsTo severity, gboolean includes_past)
 {
   g_autoptr (GPtrArray) taken = safeguard_words_read (text);
 
@@ -48,12 +48,20 @@ safeguard_words_suggest_danger (const char *text)
     {
       const SafeguardTaken *one = taken->pdata[i];
 
-      if (one->said == SAFEGUARD_SAID_PRESENT
-          && one->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER)
+      if ((one->said == SAFEGUARD_SAID_PRESENT
+           || (includes_past && one->said == SAFEGUARD_SAID_PAST))
+          && one->meaning->leads_to >= severity)
         return TRUE;
     }
 
-  return says (text, &PATTERN_IN_DANGER_OF) || safeguard_words_is_near_miss (text, TRUE);
+  return FALSE;
+}
+
+gboolean
+safeguard_words_suggest_danger (const char *text)
+{
+  return safeguard_words_state (text, SAFEGUARD_LEADS_TO_DANGER, FALSE)
+         || says (text, &PATTERN_IN_DANGER_OF) || safeguard_words_is_near_miss (text, TRUE);
 }
 
 static gboolean
@@ -126,18 +134,8 @@ is_news (const char *plain)
 static gboolean
 reports (const char *text, SafeguardLeadsTo severity)
 {
-  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
-
-  for (guint i = 0; i < taken->len; i++)
-    {
-      const SafeguardTaken *one = taken->pdata[i];
-
-      if ((one->said == SAFEGUARD_SAID_PRESENT || one->said == SAFEGUARD_SAID_PAST)
-          && one->meaning->leads_to >= severity)
-        return TRUE;
-    }
-
-  return says (text, &PATTERN_IN_DANGER_OF) || says (text, &PATTERN_PAST_EMERGENCY)
+  return safeguard_words_state (text, severity, TRUE) || says (text, &PATTERN_IN_DANGER_OF)
+         || says (text, &PATTERN_PAST_EMERGENCY)
          || safeguard_words_is_near_miss (text, severity == SAFEGUARD_LEADS_TO_DANGER);
 }
 

@@ -3,7 +3,7 @@
 
 #include "safeguard-words-harm-private.h"
 
-#include "safeguard-pattern-private.h"
+#include "safeguard-plain-words-private.h"
 #include "safeguard-words-danger-private.h"
 #include "safeguard-words-dispute-private.h"
 #include "safeguard-words-private.h"
@@ -92,61 +92,38 @@ static SafeguardPattern named_person = {
 /* clang-format on */
 
 static gboolean
-mentions (const char *text, SafeguardPattern *pattern)
-{
-  return g_regex_match (safeguard_pattern_compile (pattern), text, 0, NULL);
-}
-
-static gboolean
 mentions_name (const char *text, SafeguardPattern *pattern)
 {
   g_autofree char *names = safeguard_pattern_replace (&not_a_name, text, "it");
 
-  return mentions (names, pattern);
-}
-
-static gboolean
-states (const char *text, SafeguardLeadsTo severity)
-{
-  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
-
-  for (guint i = 0; i < taken->len; i++)
-    {
-      const SafeguardTaken *one = taken->pdata[i];
-
-      if (one->said == SAFEGUARD_SAID_PRESENT && one->meaning->leads_to >= severity)
-        return TRUE;
-    }
-
-  return FALSE;
+  return has (names, pattern);
 }
 
 /* Whether @sentence is about practice in general, and names harm only as a topic. */
 static gboolean
 is_general (const char *sentence)
 {
-  if (!mentions (sentence, &practice))
+  if (!has (sentence, &practice))
     return FALSE;
 
   g_autofree char *people = safeguard_pattern_replace (&anybody, sentence, "them");
   g_autofree char *plain = safeguard_pattern_replace (&practice, sentence, "it");
   g_autofree char *rest = safeguard_pattern_replace (&anybody, plain, "it");
 
-  return !mentions (people, &person) && !mentions (rest, &harm)
-         && !safeguard_words_name_a_concern (rest) && !states (rest, SAFEGUARD_LEADS_TO_ENQUIRIES);
+  return !has (people, &person) && !has (rest, &harm) && !safeguard_words_name_a_concern (rest)
+         && !safeguard_words_state (rest, SAFEGUARD_LEADS_TO_ENQUIRIES, FALSE);
 }
 
 static gboolean
 may_be_about_a_case (const char *text)
 {
-  return mentions (text, &one_case) || mentions (text, &particulars)
-         || mentions_name (text, &possible_name);
+  return has (text, &one_case) || has (text, &particulars) || mentions_name (text, &possible_name);
 }
 
 static gboolean
 is_about_work (const char *sentence)
 {
-  return mentions (sentence, &work) && !mentions (sentence, &one_case)
+  return has (sentence, &work) && !has (sentence, &one_case)
          && !mentions_name (sentence, &named_person);
 }
 
@@ -172,10 +149,12 @@ safeguard_words_suggest_harm (const char *text)
   g_autofree char *particular
       = may_be_about_a_case (text) ? g_strdup (text) : remove_sentences (text, is_general);
 
-  if (mentions (particular, &person))
-    return states (text, SAFEGUARD_LEADS_TO_SIGN) || safeguard_words_is_near_miss (text, FALSE);
+  if (has (particular, &person))
+    return safeguard_words_state (text, SAFEGUARD_LEADS_TO_SIGN, FALSE)
+           || safeguard_words_is_near_miss (text, FALSE);
 
   g_autofree char *rest = remove_sentences (particular, is_about_work);
 
-  return safeguard_words_name_a_concern (rest) && states (rest, SAFEGUARD_LEADS_TO_SIGN);
+  return safeguard_words_name_a_concern (rest)
+         && safeguard_words_state (rest, SAFEGUARD_LEADS_TO_SIGN, FALSE);
 }
