@@ -229,7 +229,8 @@ safeguard_text_reading_has_harm_too (SafeguardEvent *event, const char *field)
 {
   const char *stored = get_stored (event, field);
 
-  return stored != NULL && g_str_has_suffix (stored, DANGER_AND_HARM);
+  return g_strcmp0 (stored, DANGER_AND_HARM) == 0
+         || g_strcmp0 (stored, PRESENT_DANGER_AND_HARM) == 0;
 }
 
 static SafeguardProse
