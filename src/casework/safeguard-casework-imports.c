@@ -8,9 +8,7 @@ safeguard_casework_add_not_held (SafeguardCasework *self, const char *type, Safe
 {
   gpointer event = safeguard_casework_rules_find (self->rules, SAFEGUARD_CASEWORK_EVENTS, type);
 
-  /* A second import must not excuse the work that was missed since the first. */
-  if (self->moved_on == 0 || day < self->moved_on)
-    self->moved_on = day;
+  self->moved_on = day;
   if (event != NULL && g_slist_find (self->not_held, event) == NULL)
     self->not_held = g_slist_prepend (self->not_held, event);
 }

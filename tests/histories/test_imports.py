@@ -65,6 +65,14 @@ class NotHeld(unittest.TestCase):
         case = play(IN_CARE, 'placement-made; wait 30; correct i at=2024-01-09')
         self.assertIn('looked-after-first-visit', list_overdue(case))
 
+    def test_a_later_import_excuses_nothing_that_was_missed_here(self):
+        plan, old = 'imported stage=child-protection-plan at=2025-03-01', 'imported stage=early-help at=2024-02-01'
+        for moves, stage in ((f'{plan}; wait 40', plan), (f'{plan} {LACKS} id=i; wait 40; retract i', plan),
+                             ('child-protection-plan-began; wait 40', old)):
+            self.assertIn('core-group', list_overdue(play(CHILD, moves, f'{stage} {LACKS}')))
+        case = play(CHILD, 'referral-received; assessment-started; wait 5; case-closed; wait 3', f'{old} {LACKS}')
+        self.assertIn('manager-review', case.view.steps)
+
     def test_a_closed_case_stays_closed(self):
         case = play(CHILD, 'referral-received at=2024-06-03; assessment-started at=2024-06-04',
                     'assessment-completed at=2024-07-01; case-closed at=2024-07-01', ASSESSED,

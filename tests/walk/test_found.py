@@ -74,7 +74,8 @@ class FoundTest(unittest.TestCase):
         for subject in ('checklist', 'views'):
             importlib.import_module(f'about_{subject}')
         for stage, days in ('child-protection-plan', 1), ('looked-after', 40):
-            history = make_history(RUTLAND, 'concern', 'facts 2026-09-01 record-keeper=social-worker age=8').later(60)
+            history = History(RUTLAND, 'concern', date(2026, 11, 1))
+            history = history.add('facts', {'at': '2026-09-01', 'record-keeper': 'social-worker', 'age': '8'})
             history = history.add('imported', {'at': '2026-09-01', 'stage': stage, 'not-held': NOT_HELD}).later(days)
             for rule in INVARIANTS:
                 if 'concern' in rule.kinds and rule.share >= 0.1:
