@@ -18,15 +18,11 @@ timescales:
 
 casework:
   events:
-    family-help-began:
-      name: Family Help began
-      fields: &decision  # Without these, a decision would not need a manager's approval.
-        covers: {name: "Which reports does this decision cover?", type: text}
-        approved-by: {name: "Which manager approved this? Give their role", type: text}
-    family-help-assessed: {name: Family Help assessment completed, fields: *decision}
-    family-help-plan-began: {name: Family Help plan began, fields: *decision}
+    family-help-began: {name: Family Help began}
+    family-help-assessed: {name: Family Help assessment completed}
+    family-help-plan-began: {name: Family Help plan began}
     family-help-reviewed: {name: Family Help plan reviewed, when: [child-in-need-review-held]}
-    family-help-ended: {name: Family Help ended, fields: *decision}
+    family-help-ended: {name: Family Help ended}
     # The old and new events count as each other, so stored records still work.
     # Starting Family Help is not a decision by social care, so it counts as early help and answers no report of harm.
     early-help-began: {when: {add: [family-help-began]}}

@@ -56,6 +56,19 @@ class Adding(unittest.TestCase):
             began = case.add(event)
             self.assertIn(f'plan-visit@{began}', case.tasks)
 
+    def test_a_local_closure_has_the_same_checks(self):
+        events = {'ours': {'when': ['theirs']}, 'theirs': {}, 'case-closed': {'when': {'add': ['ours']}}}
+        area = open_with(casework={'events': events})
+        for before, fields, steps in (('assessment-started', {}, {'manager-review'}),
+                                      ('assessment-started', {'approved_by': 'manager', 'reason': 'Agreed'}, set()),
+                                      ('strategy-discussion', {}, {'assessment'})):
+            for event in 'case-closed', 'ours', 'theirs':
+                case = Case(area, age=8)
+                case.add('referral-received ' + before)
+                case.on('2025-03-04').add(event, **fields)
+                self.assertEqual({task.partition('@')[0] for task in case.tasks} & {'manager-review', 'assessment'},
+                                 steps, (before, event))
+
     def test_a_term(self):
         area = open_with(casework=LOCAL | {'terms': {'taken-up': {'add': ['ours']}}})
         for event in 'ours', 'referral-decided':

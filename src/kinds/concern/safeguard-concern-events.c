@@ -117,9 +117,76 @@ safeguard_concern_add_event_types (SafeguardThresholds *thresholds, GStrvBuilder
 
 /* --- fields */
 
+/* Whether one of @words can help to meet @when, which may be NULL. */
+static gboolean
+uses_word (const SafeguardWhen *when, const SafeguardWordSet *words)
+{
+  if (when == NULL || when->type == SAFEGUARD_WHEN_NONE)
+    return FALSE;
+  for (const SafeguardWhen *part = when->first; part != NULL; part = part->next)
+    if (uses_word (part, words))
+      return TRUE;
+  return when->type == SAFEGUARD_WHEN_WORD && safeguard_word_set_has (words, when->value);
+}
+
+static gboolean
+is_decision (const SafeguardCaseworkEvent *event)
+{
+  for (guint i = 0; i < event->rule.nodes->len; i++)
+    if (safeguard_node_get (safeguard_node_get (event->rule.nodes->pdata[i], "fields"),
+                            SAFEGUARD_FIELD_COVERS)
+        != NULL)
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether @event can count as a decision, directly or through other events. */
+static gboolean
+counts_as_decision (const SafeguardCaseworkRules *rules, const SafeguardCaseworkEvent *event)
+{
+  SafeguardWordSet words = {0};
+
+  safeguard_word_set_add (&words, event->word);
+  for (gboolean has_grown = TRUE; has_grown;)
+    {
+      has_grown = FALSE;
+      for (guint i = 0; i < rules->implied_events->len; i++)
+        {
+          const SafeguardCaseworkEvent *other = rules->implied_events->pdata[i];
+
+          if (safeguard_word_set_has (&words, other->word) || !uses_word (other->rule.when, &words))
+            continue;
+          if (is_decision (other))
+            return TRUE;
+          safeguard_word_set_add (&words, other->word);
+          has_grown = TRUE;
+        }
+    }
+  return FALSE;
+}
+
+/* Without these, an area's own decision would look like one from before version 1.5, which needed
+ * no manager's approval. */
+static void
+add_decision_fields (const SafeguardCaseworkRules *rules, SafeguardFields *fields)
+{
+  static const char *const ids[] = {SAFEGUARD_FIELD_COVERS, "approved-by"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
+    {
+      const SafeguardCaseworkRule *usual
+          = safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_FIELDS, ids[i]);
+
+      if (safeguard_fields_find (fields, ids[i]) == NULL)
+        safeguard_fields_add (fields, ids[i], safeguard_node_say (usual->nodes->pdata[0], "name"),
+                              SAFEGUARD_FIELD_TEXT);
+    }
+}
+
 SafeguardFields *
 safeguard_concern_add_pack_fields (SafeguardThresholds *thresholds, SafeguardFields *fields)
 {
+  const SafeguardCaseworkRules *rules = safeguard_thresholds_peek_casework (thresholds);
   const SafeguardCaseworkEvent *event = find_event (thresholds, fields->type);
 
   if (event == NULL)
@@ -127,6 +194,8 @@ safeguard_concern_add_pack_fields (SafeguardThresholds *thresholds, SafeguardFie
   fields->is_timed = safeguard_casework_rule_is_set (event, "timed");
   safeguard_fields_add_typed (fields, event->fields);
   safeguard_fields_add_typed (fields, event->pack_fields);
+  if (event->rule.is_local && counts_as_decision (rules, event))
+    add_decision_fields (rules, fields);
   if (g_str_equal (fields->type, SAFEGUARD_EVENT_STEP_REOPENED))
     safeguard_fields_find (fields, SAFEGUARD_FIELD_STEP)->is_asked = TRUE;
 
