@@ -103,8 +103,7 @@ find_named (SafeguardRequest *request,
 }
 
 /* An overlay takes the date and the model of the @other policy, so that only its own changes
- * differ.
- * @other may be NULL. */
+ * differ. @other may be NULL. */
 static SafeguardPolicy *
 read_text (SafeguardRequest *request,
            const SafeguardPackText *text,
@@ -112,24 +111,27 @@ read_text (SafeguardRequest *request,
            SafeguardPolicy *other,
            GError **error)
 {
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardPack) pack
+      = other != NULL ? safeguard_catalogue_read_pack (request->catalogue, text, log) : NULL;
+
+  if (pack == NULL || !safeguard_pack_is_overlay (pack))
+    return safeguard_catalogue_read_policy_text (request->catalogue, text, day, error);
+
+  const SafeguardLayers *layers = safeguard_policy_peek_layers (other);
+
+  if (day == 0)
+    {
+      day = MAX (safeguard_layers_get_on (layers), safeguard_pack_get_from (pack));
+      if (safeguard_pack_get_to (pack) != 0)
+        day = MIN (day, safeguard_pack_get_to (pack));
+    }
+
   g_autoptr (SafeguardPolicy) policy
       = safeguard_catalogue_read_policy_text (request->catalogue, text, day, error);
 
-  if (policy == NULL || other == NULL)
+  if (policy == NULL || !safeguard_layers_wants_model (layers))
     return g_steal_pointer (&policy);
-
-  const SafeguardLayers *layers = safeguard_policy_peek_layers (other);
-  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
-  g_autoptr (SafeguardPack) pack = safeguard_catalogue_read_pack (request->catalogue, text, log);
-
-  if (!safeguard_pack_is_overlay (pack))
-    return g_steal_pointer (&policy);
-  if (day == 0)
-    day = MAX (safeguard_layers_get_on (layers), safeguard_pack_get_from (pack));
-  if (safeguard_pack_get_to (pack) != 0)
-    day = MIN (day, safeguard_pack_get_to (pack));
-  if (!safeguard_layers_wants_model (layers))
-    return safeguard_catalogue_read_policy_text (request->catalogue, text, day, error);
 
   g_autoptr (SafeguardCatalogue) with
       = safeguard_catalogue_with_text (request->catalogue, text, NULL, error);

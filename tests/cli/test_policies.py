@@ -69,6 +69,10 @@ contacts:
         shown = self.text('policy', 'diff', 'stockport-2017', 'stockport-2019')
         self.assertIn('\nContacts: ', shown)
 
+    def test_an_overlay_that_is_older_than_the_edition(self):
+        overlay = self.file('old.yaml', 'safeguard-pack: 1\nid: old\noverlays: kent\nin-force: {from: 2024-01-02}\n')
+        self.assertEqual(self.answer('policy', 'diff', 'kent@2025-06-02', overlay)['differences'], [])
+
     def test_a_draft_that_kept_its_id(self):
         draft = self.file('draft.yaml', pathlib.Path(OLD).read_text().replace('under: 12',
                                                                                'under: 10'))
