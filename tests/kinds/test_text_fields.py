@@ -156,6 +156,16 @@ class OneRule(unittest.TestCase):
                         record.add('step-done', step=check.id)
                     self.assertEqual(checks(record), [])
 
+    def test_a_sentence_about_an_organisation_needs_a_sign_of_danger(self):
+        for text, expected in (('Their employer is one of the bidders.', []),
+                               ('Their charity is in the consortium.', []),
+                               ('Their employer is at the door with a knife.', ['now']),
+                               ('The agency says the toddler is in the canal.', ['now']),
+                               ('The charity says the baby is not breathing.', ['now'])):
+            record = quiet_case()
+            record.add('child-seen', reason=text)
+            self.assertEqual(urgencies(record), expected, text)
+
     def test_the_name_of_a_team_is_routine(self):
         record = quiet_case()
         record.add('child-seen', reason='Front door')
