@@ -175,6 +175,14 @@ class Agenda(unittest.TestCase):
             self.assertEqual({row['ref'] for row in year.table('tasks')}, set(records))
             self.assertEqual({row['ref'] for row in year.table('agenda')}, {'marac', 'scrutiny'} | late)
 
+    def test_a_childs_review_is_listed_once_its_suggested_date_has_passed(self):
+        record = AREA.create('process', 'X1')
+        record.add('opened', at='2027-01-05', process='complex-safeguarding')
+        record.add('social-care-informed', at='2027-01-05')
+        record.add('risk-assessed', at='2027-01-05', risk='medium')
+        for on, refs in ('2027-02-16', []), ('2027-02-17', ['X1']):
+            self.assertEqual([row['ref'] for row in AREA.year([record], on=on).table('agenda')], refs)
+
     def test_a_request_lasts_until_the_executive_meets(self):
         record, meeting = AREA.create('partnership'), AREA.create('meeting')
         record.add('subgroup-reported', at='2026-05-01', group='Training', progress='On course',

@@ -135,7 +135,9 @@ is_routine (const SafeguardAgenda *self, const SafeguardYearTask *task)
   SafeguardResult *result = task->stored->result;
   const SafeguardItemParts *item = task->parts;
 
+  /* A suggested date never makes a step overdue, however long ago it passed. */
   if (item->urgency >= SAFEGUARD_URGENCY_TODAY
+      || (item->due != 0 && item->due < result->context.at.day)
       || g_strcmp0 (item->act, SAFEGUARD_EVENT_RECOMMENDATION_ANSWERED) == 0
       || g_strcmp0 (item->act, "escalated") == 0
       || (self->body != NULL && g_strcmp0 (task->owed.owner, self->body) == 0))
