@@ -122,6 +122,15 @@ class Meeting(unittest.TestCase):
             self.assertIn('budget', step.act)
             self.assertTrue(step.who)
 
+    def test_a_split_vote_is_in_the_headline_until_it_is_referred(self):
+        record = meeting_of(PARTNERS)
+        quorum = record.evaluate().summary.headline
+        record.add('vote', id='v1', decision='approve-budget', council='yes', health='yes', police='no')
+        task = items(record)['refer-decision/v1']
+        self.assertEqual(record.evaluate().summary.headline, f'{task.to_do_label} {quorum}')
+        record.add('step-done', step=task.id)
+        self.assertEqual(record.evaluate().summary.headline, quorum)
+
     def test_someone_leaves_once_under_any_spelling(self):
         def notices(name):
             record = meeting_of(PARTNERS, '2026-11-10T10:00')

@@ -475,6 +475,27 @@ add_vote (const Vote *self)
   safeguard_plan_sort_worded (self->plan, first);
 }
 
+/* A headline about the quorum alone would suggest that the meeting settled its business. */
+static void
+add_referral_to_headline (SafeguardPlan *plan, GHashTable *done)
+{
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+      g_autofree char *id
+          = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_REFER, item->started_by, NULL);
+
+      if (!g_str_equal (item->id, id) || !safeguard_item_parts_is_open (item)
+          || g_hash_table_contains (done, item->id))
+        continue;
+
+      g_autofree char *quorum = plan->answer.headline;
+
+      plan->answer.headline = g_strjoin (" ", item->to_do_label, quorum, NULL);
+      return;
+    }
+}
+
 void
 safeguard_meeting_propose (const SafeguardContext *context,
                            SafeguardResult *result,
@@ -504,10 +525,16 @@ safeguard_meeting_propose (const SafeguardContext *context,
                           SAFEGUARD_RULING (one->vote) == lead, one->is_after_quorum_step,
                           one->confirmed != 0, done});
     }
-  /* Having no quorum rule is not an answer, so a step that follows a vote replaces it. */
-  if (!SAFEGUARD_IS_MEETING_RULING (lead)
-      || SAFEGUARD_MEETING_RULING (lead)->meeting->body->quorum->table != NULL)
+  if (!SAFEGUARD_IS_MEETING_RULING (lead))
     return;
+  if (SAFEGUARD_MEETING_RULING (lead)->meeting->body->quorum->table != NULL)
+    {
+      if (!plan->answer.danger
+          && SAFEGUARD_MEETING_RULING (lead)->answer.answer == SAFEGUARD_QUORATE_YES)
+        add_referral_to_headline (plan, done);
+      return;
+    }
+  /* Having no quorum rule is not an answer, so a step that follows a vote replaces it. */
   for (guint i = 0; plan->is_verdict && i < plan->items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
