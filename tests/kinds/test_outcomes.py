@@ -131,6 +131,20 @@ class BadNews(unittest.TestCase):
                           ('risk-assessed', {'risk': first}), ('risk-reviewed', {'risk': second}))
             self.assertEqual(len(follow_ups(record)), count, (first, second))
 
+    def test_a_high_risk_is_reviewed_sooner(self):
+        def review():
+            item, = (one for one in record.evaluate().checklist if one.act == 'risk-reviewed' and one.state != 'done')
+            return str(item.due), item.state
+
+        record = make('process', ('opened', {'process': 'complex-safeguarding', 'at': '2025-03-03'}),
+                      ('risk-assessed', {'risk': 'high', 'at': '2025-03-03'}))
+        self.assertEqual(review(), ('2025-03-17', 'due'))
+        for at, risk, due in ('03-17', 'low', '04-28'), ('03-10', 'high', '04-28'), ('04-01', 'high', '04-15'):
+            record.add('risk-reviewed', at=f'2025-{at}', risk=risk)
+            self.assertEqual(review(), (f'2025-{due}', 'due'))
+        record.add('risk-reviewed', at='2025-04-02', risk='high', review_on='2025-04-23')
+        self.assertEqual(review(), ('2025-04-23', 'overdue'))
+
     def test_a_child_who_is_not_seen_twice_running(self):
         for answers, count in (([False], 0), ([False, True, False], 0), ([False, False], 1)):
             record = make('process', ('opened', {'process': 'home-education'}), ('home-education-recorded', {}),

@@ -14,7 +14,8 @@ gboolean safeguard_process_act_is_current (const SafeguardProceedingRuling *ruli
                                            const SafeguardActRule *act);
 /* Changes the item for @act, which has been done, into the item for the next time. */
 void safeguard_process_item_repeat (SafeguardItemParts *parts, gboolean is_current);
-/* Gives the item for @act any due date that has been agreed since the act was last done. */
+/* Gives the item for @act any due date that has been agreed since the act was last done. If
+ * there is none, `x-sooner` may bring a suggested date forward. */
 void safeguard_process_item_use_agreed_date (SafeguardItemParts *parts,
                                              SafeguardResult *result,
                                              const SafeguardProceedingRuling *ruling,

@@ -6,6 +6,8 @@
 #include "safeguard-reckoning-private.h"
 #include "safeguard-typed-event-private.h"
 
+#define MAX_SOONER_DAYS 366
+
 /* The field of @from that gives a due date for @act, or NULL. @from may be NULL. */
 static const char *
 find_date_field (const SafeguardProcedure *procedure,
@@ -111,6 +113,62 @@ find_agreed_date (SafeguardResult *result,
   return agreed;
 }
 
+/* The latest entry that counts and gives @field, or NULL. */
+static SafeguardEvent *
+find_last_answer (SafeguardResult *result, const SafeguardProcedure *procedure, const char *field)
+{
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+  SafeguardEvent *last = NULL;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const SafeguardActRule *act
+          = safeguard_acts_find (procedure, safeguard_event_get_event_type (events->pdata[i]));
+
+      if (act != NULL && (g_hash_table_add (seen, (gpointer)act) || act->repeats)
+          && safeguard_event_peek_particular (events->pdata[i], field) != NULL)
+        last = events->pdata[i];
+    }
+
+  return last;
+}
+
+/* An act's `x-sooner` brings its suggested date forward while a field has a certain answer. */
+static void
+suggest_sooner_date (SafeguardItemParts *parts,
+                     SafeguardResult *result,
+                     const SafeguardProcedure *procedure,
+                     const SafeguardActRule *act)
+{
+  const SafeguardTypedEvent *type
+      = safeguard_typed_events_find (safeguard_procedure_peek_typed_events (procedure), act->id);
+  const SafeguardNode *rule = type != NULL ? safeguard_node_get (type->node, "x-sooner") : NULL;
+  const char *field = safeguard_node_say (rule, "field");
+  gint64 days;
+
+  if (!parts->suggested || field == NULL
+      || !safeguard_node_as_integer (safeguard_node_get (rule, "days"), 1, MAX_SOONER_DAYS, NULL,
+                                     &days))
+    return;
+
+  SafeguardEvent *last = find_last_answer (result, procedure, field);
+  const char *answer = safeguard_node_say (rule, "answer");
+
+  if (last == NULL || g_strcmp0 (safeguard_event_peek_particular (last, field), answer) != 0)
+    return;
+
+  SafeguardDayNumber due = safeguard_event_peek_moment (last)->day + (SafeguardDayNumber)days;
+
+  if (due >= parts->due)
+    return;
+  if (parts->clock != NULL)
+    parts->citations = parts->clock->rule->citations;
+  parts->clock = NULL;
+  parts->why = safeguard_node_say (rule, "why");
+  parts->due = due;
+}
+
 void
 safeguard_process_item_use_agreed_date (SafeguardItemParts *parts,
                                         SafeguardResult *result,
@@ -123,6 +181,8 @@ safeguard_process_item_use_agreed_date (SafeguardItemParts *parts,
 
   SafeguardDayNumber agreed = find_agreed_date (result, ruling->procedure, act);
 
+  if (agreed == 0)
+    suggest_sooner_date (parts, result, ruling->procedure, act);
   if (agreed == 0 || (parts->due != 0 && !parts->suggested && parts->due <= agreed))
     return;
   parts->clock = NULL;

@@ -978,6 +978,7 @@ governance:
           stage: [work]
           expects: [risk-assessed]
           repeats: true
+          x-sooner: {field: risk, answer: high, days: 14, why: "The risk is high, so we suggest a review within 2 weeks."}
           table: Reviews
           fields:
             risk:
