@@ -88,6 +88,14 @@ class Recommendations(unittest.TestCase):
             meeting.add('action-dropped', at='2025-09-01', action='A1', reason='It costs too much')
             self.assertEqual(position(record, meeting), (1, 0))
 
+    def test_a_response_does_not_hide_an_action_in_another_record(self):
+        record, other = make_records()[0], AREA.create('partnership', 'P9')
+        other.add('action-agreed', at=DAY, action='A1', what=WORK, for_recommendation='X1/R1')
+        record.add('recommendation-answered', at=DAY, recommendation='R1', response='See action P9/A1')
+        self.assertEqual(states(record), ['done'])
+        table = AREA.report([record, other], '2025-26').table('recommendation_progress')
+        self.assertIn((WORK, 'Open'), cells(table, 'response', 'state'))
+
     def test_words_about_a_child_stay_in_their_record(self):
         plan = AREA.create('process')
         plan.add('opened', at=DAY, process='early-help')
