@@ -45,12 +45,15 @@ class Agreement(unittest.TestCase):
         others = [(kind, SETTINGS[1:10:4]) for kind in ('audit', 'risk', 'process', 'partnership')]
         for kind, settings in (('incident', SETTINGS[1:10:3]), ('dispute', (*SETTINGS[1:10], LIMITS, LIMITS)), *others):
             rng, compared = random.Random(kind), 0
-            for setting in settings:
+            # A few short walks may have no deadline, so carry on until one does.
+            for number, setting in enumerate(settings * 5):
+                if compared and number >= len(settings):
+                    break
                 for history in [history for history in walk(setting, kind, rng) if history.entries][::3]:
                     history = history.later(rng.choice((0, 10, 200)))
                     with self.subTest(str(history)):
                         compared += self.compare(history)
-            self.assertGreater(compared, 0)
+            self.assertGreater(compared, 0, kind)
 
     def test_every_open_step_is_a_task_in_any_year(self):
         for kind in 'dispute', 'meeting', 'fund', 'audit', 'partnership', 'risk', 'process':
@@ -61,7 +64,7 @@ class Agreement(unittest.TestCase):
                     year = safeguard.Year(history.stored.encode(), on=str(history.today), door=door_of(setting))
                     own = [(item.to_do_label.rstrip('.'), item.state)
                            for item in history.record.evaluate(f'{history.today}T23:59').checklist
-                           if item.state in OPEN and item.act != 'action-completed']
+                           if item.state in OPEN and not (item.act == 'action-completed' and item.subject)]
                     self.assertCountEqual(cells(year.table('tasks'), 'what', 'state'), own, str(history))
                     compared += len(own)
             self.assertGreater(compared, 0, kind)
