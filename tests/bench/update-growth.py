@@ -15,9 +15,10 @@ def make(kind, id, events, start=0, days=0):
                                      for n, event in enumerate(events)], id)
 
 
-def concerns(size):
-    types = 'went-missing', 'child-found-or-returned', 'neglect', 'immediate-danger-ended', 'child-seen'
-    events = [{'type': 'facts', 'record-keeper': 'social-worker'}] + [{'type': types[n % 5]} for n in range(size)]
+def concerns(size, n_rounds=10):
+    types = ['went-missing', 'child-found-or-returned', 'immediate-danger-ended'] + ['neglect', 'child-seen'] * size
+    events = [{'type': 'facts', 'record-keeper': 'social-worker'}]
+    events += [{'type': type} for type in types[:size // n_rounds] * n_rounds]
     return [make('concern', id, events, days=300) for id in 'AB']
 
 
@@ -47,6 +48,8 @@ def measure(job, records):
 
 
 for name, build, job in (('same child', concerns, lambda one, other: one.update_from(other, 'same-child')),
+                         ('same child, with many endings', lambda size: concerns(size, size // 5),
+                          lambda one, other: one.update_from(other, 'same-child')),
                          ('sibling', concerns, lambda one, other: one.update_from(other, 'sibling')),
                          ('progress', actions, lambda one, other: one.update_from(other)),
                          ("actions' words", actions, lambda one, other: other.update_from(one)),
