@@ -65,12 +65,12 @@ INCIDENT: Json = {'safeguard-record': 1, 'kind': 'incident', 'id': 'r-1', 'area'
     {'id': 'e2', 'type': 'facts', 'at': '2026-12-21', 'child-seriously-harmed': 'yes', 'in-area': 'yes',
      'abuse-or-neglect-known-or-suspected': 'yes'}]}
 REFERRAL = [{'id': 'e1', 'type': 'referral-received', 'at': '2026-12-01'}]
-CONCERN = {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'leeds', 'events': REFERRAL}
+CONCERN: Json = {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'leeds', 'events': REFERRAL}
 ONE, MANY = {'record': INCIDENT}, {'records': [INCIDENT, CONCERN]}
 MISTAKE = {'record': CONCERN, 'corrects': 'e1', 'reason': 'Entered by mistake'}
 FACTS = {'id': 'e1', 'type': 'facts', 'at': '2026-12-01'}
-REFERRED = {'record': {**CONCERN, 'events': [{**FACTS, 'record-keeper': 'social-worker'}]},
-            'source': {**CONCERN, 'id': 's-1', 'events': [{**FACTS, 'neglect': 'yes'}]}, 'relation': 'same-child'}
+REFERRED: Json = {'record': {**CONCERN, 'events': [{**FACTS, 'record-keeper': 'social-worker'}]},
+                  'source': {**CONCERN, 'id': 's-1', 'events': [{**FACTS, 'neglect': 'yes'}]}, 'relation': 'same-child'}
 CHRONOLOGY = {'record': CONCERN, 'table': 'chronology'}
 REVIEW: Json = {**ONE, 'document': {'name': 'rapid-review'}}
 
