@@ -125,7 +125,7 @@ def python(groups: List[Group], spellings: Spellings) -> str:
         return f'    ({words(events, 5)},\n     {{' + ',\n      '.join(fields) + '}),\n'
 
     return (f'# {LICENCE}\n# {NOTICE}\n"""The national and model events, and their fields by type."""\n'
-            f"COMMON = {{'date': 'at', 'any': {ON_ANY_EVENT!r}}}\n"
+            f"COMMON = {{'date': 'at',\n          'any': {ON_ANY_EVENT!r}}}\n"
             'SPELLINGS = {\n'
             + ''.join(f'    {key!r}:\n        {words(sorted(others), 8)},\n'
                       for key, others in sorted(spellings.items()))

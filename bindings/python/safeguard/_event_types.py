@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Written by ./run event-types. Do not edit.
 """The national and model events, and their fields by type."""
-COMMON = {'date': 'at', 'any': 'id recorded-by time strand under latest suggested-by note approval-offered duties-shown'}
+COMMON = {'date': 'at',
+          'any': 'id recorded-by time strand under latest suggested-by note approval-offered duties-shown'}
 SPELLINGS = {
     'accepted|returned':
         'returned-for-more-work-or-evidence',
