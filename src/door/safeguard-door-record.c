@@ -618,9 +618,17 @@ safeguard_door_record_update (SafeguardRequest *request, SafeguardJson *builder,
 
   if (table == NULL)
     return FALSE;
+  /* Both belong to the revision before. */
+  g_clear_pointer (&self.held->token, g_free);
+  g_clear_object (&self.held->result);
   safeguard_door_begin_answer (builder);
   safeguard_updates_write (table, is_whole, builder);
   write_opened (&self, FALSE, builder);
+  if (self.keeps && !self.is_compact)
+    {
+      safeguard_json_set_name (builder, "record");
+      safeguard_area_record_write (self.held->record, builder);
+    }
   if (!self.is_compact)
     write_summary (&self, builder);
   safeguard_json_end_object (builder);

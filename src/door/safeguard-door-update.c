@@ -88,7 +88,8 @@ safeguard_request_update_inputs (SafeguardRequest *request,
                                  SafeguardJson *json,
                                  GError **error)
 {
-  static const char *const others[] = {"input", "input-text", "source", "relation", "fields"};
+  static const char *const others[]
+      = {"input", "input-text", "kept", "source", "relation", "fields"};
   const SafeguardNode *inputs = safeguard_node_get (request->root, "inputs");
   g_autoptr (GPtrArray) records = g_ptr_array_new_with_free_func (g_object_unref);
   SafeguardMoment now = safeguard_area_get_now (area);

@@ -175,6 +175,16 @@ class AnyPair(unittest.TestCase):
             self.assertEqual((f'{error.code} {error.path}', target.to_json()), (expected, before))
             self.assertEqual(bool(error.danger), theirs in (target, source), expected)
 
+    def test_a_kept_record_gets_a_new_token(self):
+        def ask(verb, **keys):
+            return door.answer({'safeguard-request': 1, 'verb': verb, 'policy': 'leeds', 'now': NOW, **keys})
+
+        door, source = safeguard.Door(), json.loads(referrer(immediate_danger=True).to_json())
+        token = ask('record-evaluate', input=json.loads(concern('C1').to_json()), keep=True)['kept']
+        answer = ask('record-update', kept=token, source=source, relation='same-child')
+        self.assertEqual((answer['kept'] == token, len(answer['record']['events'])), (False, 2))
+        self.assertTrue(ask('record-evaluate', kept=answer['kept'])['summary']['danger'])
+
     def test_random_pairs_lose_no_emergency_and_never_echo(self):
         events = [('facts', {fact: True}) for fact in ('abuse', 'overdose', 'immediate-danger', 'seen-at-hospital',
                                                        'non-mobile-baby-with-bruise', 'seen-by-childrens-doctor')]
