@@ -263,9 +263,10 @@ is_understood (SafeguardAreaRecord *source, SafeguardEvent *event)
 static void
 leave (Update *self, const SafeguardLinkedEntry *entry, SafeguardEvent *event)
 {
-  /* A sibling's note or judgement may be about harm that nobody has confirmed yet. */
+  /* A sibling's entry may be about harm that nobody has confirmed yet. */
   gboolean matters = !self->is_sibling || safeguard_event_is_of_type (event, SAFEGUARD_EVENT_NOTE)
-                     || safeguard_event_is_of_type (event, SAFEGUARD_EVENT_JUDGEMENT);
+                     || safeguard_event_is_of_type (event, SAFEGUARD_EVENT_JUDGEMENT)
+                     || safeguard_link_entry_matches (self->link, entry, "sibling", "unconfirmed");
 
   if (!is_understood (self->link->source->record, event))
     safeguard_link_ask (self->link, entry, "not-understood", NULL);
@@ -308,9 +309,10 @@ read_entry (Update *self, const SafeguardLinkedEntry *entry)
     consider (self, self->offers->pdata[i], copies);
 }
 
-/* A later entry in the target can hide an emergency that arrives with an earlier date. */
+/* A later entry in the target can hide an emergency that arrives with an earlier date. Other
+ * work can be missing because only part of its entry arrived. */
 static void
-list_hidden_emergencies (SafeguardLink *link, const GPtrArray *items, SafeguardResult *updated)
+list_missing_work (SafeguardLink *link, const GPtrArray *items, SafeguardResult *updated)
 {
   g_autoptr (GHashTable) work = safeguard_concern_list_work (updated);
 
@@ -318,11 +320,13 @@ list_hidden_emergencies (SafeguardLink *link, const GPtrArray *items, SafeguardR
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
       g_autofree char *step = safeguard_case_tick_dup_step (item->id);
+      const SafeguardLinkedEntry *entry
+          = safeguard_linked_record_find (link->source, item->started_by);
 
       if (safeguard_item_parts_is_open (item) && !g_hash_table_contains (work, step)
-          && safeguard_link_rules_have ("concern", "emergencies", step))
-        safeguard_link_ask (link, safeguard_linked_record_find (link->source, item->started_by),
-                            "open-work", NULL);
+          && (safeguard_link_rules_have ("concern", "emergencies", step)
+              || safeguard_link_entry_matches (link, entry, "concern", "statuses")))
+        safeguard_link_ask (link, entry, "open-work", NULL);
     }
 }
 
@@ -393,7 +397,7 @@ safeguard_link_concerns (SafeguardLink *link, gboolean is_sibling)
   if (updated == NULL)
     return NULL;
   if (!is_sibling)
-    list_hidden_emergencies (link, items, updated);
+    list_missing_work (link, items, updated);
 
   return list_arrivals (&self);
 }

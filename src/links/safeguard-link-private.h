@@ -163,6 +163,12 @@ GPtrArray *safeguard_link_concerns (SafeguardLink *self, gboolean is_sibling);
 
 /* --- safeguard-link-reports.c. Both records must have a result. */
 
+/* Whether @entry is an event in that list of the rules, or says yes to a fact in it. @entry may be
+ * NULL. */
+gboolean safeguard_link_entry_matches (SafeguardLink *self,
+                                       const SafeguardLinkedEntry *entry,
+                                       const char *section,
+                                       const char *key);
 /* Returns NULL if @entry reports nothing. */
 SafeguardOffer *safeguard_link_offer_report (SafeguardLink *self,
                                              const SafeguardLinkedEntry *entry,

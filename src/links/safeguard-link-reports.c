@@ -61,6 +61,27 @@ read_answer (const SafeguardNode *value)
              : safeguard_word_to_answer (value->text);
 }
 
+gboolean
+safeguard_link_entry_matches (SafeguardLink *self,
+                              const SafeguardLinkedEntry *entry,
+                              const char *section,
+                              const char *key)
+{
+  SafeguardEvent *event
+      = entry != NULL ? safeguard_linked_record_get_current (self->source, entry) : NULL;
+
+  if (event == NULL)
+    return FALSE;
+  if (!has_answers (event))
+    return safeguard_link_rules_have (section, key, get_type (self, event));
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
+    if (read_answer (value) == 1 && !g_str_has_prefix (value->key, "x-")
+        && safeguard_link_rules_have (section, key, get_id (self, value->key)))
+      return TRUE;
+
+  return FALSE;
+}
+
 static gboolean
 may_be_sign (const char *id)
 {
@@ -172,8 +193,14 @@ safeguard_link_offer_endings (SafeguardLink *self,
   const char *type = get_type (self, event);
 
   if (safeguard_link_rules_have ("concern", "endings", type))
-    safeguard_link_offer (self, entry, safeguard_event_get_event_type (event), offers)->ending
-        = type;
+    {
+      SafeguardOffer *offer
+          = safeguard_link_offer (self, entry, safeguard_event_get_event_type (event), offers);
+
+      offer->ending = type;
+      /* The text could report new harm or danger. */
+      copy_field (offer, safeguard_node_get (safeguard_event_peek_payload (event, NULL), "reason"));
+    }
   if (!has_answers (event))
     return;
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))

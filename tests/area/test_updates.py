@@ -67,6 +67,18 @@ class SameChild(unittest.TestCase):
         self.assertEqual(update(target, source, accept=[late]), set())
         self.assertFalse(target.evaluate().summary.danger)
 
+    def test_danger_in_the_text_of_an_ending_arrives(self):
+        for type in 'child-found-or-returned', 'immediate-danger-ended', 'seen-at-hospital':
+            target, source = concern('C1'), referrer(additional_need=True)
+            source.add(type, reason='He is not breathing.')
+            self.assertEqual([update(target, source) for _ in range(2)], [set()] * 2)
+            self.assertEqual(('check-for-danger' in work(target), target.revision), (True, 3))
+
+    def test_work_from_the_rest_of_an_entry_is_listed(self):
+        for facts in {'abuse': True, 'unborn_child': True}, {'age': 4, 'child_protection_plan': True}:
+            self.assertEqual(update(concern('C1'), concern('C2', **facts)), {'open-work'})
+        self.assertEqual(update(concern('C1', unborn_child=True), concern('C2', abuse=True, unborn_child=True)), set())
+
     def test_a_duplicates_open_work_and_closed_history_are_listed(self):
         target, source = concern('C1'), concern('C2', additional_need=True)
         source.add('referral-received', at='2026-05-11')
@@ -140,6 +152,13 @@ class SameChild(unittest.TestCase):
 
 
 class Sibling(unittest.TestCase):
+    def test_possible_harm_is_listed_but_does_not_arrive(self):
+        for fact in 'in-police-protection', 'child-sexual-exploitation', 'child-died', 'nobody-to-care', 'disabled':
+            for source in concern('C2', **{fact: True}), referrer(**{fact: True}):
+                target = concern('C1')
+                self.assertEqual((update(target, source, 'sibling'), target.revision),
+                                 (set() if fact == 'disabled' else {'open-work'}, 1), fact)
+
     def test_confirmed_harm_gives_one_fact_that_goes_no_further(self):
         for type, fields in (('facts', {'abuse': True}), ('neglect', {'reason': 'Left alone'}),
                              ('observed', {'indicators': ['warmth/humiliated']})):

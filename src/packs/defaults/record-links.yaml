@@ -11,6 +11,8 @@ concern:
   # These could lower the response, or are for social care to record.
   not-signs: [protective-factor, good-progress, single-need-met-by-universal, request-for-information, lives-in-another-area,
               child-protection-plan, looked-after, unborn-child, death-expected, outside-england, age, reporter]
+  # These do not arrive, but can start work. That work is listed if it is open only in the source.
+  statuses: [child-protection-plan, looked-after, unborn-child]
   closures: [case-closed, no-further-action]
   # Steps that are listed if they are open only in the source.
   emergencies: [call-999, get-medical-help, see-paediatrician, report-missing]
@@ -20,6 +22,9 @@ sibling:
   # An indicator counts through its fact, or through its id if it needs social care.
   harm: ["*abuse*", "*injur*", "*bruise*", "*neglect*", "*significant-harm*", harm-suspected, "*seriously*", "*fgm*",
          forced-marriage, harmful-practice, person-posing-a-risk, child-told, discipline/*]
+  # These do not confirm harm, so they are listed for a person while they have open work.
+  unconfirmed: ["*police-protection*", "emergency-protection*", "*exploitation", modern-slavery, harm-of-long-ago, access-refused,
+                  nobody-to-care, child-died, child-death-known]
 
 # The post that chairs an executive, if its rules name none.
 meeting: {chair: partnership-chair}
