@@ -48,19 +48,38 @@ typedef struct
   SafeguardPlanStatus status;       /* open, completed or dropped */
   const SafeguardLinkedEntry *last; /* the entry that set the status, or NULL */
   SafeguardDayNumber since;
+  gboolean is_undated; /* it was completed, but no entry says when */
 } Action;
+
+static int
+compare_events (gconstpointer a, gconstpointer b, gpointer record)
+{
+  SafeguardEvent *one = *(SafeguardEvent *const *)a, *other = *(SafeguardEvent *const *)b;
+  int days
+      = (int)safeguard_event_peek_moment (one)->day - (int)safeguard_event_peek_moment (other)->day;
+
+  if (days != 0)
+    return days;
+
+  return (int)safeguard_linked_record_find (record, safeguard_event_get_id (one))->position
+         - (int)safeguard_linked_record_find (record, safeguard_event_get_id (other))->position;
+}
 
 static Action
 read_action (SafeguardLink *self, const char *reference, const SafeguardMoment *until)
 {
   static const char *const types[] = {SAFEGUARD_PLAN_EVENT_COMPLETED, SAFEGUARD_PLAN_EVENT_DROPPED,
-                                      SAFEGUARD_PLAN_EVENT_MODERATED};
+                                      SAFEGUARD_PLAN_EVENT_MODERATED,
+                                      SAFEGUARD_PLAN_EVENT_SIGNED_OFF, SAFEGUARD_PLAN_EVENT_AGREED};
   Action action = {SAFEGUARD_PLAN_OPEN, NULL, self->target->start};
-  g_autoptr (GPtrArray) events = g_ptr_array_new ();
+  g_autoptr (GPtrArray) events = safeguard_linked_record_list_about (
+      self->target, SAFEGUARD_LINK_PLAN_COMPLETED, SAFEGUARD_LINK_PLAN_COMPLETED);
+  gboolean is_agreed = FALSE;
 
   for (guint i = 0; i < G_N_ELEMENTS (types); i++)
     g_ptr_array_extend_and_steal (
         events, safeguard_linked_record_list_about (self->target, types[i], reference));
+  g_ptr_array_sort_with_data (events, compare_events, self->target);
   for (guint i = 0; i < events->len; i++)
     {
       SafeguardEvent *event = events->pdata[i];
@@ -71,17 +90,21 @@ read_action (SafeguardLink *self, const char *reference, const SafeguardMoment *
       gboolean is_ahead
           = entry->is_copy && !g_hash_table_contains (self->target->applied, entry->origin)
             && safeguard_linked_record_find_origin (self->source, entry->origin) != NULL;
+      gboolean is_about_all = safeguard_event_is_of_type (event, SAFEGUARD_LINK_PLAN_COMPLETED);
 
-      if (is_ahead || safeguard_moment_compare (at, until) > 0 || at->day < action.since
-          || (at->day == action.since && action.last != NULL
-              && entry->position < action.last->position)
-          || g_strcmp0 (safeguard_event_peek_particular (event, "outcome"), "accepted") == 0)
+      if (is_ahead || safeguard_moment_compare (at, until) > 0 || (is_about_all && !is_agreed))
         continue;
-      action = (Action){SAFEGUARD_PLAN_OPEN, entry, at->day};
-      if (safeguard_event_is_of_type (event, SAFEGUARD_PLAN_EVENT_COMPLETED))
-        action.status = SAFEGUARD_PLAN_COMPLETED;
+      if (safeguard_event_is_of_type (event, SAFEGUARD_PLAN_EVENT_AGREED))
+        is_agreed = TRUE;
+      else if (safeguard_event_is_of_type (event, SAFEGUARD_PLAN_EVENT_COMPLETED))
+        action = (Action){SAFEGUARD_PLAN_COMPLETED, entry, at->day};
       else if (safeguard_event_is_of_type (event, SAFEGUARD_PLAN_EVENT_DROPPED))
-        action.status = SAFEGUARD_PLAN_DROPPED;
+        action = (Action){SAFEGUARD_PLAN_DROPPED, entry, at->day};
+      else if (g_strcmp0 (safeguard_event_peek_particular (event, "outcome"), "returned") == 0)
+        action = (Action){SAFEGUARD_PLAN_OPEN, entry, at->day};
+      /* Accepting it, signing it off or completing the whole plan also ends an open action. */
+      else if (action.status == SAFEGUARD_PLAN_OPEN)
+        action = (Action){SAFEGUARD_PLAN_COMPLETED, entry, action.since, TRUE};
     }
 
   return action;
@@ -131,7 +154,8 @@ offer_review (SafeguardLink *self,
   safeguard_json_add_text (reopening->json, "outcome", "returned");
   reopening->is_redundant = !has_ended_otherwise;
   safeguard_json_add_text (offer->json, "action", reference);
-  offer->is_redundant = status != SAFEGUARD_PLAN_OPEN && action.status == status;
+  offer->is_redundant
+      = status != SAFEGUARD_PLAN_OPEN && action.status == status && !action.is_undated;
   if (status == SAFEGUARD_PLAN_COMPLETED)
     {
       offer->type = SAFEGUARD_PLAN_EVENT_COMPLETED;

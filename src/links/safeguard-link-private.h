@@ -8,6 +8,9 @@
 /* A link passes entries from a source record to a target. */
 
 #define SAFEGUARD_EVENT_REVIEW_STARTED "review-started"
+/* This event names no action, so it is indexed with its own type as the subject. */
+#define SAFEGUARD_LINK_PLAN_COMPLETED                                                              \
+  (safeguard_link_rules_get ("review", "completes-actions")->text)
 
 /* --- safeguard-linked-record.c */
 

@@ -137,6 +137,8 @@ get_subject (SafeguardEvent *event)
   static const char *const fields[] = {"action", "review", "duty"};
   const char *subject = NULL;
 
+  if (event != NULL && safeguard_event_is_of_type (event, SAFEGUARD_LINK_PLAN_COMPLETED))
+    return SAFEGUARD_LINK_PLAN_COMPLETED;
   for (guint i = 0; event != NULL && subject == NULL && i < G_N_ELEMENTS (fields); i++)
     subject = safeguard_event_peek_particular (event, fields[i]);
 

@@ -100,6 +100,18 @@ class Actions(unittest.TestCase):
             update(owner, minutes, accept=['heard'])
             self.assertEqual((completed(owner), update(owner, minutes), count_faults(owner, minutes)), (day, [], 0))
 
+    def test_minutes_can_disagree_however_the_action_ended(self):
+        for kind, type, fields in (('meeting', 'action-signed-off', {'action': 'A1'}),
+                                   ('meeting', 'action-moderated', {'action': 'A1', 'outcome': 'accepted'}),
+                                   ('incident', 'actions-completed', {})):
+            owner, minutes = review(kind, 'open')
+            owner.add(type, fields, at='2026-05-20')
+            self.assertEqual((update(owner, minutes), count_faults(owner, minutes)), ([('to-decide', 'differs')], 1))
+            if kind == 'meeting':
+                self.assertEqual(is_open_in_lists(owner, minutes), {True})
+            update(owner, minutes, accept=['heard'])
+            self.assertEqual((is_open_in_lists(owner), update(owner, minutes)), ({True}, []))
+
     def test_later_minutes_reopen_an_action_in_a_list(self):
         records = meet('M3', JULY), *review()
         records[0].add('action-reviewed', at=JULY, meeting='R1', action='A1', status='open')

@@ -37,3 +37,4 @@ duties:
 review:
   ends: [local-review-published, learning-review-completed, review-closed]
   restarts: [reopened, local-review-decided, learning-review-decided]
+  completes-actions: actions-completed
