@@ -166,7 +166,7 @@ safeguard_area_new_with_policy (SafeguardCatalogue *catalogue,
 {
   SafeguardArea *self = g_object_new (SAFEGUARD_TYPE_AREA, NULL);
 
-  self->catalogue = g_object_ref (catalogue);
+  g_set_object (&self->catalogue, catalogue);
   self->policy = g_object_ref (policy);
   self->has_one_policy = TRUE;
   self->now = now;

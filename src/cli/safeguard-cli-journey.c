@@ -257,7 +257,7 @@ const SafeguardCliVerb safeguard_cli_journey = {
       "FILE lists the events in the case:\n"
       "  {\"id\": ID, \"events\": [{\"type\": \"referral-received\", \"at\": DATE}, ...]}\n"
       "You can also use the usual names for events, such as Referral, ICPC, Core group,\n"
-      "Looked after and Closed. If several plans or referrals are open at once, use\n"
+      "Looked after and Closed. If several referrals are open at once, use\n"
       "\"strand\" to say which one an event belongs to. FILE can also be a stored concern.\n\n"
       "With --child, each FILE is one of a council's own files: the children in need\n"
       "census, the SSDA903 or an Annex A list. Without --policy, the command uses the\n"

@@ -3,6 +3,7 @@
 
 #include "safeguard-json-summary-private.h"
 #include "safeguard-result-details-private.h"
+#include "safeguard-case-concerns-private.h"
 
 /* The journey of one child in a council's files. */
 
@@ -22,7 +23,10 @@ find_time (const SafeguardCaseloadRequest *request, const SafeguardCaseload *cas
 static SafeguardRuling *
 follow_child (const SafeguardCaseloadRequest *request, SafeguardCaseload *caseload, GError **error)
 {
-  const char *area = request->said.area != NULL ? request->said.area : "england";
+  const SafeguardCaseConcerns *concerns = caseload->rows->concerns;
+  const char *area = request->said.area != NULL                   ? request->said.area
+                     : concerns != NULL && concerns->area != NULL ? concerns->area
+                                                                  : "england";
   g_autoptr (GDateTime) at = find_time (request, caseload);
   g_autoptr (GDate) day = safeguard_caseload_get_last_day (caseload);
   g_autoptr (SafeguardPolicy) policy
@@ -33,13 +37,10 @@ follow_child (const SafeguardCaseloadRequest *request, SafeguardCaseload *caselo
       = journeys != NULL
             ? safeguard_caseload_make_journey (caseload, request->child, journeys, error)
             : NULL;
-  g_autoptr (SafeguardJourneyRuling) details
-      = journey != NULL ? safeguard_journeys_follow_at (journeys, journey, at, error) : NULL;
   SafeguardRequest plain = {.catalogue = request->said.catalogue, .known = G_MAXINT64};
   SafeguardSubject subject = {.request = &plain, .policy = policy, .at = at};
 
-  return details != NULL ? safeguard_subject_evaluate_journey (&subject, journey, details, error)
-                         : NULL;
+  return journey != NULL ? safeguard_subject_evaluate_journey (&subject, journey, error) : NULL;
 }
 
 SafeguardResponse *

@@ -1,15 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-ruling-findings-private.h"
-#include "safeguard-concern-events-private.h"
-#include "safeguard-concern-coverage-private.h"
 #include "safeguard-input-danger-private.h"
-#include "safeguard-journey-private.h"
-#include "safeguard-case-file-private.h"
-#include "safeguard-concern-private.h"
+#include "safeguard-journey-view-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-request-record-private.h"
 #include "safeguard-result-details-private.h"
-#include "safeguard-readings-private.h"
 
 /* The date that selects the editions: the requested one, or that of the last event. An impossible
  * date is reported when the events are read. */
@@ -108,37 +103,6 @@ get_text (const SafeguardNode *event, const char *key)
   return node != NULL && node->kind == SAFEGUARD_NODE_SCALAR ? node->text : NULL;
 }
 
-/* A note, or a fact that is not a step. A concern has its own events for these. */
-typedef struct
-{
-  guint first, end; /* the journey's events that it replaces. A note replaces none */
-  SafeguardMoment at;
-  gboolean is_fact;
-  char *text;
-} Report;
-
-static void
-clear_report (gpointer report)
-{
-  g_free (((Report *)report)->text);
-}
-
-static GArray *
-get_reports (SafeguardJourney *journey)
-{
-  GArray *reports = g_object_get_data (G_OBJECT (journey), "safeguard-reports");
-
-  if (reports == NULL)
-    {
-      reports = g_array_new (FALSE, FALSE, sizeof (Report));
-      g_array_set_clear_func (reports, clear_report);
-      g_object_set_data_full (G_OBJECT (journey), "safeguard-reports", reports,
-                              (GDestroyNotify)g_array_unref);
-    }
-
-  return reports;
-}
-
 /* Takes an event that is not a step: the id of another sign of harm, or people's own words. An
  * event with "suggested-by" is words too. Returns whether it was about harm. */
 static gboolean
@@ -156,7 +120,7 @@ take_words (SafeguardRequest *request,
 
   const GPtrArray *events = SAFEGUARD_RECORD (journey)->events;
   const char *text = words != NULL ? words : type;
-  Report report = {.first = events->len, .at = *at};
+  SafeguardJourneyReport report = {.first = events->len, .at = *at};
 
   entry = safeguard_step_is_harm (entry) ? entry : NULL;
   report.is_fact = words == NULL && safeguard_journey_add_fact (journey, type, at);
@@ -174,12 +138,12 @@ take_words (SafeguardRequest *request,
       safeguard_request_tell_taken (request, taken);
     }
   report.text = g_strdup (text);
-  g_array_append_val (get_reports (journey), report);
+  g_array_append_val (journey->reports, report);
   /* The words alone might not suggest the sign that the event names. */
   if (entry != NULL)
     {
       report.text = g_strdelimit (g_strdup (entry->id), "-", ' ');
-      g_array_append_val (get_reports (journey), report);
+      g_array_append_val (journey->reports, report);
     }
 
   return TRUE;
@@ -412,94 +376,19 @@ read_held (SafeguardRequest *request,
 
 /* --- the same events as a concern */
 
-/* The id of the event's step, unless a timescale knows the name that was given. */
-static const char *
-find_type (SafeguardThresholds *thresholds, SafeguardEvent *event)
-{
-  const char *type = safeguard_event_get_event_type (event);
-  const SafeguardStepEntry *entry = safeguard_step_find (type);
-
-  if (entry == NULL || safeguard_timescales_check_event (thresholds->timescales, type, NULL, NULL))
-    return type;
-  if (safeguard_concern_owns_event (thresholds, entry->id)
-      || safeguard_thresholds_is_sign (thresholds, entry->id)
-      || safeguard_timescales_check_event (thresholds->timescales, entry->id, NULL, NULL))
-    return entry->id;
-
-  /* Older packs do not have every sign. */
-  return safeguard_step_is_danger (entry) ? SAFEGUARD_FACT_DANGER : SAFEGUARD_FACT_ANY_SIGN;
-}
-
-static gboolean
-import_report (const SafeguardSubject *subject,
-               SafeguardJourney *journey,
-               const Report *report,
-               SafeguardAreaRecord *record,
-               GError **error)
-{
-  g_autoptr (SafeguardCase) read = SAFEGUARD_CASE (
-      safeguard_concern_new (safeguard_policy_get_thresholds (subject->policy, NULL)));
-  const SafeguardNode *rejected = safeguard_node_get (subject->record, "rejected");
-
-  safeguard_readings_share (journey, read);
-  if (!report->is_fact || !safeguard_case_add_present (read, report->text, NULL))
-    safeguard_case_file_keep_note (read, report->text);
-  /* read_rejected() has reported any that are unknown. */
-  if (rejected != NULL)
-    SAFEGUARD_NODE_FOREACH (fact, rejected)
-      if (fact->kind == SAFEGUARD_NODE_SCALAR)
-        safeguard_case_reject_suggestion (read, fact->text, NULL);
-
-  return safeguard_case_file_import (record, read, NULL, report->at, error);
-}
-
-/* If a record covers only part of a case, the journey decides which timescales apply. */
-static gboolean
-set_coverage (const SafeguardSubject *subject,
-              SafeguardJourney *journey,
-              SafeguardArea *area,
-              GError **error)
-{
-  if (journey->held == 0)
-    return TRUE;
-
-  g_autoptr (SafeguardJourney) known
-      = safeguard_record_view_as_known (subject->request, g_object_ref (journey));
-  g_autoptr (SafeguardJourneyRuling) duties
-      = safeguard_journeys_follow_at (journey->journeys, known, subject->at, error);
-
-  if (duties != NULL)
-    safeguard_concern_set_coverage (area, duties);
-
-  return duties != NULL;
-}
-
-static SafeguardRuling *
+static SafeguardResult *
 evaluate_as_concern (const SafeguardSubject *subject, SafeguardJourney *journey, GError **error)
 {
-  const GPtrArray *events = SAFEGUARD_RECORD (journey)->events;
-  const GArray *reports = get_reports (journey);
-  SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (subject->policy, NULL);
-  g_autoptr (SafeguardAreaRecord) record = safeguard_subject_new_record (subject, "concern");
-  gboolean ok = TRUE;
+  SafeguardSubject own = *subject;
 
-  for (guint i = 0, next = 0; ok && (i < events->len || next < reports->len);)
-    if (next < reports->len && g_array_index (reports, Report, next).first <= i)
-      {
-        ok = import_report (subject, journey, &g_array_index (reports, Report, next), record,
-                            error);
-        i = g_array_index (reports, Report, next++).end;
-      }
-    else
-      {
-        SafeguardEvent *event = events->pdata[i++];
+  if (safeguard_policy_get_thresholds (own.policy, NULL) == NULL)
+    own.policy = journey->journeys->policy;
 
-        ok = safeguard_area_record_import_event (record, event, find_type (thresholds, event),
-                                                 error);
-      }
+  g_autoptr (SafeguardAreaRecord) record = safeguard_subject_new_record (&own, "concern");
 
-  return ok && set_coverage (subject, journey, record->area, error)
-             ? safeguard_subject_evaluate (subject, record, G_TYPE_NONE, error)
+  return safeguard_journey_fill_concern (journey, safeguard_node_get (own.record, "rejected"),
+                                         record, error)
+             ? (SafeguardResult *)safeguard_subject_evaluate (&own, record, G_TYPE_NONE, error)
              : NULL;
 }
 
@@ -530,49 +419,41 @@ show_details (SafeguardResult *result, SafeguardJourneyRuling *details)
 SafeguardRuling *
 safeguard_subject_evaluate_journey (const SafeguardSubject *subject,
                                     SafeguardJourney *journey,
-                                    SafeguardJourneyRuling *details,
                                     GError **error)
 {
-  /* A concern needs thresholds. */
-  if (safeguard_policy_get_thresholds (subject->policy, NULL) == NULL)
-    return g_object_ref (SAFEGUARD_RULING (details));
+  const char *verb = subject->request->verb;
+  gboolean is_diary = g_strcmp0 (verb, "diary") == 0 || g_strcmp0 (verb, "redate") == 0;
+  SafeguardResult *concern = evaluate_as_concern (subject, journey, error);
 
-  SafeguardRuling *result = evaluate_as_concern (subject, journey, error);
+  /* A diary does not show the details, but an empty journey is not a new concern to ask about. */
+  if (concern == NULL
+      || (is_diary && safeguard_history_get_events (concern->context.history)->len > 0))
+    return (SafeguardRuling *)concern;
 
-  if (result != NULL)
-    show_details (SAFEGUARD_RESULT (result), details);
+  g_autoptr (SafeguardJourneyRuling) details
+      = safeguard_journey_ruling_new (journey->journeys, journey, concern);
 
-  return result;
+  /* Statistics use only the details. So does a policy that had to borrow its thresholds. */
+  if (is_diary || g_strcmp0 (verb, "statistics") == 0
+      || safeguard_policy_get_thresholds (subject->policy, NULL) == NULL)
+    {
+      details->owned = concern;
+      return (SafeguardRuling *)g_steal_pointer (&details);
+    }
+  show_details (concern, details);
+
+  return SAFEGUARD_RULING (concern);
 }
 
 gboolean
 safeguard_result_show_journey (SafeguardResult *self, GError **error)
 {
   SafeguardJourneys *journeys = safeguard_policy_get_journeys (self->context.policy, error);
-  g_autoptr (SafeguardJourney) journey
-      = journeys != NULL ? safeguard_journey_new (journeys, self->context.id, error) : NULL;
-  const GPtrArray *events = safeguard_history_get_events (self->context.history);
 
-  if (journey == NULL)
+  if (journeys == NULL)
     return FALSE;
-  for (guint i = 0; i < events->len; i++)
-    {
-      const char *type = safeguard_event_get_event_type (events->pdata[i]);
-      const char *text = safeguard_event_peek_particular (events->pdata[i], "text");
-      GPtrArray *taken = NULL;
 
-      if (g_str_equal (type, SAFEGUARD_EVENT_NOTE) && text != NULL
-          && self->kind->needs_review (self))
-        taken = safeguard_journey_add_words (journey, text, NULL,
-                                             safeguard_event_peek_moment (events->pdata[i]));
-      else if (safeguard_step_find_id (type) != NULL
-               || safeguard_timescales_check_event (journeys->timescales, type, NULL, NULL))
-        safeguard_record_store (SAFEGUARD_RECORD (journey), events->pdata[i]);
-      g_clear_pointer (&taken, g_ptr_array_unref);
-    }
-
-  g_autoptr (SafeguardJourneyRuling) details
-      = safeguard_journey_ruling_new (journey, SAFEGUARD_RULING (self)->at);
+  g_autoptr (SafeguardJourneyRuling) details = safeguard_journey_ruling_new (journeys, NULL, self);
 
   safeguard_result_show_only (self, SAFEGUARD_RULING (details));
 
@@ -595,32 +476,5 @@ safeguard_judge_journey (const SafeguardSubject *subject, GError **error)
       || !read_rejected (request, subject->record, journey, error))
     return NULL;
 
-  g_autoptr (SafeguardRuling) concern = NULL;
-
-  /* A diary does not show the details. */
-  if ((g_strcmp0 (request->verb, "diary") == 0 || g_strcmp0 (request->verb, "redate") == 0)
-      && safeguard_policy_get_thresholds (subject->policy, NULL) != NULL)
-    {
-      concern = evaluate_as_concern (subject, journey, error);
-      if (concern == NULL
-          || safeguard_history_get_events (SAFEGUARD_RESULT (concern)->context.history)->len > 0)
-        return g_steal_pointer (&concern);
-    }
-
-  /* The members "result", "clocks" and "findings" need a journey of their own. The concern's
-   * journey has no signs of harm, notes or unread events, and the checklist ends or replaces its
-   * clocks. */
-  g_autoptr (SafeguardJourney) known
-      = safeguard_record_view_as_known (request, g_object_ref (journey));
-  g_autoptr (SafeguardJourneyRuling) details
-      = safeguard_journeys_follow_at (journeys, known, subject->at, error);
-
-  /* Statistics use only the details. In a diary, an empty journey is not a new concern to ask
-   * about. */
-  if (details == NULL || (concern != NULL && details->way->events->len == 0)
-      || g_strcmp0 (request->verb, "statistics") == 0)
-    return (SafeguardRuling *)g_steal_pointer (&details);
-
-  return concern != NULL ? g_steal_pointer (&concern)
-                         : safeguard_subject_evaluate_journey (subject, journey, details, error);
+  return safeguard_subject_evaluate_journey (subject, journey, error);
 }

@@ -4,8 +4,8 @@
 #include "safeguard-case-row-private.h"
 #include "safeguard-timescales-private.h"
 
-/* Works out the duties towards a child, their due dates and whether they were met. Journeys and
- * caseloads both use this. */
+/* Works out the duties towards a child, their due dates and whether they were met. Caseloads use
+ * this, and so do journeys that cover only part of a case. */
 
 typedef enum
 {
@@ -16,6 +16,9 @@ typedef enum
   SAFEGUARD_CASE_DUTY_PLAN_REVIEW,
   SAFEGUARD_CASE_DUTY_CARE_REVIEW,
   SAFEGUARD_CASE_DUTY_CARE_VISIT,
+  /* These two need a local timescale. */
+  SAFEGUARD_CASE_DUTY_PLAN_VISIT,
+  SAFEGUARD_CASE_DUTY_NEED_VISIT,
   SAFEGUARD_CASE_DUTY_N,
 } SafeguardCaseDutyKind;
 
@@ -48,6 +51,12 @@ typedef struct
   guint8 limit; /* a SafeguardCaseLimit */
 } SafeguardCaseDuty;
 
+static inline gboolean
+safeguard_case_duty_is_open (const SafeguardCaseDuty *self)
+{
+  return self->state == SAFEGUARD_CASE_STATE_RUNNING || self->state == SAFEGUARD_CASE_STATE_OVERDUE;
+}
+
 const char *safeguard_case_duty_get_id (SafeguardCaseDutyKind kind);
 const char *safeguard_case_duty_get_name (SafeguardCaseDutyKind kind);
 const char *safeguard_case_state_get_id (SafeguardCaseState state);
@@ -63,11 +72,18 @@ typedef enum
   SAFEGUARD_CASE_LIMIT_LATER_CARE_REVIEW,
   SAFEGUARD_CASE_LIMIT_FIRST_VISIT,
   SAFEGUARD_CASE_LIMIT_LATER_VISIT,
+  /* A policy need not have the rest. */
+  SAFEGUARD_CASE_LIMIT_LASTING_VISIT,
+  SAFEGUARD_CASE_LIMIT_PLAN_VISIT,
+  SAFEGUARD_CASE_LIMIT_NEED_VISIT,
   SAFEGUARD_CASE_LIMIT_N,
 } SafeguardCaseLimit;
 
 /* The timescale's id in the packs. */
 const char *safeguard_case_limit_get_timescale (SafeguardCaseLimit limit);
+/* Returns SAFEGUARD_CASE_LIMIT_N for any other timescale. */
+SafeguardCaseLimit safeguard_case_limit_find (const char *timescale);
+SafeguardCaseDutyKind safeguard_case_limit_get_duty (SafeguardCaseLimit limit);
 
 /* A policy's timescales, prepared for counting. */
 typedef struct _SafeguardCaseRules SafeguardCaseRules;
@@ -88,10 +104,6 @@ gint32 safeguard_case_rules_count_working_days (const SafeguardCaseRules *self,
 SafeguardDayNumber safeguard_case_rules_find_due (const SafeguardCaseRules *self,
                                                   SafeguardCaseLimit limit,
                                                   SafeguardDayNumber day);
-/* The same, ignoring any overlay. */
-SafeguardDayNumber safeguard_case_rules_find_national_due (const SafeguardCaseRules *self,
-                                                           SafeguardCaseLimit limit,
-                                                           SafeguardDayNumber day);
 /* The number of days or months in the limit. */
 gint32 safeguard_case_rules_get_count (const SafeguardCaseRules *self, SafeguardCaseLimit limit);
 
@@ -126,10 +138,17 @@ typedef struct
   gpointer data;
   SafeguardDayNumber since; /* assessments are recorded from this date. 0 means the year's start */
   gboolean has_reviews_of_years; /* a child with none since @reviews_since had none */
-  gboolean is_complete; /* no assessment is missing, so the first counts from its referral */
 } SafeguardCaseEvaluator;
 
 void safeguard_case_evaluate (SafeguardCaseEvaluator *self);
+/* Adds the next visit under a plan that began on @start, if the policy has @limit. @latest is the
+ * date of the last visit, or 0. */
+void safeguard_case_evaluate_plan_visit (SafeguardCaseEvaluator *self,
+                                         SafeguardCaseLimit limit,
+                                         SafeguardDayNumber start,
+                                         SafeguardDayNumber latest);
+/* The type of the child's latest placement since @from. */
+SafeguardCasePlacement safeguard_case_find_placement (const GArray *rows, SafeguardDayNumber from);
 /* Loops over the rows of one kind. An empty array's data can be NULL. */
 #define SAFEGUARD_FOREACH_CASE_ROW(row, rows, wanted)                                              \
   for (const SafeguardCaseRow *row = (const SafeguardCaseRow *)(rows)->data,                       \

@@ -16,6 +16,8 @@ static const struct
     [SAFEGUARD_CASE_DUTY_PLAN_REVIEW] = {"plan-review", "Review conference"},
     [SAFEGUARD_CASE_DUTY_CARE_REVIEW] = {"looked-after-review", "Looked-after review"},
     [SAFEGUARD_CASE_DUTY_CARE_VISIT] = {"looked-after-visit", "Looked-after visit"},
+    [SAFEGUARD_CASE_DUTY_PLAN_VISIT] = {"plan-visit", "Child protection visit"},
+    [SAFEGUARD_CASE_DUTY_NEED_VISIT] = {"need-plan-visit", "Child in need visit"},
 };
 
 static const char *const states_said[SAFEGUARD_CASE_STATE_N]
@@ -41,22 +43,53 @@ safeguard_case_state_get_id (SafeguardCaseState state)
 
 /* --- the limits */
 
-static const char *const timescales_of[SAFEGUARD_CASE_LIMIT_N] = {
-    [SAFEGUARD_CASE_LIMIT_ASSESSMENT] = "assessment",
-    [SAFEGUARD_CASE_LIMIT_CONFERENCE] = "initial-conference",
-    [SAFEGUARD_CASE_LIMIT_FIRST_PLAN_REVIEW] = "first-review-conference",
-    [SAFEGUARD_CASE_LIMIT_LATER_PLAN_REVIEW] = "review-conference",
-    [SAFEGUARD_CASE_LIMIT_FIRST_CARE_REVIEW] = "looked-after-first-review",
-    [SAFEGUARD_CASE_LIMIT_SECOND_CARE_REVIEW] = "looked-after-second-review",
-    [SAFEGUARD_CASE_LIMIT_LATER_CARE_REVIEW] = "looked-after-later-review",
-    [SAFEGUARD_CASE_LIMIT_FIRST_VISIT] = "looked-after-first-visit",
-    [SAFEGUARD_CASE_LIMIT_LATER_VISIT] = "looked-after-visit",
+static const struct
+{
+  const char *id;
+  SafeguardCaseDutyKind duty;
+} timescales_of[SAFEGUARD_CASE_LIMIT_N] = {
+    [SAFEGUARD_CASE_LIMIT_ASSESSMENT] = {"assessment", SAFEGUARD_CASE_DUTY_ASSESSMENT},
+    [SAFEGUARD_CASE_LIMIT_CONFERENCE] = {"initial-conference", SAFEGUARD_CASE_DUTY_CONFERENCE},
+    [SAFEGUARD_CASE_LIMIT_FIRST_PLAN_REVIEW]
+    = {"first-review-conference", SAFEGUARD_CASE_DUTY_PLAN_REVIEW},
+    [SAFEGUARD_CASE_LIMIT_LATER_PLAN_REVIEW]
+    = {"review-conference", SAFEGUARD_CASE_DUTY_PLAN_REVIEW},
+    [SAFEGUARD_CASE_LIMIT_FIRST_CARE_REVIEW]
+    = {"looked-after-first-review", SAFEGUARD_CASE_DUTY_CARE_REVIEW},
+    [SAFEGUARD_CASE_LIMIT_SECOND_CARE_REVIEW]
+    = {"looked-after-second-review", SAFEGUARD_CASE_DUTY_CARE_REVIEW},
+    [SAFEGUARD_CASE_LIMIT_LATER_CARE_REVIEW]
+    = {"looked-after-later-review", SAFEGUARD_CASE_DUTY_CARE_REVIEW},
+    [SAFEGUARD_CASE_LIMIT_FIRST_VISIT]
+    = {"looked-after-first-visit", SAFEGUARD_CASE_DUTY_CARE_VISIT},
+    [SAFEGUARD_CASE_LIMIT_LATER_VISIT] = {"looked-after-visit", SAFEGUARD_CASE_DUTY_CARE_VISIT},
+    [SAFEGUARD_CASE_LIMIT_LASTING_VISIT]
+    = {"looked-after-visit-in-a-lasting-placement", SAFEGUARD_CASE_DUTY_CARE_VISIT},
+    [SAFEGUARD_CASE_LIMIT_PLAN_VISIT] = {"plan-visit", SAFEGUARD_CASE_DUTY_PLAN_VISIT},
+    [SAFEGUARD_CASE_LIMIT_NEED_VISIT] = {"need-plan-visit", SAFEGUARD_CASE_DUTY_NEED_VISIT},
 };
 
 const char *
 safeguard_case_limit_get_timescale (SafeguardCaseLimit limit)
 {
-  return timescales_of[limit];
+  return timescales_of[limit].id;
+}
+
+SafeguardCaseLimit
+safeguard_case_limit_find (const char *timescale)
+{
+  SafeguardCaseLimit limit = 0;
+
+  while (limit < SAFEGUARD_CASE_LIMIT_N && !g_str_equal (timescales_of[limit].id, timescale))
+    limit++;
+
+  return limit;
+}
+
+SafeguardCaseDutyKind
+safeguard_case_limit_get_duty (SafeguardCaseLimit limit)
+{
+  return timescales_of[limit].duty;
 }
 
 struct _SafeguardCaseRules
@@ -65,22 +98,23 @@ struct _SafeguardCaseRules
   const SafeguardWorkingDays *days;
   SafeguardLimit limits[SAFEGUARD_CASE_LIMIT_N];
   SafeguardLimit overlays[SAFEGUARD_CASE_LIMIT_N]; /* these also apply, unless NONE */
+  SafeguardLimit repeats[SAFEGUARD_CASE_LIMIT_N];  /* NONE unless later rounds differ */
 };
 
 /* A caseload has only dates, so it can use only a limit that counts forwards in days. */
 static SafeguardLimit
-get_overlay_limit (const SafeguardTimescaleRule *rule)
+get_usable_limit (const SafeguardTimescaleRule *rule, SafeguardLimit limit)
 {
-  SafeguardUnit unit = rule->limit.unit;
+  SafeguardUnit unit = limit.unit;
 
-  if (rule->national == NULL || rule->before || rule->proposed
-      || rule->kind != SAFEGUARD_TIMESCALE_KIND_DUTY || unit == SAFEGUARD_UNIT_SCHOOL_DAYS
-      || unit == SAFEGUARD_UNIT_PERIOD || unit == SAFEGUARD_UNIT_DAY)
+  if (rule->before || rule->proposed || rule->kind != SAFEGUARD_TIMESCALE_KIND_DUTY
+      || unit == SAFEGUARD_UNIT_SCHOOL_DAYS || unit == SAFEGUARD_UNIT_PERIOD
+      || unit == SAFEGUARD_UNIT_DAY)
     return (SafeguardLimit){SAFEGUARD_UNIT_NONE, 0};
 
   return unit == SAFEGUARD_UNIT_HOURS
-             ? (SafeguardLimit){SAFEGUARD_UNIT_DAYS, (rule->limit.count + 23) / 24}
-             : rule->limit;
+             ? (SafeguardLimit){SAFEGUARD_UNIT_DAYS, (limit.count + 23) / 24}
+             : limit;
 }
 
 SafeguardCaseRules *
@@ -93,13 +127,23 @@ safeguard_case_rules_new (SafeguardTimescales *timescales, GError **error)
       = safeguard_calendar_peek_working_days (safeguard_timescales_peek_calendar (timescales));
   for (guint i = 0; i < SAFEGUARD_CASE_LIMIT_N; i++)
     {
+      gboolean is_optional = i >= SAFEGUARD_CASE_LIMIT_LASTING_VISIT;
       const SafeguardTimescaleRule *rule
-          = safeguard_timescales_find (timescales, timescales_of[i], error);
+          = safeguard_timescales_find (timescales, timescales_of[i].id, is_optional ? NULL : error);
 
+      if (rule == NULL && is_optional)
+        continue;
       if (rule == NULL)
         return NULL;
-      self->limits[i] = rule->national != NULL ? rule->national->limit : rule->limit;
-      self->overlays[i] = get_overlay_limit (rule);
+      self->limits[i] = rule->national != NULL ? rule->national->limit
+                        : is_optional          ? get_usable_limit (rule, rule->limit)
+                                               : rule->limit;
+      if (rule->national != NULL)
+        self->overlays[i] = get_usable_limit (rule, rule->limit);
+      if (rule->repeats.kind == SAFEGUARD_REPEATS_EVERY
+          && (rule->repeats.every.unit != rule->limit.unit
+              || rule->repeats.every.count != rule->limit.count))
+        self->repeats[i] = get_usable_limit (rule, rule->repeats.every);
     }
 
   return g_steal_pointer (&self);
@@ -131,10 +175,8 @@ add_limit (const SafeguardCaseRules *self, const SafeguardLimit *limit, Safeguar
              : safeguard_reckon_add_calendar (day, limit, 1);
 }
 
-SafeguardDayNumber
-safeguard_case_rules_find_national_due (const SafeguardCaseRules *self,
-                                        SafeguardCaseLimit limit,
-                                        SafeguardDayNumber day)
+static SafeguardDayNumber
+find_national_due (const SafeguardCaseRules *self, SafeguardCaseLimit limit, SafeguardDayNumber day)
 {
   return add_limit (self, &self->limits[limit], day);
 }
@@ -235,6 +277,32 @@ add_duty (SafeguardCaseEvaluator *judge,
   return &g_array_index (judge->duties, SafeguardCaseDuty, judge->duties->len - 1);
 }
 
+static void
+set_due (const SafeguardCaseEvaluator *judge,
+         SafeguardCaseDuty *duty,
+         SafeguardDayNumber due,
+         SafeguardDayNumber ended)
+{
+  duty->due = due;
+  duty->state = duty->otherwise = (guint8)find_state (judge, due, duty->done, ended);
+}
+
+/* An area can give the later rounds of a timescale their own interval. */
+static void
+repeat (const SafeguardCaseEvaluator *judge, SafeguardCaseDuty *duty, SafeguardDayNumber ended)
+{
+  const SafeguardCaseRules *rules = judge->rules;
+
+  if (rules->repeats[duty->limit].unit == SAFEGUARD_UNIT_NONE)
+    return;
+
+  SafeguardDayNumber due = add_limit (rules, &rules->repeats[duty->limit], duty->from);
+
+  if (rules->overlays[duty->limit].unit != SAFEGUARD_UNIT_NONE)
+    due = MIN (due, find_national_due (rules, duty->limit, duty->from));
+  set_due (judge, duty, due, ended);
+}
+
 /* Adds a duty whose limit is in working days. */
 static SafeguardCaseDuty *
 add_counted (SafeguardCaseEvaluator *judge,
@@ -282,10 +350,8 @@ evaluate_assessment (SafeguardCaseEvaluator *judge,
 
   gboolean follows
       = first && referral != NULL
-        && ((judge->is_complete && (referral->to == 0 || referral->to >= assessment->from))
-            || safeguard_case_rules_count_working_days (judge->rules, referral->from,
-                                                        assessment->from)
-                   <= (gint32)judge->rules->limits[SAFEGUARD_CASE_LIMIT_ASSESSMENT].count);
+        && safeguard_case_rules_count_working_days (judge->rules, referral->from, assessment->from)
+               <= (gint32)judge->rules->limits[SAFEGUARD_CASE_LIMIT_ASSESSMENT].count;
   SafeguardCaseDuty *duty = add_counted (
       judge, follows ? SAFEGUARD_CASE_DUTY_ASSESSMENT : SAFEGUARD_CASE_DUTY_REASSESSMENT,
       SAFEGUARD_CASE_LIMIT_ASSESSMENT, assessment->episode,
@@ -358,7 +424,7 @@ is_answered (const SafeguardCaseEvaluator *judge, const SafeguardCaseRow *referr
       judge->rules, SAFEGUARD_CASE_LIMIT_ASSESSMENT, referral->from);
 
   FOREACH_ROW (assessment, judge, SAFEGUARD_CASE_ASSESSMENT)
-  if (referral->strand == 0 && assessment->to > referral->from && assessment->from <= due
+  if (assessment->to > referral->from && assessment->from <= due
       && assessment->from + (assessment->episode == 0 ? DAYS_BEFORE_REFERRAL : 0) >= referral->from)
     return TRUE;
 
@@ -389,25 +455,16 @@ typedef struct
   SafeguardCaseDutyKind duty;
   SafeguardCaseKind review;
   guint16 episode;
-  guint16 strand;
   SafeguardDayNumber from, to;      /* the period under review. @to is 0 while it is open */
   const SafeguardCaseLimit *limits; /* one for each review. The last one repeats */
   guint n_limits;
-  gboolean from_first_day; /* a review on the start date counts */
-  gboolean start_unknown;  /* the period began on or before @from */
+  gboolean start_unknown; /* the period began on or before @from */
 } Reviewed;
-
-static gboolean
-belongs_to_period (const SafeguardCaseRow *row, guint16 strand)
-{
-  return row->strand == 0 || strand == 0 || row->strand == strand;
-}
 
 static gboolean
 has_review (const Reviewed *self, const SafeguardCaseRow *review)
 {
-  return belongs_to_period (review, self->strand) && (self->to == 0 || review->from <= self->to)
-         && (review->from > self->from || (self->from_first_day && review->from == self->from));
+  return (self->to == 0 || review->from <= self->to) && review->from > self->from;
 }
 
 /* A review counts as the first if it was held by the first review's due date. */
@@ -415,8 +472,23 @@ static gboolean
 is_first_review (const SafeguardCaseEvaluator *judge, const Reviewed *self, SafeguardDayNumber day)
 {
   return !self->start_unknown
-         && day <= safeguard_case_rules_find_national_due (judge->rules, self->limits[0],
-                                                           self->from);
+         && day <= find_national_due (judge->rules, self->limits[0], self->from);
+}
+
+/* @n is the number of earlier reviews. */
+static void
+add_review (SafeguardCaseEvaluator *judge,
+            const Reviewed *self,
+            guint n,
+            SafeguardDayNumber from,
+            SafeguardDayNumber done,
+            SafeguardDayNumber ended)
+{
+  SafeguardCaseDuty *duty = add_duty (judge, self->duty, self->limits[MIN (n, self->n_limits - 1)],
+                                      self->episode, from, done, ended);
+
+  if (n >= self->n_limits)
+    repeat (judge, duty, ended);
 }
 
 /* Adds a duty for each review that was held, and for the next one. If the files start later than
@@ -439,16 +511,14 @@ evaluate_reviews (SafeguardCaseEvaluator *judge, const Reviewed *self, gboolean 
         n = 0;
       }
     if (last != 0)
-      add_duty (judge, self->duty, self->limits[MIN (n, self->n_limits - 1)], self->episode, last,
-                review->from, 0);
+      add_review (judge, self, n, last, review->from, 0);
     else
       n = self->n_limits; /* its number is unknown */
     last = review->from;
     n++;
   }
   if (last != 0 && (self->to == 0 || self->to > last))
-    add_duty (judge, self->duty, self->limits[MIN (n, self->n_limits - 1)], self->episode, last, 0,
-              self->to);
+    add_review (judge, self, n, last, 0, self->to);
 }
 
 /* Returns 0 if there is none. */
@@ -468,11 +538,10 @@ static gboolean
 lacks_earlier_reviews (const SafeguardCaseEvaluator *judge, const Reviewed *self)
 {
   SafeguardDayNumber held = find_first_review (judge, self);
-  SafeguardDayNumber due
-      = safeguard_case_rules_find_national_due (judge->rules, self->limits[0], self->from);
+  SafeguardDayNumber due = find_national_due (judge->rules, self->limits[0], self->from);
 
   return due != 0 && due < judge->since && held >= judge->since
-         && held > safeguard_case_rules_find_national_due (judge->rules, self->limits[1], due);
+         && held > find_national_due (judge->rules, self->limits[1], due);
 }
 
 static void
@@ -484,12 +553,10 @@ evaluate_plan (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *plan)
       SAFEGUARD_CASE_DUTY_PLAN_REVIEW,
       SAFEGUARD_CASE_PLAN_REVIEW,
       plan->episode,
-      plan->strand,
       plan->from,
       plan->to,
       limits,
       G_N_ELEMENTS (limits),
-      FALSE,
       FALSE,
   };
 
@@ -500,76 +567,89 @@ evaluate_plan (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *plan)
 /* --- looked-after children */
 
 static SafeguardDayNumber
-find_latest (const SafeguardCaseEvaluator *judge,
-             SafeguardCaseKind kind,
-             const SafeguardCaseRow *care,
-             SafeguardDayNumber from)
+find_latest (const SafeguardCaseEvaluator *judge, SafeguardCaseKind kind, SafeguardDayNumber from)
 {
   SafeguardDayNumber latest = 0;
 
   FOREACH_ROW (row, judge, kind)
-  if (row->from >= from && belongs_to_period (row, care->strand))
+  if (row->from >= from)
     latest = MAX (latest, row->from);
 
   return latest;
 }
 
-/* For a child whose files give only the latest visit. */
+SafeguardCasePlacement
+safeguard_case_find_placement (const GArray *rows, SafeguardDayNumber from)
+{
+  SafeguardCasePlacement type = SAFEGUARD_CASE_PLACED_AS_USUAL;
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      const SafeguardCaseRow *row = &g_array_index (rows, SafeguardCaseRow, i);
+
+      if (row->from < from
+          || (row->kind != SAFEGUARD_CASE_CARE && row->kind != SAFEGUARD_CASE_CARE_EPISODE
+              && row->kind != SAFEGUARD_CASE_PLACEMENT))
+        continue;
+      type = row->from > from ? row->placement : MAX (type, row->placement);
+      from = row->from;
+    }
+
+  return type;
+}
+
+/* Regulation 28(3), as in the casework rules: weekly until the placement's first review, and then
+ * every four weeks. Files with no reviews cannot show that the shorter one applies. */
+static guint
+find_days_with_parent (const SafeguardCaseEvaluator *judge, SafeguardDayNumber placed)
+{
+  return knows (judge, SAFEGUARD_CASE_KNOWS_CARE_REVIEWS)
+                 && find_latest (judge, SAFEGUARD_CASE_CARE_REVIEW, placed) == 0
+             ? 7
+             : 28;
+}
+
 static void
 evaluate_latest_visit (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *care)
 {
-  SafeguardDayNumber placed
-      = MAX (find_latest (judge, SAFEGUARD_CASE_PLACEMENT, care, care->from), care->from);
-  SafeguardDayNumber visited = find_latest (judge, SAFEGUARD_CASE_VISIT, care, placed);
-
   if ((care->says & SAFEGUARD_CASE_SHORT_BREAKS) != 0)
     return;
-  add_duty (judge, SAFEGUARD_CASE_DUTY_CARE_VISIT,
-            visited != 0 ? SAFEGUARD_CASE_LIMIT_LATER_VISIT : SAFEGUARD_CASE_LIMIT_FIRST_VISIT, 0,
-            visited != 0 ? visited : placed, 0, 0);
+
+  SafeguardDayNumber placed
+      = MAX (find_latest (judge, SAFEGUARD_CASE_PLACEMENT, care->from), care->from);
+  SafeguardDayNumber visited = find_latest (judge, SAFEGUARD_CASE_VISIT, placed);
+  SafeguardCasePlacement type = safeguard_case_find_placement (judge->rows, placed);
+  SafeguardCaseLimit limit
+      = visited != 0 ? SAFEGUARD_CASE_LIMIT_LATER_VISIT : SAFEGUARD_CASE_LIMIT_FIRST_VISIT;
+
+  if (type == SAFEGUARD_CASE_PLACED_LONG_TERM && visited >= safeguard_case_add_months (placed, 12)
+      && judge->rules->limits[SAFEGUARD_CASE_LIMIT_LASTING_VISIT].unit != SAFEGUARD_UNIT_NONE)
+    limit = SAFEGUARD_CASE_LIMIT_LASTING_VISIT;
+
+  SafeguardCaseDuty *duty
+      = add_duty (judge, SAFEGUARD_CASE_DUTY_CARE_VISIT, limit, 0, MAX (visited, placed), 0, 0);
+
+  /* A visit after the first one was due is taken not to be the first. */
+  if (visited > find_national_due (judge->rules, SAFEGUARD_CASE_LIMIT_FIRST_VISIT, placed))
+    repeat (judge, duty, 0);
+  if (visited != 0 && type == SAFEGUARD_CASE_PLACED_WITH_PARENT)
+    set_due (judge, duty, MIN (duty->due, visited + find_days_with_parent (judge, placed)), 0);
 }
 
-/* From @placed until the next placement, or the end of care. */
-static void
-evaluate_placement (SafeguardCaseEvaluator *judge,
-                    const SafeguardCaseRow *care,
-                    SafeguardDayNumber placed)
+void
+safeguard_case_evaluate_plan_visit (SafeguardCaseEvaluator *self,
+                                    SafeguardCaseLimit limit,
+                                    SafeguardDayNumber start,
+                                    SafeguardDayNumber latest)
 {
-  static const SafeguardCaseLimit limits[]
-      = {SAFEGUARD_CASE_LIMIT_FIRST_VISIT, SAFEGUARD_CASE_LIMIT_LATER_VISIT};
-  Reviewed visited = {
-      SAFEGUARD_CASE_DUTY_CARE_VISIT,
-      SAFEGUARD_CASE_VISIT,
-      0,
-      care->strand,
-      placed,
-      care->to,
-      limits,
-      G_N_ELEMENTS (limits),
-      TRUE,
-      FALSE,
-  };
+  if (self->rules->limits[limit].unit == SAFEGUARD_UNIT_NONE)
+    return;
 
-  FOREACH_ROW (placement, judge, SAFEGUARD_CASE_PLACEMENT)
-  if (placement->from > placed && belongs_to_period (placement, care->strand)
-      && (visited.to == 0 || placement->from <= visited.to))
-    visited.to = placement->from - 1;
-  evaluate_reviews (judge, &visited, TRUE);
-}
+  SafeguardCaseDuty *duty
+      = add_duty (self, timescales_of[limit].duty, limit, 0, MAX (start, latest), 0, 0);
 
-static void
-evaluate_every_visit (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *care)
-{
-  gboolean placed_at_once = FALSE;
-
-  FOREACH_ROW (placement, judge, SAFEGUARD_CASE_PLACEMENT)
-  placed_at_once |= placement->from == care->from && belongs_to_period (placement, care->strand);
-  if (!placed_at_once)
-    evaluate_placement (judge, care, care->from);
-  FOREACH_ROW (placement, judge, SAFEGUARD_CASE_PLACEMENT)
-  if (placement->from >= care->from && (care->to == 0 || placement->from <= care->to)
-      && belongs_to_period (placement, care->strand))
-    evaluate_placement (judge, care, placement->from);
+  if (latest >= start)
+    repeat (self, duty, 0);
 }
 
 /* The looked-after return omits reviews for children in short breaks, so having none proves
@@ -582,7 +662,7 @@ knows_reviews (const SafeguardCaseEvaluator *judge, const SafeguardCaseRow *care
 
   return (care->says & SAFEGUARD_CASE_SHORT_BREAKS) == 0
          || (care->says & (SAFEGUARD_CASE_VISITS_KNOWN | SAFEGUARD_CASE_NOT_REVIEWED)) != 0
-         || find_latest (judge, SAFEGUARD_CASE_CARE_REVIEW, care, care->from) != 0;
+         || find_latest (judge, SAFEGUARD_CASE_CARE_REVIEW, care->from) != 0;
 }
 
 /* For a child who has no reviews in the files, and was looked after before their reviews start. */
@@ -617,12 +697,10 @@ evaluate_care (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *care)
       SAFEGUARD_CASE_DUTY_CARE_REVIEW,
       SAFEGUARD_CASE_CARE_REVIEW,
       0,
-      care->strand,
       care->from,
       care->to,
       limits + skipped,
       G_N_ELEMENTS (limits) - skipped,
-      judge->is_complete,
       (care->says & SAFEGUARD_CASE_LATEST) != 0,
   };
   gboolean whole = !reviewed.start_unknown && care->from >= judge->reviews_since;
@@ -634,9 +712,7 @@ evaluate_care (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *care)
       else
         evaluate_reviews (judge, &reviewed, whole);
     }
-  if (knows (judge, SAFEGUARD_CASE_KNOWS_EVERY_VISIT))
-    evaluate_every_visit (judge, care);
-  else if (care->to == 0 && (care->says & SAFEGUARD_CASE_VISITS_KNOWN) != 0)
+  if (care->to == 0 && (care->says & SAFEGUARD_CASE_VISITS_KNOWN) != 0)
     evaluate_latest_visit (judge, care);
 }
 

@@ -149,8 +149,6 @@ number_referrals (GArray *rows)
 static gboolean
 closed_before (const SafeguardCaseRow *referral, SafeguardDayNumber day)
 {
-  if (referral->strand != 0)
-    return FALSE;
   if (referral->to != 0)
     return referral->to < day;
 

@@ -4,8 +4,7 @@
 #include "safeguard-case-row-private.h"
 
 /* A child has at most one period of care, one child protection plan and one open case at a time.
- * These functions merge any overlaps in the files. They skip a journey's rows that name a
- * strand. */
+ * These functions merge any overlaps in the files. */
 
 /* Finds a start for each assessment that has only a completion date. It comes from an unfinished
  * assessment, or otherwise the referral. If there is neither, the row is removed. The rows must be

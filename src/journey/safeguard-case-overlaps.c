@@ -88,7 +88,7 @@ safeguard_case_find_starts (GArray *rows)
 static gboolean
 is_copy (const SafeguardCaseRow *referral, const SafeguardCaseRow *other)
 {
-  return referral->from == other->from && other->strand == 0 && other->episode != 0
+  return referral->from == other->from && other->episode != 0
          && ((referral->says ^ other->says) & SAFEGUARD_CASE_NO_FURTHER_ACTION) == 0;
 }
 
@@ -145,7 +145,7 @@ safeguard_case_mark_earlier_cases (GArray *rows)
 
   for (guint i = 0; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
     if (i > 0 && row_at (rows, i)->from == row_at (rows, i - 1)->from
-        && row_at (rows, i)->strand == 0
+
         && ((row_at (rows, i)->says ^ row_at (rows, i - 1)->says) & SAFEGUARD_CASE_LATEST) != 0)
       start = row_at (rows, i)->from;
   for (guint i = 0; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
@@ -198,7 +198,7 @@ join_kind (GArray *rows,
     {
       SafeguardCaseRow *row = row_at (rows, i);
 
-      if (row->kind != kind || row->strand != 0)
+      if (row->kind != kind)
         continue;
       if (open != NULL)
         join (open, row);
@@ -211,7 +211,7 @@ void
 safeguard_case_join_overlaps (GArray *rows)
 {
   for (guint i = 0; i < rows->len; i++)
-    if (row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL && row_at (rows, i)->strand == 0
+    if (row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL
         && (row_at (rows, i)->says & SAFEGUARD_CASE_LATEST) != 0)
       join_case (rows, row_at (rows, i));
   join_kind (rows, SAFEGUARD_CASE_CARE, join_care);
@@ -232,7 +232,7 @@ find_enquiry (GArray *rows, const SafeguardCaseRow *conference)
     {
       SafeguardCaseRow *row = row_at (rows, i);
 
-      if (row->kind != SAFEGUARD_CASE_ENQUIRY || row->strand != 0)
+      if (row->kind != SAFEGUARD_CASE_ENQUIRY)
         continue;
       if (row->to == conference->from)
         return row;
@@ -252,9 +252,8 @@ safeguard_case_join_conferences (GArray *rows)
   for (guint i = 0; i < rows->len; i++)
     {
       SafeguardCaseRow *row = row_at (rows, i);
-      SafeguardCaseRow *enquiry = row->kind == SAFEGUARD_CASE_MOVED_IN && row->strand == 0
-                                      ? find_enquiry (rows, row)
-                                      : NULL;
+      SafeguardCaseRow *enquiry
+          = row->kind == SAFEGUARD_CASE_MOVED_IN ? find_enquiry (rows, row) : NULL;
 
       if (enquiry == NULL)
         continue;

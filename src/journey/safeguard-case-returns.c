@@ -55,6 +55,7 @@ safeguard_case_row_merge (SafeguardCaseRow *row, const SafeguardCaseRow *other)
 
   row->says = (guint8)(((row->says | other->says) & ~SAFEGUARD_CASE_LATEST) | latest);
   row->to = MAX (row->to, other->to);
+  row->placement = MAX (row->placement, other->placement);
   row->earlier = MAX (row->earlier, other->earlier);
 }
 

@@ -47,6 +47,14 @@ enum
   SAFEGUARD_CASE_MAY_HAVE_PLAN = 1 << 7, /* enquiry: an earlier plan may have ended */
 };
 
+/* The types of placement that a council's files can show to have their own interval for visits. */
+typedef enum
+{
+  SAFEGUARD_CASE_PLACED_AS_USUAL,
+  SAFEGUARD_CASE_PLACED_LONG_TERM,
+  SAFEGUARD_CASE_PLACED_WITH_PARENT, /* under an interim care order */
+} SafeguardCasePlacement;
+
 typedef struct
 {
   guint32 child;   /* the child's index */
@@ -55,7 +63,7 @@ typedef struct
   guint8 says;
   SafeguardDayNumber from, to; /* 0: not recorded */
   guint16 earlier;             /* how many of its kind came before */
-  guint16 strand; /* separates concurrent plans or periods of care. With 0, dates decide */
+  guint8 placement;            /* a SafeguardCasePlacement */
 } SafeguardCaseRow;
 
 static inline gboolean

@@ -3,7 +3,7 @@
 
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-notes-private.h"
-#include "safeguard-way-private.h"
+#include "safeguard-moment-private.h"
 
 /* Events in people's own words. They suggest signs of harm, and are kept apart from the recorded
  * events until an event with the fact's id confirms them. */
@@ -27,21 +27,5 @@ safeguard_journey_add_fact (SafeguardJourney *self, const char *id, const Safegu
 gboolean
 safeguard_journey_reject_suggestion (SafeguardJourney *self, const char *fact, GError **error);
 
-/* What a result needs to know about the notes. */
-typedef struct
-{
-  SafeguardNotes *unanswered; /* settled: the notes whose harm nobody has answered; or NULL */
-  gboolean assumes;           /* some of that harm is not confirmed */
-  gboolean stands;            /* it calls for a strategy discussion by itself */
-  gboolean is_grave;          /* and for a referral at once */
-  gboolean is_set_aside;      /* a person rejected the harm in the latest note */
-} SafeguardJourneyHarm;
-
 /* All the notes, settled. Returns NULL if there are none. (transfer full) */
 SafeguardNotes *safeguard_journey_settle_notes (SafeguardJourney *self);
-/* Follows the recorded events and the confirmed suggestions, and the open suggestions too if
- * @is_cautious. @at is as for safeguard_pathway_new(). */
-SafeguardPathway *safeguard_journey_make_way (SafeguardJourney *self,
-                                              gint64 at,
-                                              gboolean is_cautious,
-                                              SafeguardJourneyHarm *harm);

@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-journey-private.h"
+#include "safeguard-event-private.h"
 #include "safeguard-reading-switch-private.h"
 
 #include <string.h>
 
 typedef struct
 {
-  guint position; /* the number of events recorded before it */
   SafeguardMoment at;
-  gboolean is_id;   /* a fact that has no event of its own, rather than words */
   GPtrArray *taken; /* of SafeguardTaken about harm, borrowed from the members below */
   SafeguardNoteTraits traits;
   GPtrArray *read, *named;
@@ -23,16 +22,6 @@ struct _SafeguardJourneyNotes
   GHashTable *suggested; /* a set of fact ids */
   GHashTable *rejected;  /* a set of fact ids */
 };
-
-/* An event that a note suggests. */
-typedef struct
-{
-  const Note *note;
-  const char *step;
-  const char *fact; /* NULL for a hint */
-  gboolean is_grave;
-  gboolean is_confirmed;
-} Guess;
 
 static void
 clear_note (gpointer data)
@@ -109,7 +98,7 @@ ensure_notes (SafeguardJourney *self)
 static const char *
 find_fact (SafeguardJourney *self, const char *id)
 {
-  const SafeguardVocabulary *vocabulary = safeguard_journeys_peek_vocabulary (self->journeys);
+  const SafeguardVocabulary *vocabulary = self->journeys->vocabulary;
   int fact = id != NULL ? safeguard_vocabulary_find (vocabulary, id) : SAFEGUARD_NO_FACT;
 
   return fact != SAFEGUARD_NO_FACT ? safeguard_vocabulary_get_ids (vocabulary)[fact] : NULL;
@@ -180,11 +169,10 @@ name_step (SafeguardJourney *self, Note *note, const char *words, const Safeguar
 
 /* Takes @read. */
 static Note *
-note_new (SafeguardJourney *self, const SafeguardMoment *at, GPtrArray *read)
+note_new (const SafeguardMoment *at, GPtrArray *read)
 {
   Note *note = g_atomic_rc_box_new0 (Note);
 
-  note->position = safeguard_record_get_n_events (SAFEGUARD_RECORD (self));
   note->at = *at;
   note->read = read;
   note->taken = g_ptr_array_new ();
@@ -229,7 +217,7 @@ safeguard_journey_add_words (SafeguardJourney *self,
 {
   SafeguardNoteReading reading = safeguard_vocabulary_read_note (
       safeguard_journeys_peek_vocabulary (self->journeys), self, words);
-  Note *note = note_new (self, at, reading.taken);
+  Note *note = note_new (at, reading.taken);
 
   note->traits = reading.traits;
   if (named != NULL)
@@ -277,16 +265,8 @@ safeguard_journey_add_fact (SafeguardJourney *self, const char *id, const Safegu
   gboolean is_suggested
       = self->notes != NULL && g_hash_table_contains (self->notes->suggested, fact);
 
-  if (add_steps (self, named, at))
-    {
-      /* As a note that is already confirmed, it brings the fact's own advice. */
-      Note *note = note_new (self, at, g_steal_pointer (&named));
-
-      note->is_id = TRUE;
-      add_note (self, note);
-    }
   /* The reader has no meaning for some facts, but can still read their ids. */
-  else if (!add_steps (self, read, at) && !is_suggested)
+  if (!add_steps (self, named, at) && !add_steps (self, read, at) && !is_suggested)
     return FALSE;
   keep_latest (ensure_notes (self)->facts, fact, at->day);
 
@@ -296,7 +276,7 @@ safeguard_journey_add_fact (SafeguardJourney *self, const char *id, const Safegu
 gboolean
 safeguard_journey_reject_suggestion (SafeguardJourney *self, const char *fact, GError **error)
 {
-  const SafeguardVocabulary *vocabulary = safeguard_journeys_peek_vocabulary (self->journeys);
+  const SafeguardVocabulary *vocabulary = self->journeys->vocabulary;
   int index = safeguard_vocabulary_require (vocabulary, fact, error);
 
   if (index == SAFEGUARD_NO_FACT)
@@ -348,7 +328,7 @@ reject (gpointer fact, gpointer value, gpointer notes)
 static SafeguardNotes *
 settle (SafeguardJourney *self, GHashTable *recorded, gpointer *notes, guint n)
 {
-  SafeguardVocabulary *vocabulary = safeguard_journeys_peek_vocabulary (self->journeys);
+  SafeguardVocabulary *vocabulary = self->journeys->vocabulary;
   g_autoptr (SafeguardNotes) all = safeguard_notes_new ();
   g_autoptr (SafeguardFacts) confirmed = safeguard_facts_new (vocabulary);
   g_autoptr (GHashTable) open = g_hash_table_new (g_str_hash, g_str_equal);
@@ -382,201 +362,10 @@ settle (SafeguardJourney *self, GHashTable *recorded, gpointer *notes, guint n)
 SafeguardNotes *
 safeguard_journey_settle_notes (SafeguardJourney *self)
 {
-  g_autoptr (GPtrArray) notes = g_ptr_array_new ();
-
-  for (guint i = 0; i < safeguard_journey_count_notes (self); i++)
-    if (!((Note *)g_ptr_array_index (self->notes->notes, i))->is_id)
-      g_ptr_array_add (notes, g_ptr_array_index (self->notes->notes, i));
-  if (notes->len == 0)
+  if (safeguard_journey_count_notes (self) == 0)
     return NULL;
 
   g_autoptr (GHashTable) recorded = list_recorded (self);
 
-  return settle (self, recorded, notes->pdata, notes->len);
-}
-
-/* --- the events that they suggest */
-
-/* Returns FALSE if a person has rejected the meaning. A hint of danger that is rejected remains a
- * hint of grave harm. */
-static gboolean
-make_guess (const Note *note,
-            const SafeguardNotes *settled,
-            GHashTable *recorded,
-            const SafeguardMeaning *meaning,
-            Guess *out)
-{
-  const SafeguardSuggestion *suggestion
-      = meaning->fact != NULL ? safeguard_notes_find (settled, meaning->fact) : NULL;
-
-  *out = (Guess){note, find_step_of (meaning), NULL,
-                 meaning->leads_to == SAFEGUARD_LEADS_TO_ENQUIRIES, FALSE};
-  if (suggestion != NULL)
-    {
-      out->fact = meaning->fact;
-      out->is_confirmed = suggestion->state == SAFEGUARD_SUGGESTION_STATE_CONFIRMED;
-      return suggestion->state != SAFEGUARD_SUGGESTION_STATE_REJECTED;
-    }
-  if (meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER
-      && !safeguard_notes_is_rejected (settled, SAFEGUARD_FACT_DANGER))
-    return TRUE;
-  if (meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER)
-    *out = (Guess){note, SAFEGUARD_FACT_ANY_SIGN, NULL, TRUE, FALSE};
-  if (is_confirmed (recorded, SAFEGUARD_FACT_ANY_SIGN, note))
-    return out->is_grave;
-
-  return !settled->is_set_aside
-         && (settled->hint >= SAFEGUARD_LEADS_TO_SIGN || settled->doubts_harm);
-}
-
-/* A hint adds nothing to a fact that leads as far. */
-static gboolean
-is_covered (const GArray *guesses, const Guess *hint)
-{
-  gboolean is_danger = safeguard_step_is_danger (safeguard_step_find_id (hint->step));
-
-  for (guint i = guesses->len; i > 0 && g_array_index (guesses, Guess, i - 1).note == hint->note;
-       i--)
-    {
-      const Guess *other = &g_array_index (guesses, Guess, i - 1);
-
-      if (is_danger ? safeguard_step_is_danger (safeguard_step_find_id (other->step))
-                    : other->is_grave || !hint->is_grave)
-        return TRUE;
-    }
-
-  return FALSE;
-}
-
-/* Adds the note's facts, and then its hints. */
-static void
-add_guesses (const Note *note, const SafeguardNotes *settled, GHashTable *recorded, GArray *out)
-{
-  for (guint of_hints = 0; of_hints <= 1; of_hints++)
-    for (guint i = 0; i < note->taken->len; i++)
-      {
-        const SafeguardTaken *one = g_ptr_array_index (note->taken, i);
-        Guess guess;
-
-        if (counts (one) && make_guess (note, settled, recorded, one->meaning, &guess)
-            && (of_hints ? guess.fact == NULL && !is_covered (out, &guess) : guess.fact != NULL))
-          g_array_append_val (out, guess);
-      }
-}
-
-/* A record that has each guess where its note was, because the order within a day matters. */
-static SafeguardRecord *
-merge (SafeguardRecord *record, const GArray *guesses)
-{
-  SafeguardRecord *merged = g_object_new (SAFEGUARD_TYPE_JOURNEY, NULL);
-  guint n = safeguard_record_get_n_events (record), next = 0;
-
-  for (guint i = 0; i <= n; i++)
-    {
-      for (; next < guesses->len
-             && (i == n || g_array_index (guesses, Guess, next).note->position <= i);
-           next++)
-        {
-          const Guess *guess = &g_array_index (guesses, Guess, next);
-          const Guess *before = next > 0 ? guess - 1 : NULL;
-          const SafeguardEventParts parts = {.type = guess->step, .when = guess->note->at};
-          SafeguardEvent *event = before == NULL || before->note != guess->note
-                                          || strcmp (before->step, guess->step) != 0
-                                      ? safeguard_event_make (&parts, NULL)
-                                      : NULL;
-
-          if (event != NULL)
-            g_ptr_array_add (merged->events, event);
-        }
-      if (i < n)
-        g_ptr_array_add (merged->events, g_object_ref (safeguard_record_peek_event (record, i)));
-    }
-
-  return merged;
-}
-
-static char *
-make_key (const char *step, const SafeguardMoment *at)
-{
-  return g_strdup_printf ("%s %u", step, (guint)at->day);
-}
-
-static void
-add_keys (GHashTable *keys, const GArray *signs)
-{
-  for (guint i = 0; i < signs->len; i++)
-    {
-      const SafeguardHarmSign *sign = &g_array_index (signs, SafeguardHarmSign, i);
-
-      g_hash_table_add (keys, make_key (sign->id, &sign->at));
-    }
-}
-
-/* Harm that has been answered, by a strategy discussion for example, no longer shapes the advice.
- */
-static void
-find_unanswered (SafeguardJourney *self,
-                 GHashTable *recorded,
-                 const GArray *guesses,
-                 const SafeguardPathway *way,
-                 SafeguardJourneyHarm *harm)
-{
-  g_autoptr (GHashTable) keys = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autoptr (GPtrArray) notes = g_ptr_array_new ();
-
-  add_keys (keys, way->signs);
-  add_keys (keys, way->dangers);
-  for (guint i = 0; i < guesses->len; i++)
-    {
-      const Guess *guess = &g_array_index (guesses, Guess, i);
-      g_autofree char *key = make_key (guess->step, &guess->note->at);
-
-      if (!g_hash_table_contains (keys, key))
-        continue;
-      if (notes->len == 0 || g_ptr_array_index (notes, notes->len - 1) != guess->note)
-        g_ptr_array_add (notes, (gpointer)guess->note);
-      harm->assumes = harm->assumes || !guess->is_confirmed;
-      harm->is_grave = harm->is_grave || guess->is_grave;
-      harm->stands = harm->stands || guess->is_grave
-                     || (guess->fact != NULL
-                         && g_hash_table_contains (self->journeys->standing, guess->fact));
-    }
-  harm->unanswered = settle (self, recorded, notes->pdata, notes->len);
-}
-
-SafeguardPathway *
-safeguard_journey_make_way (SafeguardJourney *self,
-                            gint64 at,
-                            gboolean is_cautious,
-                            SafeguardJourneyHarm *harm)
-{
-  if (safeguard_journey_count_notes (self) == 0)
-    return safeguard_pathway_new (SAFEGUARD_RECORD (self), at);
-
-  g_autoptr (GHashTable) recorded = list_recorded (self);
-  g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (Guess));
-  g_autoptr (GArray) guesses = g_array_new (FALSE, FALSE, sizeof (Guess));
-  SafeguardDayNumber set_aside = 0;
-
-  for (guint i = 0; i < self->notes->notes->len; i++)
-    {
-      const Note *note = g_ptr_array_index (self->notes->notes, i);
-      g_autoptr (SafeguardNotes) settled
-          = settle (self, recorded, self->notes->notes->pdata + i, 1);
-
-      add_guesses (note, settled, recorded, all);
-      if (settled->is_set_aside)
-        set_aside = MAX (set_aside, note->at.day);
-    }
-  for (guint i = 0; i < all->len; i++)
-    if (is_cautious || g_array_index (all, Guess, i).is_confirmed)
-      g_array_append_val (guesses, g_array_index (all, Guess, i));
-
-  g_autoptr (SafeguardRecord) record = merge (SAFEGUARD_RECORD (self), guesses);
-  SafeguardPathway *way = safeguard_pathway_new (record, at);
-
-  find_unanswered (self, recorded, guesses, way, harm);
-  harm->is_set_aside = set_aside != 0 && set_aside >= way->last;
-
-  return way;
+  return settle (self, recorded, self->notes->notes->pdata, self->notes->notes->len);
 }

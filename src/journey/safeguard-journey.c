@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-event-private.h"
 #include "safeguard-finding-private.h"
 
 /**
@@ -13,8 +14,9 @@
  * [method@Journeys.get_events] lists the event types. You can also record any event that starts
  * or completes another of the policy's timescales.
  *
- * Several referrals, plans and periods of care can be open at once. To say which one an event
- * belongs to, set the string `strand` in its payload. This is optional if only one is open.
+ * It is evaluated as a concern, so it has the same stages and due dates as an [class@AreaRecord]
+ * with the same events. If several referrals are open, set the string `strand` in an event's
+ * payload to say which one it belongs to.
  *
  * Thread safety is the same as for [class@Record].
  *
@@ -31,8 +33,10 @@ safeguard_journey_finalize (GObject *object)
   SafeguardJourney *self = SAFEGUARD_JOURNEY (object);
 
   g_clear_object (&self->journeys);
+  g_clear_object (&self->catalogue);
   g_free (self->id);
   g_ptr_array_unref (self->unread);
+  g_array_unref (self->reports);
   g_clear_pointer (&self->notes, safeguard_journey_notes_free);
 
   G_OBJECT_CLASS (safeguard_journey_parent_class)->finalize (object);
@@ -46,8 +50,12 @@ safeguard_journey_copy_as_known (SafeguardRecord *record, GDateTime *known)
 
   copy->journeys = g_object_ref (self->journeys);
   copy->id = g_strdup (self->id);
+  g_set_object (&copy->catalogue, self->catalogue);
   copy->held = self->held;
   copy->since = self->since;
+  for (guint i = 0; i < self->n_copied; i++)
+    copy->n_copied += safeguard_event_peek_recorded (record->events->pdata[i])
+                      <= safeguard_moment_from_date_time (known).instant;
   copy->notes = self->notes != NULL ? safeguard_journey_notes_copy (self->notes) : NULL;
   for (guint i = 0; i < self->unread->len; i++)
     g_ptr_array_add (copy->unread, g_object_ref (g_ptr_array_index (self->unread, i)));
@@ -98,9 +106,17 @@ safeguard_journey_class_init (SafeguardJourneyClass *klass)
 }
 
 static void
+clear_report (gpointer report)
+{
+  g_free (((SafeguardJourneyReport *)report)->text);
+}
+
+static void
 safeguard_journey_init (SafeguardJourney *self)
 {
   self->unread = g_ptr_array_new_with_free_func (g_object_unref);
+  self->reports = g_array_new (FALSE, FALSE, sizeof (SafeguardJourneyReport));
+  g_array_set_clear_func (self->reports, clear_report);
 }
 
 /**

@@ -2,7 +2,7 @@
 safeguard_sources += files(
   'safeguard-kinds.c',
 )
-foreach kind : ['common', 'concern', 'incident', 'dispute', 'meeting', 'fund', 'audit', 'risk', 'partnership', 'process']
+foreach kind : ['common', 'concern', 'journey', 'incident', 'dispute', 'meeting', 'fund', 'audit', 'risk', 'partnership', 'process']
   room_folders += 'kinds' / kind
   subdir(kind)
 endforeach

@@ -862,6 +862,48 @@ safeguard_policy_get_reviews (SafeguardPolicy *self, GError **error)
   return require_room (self, REVIEWS, error);
 }
 
+/* A concern needs thresholds. Packs that have none get England's, with their own timescales. */
+static SafeguardPolicy *
+borrow_thresholds (SafeguardPolicy *self, GError **error)
+{
+  g_autoptr (SafeguardCatalogue) bundled = safeguard_catalogue_new (NULL, error);
+  g_autoptr (GDate) day = safeguard_day_number_to_date (safeguard_layers_get_on (self->layers));
+  g_autoptr (SafeguardPolicy) england
+      = bundled != NULL ? safeguard_catalogue_get_policy_or_lapsed (bundled, "england", day, error)
+                        : NULL;
+  SafeguardThresholds *thresholds
+      = england != NULL ? require_room (england, THRESHOLDS, error) : NULL;
+
+  if (thresholds == NULL)
+    return NULL;
+  safeguard_timescales_unref (thresholds->timescales);
+  thresholds->timescales = safeguard_timescales_ref (self->timescales);
+
+  return g_steal_pointer (&england);
+}
+
+/* A policy with the same compiled rules, which does not keep @self alive. */
+static SafeguardPolicy *
+copy_for_journeys (SafeguardPolicy *self, GError **error)
+{
+  if (get_room (self, THRESHOLDS) == NULL)
+    return borrow_thresholds (self, error);
+
+  SafeguardPolicy *copy = g_object_new (SAFEGUARD_TYPE_POLICY, NULL);
+
+  copy->waits = TRUE;
+  copy->layers = safeguard_layers_ref (self->layers);
+  copy->vocabulary = safeguard_vocabulary_ref (self->vocabulary);
+  copy->timescales = safeguard_timescales_ref (self->timescales);
+  copy->actors = self->actors != NULL ? safeguard_actors_ref (self->actors) : NULL;
+  g_set_object (&copy->calendar, self->calendar);
+  g_set_object (&copy->whole, self->whole);
+  for (Room room = 0; room < JOURNEYS; room++)
+    g_set_object (&copy->rooms[room], (GObject *)g_atomic_pointer_get (&self->rooms[room]));
+
+  return copy;
+}
+
 /**
  * safeguard_policy_get_journeys:
  * @self: a policy
@@ -881,7 +923,22 @@ safeguard_policy_get_journeys (SafeguardPolicy *self, GError **error)
   g_return_val_if_fail (SAFEGUARD_IS_POLICY (self) && self->layers != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  return require_room (self, JOURNEYS, error);
+  SafeguardJourneys *journeys = require_room (self, JOURNEYS, error);
+
+  if (journeys == NULL || g_atomic_pointer_get (&journeys->policy) != NULL)
+    return journeys;
+
+  g_autoptr (SafeguardPolicy) copy = copy_for_journeys (self, error);
+
+  if (copy == NULL)
+    return NULL;
+  if (g_once_init_enter (&journeys->policy))
+    {
+      journeys->vocabulary = copy->vocabulary;
+      g_once_init_leave (&journeys->policy, g_object_ref (copy));
+    }
+
+  return journeys;
 }
 
 /**

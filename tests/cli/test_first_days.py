@@ -67,10 +67,6 @@ class FirstDaysTest(CommandTest):
             summary, following = answer['summary'], answer['result']['next']
             with self.subTest(policy=request['policy'], event=request['input']['events'][0]):
                 days, event = open_days(answer['clocks']), request['input']['events'][0]['type']
-                if event == 'first-day-in-care':
-                    # It also starts the first visit, within a week.
-                    start = datetime.date.fromisoformat(request['input']['events'][0]['at'])
-                    days.insert(0, str(start + datetime.timedelta(weeks=1)))
                 if event in ('strategy-discussion', 'allegation-known'):
                     # Seeing the child and passing on the allegation do not wait for a due date.
                     self.assertEqual(summary['urgency'], 'today')

@@ -32,7 +32,7 @@ typedef struct
 
 static const Way ways[] = {
     {"nothing", "2026-01-05", "", "-", "", ""},
-    {"contact", "2026-01-05", "contact-received=2026-01-05", "no-open-case", "", ""},
+    {"contact", "2026-01-05", "contact-received=2026-01-05", "contact", "", ""},
     {"referral, nothing done", "2026-01-06", "referral-received=2026-01-05", "referral",
      "referral-decision 2026-01-06 running, assessment 2026-03-09 running", ""},
     {"referral, not decided on", "2026-01-07", "referral-received=2026-01-05", "referral",
@@ -72,7 +72,7 @@ static const Way ways[] = {
     {"a conference that may be required", "2026-01-29", ENQUIRY, "section-47-enquiry",
      "initial-conference 2026-01-29 running, assessment 2026-03-09 running", ""},
     {"one that may have been required", "2026-02-02", ENQUIRY, "section-47-enquiry",
-     "assessment 2026-03-09 running", ""},
+     "initial-conference 2026-01-29 overdue, assessment 2026-03-09 running", ""},
     {"one that may have been required before the case was closed", "2026-03-02",
      ENQUIRY "case-closed=2026-02-20", "no-open-case", "", ""},
     {"no conference is required", "2026-02-02", ENQUIRY "conference-not-required=2026-01-20",
@@ -81,7 +81,9 @@ static const Way ways[] = {
      ENQUIRY "case-closed=2026-01-22", "no-open-case", "", ""},
     {"one that was not stays open", "2026-01-26",
      REFERRED "strategy-discussion=2026-01-08 case-closed=2026-01-22", "section-47-enquiry",
-     "section-47-enquiry - running, initial-conference 2026-01-29 running", ""},
+     "section-47-enquiry - running, initial-conference 2026-01-29 running, assessment 2026-03-09 "
+     "running",
+     ""},
     {"conference held late", "2026-02-12",
      ENQUIRY "initial-conference-held=2026-01-30 core-group-held=2026-02-11 " ASSESSED,
      "child-protection-plan",
@@ -105,7 +107,8 @@ static const Way ways[] = {
     {"closed with the plan still open", "2026-03-10", PLAN ASSESSED "case-closed=2026-03-02",
      "child-protection-plan", "first-review-conference 2026-04-28 running", ""},
     {"looked after", "2026-01-06", "became-looked-after=2026-01-05", "looked-after",
-     "looked-after-first-visit 2026-01-12 running, looked-after-first-review 2026-02-02 running",
+     "looked-after-first-visit 2026-01-12 running, looked-after-first-review 2026-02-02 running, "
+     "initial-health-assessment 2026-02-02 running",
      ""},
     {"looked after, visited and reviewed", "2026-03-02",
      "became-looked-after=2026-01-05 placement-made=2026-01-05 "
@@ -118,23 +121,27 @@ static const Way ways[] = {
      "became-looked-after=2026-01-05 looked-after-child-visited=2026-01-09 "
      "looked-after-review-held=2026-01-30 placement-made=2026-02-02",
      "looked-after",
-     "looked-after-first-visit 2026-02-09 running, looked-after-second-review 2026-04-30 running",
+     "initial-health-assessment 2026-02-02 overdue, looked-after-first-visit 2026-02-09 running, "
+     "looked-after-second-review 2026-04-30 running",
      ""},
     {"visits eleven weeks apart, after the first year of a placement", "2026-06-01",
      CARED_FOR "looked-after-child-visited=2025-12-19 looked-after-child-visited=2026-03-09 "
                "looked-after-child-visited=2026-05-25",
-     "looked-after", "looked-after-visit 2026-07-06 running", ""},
+     "looked-after", "looked-after-visit 2026-07-06 running",
+     "looked-after-visit 2026-03-09, looked-after-visit 2026-05-25"},
     {"more than three months apart", "2026-06-01",
      CARED_FOR "looked-after-child-visited=2025-12-19 looked-after-child-visited=2026-03-20 "
                "looked-after-child-visited=2026-05-25",
-     "looked-after", "looked-after-visit 2026-07-06 running", "looked-after-visit 2026-03-20"},
+     "looked-after", "looked-after-visit 2026-07-06 running",
+     "looked-after-visit 2026-03-20, looked-after-visit 2026-05-25"},
     {"eleven weeks apart in the first year of the next placement", "2026-06-01",
      CARED_FOR "looked-after-child-visited=2025-12-19 placement-made=2026-02-02 "
                "looked-after-child-visited=2026-02-06 looked-after-child-visited=2026-04-24",
-     "looked-after", "looked-after-visit 2026-06-05 running", "looked-after-visit 2026-04-24"},
+     "looked-after", "looked-after-visit 2026-06-05 running",
+     "looked-after-visit 2026-02-06, looked-after-visit 2026-04-24"},
     {"the next visit keeps the earlier day", "2026-02-16",
      CARED_FOR "looked-after-child-visited=2025-12-19", "looked-after",
-     "looked-after-visit 2026-01-30 running", ""},
+     "looked-after-visit 2026-01-30 overdue", ""},
     {"and is late after three months", "2026-03-20",
      CARED_FOR "looked-after-child-visited=2025-12-19", "looked-after",
      "looked-after-visit 2026-01-30 overdue", ""},
@@ -143,63 +150,74 @@ static const Way ways[] = {
      "looked-after", "looked-after-visit-in-a-lasting-placement 2026-03-19 running", ""},
     {"visits kept elsewhere", "2026-03-02",
      "became-looked-after=2026-01-05 looked-after-review-held=2026-01-30", "looked-after",
-     "looked-after-second-review 2026-04-30 running", ""},
+     "initial-health-assessment 2026-02-02 overdue, looked-after-second-review 2026-04-30 running",
+     ""},
     {"visits kept elsewhere, in two placements", "2026-03-10",
      "became-looked-after=2026-01-05 looked-after-review-held=2026-01-30 placement-made=2026-02-02 "
      "placement-made=2026-03-09",
      "looked-after",
-     "looked-after-first-visit 2026-03-16 running, looked-after-second-review 2026-04-30 running",
+     "initial-health-assessment 2026-02-02 overdue, looked-after-second-review 2026-04-30 running",
      ""},
     {"\"conference\" is the initial one, and then a review", "2026-05-01",
      ENQUIRY "conference=2026-01-28 core-group=2026-02-11 " ASSESSED "conference=2026-04-27",
      "child-protection-plan", "review-conference 2026-10-27 running", ""},
     {"\"moved\" is away where something is open", "2026-12-24",
      "child-protection-plan-began=2026-11-02 moved=2026-12-14", "child-protection-plan",
-     "conference-elsewhere 2027-01-07 running, first-review-conference 2027-02-02 running", ""},
+     "core-group 2026-11-16 overdue, conference-elsewhere 2027-01-07 running, "
+     "first-review-conference 2027-02-02 running",
+     ""},
     {"and in where nothing is", "2026-12-24",
      "moved=2026-12-21 child-protection-plan-began=2026-12-21", "child-protection-plan",
-     "transfer-in-conference 2027-01-14 running", ""},
+     "transfer-in-conference 2027-01-14 running, first-review-conference 2027-03-21 running", ""},
     /* Fifteen working days from Monday 2 March, and over Christmas from Monday 14 December. */
     {"moved away with a plan", "2026-08-01", PLAN ASSESSED "transferred-out=2026-03-02",
      "child-protection-plan",
      "conference-elsewhere 2026-03-23 overdue, first-review-conference 2026-04-28 overdue", ""},
     {"moved away over Christmas", "2026-12-24", AWAY, "child-protection-plan",
-     "conference-elsewhere 2027-01-07 running, first-review-conference 2027-02-02 running", ""},
+     "core-group 2026-11-16 overdue, conference-elsewhere 2027-01-07 running, "
+     "first-review-conference 2027-02-02 running",
+     ""},
     {"of which the other area was told later", "2026-12-24", AWAY "other-area-told=2026-12-18",
      "child-protection-plan",
-     "conference-elsewhere 2027-01-13 running, first-review-conference 2027-02-02 running", ""},
+     "core-group 2026-11-16 overdue, conference-elsewhere 2027-01-13 running, "
+     "first-review-conference 2027-02-02 running",
+     ""},
     {"a move that is recorded twice", "2026-12-24", AWAY "transferred-out=2026-12-16",
      "child-protection-plan",
-     "conference-elsewhere 2027-01-07 running, first-review-conference 2027-02-02 running", ""},
+     "core-group 2026-11-16 overdue, conference-elsewhere 2027-01-07 running, "
+     "first-review-conference 2027-02-02 running",
+     ""},
     {"in writing a plan is not taken over", "2026-12-24", AWAY "taken-over-elsewhere=2026-12-18",
      "child-protection-plan",
-     "conference-elsewhere 2027-01-07 running, first-review-conference 2027-02-02 running", ""},
+     "core-group 2026-11-16 overdue, conference-elsewhere 2027-01-07 running, "
+     "first-review-conference 2027-02-02 running",
+     ""},
     {"taken over at a conference", "2027-01-08", AWAY "conference-held-elsewhere=2027-01-06",
      "no-open-case", "", ""},
     {"moved away with a plan, and the case was closed", "2026-12-24",
      REFERRED ASSESSED "child-protection-plan-began=2026-11-02 transferred-out=2026-12-14 "
                        "case-closed=2026-12-15",
      "child-protection-plan",
-     "conference-elsewhere 2027-01-07 running, first-review-conference 2027-02-02 running", ""},
+     "core-group 2026-11-16 overdue, conference-elsewhere 2027-01-07 running, "
+     "first-review-conference 2027-02-02 running",
+     ""},
     {"moved away during an enquiry", "2026-01-13",
      REFERRED "strategy-discussion=2026-01-08 transferred-out=2026-01-12", "section-47-enquiry",
-     "section-47-enquiry - running, initial-conference 2026-01-29 running, assessment 2026-03-09 "
-     "running",
-     ""},
+     "section-47-enquiry - running, initial-conference 2026-01-29 running", ""},
     {"of which the other area took over the enquiry", "2026-02-13",
      REFERRED "strategy-discussion=2026-01-08 transferred-out=2026-01-12 "
               "taken-over-elsewhere=2026-01-14",
      "no-open-case", "", ""},
     {"moved away, and referred here since", "2026-12-24",
      AWAY "referral-received=2026-12-22 referral-decided=2026-12-23", "child-protection-plan",
-     "conference-elsewhere 2027-01-07 running, first-review-conference 2027-02-02 running, "
-     "assessment 2027-02-26 running",
-     ""},
+     "conference-elsewhere 2027-01-07 running, first-review-conference 2027-02-02 running", ""},
     {"moved away with the plan of a second conference", "2026-12-24",
      "strategy-discussion=2026-09-01 initial-conference-held=2026-09-10 "
      "no-child-protection-plan=2026-09-10 " AWAY,
      "child-protection-plan",
-     "conference-elsewhere 2027-01-07 running, first-review-conference 2027-02-02 running", ""},
+     "core-group 2026-11-16 overdue, conference-elsewhere 2027-01-07 running, "
+     "first-review-conference 2027-02-02 running",
+     ""},
     {"a child in need who moves", "2026-04-01", REFERRED ASSESSED "transferred-out=2026-03-02",
      "moved-away", "", ""},
     {"of whom the other area knows", "2026-04-01",
@@ -209,23 +227,29 @@ static const Way ways[] = {
      REFERRED ASSESSED "transferred-out=2026-03-02 case-closed=2026-03-04", "no-open-case", "", ""},
     {"a looked-after child who moves", "2026-01-14",
      "became-looked-after=2026-01-05 visit=2026-01-07 transferred-out=2026-01-12", "looked-after",
-     "looked-after-first-review 2026-02-02 running, looked-after-visit 2026-02-18 running", ""},
+     "looked-after-first-review 2026-02-02 running, initial-health-assessment 2026-02-02 running, "
+     "looked-after-visit 2026-02-18 running",
+     ""},
     {"moved in with a plan", "2026-12-24",
      "transferred-in=2026-12-21 child-protection-plan-began=2026-12-21", "child-protection-plan",
-     "transfer-in-conference 2027-01-14 running", ""},
+     "transfer-in-conference 2027-01-14 running, first-review-conference 2027-03-21 running", ""},
     {"moved in with a plan, which is recorded first", "2026-12-24",
      "child-protection-plan-began=2026-12-21 transferred-in=2026-12-21", "child-protection-plan",
-     "transfer-in-conference 2027-01-14 running", ""},
+     "core-group 2027-01-07 running, transfer-in-conference 2027-01-14 running, "
+     "first-review-conference 2027-03-21 running",
+     ""},
     {"with a plan of that area, whose review it had to hold", "2026-12-24",
      "child-protection-plan-began=2026-11-02 transferred-in=2026-12-21", "child-protection-plan",
-     "transfer-in-conference 2027-01-14 running, first-review-conference 2027-02-02 running", ""},
+     "core-group 2026-11-16 overdue, transfer-in-conference 2027-01-14 running, "
+     "first-review-conference 2027-02-02 running",
+     ""},
     {"reviews count from the conference here", "2027-01-13",
      "transferred-in=2026-12-21 child-protection-plan-began=2026-12-21 "
      "transfer-in-conference=2027-01-12",
      "child-protection-plan",
      "core-group 2027-01-26 running, first-review-conference 2027-04-12 running", ""},
-    {"moved in, with a plan or without", "2026-12-24", "transferred-in=2026-12-21", "transfer", "",
-     ""},
+    {"moved in, with a plan or without", "2026-12-24", "transferred-in=2026-12-21", "transfer",
+     "transfer-in-conference 2027-01-14 running", ""},
 
     {"police protection", "2026-12-24", "taken-into-police-protection=2026-12-24T02:00",
      "police-protection", "enquiries-in-protection - running", ""},
@@ -246,11 +270,9 @@ static const Way ways[] = {
     {"enquiries begun on that day, whatever is recorded first", "2026-12-24",
      "strategy-discussion=2026-12-23 taken-into-police-protection=2026-12-23", "police-protection",
      "section-47-enquiry - running, initial-conference 2027-01-18 running", ""},
-    {"an enquiry of before does not answer for it", "2026-12-24",
+    {"an open enquiry covers it", "2026-12-24",
      "strategy-discussion=2026-12-21 taken-into-police-protection=2026-12-23", "police-protection",
-     "enquiries-in-protection - running, section-47-enquiry - running, initial-conference "
-     "2027-01-14 running",
-     ""},
+     "section-47-enquiry - running, initial-conference 2027-01-14 running", ""},
     {"an order that came of an enquiry", "2026-12-24",
      "strategy-discussion=2026-12-21 emergency-protection-order-made=2026-12-23",
      "emergency-protection-order",
@@ -262,12 +284,12 @@ static const Way ways[] = {
      "strategy-discussion=2026-12-21 emergency-protection-order-made=2026-12-23",
      "section-47-enquiry", "section-47-enquiry - running, initial-conference 2027-01-14 running",
      ""},
-    {"an order that was extended", "2027-01-06",
+    {"an order that was extended", "2027-01-05",
      "emergency-protection-order-made=2026-12-23 strategy-discussion=2026-12-23 "
      "emergency-protection-order-extended=2026-12-29",
      "emergency-protection-order",
      "section-47-enquiry - running, initial-conference 2027-01-18 running", ""},
-    {"by seven days", "2027-01-07",
+    {"by seven days from the extension", "2027-01-06",
      "emergency-protection-order-made=2026-12-23 strategy-discussion=2026-12-23 "
      "emergency-protection-order-extended=2026-12-29",
      "section-47-enquiry", "section-47-enquiry - running, initial-conference 2027-01-18 running",
@@ -275,12 +297,14 @@ static const Way ways[] = {
     {"police protection, then looked after", "2026-12-28",
      "taken-into-police-protection=2026-12-24T02:00 accommodated=2026-12-24", "looked-after",
      "enquiries-in-protection - running, looked-after-first-visit 2026-12-31 running, "
-     "looked-after-first-review 2027-01-26 running",
+     "looked-after-first-review 2027-01-26 running, initial-health-assessment 2027-01-26 running",
      ""},
     {"a care order of a child who is looked after begins nothing anew", "2026-01-14",
      "became-looked-after=2026-01-05 visit=2026-01-07 interim-care-order=2026-01-12",
      "looked-after",
-     "looked-after-first-review 2026-02-02 running, looked-after-visit 2026-02-18 running", ""},
+     "looked-after-first-review 2026-02-02 running, initial-health-assessment 2026-02-02 running, "
+     "looked-after-visit 2026-02-18 running",
+     ""},
 
     {"harm after the case was closed", "2026-04-02",
      "referral-received=2026-01-05 no-further-action=2026-01-06 abuse=2026-04-01",
@@ -438,11 +462,11 @@ static const struct
     {"danger", REFERRED "immediate-danger=2026-01-07", "immediate-danger"},
     {"a sign of harm", REFERRED "neglect=2026-01-07", "harm-comes-first"},
     {"a sign that is reason by itself", REFERRED "abuse=2026-01-07", "strategy-discussion-owed"},
-    {"talk of suicide", REFERRED "suicidal=2026-01-07", "strategy-discussion-owed"},
+    {"talk of suicide", REFERRED "suicidal=2026-01-07", "sign-not-answered"},
     {"medical help for it", REFERRED "suicidal=2026-01-07", "duty-owed"},
     {"such a sign, and no open case", "abuse=2026-01-07", "sign-stands"},
     {"a guess",
-     "referral-received=2026-01-05 referral-received=2026-01-12 referral-decided=2026-01-12",
+     "referral-received=2026-01-05 referral-received=2026-01-12 no-further-action=2026-01-12",
      "strand-guessed"},
     {"a review of no plan", REFERRED "review-conference-held=2026-01-07", "step-without-beginning"},
     {"visits not on record", "became-looked-after=2026-01-05 looked-after-review-held=2026-01-30",
@@ -470,10 +494,6 @@ static const struct
      "moved-out-with-a-plan"},
     {"moved away with a plan, which no word of an enquiry ends",
      PLAN "transferred-out=2026-03-02 conference-not-required=2026-03-20", "moved-out-with-a-plan"},
-    {"a new enquiry here that calls for no conference",
-     REFERRED "strategy-discussion=2026-01-08 transferred-out=2026-01-12 "
-              "referral-received=2026-03-02 conference-not-required=2026-03-10",
-     "moved-out-with-a-plan"},
     {"moved away during an enquiry, which two areas share",
      REFERRED "strategy-discussion=2026-01-08 transferred-out=2026-01-12", "enquiry-between-areas"},
     {"moved in during one", "strategy-discussion=2026-01-08 transferred-in=2026-01-12",
@@ -491,8 +511,8 @@ static const struct
     {"police protection that is over", "taken-into-police-protection=2026-05-20",
      "whereabouts-not-known"},
     {"a sign of harm after a decision", REFERRED "neglect=2026-01-07", "sign-not-answered"},
-    {"a conference elsewhere of a child who never moved",
-     PLAN "conference-held-elsewhere=2026-03-20", "step-without-beginning"},
+    {"a conference elsewhere of a child who never had a plan",
+     REFERRED "conference-held-elsewhere=2026-03-20", "step-without-beginning"},
     {"never done", PLAN "child-protection-plan-ended=2026-05-11", "step-missed"},
 };
 
@@ -538,7 +558,7 @@ test_taken_over (void)
     }
 }
 
-/* Which came first on one day only times say, and never the order of the file. */
+/* On one day, times decide which came first, and otherwise the order of the file. */
 static const struct
 {
   const char *events, *code;
@@ -549,11 +569,12 @@ static const struct
     {"referral-decided=2026-01-07 abuse=2026-01-07", "harm-comes-first", TRUE},
     {"abuse=2026-01-07T09:00 referral-decided=2026-01-07", "harm-comes-first", TRUE},
     {"abuse=2026-01-07T11:00 referral-decided=2026-01-07T10:00", "harm-comes-first", TRUE},
-    {"abuse=2026-01-07T09:00 referral-decided=2026-01-07T10:00", "harm-comes-first", FALSE},
+    {"abuse=2026-01-07T09:00 strategy-discussion=2026-01-07T10:00", "harm-comes-first", FALSE},
+    {"abuse=2026-01-07T11:00 strategy-discussion=2026-01-07T10:00", "harm-comes-first", TRUE},
     {"abuse=2026-01-06 neglect=2026-01-07 referral-decided=2026-01-07", "harm-comes-first", TRUE},
-    {"abuse=2026-01-07 referral-decided=2026-01-08", "harm-comes-first", FALSE},
+    {"abuse=2026-01-07 referral-decided=2026-01-08", "harm-comes-first", TRUE},
     {"immediate-danger=2026-01-07 immediate-danger-ended=2026-01-07", "immediate-danger", FALSE},
-    {"immediate-danger=2026-01-06 immediate-danger=2026-01-07 immediate-danger-ended=2026-01-07",
+    {"immediate-danger=2026-01-06 immediate-danger-ended=2026-01-07 immediate-danger=2026-01-07",
      "immediate-danger", TRUE},
 };
 
@@ -597,11 +618,12 @@ static const struct
     {PLAN "abuse=2026-04-20 signs-of-harm-decided=2026-04-21", FALSE},
     {PLAN "signs-of-harm-decided=2026-04-19 abuse=2026-04-20", TRUE},
     {PLAN ASSESSED "abuse=2026-04-20 assessment-started=2026-04-21 assessment-completed=2026-05-11",
-     FALSE},
+     TRUE},
     {PLAN ASSESSED "assessment-started=2026-04-13 abuse=2026-04-20 neglect=2026-04-21 "
                    "assessment-completed=2026-05-11",
      TRUE},
-    {"abuse=2026-01-05 referral-received=2026-01-05 referral-decided=2026-01-06", FALSE},
+    {"abuse=2026-01-05 referral-received=2026-01-05 referral-decided=2026-01-06", TRUE},
+    {"neglect=2026-01-05 referral-received=2026-01-05 referral-decided=2026-01-06", FALSE},
 };
 
 static void
@@ -641,7 +663,7 @@ test_decision_about_a_sign (void)
       g_autoptr (SafeguardFinding) finding = NULL;
 
       g_assert_no_error (error);
-      record_events (journey, "abuse=2026-01-05 neglect=2026-01-06");
+      record_events (journey, "referral-received=2026-01-05 abuse=2026-01-05 neglect=2026-01-06");
       g_assert_true (safeguard_record_append (SAFEGUARD_RECORD (journey), decided, &error));
       ruling = safeguard_journeys_follow (journeys, journey, &error);
       g_assert_no_error (error);

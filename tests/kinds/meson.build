@@ -10,7 +10,7 @@ endforeach
 test('kinds-outcomes', python, args: files('test_outcomes.py'), depends: [libsafeguard, safeguard_cli], env: input_env,
   suite: 'languages', timeout: 120)
 
-foreach name : ['casework', 'case_properties', 'hazards', 'ordinary_cases']
+foreach name : ['casework', 'case_properties', 'concern_caseload', 'hazards', 'journey_agreement', 'ordinary_cases']
   test('kinds-' + name.replace('_', '-'), python, args: files('test_' + name + '.py'), depends: libsafeguard,
     env: language_env, suite: ['languages', name in sweeps ? 'extended' : []], timeout: 300)
 endforeach

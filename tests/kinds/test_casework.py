@@ -202,14 +202,9 @@ class Stages(unittest.TestCase):
             at = f'{day}T23:00'
             journey = safeguard.ask('journey', policy='england', at=at, input={'id': 'c', 'events': events})
             expected = {(clock['id'], clock['due']) for clock in journey['clocks'] if clock['due'] and not clock['met']}
-            # A journey starts the health assessment only from `first-day-in-care`.
             found = {(clock.id, str(clock.due)) for clock in area.import_record('concern', events).evaluate(at=at).due
-                     if clock.due and clock.id != 'initial-health-assessment'}
+                     if clock.due}
             self.assertTrue(found)
-            # After an enquiry, a journey only asks whether a conference is needed. A record keeps its date.
-            if any(event['type'] == 'section-47-enquiry-completed' for event in events) and (
-                    'initial-conference' not in dict(expected)):
-                found = {one for one in found if one[0] != 'initial-conference'}
             self.assertEqual(found, expected, events)
 
 

@@ -51,8 +51,9 @@ def _member(answer: Answer, name: str) -> Any:
 class Caseload(Subject):
     """The overdue work and performance measures in a council's files.
 
-    `files` is a path, bytes or a DataFrame, or a list or dict of them that cover the same children. A dict's keys
-    name the files. Keyword arguments are passed to the request, such as year='2023-24', by='Team' or policy='leeds'.
+    `files` is a path, bytes, a DataFrame or a concern's `AreaRecord`, or a list or dict of them that cover the same
+    children. A dict's keys name the files.
+    Keyword arguments are passed to the request, such as year='2023-24', by='Team' or policy='leeds'.
     To use your own packs, pass a `Door` as `door`. The `answer` attribute has the library's full answer.
     """
     __module__ = 'safeguard'

@@ -26,6 +26,8 @@ safeguard_sources += files(
   'safeguard-concern-questions.c',
   'safeguard-concern-referral.c',
   'safeguard-concern-reports.c',
+  'safeguard-concern-rows.c',
+  'safeguard-concern-strands.c',
   'safeguard-concern-times.c',
   'safeguard-concern-unused.c',
   'safeguard-concern-wording.c',

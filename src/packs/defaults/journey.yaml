@@ -198,21 +198,12 @@ events:
   case-closed: {is: closed, name: Closed, also: [closure, closed, case-closure]}
 
 # `needs` is the kind of data without which nobody can tell whether the timescale was met.
-# `ends-with` is for the council's own work with a child. A report that is due to someone else outlasts the case.
-# `shown-by` is what shows that it was met, if no event says when.
 timescales:
-  referral-decision: {needs: decisions, shown-by: later-work}
+  referral-decision: {needs: decisions}
   strategy-discussion: {needs: enquiries}
-  section-47-enquiry: {needs: enquiries, shown-by: end-of-episode}
+  section-47-enquiry: {needs: enquiries}
   enquiries-in-protection: {needs: enquiries}
   core-group: {needs: core-groups}
   transfer-in-conference: {needs: conferences}
   conference-elsewhere: {needs: conferences}
-  initial-health-assessment: {ends-with: care}
-  review-health-assessment: {ends-with: care}
-  pre-birth-assessment: {ends-with: case}
-  private-fostering-visit: {ends-with: case}
-  private-fostering-visit-in-the-first-year: {ends-with: case}
-  private-fostering-visit-later: {ends-with: case}
-  return-home-interview: {ends-with: case}
-  young-carers-assessment: {ends-with: case}
+  initial-health-assessment: {needs: health}

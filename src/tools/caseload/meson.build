@@ -11,6 +11,8 @@ safeguard_sources += files(
   'safeguard-case-checks.c',
   'safeguard-case-children.c',
   'safeguard-case-codes.c',
+  'safeguard-case-concerns.c',
+  'safeguard-case-concerns-read.c',
   'safeguard-case-count.c',
   'safeguard-case-dataset-schema.c',
   'safeguard-case-dataset.c',

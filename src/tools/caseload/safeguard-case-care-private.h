@@ -166,6 +166,7 @@ typedef struct
   const GArray *rows; /* from safeguard_case_rows_gather() */
   gboolean is_lost;   /* it returned SAFEGUARD_CASE_LOST_WHOLLY */
   SafeguardTally *tally;
+  SafeguardCaseEvaluator *evaluator; /* takes the next visit under a plan; or NULL */
 } SafeguardCareCounter;
 
 void safeguard_care_counter_init (SafeguardCareCounter *self,

@@ -63,12 +63,6 @@ record_at (const SafeguardCareRecords *self, guint i)
 
 /* --- codes. In a frame, 0 is an empty cell, so a number or a flag is stored with 1 added. */
 
-enum
-{
-  ADOPTION_BY_CARER = 1, /* A3 and A5 */
-  ADOPTION_BY_OTHERS,    /* A4 and A6 */
-};
-
 gboolean
 safeguard_care_is_code (SafeguardCaseField field)
 {
@@ -77,18 +71,6 @@ safeguard_care_is_code (SafeguardCaseField field)
                         | BIT (AWAY_COUNT) | BIT (CASE_STATUS);
 
   return (codes & SAFEGUARD_CASE_BIT (field)) != 0;
-}
-
-/* The code may be in a longer text, such as "h) A4: Placed for adoption". */
-static guint
-read_placement_type (const char *text)
-{
-  for (const char *c = text; *c != '\0'; c++)
-    if ((c == text || !g_ascii_isalnum (c[-1])) && g_ascii_toupper (*c) == 'A' && c[1] >= '3'
-        && c[1] <= '6' && !g_ascii_isalnum (c[2]))
-      return c[1] == '3' || c[1] == '5' ? ADOPTION_BY_CARER : ADOPTION_BY_OTHERS;
-
-  return 0;
 }
 
 static guint
@@ -128,7 +110,7 @@ safeguard_care_read_code (SafeguardCaseField field,
   gboolean is_valid = TRUE, yes = FALSE;
 
   if (field == FIELD (PLACEMENT_TYPE))
-    *value = read_placement_type (text);
+    *value = safeguard_case_code_read_placement (text);
   else if (field == FIELD (CASE_STATUS))
     *value = read_case_status (text);
   else if (field == FIELD (MISSING_TYPE))
@@ -193,7 +175,8 @@ take_placement (SafeguardCaseRows *rows, const SafeguardCaseFrame *frame, guint3
   SafeguardDayNumber placement = safeguard_case_frame_get (frame, FIELD (PLACEMENT));
   guint type = safeguard_case_frame_get (frame, FIELD (PLACEMENT_TYPE));
   char reason = 'P';
-  guint16 value = type != 0 ? SAFEGUARD_CARE_FOR_ADOPTION : 0;
+  guint16 value
+      = type != 0 && type <= SAFEGUARD_CASE_ADOPTION_BY_OTHERS ? SAFEGUARD_CARE_FOR_ADOPTION : 0;
 
   if (episode == 0 && placement == 0)
     return;
@@ -203,7 +186,8 @@ take_placement (SafeguardCaseRows *rows, const SafeguardCaseFrame *frame, guint3
                  : '\0';
   if (reason == '\0' || strchr ("SPBLTU", reason) == NULL)
     value |= SAFEGUARD_CARE_NO_REASON;
-  else if (reason == 'S' || (strchr ("PB", reason) != NULL && type != ADOPTION_BY_CARER))
+  else if (reason == 'S'
+           || (strchr ("PB", reason) != NULL && type != SAFEGUARD_CASE_ADOPTION_BY_CARER))
     value |= SAFEGUARD_CARE_NEW_CARER;
   else
     value |= SAFEGUARD_CARE_SAME_CARER;
@@ -279,7 +263,8 @@ safeguard_care_end_file (SafeguardCaseRows *rows)
   guint index = rows->files->len - 1;
   const SafeguardCaseFile *file = rows->files->pdata[index];
   const char *start = rows->called[FIELD (MISSING)];
-  gboolean is_dataset = file->source == SAFEGUARD_CASE_SOURCE_SSD;
+  gboolean is_dataset
+      = file->source == SAFEGUARD_CASE_SOURCE_SSD || file->source == SAFEGUARD_CASE_SOURCE_CONCERNS;
   gboolean has_every[SAFEGUARD_CARE_N_TOPICS] = {[SAFEGUARD_CARE_PLACEMENT] = is_dataset};
 
   if (self->n_filed == self->records->len)
@@ -392,6 +377,8 @@ cover_list (const SafeguardCaseFile *file,
   gboolean is_few = series->n_records < MIN_RECORDS;
   SafeguardDayNumber end = is_few ? NO_END : listed.to;
 
+  if (file->source == SAFEGUARD_CASE_SOURCE_CONCERNS)
+    return (SafeguardCaseYear){1, NO_END};
   if (form == SAFEGUARD_CARE_TOTAL)
     return (SafeguardCaseYear){listed.from, end};
   /* A column that is empty in every row was not filled in. But in a short list, the children may

@@ -19,3 +19,21 @@ const char *safeguard_case_code_read_episode_start (const char *text);
 gboolean safeguard_case_code_is_next_episode (const char *text);
 /* Whether @text contains @part, which is in lower case. */
 gboolean safeguard_case_code_contains (const char *text, const char *part);
+
+/* The values of a legal status and a type of placement in a frame. Any other is 0. */
+enum
+{
+  SAFEGUARD_CASE_STATUS_SHORT_BREAKS = 1,
+  SAFEGUARD_CASE_STATUS_INTERIM_ORDER,
+};
+enum
+{
+  SAFEGUARD_CASE_ADOPTION_BY_CARER = 1, /* A3 and A5 */
+  SAFEGUARD_CASE_ADOPTION_BY_OTHERS,    /* A4 and A6 */
+  SAFEGUARD_CASE_LONG_TERM_FOSTERING,   /* U1 and U4 */
+  SAFEGUARD_CASE_WITH_PARENT,           /* P1 */
+};
+
+/* The code may be in a longer text, such as "h) A4: Placed for adoption". */
+guint safeguard_case_code_read_legal_status (const char *text);
+guint safeguard_case_code_read_placement (const char *text);

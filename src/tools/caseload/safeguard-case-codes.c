@@ -149,3 +149,37 @@ safeguard_case_code_is_next_episode (const char *text)
          || safeguard_case_code_contains (text, "change of placement")
          || safeguard_case_code_contains (text, "change of legal status");
 }
+
+guint
+safeguard_case_code_read_legal_status (const char *text)
+{
+  if (safeguard_case_code_is_short_breaks (text))
+    return SAFEGUARD_CASE_STATUS_SHORT_BREAKS;
+
+  return has_word (text, "c1") || has_word (text, "interim care order")
+             ? SAFEGUARD_CASE_STATUS_INTERIM_ORDER
+             : 0;
+}
+
+guint
+safeguard_case_code_read_placement (const char *text)
+{
+  for (const char *c = text; *c != '\0'; c++)
+    {
+      if (!g_ascii_isdigit (c[1]) || (c != text && g_ascii_isalnum (c[-1]))
+          || g_ascii_isalnum (c[2]))
+        continue;
+
+      char letter = g_ascii_toupper (*c);
+
+      if (letter == 'A' && c[1] >= '3' && c[1] <= '6')
+        return c[1] == '3' || c[1] == '5' ? SAFEGUARD_CASE_ADOPTION_BY_CARER
+                                          : SAFEGUARD_CASE_ADOPTION_BY_OTHERS;
+      if (letter == 'U' && (c[1] == '1' || c[1] == '4'))
+        return SAFEGUARD_CASE_LONG_TERM_FOSTERING;
+      if (letter == 'P' && c[1] == '1')
+        return SAFEGUARD_CASE_WITH_PARENT;
+    }
+
+  return 0;
+}

@@ -7,6 +7,7 @@
 #include "safeguard-case-gaps-private.h"
 #include "safeguard-case-care-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-case-concerns-private.h"
 
 /* Counts the measures, after each child has been evaluated. */
 
@@ -22,6 +23,7 @@ typedef struct
   SafeguardMeasureScope scopes[SAFEGUARD_MEASURE_N];
   const SafeguardCaseRows *all;
   gboolean is_unclear; /* the answer in the row that is counted could not be read */
+  GArray *tasks;       /* those of the child's stored concern that no duty has used yet; or NULL */
 } Counter;
 
 static const SafeguardCaseDuty *
@@ -267,8 +269,10 @@ count_care (Counter *self, const SafeguardCaseRow *care, guint first)
 static gboolean
 remove_uncovered (Counter *self, guint first)
 {
-  self->reviews_are_uncovered = FALSE;
-  for (guint i = self->judge.duties->len; i > first; i--)
+  self->reviews_are_uncovered
+      = self->tasks != NULL
+        && !safeguard_case_tasks_apply (self->tasks, &self->judge, first, self->n_uncovered);
+  for (guint i = self->judge.duties->len; self->tasks == NULL && i > first; i--)
     {
       const SafeguardCaseDuty *duty = duty_at (self, i - 1);
 
@@ -362,6 +366,9 @@ safeguard_case_rows_find_reviews (const SafeguardCaseRows *self)
   gboolean held[SAFEGUARD_LEDGER_LAST_YEAR + 1] = {FALSE};
   gint last = 0, year;
   SafeguardDayNumber care = G_MAXUINT32, begin;
+
+  if (self->concerns != NULL && self->concerns->has_every_review && self->files->len == 1)
+    return 1;
 
   for (guint i = 0; i < self->rows->len; i++)
     {
@@ -501,7 +508,13 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
       counter.judge.child = child;
       counter.tally
           = &g_array_index (tallies, SafeguardTally, group_of != NULL ? group_of[child] : 0);
+      counter.tasks = self->concerns != NULL
+                          ? safeguard_case_concerns_dup_tasks (self->concerns, child)
+                          : NULL;
+      care.evaluator = counter.tasks == NULL ? &counter.judge : NULL;
       safeguard_case_evaluate (&counter.judge);
+      if (counter.tasks != NULL)
+        safeguard_case_tasks_finish (counter.tasks, &counter.judge);
       care.child = child;
       care.is_lost = lost == SAFEGUARD_CASE_LOST_WHOLLY;
       care.tally = counter.tally;

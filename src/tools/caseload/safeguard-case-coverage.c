@@ -5,6 +5,7 @@
 #include "safeguard-case-gaps-private.h"
 #include "safeguard-case-period-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-case-concerns-private.h"
 
 /* The dates for which each file has every event of a kind. A file also has older dates, from
  * records that stayed open, but it omits the records that ended then. So a list of records that can
@@ -374,6 +375,8 @@ safeguard_case_rows_find_coverage (SafeguardCaseRows *self, SafeguardDayNumber a
           continue;
         if (safeguard_case_file_get_source (file)->reach == SAFEGUARD_CASE_REACH_YEAR)
           file->covers[event] = cover_return (self, file);
+        else if (file->source == SAFEGUARD_CASE_SOURCE_CONCERNS)
+          file->covers[event] = (SafeguardCaseCover){self->concerns->dates, self->concerns->dates};
         else if (is_annex_a (file))
           file->covers[event] = cover_annex_a (self, file, event, &export, export_date);
         else

@@ -300,7 +300,7 @@ take_episode (const SafeguardDatasetTable *self,
       const Span *span = &g_array_index (spans, Span, i);
 
       if (span->from == start || (span->from < start && (span->to == 0 || start < span->to)))
-        set_value (frame, FIELD (LEGAL_STATUS), 1);
+        set_value (frame, FIELD (LEGAL_STATUS), SAFEGUARD_CASE_STATUS_SHORT_BREAKS);
     }
   if (rows->has_every_visit)
     set_value (frame, FIELD (LATEST_VISIT), 0);
@@ -387,7 +387,8 @@ safeguard_dataset_table_take_row (SafeguardDatasetTable *self,
   switch (self->kind)
     {
     case SAFEGUARD_DATASET_LEGAL_STATUS:
-      if (safeguard_case_frame_get (frame, FIELD (LEGAL_STATUS)) != 0)
+      if (safeguard_case_frame_get (frame, FIELD (LEGAL_STATUS))
+          == SAFEGUARD_CASE_STATUS_SHORT_BREAKS)
         keep_short_breaks (self, rows, row, id);
       return FALSE;
     case SAFEGUARD_DATASET_CONFERENCES:

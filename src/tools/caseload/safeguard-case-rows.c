@@ -10,6 +10,7 @@
 #include "safeguard-cell-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
+#include "safeguard-case-concerns-private.h"
 
 static void
 fault_clear (gpointer data)
@@ -65,6 +66,7 @@ safeguard_case_rows_free (SafeguardCaseRows *self)
     return;
 
   g_clear_pointer (&self->dataset, safeguard_case_dataset_free);
+  g_clear_pointer (&self->concerns, safeguard_case_concerns_free);
   g_clear_pointer (&self->unclear, g_hash_table_unref);
   g_hash_table_unref (self->places);
   g_ptr_array_unref (self->ids);
@@ -174,7 +176,7 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
           return *value != 0 || safeguard_case_code_is_not_recorded (text);
         }
       if (field == SAFEGUARD_CASE_FIELD_LEGAL_STATUS)
-        *value = safeguard_case_code_is_short_breaks (text) ? 1 : 0;
+        *value = safeguard_case_code_read_legal_status (text);
       if (field == SAFEGUARD_CASE_FIELD_ENDED_WITH
           || field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH)
         *value = safeguard_case_code_is_death (text) ? 1 : 0;
@@ -244,10 +246,27 @@ static const Pair pairs[] = {
     {SAFEGUARD_CASE_VISIT, SAFEGUARD_CASE_FIELD_LATEST_VISIT, SAFEGUARD_CASE_N_FIELDS, 0},
 };
 
+static SafeguardCasePlacement
+find_placement (const SafeguardCaseRow *row, const SafeguardCaseFrame *frame)
+{
+  guint type = safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_PLACEMENT_TYPE);
+
+  /* The start of care does not show how long the placement has lasted. */
+  if (type == SAFEGUARD_CASE_LONG_TERM_FOSTERING && row->kind != SAFEGUARD_CASE_CARE)
+    return SAFEGUARD_CASE_PLACED_LONG_TERM;
+
+  return type == SAFEGUARD_CASE_WITH_PARENT
+                 && safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_LEGAL_STATUS)
+                        == SAFEGUARD_CASE_STATUS_INTERIM_ORDER
+             ? SAFEGUARD_CASE_PLACED_WITH_PARENT
+             : SAFEGUARD_CASE_PLACED_AS_USUAL;
+}
+
 /* Adds a row's details other than its dates. */
 static void
 add_details (SafeguardCaseRow *row, const SafeguardCaseFrame *frame)
 {
+  row->placement = (guint8)find_placement (row, frame);
   switch ((SafeguardCaseKind)row->kind)
     {
     case SAFEGUARD_CASE_REFERRAL:
@@ -278,14 +297,16 @@ add_details (SafeguardCaseRow *row, const SafeguardCaseFrame *frame)
       if (safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_LATEST_CARE_REVIEW)
           && safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_LATEST_CARE_REVIEW) == 0)
         row->says |= SAFEGUARD_CASE_NOT_REVIEWED;
-      if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_LEGAL_STATUS) != 0)
+      if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_LEGAL_STATUS)
+          == SAFEGUARD_CASE_STATUS_SHORT_BREAKS)
         row->says |= SAFEGUARD_CASE_SHORT_BREAKS;
       break;
     case SAFEGUARD_CASE_CARE_EPISODE:
       row->says |= read_codes (frame);
       if (safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_LATEST_VISIT))
         row->says |= SAFEGUARD_CASE_VISITS_KNOWN;
-      if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_LEGAL_STATUS) != 0)
+      if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_LEGAL_STATUS)
+          == SAFEGUARD_CASE_STATUS_SHORT_BREAKS)
         row->says |= SAFEGUARD_CASE_SHORT_BREAKS;
       break;
     case SAFEGUARD_CASE_ASSESSMENT:

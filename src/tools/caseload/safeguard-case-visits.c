@@ -2,7 +2,7 @@
 #include "safeguard-case-care-private.h"
 
 /* The time since a child on a protection plan or a child in need plan was last visited. There is
- * no national interval for these visits, so they are never duties and never overdue. */
+ * no national interval for these visits, so they are duties only under a local timescale. */
 
 /* The last day of each band that has one. */
 static const guint band_ends[SAFEGUARD_CARE_N_BANDS - 2] = {14, 28, 42, 84};
@@ -42,6 +42,12 @@ count_visit (SafeguardCareCounter *self,
 
       visit = MAX (visit, other);
     }
+  if (self->evaluator != NULL)
+    safeguard_case_evaluate_plan_visit (self->evaluator,
+                                        topic == SAFEGUARD_CARE_NEED_VISIT
+                                            ? SAFEGUARD_CASE_LIMIT_NEED_VISIT
+                                            : SAFEGUARD_CASE_LIMIT_PLAN_VISIT,
+                                        start, visit);
 
   guint days = visit != 0 ? self->period.to - visit : 0;
 

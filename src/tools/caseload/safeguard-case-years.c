@@ -252,8 +252,9 @@ safeguard_case_rows_find_reach (const SafeguardCaseRows *self,
       SafeguardDayNumber end = !file->is_return  ? lists
                                : file->year != 0 ? safeguard_financial_year_end ((gint)file->year)
                                                  : 0;
+      /* Stored concerns are always up to date. */
       gboolean is_sure = !file->is_return
-                             ? slack != 0
+                             ? slack != 0 && file->source != SAFEGUARD_CASE_SOURCE_CONCERNS
                              : file->says_year || file->end_row - file->first_row >= ROWS_OF_A_YEAR;
 
       if (safeguard_case_file_is_empty (file))

@@ -25,7 +25,7 @@ is_recurring (const SafeguardCaseDuty *duty)
 {
   return duty->kind == SAFEGUARD_CASE_DUTY_PLAN_REVIEW
          || duty->kind == SAFEGUARD_CASE_DUTY_CARE_REVIEW
-         || duty->kind == SAFEGUARD_CASE_DUTY_CARE_VISIT;
+         || duty->kind >= SAFEGUARD_CASE_DUTY_CARE_VISIT;
 }
 
 /* A child's duty has the same UID in every export from an authority, so the next review replaces

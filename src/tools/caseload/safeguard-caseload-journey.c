@@ -5,6 +5,8 @@
 #include "safeguard-error-private.h"
 #include "safeguard-event-private.h"
 #include "safeguard-issue-private.h"
+#include "safeguard-case-concerns-private.h"
+#include "safeguard-journey-private.h"
 
 /* Converts one child in a council's files to a journey. */
 
@@ -13,6 +15,7 @@ typedef struct
   SafeguardRecord *journey;
   const SafeguardCaseRow *row;
   GError **error;
+  SafeguardCasePlacement placement; /* the child's latest */
 } Teller;
 
 /* An event's details, such as its strand and its referral. */
@@ -21,6 +24,7 @@ typedef struct
   const char *strand;
   const char *under;
   gboolean no_plan;
+  const char *placement;
 } Says;
 
 /* (transfer full) */
@@ -35,6 +39,7 @@ make_payload (const Teller *self, const Says *says)
       {.key = "strand", .text = says->strand, .quoted = TRUE},
       {.key = "under", .text = says->under, .quoted = TRUE},
       {.key = "plan", .text = says->no_plan ? "false" : NULL},
+      {.key = "placement-type", .text = says->placement, .quoted = TRUE},
       {.key = "latest", .text = latest ? "true" : NULL},
       {.key = "in-need", .text = is_case ? "true" : NULL},
   };
@@ -70,15 +75,15 @@ add_event (const Teller *self, const char *type, SafeguardDayNumber day, const S
 }
 
 static gboolean
-add_referral (const Teller *self, const Says *says)
+add_closure (const Teller *self)
 {
   const SafeguardCaseRow *row = self->row;
-  gboolean nothing_more = (row->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) != 0;
+  g_autofree char *referral = g_strdup_printf ("referral-%u", row->episode);
+  const Says says = {referral};
 
-  return add_event (self, "referral-received", row->from, says)
-         && (nothing_more
-                 ? add_event (self, "no-further-action", row->to != 0 ? row->to : row->from, says)
-                 : add_event (self, "case-closed", row->to, says));
+  return (row->says & SAFEGUARD_CASE_NO_FURTHER_ACTION) != 0
+             ? add_event (self, "no-further-action", row->to != 0 ? row->to : row->from, &says)
+             : add_event (self, "case-closed", row->to, &says);
 }
 
 static gboolean
@@ -104,7 +109,7 @@ add_row (const Teller *self, guint number)
   switch ((SafeguardCaseKind)row->kind)
     {
     case SAFEGUARD_CASE_REFERRAL:
-      return add_referral (self, &of_referral);
+      return add_event (self, "referral-received", row->from, &of_referral);
     case SAFEGUARD_CASE_ASSESSMENT:
       return add_event (self, "assessment-started", row->from, &of_referral)
              && add_event (self, "assessment-completed", row->to, &of_referral);
@@ -129,11 +134,78 @@ add_row (const Teller *self, guint number)
     case SAFEGUARD_CASE_PLACEMENT:
       return add_event (self, "placement-made", row->from, &plain);
     case SAFEGUARD_CASE_VISIT:
-      return add_event (self, "looked-after-child-visited", row->from, &plain);
+      return add_event (self, "looked-after-child-visited", row->from,
+                        &(Says){.placement = self->placement == SAFEGUARD_CASE_PLACED_WITH_PARENT
+                                                 ? "parent-interim-order"
+                                                 : NULL});
     case SAFEGUARD_CASE_CARE_EPISODE: /* joined to care */
       return TRUE;
     }
   g_return_val_if_reached (TRUE);
+}
+
+/* Adds the event from which an open visit counts, if the rows do not have it. */
+static gboolean
+add_visit (SafeguardJourney *journey,
+           const GArray *rows,
+           const SafeguardCaseDuty *duty,
+           GError **error)
+{
+  const SafeguardCaseRow row = {.kind = SAFEGUARD_CASE_VISIT, .says = SAFEGUARD_CASE_LATEST};
+  const SafeguardTimescaleRule *rule = safeguard_timescales_find (
+      journey->journeys->timescales, safeguard_case_limit_get_timescale (duty->limit), NULL);
+  gboolean is_on_plan = duty->limit >= SAFEGUARD_CASE_LIMIT_PLAN_VISIT;
+  const char *type = rule == NULL ? NULL : is_on_plan ? rule->met_by[0] : rule->start.events[0];
+
+  if (is_on_plan)
+    journey->held &= ~(guint32)SAFEGUARD_HELD_NO_PLAN_VISITS;
+  /* The first visit counts from the start of the plan. */
+  SAFEGUARD_FOREACH_CASE_ROW (plan, rows,
+                              duty->limit == SAFEGUARD_CASE_LIMIT_PLAN_VISIT
+                                  ? SAFEGUARD_CASE_PLAN
+                                  : SAFEGUARD_CASE_NEED_PLAN)
+  if (is_on_plan && plan->from == duty->from
+      && duty->due
+             == safeguard_case_rules_find_due (journey->journeys->rules, duty->limit, duty->from))
+    return TRUE;
+
+  return type == NULL
+         || add_event (&(Teller){SAFEGUARD_RECORD (journey), &row, error}, type, duty->from,
+                       &(Says){NULL});
+}
+
+/* A case closes after the other work of that day. */
+static gboolean
+add_events (const SafeguardCaseload *self,
+            guint32 child,
+            const GArray *rows,
+            SafeguardJourney *journey,
+            GError **error)
+{
+  Teller teller
+      = {SAFEGUARD_RECORD (journey), NULL, error, safeguard_case_find_placement (rows, 0)};
+  gboolean ok = TRUE;
+
+  for (guint i = 0; ok && i < rows->len; i++)
+    {
+      teller.row = &g_array_index (rows, SafeguardCaseRow, i);
+      ok = add_row (&teller, i + 1);
+    }
+  SAFEGUARD_FOREACH_CASE_ROW (referral, rows, SAFEGUARD_CASE_REFERRAL)
+  {
+    teller.row = referral;
+    ok = ok && add_closure (&teller);
+  }
+  journey->held |= SAFEGUARD_HELD_NO_PLAN_VISITS;
+  for (guint i = 0; ok && i < self->duties->len; i++)
+    {
+      const SafeguardCaseDuty *duty = &g_array_index (self->duties, SafeguardCaseDuty, i);
+
+      if (duty->child == child && duty->limit >= SAFEGUARD_CASE_LIMIT_LASTING_VISIT)
+        ok = add_visit (journey, rows, duty, error);
+    }
+
+  return ok;
 }
 
 /* --- what the files cover */
@@ -299,8 +371,10 @@ safeguard_caseload_make_journey (SafeguardCaseload *self,
       return NULL;
     }
   journey = safeguard_journey_new (journeys, child, error);
-  if (journey == NULL)
-    return NULL;
+  if (journey == NULL
+      || (self->rows->concerns != NULL
+          && safeguard_case_concerns_fill_journey (self->rows->concerns, place - 1, journey)))
+    return g_steal_pointer (&journey);
   for (guint i = 0; i < self->rows->rows->len; i++)
     if (g_array_index (self->rows->rows, SafeguardCaseRow, i).child == place - 1)
       g_array_append_vals (rows, &g_array_index (self->rows->rows, SafeguardCaseRow, i), 1);
@@ -308,16 +382,9 @@ safeguard_caseload_make_journey (SafeguardCaseload *self,
   if (rows->len > 0)
     safeguard_case_rows_gather (self->rows, place - 1, rows, self->year.to);
   find_uncovered (self, place - 1, rows, untold);
-  if (!limit_to_files (self, rows, untold, journey, error))
+  if (!limit_to_files (self, rows, untold, journey, error)
+      || !add_events (self, place - 1, rows, journey, error))
     return NULL;
-  for (guint i = 0; i < rows->len; i++)
-    {
-      Teller teller
-          = {SAFEGUARD_RECORD (journey), &g_array_index (rows, SafeguardCaseRow, i), error};
-
-      if (!add_row (&teller, i + 1))
-        return NULL;
-    }
 
   return g_steal_pointer (&journey);
 }

@@ -153,16 +153,18 @@ static void
 write_states (SafeguardCaseload *self, SafeguardJson *builder)
 {
   guint numbers[SAFEGUARD_CASE_DUTY_N][SAFEGUARD_CASE_STATE_N] = {{0}};
+  guint n_kinds = SAFEGUARD_CASE_DUTY_PLAN_VISIT; /* local duties appear only where they apply */
 
   for (guint i = 0; i < self->duties->len; i++)
     {
       const SafeguardCaseDuty *duty = &g_array_index (self->duties, SafeguardCaseDuty, i);
 
       numbers[duty->kind][duty->state]++;
+      n_kinds = MAX (n_kinds, duty->kind + 1u);
     }
   safeguard_json_set_name (builder, "duties");
   safeguard_json_begin_object (builder);
-  for (guint i = 0; i < SAFEGUARD_CASE_DUTY_N; i++)
+  for (guint i = 0; i < n_kinds; i++)
     {
       safeguard_json_set_name (builder, safeguard_case_duty_get_id (i));
       safeguard_json_begin_object (builder);

@@ -19,6 +19,7 @@
 #include "safeguard-workbook-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-case-concerns-private.h"
 
 /**
  * SafeguardCaseload:
@@ -28,8 +29,9 @@
  *
  * A caseload can read the children in need census, the children looked after return (SSDA903),
  * Ofsted's Annex A lists, the Standard Safeguarding Dataset and plain tables, including tables in
- * workbooks. Records from different files are matched by child ID. If the files cannot show whether
- * a duty was done, it is treated as not known, never as overdue.
+ * workbooks. It also reads stored concerns, as [method@AreaRecord.to_json] writes them. Records
+ * from different files are matched by child ID. If the files cannot show whether a duty was done,
+ * it is treated as not known, never as overdue.
  *
  * ```c
  * const char *paths[] = {"census.xml", NULL};
@@ -110,10 +112,17 @@ is_xml (GBytes *start)
   return find_first (text, length) == '<';
 }
 
-/* A list, or a workbook of lists. */
+/* A list, a workbook of lists or stored concerns. */
 static gboolean
 read_lists (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **error)
 {
+  gsize length;
+  const char *text = g_bytes_get_data (bytes, &length);
+  char first = find_first (text, length);
+
+  if ((first == '{' || first == '[') && safeguard_case_concerns_may_be (bytes))
+    return safeguard_case_rows_read_concerns (rows, name, bytes, error);
+
   return (safeguard_workbook_may_be (bytes)
               ? safeguard_case_rows_read_workbook
               : safeguard_case_rows_read_table) (rows, name, bytes, error);
@@ -293,6 +302,8 @@ find_year (SafeguardCaseload *self, const char *said, GError **error)
     year = safeguard_day_number_get_financial_year (period.to);
   else if (self->rows->year_end != 0)
     year = safeguard_day_number_get_financial_year (self->rows->year_end);
+  else if (self->rows->concerns != NULL && (period.to = self->rows->concerns->as_at) != 0)
+    year = safeguard_day_number_get_financial_year (period.to);
   self->year_is_guessed = year == 0;
   if (year == 0)
     {
@@ -608,7 +619,10 @@ settle (SafeguardCaseload *self, const SafeguardCaseOptions *said, GError **erro
   /* The period cannot end in the future, or work would be overdue too early. */
   if (safeguard_case_year_has (&self->year, self->rows->today))
     self->year.to = self->rows->today;
-  if (!find_rules (self, said->catalogue, said->area, error))
+  if (!find_rules (self, said->catalogue,
+                   said->area == NULL && self->rows->concerns != NULL ? self->rows->concerns->area
+                                                                      : said->area,
+                   error))
     return FALSE;
   if (said->rolling || said->months > 0)
     self->year.from
@@ -623,6 +637,7 @@ static gboolean
 finish (SafeguardCaseload *self, const SafeguardCaseOptions *said, GError **error)
 {
   if (!safeguard_case_rows_read_dataset (self->rows, error)
+      || !safeguard_case_rows_add_concerns (self->rows, error)
       || !safeguard_case_rows_check_supported (self->rows, error))
     return FALSE;
   safeguard_case_rows_settle_unclear (self->rows);
@@ -668,6 +683,7 @@ begin (const SafeguardCaseOptions *said, SafeguardCaseWatch watch, gpointer data
   self->rows->watch = watch;
   self->rows->watch_data = data;
   self->rows->today = said->today;
+  self->rows->catalogue = said->catalogue;
 
   return self;
 }

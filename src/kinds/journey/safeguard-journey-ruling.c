@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-journey-private.h"
+#include "safeguard-journey-view-private.h"
 
 #include <string.h>
 
@@ -9,7 +9,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-limit-screen-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-phrase-private.h"
+#include "safeguard-question-private.h"
 #include "safeguard-stance-private.h"
 
 /**
@@ -25,7 +25,7 @@
  */
 G_DEFINE_FINAL_TYPE (SafeguardJourneyRuling, safeguard_journey_ruling, SAFEGUARD_TYPE_RULING)
 
-#define IS_FILLED(self) (SAFEGUARD_IS_JOURNEY_RULING (self) && (self)->way != NULL)
+#define IS_FILLED(self) (SAFEGUARD_IS_JOURNEY_RULING (self) && (self)->strands != NULL)
 
 static void
 safeguard_journey_ruling_finalize (GObject *object)
@@ -35,12 +35,12 @@ safeguard_journey_ruling_finalize (GObject *object)
   g_clear_object (&self->journeys);
   g_free (self->id);
   g_clear_pointer (&self->owed, g_array_unref);
-  g_clear_pointer (&self->way, safeguard_pathway_free);
-  g_clear_pointer (&self->unread, g_ptr_array_unref);
+  g_clear_pointer (&self->strands, safeguard_strands_free);
+  g_clear_pointer (&self->findings, g_ptr_array_unref);
   g_clear_pointer (&self->episodes, g_ptr_array_unref);
   g_clear_pointer (&self->levels, g_ptr_array_unref);
-  g_clear_pointer (&self->harm.unanswered, safeguard_notes_free);
-  g_clear_object (&self->confirmed);
+  g_weak_ref_clear (&self->concern);
+  g_clear_object (&self->owned);
 
   G_OBJECT_CLASS (safeguard_journey_ruling_parent_class)->finalize (object);
 }
@@ -51,132 +51,14 @@ owed_at (const SafeguardJourneyRuling *self, guint i)
   return &g_array_index (self->owed, SafeguardJourneyDuty, i);
 }
 
-/* Leaves out duties whose state is unknown. */
 static void
 safeguard_journey_ruling_add_clocks (SafeguardRuling *ruling, GPtrArray *out)
 {
   const SafeguardJourneyRuling *self = SAFEGUARD_JOURNEY_RULING (ruling);
 
   for (guint i = 0; i < self->owed->len; i++)
-    if (!owed_at (self, i)->unknown)
+    if (owed_at (self, i)->place >= 0)
       g_ptr_array_add (out, g_object_ref (owed_at (self, i)->clock));
-}
-
-/* --- findings */
-
-static SafeguardDayNumber
-find_latest_harm (const SafeguardJourneyRuling *self)
-{
-  const SafeguardProtection *protection = &self->protection;
-  gboolean open = protection->strand != SAFEGUARD_NO_STRAND
-                  && (protection->ended.day == 0 || protection->lost);
-  SafeguardDayNumber protected
-      = open ? safeguard_pathway_get_strand (self->way, protection->strand)->from : 0;
-
-  return MAX (MAX (self->way->danger.day, self->way->harm.day), protected);
-}
-
-/* Danger and harm come before all other findings. */
-static void
-add_harm (const SafeguardJourneyRuling *self, GPtrArray *out)
-{
-  if (self->way->danger.day != 0)
-    g_ptr_array_add (out,
-                     safeguard_finding_new ("immediate-danger", NULL, NULL, "route",
-                                            safeguard_phrase ("ring-emergency"), (char *)NULL));
-  safeguard_journey_ruling_add_duties (self, TRUE, out);
-  safeguard_journey_ruling_add_standing (self, out);
-  if (self->way->harm.day != 0)
-    {
-      g_autofree char *when = safeguard_moment_to_text (&self->way->harm);
-      g_autofree char *signs = g_strdup_printf ("%s, %s", self->way->harm_name, when);
-
-      g_ptr_array_add (out, safeguard_finding_new ("harm-comes-first", NULL, NULL, "signs", signs,
-                                                   (char *)NULL));
-      g_ptr_array_add (out,
-                       safeguard_finding_new ("sign-not-answered", NULL, NULL, "sign",
-                                              self->way->harm_name, "when", when, (char *)NULL));
-    }
-  safeguard_journey_ruling_add_duties (self, FALSE, out);
-  /* The duty falls on the area where the child lives or is found. */
-  if (self->way->away != 0 && find_latest_harm (self) >= self->way->away)
-    g_ptr_array_add (out, safeguard_finding_new ("harm-in-another-area", NULL, NULL, (char *)NULL));
-}
-
-static void
-add_clock_findings (const char *code, const SafeguardJourneyDuty *owed, GPtrArray *out)
-{
-  g_autoptr (GListModel) citations = safeguard_clock_get_citations (owed->clock);
-  g_autofree char *due = safeguard_day_number_to_text (owed->clock->dates.due.day);
-
-  g_ptr_array_add (out, safeguard_finding_new (code, citations, NULL, "name",
-                                               safeguard_clock_get_name (owed->clock), "due", due,
-                                               (char *)NULL));
-}
-
-/* Closing the case does not end a plan, care or an enquiry. */
-static void
-add_open_after_closure (const SafeguardJourneyRuling *self, GPtrArray *out)
-{
-  for (guint i = 0; i < self->way->strands->len; i++)
-    {
-      const SafeguardStrand *strand = safeguard_pathway_get_strand (self->way, i);
-      const SafeguardStrand *referral
-          = strand->parent != SAFEGUARD_NO_STRAND
-                ? safeguard_pathway_get_strand (self->way, strand->parent)
-                : NULL;
-      g_autofree char *when = NULL;
-
-      if ((strand->kind != SAFEGUARD_STRAND_PLAN && strand->kind != SAFEGUARD_STRAND_CARE
-           && strand->kind != SAFEGUARD_STRAND_ENQUIRY)
-          || strand->to != 0 || strand->dropped || referral == NULL || referral->to == 0)
-        continue;
-      when = safeguard_day_number_to_text (referral->to);
-      g_ptr_array_add (
-          out, safeguard_finding_new ("open-after-closure", NULL, NULL, "when", when, "strand",
-                                      safeguard_strand_kind_get_name (strand->kind), (char *)NULL));
-    }
-}
-
-static void
-add_move (const char *code, const char *strand, SafeguardDayNumber day, GPtrArray *out)
-{
-  g_autofree char *when = safeguard_day_number_to_text (day);
-
-  g_ptr_array_add (out,
-                   safeguard_finding_new (code, NULL, NULL, "when", when,
-                                          strand != NULL ? "strand" : NULL, strand, (char *)NULL));
-}
-
-/* Open work is still required after a move. The two areas must agree who does it. */
-static void
-add_moves (const SafeguardJourneyRuling *self, GPtrArray *out)
-{
-  gboolean shared = FALSE;
-
-  for (guint i = 0; i < self->way->strands->len; i++)
-    {
-      const SafeguardStrand *strand = safeguard_pathway_get_strand (self->way, i);
-
-      if (strand->to != 0 || strand->dropped)
-        continue;
-      if (strand->kind == SAFEGUARD_STRAND_MOVED_IN
-          && !safeguard_pathway_has_plan_elsewhere (self->way))
-        add_move ("moved-in-with-a-plan", NULL, strand->from, out);
-      if (strand->moved != 0
-          && (strand->kind == SAFEGUARD_STRAND_PLAN || strand->kind == SAFEGUARD_STRAND_ENQUIRY))
-        add_move ("moved-out-with-a-plan", safeguard_strand_kind_get_name (strand->kind),
-                  strand->moved, out);
-      shared |= strand->kind == SAFEGUARD_STRAND_ENQUIRY && !strand->enquired
-                && (strand->moved != 0 || strand->elsewhere);
-    }
-  if (safeguard_pathway_has_plan_elsewhere (self->way))
-    g_ptr_array_add (out, safeguard_finding_new ("plan-from-elsewhere", NULL, NULL, (char *)NULL));
-  if (self->way->left != 0)
-    add_move ("moved-with-work-open", NULL, self->way->left, out);
-  if (shared)
-    g_ptr_array_add (out,
-                     safeguard_finding_new ("enquiry-between-areas", NULL, NULL, (char *)NULL));
 }
 
 static gboolean
@@ -185,88 +67,51 @@ has_timescale (const SafeguardJourneyDuty *owed, const char *timescale)
   return strcmp (owed->clock->rule->id, timescale) == 0;
 }
 
-/* The code of the finding that says what the record lacks. */
-static const char *
-find_question (const SafeguardJourneyDuty *owed)
-{
-  if (has_timescale (owed, SAFEGUARD_TIMESCALE_MOVED_IN))
-    return "transfer-conference-not-known";
-
-  return has_timescale (owed, safeguard_case_limit_get_timescale (SAFEGUARD_CASE_LIMIT_CONFERENCE))
-             ? "conference-not-known"
-             : "step-not-recorded";
-}
-
 static SafeguardJourneyEpisode *
 get_level (const SafeguardJourneyRuling *self)
 {
   return self->levels->len > 0 ? g_ptr_array_index (self->levels, self->levels->len - 1) : NULL;
 }
 
-static gboolean
-is_level_assumed (const SafeguardJourneyRuling *self)
-{
-  return self->confirmed != NULL
-         && g_strcmp0 (safeguard_journey_episode_get_id (get_level (self)),
-                       safeguard_journey_ruling_get_level (self->confirmed))
-                != 0;
-}
-
-static gboolean
-has_enquiries_to_make (const SafeguardJourneyRuling *self)
-{
-  for (guint i = 0; i < self->owed->len; i++)
-    if (has_timescale (owed_at (self, i), SAFEGUARD_TIMESCALE_PROTECTED)
-        && owed_at (self, i)->clock->dates.met.day == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
 static void
 safeguard_journey_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
 {
-  const SafeguardJourneyRuling *self = SAFEGUARD_JOURNEY_RULING (ruling);
-  SafeguardJourneyEpisode *level = get_level (self);
+  const GPtrArray *findings = SAFEGUARD_JOURNEY_RULING (ruling)->findings;
 
-  add_harm (self, out);
-  if (self->confirmed != NULL)
-    {
-      g_autoptr (GPtrArray) confirmed = g_ptr_array_new_with_free_func (g_object_unref);
+  for (guint i = 0; i < findings->len; i++)
+    g_ptr_array_add (out, g_object_ref (findings->pdata[i]));
+}
 
-      add_harm (self->confirmed, confirmed);
-      safeguard_findings_mark_unconfirmed (out, confirmed);
-    }
-  safeguard_protection_add_findings (&self->protection, self->way, has_enquiries_to_make (self),
-                                     out);
-  if (level != NULL)
-    {
-      g_autoptr (GDate) from = safeguard_journey_episode_get_first_day (level);
-      g_autofree char *when = safeguard_day_number_to_text (safeguard_day_number_from_date (from));
+static void
+safeguard_journey_ruling_ask_about_notes (SafeguardRuling *ruling, GPtrArray *out)
+{
+  static const char *const to[] = {NULL};
+  SafeguardJourneyRuling *self = SAFEGUARD_JOURNEY_RULING (ruling);
+  const SafeguardVocabulary *vocabulary = self->journeys->vocabulary;
+  int fact = safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_ANY_SIGN);
 
-      g_ptr_array_add (out, safeguard_finding_new ("journey-stands", NULL, NULL, "level",
-                                                   safeguard_journey_episode_get_name (level),
-                                                   "when", when, (char *)NULL));
-      if (is_level_assumed (self))
-        safeguard_finding_make_provisional (g_ptr_array_index (out, out->len - 1));
-    }
-  for (guint i = 0; i < self->owed->len; i++)
-    if (owed_at (self, i)->missed)
-      add_clock_findings ("step-missed", owed_at (self, i), out);
-    else if (owed_at (self, i)->unknown)
-      add_clock_findings (find_question (owed_at (self, i)), owed_at (self, i), out);
-  add_open_after_closure (self, out);
-  add_moves (self, out);
-  for (guint i = 0; i < self->unread->len; i++)
-    g_ptr_array_add (out, g_object_ref (g_ptr_array_index (self->unread, i)));
-  for (guint i = 0; i < self->way->told->len; i++)
-    g_ptr_array_add (out, g_object_ref (g_ptr_array_index (self->way->told, i)));
+  safeguard_ruling_ask_to_confirm (ruling, out);
+  /* The words only hint at harm. */
+  if (self->assumes_harm && out->len == 0 && fact != SAFEGUARD_NO_FACT)
+    g_ptr_array_add (
+        out, safeguard_question_new (SAFEGUARD_FACT_ANY_SIGN,
+                                     safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->ask,
+                                     NULL, to, TRUE));
+}
+
+static gboolean
+safeguard_journey_ruling_write_summary (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  g_autoptr (SafeguardRuling) concern
+      = g_weak_ref_get (&SAFEGUARD_JOURNEY_RULING (ruling)->concern);
+
+  return concern != NULL && SAFEGUARD_RULING_GET_CLASS (concern)->write_summary (concern, out);
 }
 
 /* --- outstanding and late duties */
 
-gboolean
-safeguard_journey_duty_is_immediate (const SafeguardJourneyDuty *owed)
+static gboolean
+is_immediate (const SafeguardJourneyDuty *owed)
 {
   return has_timescale (owed, "strategy-discussion")
          || has_timescale (owed, SAFEGUARD_TIMESCALE_PROTECTED);
@@ -278,10 +123,9 @@ safeguard_journey_duty_is_immediate (const SafeguardJourneyDuty *owed)
 static int
 rank (const SafeguardJourneyRuling *self, const SafeguardJourneyDuty *owed)
 {
-  gboolean lasts
-      = self->protection.strand != SAFEGUARD_NO_STRAND && self->protection.ended.day == 0;
+  gboolean lasts = self->protection.strand != NULL && self->protection.ended.day == 0;
 
-  if (safeguard_journey_duty_is_immediate (owed))
+  if (is_immediate (owed))
     return 0;
   if (lasts && has_timescale (owed, "section-47-enquiry"))
     return 1;
@@ -328,26 +172,10 @@ compare_next (gconstpointer a, gconstpointer b, gpointer data)
                                             other->clock->rule->id);
 }
 
-/* The expiry of a power is not a task. */
 static gboolean
 is_next (const SafeguardJourneyDuty *owed)
 {
-  if (safeguard_clock_get_kind (owed->clock) == SAFEGUARD_TIMESCALE_KIND_EXPIRY)
-    return FALSE;
-  switch (owed->clock->state)
-    {
-    case SAFEGUARD_CLOCK_STATE_RUNNING:
-    case SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED:
-    case SAFEGUARD_CLOCK_STATE_OVERDUE:
-    case SAFEGUARD_CLOCK_STATE_PAUSED:
-      return !owed->unknown;
-    /* If it was done, it is not outstanding, even if we cannot say whether it was late. */
-    case SAFEGUARD_CLOCK_STATE_UNDECIDED:
-    case SAFEGUARD_CLOCK_STATE_NOT_ASKED:
-      return !owed->unknown && owed->clock->dates.met.day == 0;
-    default:
-      return FALSE;
-    }
+  return owed->is_next;
 }
 
 static gboolean
@@ -369,8 +197,9 @@ pick (const SafeguardJourneyRuling *self, gboolean (*wanted) (const SafeguardJou
   return picked;
 }
 
-GPtrArray *
-safeguard_journey_ruling_pick_next (const SafeguardJourneyRuling *self)
+/* The most urgent comes first. */
+static GPtrArray *
+pick_next (const SafeguardJourneyRuling *self)
 {
   GPtrArray *next = pick (self, is_next);
 
@@ -396,18 +225,14 @@ list_clocks (GPtrArray *picked)
 /* --- the result */
 
 static void
-write_owed (const SafeguardJourneyRuling *self,
-            const SafeguardJourneyDuty *owed,
-            SafeguardJson *builder)
+write_owed (const SafeguardJourneyDuty *owed, SafeguardJson *builder)
 {
   SafeguardClock *clock = owed->clock;
-  const SafeguardStrand *strand = owed->strand != SAFEGUARD_NO_STRAND
-                                      ? safeguard_pathway_get_strand (self->way, owed->strand)
-                                      : NULL;
+  const SafeguardStrand *strand = owed->strand;
   int late = safeguard_clock_count_days_late (clock);
 
   safeguard_json_begin_object (builder);
-  if (!owed->unknown)
+  if (owed->place >= 0)
     safeguard_json_add_integer (builder, "clock", owed->place);
   safeguard_json_add_text (builder, "id", clock->rule->id);
   safeguard_json_add_text (builder, "name", safeguard_clock_get_name (clock));
@@ -424,14 +249,11 @@ write_owed (const SafeguardJourneyRuling *self,
 
 /* Takes @picked. */
 static void
-write_list (const SafeguardJourneyRuling *self,
-            const char *name,
-            GPtrArray *picked,
-            SafeguardJson *builder)
+write_list (const char *name, GPtrArray *picked, SafeguardJson *builder)
 {
   safeguard_json_begin_list (builder, name);
   for (guint i = 0; i < picked->len; i++)
-    write_owed (self, g_ptr_array_index (picked, i), builder);
+    write_owed (g_ptr_array_index (picked, i), builder);
   safeguard_json_end_array (builder);
   g_ptr_array_unref (picked);
 }
@@ -439,7 +261,7 @@ write_list (const SafeguardJourneyRuling *self,
 static gboolean
 is_unknown (const SafeguardJourneyDuty *owed)
 {
-  return owed->unknown;
+  return owed->question != NULL;
 }
 
 /* Writes the immediate advice for the first duty, which depends on the time of the result. */
@@ -447,7 +269,7 @@ static void
 write_at_once (const SafeguardJourneyRuling *self, SafeguardJson *builder)
 {
   const SafeguardMoment *at = &self->parent_instance.at;
-  g_autoptr (GPtrArray) next = safeguard_journey_ruling_pick_next (self);
+  g_autoptr (GPtrArray) next = pick_next (self);
   g_autoptr (SafeguardAtOnce) at_once = NULL;
 
   if (at->day == 0 || next->len == 0)
@@ -472,12 +294,12 @@ safeguard_journey_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *b
                            level != NULL ? safeguard_journey_episode_get_name (level) : NULL);
   safeguard_json_add_day (builder, "since",
                           from != NULL ? safeguard_day_number_from_date (from) : 0);
-  safeguard_json_add_boolean (builder, "immediate_danger", self->way->danger.day != 0);
-  safeguard_protection_write (&self->protection, self->way, builder);
+  safeguard_json_add_boolean (builder, "immediate_danger", self->has_danger);
+  safeguard_protection_write (&self->protection, builder);
   write_at_once (self, builder);
-  write_list (self, "next", safeguard_journey_ruling_pick_next (self), builder);
-  write_list (self, "late", pick (self, was_late), builder);
-  write_list (self, "unknown", pick (self, is_unknown), builder);
+  write_list ("next", pick_next (self), builder);
+  write_list ("late", pick (self, was_late), builder);
+  write_list ("unknown", pick (self, is_unknown), builder);
   safeguard_json_add_items (builder, "levels", self->levels, safeguard_journey_episode_write);
   safeguard_json_add_items (builder, "episodes", self->episodes, safeguard_journey_episode_write);
   safeguard_json_end_object (builder);
@@ -510,7 +332,7 @@ safeguard_journey_ruling_class_init (SafeguardJourneyRulingClass *klass)
   ruling_class->write_result = safeguard_journey_ruling_write_result;
   ruling_class->kind = "journey";
   ruling_class->take_stance = safeguard_journey_ruling_take_stance;
-  ruling_class->summarise = safeguard_journey_ruling_summarise;
+  ruling_class->write_summary = safeguard_journey_ruling_write_summary;
 }
 
 static void
@@ -526,50 +348,46 @@ find_earlier (SafeguardDayNumber a, SafeguardDayNumber b)
 
 /* The date of the first harm that nobody has investigated, or 0. */
 static SafeguardDayNumber
-find_unanswered (const SafeguardJourneyRuling *self, SafeguardDayNumber today)
+find_unanswered (const SafeguardJourneyRuling *self, SafeguardDayNumber since)
 {
-  SafeguardDayNumber since = find_earlier (self->way->danger.day, self->way->harm.day);
-
   if (self->protection.lost)
     since = find_earlier (since, self->protection.ended.day);
   for (guint i = 0; i < self->owed->len; i++)
-    if (safeguard_journey_duty_is_immediate (owed_at (self, i)) && is_next (owed_at (self, i)))
+    if (is_immediate (owed_at (self, i)) && is_next (owed_at (self, i)))
       since = find_earlier (since, owed_at (self, i)->clock->started.day);
 
-  return MIN (since, today);
-}
-
-static SafeguardJourneyRuling *
-follow (SafeguardJourney *journey, SafeguardMoment at, gboolean is_cautious)
-{
-  SafeguardJourneyRuling *self = g_object_new (SAFEGUARD_TYPE_JOURNEY_RULING, NULL);
-  SafeguardDayNumber today;
-
-  safeguard_ruling_set_up (SAFEGUARD_RULING (self), journey->journeys->layers, at);
-  self->journeys = g_object_ref (journey->journeys);
-  self->id = g_strdup (journey->id);
-  self->way = safeguard_journey_make_way (journey, at.has_time ? at.instant : G_MAXINT64,
-                                          is_cautious, &self->harm);
-  self->owed = safeguard_journey_list_duties (journey, self->way, &at);
-  self->unread = g_ptr_array_new_with_free_func (g_object_unref);
-  for (guint i = 0; i < journey->unread->len; i++)
-    g_ptr_array_add (self->unread, g_object_ref (g_ptr_array_index (journey->unread, i)));
-  self->protection = safeguard_journey_find_protection (self->way, self->owed);
-  today = at.day != 0 ? at.day : self->way->last;
-  self->episodes = safeguard_journey_make_episodes (self->way, self->owed, today);
-  self->levels = safeguard_journey_make_levels (self->way, find_unanswered (self, today), today);
-
-  return self;
+  return since;
 }
 
 SafeguardJourneyRuling *
-safeguard_journey_ruling_new (SafeguardJourney *journey, SafeguardMoment at)
+safeguard_journey_ruling_new (SafeguardJourneys *journeys,
+                              SafeguardJourney *journey,
+                              SafeguardResult *concern)
 {
-  SafeguardJourneyRuling *self = follow (journey, at, TRUE);
+  SafeguardJourneyRuling *self = g_object_new (SAFEGUARD_TYPE_JOURNEY_RULING, NULL);
+  SafeguardRuling *base = SAFEGUARD_RULING (self);
+  const SafeguardConcernFile *file = safeguard_concern_peek_file (concern);
+  const SafeguardNotes *notes = SAFEGUARD_RULING (safeguard_result_get_concern (concern))->notes;
+  SafeguardJourneyHarm harm = safeguard_journey_find_harm (file, FALSE);
+  SafeguardDayNumber today = concern->context.at.day;
 
-  SAFEGUARD_RULING (self)->notes = safeguard_journey_settle_notes (journey);
-  if (self->harm.assumes)
-    self->confirmed = follow (journey, at, FALSE);
+  safeguard_ruling_set_up (base, journeys->layers, SAFEGUARD_RULING (concern)->at);
+  if (journey != NULL && journey->n_copied == 0)
+    base->notes = safeguard_journey_settle_notes (journey);
+  else if (notes != NULL)
+    base->notes = safeguard_notes_copy (notes);
+  g_weak_ref_set (&self->concern, concern);
+  self->journeys = g_object_ref (journeys);
+  self->id = g_strdup (journey != NULL ? journey->id : concern->context.id);
+  self->has_danger = harm.danger != NULL;
+  self->assumes_harm = harm.first != 0 && safeguard_journey_find_harm (file, TRUE).first == 0;
+  self->strands = safeguard_strands_new (file->casework, journey != NULL && journey->held != 0);
+  self->owed = safeguard_journey_list_duties (self->strands, journey, base->at.day != 0);
+  self->protection = safeguard_journey_find_protection (self->strands, self->owed);
+  self->episodes = safeguard_journey_make_episodes (self->strands, self->owed, today);
+  self->levels
+      = safeguard_journey_make_levels (self->strands, find_unanswered (self, harm.first), today);
+  safeguard_journey_ruling_make_findings (self, file, journey);
 
   return self;
 }
@@ -661,7 +479,7 @@ safeguard_journey_ruling_get_next (SafeguardJourneyRuling *self)
 {
   g_return_val_if_fail (IS_FILLED (self), NULL);
 
-  return list_clocks (safeguard_journey_ruling_pick_next (self));
+  return list_clocks (pick_next (self));
 }
 
 /**

@@ -1,50 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-journey-private.h"
+#include "safeguard-journey-view-private.h"
 
 #include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-json-private.h"
-
-static gboolean
-is_protection (const SafeguardPathway *way, guint place)
-{
-  SafeguardStrandKind kind;
-
-  if (place == SAFEGUARD_NO_STRAND)
-    return FALSE;
-  kind = safeguard_pathway_get_strand (way, place)->kind;
-
-  return kind == SAFEGUARD_STRAND_POLICE_PROTECTION || kind == SAFEGUARD_STRAND_PROTECTION_ORDER;
-}
-
-static guint
-find_latest (const SafeguardPathway *way)
-{
-  for (guint i = way->strands->len; i > 0; i--)
-    if (is_protection (way, i - 1))
-      return i - 1;
-
-  return SAFEGUARD_NO_STRAND;
-}
-
-/* An extended order has two clocks, and the later one counts. */
-static SafeguardClock *
-find_clock (const GArray *owed, guint strand)
-{
-  SafeguardClock *found = NULL;
-
-  for (guint i = 0; i < owed->len; i++)
-    {
-      const SafeguardJourneyDuty *one = &g_array_index (owed, SafeguardJourneyDuty, i);
-
-      if (one->strand == strand
-          && safeguard_clock_get_kind (one->clock) == SAFEGUARD_TIMESCALE_KIND_EXPIRY
-          && (found == NULL || one->clock->dates.due.day >= found->dates.due.day))
-        found = one->clock;
-    }
-
-  return found;
-}
 
 static SafeguardMoment
 find_latest_end (const SafeguardClock *clock)
@@ -69,91 +28,36 @@ find_end (const SafeguardStrand *strand, const SafeguardClock *clock)
   return strand->to != 0 ? safeguard_moment_from_day (strand->to) : SAFEGUARD_MOMENT_NONE;
 }
 
-static void
-end_by_clocks (SafeguardPathway *way, const GArray *owed)
+SafeguardProtection
+safeguard_journey_find_protection (const SafeguardStrands *strands, const GArray *owed)
 {
+  const SafeguardStrand *police = strands->latest[SAFEGUARD_STRAND_POLICE_PROTECTION],
+                        *order = strands->latest[SAFEGUARD_STRAND_PROTECTION_ORDER];
+  SafeguardProtection self = {order != NULL
+                                      && (police == NULL || order->to == 0
+                                          || order->entry->position > police->entry->position)
+                                  ? order
+                                  : police,
+                              NULL, SAFEGUARD_MOMENT_NONE, FALSE};
+
+  if (self.strand == NULL)
+    return self;
   for (guint i = 0; i < owed->len; i++)
     {
       const SafeguardJourneyDuty *one = &g_array_index (owed, SafeguardJourneyDuty, i);
-      SafeguardStrand *strand
-          = is_protection (way, one->strand) ? g_ptr_array_index (way->strands, one->strand) : NULL;
 
-      if (strand != NULL && one->clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED
-          && (strand->to == 0 || strand->to > find_latest_end (one->clock).day))
-        strand->to = find_latest_end (one->clock).day;
+      if (one->strand == NULL || one->strand->kind < SAFEGUARD_STRAND_POLICE_PROTECTION
+          || safeguard_clock_get_kind (one->clock) != SAFEGUARD_TIMESCALE_KIND_EXPIRY)
+        continue;
+      if (one->clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED)
+        ((SafeguardStrand *)one->strand)->to = find_latest_end (one->clock).day;
+      /* An extended order has two clocks, and the later one counts. */
+      if (one->strand == self.strand)
+        self.clock = one->clock;
     }
-}
-
-/* --- where the child is */
-
-/* These steps would not be recorded unless someone knew where the child was. */
-static gboolean
-shows_whereabouts (SafeguardStep step)
-{
-  switch (step)
-    {
-    case SAFEGUARD_STEP_ENQUIRY_COMPLETED:
-    case SAFEGUARD_STEP_CONFERENCE_NOT_REQUIRED:
-    case SAFEGUARD_STEP_CONFERENCE:
-    case SAFEGUARD_STEP_CORE_GROUP:
-    case SAFEGUARD_STEP_PLAN_REVIEW:
-    case SAFEGUARD_STEP_CARE:
-    case SAFEGUARD_STEP_CARE_ORDER:
-    case SAFEGUARD_STEP_PLACEMENT:
-    case SAFEGUARD_STEP_VISIT:
-    case SAFEGUARD_STEP_CARE_REVIEW:
-    case SAFEGUARD_STEP_CARE_ENDED:
-    case SAFEGUARD_STEP_MOVED_IN:
-    case SAFEGUARD_STEP_MOVED_OUT:
-      return TRUE;
-    default:
-      return FALSE;
-    }
-}
-
-static gboolean
-is_after (const SafeguardMoment *event, const SafeguardMoment *end)
-{
-  return event->day > end->day
-         || (event->day == end->day && event->has_time && end->has_time
-             && event->instant >= end->instant);
-}
-
-static gboolean
-is_lost (const SafeguardPathway *way, const SafeguardMoment *ended)
-{
-  for (guint i = 0; i < way->strands->len; i++)
-    {
-      const SafeguardStrand *strand = safeguard_pathway_get_strand (way, i);
-
-      if (strand->kind == SAFEGUARD_STRAND_CARE && strand->to == 0)
-        return FALSE;
-    }
-  for (guint i = way->events->len; i > 0; i--)
-    {
-      const SafeguardPathwayEvent *event
-          = &g_array_index (way->events, SafeguardPathwayEvent, i - 1);
-
-      if (event->at.day < ended->day)
-        break;
-      if (shows_whereabouts (event->step) && is_after (&event->at, ended))
-        return FALSE;
-    }
-
-  return TRUE;
-}
-
-SafeguardProtection
-safeguard_journey_find_protection (SafeguardPathway *way, const GArray *owed)
-{
-  SafeguardProtection self = {find_latest (way), NULL, SAFEGUARD_MOMENT_NONE, FALSE};
-
-  if (self.strand == SAFEGUARD_NO_STRAND)
-    return self;
-  end_by_clocks (way, owed);
-  self.clock = find_clock (owed, self.strand);
-  self.ended = find_end (safeguard_pathway_get_strand (way, self.strand), self.clock);
-  self.lost = self.ended.day != 0 && is_lost (way, &self.ended);
+  self.ended = find_end (self.strand, self.clock);
+  self.lost = self.ended.day != 0
+              && safeguard_casework_find_open (strands->casework, "find-child") != NULL;
 
   return self;
 }
@@ -185,13 +89,11 @@ say_end (const SafeguardProtection *self)
 
 void
 safeguard_protection_add_findings (const SafeguardProtection *self,
-                                   const SafeguardPathway *way,
+
                                    gboolean unasked,
                                    GPtrArray *out)
 {
-  const SafeguardStrand *strand = self->strand != SAFEGUARD_NO_STRAND
-                                      ? safeguard_pathway_get_strand (way, self->strand)
-                                      : NULL;
+  const SafeguardStrand *strand = self->strand;
   gboolean lasts = self->ended.day == 0;
   g_autoptr (GListModel) citations = NULL;
   g_autofree char *when = NULL;
@@ -215,12 +117,10 @@ safeguard_protection_add_findings (const SafeguardProtection *self,
 
 void
 safeguard_protection_write (const SafeguardProtection *self,
-                            const SafeguardPathway *way,
+
                             SafeguardJson *builder)
 {
-  const SafeguardStrand *strand = self->strand != SAFEGUARD_NO_STRAND
-                                      ? safeguard_pathway_get_strand (way, self->strand)
-                                      : NULL;
+  const SafeguardStrand *strand = self->strand;
   g_autofree char *ended = self->ended.day != 0 ? safeguard_moment_to_iso (&self->ended) : NULL;
   SafeguardMoment latest = self->clock != NULL ? safeguard_due_to_latest (&self->clock->dates.due)
                                                : SAFEGUARD_MOMENT_NONE;

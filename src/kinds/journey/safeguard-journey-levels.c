@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-journey-private.h"
+#include "safeguard-journey-view-private.h"
 
 /* The levels in a child's journey, lowest first. These are not an area's numbered levels. */
 typedef enum
@@ -9,6 +9,7 @@ typedef enum
   LEVEL_AWAY,
   LEVEL_TRANSFER,
   LEVEL_EARLY_HELP,
+  LEVEL_PRIVATE_FOSTERING,
   LEVEL_UNANSWERED,
   LEVEL_REFERRAL,
   LEVEL_NEED,
@@ -31,6 +32,7 @@ static const struct
     [LEVEL_UNANSWERED] = {"harm-to-look-into", "Possible harm to investigate"},
     [LEVEL_TRANSFER] = {"transfer", "Moved in from another area"},
     [LEVEL_EARLY_HELP] = {"early-help", "Early help"},
+    [LEVEL_PRIVATE_FOSTERING] = {"private-fostering", "Private fostering"},
     [LEVEL_REFERRAL] = {"referral", "Referral"},
     [LEVEL_NEED] = {"child-in-need", "Child in need"},
     [LEVEL_ENQUIRY] = {"section-47-enquiry", "Section 47 enquiry"},
@@ -44,6 +46,7 @@ static const struct
 static const Level levels_of[SAFEGUARD_STRAND_N] = {
     [SAFEGUARD_STRAND_CONTACT] = LEVEL_CONTACT,
     [SAFEGUARD_STRAND_EARLY_HELP] = LEVEL_EARLY_HELP,
+    [SAFEGUARD_STRAND_PRIVATE_FOSTERING] = LEVEL_PRIVATE_FOSTERING,
     [SAFEGUARD_STRAND_REFERRAL] = LEVEL_REFERRAL,
     [SAFEGUARD_STRAND_MOVED_IN] = LEVEL_TRANSFER,
     [SAFEGUARD_STRAND_NEED_PLAN] = LEVEL_NEED,
@@ -79,53 +82,46 @@ split (const SafeguardStrand *strand, Part parts[2])
   return 2;
 }
 
-static void
-free_clocks (gpointer clocks)
+/* From each strand to its clocks, which go to the strand's first part. */
+static GHashTable *
+find_clocks (const GArray *owed)
 {
-  if (clocks != NULL)
-    g_ptr_array_unref (clocks);
-}
+  GHashTable *of_strands
+      = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)g_ptr_array_unref);
 
-/* Lists each strand's clocks, or NULL if it has none. They go to the strand's first part. */
-static GPtrArray *
-find_clocks (const SafeguardPathway *way, const GArray *owed)
-{
-  GPtrArray *of_strands = g_ptr_array_new_with_free_func (free_clocks);
-
-  g_ptr_array_set_size (of_strands, (int)way->strands->len);
   for (guint i = 0; i < owed->len; i++)
     {
       const SafeguardJourneyDuty *one = &g_array_index (owed, SafeguardJourneyDuty, i);
+      GPtrArray *clocks = g_hash_table_lookup (of_strands, one->strand);
 
-      if (one->strand == SAFEGUARD_NO_STRAND || one->unknown)
-        continue;
-      if (of_strands->pdata[one->strand] == NULL)
-        of_strands->pdata[one->strand] = g_ptr_array_new ();
-      g_ptr_array_add (of_strands->pdata[one->strand], one->clock);
+      if (clocks == NULL)
+        g_hash_table_insert (of_strands, (gpointer)one->strand, clocks = g_ptr_array_new ());
+      if (one->place >= 0)
+        g_ptr_array_add (clocks, one->clock);
     }
 
   return of_strands;
 }
 
 GPtrArray *
-safeguard_journey_make_episodes (const SafeguardPathway *way,
+safeguard_journey_make_episodes (const SafeguardStrands *strands,
                                  const GArray *owed,
                                  SafeguardDayNumber today)
 {
   GPtrArray *episodes = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr (GPtrArray) clocks = find_clocks (way, owed);
+  g_autoptr (GHashTable) clocks = find_clocks (owed);
 
-  for (guint i = 0; i < way->strands->len; i++)
+  for (guint i = 0; i < strands->all->len; i++)
     {
-      const SafeguardStrand *strand = safeguard_pathway_get_strand (way, i);
+      const SafeguardStrand *strand = strands->all->pdata[i];
       Part parts[2];
-      guint n = strand->dropped ? 0 : split (strand, parts);
+      guint n = split (strand, parts);
 
       for (guint j = 0; j < n; j++)
         g_ptr_array_add (episodes, safeguard_journey_episode_new (
                                        levels[parts[j].level].id, levels[parts[j].level].name,
                                        strand->label, parts[j].from, parts[j].to, today,
-                                       j == 0 ? g_ptr_array_index (clocks, i) : NULL));
+                                       j == 0 ? g_hash_table_lookup (clocks, strand) : NULL));
     }
 
   return episodes;
@@ -161,20 +157,20 @@ add_open_since (GArray *turns, Level level, SafeguardDayNumber day)
 }
 
 static GArray *
-list_changes (const SafeguardPathway *way, SafeguardDayNumber unanswered)
+list_changes (const SafeguardStrands *strands, SafeguardDayNumber unanswered)
 {
   GArray *turns = g_array_new (FALSE, FALSE, sizeof (Turn));
 
   add_open_since (turns, LEVEL_UNANSWERED, unanswered);
-  add_open_since (turns, LEVEL_AWAY, way->left);
+  if (strands->away != NULL
+      && safeguard_casework_find_open (strands->casework, "handover-out") != NULL)
+    add_open_since (turns, LEVEL_AWAY, strands->away->at.day);
 
-  for (guint i = 0; i < way->strands->len; i++)
+  for (guint i = 0; i < strands->all->len; i++)
     {
-      const SafeguardStrand *strand = safeguard_pathway_get_strand (way, i);
+      const SafeguardStrand *strand = strands->all->pdata[i];
       Part parts[2];
-      guint n = strand->dropped || strand->kind == SAFEGUARD_STRAND_PLACEMENT
-                    ? 0
-                    : split (strand, parts);
+      guint n = strand->kind == SAFEGUARD_STRAND_PLACEMENT ? 0 : split (strand, parts);
 
       for (guint j = 0; j < n; j++)
         {
@@ -211,11 +207,11 @@ add_level (GPtrArray *out, const Part *part, SafeguardDayNumber today)
 }
 
 GPtrArray *
-safeguard_journey_make_levels (const SafeguardPathway *way,
+safeguard_journey_make_levels (const SafeguardStrands *strands,
                                SafeguardDayNumber unanswered,
                                SafeguardDayNumber today)
 {
-  g_autoptr (GArray) turns = list_changes (way, unanswered);
+  g_autoptr (GArray) turns = list_changes (strands, unanswered);
   GPtrArray *out = g_ptr_array_new_with_free_func (g_object_unref);
   int numbers[N_LEVELS] = {0};
   Part here = {LEVEL_NONE, 0, 0};

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-journey-private.h"
+#include "safeguard-journey-view-private.h"
 
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"

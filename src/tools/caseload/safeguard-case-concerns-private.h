@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-case-rows-private.h"
+
+/* Stored concerns as a source for a caseload. Their events become rows, so the measures are counted
+ * as for a census. Their open duties are the records' own tasks. */
+
+typedef struct _SafeguardCaseConcerns
+{
+  SafeguardCatalogue *catalogue;
+  GHashTable *areas;   /* from an id to its SafeguardArea */
+  GPtrArray *children; /* at each child's index, their record or NULL */
+  char *name;          /* of the first file */
+  guint n_files;
+  const char *area;          /* the records' council, if they have one in common */
+  SafeguardDayNumber as_at;  /* today */
+  SafeguardCaseYear dates;   /* that they are taken to cover */
+  gboolean has_every_review; /* no record was imported during care */
+} SafeguardCaseConcerns;
+
+/* --- safeguard-case-concerns-read.c */
+
+gboolean safeguard_case_concerns_may_be (GBytes *bytes);
+/* Reads one record, a list of them or JSON Lines. A record that cannot be used is a data error. */
+gboolean safeguard_case_rows_read_concerns (SafeguardCaseRows *rows,
+                                            const char *name,
+                                            GBytes *bytes,
+                                            GError **error);
+
+/* --- safeguard-case-concerns.c */
+
+/* Takes @catalogue. */
+SafeguardCaseConcerns *safeguard_case_concerns_new (SafeguardCatalogue *catalogue,
+                                                    const char *name);
+void safeguard_case_concerns_free (SafeguardCaseConcerns *self);
+/* Evaluates @record, whose text is @json, and keeps what the caseload needs. */
+gboolean safeguard_case_rows_keep_concern (SafeguardCaseRows *rows,
+                                           SafeguardAreaRecord *record,
+                                           const char *json,
+                                           GError **error);
+/* Adds all the records as one file. Call it after the last file. Fails if there is nothing to use.
+ */
+gboolean safeguard_case_rows_add_concerns (SafeguardCaseRows *rows, GError **error);
+/* Copies the events of the child's record. Returns FALSE if they have no record. */
+gboolean safeguard_case_concerns_fill_journey (const SafeguardCaseConcerns *self,
+                                               guint32 child,
+                                               SafeguardJourney *journey);
+
+/* Returns NULL if the child has no record. Free it with safeguard_case_tasks_finish(). */
+GArray *safeguard_case_concerns_dup_tasks (const SafeguardCaseConcerns *self, guint32 child);
+/* Gives the open duties from index @first the dates of their tasks, and removes any that has no
+ * task. Returns FALSE if a review is not known. */
+gboolean safeguard_case_tasks_apply (GArray *tasks,
+                                     SafeguardCaseEvaluator *evaluator,
+                                     guint first,
+                                     guint n_unknown[SAFEGUARD_CASE_DUTY_N]);
+/* Adds a duty for each open task that is left. */
+void safeguard_case_tasks_finish (GArray *tasks, SafeguardCaseEvaluator *evaluator);

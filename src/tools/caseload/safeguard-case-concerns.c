@@ -1,0 +1,474 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-case-concerns-private.h"
+
+#include <string.h>
+
+#include "safeguard-area-request-private.h"
+#include "safeguard-case-care-private.h"
+#include "safeguard-case-period-private.h"
+#include "safeguard-concern-strands-private.h"
+#include "safeguard-imported-private.h"
+#include "safeguard-journey-private.h"
+#include "safeguard-record-overlays-private.h"
+
+#define FIELD(name) SAFEGUARD_CASE_FIELD_##name
+
+typedef struct
+{
+  SafeguardCaseLimit limit;
+  SafeguardDayNumber from, due, ended; /* @due is 0 if the record cannot show that it is late */
+} Task;
+
+typedef struct
+{
+  SafeguardArea *area;
+  char *json;
+  guint revision;
+  GArray *rows, *tasks;
+  GArray *seen; /* of SafeguardDayNumber */
+  SafeguardDayNumber birth;
+  gboolean is_imported;
+} Record;
+
+static void
+free_record (gpointer data)
+{
+  Record *record = data;
+
+  if (record == NULL)
+    return;
+  g_object_unref (record->area);
+  g_free (record->json);
+  g_array_unref (record->rows);
+  g_array_unref (record->tasks);
+  g_array_unref (record->seen);
+  g_free (record);
+}
+
+SafeguardCaseConcerns *
+safeguard_case_concerns_new (SafeguardCatalogue *catalogue, const char *name)
+{
+  SafeguardCaseConcerns *self = g_new0 (SafeguardCaseConcerns, 1);
+
+  self->catalogue = catalogue;
+  self->name = g_strdup (name);
+  self->areas = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref);
+  self->children = g_ptr_array_new_with_free_func (free_record);
+  self->has_every_review = TRUE;
+
+  return self;
+}
+
+void
+safeguard_case_concerns_free (SafeguardCaseConcerns *self)
+{
+  g_ptr_array_unref (self->children);
+  g_hash_table_unref (self->areas);
+  g_object_unref (self->catalogue);
+  g_free (self->name);
+  g_free (self);
+}
+
+static const Record *
+find_record (const SafeguardCaseConcerns *self, guint32 child)
+{
+  return child < self->children->len ? self->children->pdata[child] : NULL;
+}
+
+/* --- one record */
+
+static GArray *
+list_tasks (const SafeguardCasework *casework)
+{
+  GArray *tasks = g_array_new (FALSE, FALSE, sizeof (Task));
+
+  for (guint i = 0; i < casework->tasks->len; i++)
+    {
+      const SafeguardCaseTask *task = casework->tasks->pdata[i];
+      const SafeguardClock *clock = task->clock;
+      Task kept = {safeguard_case_limit_find (task->step->rule.id), task->from.day, 0,
+                   task->ended_by != NULL ? task->ended_by->at.day : 0};
+
+      if (kept.limit == SAFEGUARD_CASE_LIMIT_N || task->step->timescale == NULL)
+        continue;
+      if (clock != NULL && clock->state != SAFEGUARD_CLOCK_STATE_NOT_ASKED
+          && safeguard_clock_binds_by (clock, clock->dates.due.day))
+        kept.due = clock->dates.due.day;
+      g_array_append_val (tasks, kept);
+    }
+
+  return tasks;
+}
+
+/* A child on a plan or in care is in need, even if the record has no referral. */
+static void
+add_cases (Record *self, const SafeguardStrands *strands)
+{
+  for (guint i = 0; i < strands->all->len; i++)
+    {
+      const SafeguardStrand *strand = strands->all->pdata[i];
+      SafeguardCaseRow row = {.kind = SAFEGUARD_CASE_REFERRAL,
+                              .says = SAFEGUARD_CASE_NOT_A_REFERRAL,
+                              .from = strand->from,
+                              .to = strand->to};
+
+      if (strand->kind > SAFEGUARD_STRAND_REFERRAL && strand->kind <= SAFEGUARD_STRAND_CARE
+          && strands->referrals[strand->entry->position] == NULL)
+        g_array_append_val (self->rows, row);
+    }
+}
+
+/* The event that starts a plan can have the census's number of earlier plans as its own member. */
+static void
+read_earlier_plans (Record *self, const SafeguardCaseEntry *entry)
+{
+  guint64 n;
+
+  SAFEGUARD_NODE_FOREACH (member, safeguard_event_peek_payload (entry->event, NULL))
+    if (member->kind == SAFEGUARD_NODE_SCALAR && g_str_has_prefix (member->key, "x-")
+        && g_ascii_string_to_unsigned (member->text, 10, 0, G_MAXUINT16, &n, NULL)
+        && safeguard_case_field_find (member->key + strlen ("x-")) == FIELD (EARLIER_PLANS))
+      for (guint i = 0; i < self->rows->len; i++)
+        {
+          SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
+
+          if (row->kind != SAFEGUARD_CASE_PLAN || row->from != entry->at.day)
+            continue;
+          row->says |= SAFEGUARD_CASE_COUNTED;
+          row->earlier = (guint16)n;
+        }
+}
+
+static void
+read_entries (Record *self, const SafeguardCasework *casework)
+{
+  for (guint i = 0; i < casework->entries->len; i++)
+    {
+      const SafeguardConcernEntry *own = casework->entries->pdata[i];
+      const SafeguardCaseEntry *entry = &own->entry;
+      const char *birth
+          = own->has_birth ? safeguard_case_entry_get_field (entry, SAFEGUARD_FIELD_BIRTH) : NULL;
+      SafeguardMoment born;
+
+      if (birth != NULL && safeguard_moment_parse (birth, NULL, &born, NULL))
+        self->birth = born.day;
+      if (g_str_equal (entry->type, "child-seen")
+          || safeguard_case_entry_get_step (entry) == SAFEGUARD_STEP_VISIT)
+        g_array_append_val (self->seen, entry->at.day);
+      if (entry->event != NULL)
+        read_earlier_plans (self, entry);
+      self->is_imported |= g_str_equal (entry->type, SAFEGUARD_EVENT_IMPORTED);
+    }
+}
+
+/* An application's own members, such as "x-team", count as columns. */
+static void
+read_extras (SafeguardCaseRows *rows, const SafeguardAreaRecord *record, guint32 child)
+{
+  static const SafeguardCaseFrame no_dates;
+  const char *team = NULL, *worker = NULL;
+
+  SAFEGUARD_NODE_FOREACH (member, safeguard_document_get_root (record->extras))
+    {
+      if (member->kind != SAFEGUARD_NODE_SCALAR || !g_str_has_prefix (member->key, "x-"))
+        continue;
+
+      const char *name = member->key + strlen ("x-");
+      SafeguardCaseField field = safeguard_case_field_find (name);
+
+      team = field == FIELD (TEAM) ? member->text : team;
+      worker = field == FIELD (WORKER) ? member->text : worker;
+      if (safeguard_case_rows_have_name (rows, name))
+        safeguard_case_rows_set_group (rows, child, member->text, G_MAXUINT32);
+    }
+  safeguard_case_rows_take_holder (rows, record->id, &no_dates, team, worker);
+}
+
+static void
+warn (SafeguardCaseRows *rows, SafeguardError code, const char *message)
+{
+  safeguard_case_rows_report (rows, &rows->spot, SAFEGUARD_CASE_N_FIELDS,
+                              SAFEGUARD_CASE_COSTS_NOTHING, code, message);
+}
+
+gboolean
+safeguard_case_rows_keep_concern (SafeguardCaseRows *rows,
+                                  SafeguardAreaRecord *record,
+                                  const char *json,
+                                  GError **error)
+{
+  SafeguardCaseConcerns *self = rows->concerns;
+  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate_now (
+      record, safeguard_area_get_now (record->area), G_MAXINT64, error);
+
+  if (result == NULL)
+    return FALSE;
+
+  guint32 child = safeguard_case_rows_get_child (rows, record->id);
+  const Record *other = find_record (self, child);
+
+  if (other != NULL && strcmp (other->json, json) != 0)
+    warn (rows, SAFEGUARD_ERROR_DUPLICATE_ID,
+          "two stored records have the same ID. Only the one with more events is used");
+  if (other != NULL && other->revision >= result->revision)
+    return TRUE;
+  if (safeguard_record_overlays_find_missing (record) != NULL)
+    warn (rows, SAFEGUARD_ERROR_OTHER_POLICY,
+          "a record was kept under local rules that are not loaded, so more may be due");
+
+  const SafeguardCasework *casework = safeguard_concern_peek_file (result)->casework;
+  g_autoptr (SafeguardStrands) strands = safeguard_strands_new (casework, FALSE);
+  Record *kept = g_new (Record, 1);
+
+  *kept = (Record){g_object_ref (record->area),
+                   g_strdup (json),
+                   result->revision,
+                   safeguard_strands_list_rows (strands),
+                   list_tasks (casework),
+                   g_array_new (FALSE, FALSE, sizeof (SafeguardDayNumber))};
+  add_cases (kept, strands);
+  read_entries (kept, casework);
+  if (record->extras != NULL)
+    read_extras (rows, record, child);
+  g_ptr_array_set_size (self->children, (int)rows->ids->len);
+  free_record (self->children->pdata[child]);
+  self->children->pdata[child] = kept;
+  self->as_at = result->context.at.day;
+
+  return TRUE;
+}
+
+gboolean
+safeguard_case_concerns_fill_journey (const SafeguardCaseConcerns *self,
+                                      guint32 child,
+                                      SafeguardJourney *journey)
+{
+  const Record *kept = find_record (self, child);
+
+  if (kept == NULL)
+    return FALSE;
+
+  /* The same text has loaded before. */
+  g_autoptr (SafeguardRecord) record
+      = SAFEGUARD_RECORD (safeguard_area_load_text (kept->area, kept->json, NULL, NULL));
+
+  for (; journey->n_copied < record->events->len; journey->n_copied++)
+    safeguard_record_store (SAFEGUARD_RECORD (journey), record->events->pdata[journey->n_copied]);
+  journey->catalogue = g_object_ref (self->catalogue);
+
+  return TRUE;
+}
+
+/* --- all the records, as one file */
+
+static void
+add_date (SafeguardCaseRows *rows, guint32 child, SafeguardCaseField field, SafeguardDayNumber day)
+{
+  SafeguardCaseFrame frame = {.has = SAFEGUARD_CASE_BIT (field)};
+
+  frame.days[field] = day;
+  safeguard_case_rows_have_field (rows, field);
+  safeguard_care_take_frame (rows, &frame, child);
+}
+
+static void
+add_record (SafeguardCaseRows *rows, guint32 child, const Record *record)
+{
+  SafeguardCaseChild *known = &g_array_index (rows->children, SafeguardCaseChild, child);
+
+  known->birth = MAX (known->birth, record->birth);
+  for (guint i = 0; i < record->rows->len; i++)
+    {
+      SafeguardCaseRow row = g_array_index (record->rows, SafeguardCaseRow, i);
+
+      /* As in a list, dates link each row to its referral. So it merges with a census's copy. */
+      row.episode = 0;
+      row.child = child;
+      if (row.kind == SAFEGUARD_CASE_REFERRAL)
+        row.says |= SAFEGUARD_CASE_NOT_ASSESSED;
+      if (row.kind == SAFEGUARD_CASE_CARE)
+        {
+          row.says |= SAFEGUARD_CASE_VISITS_KNOWN;
+          rows->concerns->has_every_review &= !record->is_imported;
+        }
+      /* An imported record may lack the child's earlier plans and placements. */
+      if (row.kind == SAFEGUARD_CASE_PLAN && !record->is_imported)
+        row.says |= SAFEGUARD_CASE_COUNTED;
+      if ((row.kind == SAFEGUARD_CASE_CARE || row.kind == SAFEGUARD_CASE_PLACEMENT)
+          && !record->is_imported)
+        add_date (rows, child, FIELD (PLACEMENT), row.from);
+      g_array_append_val (rows->rows, row);
+    }
+  for (guint i = 0; i < record->seen->len; i++)
+    {
+      add_date (rows, child, FIELD (PLAN_VISIT),
+                g_array_index (record->seen, SafeguardDayNumber, i));
+      add_date (rows, child, FIELD (NEED_VISIT),
+                g_array_index (record->seen, SafeguardDayNumber, i));
+    }
+}
+
+/* Open cases can be much older than the system that has them. Its first closure shows better when
+ * it began to have every case. */
+static SafeguardDayNumber
+find_first_april (const SafeguardCaseRows *rows, const SafeguardCaseFile *file)
+{
+  SafeguardDayNumber closed = G_MAXUINT32, began = rows->concerns->as_at;
+
+  for (guint i = file->first_row; i < rows->rows->len; i++)
+    {
+      const SafeguardCaseRow *row = &g_array_index (rows->rows, SafeguardCaseRow, i);
+
+      began = MIN (began, row->from);
+      if (safeguard_case_row_is_referral (row) && row->to != 0)
+        closed = MIN (closed, row->to);
+    }
+
+  return safeguard_case_year_find_april (
+      &(SafeguardCaseYear){0, closed != G_MAXUINT32 ? closed : began});
+}
+
+gboolean
+safeguard_case_rows_add_concerns (SafeguardCaseRows *rows, GError **error)
+{
+  static const SafeguardCaseField fields[]
+      = {FIELD (NO_FURTHER_ACTION), FIELD (CONFERENCE_NOT_REQUIRED),
+         FIELD (NEED_PLAN),         FIELD (NEED_PLAN_ENDED),
+         FIELD (EARLIER_PLANS),     FIELD (CARE),
+         FIELD (CARE_ENDED),        FIELD (CARE_REVIEW),
+         FIELD (LATEST_VISIT),      FIELD (BIRTH)};
+  SafeguardCaseConcerns *self = rows->concerns;
+
+  if (self != NULL && self->children->len == 0 && rows->files->len == 0)
+    {
+      safeguard_error_set_issue (error, g_array_index (rows->faults, SafeguardCaseFault, 0).issue);
+      return FALSE;
+    }
+  if (self == NULL || self->children->len == 0)
+    return TRUE;
+
+  g_autofree char *name = self->n_files > 1
+                              ? g_strdup_printf ("%s and %u more", self->name, self->n_files - 1)
+                              : g_strdup (self->name);
+  SafeguardCaseFile *file = safeguard_case_rows_add_file (rows, name, "stored concerns");
+
+  file->source = SAFEGUARD_CASE_SOURCE_CONCERNS;
+  rows->spot = (SafeguardCaseSpot){file->name, 0, 0};
+  memset (rows->called, 0, sizeof rows->called);
+  safeguard_case_rows_have_census (rows);
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    safeguard_case_rows_have_field (rows, fields[i]);
+  for (guint32 child = 0; child < self->children->len; child++)
+    {
+      const Record *record = find_record (self, child);
+
+      if (record == NULL)
+        continue;
+
+      const char *area = safeguard_area_get_id (record->area);
+
+      self->area = file->n_children++ == 0 || g_strcmp0 (area, self->area) == 0 ? area : NULL;
+      add_record (rows, child, record);
+    }
+  self->dates = (SafeguardCaseYear){find_first_april (rows, file), G_MAXUINT32 - 1};
+  rows->filled_of_file = rows->fields_of_file;
+  safeguard_case_rows_end_file (rows, 0, FALSE);
+
+  return TRUE;
+}
+
+/* --- the records' own due dates */
+
+GArray *
+safeguard_case_concerns_dup_tasks (const SafeguardCaseConcerns *self, guint32 child)
+{
+  const Record *record = find_record (self, child);
+
+  return record != NULL ? g_array_copy (record->tasks) : NULL;
+}
+
+static gboolean
+is_open (const Task *task, SafeguardDayNumber day)
+{
+  return task->from <= day && (task->ended == 0 || task->ended > day);
+}
+
+static void
+use_dates (SafeguardCaseDuty *duty, const Task *task, SafeguardDayNumber day)
+{
+  duty->limit = (guint8)task->limit;
+  duty->from = task->from;
+  duty->due = task->due;
+  duty->state = duty->otherwise
+      = day > task->due ? SAFEGUARD_CASE_STATE_OVERDUE : SAFEGUARD_CASE_STATE_RUNNING;
+}
+
+/* An open duty gets the earliest open task of its kind. Any other needs the same start. */
+static const Task *
+find_task (const GArray *tasks, const SafeguardCaseDuty *duty, SafeguardDayNumber day)
+{
+  for (guint i = 0; i < tasks->len; i++)
+    {
+      const Task *task = &g_array_index (tasks, Task, i);
+
+      if (safeguard_case_limit_get_duty (task->limit) == safeguard_case_limit_get_duty (duty->limit)
+          && (safeguard_case_duty_is_open (duty) ? is_open (task, day) : task->from == duty->from))
+        return task;
+    }
+
+  return NULL;
+}
+
+gboolean
+safeguard_case_tasks_apply (GArray *tasks,
+                            SafeguardCaseEvaluator *evaluator,
+                            guint first,
+                            guint n_unknown[SAFEGUARD_CASE_DUTY_N])
+{
+  gboolean knows_reviews = TRUE;
+
+  for (guint i = evaluator->duties->len; i-- > first;)
+    {
+      SafeguardCaseDuty *duty = &g_array_index (evaluator->duties, SafeguardCaseDuty, i);
+      gboolean is_review = duty->kind == SAFEGUARD_CASE_DUTY_PLAN_REVIEW
+                           || duty->kind == SAFEGUARD_CASE_DUTY_CARE_REVIEW;
+      gboolean is_due = safeguard_case_duty_is_open (duty);
+
+      if (!is_due && duty->state != SAFEGUARD_CASE_STATE_MISSED
+          && !(is_review && duty->state == SAFEGUARD_CASE_STATE_LATE))
+        continue;
+
+      const Task *task = find_task (tasks, duty, evaluator->year->to);
+
+      if (task != NULL ? task->due == 0 : is_due)
+        {
+          n_unknown[duty->kind] += is_due && task != NULL;
+          knows_reviews &= !is_review;
+          g_array_remove_index (evaluator->duties, i);
+        }
+      else if (is_due)
+        use_dates (duty, task, evaluator->year->to);
+      if (is_due && task != NULL)
+        g_array_remove_index (tasks, (guint)(task - &g_array_index (tasks, Task, 0)));
+    }
+
+  return knows_reviews;
+}
+
+void
+safeguard_case_tasks_finish (GArray *tasks, SafeguardCaseEvaluator *evaluator)
+{
+  for (guint i = 0; i < tasks->len; i++)
+    {
+      const Task *task = &g_array_index (tasks, Task, i);
+      SafeguardCaseDuty duty
+          = {evaluator->child, .kind = (guint8)safeguard_case_limit_get_duty (task->limit),
+             .working_days = -1};
+
+      if (task->due == 0 || !is_open (task, evaluator->year->to))
+        continue;
+      use_dates (&duty, task, evaluator->year->to);
+      g_array_append_val (evaluator->duties, duty);
+    }
+  g_array_unref (tasks);
+}
