@@ -61,7 +61,8 @@ def read_protection(case: Element) -> Iterator[Event]:
         elif enquiry.findtext('ICPCnotRequired') in YES:
             yield event('conference-not-required', started, reason='The census has no date for this decision')
     for plan in plans:
-        yield imported('child-protection-plan', plan.findtext('CPPstartDate'))
+        yield {**imported('child-protection-plan', plan.findtext('CPPstartDate')),
+               'x-number-of-previous-cpp': plan.findtext('NumberOfPreviousCPP')}
         for review in plan.iter('CPPreviewDate'):
             yield event('review-conference-held', review.text)
         yield event('child-protection-plan-ended', plan.findtext('CPPendDate'))
@@ -118,7 +119,9 @@ def read_tables(paths: Sequence[str]) -> dict[str, list[Row]]:
 
 def list_events(child: Element, rows: list[Row], last_day: date) -> list[Event]:
     year_began = f'{last_day.year - 1}-04-01'
-    events = [one for case in child.findall('CINdetails') for one in read_case(case, year_began)]
+    # The referral's date lets a caseload count the same referrals as the census.
+    events = [{**one, 'x-cin-referral-date': case.findtext('CINreferralDate')}
+              for case in child.findall('CINdetails') for one in read_case(case, year_began)]
     events = [one for one in (*events, *read_care(rows, year_began)) if one['at'] and one['at'] <= str(last_day)]
     events.sort(key=lambda one: (one['at'], one['type'] == 'case-closed'))
     born = child.findtext('.//PersonBirthDate') or next((to_iso(row['DOB']) for row in rows if 'DOB' in row), None)

@@ -215,8 +215,8 @@ safeguard_journey_add_words (SafeguardJourney *self,
                              const SafeguardStepEntry *named,
                              const SafeguardMoment *at)
 {
-  SafeguardNoteReading reading = safeguard_vocabulary_read_note (
-      safeguard_journeys_peek_vocabulary (self->journeys), self, words);
+  SafeguardNoteReading reading
+      = safeguard_vocabulary_read_note (self->journeys->vocabulary, self, words);
   Note *note = note_new (at, reading.taken);
 
   note->traits = reading.traits;

@@ -67,7 +67,8 @@ class Census(unittest.TestCase):
 
     def compare(self, path):
         census, records = safeguard.Caseload(path), as_lines(*convert(path))
-        for files in (records, [path, records]):
+        migrated = subprocess.check_output([sys.executable, ROOT / 'examples/python/migrate.py', 'england', path])
+        for files in (records, migrated, [path, records]):
             found = safeguard.Caseload(files, year=str(census.last_day))
             self.assertEqual(list_figures(found), list_figures(census))
             self.assertEqual(found.n_children, census.n_children)

@@ -86,7 +86,7 @@ class Agreement(unittest.TestCase):
         self.assertEqual(follow(record, '2025-03-14')['result']['level'], 'harm-to-look-into')
         entry = record.add('imported', at='2025-03-04', stage='child-protection-plan')
         self.assertEqual(follow(record, '2025-03-14')['result']['level'], 'child-protection-plan')
-        record.retract(entry, reason='Wrong child')
+        record.retract(entry, 'Wrong child')
         self.assertEqual(follow(record, '2025-03-14')['result']['level'], 'harm-to-look-into')
 
     def test_a_pack_with_only_timescales(self):
@@ -105,6 +105,14 @@ class Agreement(unittest.TestCase):
             answer = door.ask('journey', policy=area, at='2026-01-06', input={'id': 'c', 'events': events})
             self.assertIn(('assessment', due, False), list_open(answer))
             self.assertTrue(answer['summary']['danger'])
+
+    def test_work_that_was_not_imported_is_unknown(self):
+        record = AREA.create('concern')
+        record.add('imported', at='2025-03-03', stage='child-protection-plan', not_held=['review-conference-held'])
+        answer, caseload = follow(record, '2026-12-01'), safeguard.Caseload(record, today='2026-12-01')
+        self.assertIn('first-review-conference', [one['id'] for one in answer['result']['unknown']])
+        self.assertNotIn('first-review-conference', [clock['id'] for clock in answer['clocks']])
+        self.assertEqual(len(caseload.overdue), 0)
 
     def test_care_ends_at_eighteen(self):
         record = AREA.create('concern')

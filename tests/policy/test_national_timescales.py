@@ -113,7 +113,8 @@ def list_dates(area, door, seed):
                 yield (number, 'diary', entry['clock']), entry['due'], entry['overdue']
         if kind == 'concern':
             for clock in ask('journey', input={'id': 'c-1', 'events': events}, at=at)['clocks']:
-                if clock['state'] in ('running', 'overdue', 'expired'):
+                # As in result.due, work that may have gone unrecorded has a date but no state.
+                if clock['state'] in ('running', 'overdue', 'expired', None):
                     yield (number, 'journey', clock['id']), clock['due'], clock['overdue']
     for entry in ask('duties', at=NOW)['entries']:
         if entry['clock'] in NATIONAL:

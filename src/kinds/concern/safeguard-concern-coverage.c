@@ -120,6 +120,17 @@ show_duty (SafeguardCasework *casework, const SafeguardCaseDuty *duty, GHashTabl
   g_hash_table_add (shown, task);
 }
 
+/* The caseload merges referrals of the same day, but each has its own task in a journey. */
+static void
+show_twins (const GPtrArray *tasks, const SafeguardCaseDuty *duty, GHashTable *shown)
+{
+  if (duty->limit != SAFEGUARD_CASE_LIMIT_ASSESSMENT || !safeguard_case_duty_is_open (duty))
+    return;
+  for (guint i = 0; i < tasks->len; i++)
+    if (is_task_of (tasks->pdata[i], duty))
+      g_hash_table_add (shown, tasks->pdata[i]);
+}
+
 /* For a task with a timescale that list_duties() did not show. */
 static gboolean
 is_covered (const Coverage *self, const SafeguardCaseTask *task)
@@ -188,6 +199,8 @@ safeguard_concern_apply_coverage (SafeguardConcernFile *file)
 
   for (guint i = 0; i < duties->len; i++)
     show_duty (file->casework, &g_array_index (duties, SafeguardCaseDuty, i), covered);
+  for (guint i = 0; i < duties->len; i++)
+    show_twins (tasks, &g_array_index (duties, SafeguardCaseDuty, i), covered);
   for (guint i = 0; i < tasks->len; i++)
     {
       SafeguardCaseTask *task = tasks->pdata[i];

@@ -147,7 +147,7 @@ safeguard_journey_list_duties (const SafeguardStrands *strands,
 
       if (safeguard_concern_shows_clock (task))
         add_task (&self, task);
-      else if (task->ended_by == NULL && task->timescale == NULL && task->step->timescale != NULL)
+      else if (task->ended_by == NULL && task->is_unknown && task->step->timescale != NULL)
         add_unknown (&self, *task);
     }
   if (self.is_partial)

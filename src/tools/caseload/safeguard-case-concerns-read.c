@@ -136,6 +136,7 @@ safeguard_case_rows_read_concerns (SafeguardCaseRows *rows,
       rows->concerns = safeguard_case_concerns_new (catalogue, name);
     }
   rows->concerns->n_files++;
+  memset (rows->called, 0, sizeof rows->called);
   rows->spot = (SafeguardCaseSpot){name, 1, 0};
   for (const char *end = text + length, *next = text; text < end; text++)
     if (*text == '\n')

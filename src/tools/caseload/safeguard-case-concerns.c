@@ -118,29 +118,65 @@ add_cases (Record *self, const SafeguardStrands *strands)
     }
 }
 
-/* The event that starts a plan can have the census's number of earlier plans as its own member. */
+/* Makes the case that was open at @entry start with a referral on @day. */
 static void
-read_earlier_plans (Record *self, const SafeguardCaseEntry *entry)
+set_referral (Record *self, const SafeguardCaseEntry *entry, SafeguardDayNumber day)
 {
-  guint64 n;
+  SafeguardCaseRow referral = {.kind = SAFEGUARD_CASE_REFERRAL, .from = day, .to = entry->at.day};
 
-  SAFEGUARD_NODE_FOREACH (member, safeguard_event_peek_payload (entry->event, NULL))
-    if (member->kind == SAFEGUARD_NODE_SCALAR && g_str_has_prefix (member->key, "x-")
-        && g_ascii_string_to_unsigned (member->text, 10, 0, G_MAXUINT16, &n, NULL)
-        && safeguard_case_field_find (member->key + strlen ("x-")) == FIELD (EARLIER_PLANS))
-      for (guint i = 0; i < self->rows->len; i++)
-        {
-          SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
+  for (guint i = self->rows->len; i-- > 0;)
+    {
+      const SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
 
-          if (row->kind != SAFEGUARD_CASE_PLAN || row->from != entry->at.day)
-            continue;
-          row->says |= SAFEGUARD_CASE_COUNTED;
-          row->earlier = (guint16)n;
-        }
+      if (row->kind != SAFEGUARD_CASE_REFERRAL || row->from < day || row->from > entry->at.day)
+        continue;
+      referral.to = referral.to != 0 && row->to != 0 ? MAX (referral.to, row->to) : 0;
+      referral.says |= row->says & SAFEGUARD_CASE_NO_FURTHER_ACTION;
+      g_array_remove_index (self->rows, i);
+    }
+  g_array_append_val (self->rows, referral);
 }
 
 static void
-read_entries (Record *self, const SafeguardCasework *casework)
+set_earlier_plans (Record *self, const SafeguardCaseEntry *entry, guint n)
+{
+  for (guint i = 0; i < self->rows->len; i++)
+    {
+      SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
+
+      if (row->kind != SAFEGUARD_CASE_PLAN || row->from != entry->at.day)
+        continue;
+      row->says |= SAFEGUARD_CASE_COUNTED;
+      row->earlier = (guint16)n;
+    }
+}
+
+/* An event's own members can give two of the census's facts from before the record starts. */
+static void
+read_history (SafeguardCaseRows *rows, Record *self, const SafeguardCaseEntry *entry)
+{
+  SAFEGUARD_NODE_FOREACH (member, safeguard_event_peek_payload (entry->event, NULL))
+    {
+      if (member->kind != SAFEGUARD_NODE_SCALAR || *member->text == '\0'
+          || !g_str_has_prefix (member->key, "x-"))
+        continue;
+
+      SafeguardCaseField field = safeguard_case_field_find (member->key + strlen ("x-"));
+      SafeguardCaseFrame frame = {0};
+
+      if (field != FIELD (REFERRAL) && field != FIELD (EARLIER_PLANS))
+        continue;
+      if (!safeguard_case_frame_set (&frame, field, member->text, strlen (member->text)))
+        safeguard_case_rows_report_unread (rows, &rows->spot, field);
+      else if (field == FIELD (EARLIER_PLANS))
+        set_earlier_plans (self, entry, frame.days[field]);
+      else if (frame.days[field] >= rows->first_day && frame.days[field] <= entry->at.day)
+        set_referral (self, entry, frame.days[field]);
+    }
+}
+
+static void
+read_entries (SafeguardCaseRows *rows, Record *self, const SafeguardCasework *casework)
 {
   for (guint i = 0; i < casework->entries->len; i++)
     {
@@ -156,7 +192,7 @@ read_entries (Record *self, const SafeguardCasework *casework)
           || safeguard_case_entry_get_step (entry) == SAFEGUARD_STEP_VISIT)
         g_array_append_val (self->seen, entry->at.day);
       if (entry->event != NULL)
-        read_earlier_plans (self, entry);
+        read_history (rows, self, entry);
       self->is_imported |= g_str_equal (entry->type, SAFEGUARD_EVENT_IMPORTED);
     }
 }
@@ -227,7 +263,7 @@ safeguard_case_rows_keep_concern (SafeguardCaseRows *rows,
                    list_tasks (casework),
                    g_array_new (FALSE, FALSE, sizeof (SafeguardDayNumber))};
   add_cases (kept, strands);
-  read_entries (kept, casework);
+  read_entries (rows, kept, casework);
   if (record->extras != NULL)
     read_extras (rows, record, child);
   g_ptr_array_set_size (self->children, (int)rows->ids->len);
