@@ -288,7 +288,10 @@ class LaterEventTest(SummaryTest):
                 for answer in (before,) if events is plan else (before, after):
                     self.assertIn(due, self.due_dates(answer))
                     self.assertEqual(answer['summary']['urgency'], 'today')
-                self.assertIn(due, [one['due'] for one in after['result']['unknown']])
+                if event == 'placement-made':
+                    self.assertIn(due, [one['due'] for one in after['clocks'] if one['overdue']])
+                else:
+                    self.assertIn(due, [one['due'] for one in after['result']['unknown']])
 
 
 class EventNameTest(SummaryTest):

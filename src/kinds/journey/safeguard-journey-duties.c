@@ -43,6 +43,17 @@ find_question (const Lister *self, const SafeguardCaseTask *task, gboolean is_mi
              : NULL;
 }
 
+/* Whether a later event of a plan that is still open ended the task after its due date. */
+static gboolean
+was_overtaken (const Lister *self, const SafeguardCaseTask *task)
+{
+  const SafeguardStrand *plan = safeguard_strands_find_open (self->strands, SAFEGUARD_STRAND_PLAN);
+
+  return plan != NULL && plan == g_hash_table_lookup (self->strands->by_period, task->period)
+         && task->ended_by != NULL && !task->is_done
+         && task->clock->dates.due.day < task->ended_by->at.day;
+}
+
 static void
 add_task (Lister *self, const SafeguardCaseTask *task)
 {
@@ -145,7 +156,10 @@ safeguard_journey_list_duties (const SafeguardStrands *strands,
     {
       const SafeguardCaseTask *task = tasks->pdata[i];
 
-      if (safeguard_concern_shows_clock (task))
+      if (safeguard_concern_shows_clock (task)
+          && task->clock->state == SAFEGUARD_CLOCK_STATE_NOT_ASKED && was_overtaken (&self, task))
+        add_unknown (&self, *task);
+      else if (safeguard_concern_shows_clock (task))
         add_task (&self, task);
       else if (task->ended_by == NULL && task->is_unknown && task->step->timescale != NULL)
         add_unknown (&self, *task);
