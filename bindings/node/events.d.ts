@@ -84,13 +84,13 @@ interface Events extends
     'child-sexual-exploitation' | 'child-told' | 'closed' | 'conference-held-elsewhere' | 'conference-not-required' |
     'contact-received' | 'core-group-held' | 'criminal-exploitation' | 'criteria-met' | 'criteria-not-met' |
     'database-informed' | 'dbs-referral-made' | 'decision-challenged' | 'designated-officer-informed' | 'domestic-abuse'
-    | 'draft-circulated' | 'early-help-offered' | 'emergency-protection-order-ended' | 'enforcement-considered' |
-    'exemptions-considered' | 'exploitation' | 'exploitation-suspected' | 'facts-gathered' | 'failing-found' |
-    'family-engaged' | 'family-supported' | 'fgm-found' | 'fgm-reported' | 'first-day-absent' | 'forced-marriage' |
-    'goes-missing' | 'gp-informed' | 'group-commissioned' | 'handover-started' | 'harm-of-long-ago' | 'harmful-practice'
-    | 'harms-others' | 'high-risk-domestic-abuse' | 'high-risk-identified' | 'home-education-known' |
-    'honour-based-abuse' | 'hurt-in-domestic-abuse' | 'immediate-danger' | 'immediate-danger-ended' | 'immediate-risk' |
-    'immediate-risk-ended' | 'improvement-confirmed' | 'incident-attended' | 'information-needed' |
+    | 'draft-circulated' | 'early-help-declined' | 'early-help-offered' | 'emergency-protection-order-ended' |
+    'enforcement-considered' | 'exemptions-considered' | 'exploitation' | 'exploitation-suspected' | 'facts-gathered' |
+    'failing-found' | 'family-engaged' | 'family-supported' | 'fgm-found' | 'fgm-reported' | 'first-day-absent' |
+    'forced-marriage' | 'goes-missing' | 'gp-informed' | 'group-commissioned' | 'handover-started' | 'harm-of-long-ago'
+    | 'harmful-practice' | 'harms-others' | 'high-risk-domestic-abuse' | 'high-risk-identified' | 'home-education-known'
+    | 'honour-based-abuse' | 'hurt-in-domestic-abuse' | 'immediate-danger' | 'immediate-danger-ended' | 'immediate-risk'
+    | 'immediate-risk-ended' | 'improvement-confirmed' | 'incident-attended' | 'information-needed' |
     'information-provided' | 'initial-health-assessment-completed' | 'joint-response-begun' |
     'joint-response-not-needed' | 'lasting-placement-a-year-old' | 'learning-review-commissioned' |
     'learning-review-completed' | 'learning-review-decided' | 'local-review-commissioned' | 'local-review-decided' |
@@ -107,10 +107,10 @@ interface Events extends
     'redated' | 'referral-chased' | 'referral-decided' | 'referral-sent' | 'referred-to-inspectorate' |
     'referred-to-lead-partners' | 'regulator-considered' | 'report-sent-before-publication' |
     'report-shared-with-family' | 'request-received' | 'request-refused' | 'request-sent' | 'response-agreed' |
-    'response-shared' | 'resumed' | 'return-home-interview-held' | 'returns-complete' | 'review-closed' |
-    'review-health-assessment-completed' | 'review-meeting-held' | 'review-undertaken' | 'review-written' |
-    'reviews-ended' | 'risk-to-unborn-child-known' | 'safety-considered' | 'safety-plan-checked' | 'school-age-ended' |
-    'scrutiny-commissioned' | 'secretary-of-state-and-ofsted-notified' |
+    'response-shared' | 'resumed' | 'return-home-interview-declined' | 'return-home-interview-held' | 'returns-complete'
+    | 'review-closed' | 'review-health-assessment-completed' | 'review-meeting-held' | 'review-undertaken' |
+    'review-written' | 'reviews-ended' | 'risk-to-unborn-child-known' | 'safety-considered' | 'safety-plan-checked' |
+    'school-age-ended' | 'scrutiny-commissioned' | 'secretary-of-state-and-ofsted-notified' |
     'secretary-of-state-and-ofsted-notified-of-care-leaver' | 'seen-at-hospital' | 'seen-by-childrens-doctor' |
     'self-harm' | 'senior-manager-informed' | 'sexual-abuse' | 'sexual-activity' | 'sibling-harmed' |
     'significant-harm-suspected' | 'signs-of-harm' | 'social-care-informed' | 'substance-misuse-in-the-family' |

@@ -1450,6 +1450,16 @@ thresholds:
                cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - strategy-discussion
+        - when:
+            all:
+              - {any: [non-accidental-injury, sexual-abuse]}
+              - {any: [harmful-practice, forced-marriage, honour-based-abuse]}
+          headline: Tell children's social care today, before the child goes home. Do not warn the family.
+          steps:
+            - {do: "Pass on what you know before the child goes home. Ask about medical help, and mention any travel plans.",
+               who: the person with the concern, by: today, contact: true, cite: *cite-refer,
+               id: refer, done: Referral made, done-by: referral-received}
+            - strategy-discussion
         # The personal legal duty leads, unless the reporter does not have it.
         - when: {all: [fgm-found, harmful-practice, &no-fgm-duty {reporter: {one-of: [public, parent, police-officer]}}]}
           headline: Tell children's social care today. Do not warn the family.
@@ -1526,9 +1536,6 @@ thresholds:
             - {do: "Make a safety plan for the baby with a parent who does not pose a risk.", who: social worker and midwife, by: now, urgency: now, anywhere: true,
                id: plan-for-baby, done: Safety plan made for the baby}
             - strategy-discussion
-        - when: {all: [fgm-found, *no-fgm-duty]}
-          headline: Tell children's social care today. Do not warn the family.
-        - {when: fgm-found, headline: *fgm, short: *fgm-short, steps: *fgm-steps}
         - when: {any: [non-accidental-injury, sexual-abuse]}
           headline: Tell children's social care today, before the child goes home
           steps:
@@ -1536,6 +1543,9 @@ thresholds:
                cite: *cite-refer,
                id: refer, done: Referral made, done-by: referral-received}
             - strategy-discussion
+        - when: {all: [fgm-found, *no-fgm-duty]}
+          headline: Tell children's social care today. Do not warn the family.
+        - {when: fgm-found, headline: *fgm, short: *fgm-short, steps: *fgm-steps}
         - when: {any: [child-sexual-exploitation, criminal-exploitation, modern-slavery, exploitation]}
           headline: Tell children's social care today. Someone may be exploiting this child.
           steps:

@@ -13,5 +13,8 @@ const SafeguardSignPrompt *safeguard_duties_find_prompt (const SafeguardDuties *
 void safeguard_level_ruling_fit_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out);
 /* Does the same for the step that asks that question. */
 void safeguard_level_ruling_fit_question (SafeguardLevelRuling *self, SafeguardSummaryStep *step);
+/* If that question can wait, so can general steps such as telling the safeguarding lead. */
+void safeguard_level_ruling_fit_general_steps (SafeguardLevelRuling *self,
+                                               SafeguardSummaryParts *out);
 /* If a sign's own step is more urgent than the response, puts it first, with its headline. */
 void safeguard_level_ruling_lead_with_sign (SafeguardLevelRuling *self, SafeguardSummaryParts *out);

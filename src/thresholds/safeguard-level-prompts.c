@@ -44,6 +44,13 @@ safeguard_level_ruling_fit_headline (SafeguardLevelRuling *self, SafeguardSummar
     out->urgency = SAFEGUARD_URGENCY_NEXT;
 }
 
+static void
+make_routine (SafeguardSummaryStep *step)
+{
+  set_text (&step->by, "as soon as you can");
+  step->urgency = SAFEGUARD_URGENCY_NEXT;
+}
+
 void
 safeguard_level_ruling_fit_question (SafeguardLevelRuling *self, SafeguardSummaryStep *step)
 {
@@ -54,10 +61,24 @@ safeguard_level_ruling_fit_question (SafeguardLevelRuling *self, SafeguardSummar
       || safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
     return;
   set_text (&step->act, prompt->act);
-  if (!prompt->is_routine)
+  if (prompt->is_routine)
+    make_routine (step);
+}
+
+void
+safeguard_level_ruling_fit_general_steps (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+{
+  const SafeguardSignPrompt *prompt = find_question (self);
+
+  if (prompt == NULL || !prompt->is_routine)
     return;
-  set_text (&step->by, "as soon as you can");
-  step->urgency = SAFEGUARD_URGENCY_NEXT;
+  for (guint i = 0; i < out->steps->len; i++)
+    {
+      SafeguardSummaryStep *step = out->steps->pdata[i];
+
+      if (step->rule != NULL && step->source.step == NULL)
+        make_routine (step);
+    }
 }
 
 void

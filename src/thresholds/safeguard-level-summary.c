@@ -661,10 +661,14 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
     safeguard_summary_address_audience (
         out, self->thresholds->layers,
         self->duty != NULL ? safeguard_duty_get_id (self->duty) : NULL, contact);
+  safeguard_level_ruling_fit_general_steps (self, out);
   if (confirmed->duty != NULL)
     out->why = say_why (confirmed);
   if (confirmed != self)
-    safeguard_level_ruling_summarise_notes (confirmed, out);
+    {
+      safeguard_level_ruling_lead_with_sign (self, out);
+      safeguard_level_ruling_summarise_notes (confirmed, out);
+    }
   safeguard_level_ruling_summarise_judgement (confirmed, out);
   safeguard_level_ruling_lead_with_sign (confirmed, out);
   add_level_to_why (confirmed, out);

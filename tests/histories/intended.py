@@ -175,7 +175,7 @@ def babys_plan_comes_first(loss):
 
 @intended
 def contact_is_one_decision(loss):
-    """If no need was reported, the decision on the contact is also the decision on how to respond."""
+    """Unless a need was reported earlier, the decision on the contact is also the decision on how to respond."""
     return loss.what == 'decide-response' and (ending_of(loss) or {}).get('type') == 'contact-received'
 
 

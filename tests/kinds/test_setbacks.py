@@ -61,6 +61,21 @@ class Setbacks(unittest.TestCase):
 
     def test_a_contact_is_one_decision(self):
         self.assertEqual(list(Case().add('contact-received').tasks), ['contact-decision'])
+        self.assertNotIn('decide-response', Case(disabled=True).add('contact-received').tasks)
+
+    def test_a_later_contact_does_not_answer_an_earlier_need(self):
+        self.assertIn('decide-response', Case(disabled=True).on('2025-03-10').add('contact-received').tasks)
+
+    def test_a_declined_offer_is_followed_up(self):
+        for case, task, act, follow_up, accepted in (
+                (Case('teacher', bullying=True), 'begin-early-help', 'early-help-declined',
+                 'follow-up-declined-help', 'early-help-began'),
+                (Case().add('went-missing', 'child-found-or-returned'), 'return-home-interview',
+                 'return-home-interview-declined', 'follow-up-declined-interview', 'return-home-interview-held')):
+            choose(case, task, act).add(act).on('2025-03-10')
+            self.assertNotIn(task, case.items('due', 'overdue', 'done', 'advice'))
+            self.assertEqual(case.tasks[follow_up].urgency, 'today')
+            self.assertNotIn(follow_up, case.add(accepted).tasks)
 
     def test_advice_never_leads_above_an_overdue_legal_duty(self):
         for fact in ('mental_health_problems_in_the_family', 'bereaved', 'child_misuses_substances', 'kinship_care',
@@ -216,6 +231,10 @@ class CareDeadlines(unittest.TestCase):
                                                ('2008-06', [], {'approved_by': 'director'}, False)):
             case = placed_live(date_of_birth=born).on('2025-03-31' if events else '2025-03-05').add(*events)
             self.assertEqual('approve-leaving' in case.add('ceased-to-be-looked-after', **fields).tasks, is_asked)
+
+    def test_a_missed_review_does_not_hide_the_need_for_approval(self):
+        case = placed_live().on('2025-05-01').add('ceased-to-be-looked-after')
+        self.assertIn('decide-next-step/leaving-approved', case.advice)
 
     def test_the_end_of_police_protection_needs_a_legal_basis(self):
         case = placed_live().add('taken-into-police-protection').on('2025-03-04').add('police-protection-ended')

@@ -36,6 +36,25 @@ class SignAdvice(unittest.TestCase):
             for more, urgency in (({}, 'next'), ({'help_refused': True}, 'today'), ({'neglect': True}, 'today')):
                 self.assertEqual(summary(**{fact: True}, **more).urgency, urgency, (fact, more))
 
+    def test_general_advice_does_not_make_a_circumstance_urgent(self):
+        for keeper in ('teacher', 'parent'):
+            case = Case(keeper, home_educated=True)
+            self.assertEqual(case.shown[0], 'find-out')
+            self.assertNotIn('today', case.result.summary.headline)
+
+    def test_a_first_note_of_an_eating_disorder_is_for_today(self):
+        record = Case().record.area.create('concern')
+        record.add('note', text='She has anorexia.')
+        answer = record.evaluate().summary
+        self.assertEqual((answer.urgency, answer.conditional, answer.shown_steps[0].checklist_id),
+                         ('today', True, 'refer-eating-disorder@e1'))
+
+    def test_a_harmful_practice_does_not_delay_referring_an_injury(self):
+        for fact in ('fgm_found', 'forced_marriage'):
+            case = Case('teacher', non_accidental_injury=True, **{fact: True})
+            self.assertIn('before the child goes home', case.result.summary.headline)
+            self.assertEqual('fgm-report' in case.shown, fact == 'fgm_found')
+
     def test_a_single_need_does_not_always_need_an_assessment(self):
         for fact in ('bereaved', 'special_educational_needs'):
             for has_more in (False, True):

@@ -18,7 +18,8 @@ RESPONSES = ('refer', 'weigh-harm', 'call-social-care', 'update-social-worker', 
 MOVES = ('handover-', 'conference-elsewhere', 'take-over')
 FIRST_HELP = ('begin-early-help', 'decide-response', 'ask-about-help')
 STARTED_BY_TIME = ('find-child', 'assessment/overrun', 'manager-review/delay', 'confirm-legal-basis')
-OUTLAST_CLOSURE = ('chase-service', 'find-other-help', 'plan-leaving-hospital', 'child-abroad',
+OUTLAST_CLOSURE = ('follow-up-declined', 'act-on-worse-review',
+                   'chase-service', 'find-other-help', 'plan-leaving-hospital', 'child-abroad',
                    'unsuitable-accommodation', 'open-incident', 'manager-review/visits',
                    'manager-review', 'get-medical-help', 'report-missing', 'see-paediatrician', 'fgm-report',
                    'lado-informed', 'chase-referral', 'ask-housing', 'safe-bed', 'find-carer', 'refer-to-marac',
@@ -330,6 +331,8 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
                 closed = do_item(closed, item).add('case-closed', {})
         # Harm must be passed on, and a manager must agree to leave it. Urgent help and reports outlast closure.
         if any(item.state in OPEN and item.id.startswith(RESPONSES) for item in closed.result.checklist):
+            if any(item.state in OPEN and item.act == 'referral-sent' for item in closed.result.checklist):
+                closed = closed.add('referral-sent', {})  # An earlier referral does not include a later report.
             closed = closed.add('referral-received', {}).add('case-closed', {})
         for item in closed.result.checklist:  # A challenge that succeeds would open the case again.
             if item.state in OPEN and item.id.startswith('challenge-result'):

@@ -14,7 +14,8 @@ concern:
   looked-after-first-visit-held: *visit
   looked-after-child-visited: *visit
   private-fostering-visited: *visit
-  return-home-interview-held: *visit
+  return-home-interview-held: [visit-attempted, return-home-interview-declined]
+  begin-early-help: [early-help-declined]
   confirm-placement: [{act: step-done, name: Placement confirmed}, placement-made]
   temporary-approval: [{act: step-done, name: Carer fully approved}, temporary-approval-extended, placement-made]
   contact-decision: [referral-received, early-help-began, no-further-action]
