@@ -151,22 +151,6 @@ get_field_limit (const SafeguardWords *words, const GArray *found, const Safegua
              : CONCERN_LIMIT;
 }
 
-/* The present tense alone can score as danger: "Their charity is in the consortium". This finds one
- * sentence about an organisation that shows no other sign of a concern. */
-static gboolean
-only_describes_organisation (const SafeguardWords *words, const SafeguardTriage *triage)
-{
-  static const char *const subjects[]
-      = {"employer", "company", "firm", "charity", "organisation", "agency", "trust", NULL};
-  guint n = words->words->len;
-
-  return triage->level == SAFEGUARD_LEADS_TO_NONE && n > 2
-         && g_str_equal (words->letters->str + safeguard_words_get (words, 2)->written, "is")
-         && safeguard_words_get_sentence (words, 0).to == n && !mentions_someone (words)
-         && g_strv_contains (subjects,
-                             words->letters->str + safeguard_words_get (words, 1)->written);
-}
-
 SafeguardNoteNews
 safeguard_words_find_news (const SafeguardWords *words,
                            const GArray *found,
@@ -185,9 +169,6 @@ safeguard_words_find_news (const SafeguardWords *words,
       = safeguard_found_has_current_danger (found) ? PRESENT_TENSE_LIMIT : POSSIBLE_LIMIT;
   gboolean is_danger = triage->level == SAFEGUARD_LEADS_TO_DANGER;
 
-  if (is_field && !is_new && found->len == 0 && scores.danger <= CERTAIN_LIMIT
-      && only_describes_organisation (words, triage))
-    return SAFEGUARD_NEWS_ROUTINE;
   if (is_danger
       && (traits->is_plain_danger ? (triage->is_phrase && !is_field) || scores.danger > STATED_LIMIT
                                   : scores.danger > CERTAIN_LIMIT))
