@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-duty-step-private.h"
+#include "safeguard-level-prompts-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
@@ -280,6 +281,16 @@ advise_on_family (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
     }
 }
 
+static gboolean
+is_led_by_sign (SafeguardLevelRuling *self, const SafeguardSummaryParts *out)
+{
+  const SafeguardSignPrompt *prompt
+      = safeguard_duties_find_prompt (self->thresholds->duties, self->in_law, TRUE);
+
+  return prompt != NULL && out->steps->len > 0
+         && g_strcmp0 (SAFEGUARD_SUMMARY_STEP (out->steps->pdata[0])->rule, prompt->step) == 0;
+}
+
 /* A referral that the confirmed facts already call for is never made conditional. */
 static void
 word_raised (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
@@ -288,7 +299,8 @@ word_raised (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
     return;
 
   /* The reader can take an indirect disclosure for a lesser need. */
-  gboolean offers_help = out->action == SAFEGUARD_ACTION_EARLY_HELP;
+  gboolean offers_help
+      = out->action == SAFEGUARD_ACTION_EARLY_HELP && !is_led_by_sign (self->cautious, out);
 
   if (offers_help)
     {

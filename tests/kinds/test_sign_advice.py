@@ -48,6 +48,7 @@ class SignAdvice(unittest.TestCase):
         answer = record.evaluate().summary
         self.assertEqual((answer.urgency, answer.conditional, answer.shown_steps[0].checklist_id),
                          ('today', True, 'refer-eating-disorder@e1'))
+        self.assertIn('physical check', answer.headline)
 
     def test_a_harmful_practice_does_not_delay_referring_an_injury(self):
         for fact in ('fgm_found', 'forced_marriage'):
