@@ -119,6 +119,46 @@ class Files(unittest.TestCase):
         caseload = safeguard.Caseload(as_lines({**self.A, 'x-safeguard-overlays': ['trial']}))
         self.assertEqual(len(caseload.faults), 1)
 
+    def test_a_damaged_item_in_a_list(self):
+        for item in (b'null,', as_lines(store('C'))[:-9] + b'\n  '):
+            text = b'[' + item + as_lines(self.A) + b',' + as_lines(self.B) + b']'
+            self.assertEqual(list_overdue(text), self.LATE)
+            self.assertEqual(len(safeguard.Caseload(text).faults), 1)
+
+    def test_null_is_an_empty_column(self):
+        record = store('A', ('referral-received', '2025-01-06', {'x-cin-referral-date': None}), **{'x-team': None})
+        caseload = safeguard.Caseload(as_lines(record))
+        self.assertEqual(([row['team'] for row in caseload.overdue], len(caseload.faults)), ([None], 0))
+
+
+class Gaps(unittest.TestCase):
+    PLANS = b'Child ID,Child protection plan start date\nA,2024-06-03\n'
+    SEEN = as_lines(store('B', ('child-protection-plan-began', '2025-03-03'), ('child-seen', '2025-03-20')))
+
+    def test_a_record_does_not_hide_work_that_only_a_table_has(self):
+        table = b'Child ID,Child protection plan start date,Date of latest review conference\nA,2024-06-03,\n'
+        late = [('A', 'plan-review', '2024-09-03')]
+        self.assertEqual(list_overdue([table, as_lines(Files.A)]), late + Files.LATE[:1])
+        record = store('A', ('child-protection-plan-began', '2024-06-03'))
+        self.assertEqual(list_overdue([table, as_lines(record)]), late)
+
+    def test_a_record_does_not_make_other_children_overdue(self):
+        caseload = safeguard.Caseload([self.PLANS, self.SEEN], year='2025-03-31')
+        self.assertEqual((len(caseload.overdue), len(caseload.unknown)), (0, 1))
+
+    def test_a_review_that_is_overdue_from_last_year_is_not_on_time(self):
+        caseload = safeguard.Caseload(as_lines(store('A', ('became-looked-after', '2023-06-01'))), year='2025-03-31')
+        self.assertEqual(list_figures(caseload)['looked-after-reviewed-in-time'][:2], (0, 1))
+
+    def test_unknown_visits_are_left_out(self):
+        imported = ('imported', '2024-06-03', {'stage': 'child-protection-plan', 'not-held': ['child-seen']})
+        listed = b'Child ID,Child protection plan start date,Date of the last statutory visit\nA,2024-06-03,\n'
+        for file, known in ((self.PLANS, 1), (listed, 2), (as_lines(store('A', imported)), 1),
+                            (as_lines(store('A', imported, ('child-seen', '2025-01-06'))), 2),
+                            (as_lines(store('A', ('child-protection-plan-began', '2024-06-03'))), 2)):
+            caseload = safeguard.Caseload([file, self.SEEN], year='2025-03-31')
+            self.assertEqual(list_figures(caseload)['protection-visits'][:2], (1, known))
+
 
 class Intervals(unittest.TestCase):
     def check(self, table, record, duty, due, **keys):

@@ -169,6 +169,9 @@ typedef struct
   SafeguardCaseEvaluator *evaluator; /* takes the next visit under a plan; or NULL */
 } SafeguardCareCounter;
 
+/* Whether a file other than stored concerns shows the child's latest such event. */
+gboolean safeguard_care_is_listed (const SafeguardCareCounter *self, SafeguardCareTopic topic);
+
 void safeguard_care_counter_init (SafeguardCareCounter *self,
                                   const SafeguardCaseRows *all,
                                   const SafeguardCaseYear *period,

@@ -620,6 +620,25 @@ safeguard_care_covered_since (const SafeguardCaseRows *rows,
 }
 
 gboolean
+safeguard_care_is_listed (const SafeguardCareCounter *self, SafeguardCareTopic topic)
+{
+  const SafeguardCaseRows *rows = self->all;
+  SafeguardDayNumber date = self->period.to;
+  SafeguardCareRange listed
+      = safeguard_care_get_records (rows, self->child, topic, SAFEGUARD_CARE_LATEST);
+
+  SAFEGUARD_FOREACH_CARE_RECORD (record, listed)
+  if (record->from <= date && safeguard_care_is_current (rows, record, date))
+    return TRUE;
+  for (guint i = 0; i < rows->care->files->len; i++)
+    if (((const SafeguardCaseFile *)rows->files->pdata[i])->source != SAFEGUARD_CASE_SOURCE_CONCERNS
+        && safeguard_case_year_has (get_dates (rows, i, topic, SAFEGUARD_CARE_EVERY), date))
+      return TRUE;
+
+  return FALSE;
+}
+
+gboolean
 safeguard_care_has_form (const SafeguardCaseRows *rows,
                          SafeguardCareTopic topic,
                          SafeguardCareForm form)

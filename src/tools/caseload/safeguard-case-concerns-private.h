@@ -47,6 +47,17 @@ gboolean safeguard_case_concerns_fill_journey (const SafeguardCaseConcerns *self
                                                guint32 child,
                                                SafeguardJourney *journey);
 
+/* Whether the child has a record that shows when they were last seen, as at @day. */
+gboolean safeguard_case_concerns_know_visits (const SafeguardCaseConcerns *self,
+                                              guint32 child,
+                                              SafeguardDayNumber day);
+/* Whether the child's record has the work in @row, which may come from another file. The row's
+ * duties start at index @first. The child must have a record. */
+gboolean safeguard_case_concerns_have_row (const SafeguardCaseConcerns *self,
+                                           const SafeguardCaseRow *row,
+                                           const SafeguardCaseEvaluator *evaluator,
+                                           guint first);
+
 /* Returns NULL if the child has no record. Free it with safeguard_case_tasks_finish(). */
 GArray *safeguard_case_concerns_dup_tasks (const SafeguardCaseConcerns *self, guint32 child);
 /* Gives the open duties from index @first the dates of their tasks, and removes any that has no

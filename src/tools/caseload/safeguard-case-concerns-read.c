@@ -27,6 +27,9 @@ safeguard_case_concerns_may_be (GBytes *bytes)
 static gboolean
 starts_record (const char *line, const char *end)
 {
+  while (line < end && (*line == ' ' || *line == '\t'))
+    line++;
+
   const char *next = line < end && *line == '{' ? memchr (line, '\n', (gsize)(end - line)) : line;
 
   return g_strstr_len (line, (next != NULL ? next : end) - line, KEY) != NULL;
@@ -39,6 +42,9 @@ find_end (const char *text, const char *end)
   gboolean in_string = FALSE;
   int depth = 0;
 
+  /* A database writes null for a missing record. */
+  if (end - text >= 4 && memcmp (text, "null", 4) == 0)
+    return text + 4;
   for (const char *c = text; c < end; c++)
     if (*c == '\n' && starts_record (c + 1, end))
       return c;

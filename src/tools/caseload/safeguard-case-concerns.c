@@ -12,6 +12,7 @@
 #include "safeguard-record-overlays-private.h"
 
 #define FIELD(name) SAFEGUARD_CASE_FIELD_##name
+#define CHILD_SEEN "child-seen"
 
 typedef struct
 {
@@ -28,6 +29,7 @@ typedef struct
   GArray *seen; /* of SafeguardDayNumber */
   SafeguardDayNumber birth;
   gboolean is_imported;
+  gboolean lacks_visits; /* the previous system did not record them */
 } Record;
 
 static void
@@ -151,14 +153,20 @@ set_earlier_plans (Record *self, const SafeguardCaseEntry *entry, guint n)
     }
 }
 
+static gboolean
+is_column (const SafeguardNode *member)
+{
+  return member->kind == SAFEGUARD_NODE_SCALAR && g_str_has_prefix (member->key, "x-")
+         && *member->text != '\0' && !safeguard_node_is_nothing (member);
+}
+
 /* An event's own members can give two of the census's facts from before the record starts. */
 static void
 read_history (SafeguardCaseRows *rows, Record *self, const SafeguardCaseEntry *entry)
 {
   SAFEGUARD_NODE_FOREACH (member, safeguard_event_peek_payload (entry->event, NULL))
     {
-      if (member->kind != SAFEGUARD_NODE_SCALAR || *member->text == '\0'
-          || !g_str_has_prefix (member->key, "x-"))
+      if (!is_column (member))
         continue;
 
       SafeguardCaseField field = safeguard_case_field_find (member->key + strlen ("x-"));
@@ -176,6 +184,18 @@ read_history (SafeguardCaseRows *rows, Record *self, const SafeguardCaseEntry *e
 }
 
 static void
+read_import (Record *self, const SafeguardCaseEntry *entry)
+{
+  const SafeguardNode *types = safeguard_node_get (
+      safeguard_event_peek_payload (entry->event, NULL), SAFEGUARD_FIELD_NOT_HELD);
+
+  self->is_imported = TRUE;
+  SAFEGUARD_CASEWORK_FOREACH (type, types)
+    self->lacks_visits
+        |= type->kind == SAFEGUARD_NODE_SCALAR && g_str_equal (type->text, CHILD_SEEN);
+}
+
+static void
 read_entries (SafeguardCaseRows *rows, Record *self, const SafeguardCasework *casework)
 {
   for (guint i = 0; i < casework->entries->len; i++)
@@ -188,12 +208,13 @@ read_entries (SafeguardCaseRows *rows, Record *self, const SafeguardCasework *ca
 
       if (birth != NULL && safeguard_moment_parse (birth, NULL, &born, NULL))
         self->birth = born.day;
-      if (g_str_equal (entry->type, "child-seen")
+      if (g_str_equal (entry->type, CHILD_SEEN)
           || safeguard_case_entry_get_step (entry) == SAFEGUARD_STEP_VISIT)
         g_array_append_val (self->seen, entry->at.day);
       if (entry->event != NULL)
         read_history (rows, self, entry);
-      self->is_imported |= g_str_equal (entry->type, SAFEGUARD_EVENT_IMPORTED);
+      if (entry->event != NULL && g_str_equal (entry->type, SAFEGUARD_EVENT_IMPORTED))
+        read_import (self, entry);
     }
 }
 
@@ -206,7 +227,7 @@ read_extras (SafeguardCaseRows *rows, const SafeguardAreaRecord *record, guint32
 
   SAFEGUARD_NODE_FOREACH (member, safeguard_document_get_root (record->extras))
     {
-      if (member->kind != SAFEGUARD_NODE_SCALAR || !g_str_has_prefix (member->key, "x-"))
+      if (!is_column (member))
         continue;
 
       const char *name = member->key + strlen ("x-");
@@ -293,6 +314,19 @@ safeguard_case_concerns_fill_journey (const SafeguardCaseConcerns *self,
   journey->catalogue = g_object_ref (self->catalogue);
 
   return TRUE;
+}
+
+gboolean
+safeguard_case_concerns_know_visits (const SafeguardCaseConcerns *self,
+                                     guint32 child,
+                                     SafeguardDayNumber day)
+{
+  const Record *record = find_record (self, child);
+
+  return record != NULL
+         && (!record->lacks_visits
+             || (record->seen->len > 0
+                 && g_array_index (record->seen, SafeguardDayNumber, 0) <= day));
 }
 
 /* --- all the records, as one file */
@@ -453,6 +487,34 @@ find_task (const GArray *tasks, const SafeguardCaseDuty *duty, SafeguardDayNumbe
     }
 
   return NULL;
+}
+
+gboolean
+safeguard_case_concerns_have_row (const SafeguardCaseConcerns *self,
+                                  const SafeguardCaseRow *row,
+                                  const SafeguardCaseEvaluator *evaluator,
+                                  guint first)
+{
+  const Record *record = find_record (self, evaluator->child);
+
+  for (guint i = 0; i < record->rows->len; i++)
+    {
+      const SafeguardCaseRow *own = &g_array_index (record->rows, SafeguardCaseRow, i);
+      gboolean has_ended = own->to != 0
+                           || (own->kind == SAFEGUARD_CASE_ENQUIRY
+                               && (own->says & SAFEGUARD_CASE_NOT_REQUIRED) != 0);
+
+      if (own->kind == row->kind && own->from <= evaluator->year->to
+          && (!has_ended || MAX (own->from, own->to) >= row->from))
+        return TRUE;
+    }
+  for (guint i = first; i < evaluator->duties->len; i++)
+    if (find_task (record->tasks, &g_array_index (evaluator->duties, SafeguardCaseDuty, i),
+                   evaluator->year->to)
+        != NULL)
+      return TRUE;
+
+  return FALSE;
 }
 
 gboolean

@@ -158,8 +158,11 @@ find_late (const Counter *self, guint first, SafeguardDayNumber from)
   for (guint i = first; i < self->judge.duties->len; i++)
     {
       const SafeguardCaseDuty *duty = duty_at (self, i);
+      /* A return would show this review as due within the year. A record has its earlier date. */
+      gboolean is_still_due = self->tasks != NULL && duty->kind == SAFEGUARD_CASE_DUTY_CARE_REVIEW
+                              && duty->state == SAFEGUARD_CASE_STATE_OVERDUE;
 
-      if (duty->kind != SAFEGUARD_CASE_DUTY_CARE_VISIT && duty->due >= from
+      if (duty->kind != SAFEGUARD_CASE_DUTY_CARE_VISIT && (duty->due >= from || is_still_due)
           && duty->due <= self->judge.year->to && duty->state != SAFEGUARD_CASE_STATE_MET
           && duty->state != SAFEGUARD_CASE_STATE_ENDED)
         return duty;
@@ -267,12 +270,17 @@ count_care (Counter *self, const SafeguardCaseRow *care, guint first)
 
 /* Removes open duties that fell due after the files end. Returns TRUE if any duty is left. */
 static gboolean
-remove_uncovered (Counter *self, guint first)
+remove_uncovered (Counter *self, const SafeguardCaseRow *row, guint first)
 {
-  self->reviews_are_uncovered
+  gboolean is_stored
       = self->tasks != NULL
+        && (self->all->files->len == 1
+            || safeguard_case_concerns_have_row (self->all->concerns, row, &self->judge, first));
+
+  self->reviews_are_uncovered
+      = is_stored
         && !safeguard_case_tasks_apply (self->tasks, &self->judge, first, self->n_uncovered);
-  for (guint i = self->judge.duties->len; self->tasks == NULL && i > first; i--)
+  for (guint i = self->judge.duties->len; !is_stored && i > first; i--)
     {
       const SafeguardCaseDuty *duty = duty_at (self, i - 1);
 
@@ -296,7 +304,7 @@ count (const SafeguardCaseRow *row, guint first, gpointer data)
 
   self->is_unclear = safeguard_case_rows_is_unclear (self->all, row);
 
-  gboolean judged = remove_uncovered (self, first);
+  gboolean judged = remove_uncovered (self, row, first);
 
   switch ((SafeguardCaseKind)row->kind)
     {

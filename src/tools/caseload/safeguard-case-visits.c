@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-case-care-private.h"
 
+#include "safeguard-case-concerns-private.h"
+
 /* The time since a child on a protection plan or a child in need plan was last visited. There is
  * no national interval for these visits, so they are duties only under a local timescale. */
 
@@ -31,7 +33,11 @@ count_visit (SafeguardCareCounter *self,
   SafeguardDayNumber visit;
   guint band = 0;
 
-  if (!safeguard_care_find_latest (self, topic, self->period.to, &visit))
+  if (!safeguard_care_find_latest (self, topic, self->period.to, &visit)
+      || (self->all->concerns != NULL
+          && !safeguard_case_concerns_know_visits (self->all->concerns, self->child,
+                                                   self->period.to)
+          && !safeguard_care_is_listed (self, topic)))
     {
       self->tally->left_out[kind]++;
       return;

@@ -244,20 +244,20 @@ safeguard_case_rows_find_reach (const SafeguardCaseRows *self,
   for (guint i = 0; i < self->files->len; i++)
     has_list |= !((SafeguardCaseFile *)self->files->pdata[i])->is_return;
   lists = has_list ? find_last_day (self, TRUE, &slack) : 0;
+  /* Stored concerns have their own due dates, and do not show whether other work was done. */
   for (guint j = 0; j < SAFEGUARD_CASE_DUTY_N; j++)
-    reach[j] = 0;
+    reach[j] = self->concerns != NULL && places[j] != 0 ? 1 : 0;
   for (guint i = 0; i < self->files->len; i++)
     {
       const SafeguardCaseFile *file = g_ptr_array_index (self->files, i);
       SafeguardDayNumber end = !file->is_return  ? lists
                                : file->year != 0 ? safeguard_financial_year_end ((gint)file->year)
                                                  : 0;
-      /* Stored concerns are always up to date. */
       gboolean is_sure = !file->is_return
-                             ? slack != 0 && file->source != SAFEGUARD_CASE_SOURCE_CONCERNS
+                             ? slack != 0
                              : file->says_year || file->end_row - file->first_row >= ROWS_OF_A_YEAR;
 
-      if (safeguard_case_file_is_empty (file))
+      if (safeguard_case_file_is_empty (file) || file->source == SAFEGUARD_CASE_SOURCE_CONCERNS)
         continue;
       if (file->is_older)
         end = file->last_day;
