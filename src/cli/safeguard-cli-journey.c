@@ -143,11 +143,19 @@ print_levels (JsonObject *result, const char *name, guint most, SafeguardPage *p
 static void
 print_doubts (JsonObject *answer, SafeguardPage *page)
 {
-  static const char *const codes[]
-      = {"event-left-out",           "events-dated-later",   "sign-date-unreadable",
-         "moved-in-with-a-plan",     "moved-with-work-open", "move-guessed",
-         "visit-interval-not-known", "strand-guessed",       "open-after-closure",
-         "step-without-beginning",   "clock-not-worked-out", NULL};
+  static const char *const codes[] = {"event-left-out",
+                                      "events-dated-later",
+                                      "sign-date-unreadable",
+                                      "moved-in-with-a-plan",
+                                      "moved-with-work-open",
+                                      "move-guessed",
+                                      "visit-interval-not-known",
+                                      "strand-guessed",
+                                      "open-after-closure",
+                                      "step-without-beginning",
+                                      "clock-not-worked-out",
+                                      "plan-end-assumed",
+                                      NULL};
   guint n = 0;
 
   for (guint i = 0; i < safeguard_json_length (answer, "findings"); i++)

@@ -145,7 +145,6 @@ safeguard_case_mark_earlier_cases (GArray *rows)
 
   for (guint i = 0; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
     if (i > 0 && row_at (rows, i)->from == row_at (rows, i - 1)->from
-
         && ((row_at (rows, i)->says ^ row_at (rows, i - 1)->says) & SAFEGUARD_CASE_LATEST) != 0)
       start = row_at (rows, i)->from;
   for (guint i = 0; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)

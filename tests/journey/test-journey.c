@@ -513,6 +513,8 @@ static const struct
     {"a sign of harm after a decision", REFERRED "neglect=2026-01-07", "sign-not-answered"},
     {"a conference elsewhere of a child who never had a plan",
      REFERRED "conference-held-elsewhere=2026-03-20", "step-without-beginning"},
+    {"a conference elsewhere of a child who never moved",
+     PLAN "conference-held-elsewhere=2026-03-20", "plan-end-assumed"},
     {"never done", PLAN "child-protection-plan-ended=2026-05-11", "step-missed"},
 };
 
@@ -555,6 +557,7 @@ test_taken_over (void)
       g_test_message ("%s", answered[i]);
       g_assert_null (find_finding (ruling, "moved-in-with-a-plan"));
       g_assert_null (find_finding (ruling, "moved-out-with-a-plan"));
+      g_assert_null (find_finding (ruling, "plan-end-assumed"));
     }
 }
 
@@ -574,6 +577,8 @@ static const struct
     {"abuse=2026-01-06 neglect=2026-01-07 referral-decided=2026-01-07", "harm-comes-first", TRUE},
     {"abuse=2026-01-07 referral-decided=2026-01-08", "harm-comes-first", TRUE},
     {"immediate-danger=2026-01-07 immediate-danger-ended=2026-01-07", "immediate-danger", FALSE},
+    {"immediate-danger=2026-01-06 immediate-danger=2026-01-07 immediate-danger-ended=2026-01-07",
+     "sign-not-answered", TRUE},
     {"immediate-danger=2026-01-06 immediate-danger-ended=2026-01-07 immediate-danger=2026-01-07",
      "immediate-danger", TRUE},
 };

@@ -122,5 +122,35 @@ class Agreement(unittest.TestCase):
         self.assertEqual((care['id'], care['to']), ('looked-after', '2025-06-01'))
 
 
+class AssumedEndings(unittest.TestCase):
+    def check(self, code, notice, expected, *events):
+        events = [{'type': name, 'at': f'2026-03-{day:02}', **dict(fields)} for name, day, *fields in events]
+        answer = safeguard.ask('journey', policy='england', at='2026-03-12T12:00', input={'id': 'c', 'events': events})
+        self.assertEqual(code in [one['code'] for one in answer['findings']], expected, events)
+        if notice:
+            self.assertEqual(notice in json.dumps(answer['summary']), expected, answer['summary'])
+
+    def test_a_conference_elsewhere_with_no_move(self):
+        signs = 'plan-end-assumed', 'no move is recorded'
+        events = ('child-protection-plan-began', 2), ('conference-held-elsewhere', 9)
+        self.check(*signs, True, *events)
+        self.check(*signs, True, *events, ('transferred-out', 3), ('transferred-in', 4))
+        self.check(*signs, False, *events, ('transferred-out', 3), ('referral-received', 4))
+        self.check(*signs, False, *events, ('transferred-out', 10))
+
+    def test_one_of_two_named_plans_ends(self):
+        events = [(f'child-protection-plan-{name}', day, ('strand', strand)) for name, day, strand in (
+            ('began', 2, 'a'), ('began', 3, 'b'), ('ended', 4, 'a'), ('ended', 5, 'b'))]
+        self.check('plan-end-assumed', None, True, *events[:3])
+        self.check('plan-end-assumed', None, False, *events)
+
+    def test_an_extension_with_no_end_date(self):
+        signs = 'order-end-assumed', 'may still be in force'
+        made, extended = ('emergency-protection-order-made', 2), ('emergency-protection-order-extended', 3)
+        self.check(*signs, True, made, extended)
+        self.check(*signs, False, made, (*extended, ('until', '2026-03-10')))
+        self.check(*signs, False, made, extended, ('emergency-protection-order-ended', 9))
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -229,6 +229,60 @@ add_entries (const SafeguardStrands *strands, GPtrArray *out)
     }
 }
 
+/* Returns why the entry that ended @plan may not have been about it, or NULL. */
+static const char *
+find_doubt (const SafeguardStrand *plan, const GPtrArray *entries)
+{
+  g_autoptr (GHashTable) named = g_hash_table_new (g_str_hash, g_str_equal);
+  gboolean has_moved = FALSE;
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      SafeguardStep step = safeguard_case_entry_get_step (entries->pdata[i]);
+      const char *label = safeguard_case_entry_get_field (entries->pdata[i], "strand");
+
+      if (step == SAFEGUARD_STEP_MOVED_OUT || step == SAFEGUARD_STEP_SOME_MOVE)
+        has_moved = TRUE;
+      else if (step == SAFEGUARD_STEP_MOVED_IN && i < plan->ended_by->position)
+        has_moved = FALSE;
+      else if (i < plan->entry->position)
+        continue;
+      else if (step == SAFEGUARD_STEP_PLAN && label != NULL)
+        g_hash_table_add (named, (gpointer)label);
+      else if (step == SAFEGUARD_STEP_PLAN_ENDED && label != NULL)
+        g_hash_table_remove (named, label);
+      else if (step == SAFEGUARD_STEP_PLAN_ENDED)
+        return NULL;
+    }
+
+  SafeguardStep end = safeguard_case_entry_get_step (plan->ended_by);
+
+  if (end == SAFEGUARD_STEP_CONFERENCE_ELSEWHERE && !has_moved)
+    return "no move is recorded";
+
+  return end == SAFEGUARD_STEP_PLAN_ENDED && g_hash_table_size (named) > 0
+             ? "a plan with another 'strand' has no recorded end"
+             : NULL;
+}
+
+static void
+add_assumed_plan_end (const SafeguardStrands *strands, GPtrArray *out)
+{
+  const SafeguardStrand *plan = strands->latest[SAFEGUARD_STRAND_PLAN];
+  const char *reason
+      = plan != NULL && plan->to != 0 ? find_doubt (plan, strands->casework->entries) : NULL;
+
+  if (reason == NULL)
+    return;
+
+  g_autofree char *when = safeguard_day_number_to_text (plan->to);
+
+  g_ptr_array_add (out,
+                   safeguard_finding_new ("plan-end-assumed", NULL, NULL, "event",
+                                          safeguard_step_name_event (plan->ended_by->rule->rule.id),
+                                          "when", when, "reason", reason, (char *)NULL));
+}
+
 /* Names the events that are dated after the result, because the year may be a typo. Nobody plans
  * harm, so it returns the first sign among them that has no later answer, or NULL. */
 static SafeguardEvent *
@@ -289,6 +343,10 @@ safeguard_journey_ruling_make_findings (SafeguardJourneyRuling *self,
   add_open_work (self->strands, out);
   for (guint i = 0; journey != NULL && i < journey->unread->len; i++)
     g_ptr_array_add (out, g_object_ref (journey->unread->pdata[i]));
+  add_assumed_plan_end (self->strands, out);
+  if (self->protection.undated != NULL)
+    add_entry ("order-end-assumed", self->protection.undated->rule->rule.id,
+               self->protection.undated, NULL, out);
   add_entries (self->strands, out);
   if (later->len > 0)
     g_ptr_array_add (out, safeguard_finding_new ("events-dated-later", NULL, NULL, "events",

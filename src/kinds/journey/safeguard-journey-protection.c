@@ -28,6 +28,23 @@ find_end (const SafeguardStrand *strand, const SafeguardClock *clock)
   return strand->to != 0 ? safeguard_moment_from_day (strand->to) : SAFEGUARD_MOMENT_NONE;
 }
 
+static const SafeguardCaseEntry *
+find_undated_extension (const SafeguardStrand *order, const GPtrArray *entries)
+{
+  for (guint i = entries->len; i-- > order->entry->position;)
+    {
+      const SafeguardCaseEntry *entry = entries->pdata[i];
+      SafeguardStep step = safeguard_case_entry_get_step (entry);
+
+      if (step == SAFEGUARD_STEP_PROTECTION_ORDER_ENDED)
+        break;
+      if (step == SAFEGUARD_STEP_PROTECTION_ORDER_EXTENDED)
+        return safeguard_case_entry_get_field (entry, "until") == NULL ? entry : NULL;
+    }
+
+  return NULL;
+}
+
 SafeguardProtection
 safeguard_journey_find_protection (const SafeguardStrands *strands, const GArray *owed)
 {
@@ -58,6 +75,8 @@ safeguard_journey_find_protection (const SafeguardStrands *strands, const GArray
   self.ended = find_end (self.strand, self.clock);
   self.lost = self.ended.day != 0
               && safeguard_casework_find_open (strands->casework, "find-child") != NULL;
+  if (self.strand == order && (self.ended.day == 0 || self.lost))
+    self.undated = find_undated_extension (order, strands->casework->entries);
 
   return self;
 }
@@ -81,7 +100,8 @@ say_end (const SafeguardProtection *self)
   gboolean by_itself = self->clock != NULL && self->clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED;
 
   return g_strconcat (when,
-                      by_itself                     ? " at the latest"
+                      self->undated != NULL         ? " (unless the court gave another date)"
+                      : by_itself                   ? " at the latest"
                       : ends_at_unknown_hour (self) ? ", at the time of day when it began"
                                                     : "",
                       NULL);
@@ -89,7 +109,6 @@ say_end (const SafeguardProtection *self)
 
 void
 safeguard_protection_add_findings (const SafeguardProtection *self,
-
                                    gboolean unasked,
                                    GPtrArray *out)
 {
@@ -116,9 +135,7 @@ safeguard_protection_add_findings (const SafeguardProtection *self,
 }
 
 void
-safeguard_protection_write (const SafeguardProtection *self,
-
-                            SafeguardJson *builder)
+safeguard_protection_write (const SafeguardProtection *self, SafeguardJson *builder)
 {
   const SafeguardStrand *strand = self->strand;
   g_autofree char *ended = self->ended.day != 0 ? safeguard_moment_to_iso (&self->ended) : NULL;

@@ -26,6 +26,7 @@ typedef struct
   SafeguardClock *clock;         /* its expiry. Borrowed, or NULL if no source gives one */
   SafeguardMoment ended;         /* has no day while the protection lasts */
   gboolean lost; /* it is over, and nothing on record says where the child has been since */
+  const SafeguardCaseEntry *undated; /* an extension whose end is only assumed, or NULL */
 } SafeguardProtection;
 
 /* The reports of harm that nobody has answered. */
