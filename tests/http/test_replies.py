@@ -69,8 +69,8 @@ class RepliesTest(unittest.TestCase):
         brief = self.post('evaluate', **body, **{'with-next-steps': True, 'with-next-change': True})
         full = self.post('evaluate-full', **body)['result']['next_steps']
         self.assertTrue(full)
-        self.assertEqual(brief['next_steps'],
-                         [{key: step[key] for key in ('act', 'name', 'checklist_id', 'schema')} for step in full])
+        keys = ('act', 'name', 'checklist_id', 'checklist_ids', 'schema')
+        self.assertEqual(brief['next_steps'], [{key: step[key] for key in keys} for step in full])
         # The notification is overdue after five working days.
         self.assertEqual(brief['next_change'][:16], '2026-11-10T00:00')
 
