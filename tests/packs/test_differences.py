@@ -31,7 +31,7 @@ TOLD = {
     'words for people: another wording is no difference':
         r'.+\.(name|title|note|because|says|ask|help|goes-to)|immediate-risk\.route|fund-reserve\.purpose|names\..+'
         r'|pack\.documents|sunset\.what|vote\.about|duty(-told)?\.(agreement|by|do|family|headline|short|steps|who|why)'
-        r'|incident-act\.(anywhere|by|do|who)|further-step\.(do|who)|field\.follow-up\.do'
+        r'|incident-act\.(anywhere|by|do|who)|further-step\.(do|who)|field\.(follow-up|once-for-each)\.do'
         r'|(first-screen|first-screen-step|screen-step|timescale-screen|timescale-words)\..+'
         r'|duty-step\.(?!counts-from).+'
         r'|pack\.partnership|level\.(assessment|contact)|thresholds\.unnumbered-levels'
@@ -205,6 +205,9 @@ class Differences(unittest.TestCase):
             yield dict(list(value.items())[:-1])
         if isinstance(value, dict):
             yield from ({**value, inside: number - 1} for inside, number in value.items() if isinstance(number, int))
+        if key == 'field.once-for-each.in':
+            fields = (other.holder[other.key] for other in self.places['act.fields'] if other.pack is place.pack)
+            yield from (name for names in fields if value in names for name in names if name != value)
         yield LEFT_OUT
         said = [other.holder[other.key] for other in self.places[key]
                 if other.pack is place.pack or not isinstance(value, (dict, list))]
