@@ -73,10 +73,10 @@ def harm_is_not_a_need(loss):
 
 @intended
 def parents_denial_starts_nothing(loss):
-    """A parent's "no" does not change someone else's report, so it starts no task for that report."""
+    """A "no" from a parent or the public does not change someone else's report, so it starts no task for it."""
     return (loss.what in ('consider-need', 'decide-on-harm') and not ending_of(loss)
             and loss.task.started_by == loss.case.record.current_events[-1].id
-            and re.match(f'{A_NO}.* reporter=parent', loss.case.moves[-1]) is not None
+            and re.match(f'{A_NO}.* reporter=(parent|public)', loss.case.moves[-1]) is not None
             and bool({'refer', 'update-social-worker'} & loss.case.view.steps))
 
 
@@ -108,9 +108,11 @@ def closure_leaves_work_open(loss):
 def private_fostering_stays_open(loss):
     """Closure does not end private fostering, so the case has an open case's task in place of a closed one's."""
     instead = {'refer': 'update-social-worker', 'tell-lead': 'update-social-worker', 'make-safe': 'check-note',
-               'call-social-care': 'update-social-worker', 'manager-review': 'finish-closing'}
-    return (follows(loss, 'private-fostering-notified') and not ending_of(loss)
-            and {'finish-closing', instead.get(loss.what)} <= loss.case.view.steps)
+               'call-social-care': 'update-social-worker', 'manager-review': 'finish-closing',
+               'note-reviewed': 'check-note'}
+    steps = loss.case.view.steps
+    return (follows(loss, 'private-fostering-notified') and not ending_of(loss) and 'finish-closing' in steps
+            and (instead.get(loss.what) in steps or loss.what == 'tell-lead' and 'refer' in steps))
 
 
 @intended
@@ -161,8 +163,8 @@ def treatment_for_another_sign(loss):
 
 @intended
 def note_is_not_read_again(loss):
-    """An examination for a later sign does not make an older note's check more urgent. It stays for today."""
-    return (loss.what == 'check-note' and 'seen-by-childrens-doctor' in loss.case.moves[-1]
+    """Treatment for something else does not make a note's check more urgent. It stays for today."""
+    return (loss.what == 'check-note' and follows(loss, '.*(seen-by-childrens-doctor|seen-at-hospital)')
             and any((task.id, task.urgency) == (loss.task.id, 'today') for task in loss.case.view.tasks))
 
 
