@@ -105,13 +105,15 @@ def closure_leaves_work_open(loss):
 
 
 @intended
-def private_fostering_stays_open(loss):
-    """Closure does not end private fostering, so the case has an open case's task in place of a closed one's."""
+def case_stays_open(loss):
+    """Closure does not end private fostering or police protection, so an open case's task replaces a closed one's."""
     instead = {'refer': 'update-social-worker', 'tell-lead': 'update-social-worker', 'make-safe': 'check-note',
                'call-social-care': 'update-social-worker', 'manager-review': 'finish-closing',
-               'note-reviewed': 'check-note'}
+               'note-reviewed': 'check-note', 'weigh-harm': 'update-social-worker',
+               'early-help-visit': 'private-fostering-visit'}
     steps = loss.case.view.steps
-    return (follows(loss, 'private-fostering-notified') and not ending_of(loss) and 'finish-closing' in steps
+    return (follows(loss, 'private-fostering-notified|taken-into-police-protection')
+            and not ending_of(loss) and 'finish-closing' in steps
             and (instead.get(loss.what) in steps or loss.what == 'tell-lead' and 'refer' in steps))
 
 
