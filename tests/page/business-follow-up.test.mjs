@@ -134,7 +134,7 @@ task('a fund moves into its second year', () => pages, async ({open, check}) => 
   await check('fund-year-ended');
   await press(page, 'Start 2027-28');
   await check('fund-year-started');
-  await page.getByRole('listitem').filter({hasText: 'Pay the remaining £2,000'}).getByRole('button').click();
+  await page.getByRole('listitem').filter({hasText: 'Pay the remaining £2,000'}).getByRole('button', {name: 'Money is received'}).click();
   await fill(page, {Amount: '2,000'});
   await check('fund-arrears');
   await press(page, 'Add to the record');
