@@ -187,3 +187,28 @@ def contact_is_one_decision(loss):
 def circumstance_alone_can_wait(loss):
     """Home education or kinship care alone needs no check for danger that day."""
     return (loss.what, loss.how) == ('find-out', 'less urgent') and follows(loss, '.*(home-educated|kinship-care)')
+
+
+@intended
+def late_assessment_is_not_restarted(loss):
+    """An assessment that a closure did not end stays overdue, so there is no new one to prepare."""
+    return ((loss.what, loss.event) == ('assessment/prepare', 'assessment-started')
+            and kept_open(loss, {'assessment/overrun'}))
+
+
+@intended
+def another_report_leads(loss):
+    """A response is still for today, when the same referral or making the child safe is for now."""
+    leader = {'refer': 'refer', 'strategy-discussion': 'make-safe'}.get(loss.what)
+    return (loss.how == 'less urgent'
+            and any((task.id, task.urgency) == (loss.task.id, 'today') for task in loss.case.view.tasks)
+            and any((task.step, task.urgency) == (leader, 'now') for task in loss.case.view.tasks))
+
+
+@intended
+def manager_answers_named_note(loss):
+    """A manager's refusal of a referral answers the note that it names. The emergency stays open."""
+    ending = ending_of(loss)
+    return (loss.what in ('check-note', 'listen-and-treat') and ending.get('type') == 'no-further-action'
+            and 'approved-by' in ending and loss.task.started_by in ending.get('covers', ())
+            and {'call-999', 'challenge-decision'} <= loss.case.view.steps)
