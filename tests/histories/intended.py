@@ -198,10 +198,11 @@ def late_assessment_is_not_restarted(loss):
 
 @intended
 def another_report_leads(loss):
-    """A response is still for today, when the same referral or making the child safe is for now."""
+    """A referral ranks below another that is for now. Today's strategy discussion follows making the child safe."""
     leader = {'refer': 'refer', 'strategy-discussion': 'make-safe'}.get(loss.what)
     return (loss.how == 'less urgent'
-            and any((task.id, task.urgency) == (loss.task.id, 'today') for task in loss.case.view.tasks)
+            and any(task.id == loss.task.id and (task.step == 'refer' or task.urgency == 'today')
+                    for task in loss.case.view.tasks)
             and any((task.step, task.urgency) == (leader, 'now') for task in loss.case.view.tasks))
 
 
