@@ -113,6 +113,8 @@ internal_dep = declare_dependency(
   compile_args: ['-DSAFEGUARD_COMPILATION'],
 )
 
+subdir('words/learn')
+
 # Both, or either alone: the option default_library of Meson says which.
 if get_option('default_library') != 'shared'
   libsafeguard_static = static_library('safeguard-' + api_version,

@@ -140,7 +140,7 @@ safeguard_free_text_read (SafeguardResult *result)
           if (reading >= SAFEGUARD_PROSE_HARM
               && (reading <= SAFEGUARD_PROSE_TOO_LONG || !rules_out_danger))
             ask_for_check (result, event, field->key, reading);
-          if (reading >= SAFEGUARD_PROSE_DANGER
+          if (reading >= SAFEGUARD_PROSE_PAST_DANGER
               && safeguard_text_reading_has_harm_too (event, field->key))
             ask_for_check (result, event, field->key, SAFEGUARD_PROSE_HARM);
         }
@@ -484,6 +484,22 @@ join_item (SafeguardPlan *plan, const Check *check)
   return FALSE;
 }
 
+/* Whether each open check is on a field that describes danger too, and so has a notice already. */
+static gboolean
+is_all_danger (const GPtrArray *checks)
+{
+  for (guint i = 0; i < checks->len; i++)
+    {
+      const Check *check = checks->pdata[i];
+
+      if (check->answer == NULL
+          && !safeguard_text_reading_has_harm_too (check->event, check->value->key))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
 void
 safeguard_free_text_propose (SafeguardPlan *plan)
 {
@@ -495,8 +511,12 @@ safeguard_free_text_propose (SafeguardPlan *plan)
     {
       const Check *check = checks->pdata[i];
 
-      if (check->answer != NULL ? !check->is_covered : n_open++ == 0 && !join_item (plan, check))
+      if (check->answer != NULL ? check->is_covered : n_open++ > 0)
+        continue;
+      if (check->answer != NULL || !join_item (plan, check))
         add_item (plan, check);
+      else if (is_all_danger (checks))
+        g_clear_pointer (&notice, g_free);
     }
   if (notice != NULL)
     safeguard_summary_add_safety_notice (&plan->answer, notice);

@@ -6,6 +6,7 @@
 #include "older/safeguard-words-danger-private.h"
 #include "older/safeguard-words-harm-private.h"
 #include "safeguard-plain-notes-private.h"
+#include "safeguard-plain-words-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-reading-switch-private.h"
 #include "safeguard-replaced-version-private.h"
@@ -15,14 +16,17 @@
 
 #define DEFAULTS "/org/safeguard/defaults/text-reading.yaml"
 #define RETURN "information-received"
-/* The stored names of text that needs both checks. */
-#define DANGER_AND_HARM "danger-and-harm"
-#define PRESENT_DANGER_AND_HARM "present-" DANGER_AND_HARM
 #define MAX_LABEL_WORDS 5
 
 /* The stored names of SafeguardProse. */
 static const char *const names[] = {"not-read", "routine",     "under-review", "harm",
                                     "too-long", "past-danger", "danger",       "present-danger"};
+/* The same, for text that needs a check for harm too. */
+static const char *const names_with_harm[G_N_ELEMENTS (names)] = {
+    [SAFEGUARD_PROSE_PAST_DANGER] = "past-danger-and-harm",
+    [SAFEGUARD_PROSE_DANGER] = "danger-and-harm",
+    [SAFEGUARD_PROSE_PRESENT_DANGER] = "present-danger-and-harm",
+};
 
 static const SafeguardNode *
 get_default (const char *name)
@@ -132,15 +136,22 @@ static SafeguardProse
 read_text (const char *text,
            SafeguardProseCheck check,
            SafeguardDayNumber incident,
-           SafeguardDayNumber day)
+           SafeguardDayNumber day,
+           gboolean *has_harm)
 {
   if (incident == 0)
-    return safeguard_words_read_prose (text, check);
+    {
+      SafeguardProse reading = safeguard_words_read_prose (text, check);
+
+      *has_harm = check == SAFEGUARD_PROSE_FOR_ALL && reading >= SAFEGUARD_PROSE_DANGER
+                  && safeguard_words_describe_harm_too (text);
+      return reading;
+    }
 
   g_autoptr (GDate) known = safeguard_day_number_to_date (incident);
   g_autoptr (GDate) written = safeguard_day_number_to_date (day);
 
-  return safeguard_words_read_incident_prose (text, check, known, written);
+  return safeguard_words_read_incident_prose (text, check, known, written, has_harm);
 }
 
 static const char *
@@ -149,6 +160,14 @@ get_stored (SafeguardEvent *event, const char *field)
   return safeguard_node_say (
       safeguard_node_get (safeguard_event_peek_payload (event, NULL), SAFEGUARD_FIELD_TEXT_READ),
       field);
+}
+
+static gboolean
+is_routine_term (const char *text)
+{
+  g_autofree char *term = normalise (text);
+
+  return is_listed (get_default ("routine-terms"), g_strstrip (g_strdelimit (term, ",", ' ')));
 }
 
 /* Returns the name to store. */
@@ -161,6 +180,8 @@ read_new (const SafeguardKind *kind,
 {
   if (!safeguard_text_reading_is_on (context->policy))
     return names[SAFEGUARD_PROSE_NOT_READ];
+  if (is_routine_term (value->text))
+    return names[SAFEGUARD_PROSE_ROUTINE];
 
   SafeguardProseCheck check = find_check (context->policy, kind->name, type, value);
   /* The answer to a check may name the other child or the later date that raised it. */
@@ -171,16 +192,15 @@ read_new (const SafeguardKind *kind,
   if (is_dated && g_str_equal (type, SAFEGUARD_EVENT_NOTE))
     check = SAFEGUARD_PROSE_FOR_DANGER;
 
+  gboolean has_harm;
   SafeguardProse reading = read_text (
       value->text, check,
-      is_dated ? kind->find_day (safeguard_history_get_firsts (context->history), day) : 0, day);
+      is_dated ? kind->find_day (safeguard_history_get_firsts (context->history), day) : 0, day,
+      &has_harm);
 
-  /* In an incident, the harm is usually the harm under review. */
-  if (reading < SAFEGUARD_PROSE_DANGER || check != SAFEGUARD_PROSE_FOR_ALL || is_dated
-      || !safeguard_words_describe_harm_too (value->text))
-    return names[reading];
-
-  return reading == SAFEGUARD_PROSE_DANGER ? DANGER_AND_HARM : PRESENT_DANGER_AND_HARM;
+  return has_harm && check != SAFEGUARD_PROSE_FOR_DANGER && names_with_harm[reading] != NULL
+             ? names_with_harm[reading]
+             : names[reading];
 }
 
 void
@@ -229,8 +249,11 @@ safeguard_text_reading_has_harm_too (SafeguardEvent *event, const char *field)
 {
   const char *stored = get_stored (event, field);
 
-  return g_strcmp0 (stored, DANGER_AND_HARM) == 0
-         || g_strcmp0 (stored, PRESENT_DANGER_AND_HARM) == 0;
+  for (guint i = 0; stored != NULL && i < G_N_ELEMENTS (names); i++)
+    if (g_strcmp0 (stored, names_with_harm[i]) == 0)
+      return TRUE;
+
+  return FALSE;
 }
 
 static SafeguardProse
@@ -320,12 +343,11 @@ safeguard_text_reading_get (const SafeguardContext *context,
       || g_str_equal (value->text, SAFEGUARD_ERASED_TEXT))
     return SAFEGUARD_PROSE_NOT_READ;
   for (guint i = 0; stored != NULL && i < G_N_ELEMENTS (names); i++)
-    if (g_str_equal (stored, names[i]))
+    if (g_str_equal (stored, names[i]) || g_strcmp0 (stored, names_with_harm[i]) == 0)
       return i;
   /* Any other name needs a check for danger, even if this version does not know it. */
   if (stored != NULL)
-    return g_str_equal (stored, PRESENT_DANGER_AND_HARM) ? SAFEGUARD_PROSE_PRESENT_DANGER
-                                                         : SAFEGUARD_PROSE_DANGER;
+    return SAFEGUARD_PROSE_DANGER;
 
   gboolean was_checked = is_pack_text || is_listed (get_default ("checked-before"), field)
                          || (context->incident_day != 0 && safeguard_event_is_note (event)

@@ -19,17 +19,8 @@ read_as_note (const char *query)
   g_autofree char *note
       = g_utf8_make_valid (query, (gssize)MIN (strlen (query), SAFEGUARD_WORDS_MAX_LENGTH - 8));
   g_autoptr (GPtrArray) found = safeguard_words_read (note);
-  SafeguardLeadsTo most = SAFEGUARD_LEADS_TO_NONE;
 
-  for (guint i = 0; i < found->len; i++)
-    {
-      const SafeguardTaken *taken = found->pdata[i];
-
-      if (taken->said == SAFEGUARD_SAID_PRESENT)
-        most = MAX (most, taken->meaning->leads_to);
-    }
-
-  return most;
+  return safeguard_taken_get_highest (found, SAFEGUARD_SAID_PRESENT);
 }
 
 static gboolean

@@ -31,6 +31,7 @@ facts.txt      the meanings; its heading describes the columns
 """
 from __future__ import annotations
 
+import array
 import itertools
 import pathlib
 import re
@@ -68,7 +69,7 @@ def plain(text: str) -> str:
     text = unicodedata.normalize('NFKD', text.lower()).replace('’', "'").replace('&', ' and ')
     for typed, meant in SHORT:
         text = text.replace(typed, meant)
-    return ''.join(letter for letter in text if not unicodedata.combining(letter) and letter not in "'’‘`´")
+    return re.sub("[\u0300-\u036f'’‘`´]", '', text)
 
 
 def forms_of(word: str, kind: str) -> set[str]:
@@ -319,10 +320,18 @@ def numbers(kind: str, name: str, values: Iterable[int | str]) -> Iterator[str]:
     yield '};'
 
 
+def string(kind: str, name: str, data: bytes) -> Iterator[str]:
+    """A compiler reads a string much faster than a list of numbers."""
+    yield f'static const {kind} {name}[] = ""'
+    for place in range(0, len(data), 64):
+        yield '  "\\x' + data[place:place + 64].hex(' ').replace(' ', '\\x') + '"'
+    yield ';'
+
+
 def texts(name: str, listed: list[str]) -> Iterator[str]:
     """One long text, in which each ends with a zero, and where each begins."""
     places = itertools.accumulate((len(text.encode()) + 1 for text in listed), initial=0)
-    yield from numbers('guint8', f'{name}_text', b''.join(text.encode() + b'\0' for text in listed))
+    yield from string('char', f'{name}_text', '\0'.join(listed).encode())
     yield from numbers('guint32', f'{name}_at', list(places)[:-1])
     yield f'#define {name.upper()} {{{name}_text, {name}_at, {len(listed)}}}'
 
@@ -373,11 +382,12 @@ def tables(lists: Lists) -> Iterator[str]:
     yield from numbers('guint16', 'phrase_numbers', (end for _, _, ends, _ in lists.phrases for end in ends))
 
     # Similar numbers are kept together, because the tables then compress better.
-    rows = [lists.points.get(sign, NO_POINTS) for sign in itertools.chain(*lists.signs())]
-    yield from numbers('gint8', 'points', itertools.chain(*zip(*rows)))
-    yield from numbers('guint16', 'pair_highs', (high for high, _, _ in lists.pairs()))
-    yield from numbers('guint16', 'pair_lows', (low for _, low, _ in lists.pairs()))
-    yield from numbers('guint', 'first_sign', itertools.accumulate(map(len, lists.signs()), initial=0))
+    signs, pairs = lists.signs(), lists.pairs()
+    rows = [lists.points.get(sign, NO_POINTS) for sign in itertools.chain(*signs)]
+    yield from string('gint8', 'points', array.array('b', itertools.chain(*zip(*rows))).tobytes())
+    yield from numbers('guint16', 'pair_highs', (high for high, _, _ in pairs))
+    yield from numbers('guint16', 'pair_lows', (low for _, low, _ in pairs))
+    yield from numbers('guint', 'first_sign', itertools.accumulate(map(len, signs), initial=0))
 
     spelling = sorted(lists.spelling.items(), key=lambda pair: pair[0].encode())
     yield from texts('typed', [typed for typed, _ in spelling])
@@ -390,24 +400,28 @@ def tables(lists: Lists) -> Iterator[str]:
     yield from numbers('guint8', 'person_words', (PERSON_WORDS.index(lists.people[word]) for word in people))
     yield from texts('kept', sorted(lists.lines('not-slips.txt'), key=str.encode))
 
-    yield from numbers('guint8', 'needs_context', (int('context' in fact[3]) for fact in lists.facts))
-    yield from numbers('guint8', 'is_effect', (int('effect' in fact[3]) for fact in lists.facts))
-    yield 'static const SafeguardMeaning meanings[] = {'
-    for meaning, leads, fact, kind, name in lists.facts:
-        suggests = 'NULL' if fact == '-' else f'"{fact}"'
-        yield f'  {{"{meaning}", "{name}", SAFEGUARD_LEADS_TO_{leads.upper()}, {suggests}, {int("abuse" in kind)}}},'
-    yield '};'
-    yield 'const SafeguardLexicon safeguard_lexicon = {'
+    yield f'const SafeguardLexicon safeguard_{"older_" if lists.is_older else ""}lexicon = {{'
     for name in ('words', 'typed', 'meant', 'kept', 'either', 'or_else', 'stems', 'members', 'labels', 'frames',
                  'phrases', 'phrase_stems', 'people'):
         yield f'  .{name} = {name.upper()},'
     for name in ('element_flags', 'part_from', 'frame_meaning', 'frame_flags', 'frame_from', 'phrase_meaning',
-                 'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'pair_highs', 'pair_lows', 'meanings',
-                 'label_bits', 'topics', 'person_words', 'needs_context', 'is_effect'):
+                 'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'pair_highs', 'pair_lows',
+                 'label_bits', 'topics', 'person_words'):
         yield f'  .{name} = {name},'
     yield f'  .n_classes = {lists.n_classes}, .n_frames = {len(lists.frames)},'
-    yield f'  .n_meanings = {len(lists.facts)},'
+    yield f'  .is_older = {int(lists.is_older)},'
     yield '};'
+
+
+def meanings(lists: Lists) -> Iterator[str]:
+    yield 'const SafeguardMeaning safeguard_meanings[] = {'
+    for meaning, leads, fact, marks, name in lists.facts:
+        suggests = 'NULL' if fact == '-' else f'"{fact}"'
+        flags = ', '.join(str(int(mark in marks)) for mark in ('abuse', 'context', 'effect'))
+        yield f'  {{"{meaning}", "{name}", SAFEGUARD_LEADS_TO_{leads.upper()}, {suggests}, {flags}}},'
+    yield '  {"ordinary"},'
+    yield '};'
+    yield f'const SafeguardMeaning *const safeguard_ordinary = &safeguard_meanings[{len(lists.facts)}];'
 
 
 def main(folder: str, source: str, *notes: str) -> None:
@@ -415,8 +429,7 @@ def main(folder: str, source: str, *notes: str) -> None:
     if notes:
         lists.take_signs_of(map(pathlib.Path, notes))
     lines = ['/* SPDX-License-Identifier: LGPL-2.1-or-later */', '/* Made from the lists of words. */',
-             *(['#include "older/safeguard-older-reader-private.h"'] if lists.is_older else []),
-             '#include "safeguard-lexicon-private.h"', *tables(lists)]
+             '#include "safeguard-lexicon-private.h"', *tables(lists), *([] if lists.is_older else meanings(lists))]
     pathlib.Path(source).write_text('\n'.join(lines) + '\n', encoding='utf-8')
 
 

@@ -40,23 +40,13 @@ safeguard_generated += custom_target('lexicon',
   command: [python, lexicon_script, lexicon_folder, '@OUTPUT@'],
   depend_files: lexicon_lists,
 )
-subdir('learn')
 
-# The reader of version 1.5: see older/README.md.
+# For text that version 1.5 stored: see older/README.md.
 safeguard_sources += files('older/safeguard-words-danger.c', 'older/safeguard-words-harm.c')
-
-# The web app has a size limit. safeguard-older-reader-private.h has the same condition.
-if host_machine.system() != 'emscripten'
-  safeguard_sources += files('older/safeguard-older-reader.c')
-  foreach part : ['words', 'words-dispute', 'words-enquiry', 'words-find', 'words-news', 'words-points', 'words-quote',
-    'words-routine', 'words-signs', 'words-text', 'words-traits', 'words-triage']
-    safeguard_generated += configure_file(input: 'older/part.c.in', output: 'safeguard-older-' + part + '.c',
-      configuration: {'PART': part})
-  endforeach
-  safeguard_generated += custom_target('older-lexicon',
-    output: 'safeguard-older-lexicon.c',
-    command: [python, lexicon_script, meson.current_source_dir() / 'older/lists', '@OUTPUT@'],
-    depend_files: lexicon_lists + files('older/lists/classes.txt', 'older/lists/frames.txt',
-      'older/lists/points.txt', 'older/lists/spelling.txt'),
-  )
-endif
+older_lexicon = custom_target('older-lexicon',
+  output: 'safeguard-older-lexicon.c',
+  command: [python, lexicon_script, meson.current_source_dir() / 'older/lists', '@OUTPUT@'],
+  depend_files: lexicon_lists + files('older/lists/classes.txt', 'older/lists/frames.txt',
+    'older/lists/points.txt', 'older/lists/spelling.txt'),
+)
+safeguard_generated += older_lexicon

@@ -7,7 +7,7 @@
 
 typedef struct
 {
-  const guint8 *text; /* each ends with a zero */
+  const char *text; /* each ends with a zero */
   const guint32 *at;
   guint n;
 } SafeguardTexts;
@@ -154,13 +154,15 @@ typedef struct
   const gint8 *points;                   /* column after column, with one number for each sign */
   const guint *first_sign;               /* of each kind; one more place than there are kinds */
   const guint16 *pair_highs, *pair_lows; /* the halves of the sorted keys of the pairs */
-  const SafeguardMeaning *meanings;
-  const guint8 *needs_context, *is_effect; /* each meaning's marks in facts.txt */
   guint n_classes, n_frames;
-  guint n_meanings; /* one extra entry is for harmless phrases */
+  gboolean is_older; /* see older/README.md */
 } SafeguardLexicon;
 
-extern const SafeguardLexicon safeguard_lexicon;
+extern const SafeguardLexicon safeguard_lexicon, safeguard_older_lexicon;
+/* The meanings in facts.txt, followed by one for harmless phrases. */
+extern const SafeguardMeaning safeguard_meanings[], *const safeguard_ordinary;
+
+#define SAFEGUARD_TEXT_AT(texts, i) ((texts).text + (texts).at[i])
 
 /* --- a text, word by word */
 
@@ -198,8 +200,10 @@ typedef struct
 
 typedef struct
 {
+  const SafeguardLexicon *lexicon;
   GArray *words;    /* of SafeguardWord */
   GArray *labelled; /* of SafeguardLabelled */
+  GArray *found;    /* of SafeguardFound */
   const char *text; /* as it was typed; borrowed */
   GString *letters;
   gboolean is_part;     /* the letters are those of a longer text */
@@ -209,12 +213,20 @@ typedef struct
   gsize explained_before[G_MAXUINT8 + 1];
 } SafeguardWords;
 
-void safeguard_words_init (SafeguardWords *self, const char *text);
-/* @keeps_age is as for safeguard_words_make_neutral(). */
-void safeguard_words_init_full (SafeguardWords *self, const char *text, gboolean keeps_age);
-/* The words of @whole from one to another, as a text by themselves. It borrows the letters. */
+/* The words from @from up to, but not including, @to. */
+typedef struct
+{
+  guint from, to;
+} SafeguardSpan;
+
+/* Splits @text and finds its matches. @keeps_age is as for safeguard_words_make_neutral(). */
+void safeguard_words_init (SafeguardWords *self,
+                           const SafeguardLexicon *lexicon,
+                           const char *text,
+                           gboolean keeps_age);
+/* The same for a @span of @whole, as a text by itself. It borrows the letters. */
 void
-safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, guint from, guint to);
+safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, SafeguardSpan span);
 void safeguard_words_clear (SafeguardWords *self);
 
 static inline const SafeguardWord *
@@ -223,10 +235,21 @@ safeguard_words_get (const SafeguardWords *self, guint word)
   return &g_array_index (self->words, SafeguardWord, word);
 }
 
+/* The word @at as it was written, in lower case. */
+#define SAFEGUARD_WRITTEN(words, at)                                                               \
+  ((words)->letters->str + safeguard_words_get (words, at)->written)
+#define SAFEGUARD_IS_ONE_OF(words, at, ...)                                                        \
+  g_strv_contains ((const char *const[]){__VA_ARGS__, NULL}, SAFEGUARD_WRITTEN (words, at))
+#define SAFEGUARD_LABEL_FOREACH(one, words, word)                                                  \
+  for (const SafeguardLabelled *one                                                                \
+       = &g_array_index ((words)->labelled, SafeguardLabelled, (word)->labels),                    \
+       *one##_end = one + (word)->n_labels;                                                        \
+       one < one##_end; one++)
+
 /* The word in the lexicon that is one typo away from @typed, or -1. */
-int safeguard_words_mend (const char *typed);
+int safeguard_words_mend (const SafeguardLexicon *lexicon, const char *typed);
 /* The stem of @word among the lexicon's stems, or -1. */
-int safeguard_words_find_stem (const char *word);
+int safeguard_words_find_stem (const SafeguardLexicon *lexicon, const char *word);
 /* Takes the labels off a worker who only heard or reported something, so that no frame accuses
  * them. */
 void safeguard_words_unlabel_witnesses (SafeguardWords *self);
@@ -244,22 +267,29 @@ int safeguard_texts_find (const SafeguardTexts *texts, const char *text);
 typedef struct
 {
   guint n;
-  struct
-  {
-    guint from, to;
-  } run[SAFEGUARD_MOST_ELEMENTS];
+  SafeguardSpan run[SAFEGUARD_MOST_ELEMENTS];
 } SafeguardRuns;
+
+/* This is two loops, so do not use `break`. */
+#define SAFEGUARD_RUN_WORD_FOREACH(at, runs)                                                       \
+  for (const SafeguardSpan *at##_run = (runs)->run; at##_run < (runs)->run + (runs)->n;            \
+       at##_run++)                                                                                 \
+    for (guint at = at##_run->from; at < at##_run->to; at++)
 
 typedef struct
 {
-  guint meaning; /* n_meanings: something ordinary */
-  gboolean strong, asks, denies, explains;
-  gboolean is_alone;          /* it counts only if the text has little else */
-  gboolean is_phrase;         /* a listed phrase that is all of the text */
-  gboolean is_current_danger; /* it states danger in the present tense */
+  const SafeguardMeaning *meaning;
+  gboolean strong, asks, is_alone, denies, explains; /* the flags of its frame */
+  gboolean is_phrase;                                /* a listed phrase that is all of the text */
+  gboolean is_current_danger;                        /* it states danger in the present tense */
   SafeguardSaid said;
   SafeguardRuns runs;
 } SafeguardFound;
+
+/* The loop must not add to @array. */
+#define SAFEGUARD_FOUND_FOREACH(one, array)                                                        \
+  for (SafeguardFound *one = (gpointer)(array)->data;                                              \
+       one != NULL && one < &g_array_index (array, SafeguardFound, (array)->len); one++)
 
 /* Whether there are more than @most meaningful words outside the runs. */
 gboolean

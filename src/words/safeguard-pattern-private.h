@@ -14,6 +14,13 @@ typedef struct
 
 /* The result is borrowed. An invalid pattern is a programming error. */
 GRegex *safeguard_pattern_compile (SafeguardPattern *self);
+/* The first match, from which to find the others. (transfer full) */
+GMatchInfo *safeguard_pattern_match (SafeguardPattern *self, const char *text);
+#define SAFEGUARD_MATCH_FOREACH(match, pattern, text)                                              \
+  for (g_autoptr (GMatchInfo) match = safeguard_pattern_match (pattern, text);                     \
+       g_match_info_matches (match); g_match_info_next (match, NULL))
+/* Returns @text with spaces in place of the group `blank` of each match. (transfer full) */
+char *safeguard_pattern_blank (SafeguardPattern *self, const char *text);
 /* Returns the first match, or NULL. (transfer full) */
 char *safeguard_pattern_find (SafeguardPattern *self, const char *text);
 /* Returns @text with @replacement in place of each match. (transfer full) */

@@ -21,14 +21,35 @@ safeguard_pattern_compile (SafeguardPattern *self)
   return self->compiled;
 }
 
+GMatchInfo *
+safeguard_pattern_match (SafeguardPattern *self, const char *text)
+{
+  GMatchInfo *match = NULL;
+
+  g_regex_match (safeguard_pattern_compile (self), text, 0, &match);
+
+  return match;
+}
+
+char *
+safeguard_pattern_blank (SafeguardPattern *self, const char *text)
+{
+  char *rest = g_strdup (text);
+  int start, end;
+
+  SAFEGUARD_MATCH_FOREACH (match, self, text)
+    if (g_match_info_fetch_named_pos (match, "blank", &start, &end))
+      memset (rest + start, ' ', (gsize)(end - start));
+
+  return rest;
+}
+
 char *
 safeguard_pattern_find (SafeguardPattern *self, const char *text)
 {
-  g_autoptr (GMatchInfo) match = NULL;
+  g_autoptr (GMatchInfo) match = safeguard_pattern_match (self, text);
 
-  return g_regex_match (safeguard_pattern_compile (self), text, 0, &match)
-             ? g_match_info_fetch (match, 0)
-             : NULL;
+  return g_match_info_matches (match) ? g_match_info_fetch (match, 0) : NULL;
 }
 
 char *

@@ -4,20 +4,7 @@
 #include "safeguard-lexicon-private.h"
 #include "safeguard-words-news-private.h"
 
-/* The learned part of the reader. learn/README.md explains how the points are made.
- *
- * In all these functions, @found is what safeguard_words_find() returned for @words. */
-
-/* See older/README.md. */
-#ifndef SAFEGUARD_IS_OLDER_READER
-#define SAFEGUARD_IS_OLDER_READER 0
-#endif
-
-/* The words from @from up to, but not including, @to. */
-typedef struct
-{
-  guint from, to;
-} SafeguardSpan;
+/* The learned part of the reader. learn/README.md explains how the points are made. */
 
 /* --- signs */
 
@@ -26,23 +13,30 @@ typedef struct
 {
   GArray *keys; /* of guint32, sorted and unique: the number of a sign, or the key of a pair */
   guint n_words;
-} SafeguardSigns;
+  const SafeguardLexicon *lexicon;
+} SafeguardTextSigns;
 
-/* Returns the sentence that begins at the word @from. */
-SafeguardSpan safeguard_words_get_sentence (const SafeguardWords *words, guint from);
-SafeguardSigns
-safeguard_words_list_signs (const SafeguardWords *words, const GArray *found, SafeguardSpan span);
-/* Lists the signs for an open case. Topics and endings help to tell new harm from known harm. */
-SafeguardSigns safeguard_words_list_news_signs (const SafeguardWords *words,
-                                                const GArray *found,
-                                                SafeguardSpan span);
-/* Lists the signs of the words shortly before and after @span. */
-SafeguardSigns safeguard_words_list_signs_around (const SafeguardWords *words,
-                                                  const GArray *found,
-                                                  SafeguardSpan span);
+/* Which signs to list for some words. */
+typedef enum
+{
+  SAFEGUARD_SIGNS_IN,
+  SAFEGUARD_SIGNS_OF_NEWS, /* with topics and endings, which tell new harm from known harm */
+  SAFEGUARD_SIGNS_AROUND,  /* of the words shortly before and after */
+} SafeguardSignSet;
+
+/* The words from @from up to the next pause that is at least as long as @pause. */
+SafeguardSpan
+safeguard_words_get_span (const SafeguardWords *words, guint from, SafeguardPause pause);
+#define SAFEGUARD_SENTENCE(words, from) safeguard_words_get_span (words, from, SAFEGUARD_PAUSE_END)
+#define SAFEGUARD_SENTENCE_FOREACH(span, text)                                                     \
+  for (SafeguardSpan span = SAFEGUARD_SENTENCE (text, 0); span.from < (text)->words->len;          \
+       span = SAFEGUARD_SENTENCE (text, span.to))
+
+SafeguardTextSigns
+safeguard_words_list_signs (const SafeguardWords *words, SafeguardSpan span, SafeguardSignSet set);
 /* Returns the percentage by which the points of the signs are multiplied. It falls as the text gets
  * longer, so that long and short texts can be compared with the same limits. */
-int safeguard_signs_get_scale (const SafeguardSigns *signs);
+int safeguard_signs_get_scale (const SafeguardTextSigns *signs);
 
 /* --- points */
 
@@ -52,14 +46,9 @@ typedef struct
   int of[SAFEGUARD_N_COLUMNS];
 } SafeguardPoints;
 
+/* The two columns about open cases need the signs of news. Their points are half the usual size. */
 SafeguardPoints
-safeguard_words_weigh (const SafeguardWords *words, const GArray *found, SafeguardSpan span);
-/* Use this for the two columns about open cases. Their points are half the size of the others. */
-SafeguardPoints
-safeguard_words_weigh_news (const SafeguardWords *words, const GArray *found, SafeguardSpan span);
-/* Weighs the words shortly before and after @span. */
-SafeguardPoints
-safeguard_words_weigh_around (const SafeguardWords *words, const GArray *found, SafeguardSpan span);
+safeguard_words_weigh (const SafeguardWords *words, SafeguardSpan span, SafeguardSignSet set);
 /* Returns the points of one word and its classes. */
 int safeguard_words_weigh_word (const SafeguardWords *words, guint at, SafeguardColumn column);
 
@@ -80,37 +69,32 @@ typedef struct
   GArray *in_sentences;
 } SafeguardTriage;
 
-void
-safeguard_triage_init (SafeguardTriage *self, const SafeguardWords *words, const GArray *found);
+void safeguard_triage_init (SafeguardTriage *self, const SafeguardWords *words);
 void safeguard_triage_clear (SafeguardTriage *self);
-/* Corrects @self and @found for a note that is only about a child's carer or an absence from
- * school. Returns the words for an absence that is not in @found, or NULL. (transfer full) */
-char *safeguard_triage_limit_routine (SafeguardTriage *self, const char *text, GArray *found);
+/* Corrects @self and @words for a note that is only about a child's carer or an absence from
+ * school. Returns the words for an absence that no frame found, or NULL. (transfer full) */
+char *
+safeguard_triage_limit_routine (SafeguardTriage *self, SafeguardWords *words, const char *text);
 /* Returns whether the note is urgent enough for a frame to state @meaning. */
 gboolean safeguard_triage_supports (const SafeguardTriage *self, const SafeguardMeaning *meaning);
 /* Returns the highest response that a stated frame leads to. */
 SafeguardLeadsTo safeguard_found_get_highest (const GArray *found);
+gboolean safeguard_found_states (const GArray *found, const char *id);
 gboolean safeguard_found_has_current_danger (const GArray *found);
 gboolean safeguard_found_states_death (const GArray *found);
 
 /* --- traits */
 
 void safeguard_words_get_traits (const SafeguardWords *words,
-                                 const GArray *found,
                                  const SafeguardTriage *triage,
                                  SafeguardNoteTraits *traits);
 
 /* --- open cases */
 
 SafeguardNoteNews safeguard_words_find_news (const SafeguardWords *words,
-                                             const GArray *found,
                                              const SafeguardTriage *triage,
                                              const SafeguardNoteTraits *traits,
                                              gboolean is_field);
-/* As safeguard_words_read_case_note(), for any other text field. There, a few words such as
- * "Neglect strategy" are not taken to be about a child. */
-GPtrArray *
-safeguard_words_read_field (const char *text, SafeguardNoteTraits *traits, SafeguardNoteNews *news);
 
 /* --- quoting */
 

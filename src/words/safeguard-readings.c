@@ -26,7 +26,8 @@ read_now (const char *text)
 {
   SafeguardNoteReading reading;
 
-  reading.taken = safeguard_words_read_case_note (text, &reading.traits, &reading.news);
+  reading.taken
+      = safeguard_words_read_as (text, SAFEGUARD_READ_NOTE, &reading.traits, &reading.news);
 
   return reading;
 }

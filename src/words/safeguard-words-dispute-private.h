@@ -29,7 +29,7 @@ void safeguard_words_list_subjects (GPtrArray *ids);
 const SafeguardDisputeSubject *safeguard_words_read_subject (const char *text);
 /* Whether @text has nothing but the ordinary words of a disagreement, such as agencies' names. */
 gboolean safeguard_words_are_only_business (const char *text);
-/* Whether @text names a sign of harm or danger, even to deny it. A hint is not enough. */
+/* Reads @text for safeguard_taken_names_concern(). */
 gboolean safeguard_words_name_a_concern (const char *text);
 /* Returns the words that say that a child is at risk, or NULL. (transfer full) */
 char *safeguard_words_find_at_risk (const char *text);

@@ -77,11 +77,9 @@ passes (const char *plain, int start, Check check)
 static gboolean
 has_happened (const char *plain, SafeguardPattern *pattern, Check check)
 {
-  g_autoptr (GMatchInfo) match = NULL;
   int start;
 
-  g_regex_match (safeguard_pattern_compile (pattern), plain, 0, &match);
-  for (; g_match_info_matches (match); g_match_info_next (match, NULL))
+  SAFEGUARD_MATCH_FOREACH (match, pattern, plain)
     if (g_match_info_fetch_pos (match, 0, &start, NULL) && passes (plain, start, check))
       return TRUE;
 
@@ -104,12 +102,10 @@ parse_number (const char *number)
 static guint
 find_number (const char *plain, SafeguardPattern *pattern, Check check)
 {
-  g_autoptr (GMatchInfo) match = NULL;
   guint highest = 0;
   int start;
 
-  g_regex_match (safeguard_pattern_compile (pattern), plain, 0, &match);
-  for (; g_match_info_matches (match); g_match_info_next (match, NULL))
+  SAFEGUARD_MATCH_FOREACH (match, pattern, plain)
     {
       g_autofree char *number = g_match_info_fetch_named (match, "number");
 
@@ -222,16 +218,7 @@ safeguard_words_name_a_concern (const char *text)
 {
   g_autoptr (GPtrArray) taken = safeguard_words_read (text);
 
-  for (guint i = 0; i < taken->len; i++)
-    {
-      const SafeguardMeaning *meaning = ((SafeguardTaken *)g_ptr_array_index (taken, i))->meaning;
-
-      if (meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN && meaning->fact != NULL
-          && strcmp (meaning->id, "signs-of-harm") != 0)
-        return TRUE;
-    }
-
-  return FALSE;
+  return safeguard_taken_names_concern (taken);
 }
 
 char *
@@ -243,16 +230,7 @@ safeguard_words_find_at_risk (const char *text)
 char *
 safeguard_words_mask_unanswered (const char *text)
 {
-  g_autoptr (GMatchInfo) match = NULL;
-  char *masked = g_strdup (text);
-  int start, end;
-
-  g_regex_match (safeguard_pattern_compile (&PATTERN_UNANSWERED), text, 0, &match);
-  for (; g_match_info_matches (match); g_match_info_next (match, NULL))
-    if (g_match_info_fetch_named_pos (match, "no", &start, &end))
-      memset (masked + start, ' ', (gsize)(end - start));
-
-  return masked;
+  return safeguard_pattern_blank (&PATTERN_UNANSWERED, text);
 }
 
 /* @text without the ordinary words of a disagreement. (transfer full) */

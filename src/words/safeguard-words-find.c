@@ -5,7 +5,6 @@
 
 /* Matches frames and phrases, and works out whether the text asserts each match. */
 
-#define LEX (&safeguard_lexicon)
 /* The most words in a gap between two elements of a frame. */
 #define GAP 6
 /* Including small words. Without a limit, a long run of them is searched again from each word. */
@@ -32,9 +31,15 @@
 /* A verb gives the tense of what is found up to this many words after it. */
 #define MAX_WORDS_AFTER_VERB 3
 
+#define GROUP_FOREACH(item, groups, n)                                                             \
+  for (const guint16 *item = (groups)->items + (groups)->from[n],                                  \
+                     *item##_end = (groups)->items + (groups)->from[(n) + 1];                      \
+       item < item##_end; item++)
+
 typedef struct
 {
   const SafeguardWords *words;
+  const SafeguardLexicon *lexicon;
   guint frame, part;
   guint begun; /* the first run of that part */
   SafeguardRuns runs, best;
@@ -63,13 +68,11 @@ count (const SafeguardRuns *runs)
   return n;
 }
 
-typedef struct
-{
-  guint from, to;
-} Span;
-
 static gboolean
-has_more_words (const SafeguardWords *words, Span span, const SafeguardRuns *runs, guint most)
+has_more_words (const SafeguardWords *words,
+                SafeguardSpan span,
+                const SafeguardRuns *runs,
+                guint most)
 {
   guint others = 0;
 
@@ -86,23 +89,21 @@ has_more_words (const SafeguardWords *words, Span span, const SafeguardRuns *run
 gboolean
 safeguard_words_stand_in_more (const SafeguardWords *words, const SafeguardRuns *runs, guint most)
 {
-  return has_more_words (words, (Span){0, words->words->len}, runs, most);
+  return has_more_words (words, (SafeguardSpan){0, words->words->len}, runs, most);
 }
 
 static gboolean
 begins_item (const SafeguardWords *words, guint at)
 {
-  const SafeguardWord *word = safeguard_words_get (words, at);
-
-  return word->pause != SAFEGUARD_PAUSE_NONE
-         || strcmp (words->letters->str + word->written, "and") == 0;
+  return safeguard_words_get (words, at)->pause != SAFEGUARD_PAUSE_NONE
+         || strcmp (SAFEGUARD_WRITTEN (words, at), "and") == 0;
 }
 
 /* "home educated, hungry and bruised" has three items. */
-static Span
+static SafeguardSpan
 get_item (const SafeguardWords *words, guint at)
 {
-  Span item = {at, at + 1};
+  SafeguardSpan item = {at, at + 1};
 
   while (item.from > 0 && !begins_item (words, item.from))
     item.from--;
@@ -120,7 +121,7 @@ is_a_list (const SafeguardWords *words)
 
   if (n > MAX_OF_A_LIST)
     return FALSE;
-  for (Span item = {0, 0}; item.to < n && n > MAX_SHORT_TEXT;)
+  for (SafeguardSpan item = {0, 0}; item.to < n && n > MAX_SHORT_TEXT;)
     {
       item = get_item (words, item.to);
       if (has_more_words (words, item, &nothing, MAX_ITEM_WORDS))
@@ -133,11 +134,10 @@ is_a_list (const SafeguardWords *words)
 /* A sign of harm or need counts in a list as it would alone. But "shooting, tackling" is not an
  * emergency. */
 static gboolean
-may_be_an_item (const SafeguardWords *words, guint meaning)
+may_be_an_item (const SafeguardWords *words, const SafeguardMeaning *meaning)
 {
-  return meaning < LEX->n_meanings
-         && (LEX->meanings[meaning].leads_to == SAFEGUARD_LEADS_TO_SIGN
-             || LEX->meanings[meaning].leads_to == SAFEGUARD_LEADS_TO_NEED)
+  return (meaning->leads_to == SAFEGUARD_LEADS_TO_SIGN
+          || meaning->leads_to == SAFEGUARD_LEADS_TO_NEED)
          && is_a_list (words);
 }
 
@@ -148,7 +148,9 @@ safeguard_words_fill_item (const SafeguardWords *words, const SafeguardRuns *run
 }
 
 static gboolean
-stands_alone (const SafeguardWords *words, guint meaning, const SafeguardRuns *runs)
+stands_alone (const SafeguardWords *words,
+              const SafeguardMeaning *meaning,
+              const SafeguardRuns *runs)
 {
   return !safeguard_words_stand_in_more (words, runs, SPARE)
          || (may_be_an_item (words, meaning) && safeguard_words_fill_item (words, runs));
@@ -171,7 +173,7 @@ find_part (Search *self, guint part)
 {
   guint from = self->runs.run[0].from, n = self->words->words->len;
   guint sentence = safeguard_words_get (self->words, from)->sentence;
-  guint8 flags = LEX->element_flags[LEX->part_from[part]];
+  guint8 flags = self->lexicon->element_flags[self->lexicon->part_from[part]];
   gboolean wide = (flags & SAFEGUARD_ELEMENT_ANYWHERE) != 0, found = FALSE;
   gboolean absent = (flags & SAFEGUARD_ELEMENT_ABSENT) != 0;
   guint reach = wide || absent ? REACH : NEAR, to = self->runs.run[self->runs.n - 1].to;
@@ -184,7 +186,7 @@ find_part (Search *self, guint part)
   for (guint i = from > reach ? from - reach : 0; i < MIN (n, MAX (from, to) + reach) && !found;
        i++)
     found = (wide || safeguard_words_get (self->words, i)->sentence == sentence)
-            && follow (self, LEX->part_from[part], i, TRUE);
+            && follow (self, self->lexicon->part_from[part], i, TRUE);
 
   return found != absent;
 }
@@ -193,19 +195,23 @@ find_part (Search *self, guint part)
 static gboolean
 end_part (Search *self)
 {
-  guint first = LEX->frame_from[self->frame], n = self->runs.n;
+  guint first = self->lexicon->frame_from[self->frame], n = self->runs.n;
   gboolean whole = n > 0;
 
   if (self->part != first)
-    return (LEX->element_flags[LEX->part_from[self->part]] & SAFEGUARD_ELEMENT_ABSENT) != 0
+    return (self->lexicon->element_flags[self->lexicon->part_from[self->part]]
+            & SAFEGUARD_ELEMENT_ABSENT)
+               != 0
            || is_apart (self);
-  for (guint part = first + 1; whole && part < LEX->frame_from[self->frame + 1]; part++)
+  for (guint part = first + 1; whole && part < self->lexicon->frame_from[self->frame + 1]; part++)
     whole = find_part (self, part);
   self->part = first;
   self->begun = 0;
   if (whole && count (&self->runs) > count (&self->best)
-      && ((LEX->frame_flags[self->frame] & SAFEGUARD_FRAME_ALONE) == 0
-          || stands_alone (self->words, LEX->frame_meaning[self->frame], &self->runs)))
+      && ((self->lexicon->frame_flags[self->frame] & SAFEGUARD_FRAME_ALONE) == 0
+          || stands_alone (self->words,
+                           &safeguard_meanings[self->lexicon->frame_meaning[self->frame]],
+                           &self->runs)))
     self->best = self->runs;
   self->runs.n = n;
 
@@ -213,10 +219,10 @@ end_part (Search *self)
 }
 
 static gboolean
-takes (guint element, guint16 label)
+is_in_group (const SafeguardGroups *groups, guint n, int value)
 {
-  for (guint32 i = LEX->labels.from[element]; i < LEX->labels.from[element + 1]; i++)
-    if (LEX->labels.items[i] == label)
+  GROUP_FOREACH (item, groups, n)
+    if (*item == value)
       return TRUE;
 
   return FALSE;
@@ -227,18 +233,14 @@ take (Search *self, guint element, guint at)
 {
   const SafeguardWord *word = safeguard_words_get (self->words, at);
 
-  if ((word->label_bits & LEX->label_bits[element]) == 0)
+  if ((word->label_bits & self->lexicon->label_bits[element]) == 0)
     return FALSE;
-  for (guint i = 0; i < word->n_labels; i++)
+  SAFEGUARD_LABEL_FOREACH (labelled, self->words, word)
     {
-      const SafeguardLabelled *labelled
-          = &g_array_index (self->words->labelled, SafeguardLabelled, word->labels + i);
-
-      if (!takes (element, labelled->label) || self->runs.n == SAFEGUARD_MOST_ELEMENTS)
+      if (!is_in_group (&self->lexicon->labels, element, labelled->label)
+          || self->runs.n == SAFEGUARD_MOST_ELEMENTS)
         continue;
-      self->runs.run[self->runs.n].from = at;
-      self->runs.run[self->runs.n].to = at + labelled->n;
-      self->runs.n++;
+      self->runs.run[self->runs.n++] = (SafeguardSpan){at, at + labelled->n};
       if (follow (self, element + 1, at + labelled->n, FALSE))
         return TRUE;
       self->runs.n--;
@@ -254,10 +256,10 @@ follow (Search *self, guint element, guint at, gboolean first)
 {
   guint passed = 0, n = self->words->words->len;
 
-  if (element == LEX->part_from[self->part + 1])
+  if (element == self->lexicon->part_from[self->part + 1])
     return end_part (self);
 
-  guint8 flags = LEX->element_flags[element];
+  guint8 flags = self->lexicon->element_flags[element];
   guint reach = !first && (flags & SAFEGUARD_ELEMENT_AFTER_A_GAP) != 0 ? GAP : 1;
 
   for (guint i = at; i < n && passed < reach && i - at <= MAX_WORDS_BETWEEN; i++)
@@ -291,60 +293,45 @@ is_in_later_clause (const SafeguardWords *words, const SafeguardRuns *earlier, g
 static void
 find_frames (const SafeguardWords *words, GArray *out)
 {
-  g_autofree guint16 *place = g_new0 (guint16, LEX->n_frames); /* in @out, from 1 */
-  g_autofree guint8 *mentions = g_new0 (guint8, LEX->n_frames);
+  g_autofree guint16 *place = g_new0 (guint16, words->lexicon->n_frames); /* in @out, from 1 */
+  g_autofree guint8 *mentions = g_new0 (guint8, words->lexicon->n_frames);
 
   for (guint at = 0; at < words->words->len; at++)
-    for (guint i = 0; i < safeguard_words_get (words, at)->n_labels; i++)
-      {
-        guint16 label = g_array_index (words->labelled, SafeguardLabelled,
-                                       safeguard_words_get (words, at)->labels + i)
-                            .label;
+    SAFEGUARD_LABEL_FOREACH (one, words, safeguard_words_get (words, at))
+      GROUP_FOREACH (item, &words->lexicon->frames, one->label)
+        {
+          guint frame = *item;
+          Search search = {words, words->lexicon, frame, words->lexicon->frame_from[frame]};
 
-        for (guint32 j = LEX->frames.from[label]; j < LEX->frames.from[label + 1]; j++)
-          {
-            guint frame = LEX->frames.items[j];
-            Search search = {.words = words, .frame = frame, .part = LEX->frame_from[frame]};
+          follow (&search, words->lexicon->part_from[search.part], at, TRUE);
+          if (search.best.n == 0)
+            continue;
 
-            follow (&search, LEX->part_from[search.part], at, TRUE);
-            if (search.best.n == 0)
-              continue;
+          gboolean is_new
+              = place[frame] == 0
+                || is_in_later_clause (
+                    words, &g_array_index (out, SafeguardFound, place[frame] - 1).runs, at);
 
-            gboolean is_new
-                = place[frame] == 0
-                  || is_in_later_clause (
-                      words, &g_array_index (out, SafeguardFound, place[frame] - 1).runs, at);
+          if (is_new && mentions[frame] < MAX_MENTIONS)
+            {
+              guint8 flags = words->lexicon->frame_flags[frame];
+              SafeguardFound found
+                  = {.meaning = &safeguard_meanings[words->lexicon->frame_meaning[frame]],
+                     .strong = (flags & SAFEGUARD_FRAME_STRONG) != 0,
+                     .asks = (flags & SAFEGUARD_FRAME_ASKS) != 0,
+                     .denies = (flags & SAFEGUARD_FRAME_DENIES) != 0,
+                     .explains = (flags & SAFEGUARD_FRAME_EXPLAINS) != 0,
+                     .is_alone = (flags & SAFEGUARD_FRAME_ALONE) != 0};
 
-            if (is_new && mentions[frame] < MAX_MENTIONS)
-              {
-                guint8 flags = LEX->frame_flags[frame];
-                SafeguardFound found = {.meaning = LEX->frame_meaning[frame],
-                                        .strong = (flags & SAFEGUARD_FRAME_STRONG) != 0,
-                                        .asks = (flags & SAFEGUARD_FRAME_ASKS) != 0,
-                                        .denies = (flags & SAFEGUARD_FRAME_DENIES) != 0,
-                                        .explains = (flags & SAFEGUARD_FRAME_EXPLAINS) != 0,
-                                        .is_alone = (flags & SAFEGUARD_FRAME_ALONE) != 0};
+              g_array_append_val (out, found);
+              place[frame] = (guint16)out->len;
+              mentions[frame]++;
+            }
 
-                g_array_append_val (out, found);
-                place[frame] = (guint16)out->len;
-                mentions[frame]++;
-              }
-
-            SafeguardRuns *runs = &g_array_index (out, SafeguardFound, place[frame] - 1).runs;
-            if (is_new || count (&search.best) > count (runs))
-              *runs = search.best;
-          }
-      }
-}
-
-static gboolean
-is_of_phrase (guint phrase, int stem)
-{
-  for (guint32 i = LEX->phrase_stems.from[phrase]; i < LEX->phrase_stems.from[phrase + 1]; i++)
-    if (LEX->phrase_stems.items[i] == stem)
-      return TRUE;
-
-  return FALSE;
+          SafeguardRuns *runs = &g_array_index (out, SafeguardFound, place[frame] - 1).runs;
+          if (is_new || count (&search.best) > count (runs))
+            *runs = search.best;
+        }
 }
 
 /* Whether the only other words are small ones that give no time. */
@@ -362,12 +349,12 @@ is_all_of (const SafeguardWords *words, const SafeguardRuns *runs)
 static gboolean
 has_its_number (const SafeguardWords *words, guint phrase, const SafeguardRuns *runs)
 {
-  guint least = LEX->phrase_numbers[2 * phrase], most = LEX->phrase_numbers[2 * phrase + 1];
+  guint least = words->lexicon->phrase_numbers[2 * phrase],
+        most = words->lexicon->phrase_numbers[2 * phrase + 1];
 
   for (guint i = 0; i < runs->n && most > 0; i++)
     {
-      guint64 number = g_ascii_strtoull (
-          words->letters->str + safeguard_words_get (words, runs->run[i].from)->written, NULL, 10);
+      guint64 number = g_ascii_strtoull (SAFEGUARD_WRITTEN (words, runs->run[i].from), NULL, 10);
 
       if (number >= least && number <= most)
         return TRUE;
@@ -378,32 +365,29 @@ has_its_number (const SafeguardWords *words, guint phrase, const SafeguardRuns *
 
 /* All words of a listed phrase, in any order, in the whole text or in one of its items. */
 static void
-try_phrase (const SafeguardWords *words, Span span, guint phrase, GArray *out)
+try_phrase (const SafeguardWords *words, SafeguardSpan span, guint phrase, GArray *out)
 {
-  SafeguardFound found = {.meaning = LEX->phrase_meaning[phrase],
-                          .asks = (LEX->phrase_flags[phrase] & SAFEGUARD_FRAME_ASKS) != 0,
-                          .denies = (LEX->phrase_flags[phrase] & SAFEGUARD_FRAME_DENIES) != 0,
-                          .is_alone = TRUE};
+  SafeguardFound found
+      = {.meaning = &safeguard_meanings[words->lexicon->phrase_meaning[phrase]],
+         .asks = (words->lexicon->phrase_flags[phrase] & SAFEGUARD_FRAME_ASKS) != 0,
+         .denies = (words->lexicon->phrase_flags[phrase] & SAFEGUARD_FRAME_DENIES) != 0,
+         .is_alone = TRUE};
   gboolean is_item = span.to - span.from < words->words->len;
 
   if (is_item && (found.asks || !may_be_an_item (words, found.meaning)))
     return;
-  for (guint32 i = LEX->phrase_stems.from[phrase]; i < LEX->phrase_stems.from[phrase + 1]; i++)
+  GROUP_FOREACH (stem, &words->lexicon->phrase_stems, phrase)
     {
       gboolean there = FALSE;
 
       for (guint j = span.from; j < span.to && !there; j++)
-        there = safeguard_words_get (words, j)->stem == LEX->phrase_stems.items[i];
+        there = safeguard_words_get (words, j)->stem == *stem;
       if (!there)
         return;
     }
   for (guint i = span.from; i < span.to; i++)
-    if (is_of_phrase (phrase, safeguard_words_get (words, i)->stem))
-      {
-        found.runs.run[found.runs.n].from = i;
-        found.runs.run[found.runs.n].to = i + 1;
-        found.runs.n++;
-      }
+    if (is_in_group (&words->lexicon->phrase_stems, phrase, safeguard_words_get (words, i)->stem))
+      found.runs.run[found.runs.n++] = (SafeguardSpan){i, i + 1};
   if (!has_its_number (words, phrase, &found.runs)
       || has_more_words (words, span, &found.runs, is_item ? 0 : MIN (SPARE, found.runs.n - 1)))
     return;
@@ -412,7 +396,7 @@ try_phrase (const SafeguardWords *words, Span span, guint phrase, GArray *out)
 }
 
 static void
-find_phrases_in (const SafeguardWords *words, Span span, GArray *out)
+find_phrases_in (const SafeguardWords *words, SafeguardSpan span, GArray *out)
 {
   if (span.to - span.from > MAX_OF_PHRASE)
     return;
@@ -423,9 +407,9 @@ find_phrases_in (const SafeguardWords *words, Span span, GArray *out)
 
       for (guint j = span.from; j < i; j++)
         again = again || safeguard_words_get (words, j)->stem == stem;
-      for (guint32 j = again ? 0 : LEX->phrases.from[stem];
-           !again && j < LEX->phrases.from[stem + 1]; j++)
-        try_phrase (words, span, LEX->phrases.items[j], out);
+      if (!again)
+        GROUP_FOREACH (phrase, &words->lexicon->phrases, stem)
+          try_phrase (words, span, *phrase, out);
     }
 }
 
@@ -434,8 +418,8 @@ find_phrases (const SafeguardWords *words, GArray *out)
 {
   guint n = words->words->len;
 
-  find_phrases_in (words, (Span){0, n}, out);
-  for (Span item = {0, 0}; item.to < n && n <= MAX_OF_A_LIST;)
+  find_phrases_in (words, (SafeguardSpan){0, n}, out);
+  for (SafeguardSpan item = {0, 0}; item.to < n && n <= MAX_OF_A_LIST;)
     {
       item = get_item (words, item.to);
       if (item.to - item.from < n)
@@ -486,28 +470,16 @@ denies (const SafeguardWords *words, guint at)
          && !is_part_of (words, at, SAFEGUARD_CLASS_NO_DENIAL);
 }
 
-/* The other matches, and for each word the last match that has it, from 1. */
-typedef struct
-{
-  const GArray *all;
-  guint *of_word;
-} Others;
-
-static const SafeguardFound *
-get_other (const Others *others, guint at)
-{
-  guint n = others->of_word[at];
-
-  return n > 0 ? &g_array_index (others->all, SafeguardFound, n - 1) : NULL;
-}
+/* The last match that has a word, or NULL. `others` has one for each word. */
+typedef const SafeguardFound *Other;
 
 /* "no bruises, burns or cuts" denies all of them. In "no food, bruises" the denial is a sign
  * itself, and in "not at school, bruises" it has its own end. A list does not repeat a word, so
  * "no marks on his face, marks on his back" is not one. */
 static gboolean
-reaches (const SafeguardWords *words, const Others *others, guint denial, guint first)
+reaches (const SafeguardWords *words, const Other *others, guint denial, guint first)
 {
-  const SafeguardFound *own = get_other (others, denial);
+  const SafeguardFound *own = others[denial];
   int stem = safeguard_words_get (words, first)->stem;
   gboolean is_list = FALSE, repeats = FALSE;
 
@@ -518,7 +490,7 @@ reaches (const SafeguardWords *words, const Others *others, guint denial, guint 
       if (safeguard_words_get (words, i)->pause == SAFEGUARD_PAUSE_COMMA && (!is_list || repeats))
         return FALSE;
       repeats = repeats || (stem >= 0 && safeguard_words_get (words, i)->stem == stem);
-      is_list = is_list || get_other (others, i) != NULL;
+      is_list = is_list || others[i] != NULL;
     }
 
   return TRUE;
@@ -543,19 +515,15 @@ has_ended (const SafeguardWords *words, const SafeguardRuns *runs)
   guint end = get_end (runs);
 
   for (guint i = end; i < MIN (end + 2, words->words->len); i++)
-    {
-      const char *word = words->letters->str + safeguard_words_get (words, i)->written;
-
-      if (strcmp (word, "until") == 0 || strcmp (word, "till") == 0)
-        return TRUE;
-    }
+    if (SAFEGUARD_IS_ONE_OF (words, i, "until", "till"))
+      return TRUE;
 
   return FALSE;
 }
 
 /* A denial before it, in the same clause: "no marks or bruises". */
 static gboolean
-is_denied (const SafeguardWords *words, const Others *others, guint first)
+is_denied (const SafeguardWords *words, const Other *others, guint first)
 {
   guint from = first, commas = 0;
 
@@ -592,7 +560,7 @@ get_first_of_clause (const SafeguardWords *words, const SafeguardRuns *runs, gui
 
 /* One clause can assert what another denies, as in "never hits him but he has bruises". */
 static gboolean
-is_denied_throughout (const SafeguardWords *words, const Others *others, const SafeguardRuns *runs)
+is_denied_throughout (const SafeguardWords *words, const Other *others, const SafeguardRuns *runs)
 {
   for (guint i = 0; i < runs->n; i++)
     if (!is_denied (words, others, get_first_of_clause (words, runs, i)))
@@ -606,8 +574,7 @@ safeguard_words_answer_no (const SafeguardWords *words, guint at)
 {
   guint n = words->words->len;
 
-  return at < n
-         && strcmp (words->letters->str + safeguard_words_get (words, at)->written, "no") == 0
+  return at < n && strcmp (SAFEGUARD_WRITTEN (words, at), "no") == 0
          && (at + 1 == n || safeguard_words_get (words, at + 1)->pause != SAFEGUARD_PAUSE_NONE);
 }
 
@@ -623,12 +590,10 @@ is_correction (const SafeguardWords *words, guint at)
 static gboolean
 is_marked_nil (const SafeguardWords *words, const SafeguardRuns *runs)
 {
-  static const char *const answers[] = {"nil", "no", "none", NULL};
   guint n = words->words->len, at = get_end (runs);
 
   return at < n && safeguard_words_get (words, at)->pause <= SAFEGUARD_PAUSE_COMMA
-         && g_strv_contains (answers,
-                             words->letters->str + safeguard_words_get (words, at)->written)
+         && SAFEGUARD_IS_ONE_OF (words, at, "nil", "no", "none")
          && (at + 1 == n || safeguard_words_get (words, at + 1)->pause != SAFEGUARD_PAUSE_NONE)
          && !is_correction (words, at);
 }
@@ -657,7 +622,7 @@ spans_pause (const SafeguardWords *words, const SafeguardRuns *runs, SafeguardPa
 
 /* "has not gone missing": a denial right before one of its words. */
 static gboolean
-is_denied_at_once (const SafeguardWords *words, const Others *others, const SafeguardRuns *runs)
+is_denied_at_once (const SafeguardWords *words, const Other *others, const SafeguardRuns *runs)
 {
   for (guint i = 0; i < runs->n; i++)
     for (guint at = runs->run[i].from; at > 0 && !has (runs, at - 1); at--)
@@ -667,7 +632,7 @@ is_denied_at_once (const SafeguardWords *words, const Others *others, const Safe
         if (safeguard_words_get (words, at)->pause != SAFEGUARD_PAUSE_NONE)
           break;
         if (denies (words, at - 1))
-          return get_other (others, at - 1) == NULL;
+          return others[at - 1] == NULL;
         if (!before->is_small)
           break;
       }
@@ -726,13 +691,9 @@ is_dated (const SafeguardWords *words, const SafeguardRuns *runs, SafeguardWordC
 static gboolean
 begins_statement (const SafeguardWords *words, guint at)
 {
-  static const char *const subjects[] = {"the", "he", "she", "they", "now", NULL};
-  const SafeguardWord *word = safeguard_words_get (words, at);
-
-  return word->pause >= SAFEGUARD_PAUSE_BUT
-         || (at > 0 && g_strv_contains (subjects, words->letters->str + word->written)
-             && strcmp (words->letters->str + safeguard_words_get (words, at - 1)->written, "and")
-                    == 0);
+  return safeguard_words_get (words, at)->pause >= SAFEGUARD_PAUSE_BUT
+         || (at > 0 && SAFEGUARD_IS_ONE_OF (words, at, "the", "he", "she", "they", "now")
+             && strcmp (SAFEGUARD_WRITTEN (words, at - 1), "and") == 0);
 }
 
 /* "Mum was abused as a child and the children are left alone" dates only its first statement. */
@@ -779,12 +740,6 @@ is_in_a_tale (const SafeguardWords *words, const SafeguardRuns *runs)
          && !is_in_sentence (words, runs, SAFEGUARD_CLASS_NOW);
 }
 
-static gboolean
-means (const SafeguardFound *found, const char *id)
-{
-  return strcmp (LEX->meanings[found->meaning].id, id) == 0;
-}
-
 /* "He collapsed last night" is over. "Floppy since last night" and "fell yesterday and is now
  * unconscious" are not. */
 static gboolean
@@ -802,20 +757,20 @@ is_current_danger (const SafeguardWords *words, const SafeguardFound *found)
       = {"is", "are", "am", "im", "hes", "shes", "has", "have", "ive", "isnt", "cant", NULL};
   guint first = get_first (&found->runs), from = first;
 
-  if (LEX->meanings[found->meaning].leads_to != SAFEGUARD_LEADS_TO_DANGER)
+  if (found->meaning->leads_to != SAFEGUARD_LEADS_TO_DANGER)
     return FALSE;
   while (from > 0 && first - from < MAX_WORDS_AFTER_VERB
          && safeguard_words_get (words, from)->pause == SAFEGUARD_PAUSE_NONE)
     from--;
   for (; from < found->runs.run[0].to + 1 && from < get_end (&found->runs); from++)
-    if (g_strv_contains (verbs, words->letters->str + safeguard_words_get (words, from)->written))
+    if (g_strv_contains (verbs, SAFEGUARD_WRITTEN (words, from)))
       return TRUE;
 
   return FALSE;
 }
 
 static SafeguardSaid
-judge (const SafeguardWords *words, const Others *others, const SafeguardFound *found)
+judge (const SafeguardWords *words, const Other *others, const SafeguardFound *found)
 {
   const SafeguardRuns *runs = &found->runs;
 
@@ -834,10 +789,11 @@ judge (const SafeguardWords *words, const Others *others, const SafeguardFound *
   /* "not suicidal but has bought a rope" denies only its first half. */
   if (is_denied_at_once (words, others, runs) && !spans_pause (words, runs, SAFEGUARD_PAUSE_BUT))
     return SAFEGUARD_SAID_DENIED;
-  if (means (found, "immediate-danger") && is_over (words, runs))
+  if (g_str_equal (found->meaning->id, "immediate-danger") && is_over (words, runs))
     return SAFEGUARD_SAID_PAST;
   if (found->strong)
-    return is_dated (words, runs, SAFEGUARD_CLASS_LONG_AGO) && !means (found, "harm-of-long-ago")
+    return is_dated (words, runs, SAFEGUARD_CLASS_LONG_AGO)
+                   && !g_str_equal (found->meaning->id, "harm-of-long-ago")
                ? SAFEGUARD_SAID_PAST
                : SAFEGUARD_SAID_PRESENT;
   if (is_denied_throughout (words, others, runs) || is_taken_back (words, runs))
@@ -856,9 +812,8 @@ count_common (const SafeguardRuns *one, const SafeguardRuns *other)
 {
   guint n = 0;
 
-  for (guint i = 0; i < one->n; i++)
-    for (guint word = one->run[i].from; word < one->run[i].to; word++)
-      n += has (other, word);
+  SAFEGUARD_RUN_WORD_FOREACH (word, one)
+    n += has (other, word);
 
   return n;
 }
@@ -866,10 +821,9 @@ count_common (const SafeguardRuns *one, const SafeguardRuns *other)
 static gboolean
 has_slips (const SafeguardWords *words, const SafeguardRuns *runs)
 {
-  for (guint i = 0; i < runs->n; i++)
-    for (guint at = runs->run[i].from; at < runs->run[i].to; at++)
-      if (safeguard_words_get (words, at)->is_mended)
-        return TRUE;
+  SAFEGUARD_RUN_WORD_FOREACH (at, runs)
+    if (safeguard_words_get (words, at)->is_mended)
+      return TRUE;
 
   return FALSE;
 }
@@ -881,9 +835,8 @@ is_covered (const GArray *all, const SafeguardFound *found, const guint8 *ordina
 {
   guint n = count (&found->runs), n_ordinary = 0;
 
-  for (guint i = 0; i < found->runs.n; i++)
-    for (guint word = found->runs.run[i].from; word < found->runs.run[i].to; word++)
-      n_ordinary += ordinary[word];
+  SAFEGUARD_RUN_WORD_FOREACH (word, &found->runs)
+    n_ordinary += ordinary[word];
   if (n_ordinary > 0 && n - n_ordinary < 3)
     return TRUE;
   for (guint i = 0; i < all->len && !found->asks; i++)
@@ -904,13 +857,10 @@ is_covered (const GArray *all, const SafeguardFound *found, const guint8 *ordina
 static gboolean
 is_edge_of_need (const GArray *all, guint at)
 {
-  for (guint i = 0; i < all->len; i++)
+  SAFEGUARD_FOUND_FOREACH (one, all)
     {
-      const SafeguardFound *one = &g_array_index (all, SafeguardFound, i);
       guint from = one->runs.run[0].from, to = one->runs.run[one->runs.n - 1].to;
-      SafeguardLeadsTo leads_to = one->meaning < LEX->n_meanings
-                                      ? LEX->meanings[one->meaning].leads_to
-                                      : SAFEGUARD_LEADS_TO_NONE;
+      SafeguardLeadsTo leads_to = one->meaning->leads_to;
 
       if ((leads_to == SAFEGUARD_LEADS_TO_HELP || leads_to == SAFEGUARD_LEADS_TO_NEED)
           && to - from == count (&one->runs) && (from == at || to == at))
@@ -923,8 +873,8 @@ is_edge_of_need (const GArray *all, guint at)
 static gboolean
 is_found_in (const GArray *all, const SafeguardRuns *runs)
 {
-  for (guint i = 0; i < all->len; i++)
-    if (count_common (runs, &g_array_index (all, SafeguardFound, i).runs) > 0)
+  SAFEGUARD_FOUND_FOREACH (one, all)
+    if (count_common (runs, &one->runs) > 0)
       return TRUE;
 
   return FALSE;
@@ -951,13 +901,9 @@ find_beside_needs (SafeguardWords *self, GArray *all)
   for (guint i = 1; i < self->words->len; i++)
     if ((parted & 1u << i) != 0)
       g_array_index (self->words, SafeguardWord, i).pause = SAFEGUARD_PAUSE_NONE;
-  for (guint i = 0; i < more->len; i++)
-    {
-      const SafeguardFound *one = &g_array_index (more, SafeguardFound, i);
-
-      if (one->is_alone && may_be_an_item (self, one->meaning) && !is_found_in (all, &one->runs))
-        g_array_append_val (all, *one);
-    }
+  SAFEGUARD_FOUND_FOREACH (one, more)
+    if (one->is_alone && may_be_an_item (self, one->meaning) && !is_found_in (all, &one->runs))
+      g_array_append_val (all, *one);
 }
 
 /* Takes the explanations out of @all, and notes which meanings they put in doubt. An explanation
@@ -967,8 +913,7 @@ find_beside_needs (SafeguardWords *self, GArray *all)
 static void
 take_explanations (SafeguardWords *self, GArray *all)
 {
-  g_autofree guint *of_word = g_new0 (guint, self->words->len + 1);
-  const Others none = {all, of_word};
+  g_autofree Other *none = g_new0 (Other, self->words->len + 1);
 
   for (guint i = all->len; i > 0; i--)
     {
@@ -977,11 +922,11 @@ take_explanations (SafeguardWords *self, GArray *all)
       if (!found->explains)
         continue;
 
-      gsize *before = &self->explained_before[found->meaning];
-      gboolean is_danger = LEX->meanings[found->meaning].leads_to == SAFEGUARD_LEADS_TO_DANGER;
+      gsize *before = &self->explained_before[found->meaning - safeguard_meanings];
+      gboolean is_danger = found->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER;
 
-      if (!self->is_part && !is_denied_at_once (self, &none, &found->runs)
-          && !is_denied (self, &none, found->runs.run[0].from))
+      if (!self->is_part && !is_denied_at_once (self, none, &found->runs)
+          && !is_denied (self, none, found->runs.run[0].from))
         *before = MAX (*before, is_danger ? safeguard_words_get (self, get_first (&found->runs))->to
                                           : G_MAXSIZE);
       g_array_remove_index (all, i - 1);
@@ -1006,8 +951,7 @@ safeguard_words_find (SafeguardWords *self)
 {
   g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (SafeguardFound));
   g_autofree guint8 *ordinary = g_new0 (guint8, self->words->len + 1);
-  g_autofree guint *of_word = g_new0 (guint, self->words->len + 1);
-  const Others others = {all, of_word};
+  g_autofree Other *others = g_new0 (Other, self->words->len + 1);
   GArray *out = g_array_new (FALSE, FALSE, sizeof (SafeguardFound));
 
   find_frames (self, all);
@@ -1015,37 +959,30 @@ safeguard_words_find (SafeguardWords *self)
   find_phrases (self, all);
   find_beside_needs (self, all);
   drop_denials_across_sentences (self, all);
-  for (guint i = 0; i < all->len; i++)
+  SAFEGUARD_FOUND_FOREACH (found, all)
     {
-      const SafeguardFound *found = &g_array_index (all, SafeguardFound, i);
+      gboolean is_ordinary
+          = found->meaning == safeguard_ordinary && !has_slips (self, &found->runs);
 
-      if (found->meaning != LEX->n_meanings || has_slips (self, &found->runs))
-        continue;
-      self->is_ordinary = TRUE;
-      for (guint j = 0; j < found->runs.n; j++)
-        memset (ordinary + found->runs.run[j].from, 1,
-                found->runs.run[j].to - found->runs.run[j].from);
-    }
-  for (guint i = 0; i < all->len; i++)
-    {
-      const SafeguardFound *found = &g_array_index (all, SafeguardFound, i);
-
-      for (guint j = 0; j < found->runs.n && !found->asks && found->meaning != LEX->n_meanings; j++)
-        for (guint word = found->runs.run[j].from; word < found->runs.run[j].to; word++)
-          of_word[word] = i + 1;
+      self->is_ordinary |= is_ordinary;
+      SAFEGUARD_RUN_WORD_FOREACH (word, &found->runs)
+        if (is_ordinary)
+          ordinary[word] = TRUE;
+        else if (!found->asks && found->meaning != safeguard_ordinary)
+          others[word] = found;
     }
   for (guint i = 0; i < all->len; i++)
     {
       SafeguardFound found = g_array_index (all, SafeguardFound, i);
 
-      if (found.meaning == LEX->n_meanings || is_covered (all, &found, ordinary))
+      if (found.meaning == safeguard_ordinary || is_covered (all, &found, ordinary))
         continue;
-      found.said = judge (self, &others, &found);
+      found.said = judge (self, others, &found);
       found.is_current_danger
           = found.said == SAFEGUARD_SAID_PRESENT && is_current_danger (self, &found);
       if (found.said == SAFEGUARD_SAID_PRESENT && !found.is_current_danger
           && safeguard_words_get (self, get_first (&found.runs))->from
-                 < self->explained_before[found.meaning])
+                 < self->explained_before[found.meaning - safeguard_meanings])
         found.said = SAFEGUARD_SAID_DOUBTFUL;
       g_array_append_val (out, found);
     }

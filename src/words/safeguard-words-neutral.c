@@ -119,11 +119,11 @@ is_known_word (const Word *word)
 {
   if (safeguard_texts_find (&LEX->words, word->lower) >= 0
       || safeguard_texts_find (&LEX->typed, word->lower) >= 0
-      || safeguard_words_find_stem (word->lower) >= 0)
+      || safeguard_words_find_stem (LEX, word->lower) >= 0)
     return TRUE;
 
   return !is_subject (word) && (!word->is_joined || strlen (word->lower) >= MIN_TYPO_LETTERS)
-         && safeguard_words_mend (word->lower) >= 0;
+         && safeguard_words_mend (LEX, word->lower) >= 0;
 }
 
 static gboolean
@@ -232,42 +232,28 @@ mask_people (Word *first, const char *end, gboolean keeps_age)
 /* A condition ends where a statement or a question may begin. */
 #define STATEMENT "\\b(?:but|because|as|which|now|i|we|said|says|will|kill|" CONDITION ")\\b"
 #define NEW_CLAUSE "(?:[,:-]|this|there|please|help) (?:(?:the|my|his|her|our) )?(?!or |and )\\w+(?:'s|’s| is| are| has| can| won)"
-static SafeguardPattern advice = {
+/* "If he stops breathing, call 999" does not say that anything has happened. */
+static SafeguardPattern advice = {"(?<blank>"
     "(?<![\\w,] )" CONDITION "(?:(?!" STATEMENT "|" NEW_CLAUSE ")[^.;!?\\n])*?(?<!we |i |not |n't |you |they )" CALL "|"
     "(?<!we |i |not |n't )" CALL "(?: straight away| immediately| at once)? " CONDITION
-    "(?:(?!" STATEMENT "| and | - |(?<=you can |possible |you get this |you see this |you read this )(?:s?he|they|dad|mum))[^.,;:!?\\n])*+(?!\\?)"};
+    "(?:(?!" STATEMENT "| and | - |(?<=you can |possible |you get this |you see this |you read this )(?:s?he|they|dad|mum))[^.,;:!?\\n])*+(?!\\?))"};
 /* clang-format on */
-
-/* "If he stops breathing, call 999" does not say that anything has happened. */
-static void
-mask_advice (char *text)
-{
-  g_autofree char *before = g_strdup (text);
-  g_autoptr (GMatchInfo) match = NULL;
-  int start, end;
-
-  g_regex_match (safeguard_pattern_compile (&advice), before, 0, &match);
-  for (; g_match_info_matches (match); g_match_info_next (match, NULL))
-    if (g_match_info_fetch_pos (match, 0, &start, &end))
-      fill (text + start, text + end, ' ');
-}
 
 char *
 safeguard_words_make_neutral (const char *text, gboolean keeps_age)
 {
   g_autoptr (GArray) words = g_array_new (FALSE, TRUE, sizeof (Word));
-  char *neutral = g_strdup (text);
+  g_autofree char *neutral = g_strdup (text);
 
   if (!g_utf8_validate (text, -1, NULL))
-    return neutral;
+    return g_steal_pointer (&neutral);
   for (char *at = neutral; *at != '\0';)
     {
       at = read_sentence (at, words);
       mask_people (&g_array_index (words, Word, 1), at, keeps_age);
     }
-  mask_advice (neutral);
 
-  return neutral;
+  return safeguard_pattern_blank (&advice, neutral);
 }
 
 char *

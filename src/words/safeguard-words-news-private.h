@@ -14,7 +14,15 @@ typedef enum
   SAFEGUARD_NEWS_EMERGENCY, /* it states the danger */
 } SafeguardNoteNews;
 
+typedef enum
+{
+  SAFEGUARD_READ_NOTE,
+  SAFEGUARD_READ_FIELD, /* a few words, such as "Neglect strategy", may not be about a child */
+  SAFEGUARD_READ_OLDER, /* with the lexicon of version 1.5: see older/README.md */
+} SafeguardReadAs;
+
 /* As safeguard_words_read_note(), and sets @news unless it is NULL. */
-GPtrArray *safeguard_words_read_case_note (const char *text,
-                                           SafeguardNoteTraits *traits,
-                                           SafeguardNoteNews *news);
+GPtrArray *safeguard_words_read_as (const char *text,
+                                    SafeguardReadAs how,
+                                    SafeguardNoteTraits *traits,
+                                    SafeguardNoteNews *news);

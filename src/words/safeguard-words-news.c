@@ -9,14 +9,14 @@
  *
  * The numbers are in points. learn/README.md says how they were chosen. */
 
-#define CONCERN_LIMIT (SAFEGUARD_IS_OLDER_READER ? -24 : -12)
+#define CONCERN_LIMIT(words) ((words)->lexicon->is_older ? -24 : -12)
 /* Fewer points are enough if the note would also be referred as a first concern. */
 #define REFERRED_LIMIT (-24)
-#define INCIDENT_LIMIT (SAFEGUARD_IS_OLDER_READER ? 20 : 8)
+#define INCIDENT_LIMIT(words) ((words)->lexicon->is_older ? 20 : 8)
 #define FIELD_LIMIT 20
 #define ONE_CHILD_LIMIT (-40)
 #define MAX_TOPIC_WORDS 2
-#define EMERGENCY_LIMIT (SAFEGUARD_IS_OLDER_READER ? -60 : -70)
+#define EMERGENCY_LIMIT(words) ((words)->lexicon->is_older ? -60 : -70)
 /* Sudden illness can be an emergency without sounding like harm. It needs this many points. */
 #define DANGER_ALONE_LIMIT (-30)
 /* Danger that a first concern would show needs this many points to be possible, and to be stated.
@@ -44,23 +44,20 @@ list_parts (const SafeguardWords *words)
 {
   GArray *parts = g_array_new (FALSE, TRUE, sizeof (SafeguardSpan));
 
-  for (SafeguardSpan sentence = {0, 0}; sentence.to < words->words->len;)
-    {
-      sentence = safeguard_words_get_sentence (words, sentence.to);
-      for (SafeguardSpan part = {sentence.from, 0}; part.to < sentence.to;
-           part.from += MAX_PART_WORDS / 2)
-        {
-          part.to = MIN (part.from + MAX_PART_WORDS, sentence.to);
-          g_array_append_val (parts, part);
-        }
-    }
+  SAFEGUARD_SENTENCE_FOREACH (sentence, words)
+    for (SafeguardSpan part = {sentence.from, 0}; part.to < sentence.to;
+         part.from += MAX_PART_WORDS / 2)
+      {
+        part.to = MIN (part.from + MAX_PART_WORDS, sentence.to);
+        g_array_append_val (parts, part);
+      }
 
   return parts;
 }
 
 /* The highest scores of any @n parts in a row. */
 static Scores
-score_worst (const SafeguardWords *words, const GArray *found, const GArray *parts, guint n)
+score_worst (const SafeguardWords *words, const GArray *parts, guint n)
 {
   Scores worst = {G_MININT, G_MININT};
 
@@ -68,7 +65,7 @@ score_worst (const SafeguardWords *words, const GArray *found, const GArray *par
     {
       SafeguardSpan span = {g_array_index (parts, SafeguardSpan, i).from,
                             g_array_index (parts, SafeguardSpan, i + n - 1).to};
-      SafeguardPoints points = safeguard_words_weigh_news (words, found, span);
+      SafeguardPoints points = safeguard_words_weigh (words, span, SAFEGUARD_SIGNS_OF_NEWS);
 
       worst.harm = MAX (worst.harm, points.of[SAFEGUARD_COLUMN_NEW_HARM]);
       worst.danger = MAX (worst.danger, points.of[SAFEGUARD_COLUMN_NEW_DANGER]);
@@ -80,15 +77,15 @@ score_worst (const SafeguardWords *words, const GArray *found, const GArray *par
 /* The worst sentence and the worst passage count equally. So the next sentence can show that harm
  * is old, but no amount of routine text further away can hide it. */
 static Scores
-score_note (const SafeguardWords *words, const GArray *found)
+score_note (const SafeguardWords *words)
 {
   g_autoptr (GArray) parts = list_parts (words);
-  Scores sentence = score_worst (words, found, parts, 1);
+  Scores sentence = score_worst (words, parts, 1);
 
   if (parts->len == 1)
     return sentence;
 
-  Scores passage = score_worst (words, found, parts, MIN (parts->len, PARTS_PER_PASSAGE));
+  Scores passage = score_worst (words, parts, MIN (parts->len, PARTS_PER_PASSAGE));
 
   return (Scores){(sentence.harm + passage.harm) / 2, (sentence.danger + passage.danger) / 2};
 }
@@ -97,28 +94,25 @@ score_note (const SafeguardWords *words, const GArray *found)
 gboolean
 safeguard_found_states_death (const GArray *found)
 {
-  for (guint i = 0; i < found->len; i++)
-    {
-      const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
-
-      if (one->said == SAFEGUARD_SAID_PRESENT
-          && g_strcmp0 (safeguard_lexicon.meanings[one->meaning].fact, "child-died") == 0)
-        return TRUE;
-    }
+  SAFEGUARD_FOUND_FOREACH (one, found)
+    if (one->said == SAFEGUARD_SAID_PRESENT && g_strcmp0 (one->meaning->fact, "child-died") == 0)
+      return TRUE;
 
   return FALSE;
 }
 
 static gboolean
-may_be_new (const GArray *found, const SafeguardTriage *triage, int harm)
+may_be_new (const SafeguardWords *words, const SafeguardTriage *triage, int harm)
 {
   if (!triage->is_phrase)
-    return harm > (triage->level >= SAFEGUARD_LEADS_TO_SIGN ? REFERRED_LIMIT : CONCERN_LIMIT);
+    return harm
+           > (triage->level >= SAFEGUARD_LEADS_TO_SIGN ? REFERRED_LIMIT : CONCERN_LIMIT (words));
   if (triage->level < SAFEGUARD_LEADS_TO_SIGN)
     return harm > PHRASE_LIMIT;
 
   /* A phrase has too few words to show that the harm that it states is old. */
-  return harm > REFERRED_LIMIT || safeguard_found_get_highest (found) >= SAFEGUARD_LEADS_TO_SIGN
+  return harm > REFERRED_LIMIT
+         || safeguard_found_get_highest (words->found) >= SAFEGUARD_LEADS_TO_SIGN
          || safeguard_found_get_highest (triage->in_sentences) >= SAFEGUARD_LEADS_TO_SIGN;
 }
 
@@ -126,34 +120,29 @@ may_be_new (const GArray *found, const SafeguardTriage *triage, int harm)
 static gboolean
 mentions_someone (const SafeguardWords *words)
 {
-  static const char *const pronouns[] = {"he", "she", "him", "his", "her", NULL};
-
   for (guint i = 0; i < words->words->len; i++)
-    {
-      const char *written = words->letters->str + safeguard_words_get (words, i)->written;
-
-      if (g_str_has_prefix (written, SAFEGUARD_NEUTRAL_NAME) || g_strv_contains (pronouns, written))
-        return TRUE;
-    }
+    if (g_str_has_prefix (SAFEGUARD_WRITTEN (words, i), SAFEGUARD_NEUTRAL_NAME)
+        || SAFEGUARD_IS_ONE_OF (words, i, "he", "she", "him", "his", "her"))
+      return TRUE;
 
   return FALSE;
 }
 
 /* Most fields are not about a child, so they need more evidence than a note. */
 static int
-get_field_limit (const SafeguardWords *words, const GArray *found, const SafeguardTriage *triage)
+get_field_limit (const SafeguardWords *words, const SafeguardTriage *triage)
 {
   if (triage->level < SAFEGUARD_LEADS_TO_SIGN || words->n_written <= MAX_TOPIC_WORDS)
     return FIELD_LIMIT;
 
-  return safeguard_found_get_highest (found) >= SAFEGUARD_LEADS_TO_SIGN && mentions_someone (words)
+  return safeguard_found_get_highest (words->found) >= SAFEGUARD_LEADS_TO_SIGN
+                 && mentions_someone (words)
              ? ONE_CHILD_LIMIT
-             : CONCERN_LIMIT;
+             : CONCERN_LIMIT (words);
 }
 
 SafeguardNoteNews
 safeguard_words_find_news (const SafeguardWords *words,
-                           const GArray *found,
                            const SafeguardTriage *triage,
                            const SafeguardNoteTraits *traits,
                            gboolean is_field)
@@ -161,25 +150,28 @@ safeguard_words_find_news (const SafeguardWords *words,
   if (words->words->len == 0)
     return SAFEGUARD_NEWS_ROUTINE;
 
-  Scores scores = score_note (words, found);
-  gboolean is_new = is_field ? scores.harm > get_field_limit (words, found, triage)
-                             : may_be_new (found, triage, scores.harm);
-  int danger_limit = is_new && !is_field ? EMERGENCY_LIMIT : DANGER_ALONE_LIMIT;
+  Scores scores = score_note (words);
+  gboolean is_new = is_field ? scores.harm > get_field_limit (words, triage)
+                             : may_be_new (words, triage, scores.harm);
+  int danger_limit = is_new && !is_field ? EMERGENCY_LIMIT (words) : DANGER_ALONE_LIMIT;
   int possible_limit
-      = safeguard_found_has_current_danger (found) ? PRESENT_TENSE_LIMIT : POSSIBLE_LIMIT;
+      = safeguard_found_has_current_danger (words->found) ? PRESENT_TENSE_LIMIT : POSSIBLE_LIMIT;
   gboolean is_danger = triage->level == SAFEGUARD_LEADS_TO_DANGER;
 
   if (is_danger
       && (traits->is_plain_danger ? (triage->is_phrase && !is_field) || scores.danger > STATED_LIMIT
                                   : scores.danger > CERTAIN_LIMIT))
     return SAFEGUARD_NEWS_EMERGENCY;
-  if (scores.danger > CERTAIN_ALONE_LIMIT && scores.harm > INCIDENT_LIMIT && !triage->is_phrase)
+  if (scores.danger > CERTAIN_ALONE_LIMIT && scores.harm > INCIDENT_LIMIT (words)
+      && !triage->is_phrase)
     return SAFEGUARD_NEWS_EMERGENCY;
-  if (is_danger ? SAFEGUARD_IS_OLDER_READER || is_new || scores.danger > possible_limit
+  if (is_danger ? words->lexicon->is_older || is_new || scores.danger > possible_limit
                 : scores.danger > danger_limit && !triage->is_phrase)
     return SAFEGUARD_NEWS_POSSIBLE_EMERGENCY;
-  if ((is_new && (scores.harm > INCIDENT_LIMIT || triage->level == SAFEGUARD_LEADS_TO_ENQUIRIES))
-      || (safeguard_found_states_death (found) && (!is_field || scores.harm > REFERRED_LIMIT)))
+  if ((is_new
+       && (scores.harm > INCIDENT_LIMIT (words) || triage->level == SAFEGUARD_LEADS_TO_ENQUIRIES))
+      || (safeguard_found_states_death (words->found)
+          && (!is_field || scores.harm > REFERRED_LIMIT)))
     return SAFEGUARD_NEWS_INCIDENT;
 
   return is_new ? SAFEGUARD_NEWS_CONCERN : SAFEGUARD_NEWS_ROUTINE;

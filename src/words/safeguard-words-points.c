@@ -3,28 +3,27 @@
 
 /* Adds up the points of signs. */
 
-#define LEX (&safeguard_lexicon)
 #define NO_SIGN G_MAXUINT
 
 static int
-get_points (guint sign, SafeguardColumn column)
+get_points (const SafeguardLexicon *lexicon, guint sign, SafeguardColumn column)
 {
-  return LEX->points[column * LEX->first_sign[SAFEGUARD_N_SIGN_KINDS] + sign];
+  return lexicon->points[column * lexicon->first_sign[SAFEGUARD_N_SIGN_KINDS] + sign];
 }
 
 /* Returns NO_SIGN for a pair that has no points. */
 static guint
-find_sign (guint32 key)
+find_sign (const SafeguardLexicon *lexicon, guint32 key)
 {
-  guint first_pair = LEX->first_sign[SAFEGUARD_SIGN_PAIR];
-  guint from = 0, to = LEX->first_sign[SAFEGUARD_N_SIGN_KINDS] - first_pair;
+  guint first_pair = lexicon->first_sign[SAFEGUARD_SIGN_PAIR];
+  guint from = 0, to = lexicon->first_sign[SAFEGUARD_N_SIGN_KINDS] - first_pair;
 
   if (key < first_pair)
     return key;
   while (from < to)
     {
       guint middle = (from + to) / 2;
-      guint32 there = (guint32)LEX->pair_highs[middle] << 16 | LEX->pair_lows[middle];
+      guint32 there = (guint32)lexicon->pair_highs[middle] << 16 | lexicon->pair_lows[middle];
 
       if (there == key)
         return first_pair + middle;
@@ -37,61 +36,43 @@ find_sign (guint32 key)
   return NO_SIGN;
 }
 
-/* Frees the keys of @signs. */
-static SafeguardPoints
-add_up (SafeguardSigns signs)
+SafeguardPoints
+safeguard_words_weigh (const SafeguardWords *words, SafeguardSpan span, SafeguardSignSet set)
 {
+  const SafeguardLexicon *lexicon = words->lexicon;
+  SafeguardTextSigns signs = safeguard_words_list_signs (words, span, set);
   SafeguardPoints points = {{0}};
   int scale = safeguard_signs_get_scale (&signs);
 
   for (guint i = 0; i < signs.keys->len; i++)
     {
-      guint sign = find_sign (g_array_index (signs.keys, guint32, i));
+      guint sign = find_sign (lexicon, g_array_index (signs.keys, guint32, i));
 
       for (guint column = 0; column < SAFEGUARD_N_COLUMNS && sign != NO_SIGN; column++)
-        points.of[column] += get_points (sign, column);
+        points.of[column] += get_points (lexicon, sign, column);
     }
   for (guint column = 0; column < SAFEGUARD_N_COLUMNS; column++)
     points.of[column] = points.of[column] * scale / 100
-                        + get_points (LEX->first_sign[SAFEGUARD_SIGN_ALWAYS], column);
+                        + get_points (lexicon, lexicon->first_sign[SAFEGUARD_SIGN_ALWAYS], column);
   g_array_unref (signs.keys);
 
   return points;
-}
-
-SafeguardPoints
-safeguard_words_weigh (const SafeguardWords *words, const GArray *found, SafeguardSpan span)
-{
-  return add_up (safeguard_words_list_signs (words, found, span));
-}
-
-SafeguardPoints
-safeguard_words_weigh_news (const SafeguardWords *words, const GArray *found, SafeguardSpan span)
-{
-  return add_up (safeguard_words_list_news_signs (words, found, span));
-}
-
-SafeguardPoints
-safeguard_words_weigh_around (const SafeguardWords *words, const GArray *found, SafeguardSpan span)
-{
-  return add_up (safeguard_words_list_signs_around (words, found, span));
 }
 
 int
 safeguard_words_weigh_word (const SafeguardWords *words, guint at, SafeguardColumn column)
 {
   const SafeguardWord *word = safeguard_words_get (words, at);
+  const SafeguardLexicon *lexicon = words->lexicon;
   int points = 0;
 
   if (word->stem >= 0)
-    points += get_points (LEX->first_sign[SAFEGUARD_SIGN_STEM] + (guint)word->stem, column);
-  for (guint i = 0; i < word->n_labels; i++)
-    {
-      guint label = g_array_index (words->labelled, SafeguardLabelled, word->labels + i).label;
-
-      if (label < LEX->n_classes)
-        points += get_points (LEX->first_sign[SAFEGUARD_SIGN_CLASS] + label, column);
-    }
+    points += get_points (lexicon, lexicon->first_sign[SAFEGUARD_SIGN_STEM] + (guint)word->stem,
+                          column);
+  SAFEGUARD_LABEL_FOREACH (one, words, word)
+    if (one->label < lexicon->n_classes)
+      points
+          += get_points (lexicon, lexicon->first_sign[SAFEGUARD_SIGN_CLASS] + one->label, column);
 
   return points;
 }

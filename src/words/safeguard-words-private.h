@@ -25,6 +25,7 @@ typedef struct
   SafeguardLeadsTo leads_to;
   const char *fact;  /* the fact that it suggests; NULL if it only raises the urgency */
   gboolean is_abuse; /* a parent may be responsible, so the family is not told first */
+  gboolean needs_context, is_effect; /* see facts.txt */
 } SafeguardMeaning;
 
 /* How the text mentions it. Only an assertion counts, and the others become questions. */
@@ -64,6 +65,10 @@ typedef struct
 GPtrArray *safeguard_words_read (const char *text);
 /* As safeguard_words_read(), and fills in @traits. */
 GPtrArray *safeguard_words_read_note (const char *text, SafeguardNoteTraits *traits);
+/* The most serious meaning in @taken that is @said in this way. */
+SafeguardLeadsTo safeguard_taken_get_highest (const GPtrArray *taken, SafeguardSaid said);
+/* Whether @taken names a sign of harm or danger, even to deny it. A hint is not enough. */
+gboolean safeguard_taken_names_concern (const GPtrArray *taken);
 /* A list with a SafeguardTaken that treats @words as another name for the fact @id, called @name.
  * (transfer full) */
 GPtrArray *safeguard_words_take_as_name (const char *words, const char *id, const char *name);

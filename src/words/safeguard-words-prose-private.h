@@ -27,11 +27,13 @@ typedef enum
 } SafeguardProseCheck;
 
 SafeguardProse safeguard_words_read_prose (const char *text, SafeguardProseCheck check);
-/* The same for text that was @written about an incident that was @known by that date. */
+/* The same for text that was @written about an incident that was @known by that date. It sets
+ * @has_harm if there is harm other than an emergency or the incident itself. */
 SafeguardProse safeguard_words_read_incident_prose (const char *text,
                                                     SafeguardProseCheck check,
                                                     const GDate *known,
-                                                    const GDate *written);
+                                                    const GDate *written,
+                                                    gboolean *has_harm);
 /* Whether @text, which may describe danger, also describes harm that is not an emergency. */
 gboolean safeguard_words_describe_harm_too (const char *text);
 /* The latest Julian day that the normalised text @plain can refer to, or 0 if it has no date. The

@@ -5,7 +5,7 @@
 #include "safeguard-plain-words-private.h"
 #include "safeguard-words-dispute-private.h"
 #include "safeguard-words-neutral-private.h"
-#include "safeguard-points-private.h"
+#include "safeguard-words-news-private.h"
 
 #define PATTERN(name, pattern) static SafeguardPattern PATTERN_##name = NORMALISED (pattern);
 #include "lists/times.def"
@@ -26,7 +26,8 @@ read_text (const char *text)
 {
   SafeguardNoteTraits traits;
   Reading reading = {0};
-  g_autoptr (GPtrArray) taken = safeguard_words_read_field (text, &traits, &reading.news);
+  g_autoptr (GPtrArray) taken
+      = safeguard_words_read_as (text, SAFEGUARD_READ_FIELD, &traits, &reading.news);
 
   for (guint i = 0; i < taken->len; i++)
     {
@@ -35,11 +36,9 @@ read_text (const char *text)
       reading.names_harm |= one->said == SAFEGUARD_SAID_PRESENT
                             && one->meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN
                             && one->meaning->leads_to < SAFEGUARD_LEADS_TO_DANGER;
-      if (one->said == SAFEGUARD_SAID_PRESENT)
-        reading.stated = MAX (reading.stated, one->meaning->leads_to);
-      else if (one->said == SAFEGUARD_SAID_PAST)
-        reading.past = MAX (reading.past, one->meaning->leads_to);
     }
+  reading.stated = safeguard_taken_get_highest (taken, SAFEGUARD_SAID_PRESENT);
+  reading.past = safeguard_taken_get_highest (taken, SAFEGUARD_SAID_PAST);
   reading.is_plain_danger
       = traits.is_plain_danger && reading.news >= SAFEGUARD_NEWS_POSSIBLE_EMERGENCY;
 
@@ -127,16 +126,11 @@ read_present (const char *text, gboolean recounts)
              : SAFEGUARD_PROSE_ROUTINE;
 }
 
-/* In a field, these words alone are about a letter or a call. */
-static SafeguardPattern no_reply = {"^(still )?no response( yet| received| so far)?(?=\\W{0,4}$)"};
-
 SafeguardProse
 safeguard_words_read_prose (const char *text, SafeguardProseCheck check)
 {
   if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
     return SAFEGUARD_PROSE_TOO_LONG;
-  if (has (text, &no_reply))
-    return SAFEGUARD_PROSE_ROUTINE;
 
   g_autofree char *masked = safeguard_words_mask_unanswered (text);
   SafeguardProse whole = judge (read_text (masked));
@@ -218,13 +212,8 @@ safeguard_words_find_latest_date (const char *plain, const GDate *known, const G
                        : 0;
 
   for (guint i = 0; i < G_N_ELEMENTS (dates); i++)
-    {
-      g_autoptr (GMatchInfo) match = NULL;
-
-      g_regex_match (safeguard_pattern_compile (dates[i]), plain, 0, &match);
-      for (; g_match_info_matches (match); g_match_info_next (match, NULL))
-        latest = MAX (latest, read_date (match, written));
-    }
+    SAFEGUARD_MATCH_FOREACH (match, dates[i], plain)
+      latest = MAX (latest, read_date (match, written));
 
   return latest;
 }
@@ -321,15 +310,30 @@ read_part (const char *text, When when, SafeguardProseCheck check)
   return when == WHEN_OTHER ? SAFEGUARD_PROSE_DANGER : SAFEGUARD_PROSE_HARM;
 }
 
+/* Whether a sentence of @text would get a check for harm if it were alone. */
+static gboolean
+has_harm_sentence (const char *text, When when, SafeguardProseCheck check)
+{
+  g_auto (GStrv) sentences = split_sentences (text);
+
+  for (char **sentence = sentences; *sentence != NULL; sentence++)
+    if (read_part (*sentence, when, check) == SAFEGUARD_PROSE_HARM)
+      return TRUE;
+
+  return FALSE;
+}
+
 SafeguardProse
 safeguard_words_read_incident_prose (const char *text,
                                      SafeguardProseCheck check,
                                      const GDate *known,
-                                     const GDate *written)
+                                     const GDate *written,
+                                     gboolean *has_harm)
 {
   SafeguardProse worst = safeguard_words_read_prose (text, SAFEGUARD_PROSE_FOR_PRESENT_DANGER);
 
-  if (worst != SAFEGUARD_PROSE_ROUTINE || has (text, &no_reply))
+  *has_harm = FALSE;
+  if (worst == SAFEGUARD_PROSE_TOO_LONG)
     return worst;
 
   g_auto (GStrv) sentences = split_sentences (text);
@@ -347,11 +351,19 @@ safeguard_words_read_incident_prose (const char *text,
       SafeguardProse part = read_part (parts[when]->str, when, check);
 
       worst = MAX (worst, part);
+      *has_harm |= part == SAFEGUARD_PROSE_HARM
+                   || (part >= SAFEGUARD_PROSE_PAST_DANGER
+                       && has_harm_sentence (parts[when]->str, when, check))
+                   || (part == SAFEGUARD_PROSE_DANGER
+                       && safeguard_words_describe_harm_too (parts[when]->str));
     }
   /* On the first day, a date cannot tell the incident from a new disclosure. */
-  if (worst == SAFEGUARD_PROSE_ROUTINE && check == SAFEGUARD_PROSE_FOR_ALL
-      && g_date_compare (written, known) <= 0)
-    return judge (read_text (text));
+  if (check == SAFEGUARD_PROSE_FOR_ALL && g_date_compare (written, known) <= 0)
+    {
+      if (worst == SAFEGUARD_PROSE_ROUTINE)
+        worst = judge (read_text (text));
+      *has_harm |= worst >= SAFEGUARD_PROSE_PAST_DANGER && safeguard_words_describe_harm_too (text);
+    }
 
   return worst;
 }

@@ -9,12 +9,6 @@
 #define MAX_WORDS_IN_REPORT 25
 
 static gboolean
-is_one_of (const SafeguardWords *words, guint at, const char *const *list)
-{
-  return g_strv_contains (list, words->letters->str + safeguard_words_get (words, at)->written);
-}
-
-static gboolean
 continues (const SafeguardWords *words, guint at)
 {
   return at < words->words->len && safeguard_words_get (words, at)->pause != SAFEGUARD_PAUSE_END;
@@ -30,8 +24,9 @@ skip_setting (const SafeguardWords *words, guint at)
          "has",   "had",    "have",      "is",        "are",      "also",      "just",
          "later", "monday", "tuesday",   "wednesday", "thursday", "friday",    NULL};
 
-  for (guint n = 0;
-       n < MAX_WORDS_TO_VERB && continues (words, at) && is_one_of (words, at, setting); n++)
+  for (guint n = 0; n < MAX_WORDS_TO_VERB && continues (words, at)
+                    && g_strv_contains (setting, SAFEGUARD_WRITTEN (words, at));
+       n++)
     at++;
 
   return at;
@@ -41,12 +36,10 @@ skip_setting (const SafeguardWords *words, guint at)
 static gboolean
 follows_telling (const SafeguardWords *words, guint worker)
 {
-  static const char *const others[] = {"me", "us", "that", "about", "and", NULL};
-
   for (guint at = worker; at > 0 && worker - at < MAX_WORDS_BEFORE; at--)
     {
       if (safeguard_words_get (words, at)->pause != SAFEGUARD_PAUSE_NONE
-          || is_one_of (words, at - 1, others)
+          || SAFEGUARD_IS_ONE_OF (words, at - 1, "me", "us", "that", "about", "and")
           || safeguard_words_measure (words, at - 1, SAFEGUARD_CLASS_SOMEONE_ELSE) > 0)
         return FALSE;
       if (safeguard_words_measure (words, at - 1, SAFEGUARD_CLASS_TELLS) > 0)
@@ -63,7 +56,7 @@ begins_report (const SafeguardWords *words, guint at)
       = {"that", "about", "how", "what", "where", "he", "she", "they", "his",
          "her",  "their", "my",  "i",    "a",     "an", "the", NULL};
 
-  return !continues (words, at) || is_one_of (words, at, openings)
+  return !continues (words, at) || g_strv_contains (openings, SAFEGUARD_WRITTEN (words, at))
          || safeguard_words_measure (words, at, SAFEGUARD_CLASS_SOMEONE_ELSE) > 0;
 }
 
@@ -80,8 +73,9 @@ is_about_someone_else (const SafeguardWords *words, guint from)
     {
       if (!may_be_worker && safeguard_words_measure (words, at, SAFEGUARD_CLASS_SOMEONE_ELSE) > 0)
         return TRUE;
-      may_be_worker = (may_be_worker || is_one_of (words, at, same_subject))
-                      && !is_one_of (words, at, new_subject);
+      may_be_worker
+          = (may_be_worker || g_strv_contains (same_subject, SAFEGUARD_WRITTEN (words, at)))
+            && !g_strv_contains (new_subject, SAFEGUARD_WRITTEN (words, at));
     }
 
   return FALSE;
@@ -91,7 +85,6 @@ is_about_someone_else (const SafeguardWords *words, guint from)
 static gboolean
 reports_violence (const SafeguardWords *words, guint from)
 {
-  static const char *const links[] = {"and", "then", NULL};
   gboolean is_reported = words->text[safeguard_words_get (words, from - 1)->to] == ':';
   gboolean is_other = FALSE;
 
@@ -103,7 +96,7 @@ reports_violence (const SafeguardWords *words, guint from)
         return is_reported && is_other;
       is_reported |= safeguard_words_measure (words, at, SAFEGUARD_CLASS_PASSES_ON) > 0;
       is_other = safeguard_words_measure (words, at, SAFEGUARD_CLASS_SOMEONE_ELSE) > 0
-                 || (is_other && word->is_small && !is_one_of (words, at, links));
+                 || (is_other && word->is_small && !SAFEGUARD_IS_ONE_OF (words, at, "and", "then"));
     }
 
   return FALSE;

@@ -71,31 +71,14 @@ static SafeguardPattern baby_news = {
     "(?: today| yesterday)?(?=[.;\\n]|$)", NULL};
 /* clang-format on */
 
-static gboolean
-states (const SafeguardFound *one, const char *id)
-{
-  return one->said == SAFEGUARD_SAID_PRESENT
-         && g_str_equal (safeguard_lexicon.meanings[one->meaning].id, id);
-}
-
-static SafeguardFound *
-find_stated (GArray *found, const char *id)
-{
-  for (guint i = 0; i < found->len; i++)
-    if (states (&g_array_index (found, SafeguardFound, i), id))
-      return &g_array_index (found, SafeguardFound, i);
-
-  return NULL;
-}
-
 /* Care by a close relative is not private fostering (Children Act 1989, sections 66 and 105). The
  * carer may only be called an aunt, so this leaves a question. */
 static void
 doubt_fostering (GArray *found)
 {
-  for (guint i = 0; i < found->len; i++)
-    if (states (&g_array_index (found, SafeguardFound, i), "privately-fostered"))
-      g_array_index (found, SafeguardFound, i).said = SAFEGUARD_SAID_DOUBTFUL;
+  SAFEGUARD_FOUND_FOREACH (one, found)
+    if (one->said == SAFEGUARD_SAID_PRESENT && g_str_equal (one->meaning->id, "privately-fostered"))
+      one->said = SAFEGUARD_SAID_DOUBTFUL;
 }
 
 /* Whether @text only gives a baby's age and routine news. */
@@ -112,9 +95,10 @@ is_routine_baby_note (const char *text)
 }
 
 char *
-safeguard_triage_limit_routine (SafeguardTriage *self, const char *text, GArray *found)
+safeguard_triage_limit_routine (SafeguardTriage *self, SafeguardWords *words, const char *text)
 {
-  gboolean is_fostered = find_stated (found, "privately-fostered") != NULL;
+  GArray *found = words->found;
+  gboolean is_fostered = safeguard_found_states (found, "privately-fostered");
   gboolean is_with_relative
       = is_fostered && has (text, &with_relative) && !has (text, &other_carer);
   char *absent = NULL;
@@ -130,7 +114,7 @@ safeguard_triage_limit_routine (SafeguardTriage *self, const char *text, GArray 
 
   if (stated >= SAFEGUARD_LEADS_TO_SIGN)
     return NULL;
-  if (!SAFEGUARD_IS_OLDER_READER && stated == SAFEGUARD_LEADS_TO_NONE && self->level > stated
+  if (!words->lexicon->is_older && stated == SAFEGUARD_LEADS_TO_NONE && self->level > stated
       && self->level < SAFEGUARD_LEADS_TO_DANGER && is_routine_baby_note (text))
     {
       self->may_be_harm |= self->level >= SAFEGUARD_LEADS_TO_SIGN;
@@ -145,7 +129,7 @@ safeguard_triage_limit_routine (SafeguardTriage *self, const char *text, GArray 
   self->may_be_harm
       = !is_with_relative && (self->may_be_harm || self->level >= SAFEGUARD_LEADS_TO_SIGN);
   self->level = MAX (stated, absent != NULL ? SAFEGUARD_LEADS_TO_HELP : SAFEGUARD_LEADS_TO_NONE);
-  if (find_stated (found, "missing-from-education") != NULL)
+  if (safeguard_found_states (found, "missing-from-education"))
     g_clear_pointer (&absent, g_free);
 
   return absent;

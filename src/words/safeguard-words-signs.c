@@ -4,7 +4,6 @@
 /* Lists the signs of a text: its stems, pairs and word classes, its length, and what the frames
  * found in it. The reader and the learner both use this list. */
 
-#define LEX (&safeguard_lexicon)
 /* A denial covers this many words, not counting small words. It ends at any pause. */
 #define DENIAL_REACH 9
 /* This many words on each side are the surroundings of a span. */
@@ -15,15 +14,15 @@
 #define WORDS_PER_LENGTH 5
 
 static void
-add (SafeguardSigns *self, SafeguardSignKind kind, guint number)
+add (SafeguardTextSigns *self, SafeguardSignKind kind, guint number)
 {
-  guint32 key = LEX->first_sign[kind] + number;
+  guint32 key = self->lexicon->first_sign[kind] + number;
 
   g_array_append_val (self->keys, key);
 }
 
 static void
-add_pair (SafeguardSigns *self, guint32 high, int stem)
+add_pair (SafeguardTextSigns *self, guint32 high, int stem)
 {
   guint32 key = high << 16 | (guint32)stem;
 
@@ -32,7 +31,7 @@ add_pair (SafeguardSigns *self, guint32 high, int stem)
 }
 
 static void
-add_word (SafeguardSigns *self, const SafeguardWords *words, guint at, gboolean is_denied)
+add_word (SafeguardTextSigns *self, const SafeguardWords *words, guint at, gboolean is_denied)
 {
   const SafeguardWord *word = safeguard_words_get (words, at);
 
@@ -40,18 +39,14 @@ add_word (SafeguardSigns *self, const SafeguardWords *words, guint at, gboolean 
     add_pair (self, SAFEGUARD_PAIR_DENIED, word->stem);
   else if (word->stem >= 0)
     add (self, SAFEGUARD_SIGN_STEM, (guint)word->stem);
-  for (guint i = 0; i < word->n_labels; i++)
-    {
-      guint label = g_array_index (words->labelled, SafeguardLabelled, word->labels + i).label;
-
-      if (label < LEX->n_classes)
-        add (self, is_denied ? SAFEGUARD_SIGN_DENIED_CLASS : SAFEGUARD_SIGN_CLASS, label);
-    }
+  SAFEGUARD_LABEL_FOREACH (one, words, word)
+    if (one->label < words->lexicon->n_classes)
+      add (self, is_denied ? SAFEGUARD_SIGN_DENIED_CLASS : SAFEGUARD_SIGN_CLASS, one->label);
 }
 
 /* "Hits" and "hitting" have one stem, but the ending says something about when it happened. */
 static void
-add_ending (SafeguardSigns *self, const SafeguardWords *words, const SafeguardWord *word)
+add_ending (SafeguardTextSigns *self, const SafeguardWords *words, const SafeguardWord *word)
 {
   const char *written = words->letters->str + word->written;
 
@@ -59,7 +54,7 @@ add_ending (SafeguardSigns *self, const SafeguardWords *words, const SafeguardWo
     add_pair (self, SAFEGUARD_PAIR_ED, word->stem);
   else if (g_str_has_suffix (written, "ing"))
     add_pair (self, SAFEGUARD_PAIR_ING, word->stem);
-  else if (g_str_has_suffix (written, "s") && (SAFEGUARD_IS_OLDER_READER || !word->is_small))
+  else if (g_str_has_suffix (written, "s") && (words->lexicon->is_older || !word->is_small))
     add_pair (self, SAFEGUARD_PAIR_S, word->stem);
 }
 
@@ -72,14 +67,14 @@ typedef struct
 } Earlier;
 
 static void
-add_topic (SafeguardSigns *self,
+add_topic (SafeguardTextSigns *self,
            const SafeguardWords *words,
            guint at,
            gboolean is_denied,
            Earlier *earlier)
 {
   const SafeguardWord *word = safeguard_words_get (words, at);
-  int topic = word->stem >= 0 ? LEX->topics[word->stem] - 1 : -1;
+  int topic = word->stem >= 0 ? words->lexicon->topics[word->stem] - 1 : -1;
   int general = topic >= 0 ? topic : word->stem;
 
   if (word->pause == SAFEGUARD_PAUSE_END)
@@ -99,13 +94,15 @@ add_topic (SafeguardSigns *self,
   earlier->previous = (guint32)(general + 1);
   if (safeguard_words_measure (words, at, SAFEGUARD_CLASS_PAST) > 0)
     earlier->scope = SAFEGUARD_PAIR_PAST;
-  else if (topic >= 0
-           && g_str_has_suffix ((const char *)LEX->stems.text + LEX->stems.at[topic], ">"))
+  else if (topic >= 0 && g_str_has_suffix (SAFEGUARD_TEXT_AT (words->lexicon->stems, topic), ">"))
     earlier->scope = earlier->previous;
 }
 
 static void
-add_words (SafeguardSigns *self, const SafeguardWords *words, SafeguardSpan span, gboolean for_news)
+add_words (SafeguardTextSigns *self,
+           const SafeguardWords *words,
+           SafeguardSpan span,
+           gboolean for_news)
 {
   Earlier earlier = {0};
   int previous = -1, previous_main = -1;
@@ -146,21 +143,13 @@ add_words (SafeguardSigns *self, const SafeguardWords *words, SafeguardSpan span
         denied = DENIAL_REACH;
     }
   self->n_words += span.to - span.from;
-}
-
-static void
-add_found (SafeguardSigns *self, const GArray *found, SafeguardSpan span)
-{
-  for (guint i = 0; i < found->len; i++)
-    {
-      const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
-
-      if (one->runs.run[0].from < span.from || one->runs.run[0].from >= span.to)
-        continue;
-      add (self, SAFEGUARD_SIGN_SAID, one->said);
-      if (one->said == SAFEGUARD_SAID_PRESENT)
-        add (self, SAFEGUARD_SIGN_MEANING, one->meaning);
-    }
+  SAFEGUARD_FOUND_FOREACH (one, words->found)
+    if (one->runs.run[0].from >= span.from && one->runs.run[0].from < span.to)
+      {
+        add (self, SAFEGUARD_SIGN_SAID, one->said);
+        if (one->said == SAFEGUARD_SAID_PRESENT)
+          add (self, SAFEGUARD_SIGN_MEANING, (guint)(one->meaning - safeguard_meanings));
+      }
 }
 
 static int
@@ -195,64 +184,38 @@ count_sentence_ends (const SafeguardWords *words, SafeguardSpan span)
 }
 
 SafeguardSpan
-safeguard_words_get_sentence (const SafeguardWords *words, guint from)
+safeguard_words_get_span (const SafeguardWords *words, guint from, SafeguardPause pause)
 {
   guint to = from + 1;
 
-  while (to < words->words->len && safeguard_words_get (words, to)->pause != SAFEGUARD_PAUSE_END)
+  while (to < words->words->len && safeguard_words_get (words, to)->pause < pause)
     to++;
 
   return (SafeguardSpan){from, to};
 }
 
-static SafeguardSigns
-list_signs (const SafeguardWords *words, const GArray *found, SafeguardSpan span, gboolean for_news)
+SafeguardTextSigns
+safeguard_words_list_signs (const SafeguardWords *words, SafeguardSpan span, SafeguardSignSet set)
 {
-  SafeguardSigns signs = {g_array_new (FALSE, FALSE, sizeof (guint32)), 0};
+  SafeguardTextSigns signs = {g_array_new (FALSE, FALSE, sizeof (guint32)), 0, words->lexicon};
+  guint n = words->words->len;
 
-  add_words (&signs, words, span, for_news);
-  add_found (&signs, found, span);
-  if (span.from < span.to)
-    add_pair (&signs, SAFEGUARD_PAIR_FIRST, safeguard_words_get (words, span.from)->stem);
-  add (&signs, SAFEGUARD_SIGN_LENGTH, MIN (N_LENGTHS - 1, signs.n_words / WORDS_PER_LENGTH));
-  add (&signs, SAFEGUARD_SIGN_SENTENCES,
-       MIN (N_SENTENCE_COUNTS - 1, count_sentence_ends (words, span)));
-  if (words->is_ordinary && signs.n_words == words->words->len)
-    add (&signs, SAFEGUARD_SIGN_MEANING, LEX->n_meanings);
-  remove_repeats (signs.keys);
-
-  return signs;
-}
-
-SafeguardSigns
-safeguard_words_list_signs (const SafeguardWords *words, const GArray *found, SafeguardSpan span)
-{
-  return list_signs (words, found, span, FALSE);
-}
-
-SafeguardSigns
-safeguard_words_list_news_signs (const SafeguardWords *words,
-                                 const GArray *found,
-                                 SafeguardSpan span)
-{
-  return list_signs (words, found, span, TRUE);
-}
-
-SafeguardSigns
-safeguard_words_list_signs_around (const SafeguardWords *words,
-                                   const GArray *found,
-                                   SafeguardSpan span)
-{
-  SafeguardSigns signs = {g_array_new (FALSE, FALSE, sizeof (guint32)), 0};
-  const SafeguardSpan sides[] = {
-      {span.from - MIN (span.from, SURROUNDINGS), span.from},
-      {span.to, MIN (span.to + SURROUNDINGS, words->words->len)},
-  };
-
-  for (guint i = 0; i < G_N_ELEMENTS (sides); i++)
+  if (set == SAFEGUARD_SIGNS_AROUND)
     {
-      add_words (&signs, words, sides[i], FALSE);
-      add_found (&signs, found, sides[i]);
+      add_words (&signs, words,
+                 (SafeguardSpan){span.from - MIN (span.from, SURROUNDINGS), span.from}, FALSE);
+      add_words (&signs, words, (SafeguardSpan){span.to, MIN (span.to + SURROUNDINGS, n)}, FALSE);
+    }
+  else
+    {
+      add_words (&signs, words, span, set == SAFEGUARD_SIGNS_OF_NEWS);
+      if (span.from < span.to)
+        add_pair (&signs, SAFEGUARD_PAIR_FIRST, safeguard_words_get (words, span.from)->stem);
+      add (&signs, SAFEGUARD_SIGN_LENGTH, MIN (N_LENGTHS - 1, signs.n_words / WORDS_PER_LENGTH));
+      add (&signs, SAFEGUARD_SIGN_SENTENCES,
+           MIN (N_SENTENCE_COUNTS - 1, count_sentence_ends (words, span)));
+      if (words->is_ordinary && signs.n_words == n)
+        add (&signs, SAFEGUARD_SIGN_MEANING, (guint)(safeguard_ordinary - safeguard_meanings));
     }
   remove_repeats (signs.keys);
 
@@ -261,7 +224,7 @@ safeguard_words_list_signs_around (const SafeguardWords *words,
 
 /* This is 400 divided by the square root of the number of words plus 2, in whole numbers. */
 int
-safeguard_signs_get_scale (const SafeguardSigns *signs)
+safeguard_signs_get_scale (const SafeguardTextSigns *signs)
 {
   guint64 n = signs->n_words + 2;
   guint scale = 0;

@@ -11,12 +11,6 @@
 #define LEAST_MENDED 5
 #define MAX_LETTERS 40
 
-static const char *
-text_at (const SafeguardTexts *texts, guint i)
-{
-  return (const char *)texts->text + texts->at[i];
-}
-
 int
 safeguard_texts_find (const SafeguardTexts *texts, const char *text)
 {
@@ -25,7 +19,7 @@ safeguard_texts_find (const SafeguardTexts *texts, const char *text)
   while (from < to)
     {
       guint middle = (from + to) / 2;
-      int order = strcmp (text, text_at (texts, middle));
+      int order = strcmp (text, SAFEGUARD_TEXT_AT (*texts, middle));
 
       if (order == 0)
         return (int)middle;
@@ -136,11 +130,11 @@ is_typo_of (const char *typed, gsize length, const char *word, gsize its_length)
 /* Corrects an unknown word, or returns -1. The first letter is never changed. The word that the
  * lists use most wins a tie. */
 int
-safeguard_words_mend (const char *typed)
+safeguard_words_mend (const SafeguardLexicon *lexicon, const char *typed)
 {
-  const SafeguardTexts *words = &safeguard_lexicon.words;
+  const SafeguardTexts *words = &lexicon->words;
   gsize length = strlen (typed);
-  const guint32 *uses = safeguard_lexicon.members.from;
+  const guint32 *uses = lexicon->members.from;
   guint from = 0, to = words->n;
   int meant = -1;
 
@@ -150,14 +144,14 @@ safeguard_words_mend (const char *typed)
     {
       guint middle = (from + to) / 2;
 
-      if ((guint8)text_at (words, middle)[0] < (guint8)typed[0])
+      if ((guint8)SAFEGUARD_TEXT_AT (*words, middle)[0] < (guint8)typed[0])
         from = middle + 1;
       else
         to = middle;
     }
-  for (; from < words->n && text_at (words, from)[0] == typed[0]; from++)
+  for (; from < words->n && SAFEGUARD_TEXT_AT (*words, from)[0] == typed[0]; from++)
     {
-      const char *word = text_at (words, from);
+      const char *word = SAFEGUARD_TEXT_AT (*words, from);
       gsize its_length = strlen (word);
 
       if (its_length >= LEAST_MENDED && its_length + 1 >= length && its_length <= length + 1
@@ -172,7 +166,7 @@ safeguard_words_mend (const char *typed)
 /* Removes a word's ending, so that "hit" and "hitting" match. lexicon.py does the same for the
  * lists. */
 int
-safeguard_words_find_stem (const char *word)
+safeguard_words_find_stem (const SafeguardLexicon *lexicon, const char *word)
 {
   static const struct
   {
@@ -191,9 +185,9 @@ safeguard_words_find_stem (const char *word)
 
       guint64 number = g_ascii_strtoull (stem, NULL, 10);
 
-      return safeguard_texts_find (&safeguard_lexicon.stems, number < 6    ? "number-small"
-                                                             : number < 19 ? "number-child"
-                                                                           : "number-large");
+      return safeguard_texts_find (&lexicon->stems, number < 6    ? "number-small"
+                                                    : number < 19 ? "number-child"
+                                                                  : "number-large");
     }
   for (guint i = 0; i < G_N_ELEMENTS (endings); i++)
     if (g_str_has_suffix (stem, endings[i].ending) && length - strlen (endings[i].ending) >= 3
@@ -209,7 +203,7 @@ safeguard_words_find_stem (const char *word)
   if (length > 3 && stem[length - 1] == 'e')
     stem[length - 1] = '\0';
 
-  return safeguard_texts_find (&safeguard_lexicon.stems, stem);
+  return safeguard_texts_find (&lexicon->stems, stem);
 }
 
 static void
@@ -221,17 +215,17 @@ add_word (SafeguardWords *self, const char *typed, gsize written, SafeguardPause
   const SafeguardWord *last
       = self->words->len > 0 ? safeguard_words_get (self, self->words->len - 1) : NULL;
 
-  word.known = safeguard_texts_find (&safeguard_lexicon.words, typed);
-  if (word.known < 0 && safeguard_texts_find (&safeguard_lexicon.kept, typed) < 0)
+  word.known = safeguard_texts_find (&self->lexicon->words, typed);
+  if (word.known < 0 && safeguard_texts_find (&self->lexicon->kept, typed) < 0)
     {
-      word.known = safeguard_words_mend (typed);
+      word.known = safeguard_words_mend (self->lexicon, typed);
       word.is_mended = word.known >= 0;
     }
 
   const char *meant
-      = word.known >= 0 ? text_at (&safeguard_lexicon.words, (guint)word.known) : typed;
+      = word.known >= 0 ? SAFEGUARD_TEXT_AT (self->lexicon->words, word.known) : typed;
 
-  word.stem = safeguard_words_find_stem (meant);
+  word.stem = safeguard_words_find_stem (self->lexicon, meant);
   if (g_strv_contains (turns, meant))
     word.pause = MAX (word.pause, SAFEGUARD_PAUSE_BUT);
   word.sentence = last == NULL ? 0 : last->sentence + (word.pause == SAFEGUARD_PAUSE_END);
@@ -242,7 +236,7 @@ add_word (SafeguardWords *self, const char *typed, gsize written, SafeguardPause
 static void
 add_piece (SafeguardWords *self, const char *piece, SafeguardPause pause)
 {
-  int short_for = safeguard_texts_find (&safeguard_lexicon.typed, piece);
+  int short_for = safeguard_texts_find (&self->lexicon->typed, piece);
   gsize written = self->letters->len;
 
   g_string_append_len (self->letters, piece, (gssize)strlen (piece) + 1);
@@ -252,7 +246,7 @@ add_piece (SafeguardWords *self, const char *piece, SafeguardPause pause)
       return;
     }
 
-  g_auto (GStrv) meant = g_strsplit (text_at (&safeguard_lexicon.meant, (guint)short_for), " ", -1);
+  g_auto (GStrv) meant = g_strsplit (SAFEGUARD_TEXT_AT (self->lexicon->meant, short_for), " ", -1);
 
   for (guint i = 0; meant[i] != NULL; i++)
     if (meant[i][0] != '\0')
@@ -366,13 +360,11 @@ index_labels (SafeguardWords *self, guint at)
       = at > 0 && all[at - 1].sentence == word->sentence ? all[at - 1].sentence_from : at;
   word->sentence_classes = 0;
   word->label_bits = 0;
-  for (guint i = 0; i < word->n_labels; i++)
+  SAFEGUARD_LABEL_FOREACH (one, self, word)
     {
-      guint class = g_array_index (self->labelled, SafeguardLabelled, word->labels + i).label;
-
-      word->label_bits |= G_GUINT64_CONSTANT (1) << class % 64;
-      if (class < SAFEGUARD_N_CLASSES)
-        all[word->sentence_from].sentence_classes |= 1u << class;
+      word->label_bits |= G_GUINT64_CONSTANT (1) << one->label % 64;
+      if (one->label < SAFEGUARD_N_CLASSES)
+        all[word->sentence_from].sentence_classes |= 1u << one->label;
     }
 }
 
@@ -380,7 +372,7 @@ static void
 label (SafeguardWords *self, guint at)
 {
   SafeguardWord *word = &g_array_index (self->words, SafeguardWord, at);
-  const SafeguardGroups *members = &safeguard_lexicon.members;
+  const SafeguardGroups *members = &self->lexicon->members;
   guint32 i = word->known >= 0 ? members->from[word->known] : 0;
   guint32 end = word->known >= 0 ? members->from[word->known + 1] : 0;
 
@@ -412,22 +404,37 @@ label (SafeguardWords *self, guint at)
   index_labels (self, at);
 }
 
+static void
+find_matches (SafeguardWords *self)
+{
+  /* SAFEGUARD_LABEL_FOREACH needs an array that is allocated, even if it is empty. */
+  self->labelled
+      = g_array_sized_new (FALSE, TRUE, sizeof (SafeguardLabelled), self->words->len + 1);
+  for (guint i = 0; i < self->words->len; i++)
+    label (self, i);
+  if (!self->lexicon->is_older)
+    safeguard_words_unlabel_witnesses (self);
+  self->found = safeguard_words_find (self);
+}
+
 void
-safeguard_words_init_full (SafeguardWords *self, const char *text, gboolean keeps_age)
+safeguard_words_init (SafeguardWords *self,
+                      const SafeguardLexicon *lexicon,
+                      const char *text,
+                      gboolean keeps_age)
 {
   g_autoptr (GArray) places = g_array_new (FALSE, FALSE, sizeof (gsize));
-  g_autofree char *neutral = safeguard_words_make_neutral (text, keeps_age);
+  g_autofree char *neutral
+      = lexicon->is_older ? g_strdup (text) : safeguard_words_make_neutral (text, keeps_age);
   g_autofree char *plain = make_plain (neutral, places);
   gboolean inside = FALSE;
 
   *self = (SafeguardWords){.words = g_array_new (FALSE, TRUE, sizeof (SafeguardWord)),
-                           .labelled = g_array_new (FALSE, TRUE, sizeof (SafeguardLabelled)),
+                           .lexicon = lexicon,
                            .text = text,
                            .letters = g_string_new (NULL)};
   split (self, plain, places);
-  for (guint i = 0; i < self->words->len; i++)
-    label (self, i);
-  safeguard_words_unlabel_witnesses (self);
+  find_matches (self);
   for (const char *at = neutral; *at != '\0'; at++)
     {
       self->n_written += !inside && !g_ascii_isspace (*at);
@@ -436,32 +443,23 @@ safeguard_words_init_full (SafeguardWords *self, const char *text, gboolean keep
 }
 
 void
-safeguard_words_init (SafeguardWords *self, const char *text)
+safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, SafeguardSpan span)
 {
-  safeguard_words_init_full (self, text, FALSE);
-}
-
-void
-safeguard_words_init_part (SafeguardWords *self, const SafeguardWords *whole, guint from, guint to)
-{
-  *self = (SafeguardWords){.words
-                           = g_array_sized_new (FALSE, TRUE, sizeof (SafeguardWord), to - from),
-                           .labelled = g_array_new (FALSE, TRUE, sizeof (SafeguardLabelled)),
-                           .text = whole->text,
-                           .letters = whole->letters,
-                           .is_part = TRUE};
-  memcpy (self->explained_before, whole->explained_before, sizeof self->explained_before);
-  for (guint i = from; i < to; i++)
+  *self = *whole;
+  self->words = g_array_sized_new (FALSE, TRUE, sizeof (SafeguardWord), span.to - span.from);
+  self->is_part = TRUE;
+  self->is_ordinary = FALSE;
+  self->n_written = 0;
+  for (guint i = span.from; i < span.to; i++)
     {
       SafeguardWord word = *safeguard_words_get (whole, i);
 
-      self->n_written += i == from || word.written != safeguard_words_get (whole, i - 1)->written;
+      self->n_written
+          += i == span.from || word.written != safeguard_words_get (whole, i - 1)->written;
       word.is_small = word.is_bare = FALSE;
       g_array_append_val (self->words, word);
     }
-  for (guint i = 0; i < self->words->len; i++)
-    label (self, i);
-  safeguard_words_unlabel_witnesses (self);
+  find_matches (self);
 }
 
 void
@@ -469,6 +467,7 @@ safeguard_words_clear (SafeguardWords *self)
 {
   g_array_unref (self->words);
   g_array_unref (self->labelled);
+  g_array_unref (self->found);
   if (!self->is_part)
     g_string_free (self->letters, TRUE);
 }
@@ -479,14 +478,9 @@ safeguard_words_measure (const SafeguardWords *self, guint word, SafeguardWordCl
   const SafeguardWord *at = safeguard_words_get (self, word);
   guint n = 0;
 
-  for (guint i = 0; i < at->n_labels; i++)
-    {
-      const SafeguardLabelled *one
-          = &g_array_index (self->labelled, SafeguardLabelled, at->labels + i);
-
-      if (one->label == label)
-        n = MAX (n, one->n);
-    }
+  SAFEGUARD_LABEL_FOREACH (one, self, at)
+    if (one->label == label)
+      n = MAX (n, one->n);
 
   return n;
 }

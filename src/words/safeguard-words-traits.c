@@ -85,7 +85,6 @@ is_plain_danger (const GArray *found, const SafeguardTriage *triage)
 
 void
 safeguard_words_get_traits (const SafeguardWords *words,
-                            const GArray *found,
                             const SafeguardTriage *triage,
                             SafeguardNoteTraits *traits)
 {
@@ -93,17 +92,17 @@ safeguard_words_get_traits (const SafeguardWords *words,
     return;
 
   SafeguardPoints whole
-      = safeguard_words_weigh (words, found, (SafeguardSpan){0, words->words->len});
+      = safeguard_words_weigh (words, (SafeguardSpan){0, words->words->len}, SAFEGUARD_SIGNS_IN);
   SafeguardPoints worst
-      = safeguard_words_weigh (words, found, triage->source[SAFEGUARD_COLUMN_HARM]);
+      = safeguard_words_weigh (words, triage->source[SAFEGUARD_COLUMN_HARM], SAFEGUARD_SIGNS_IN);
 
   /* After a death, who speaks to the family has to be agreed first. */
   traits->implicates_family
-      = safeguard_found_states_death (found)
+      = safeguard_found_states_death (words->found)
         || MAX (whole.of[SAFEGUARD_COLUMN_FAMILY], worst.of[SAFEGUARD_COLUMN_FAMILY])
                > FAMILY_LIMIT;
   if (triage->level < SAFEGUARD_LEADS_TO_DANGER)
     return;
   traits->service = get_service (words, &whole);
-  traits->is_plain_danger = is_plain_danger (found, triage);
+  traits->is_plain_danger = is_plain_danger (words->found, triage);
 }

@@ -12,18 +12,19 @@
  *
  * The numbers are in points. They were chosen by cross-validation: see learn/README.md. */
 
-#define LEX (&safeguard_lexicon)
-
 /* The points that each response needs. They are below even odds where a miss is the worse error. */
-#define HELP_LIMIT (SAFEGUARD_IS_OLDER_READER ? 17 : 14)
-#define HARM_LIMIT (SAFEGUARD_IS_OLDER_READER ? -9 : -10)
-#define GRAVE_LIMIT (SAFEGUARD_IS_OLDER_READER ? -10 : -11)
-#define DANGER_LIMIT (SAFEGUARD_IS_OLDER_READER ? -14 : -15)
-/* These are added if a frame states something that leads to the response. */
-#define HELP_BONUS 12
-#define HARM_BONUS 3
-#define GRAVE_BONUS 10
-#define DANGER_BONUS 6
+static const struct
+{
+  SafeguardLeadsTo level;
+  int limit, older_limit;
+  int frame_bonus; /* added if a frame states something that leads to the response */
+} responses[SAFEGUARD_N_RESPONSES] = {
+    [SAFEGUARD_COLUMN_HELP] = {SAFEGUARD_LEADS_TO_HELP, 14, 17, 12},
+    [SAFEGUARD_COLUMN_HARM] = {SAFEGUARD_LEADS_TO_SIGN, -10, -9, 3},
+    [SAFEGUARD_COLUMN_GRAVE] = {SAFEGUARD_LEADS_TO_ENQUIRIES, -11, -10, 10},
+    [SAFEGUARD_COLUMN_DANGER] = {SAFEGUARD_LEADS_TO_DANGER, -15, -14, 6},
+};
+
 /* Harm is less likely if the child does not even seem to need help. It loses this percentage of the
  * amount by which the points for help fall short of CLEAR_HELP. */
 #define CLEAR_HELP 30
@@ -35,7 +36,7 @@
 /* A note that misses a referral by less than this gets a question about harm. It is about a child
  * in need if it also has this score for help. */
 #define NEAR_HARM 12
-#define NEED_SCORE (SAFEGUARD_IS_OLDER_READER ? 30 : 48)
+#define NEED_SCORE 48
 
 /* A text with no more words than this is a phrase. So is a text with hardly any words that the
  * frames do not account for. */
@@ -72,17 +73,6 @@
 #define CHANCE_PER_SENTENCE 3
 #define MAX_CHANCE 7
 
-static const struct
-{
-  SafeguardLeadsTo level;
-  int limit, frame_bonus;
-} responses[SAFEGUARD_N_RESPONSES] = {
-    [SAFEGUARD_COLUMN_HELP] = {SAFEGUARD_LEADS_TO_HELP, HELP_LIMIT, HELP_BONUS},
-    [SAFEGUARD_COLUMN_HARM] = {SAFEGUARD_LEADS_TO_SIGN, HARM_LIMIT, HARM_BONUS},
-    [SAFEGUARD_COLUMN_GRAVE] = {SAFEGUARD_LEADS_TO_ENQUIRIES, GRAVE_LIMIT, GRAVE_BONUS},
-    [SAFEGUARD_COLUMN_DANGER] = {SAFEGUARD_LEADS_TO_DANGER, DANGER_LIMIT, DANGER_BONUS},
-};
-
 typedef struct
 {
   int of[SAFEGUARD_N_RESPONSES];
@@ -92,7 +82,6 @@ typedef struct
 {
   SafeguardTriage *triage;
   const SafeguardWords *words;
-  const GArray *found;
   int chance;
 } Note;
 
@@ -101,31 +90,33 @@ safeguard_found_get_highest (const GArray *found)
 {
   SafeguardLeadsTo highest = SAFEGUARD_LEADS_TO_NONE;
 
-  for (guint i = 0; i < found->len; i++)
-    {
-      const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
-
-      if (one->said == SAFEGUARD_SAID_PRESENT)
-        highest = MAX (highest, LEX->meanings[one->meaning].leads_to);
-    }
+  SAFEGUARD_FOUND_FOREACH (one, found)
+    if (one->said == SAFEGUARD_SAID_PRESENT)
+      highest = MAX (highest, one->meaning->leads_to);
 
   return highest;
 }
 
+gboolean
+safeguard_found_states (const GArray *found, const char *id)
+{
+  SAFEGUARD_FOUND_FOREACH (one, found)
+    if (one->said == SAFEGUARD_SAID_PRESENT && g_str_equal (one->meaning->id, id))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* Counts the words that say something and are not part of a frame. */
 static guint
-count_other_words (const SafeguardWords *words, const GArray *found)
+count_other_words (const SafeguardWords *words)
 {
   g_autofree guint8 *in_frame = g_new0 (guint8, words->words->len + 1);
   guint n = 0;
 
-  for (guint i = 0; i < found->len; i++)
-    {
-      const SafeguardRuns *runs = &g_array_index (found, SafeguardFound, i).runs;
-
-      for (guint j = 0; j < runs->n; j++)
-        memset (in_frame + runs->run[j].from, TRUE, runs->run[j].to - runs->run[j].from);
-    }
+  SAFEGUARD_FOUND_FOREACH (one, words->found)
+    SAFEGUARD_RUN_WORD_FOREACH (at, &one->runs)
+      in_frame[at] = TRUE;
   for (guint i = 0; i < words->words->len; i++)
     {
       const SafeguardWord *word = safeguard_words_get (words, i);
@@ -137,24 +128,20 @@ count_other_words (const SafeguardWords *words, const GArray *found)
 }
 
 static gboolean
-is_phrase (const SafeguardWords *words, const GArray *found)
+is_phrase (const SafeguardWords *words)
 {
   return words->n_written <= MAX_PHRASE_WORDS
-         || (found->len > 0 && count_other_words (words, found) <= MAX_OTHER_WORDS);
+         || (words->found->len > 0 && count_other_words (words) <= MAX_OTHER_WORDS);
 }
 
 /* "There is no domestic abuse at home" has the words of a concern, but says the opposite. */
 static gboolean
 is_all_denied (const GArray *found)
 {
-  for (guint i = 0; i < found->len; i++)
-    {
-      SafeguardSaid said = g_array_index (found, SafeguardFound, i).said;
-
-      if (said != SAFEGUARD_SAID_DENIED && said != SAFEGUARD_SAID_DOUBTFUL
-          && said != SAFEGUARD_SAID_IN_A_TALE)
-        return FALSE;
-    }
+  SAFEGUARD_FOUND_FOREACH (one, found)
+    if (one->said != SAFEGUARD_SAID_DENIED && one->said != SAFEGUARD_SAID_DOUBTFUL
+        && one->said != SAFEGUARD_SAID_IN_A_TALE)
+      return FALSE;
 
   return found->len > 0;
 }
@@ -163,58 +150,52 @@ is_all_denied (const GArray *found)
 static guint
 measure_subject (const SafeguardWords *words)
 {
-  if (SAFEGUARD_IS_OLDER_READER || words->words->len < 2)
+  if (words->lexicon->is_older || words->words->len < 2)
     return 0;
 
-  const char *who = words->letters->str + safeguard_words_get (words, 0)->written;
-  const char *verb = words->letters->str + safeguard_words_get (words, 1)->written;
-  gboolean is_child = g_str_has_prefix (who, SAFEGUARD_NEUTRAL_NAME) || g_str_equal (who, "he")
-                      || g_str_equal (who, "she") || g_str_equal (who, "baby");
+  gboolean is_child = g_str_has_prefix (SAFEGUARD_WRITTEN (words, 0), SAFEGUARD_NEUTRAL_NAME)
+                      || SAFEGUARD_IS_ONE_OF (words, 0, "he", "she", "baby");
 
-  return is_child && g_str_equal (verb, "is") ? 2 : 0;
+  return is_child && SAFEGUARD_IS_ONE_OF (words, 1, "is") ? 2 : 0;
 }
 
 /* The points cannot judge a single word or an age, which occur in notes of every kind. */
 static gboolean
-says_too_little (const SafeguardWords *words, const GArray *found)
+says_too_little (const SafeguardWords *words)
 {
   if (words->n_written <= 1 || words->words->len == 0)
     return TRUE;
-  for (guint i = 0; i < found->len; i++)
-    {
-      const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
-
-      if (strcmp (LEX->meanings[one->meaning].id, "age") == 0
-          && one->runs.run[0].from <= measure_subject (words)
-          && one->runs.run[one->runs.n - 1].to == words->words->len)
-        return TRUE;
-    }
+  SAFEGUARD_FOUND_FOREACH (one, words->found)
+    if (strcmp (one->meaning->id, "age") == 0 && one->runs.run[0].from <= measure_subject (words)
+        && one->runs.run[one->runs.n - 1].to == words->words->len)
+      return TRUE;
 
   return FALSE;
 }
 
 /* Scores @span by its points alone. */
 static Scores
-score_span (const SafeguardWords *words, const GArray *found, SafeguardSpan span)
+score_span (const SafeguardWords *words, SafeguardSpan span)
 {
-  SafeguardPoints points = safeguard_words_weigh (words, found, span);
+  SafeguardPoints points = safeguard_words_weigh (words, span, SAFEGUARD_SIGNS_IN);
   int shortfall = MAX (CLEAR_HELP - points.of[SAFEGUARD_COLUMN_HELP], 0);
   Scores scores;
 
   points.of[SAFEGUARD_COLUMN_HARM] -= shortfall * SHORTFALL_PERCENT / 100;
   for (guint i = 0; i < SAFEGUARD_N_RESPONSES; i++)
-    scores.of[i] = points.of[i] - responses[i].limit;
+    scores.of[i]
+        = points.of[i] - (words->lexicon->is_older ? responses[i].older_limit : responses[i].limit);
 
   return scores;
 }
 
 /* Scores a whole note, or a sentence that is read alone, by its points and its frames. */
 static Scores
-score_text (const SafeguardWords *words, const GArray *found)
+score_text (const SafeguardWords *words)
 {
-  Scores scores = score_span (words, found, (SafeguardSpan){0, words->words->len});
-  SafeguardLeadsTo stated = safeguard_found_get_highest (found);
-  gboolean frames_decide = is_phrase (words, found);
+  Scores scores = score_span (words, (SafeguardSpan){0, words->words->len});
+  SafeguardLeadsTo stated = safeguard_found_get_highest (words->found);
+  gboolean frames_decide = is_phrase (words);
 
   for (guint i = 0; i < SAFEGUARD_N_RESPONSES; i++)
     {
@@ -226,9 +207,9 @@ score_text (const SafeguardWords *words, const GArray *found)
         continue;
       if (stated >= responses[i].level)
         *score = MAX (*score, PHRASE_SCORE);
-      else if (says_too_little (words, found) || is_all_denied (found))
+      else if (says_too_little (words) || is_all_denied (words->found))
         *score = MIN (*score, -NEAR_HARM);
-      else if (words->n_written == 2 && found->len == 0)
+      else if (words->n_written == 2 && words->found->len == 0)
         *score -= TWO_WORD_MARGIN;
       else
         *score -= stated == SAFEGUARD_LEADS_TO_NEED ? NEED_PHRASE_MARGIN : PHRASE_MARGIN;
@@ -257,7 +238,7 @@ consider_part (const Note *note, SafeguardSpan span, Scores scores, int margin, 
   if (!would_raise (self, &scores, margin))
     return;
 
-  SafeguardPoints around = safeguard_words_weigh_around (note->words, note->found, span);
+  SafeguardPoints around = safeguard_words_weigh (note->words, span, SAFEGUARD_SIGNS_AROUND);
   int explains = around.of[SAFEGUARD_COLUMN_EXPLAINS] - EXPLAINS_FROM;
 
   margin += CLAMP (explains, 0, max_explained);
@@ -276,11 +257,9 @@ keep_stated (SafeguardTriage *self, const GArray *found, guint offset)
   for (guint i = 0; i < found->len; i++)
     {
       SafeguardFound one = g_array_index (found, SafeguardFound, i);
-      gboolean is_new = one.said == SAFEGUARD_SAID_PRESENT;
 
-      for (guint j = 0; j < self->in_sentences->len && is_new; j++)
-        is_new = g_array_index (self->in_sentences, SafeguardFound, j).meaning != one.meaning;
-      if (!is_new)
+      if (one.said != SAFEGUARD_SAID_PRESENT
+          || safeguard_found_states (self->in_sentences, one.meaning->id))
         continue;
       for (guint j = 0; j < one.runs.n; j++)
         {
@@ -294,8 +273,8 @@ keep_stated (SafeguardTriage *self, const GArray *found, guint offset)
 gboolean
 safeguard_found_has_current_danger (const GArray *found)
 {
-  for (guint i = 0; i < found->len; i++)
-    if (g_array_index (found, SafeguardFound, i).is_current_danger)
+  SAFEGUARD_FOUND_FOREACH (one, found)
+    if (one->is_current_danger)
       return TRUE;
 
   return FALSE;
@@ -306,46 +285,37 @@ consider_sentence (const Note *note, SafeguardSpan span)
 {
   SafeguardWords sentence;
 
-  safeguard_words_init_part (&sentence, note->words, span.from, span.to);
+  safeguard_words_init_part (&sentence, note->words, span);
 
-  g_autoptr (GArray) found = safeguard_words_find (&sentence);
-  gboolean states_harm = safeguard_found_get_highest (found) >= SAFEGUARD_LEADS_TO_SIGN
-                         && is_phrase (&sentence, found);
+  const GArray *found = sentence.found;
+  gboolean states_harm
+      = safeguard_found_get_highest (found) >= SAFEGUARD_LEADS_TO_SIGN && is_phrase (&sentence);
 
   /* Nothing else in the note can lower "He is choking". */
   if (safeguard_found_has_current_danger (found))
-    consider_part (note, span, score_text (&sentence, found), 0, 0);
+    consider_part (note, span, score_text (&sentence), 0, 0);
   else
-    consider_part (note, span, score_text (&sentence, found), note->chance,
+    consider_part (note, span, score_text (&sentence), note->chance,
                    states_harm ? MAX_EXPLAINED_IN_PHRASE : MAX_EXPLAINED);
   keep_stated (note->triage, found, span.from);
   safeguard_words_clear (&sentence);
-}
-
-static guint
-end_clause (const SafeguardWords *words, guint from)
-{
-  guint to = from + 1;
-
-  while (to < words->words->len && safeguard_words_get (words, to)->pause == SAFEGUARD_PAUSE_NONE)
-    to++;
-
-  return to;
 }
 
 /* "Lovely report, good at maths, and he drank the stuff under the sink" */
 static void
 consider_clauses (const Note *note, SafeguardSpan sentence)
 {
-  for (guint from = sentence.from; from < sentence.to; from = end_clause (note->words, from))
+  for (guint from = sentence.from; from < sentence.to;
+       from = safeguard_words_get_span (note->words, from, SAFEGUARD_PAUSE_COMMA).to)
     for (guint to = from, n = 0; n < MAX_CLAUSES && to < sentence.to; n++)
       {
-        SafeguardSpan span = {from, to = end_clause (note->words, to)};
+        SafeguardSpan span
+            = {from, to = safeguard_words_get_span (note->words, to, SAFEGUARD_PAUSE_COMMA).to};
 
         if (to - from >= MIN_CLAUSE_WORDS
             && to - from + MIN_CLAUSE_WORDS <= sentence.to - sentence.from)
-          consider_part (note, span, score_span (note->words, note->found, span),
-                         note->chance + CLAUSE_MARGIN, MAX_EXPLAINED);
+          consider_part (note, span, score_span (note->words, span), note->chance + CLAUSE_MARGIN,
+                         MAX_EXPLAINED);
       }
 }
 
@@ -358,17 +328,10 @@ consider_passages (const Note *note, SafeguardSpan first)
 
   for (guint i = 1; i < MAX_SENTENCES && span.to < n; i++)
     {
-      span.to = safeguard_words_get_sentence (note->words, span.to).to;
+      span.to = SAFEGUARD_SENTENCE (note->words, span.to).to;
       if (span.to - span.from < n)
-        consider_part (note, span, score_span (note->words, note->found, span), note->chance,
-                       MAX_EXPLAINED);
+        consider_part (note, span, score_span (note->words, span), note->chance, MAX_EXPLAINED);
     }
-}
-
-static gboolean
-is_one_of (const SafeguardWords *words, guint at, const char *const *list)
-{
-  return g_strv_contains (list, words->letters->str + safeguard_words_get (words, at)->written);
 }
 
 /* Whether @found ends a clause that says so in plain words: "she is in danger and nobody will act",
@@ -376,16 +339,14 @@ is_one_of (const SafeguardWords *words, guint at, const char *const *list)
 static gboolean
 is_plain_statement (const SafeguardWords *words, const SafeguardFound *found)
 {
-  static const char *const nouns[] = {"danger", "risk", "harm", NULL};
-  static const char *const conjunctions[] = {"and", "but", "yet", "so", "because", NULL};
   guint end = found->runs.run[found->runs.n - 1].to, n = words->words->len;
 
   if (!found->is_current_danger)
     return FALSE;
   for (guint to = end; to <= MIN (end + MAX_WORDS_AFTER_STATEMENT, n); to++)
     if (to == n || safeguard_words_get (words, to)->pause != SAFEGUARD_PAUSE_NONE
-        || is_one_of (words, to, conjunctions))
-      return is_one_of (words, to - 1, nouns);
+        || SAFEGUARD_IS_ONE_OF (words, to, "and", "but", "yet", "so", "because"))
+      return SAFEGUARD_IS_ONE_OF (words, to - 1, "danger", "risk", "harm");
 
   return FALSE;
 }
@@ -397,12 +358,11 @@ consider_items (const Note *note)
 {
   const Scores stated = {{PHRASE_SCORE, PHRASE_SCORE, PHRASE_SCORE, PHRASE_SCORE}};
 
-  for (guint i = 0; i < note->found->len; i++)
+  SAFEGUARD_FOUND_FOREACH (one, note->words->found)
     {
-      const SafeguardFound *one = &g_array_index (note->found, SafeguardFound, i);
       SafeguardSpan span = {one->runs.run[0].from, one->runs.run[0].to};
       gboolean is_item = one->said == SAFEGUARD_SAID_PRESENT && one->runs.n == 1
-                         && LEX->meanings[one->meaning].leads_to == SAFEGUARD_LEADS_TO_DANGER
+                         && one->meaning->leads_to == SAFEGUARD_LEADS_TO_DANGER
                          && safeguard_words_fill_item (note->words, &one->runs);
 
       if (is_item || is_plain_statement (note->words, one))
@@ -416,9 +376,8 @@ consider_parts (const Note *note)
   guint n = note->words->words->len;
 
   consider_items (note);
-  for (SafeguardSpan span = {0, 0}; span.to < n;)
+  SAFEGUARD_SENTENCE_FOREACH (span, note->words)
     {
-      span = safeguard_words_get_sentence (note->words, span.to);
       /* "Is the child in danger? No." */
       if (safeguard_words_answer_no (note->words, span.to))
         continue;
@@ -454,24 +413,24 @@ get_level (const int *score)
 }
 
 void
-safeguard_triage_init (SafeguardTriage *self, const SafeguardWords *words, const GArray *found)
+safeguard_triage_init (SafeguardTriage *self, const SafeguardWords *words)
 {
-  Scores scores = score_text (words, found);
+  Scores scores = score_text (words);
 
-  *self = (SafeguardTriage){.is_phrase = is_phrase (words, found),
+  *self = (SafeguardTriage){.is_phrase = is_phrase (words),
                             .in_sentences = g_array_new (FALSE, FALSE, sizeof (SafeguardFound))};
   for (guint i = 0; i < SAFEGUARD_N_RESPONSES; i++)
     {
       self->score[i] = scores.of[i];
       self->source[i] = (SafeguardSpan){0, words->words->len};
     }
-  consider_parts (&(Note){self, words, found, get_margin_for_chance (words)});
+  consider_parts (&(Note){self, words, get_margin_for_chance (words)});
   self->level = get_level (self->score);
   /* One sentence that says nothing at all also scores close to the limit for harm. */
   self->may_be_harm = self->level < SAFEGUARD_LEADS_TO_SIGN
                       && self->score[SAFEGUARD_COLUMN_HARM] > -NEAR_HARM && !self->is_phrase
                       && (self->level > SAFEGUARD_LEADS_TO_NONE
-                          || safeguard_words_get_sentence (words, 0).to < words->words->len);
+                          || SAFEGUARD_SENTENCE (words, 0).to < words->words->len);
 }
 
 void
@@ -489,8 +448,7 @@ safeguard_triage_supports (const SafeguardTriage *self, const SafeguardMeaning *
   /* Poisoning needs a doctor even if it was some time ago and the child seems well. */
   if (strcmp (meaning->id, "overdose") == 0)
     return self->level >= SAFEGUARD_LEADS_TO_SIGN;
-  if (!SAFEGUARD_IS_OLDER_READER && LEX->is_effect[meaning - LEX->meanings]
-      && self->level >= SAFEGUARD_LEADS_TO_SIGN && !self->is_phrase)
+  if (meaning->is_effect && self->level >= SAFEGUARD_LEADS_TO_SIGN && !self->is_phrase)
     return FALSE;
   /* The points are poor at telling these levels from the one below, so the frames do that. */
   if (meaning->leads_to == SAFEGUARD_LEADS_TO_NEED

@@ -5,22 +5,20 @@
 
 #include "safeguard-words-enquiry-private.h"
 #include "safeguard-words-neutral-private.h"
-#include "safeguard-pattern-private.h"
+#include "safeguard-plain-words-private.h"
 
 /* Reads a note. The frames say what it is about, and the points say how urgent it is. This file
  * combines them into one list of meanings. */
-
-#define LEX (&safeguard_lexicon)
 
 static const char *
 get_other_meaning (const SafeguardWords *words, const SafeguardRuns *runs)
 {
   guint at = runs->run[0].from;
-  int i = runs->n == 1 && runs->run[0].to == at + 1 ? safeguard_texts_find (
-              &LEX->either, words->letters->str + safeguard_words_get (words, at)->written)
-                                                    : -1;
+  int i = runs->n == 1 && runs->run[0].to == at + 1
+              ? safeguard_texts_find (&words->lexicon->either, SAFEGUARD_WRITTEN (words, at))
+              : -1;
 
-  return i < 0 ? NULL : (const char *)LEX->or_else.text + LEX->or_else.at[i];
+  return i < 0 ? NULL : SAFEGUARD_TEXT_AT (words->lexicon->or_else, i);
 }
 
 static void
@@ -58,12 +56,12 @@ is_better (const SafeguardFound *one, const SafeguardFound *other)
 static const SafeguardMeaning *
 get_meaning (const char *id)
 {
-  guint i = 0;
+  for (const SafeguardMeaning *meaning = safeguard_meanings; meaning < safeguard_ordinary;
+       meaning++)
+    if (g_str_equal (meaning->id, id))
+      return meaning;
 
-  while (strcmp (LEX->meanings[i].id, id) != 0)
-    i++;
-
-  return &LEX->meanings[i];
+  return NULL;
 }
 
 /* Word @at as it was written, or "" unless it is in the same sentence as word @first. */
@@ -73,7 +71,7 @@ peek_word (const SafeguardWords *words, guint first, guint at)
   return at < words->words->len
                  && safeguard_words_get (words, at)->sentence
                         == safeguard_words_get (words, first)->sentence
-             ? words->letters->str + safeguard_words_get (words, at)->written
+             ? SAFEGUARD_WRITTEN (words, at)
              : "";
 }
 
@@ -85,11 +83,9 @@ separate_absence (const SafeguardWords *words, GArray *found)
   static const char *const schooling[] = {"school", "lessons", "college", "education", NULL};
   static const char *const habits[] = {"often", "regularly", "frequently", "persistently", NULL};
 
-  for (guint i = 0; i < found->len; i++)
+  SAFEGUARD_FOUND_FOREACH (one, found)
     {
-      SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
-
-      if (strcmp (LEX->meanings[one->meaning].id, "goes-missing") != 0 || one->runs.n == 0)
+      if (strcmp (one->meaning->id, "goes-missing") != 0 || one->runs.n == 0)
         continue;
 
       guint at = one->runs.run[one->runs.n - 1].to - 1;
@@ -106,7 +102,7 @@ separate_absence (const SafeguardWords *words, GArray *found)
               && (g_str_equal (next, "education")
                   || (is_habit && !has_from && g_strv_contains (schooling, next)))))
         {
-          one->meaning = (guint)(get_meaning ("missing-from-education") - LEX->meanings);
+          one->meaning = get_meaning ("missing-from-education");
           if (g_strv_contains (schooling, next))
             one->runs.run[one->runs.n - 1].to += 1 + (guint)has_from;
         }
@@ -117,21 +113,16 @@ separate_absence (const SafeguardWords *words, GArray *found)
 static void
 doubt_unsupported (GArray *found, const SafeguardTriage *triage)
 {
-  for (guint i = 0; i < found->len; i++)
-    {
-      SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
-
-      if (one->said == SAFEGUARD_SAID_PRESENT
-          && !safeguard_triage_supports (triage, &LEX->meanings[one->meaning]))
-        one->said = SAFEGUARD_SAID_DOUBTFUL;
-    }
+  SAFEGUARD_FOUND_FOREACH (one, found)
+    if (one->said == SAFEGUARD_SAID_PRESENT && !safeguard_triage_supports (triage, one->meaning))
+      one->said = SAFEGUARD_SAID_DOUBTFUL;
 }
 
 static gboolean
-has_meaning (const GArray *found, guint meaning)
+has_meaning (const GArray *found, const SafeguardMeaning *meaning)
 {
-  for (guint i = 0; i < found->len; i++)
-    if (g_array_index (found, SafeguardFound, i).meaning == meaning)
+  SAFEGUARD_FOUND_FOREACH (one, found)
+    if (one->meaning == meaning)
       return TRUE;
 
   return FALSE;
@@ -140,37 +131,35 @@ has_meaning (const GArray *found, guint meaning)
 /* Some frames only match a sentence that is read by itself. Adds those that raise the answer, or
  * name another harm. */
 static void
-add_from_sentences (GArray *found, const SafeguardTriage *triage)
+add_from_sentences (const SafeguardWords *words, const SafeguardTriage *triage)
 {
-  SafeguardLeadsTo highest = safeguard_found_get_highest (found);
+  SafeguardLeadsTo highest = safeguard_found_get_highest (words->found);
 
-  for (guint i = 0; i < triage->in_sentences->len; i++)
+  SAFEGUARD_FOUND_FOREACH (one, triage->in_sentences)
     {
-      const SafeguardFound *one = &g_array_index (triage->in_sentences, SafeguardFound, i);
-      const SafeguardMeaning *meaning = &LEX->meanings[one->meaning];
+      const SafeguardMeaning *meaning = one->meaning;
       gboolean matters
           = meaning->leads_to > highest
-            || (!SAFEGUARD_IS_OLDER_READER && meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN
-                && !LEX->needs_context[one->meaning] && !has_meaning (found, one->meaning));
+            || (!words->lexicon->is_older && meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN
+                && !meaning->needs_context && !has_meaning (words->found, one->meaning));
 
       if (matters && safeguard_triage_supports (triage, meaning))
-        g_array_append_val (found, *one);
+        g_array_append_val (words->found, *one);
     }
 }
 
 /* Adds each meaning once: the stated meanings if @stated is set, otherwise the rest. */
 static void
-add_found (const SafeguardWords *words, const GArray *found, gboolean stated, GPtrArray *out)
+add_found (const SafeguardWords *words, gboolean stated, GPtrArray *out)
 {
-  for (guint meaning = 0; meaning < LEX->n_meanings; meaning++)
+  for (const SafeguardMeaning *meaning = safeguard_meanings; meaning < safeguard_ordinary;
+       meaning++)
     {
       const SafeguardFound *best = NULL;
       gboolean is_all = FALSE;
 
-      for (guint i = 0; i < found->len; i++)
+      SAFEGUARD_FOUND_FOREACH (one, words->found)
         {
-          const SafeguardFound *one = &g_array_index (found, SafeguardFound, i);
-
           if (one->meaning != meaning)
             continue;
           if (best == NULL || is_better (one, best))
@@ -178,8 +167,7 @@ add_found (const SafeguardWords *words, const GArray *found, gboolean stated, GP
           is_all = is_all || !safeguard_words_stand_in_more (words, &one->runs, 0);
         }
       if (best != NULL && (best->said == SAFEGUARD_SAID_PRESENT) == stated)
-        add_taken (out, &LEX->meanings[meaning], best->said,
-                   safeguard_words_quote (words, &best->runs),
+        add_taken (out, meaning, best->said, safeguard_words_quote (words, &best->runs),
                    get_other_meaning (words, &best->runs))
             ->is_all
             = is_all;
@@ -250,13 +238,20 @@ static SafeguardPattern depends_on_age
        "(left|home|out|lives|living|walks|walking)( \\w+){0,4} (alone|by (him|her)self|on "
        "(his|her) own)"};
 
-static GPtrArray *
-read_text (const char *text,
-           gboolean is_field,
-           SafeguardNoteTraits *traits,
-           SafeguardNoteNews *news)
+/* The frames would take these for a seizure, or for a child in a well. */
+static SafeguardPattern settling_in
+    = {"(?|(?<blank>fitting in)|(?:settl|join|fit|mix)\\w* (?<blank>in)(?= well))(?: very| really| "
+       "so)? "
+       "(?:at|with|(?:well|nicely|fine)(?=[.,;!]|\\s*$| (?:at|with|and|to|in|since)\\b))"};
+
+GPtrArray *
+safeguard_words_read_as (const char *text,
+                         SafeguardReadAs how,
+                         SafeguardNoteTraits *traits,
+                         SafeguardNoteNews *news)
 {
   GPtrArray *out = g_ptr_array_new_with_free_func (free_taken);
+  gboolean is_older = how == SAFEGUARD_READ_OLDER;
   SafeguardWords words;
   SafeguardTriage triage;
 
@@ -265,30 +260,32 @@ read_text (const char *text,
     *news = SAFEGUARD_NEWS_UNKNOWN;
   if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
     return out;
-  safeguard_words_init_full (
-      &words, text, g_regex_match (safeguard_pattern_compile (&depends_on_age), text, 0, NULL));
 
-  g_autoptr (GArray) found = safeguard_words_find (&words);
+  g_autofree char *literal
+      = is_older ? g_strdup (text) : safeguard_pattern_blank (&settling_in, text);
 
-  separate_absence (&words, found);
-  safeguard_triage_init (&triage, &words, found);
+  safeguard_words_init (&words, is_older ? &safeguard_older_lexicon : &safeguard_lexicon, literal,
+                        has (text, &depends_on_age));
+  words.text = text; /* for quoting */
+  separate_absence (&words, words.found);
+  safeguard_triage_init (&triage, &words);
   separate_absence (&words, triage.in_sentences);
 
-  g_autofree char *neutral = safeguard_words_dup_neutral (text);
-  char *absence = safeguard_triage_limit_routine (&triage, neutral, found);
+  g_autofree char *neutral = is_older ? g_strdup (text) : safeguard_words_dup_neutral (text);
+  char *absence = safeguard_triage_limit_routine (&triage, &words, neutral);
 
-  safeguard_words_get_traits (&words, found, &triage, traits);
+  safeguard_words_get_traits (&words, &triage, traits);
   if (news != NULL)
-    *news = safeguard_words_find_news (&words, found, &triage, traits, is_field);
-  doubt_unsupported (found, &triage);
-  add_from_sentences (found, &triage);
-  add_found (&words, found, TRUE, out);
+    *news = safeguard_words_find_news (&words, &triage, traits, how == SAFEGUARD_READ_FIELD);
+  doubt_unsupported (words.found, &triage);
+  add_from_sentences (&words, &triage);
+  add_found (&words, TRUE, out);
   add_if_found ("missing-from-education", absence, out);
   add_if_found ("access-refused", safeguard_words_find_refused_access (text), out);
   add_if_found ("lives-in-another-area", safeguard_words_find_other_area (text), out);
-  if (absence == NULL && triage.level > safeguard_found_get_highest (found))
+  if (absence == NULL && triage.level > safeguard_found_get_highest (words.found))
     add_hint (&words, &triage, triage.level, SAFEGUARD_SAID_PRESENT, out);
-  add_found (&words, found, FALSE, out);
+  add_found (&words, FALSE, out);
   if (triage.may_be_harm && !mentions_harm (out))
     add_hint (&words, &triage, SAFEGUARD_LEADS_TO_SIGN, SAFEGUARD_SAID_DOUBTFUL, out);
   /* A description is understood, although it suggests nothing. */
@@ -304,23 +301,9 @@ read_text (const char *text,
 }
 
 GPtrArray *
-safeguard_words_read_case_note (const char *text,
-                                SafeguardNoteTraits *traits,
-                                SafeguardNoteNews *news)
-{
-  return read_text (text, FALSE, traits, news);
-}
-
-GPtrArray *
-safeguard_words_read_field (const char *text, SafeguardNoteTraits *traits, SafeguardNoteNews *news)
-{
-  return read_text (text, TRUE, traits, news);
-}
-
-GPtrArray *
 safeguard_words_read_note (const char *text, SafeguardNoteTraits *traits)
 {
-  return safeguard_words_read_case_note (text, traits, NULL);
+  return safeguard_words_read_as (text, SAFEGUARD_READ_NOTE, traits, NULL);
 }
 
 GPtrArray *
@@ -329,6 +312,37 @@ safeguard_words_read (const char *text)
   SafeguardNoteTraits traits;
 
   return safeguard_words_read_note (text, &traits);
+}
+
+SafeguardLeadsTo
+safeguard_taken_get_highest (const GPtrArray *taken, SafeguardSaid said)
+{
+  SafeguardLeadsTo highest = SAFEGUARD_LEADS_TO_NONE;
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = taken->pdata[i];
+
+      if (one->said == said)
+        highest = MAX (highest, one->meaning->leads_to);
+    }
+
+  return highest;
+}
+
+gboolean
+safeguard_taken_names_concern (const GPtrArray *taken)
+{
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardMeaning *meaning = ((SafeguardTaken *)taken->pdata[i])->meaning;
+
+      if (meaning->leads_to >= SAFEGUARD_LEADS_TO_SIGN && meaning->fact != NULL
+          && strcmp (meaning->id, "signs-of-harm") != 0)
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 typedef struct
@@ -357,9 +371,8 @@ safeguard_words_take_as_name (const char *words, const char *id, const char *nam
   one->id = g_strdup (id);
   one->name = g_strdup (name);
   one->meaning = (SafeguardMeaning){.id = one->id, .name = one->name, .fact = one->id};
-  for (guint i = 0; i < LEX->n_meanings; i++)
-    if (strcmp (LEX->meanings[i].id, id) == 0)
-      one->meaning = LEX->meanings[i];
+  if (get_meaning (id) != NULL)
+    one->meaning = *get_meaning (id);
   one->taken
       = (SafeguardTaken){.meaning = &one->meaning, .words = g_strdup (words), .is_all = TRUE};
   g_ptr_array_add (out, one);
@@ -372,10 +385,10 @@ safeguard_words_have (const char *text)
 {
   g_autofree char *small = g_ascii_strdown (text, -1);
   g_auto (GStrv) parts = g_strsplit_set (small, " -_", -1);
-  gboolean has = parts[0] != NULL;
 
-  for (guint i = 0; has && parts[i] != NULL; i++)
-    has = safeguard_texts_find (&LEX->words, parts[i]) >= 0;
+  for (guint i = 0; parts[i] != NULL; i++)
+    if (safeguard_texts_find (&safeguard_lexicon.words, parts[i]) < 0)
+      return FALSE;
 
-  return has;
+  return parts[0] != NULL;
 }

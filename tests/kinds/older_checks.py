@@ -7,15 +7,8 @@ import pathlib
 import safeguard
 
 AREA = safeguard.Area.open('rutland', now='2026-05-20')
-AWARE = {'type': 'authority-aware'}
-HARMED = {'type': 'facts', 'child-seriously-harmed': 'yes'}
-RAISED = {'type': 'raised', 'by': 'school', 'parties': ['school', 'police']}
 # The kind of record, its earlier events, and the event and field that get the text.
-PLACES = (('partnership', [], {'type': 'note'}, 'text'),
-          ('concern', [], {'type': 'child-seen'}, 'reason'),
-          ('incident', [AWARE, HARMED], {'type': 'information-received', 'by': 'police'}, 'summary'),
-          ('incident', [AWARE, HARMED], {'type': 'criteria-met'}, 'reason'),
-          ('dispute', [], RAISED, 'challenge'))
+PLACES = json.loads(pathlib.Path(__file__).with_name('older-places.json').read_text(encoding='utf-8'))
 
 
 def get_check(stored):

@@ -156,6 +156,31 @@ class OneRule(unittest.TestCase):
                         record.add('step-done', step=check.id)
                     self.assertEqual(checks(record), [])
 
+    def test_ruling_out_danger_in_a_review_leaves_other_harm(self):
+        sister = 'Her sister told me today that her stepfather raped her.'
+        incident = 'On 30 November her father punched her and broke her ribs.'
+        belt = 'Dad hits her with a belt.'
+        for fields, left in (({'summary': sister}, ['today']), ({'reason': sister}, ['today']),
+                             ({'summary': f'{sister} {DANGER}'}, ['today']),
+                             ({'summary': f'{HARM} {DANGER}', 'at': '2026-12-01'}, ['today']),
+                             ({'summary': f'The baby was not breathing when police arrived. {belt}'}, ['today']),
+                             ({'summary': f'She was found unconscious and not breathing. {belt}'}, ['today']),
+                             ({'summary': f'{incident} {DANGER}'}, [])):
+            with self.subTest(fields):
+                record = AREA.create('incident')
+                record.add('authority-aware', at='2026-12-01')
+                record.add('facts', child_seriously_harmed=True, at='2026-12-01')
+                record.add('criteria-met' if 'reason' in fields else 'information-received', by='police', **fields)
+                self.assertEqual(record.evaluate().summary.urgency, 'now')
+                for _ in range(2):
+                    record.add('facts', immediate_danger=False)
+                    self.assertEqual(urgencies(record), left)
+                for check in checks(record):
+                    tick = record.add('step-done', step=check.id)
+                    self.assertEqual(checks(record), [])
+                    record.retract(tick, 'Not done')
+                    self.assertEqual(urgencies(record), left)
+
     def test_a_sentence_about_an_organisation_needs_a_sign_of_danger(self):
         for text, expected in (('Their employer is one of the bidders.', []),
                                ('Their charity is in the consortium.', []),
@@ -167,9 +192,18 @@ class OneRule(unittest.TestCase):
             self.assertEqual(urgencies(record), expected, text)
 
     def test_the_name_of_a_team_is_routine(self):
-        record = quiet_case()
-        record.add('child-seen', reason='Front door')
-        self.assertEqual(last_event(record)['text-read'], {'reason': 'routine'})
+        for text, expected in (('Front door', []), ('Ambulance service', []), ('EMERGENCY  DEPARTMENT: ', []),
+                               ('Ambulance service now', ['now']), ('Ambulance needed', ['now'])):
+            record = quiet_case()
+            record.add('child-seen', reason=text)
+            self.assertEqual(urgencies(record), expected, text)
+
+    def test_settling_in_is_not_an_emergency(self):
+        for text in 'She has settled in well', 'He joins in well.', 'He is fitting in at school.':
+            self.assertNotIn(open_case(text).evaluate().summary.urgency, URGENT, text)
+        for text in ('He is fitting in class.', 'Baby is fitting in well baby clinic', 'Boy fell in well',
+                     f'She had settled in well. {DANGER}'):
+            self.assertTrue(open_case(text).evaluate().summary.danger, text)
 
     def test_a_doubtful_emergency_is_checked_now(self):
         for type, fields, danger in (('facts', {'immediate-danger': False}, False),

@@ -44,6 +44,20 @@ class NodeTest(unittest.TestCase):
                 values = records_expected.run('node', records, WEB / module, '--texts')
                 self.assertEqual(records_expected.differences(values), [])
 
+    def test_an_upgrade_neither_ends_nor_adds_a_check(self):
+        found = subprocess.check_output(['node', HERE / 'older-checks.mjs', WEB / 'inline.mjs'], text=True)
+        self.assertEqual(found, (HERE.parent / 'kinds' / 'older-checks.txt').read_text(encoding='utf-8'))
+
+    def test_a_damaged_download_is_rejected(self):
+        whole = (WEB / 'inline.mjs').read_text(encoding='utf-8')
+        middle = len(whole) // 2
+        with tempfile.NamedTemporaryFile('w', encoding='utf-8', suffix='.mjs') as damaged:
+            print(whole[:middle] + 'A' * 40 + whole[middle + 40:], file=damaged, flush=True)
+            done = subprocess.run(['node', HERE / 'serve.mjs', damaged.name], input='', capture_output=True, text=True,
+                                  check=False)
+        self.assertEqual(done.returncode, 1)
+        self.assertIn('could not be unpacked', done.stderr)
+
     def test_what_is_given_wrongly(self):
         done = subprocess.run(['node', HERE / 'misuse.mjs', WEB / 'index.mjs'], capture_output=True, text=True,
                               check=False)

@@ -19,7 +19,7 @@ read_news (const char *text)
   SafeguardNoteTraits traits;
   SafeguardNoteNews news;
 
-  g_ptr_array_unref (safeguard_words_read_case_note (text, &traits, &news));
+  g_ptr_array_unref (safeguard_words_read_as (text, SAFEGUARD_READ_NOTE, &traits, &news));
 
   return news;
 }

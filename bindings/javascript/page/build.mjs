@@ -36,7 +36,7 @@ async function bundle(entry, options) {
  * @param {string} version
  */
 async function workerOf(module, version) {
-  const packed = /"(H4sI[^"]+)"/.exec(await readFile(module, 'utf8'))?.[1];
+  const packed = /"(AGFzbQ[^"]+)"/.exec(await readFile(module, 'utf8'))?.[1];
   if (!packed)
     throw new Error(`${module} does not contain the WebAssembly module. Use the package's inline.mjs`);
   const text = await bundle('worker.js', {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // The same with all that it takes in one file, for a page that is one file itself.
-import wasm from './safeguard-web.wasm.gz';
+import wasm from './packed.txt';
 import worker from './worker.txt';
 import {parts} from './engine.mjs';
 import {unpack} from './unpack.mjs';

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
-/* global DecompressionStream */
 // Compiles a copy of the module that is kept inside a script or a page.
 
 /** @param {string} base64 */
@@ -15,9 +14,24 @@ function decode(base64) {
   return bytes;
 }
 
-/** @param {string} base64 the module as a gzip file */
-export async function unpack(base64) {
-  // A Blob would be copied to another of the browser's processes and back.
-  const packed = /** @type {ReadableStream<Uint8Array>} */ (new Response(decode(base64)).body);
-  return WebAssembly.compile(await new Response(packed.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer());
+/**
+ * @typedef {object} Decoder
+ * @property {WebAssembly.Memory} memory
+ * @property {(size: number) => number} malloc
+ * @property {(from: number, size: number) => bigint} ZSTD_getFrameContentSize
+ * @property {(to: number, room: number, from: number, size: number) => number} ZSTD_decompress
+ */
+
+/** @param {string} text the Zstandard decoder and the compressed module, each in base64, with a full stop between them */
+export async function unpack(text) {
+  const [decoder, packed] = text.split('.').map(decode);
+  const zstd = /** @type {Decoder} */ ((await WebAssembly.instantiate(decoder)).instance.exports);
+  const memory = new Uint8Array(zstd.memory.buffer);
+  const from = zstd.malloc(packed.length);
+  memory.set(packed, from);
+  const size = Number(zstd.ZSTD_getFrameContentSize(from, packed.length));
+  const to = size > 0 ? zstd.malloc(size) : 0;
+  if (to === 0 || zstd.ZSTD_decompress(to, size, from, packed.length) !== size)
+    throw new Error('The WebAssembly module could not be unpacked. Download this file again.');
+  return WebAssembly.compile(memory.subarray(to, to + size));
 }

@@ -57,6 +57,11 @@ not-read:
 labels: [about, action, agency, agency-name, approved-by, audience, board, boards, chair, group, item, lead, lead-practitioner, name, of,
          organisation, owner, person, place, priority, recipient, reviewer, topic, trainer, who]
 
+# As the whole of a field, these name a service, a meeting or an unanswered letter. With any other word, the reader decides.
+routine-terms: [accident and emergency, ambulance service, ambulance trust, emergency department, emergency meeting, emergency review,
+                emergency visit, no response, no response received, no response so far, no response yet, still no response,
+                still no response received, still no response so far, still no response yet]
+
 # These events answer a check for danger.
 ends-danger: [immediate-risk-ended, risk-ended, immediate-danger-ended]
 

@@ -90,7 +90,7 @@ typedef struct
 /* --- reading the notes */
 
 static Text
-number_signs (Lesson *self, SafeguardSigns signs)
+number_signs (Lesson *self, SafeguardTextSigns signs)
 {
   for (guint i = 0; i < signs.keys->len; i++)
     {
@@ -141,11 +141,11 @@ read_news (Lesson *self, const char *text)
   if (self->news->len > MAX_NEWS)
     g_string_truncate (self->news, 0);
   g_string_append_printf (self->news, "%s. ", text);
-  safeguard_words_init (&words, self->news->str);
+  safeguard_words_init (&words, LEX, self->news->str, FALSE);
 
-  g_autoptr (GArray) found = safeguard_words_find (&words);
   SafeguardSpan middle = {words.words->len / 2, words.words->len / 2};
-  Text news = number_signs (self, safeguard_words_list_signs_around (&words, found, middle));
+  Text news
+      = number_signs (self, safeguard_words_list_signs (&words, middle, SAFEGUARD_SIGNS_AROUND));
 
   safeguard_words_clear (&words);
 
@@ -163,28 +163,27 @@ read_note (Lesson *self, const char *line)
               &note.service, &start)
       != 5)
     return FALSE;
-  safeguard_words_init (&words, line + start);
+  safeguard_words_init (&words, LEX, line + start, FALSE);
 
-  g_autoptr (GArray) found = safeguard_words_find (&words);
   guint n = words.words->len;
 
-  note.whole
-      = number_signs (self, safeguard_words_list_signs (&words, found, (SafeguardSpan){0, n}));
+  note.whole = number_signs (
+      self, safeguard_words_list_signs (&words, (SafeguardSpan){0, n}, SAFEGUARD_SIGNS_IN));
   for (guint i = 0; i < note.whole.signs->len; i++)
     g_array_index (self->signs, Sign, g_array_index (note.whole.signs, guint32, i)).n_notes++;
   note.sentences = g_array_new (FALSE, FALSE, sizeof (Sentence));
   g_array_set_clear_func (note.sentences, clear_sentence);
-  for (SafeguardSpan span = {0, 0}; span.to < n;)
+  SAFEGUARD_SENTENCE_FOREACH (span, &words)
     {
-      span = safeguard_words_get_sentence (&words, span.to);
       if (span.to - span.from == n || span.to - span.from < MIN_SENTENCE_WORDS)
         continue;
 
       Sentence sentence;
 
-      sentence.alone = number_signs (self, safeguard_words_list_signs (&words, found, span));
+      sentence.alone
+          = number_signs (self, safeguard_words_list_signs (&words, span, SAFEGUARD_SIGNS_IN));
       sentence.around
-          = number_signs (self, safeguard_words_list_signs_around (&words, found, span));
+          = number_signs (self, safeguard_words_list_signs (&words, span, SAFEGUARD_SIGNS_AROUND));
       g_array_append_val (note.sentences, sentence);
     }
   if (note.most == LABEL_RECORD && note.sentences->len == 0)
@@ -499,7 +498,7 @@ find_slips (void)
 
   while (fgets (line, sizeof line, stdin) != NULL)
     if (safeguard_texts_find (&LEX->words, g_strchomp (line)) < 0
-        && safeguard_words_mend (line) >= 0)
+        && safeguard_words_mend (LEX, line) >= 0)
       printf ("%s\n", line);
 
   return 0;

@@ -86,7 +86,7 @@ ensure_sign (Lesson *self, guint32 key)
 
 /* Frees the keys of @signs. */
 static void
-add_example (Lesson *self, Example example, SafeguardSigns signs, gboolean is_note)
+add_example (Lesson *self, Example example, SafeguardTextSigns signs, gboolean is_note)
 {
   example.scale = safeguard_signs_get_scale (&signs) / 100.0;
   example.signs = g_ptr_array_sized_new (signs.keys->len);
@@ -107,20 +107,21 @@ add_example (Lesson *self, Example example, SafeguardSigns signs, gboolean is_no
 
 /* The reader scores passages, so each passage of a routine note is an example too. */
 static void
-add_passages (Lesson *self, Example example, const SafeguardWords *words, const GArray *found)
+add_passages (Lesson *self, Example example, const SafeguardWords *words)
 {
   guint n = words->words->len;
 
-  for (guint from = 0; from < n; from = safeguard_words_get_sentence (words, from).to)
+  for (guint from = 0; from < n; from = SAFEGUARD_SENTENCE (words, from).to)
     {
       SafeguardSpan span = {from, from};
       guint n_sentences = 0;
 
       for (; n_sentences < PASSAGE_SENTENCES && span.to < n; n_sentences++)
-        span.to = safeguard_words_get_sentence (words, span.to).to;
+        span.to = SAFEGUARD_SENTENCE (words, span.to).to;
       example.place++;
       if (n_sentences == PASSAGE_SENTENCES && span.to - from < n)
-        add_example (self, example, safeguard_words_list_news_signs (words, found, span), FALSE);
+        add_example (self, example,
+                     safeguard_words_list_signs (words, span, SAFEGUARD_SIGNS_OF_NEWS), FALSE);
     }
 }
 
@@ -136,23 +137,24 @@ read_note (Lesson *self, const char *line)
       || start == 0)
     return FALSE;
   example.place = g_str_hash (line + start);
-  safeguard_words_init (&words, line + start);
+  safeguard_words_init (&words, LEX, line + start, FALSE);
 
-  g_autoptr (GArray) found = safeguard_words_find (&words);
   guint n = words.words->len;
 
   add_example (self, example,
-               safeguard_words_list_news_signs (&words, found, (SafeguardSpan){0, n}), TRUE);
+               safeguard_words_list_signs (&words, (SafeguardSpan){0, n}, SAFEGUARD_SIGNS_OF_NEWS),
+               TRUE);
   example.weight *= SENTENCE_WEIGHT;
   for (SafeguardSpan span = {0, 0}; span.to < n && example.most < LABEL_REFER_TODAY;)
     {
-      span = safeguard_words_get_sentence (&words, span.to);
+      span = SAFEGUARD_SENTENCE (&words, span.to);
       example.place++;
       if (span.to - span.from < n && span.to - span.from >= MIN_SENTENCE_WORDS)
-        add_example (self, example, safeguard_words_list_news_signs (&words, found, span), FALSE);
+        add_example (self, example,
+                     safeguard_words_list_signs (&words, span, SAFEGUARD_SIGNS_OF_NEWS), FALSE);
     }
   if (example.most < LABEL_REFER_TODAY)
-    add_passages (self, example, &words, found);
+    add_passages (self, example, &words);
   safeguard_words_clear (&words);
 
   return TRUE;

@@ -5,9 +5,6 @@
 
 /* Reads free text for danger and its date, using `lists/dangers.def`. Every result is a guess. */
 
-/* Only for a build without the older points. Whether @text just misses the limit for danger, or for
- * harm, but would get that check if it were added today. It may have an open check. */
-gboolean safeguard_words_is_near_miss (const char *text, gboolean for_danger);
 /* Whether @text states something at least as serious as @severity. */
 gboolean
 safeguard_words_state (const char *text, SafeguardLeadsTo severity, gboolean includes_past);

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-older-reader-private.h"
-
 #include "safeguard-words-danger-private.h"
 
 #include "safeguard-plain-words-private.h"
-#include "safeguard-points-private.h"
+#include "safeguard-words-news-private.h"
 #include "safeguard-words-dispute-private.h"
 #include "safeguard-words-harm-private.h"
 #include "safeguard-words-prose-private.h"
@@ -12,56 +10,21 @@
 #define PATTERN(name, pattern) static SafeguardPattern PATTERN_##name = NORMALISED (pattern);
 #include "lists/dangers.def"
 
-/* Retraining moves most scores by fewer points than this. */
-#define DRIFT 10
-
-gboolean
-safeguard_words_is_near_miss (const char *text, gboolean for_danger)
-{
-  SafeguardWords words;
-  SafeguardTriage triage;
-
-  if (SAFEGUARD_IS_OLDER_READER || strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
-    return FALSE;
-  safeguard_words_init (&words, text);
-
-  g_autoptr (GArray) found = safeguard_words_find (&words);
-
-  safeguard_triage_init (&triage, &words, found);
-
-  int score = triage.score[for_danger ? SAFEGUARD_COLUMN_DANGER : SAFEGUARD_COLUMN_HARM];
-
-  safeguard_triage_clear (&triage);
-  safeguard_words_clear (&words);
-
-  return score > -DRIFT && score <= 0
-         && safeguard_words_read_prose (text, SAFEGUARD_PROSE_FOR_ALL)
-                >= (for_danger ? SAFEGUARD_PROSE_DANGER : SAFEGUARD_PROSE_HARM);
-}
-
 gboolean
 safeguard_words_state (const char *text, SafeguardLeadsTo severity, gboolean includes_past)
 {
-  g_autoptr (GPtrArray) taken = safeguard_words_read (text);
+  SafeguardNoteTraits traits;
+  g_autoptr (GPtrArray) taken = safeguard_words_read_as (text, SAFEGUARD_READ_OLDER, &traits, NULL);
 
-  for (guint i = 0; i < taken->len; i++)
-    {
-      const SafeguardTaken *one = taken->pdata[i];
-
-      if ((one->said == SAFEGUARD_SAID_PRESENT
-           || (includes_past && one->said == SAFEGUARD_SAID_PAST))
-          && one->meaning->leads_to >= severity)
-        return TRUE;
-    }
-
-  return FALSE;
+  return safeguard_taken_get_highest (taken, SAFEGUARD_SAID_PRESENT) >= severity
+         || (includes_past && safeguard_taken_get_highest (taken, SAFEGUARD_SAID_PAST) >= severity);
 }
 
 gboolean
 safeguard_words_suggest_danger (const char *text)
 {
   return safeguard_words_state (text, SAFEGUARD_LEADS_TO_DANGER, FALSE)
-         || says (text, &PATTERN_IN_DANGER_OF) || safeguard_words_is_near_miss (text, TRUE);
+         || says (text, &PATTERN_IN_DANGER_OF);
 }
 
 static gboolean
@@ -69,7 +32,7 @@ is_plain_danger (const char *text)
 {
   SafeguardNoteTraits traits = {0};
 
-  g_ptr_array_unref (safeguard_words_read_note (text, &traits));
+  g_ptr_array_unref (safeguard_words_read_as (text, SAFEGUARD_READ_OLDER, &traits, NULL));
 
   return traits.is_plain_danger;
 }
@@ -135,8 +98,7 @@ static gboolean
 reports (const char *text, SafeguardLeadsTo severity)
 {
   return safeguard_words_state (text, severity, TRUE) || says (text, &PATTERN_IN_DANGER_OF)
-         || says (text, &PATTERN_PAST_EMERGENCY)
-         || safeguard_words_is_near_miss (text, severity == SAFEGUARD_LEADS_TO_DANGER);
+         || says (text, &PATTERN_PAST_EMERGENCY);
 }
 
 /* If @past is given, the clauses before its first match count as the present too. */
@@ -208,7 +170,7 @@ read_news (const char *text)
   SafeguardNoteTraits traits;
   SafeguardNoteNews news;
 
-  g_ptr_array_unref (safeguard_words_read_case_note (text, &traits, &news));
+  g_ptr_array_unref (safeguard_words_read_as (text, SAFEGUARD_READ_OLDER, &traits, &news));
 
   return news;
 }

@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-older-reader-private.h"
-
 #include "safeguard-words-harm-private.h"
 
 #include "safeguard-plain-words-private.h"
 #include "safeguard-words-danger-private.h"
-#include "safeguard-words-dispute-private.h"
-#include "safeguard-words-private.h"
+#include "safeguard-words-news-private.h"
 
 /* clang-format off */
 #define WORK \
@@ -92,6 +89,15 @@ static SafeguardPattern named_person = {
 /* clang-format on */
 
 static gboolean
+names_concern (const char *text)
+{
+  SafeguardNoteTraits traits;
+  g_autoptr (GPtrArray) taken = safeguard_words_read_as (text, SAFEGUARD_READ_OLDER, &traits, NULL);
+
+  return safeguard_taken_names_concern (taken);
+}
+
+static gboolean
 mentions_name (const char *text, SafeguardPattern *pattern)
 {
   g_autofree char *names = safeguard_pattern_replace (&not_a_name, text, "it");
@@ -110,7 +116,7 @@ is_general (const char *sentence)
   g_autofree char *plain = safeguard_pattern_replace (&practice, sentence, "it");
   g_autofree char *rest = safeguard_pattern_replace (&anybody, plain, "it");
 
-  return !has (people, &person) && !has (rest, &harm) && !safeguard_words_name_a_concern (rest)
+  return !has (people, &person) && !has (rest, &harm) && !names_concern (rest)
          && !safeguard_words_state (rest, SAFEGUARD_LEADS_TO_ENQUIRIES, FALSE);
 }
 
@@ -150,11 +156,9 @@ safeguard_words_suggest_harm (const char *text)
       = may_be_about_a_case (text) ? g_strdup (text) : remove_sentences (text, is_general);
 
   if (has (particular, &person))
-    return safeguard_words_state (text, SAFEGUARD_LEADS_TO_SIGN, FALSE)
-           || safeguard_words_is_near_miss (text, FALSE);
+    return safeguard_words_state (text, SAFEGUARD_LEADS_TO_SIGN, FALSE);
 
   g_autofree char *rest = remove_sentences (particular, is_about_work);
 
-  return safeguard_words_name_a_concern (rest)
-         && safeguard_words_state (rest, SAFEGUARD_LEADS_TO_SIGN, FALSE);
+  return names_concern (rest) && safeguard_words_state (rest, SAFEGUARD_LEADS_TO_SIGN, FALSE);
 }
