@@ -102,7 +102,7 @@ safeguard_internal = static_library('safeguard-internal',
   include_directories: [root_inc, src_inc],
   dependencies: public_deps + private_deps,
   c_args: library_args + image_args,
-  c_pch: 'pch/safeguard-pch.h',
+  c_pch: 'pch/safeguard-core-pch.h',
   gnu_symbol_visibility: visibility,
   pic: get_option('b_staticpic'),
 )

@@ -19,7 +19,8 @@ if has_node
   node_addon = shared_module('safeguard', 'addon.c',
     name_prefix: '',
     name_suffix: 'node',
-    c_args: ['-isystem', node_headers],
+    # Node's macro defines a function without declaring it.
+    c_args: ['-isystem', node_headers, cc.get_supported_arguments('-Wno-missing-prototypes')],
     gnu_symbol_visibility: 'hidden',
     dependencies: safeguard_dep,
     build_rpath: '$ORIGIN',

@@ -186,7 +186,7 @@ is_of_council (const Entry *entry)
 static gboolean
 is_meant (const Said *said, const char *place, const char *area, gboolean *elsewhere)
 {
-  SafeguardPlace where = safeguard_place_of (place, area, is_of_council (said->entry));
+  SafeguardPlaceMatch where = safeguard_place_of (place, area, is_of_council (said->entry));
 
   *elsewhere = is_of_one_area (said->entry) && where != SAFEGUARD_PLACE_HERE
                && strcmp (area, SAFEGUARD_ENGLAND) != 0;

@@ -110,7 +110,7 @@ is_known (const char *place)
   return FALSE;
 }
 
-SafeguardPlace
+SafeguardPlaceMatch
 safeguard_place_of (const char *place, const char *area, gboolean of_council)
 {
   g_autofree char *id = g_strdelimit (g_strdup (place), " ", '-');
