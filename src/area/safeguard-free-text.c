@@ -140,7 +140,7 @@ safeguard_free_text_read (SafeguardResult *result)
           if (reading >= SAFEGUARD_PROSE_HARM
               && (reading <= SAFEGUARD_PROSE_TOO_LONG || !rules_out_danger))
             ask_for_check (result, event, field->key, reading);
-          if (reading >= SAFEGUARD_PROSE_PAST_DANGER
+          if (reading != SAFEGUARD_PROSE_NOT_READ
               && safeguard_text_reading_has_harm_too (event, field->key))
             ask_for_check (result, event, field->key, SAFEGUARD_PROSE_HARM);
         }

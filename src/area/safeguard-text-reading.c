@@ -23,6 +23,7 @@ static const char *const names[] = {"not-read", "routine",     "under-review", "
                                     "too-long", "past-danger", "danger",       "present-danger"};
 /* The same, for text that needs a check for harm too. */
 static const char *const names_with_harm[G_N_ELEMENTS (names)] = {
+    [SAFEGUARD_PROSE_UNDER_REVIEW] = "under-review-and-harm",
     [SAFEGUARD_PROSE_PAST_DANGER] = "past-danger-and-harm",
     [SAFEGUARD_PROSE_DANGER] = "danger-and-harm",
     [SAFEGUARD_PROSE_PRESENT_DANGER] = "present-danger-and-harm",

@@ -28,7 +28,7 @@ typedef enum
 
 SafeguardProse safeguard_words_read_prose (const char *text, SafeguardProseCheck check);
 /* The same for text that was @written about an incident that was @known by that date. It sets
- * @has_harm if there is harm other than an emergency or the incident itself. */
+ * @has_harm if there may be harm other than an emergency or the incident itself. */
 SafeguardProse safeguard_words_read_incident_prose (const char *text,
                                                     SafeguardProseCheck check,
                                                     const GDate *known,

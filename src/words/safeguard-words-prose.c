@@ -310,14 +310,15 @@ read_part (const char *text, When when, SafeguardProseCheck check)
   return when == WHEN_OTHER ? SAFEGUARD_PROSE_DANGER : SAFEGUARD_PROSE_HARM;
 }
 
-/* Whether a sentence of @text would get a check for harm if it were alone. */
+/* Whether a clause of @text would get a check for harm if it were alone. */
 static gboolean
-has_harm_sentence (const char *text, When when, SafeguardProseCheck check)
+has_harm_clause (const char *text, When when, SafeguardProseCheck check)
 {
-  g_auto (GStrv) sentences = split_sentences (text);
+  g_autofree char *split = safeguard_pattern_replace (&PATTERN_CONJUNCTION, text, ";");
+  g_auto (GStrv) clauses = split_sentences (split);
 
-  for (char **sentence = sentences; *sentence != NULL; sentence++)
-    if (read_part (*sentence, when, check) == SAFEGUARD_PROSE_HARM)
+  for (char **clause = clauses; *clause != NULL; clause++)
+    if (read_part (*clause, when, check) == SAFEGUARD_PROSE_HARM)
       return TRUE;
 
   return FALSE;
@@ -353,7 +354,7 @@ safeguard_words_read_incident_prose (const char *text,
       worst = MAX (worst, part);
       *has_harm |= part == SAFEGUARD_PROSE_HARM
                    || (part >= SAFEGUARD_PROSE_PAST_DANGER
-                       && has_harm_sentence (parts[when]->str, when, check))
+                       && has_harm_clause (parts[when]->str, when, check))
                    || (part == SAFEGUARD_PROSE_DANGER
                        && safeguard_words_describe_harm_too (parts[when]->str));
     }
@@ -362,7 +363,10 @@ safeguard_words_read_incident_prose (const char *text,
     {
       if (worst == SAFEGUARD_PROSE_ROUTINE)
         worst = judge (read_text (text));
-      *has_harm |= worst >= SAFEGUARD_PROSE_PAST_DANGER && safeguard_words_describe_harm_too (text);
+      *has_harm
+          |= worst == SAFEGUARD_PROSE_UNDER_REVIEW
+                 ? has_harm_clause (text, WHEN_UNKNOWN, check)
+                 : worst >= SAFEGUARD_PROSE_PAST_DANGER && safeguard_words_describe_harm_too (text);
     }
 
   return worst;

@@ -96,6 +96,14 @@ class OneRule(unittest.TestCase):
         record.add('information-received', by='police', summary='She has a fractured arm and her uncle rapes her.')
         self.assertTrue(checks(record))
 
+    def test_danger_on_the_first_day_does_not_hide_other_harm(self):
+        for more, expected in ('', []), (' Her uncle sexually abused her.', ['today']):
+            record = AREA.create('incident')
+            record.add('authority-aware')
+            record.add('facts', child_seriously_harmed=True)
+            record.add('information-received', by='police', summary='She was found unconscious.' + more)
+            self.assertEqual(urgencies(record), expected)
+
     def test_a_short_month_is_a_date_and_not_a_name(self):
         for day, expected in ('20 Aug', ['now']), ('31 Jul', []):
             record = AREA.create('incident')
@@ -165,6 +173,7 @@ class OneRule(unittest.TestCase):
                              ({'summary': f'{HARM} {DANGER}', 'at': '2026-12-01'}, ['today']),
                              ({'summary': f'The baby was not breathing when police arrived. {belt}'}, ['today']),
                              ({'summary': f'She was found unconscious and not breathing. {belt}'}, ['today']),
+                             ({'summary': f'She was found unconscious and {belt}'}, ['today']),
                              ({'summary': f'{incident} {DANGER}'}, [])):
             with self.subTest(fields):
                 record = AREA.create('incident')
