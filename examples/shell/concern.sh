@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: LGPL-2.1-or-later
-safeguard assess --policy leeds - <<'JSON'
+safeguard assess --area leeds - <<'JSON'
 {"present": ["neglect"]}
 JSON
-safeguard due --policy leeds 'rapid review' 2026-12-24 --explain
+safeguard due --area leeds 'rapid review' 2026-12-24 --explain
 safeguard working-days 2027-01-04 15
