@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-sweeps = ['case_properties', 'three_years']
+sweeps = ['case_properties', 'case_summaries', 'three_years']
 
 foreach name : ['case_duties', 'case_notes', 'case_summaries', 'incident_steps', 'meeting_business', 'setbacks', 'sign_advice',
   'fair_reading', 'systems', 'text_fields', 'three_years', 'typed_fields']

@@ -178,7 +178,7 @@ test('policy-advice-review', python, args: files('..' / 'policy' / 'test_advice_
   depends: [libsafeguard, safeguard_cli], env: input_env, suite: ['languages', 'policy'], timeout: 120)
 foreach name : ['hour_ranges', 'national_timescales', 'older_packs', 'short_packs']
   test('policy-' + name.replace('_', '-'), python, args: files('..' / 'policy' / 'test_' + name + '.py'),
-    depends: libsafeguard, env: language_env, suite: ['languages', 'policy'], timeout: 120)
+    depends: libsafeguard, env: language_env, suite: ['languages', 'policy', name == 'short_packs' ? 'extended' : []], timeout: 120)
 endforeach
 
 language_env.set('SAFEGUARD_PLAIN', language_plain.full_path())
