@@ -310,18 +310,29 @@ read_part (const char *text, When when, SafeguardProseCheck check)
   return when == WHEN_OTHER ? SAFEGUARD_PROSE_DANGER : SAFEGUARD_PROSE_HARM;
 }
 
-/* Whether a clause of @text would get a check for harm if it were alone. */
+/* Whether a sentence of @text would have this @reading if it were alone. */
 static gboolean
-has_harm_clause (const char *text, When when, SafeguardProseCheck check)
+has_sentence (const char *text, When when, SafeguardProseCheck check, SafeguardProse reading)
 {
-  g_autofree char *split = safeguard_pattern_replace (&PATTERN_CONJUNCTION, text, ";");
-  g_auto (GStrv) clauses = split_sentences (split);
+  g_auto (GStrv) sentences = split_sentences (text);
 
-  for (char **clause = clauses; *clause != NULL; clause++)
-    if (read_part (*clause, when, check) == SAFEGUARD_PROSE_HARM)
+  for (char **sentence = sentences; *sentence != NULL; sentence++)
+    if (read_part (*sentence, when, check) == reading)
       return TRUE;
 
   return FALSE;
+}
+
+static SafeguardPattern new_subject
+    = {"(,|,? (and|but|after|because)) (?=(s?he|they|his|her|(step)?(mum|dad|mother|father))\\b)"};
+
+static gboolean
+has_harm_clause (const char *text, When when, SafeguardProseCheck check)
+{
+  g_autofree char *clauses = safeguard_pattern_replace (&new_subject, text, "; ");
+
+  return has_sentence (text, when, check, SAFEGUARD_PROSE_HARM)
+         || has_sentence (clauses, when, check, SAFEGUARD_PROSE_HARM);
 }
 
 SafeguardProse
@@ -351,6 +362,10 @@ safeguard_words_read_incident_prose (const char *text,
     {
       SafeguardProse part = read_part (parts[when]->str, when, check);
 
+      /* Routine sentences must not hide an emergency that has no date. */
+      if (part == SAFEGUARD_PROSE_ROUTINE && when == WHEN_UNKNOWN
+          && has_sentence (parts[when]->str, when, check, SAFEGUARD_PROSE_PAST_DANGER))
+        part = SAFEGUARD_PROSE_PAST_DANGER;
       worst = MAX (worst, part);
       *has_harm |= part == SAFEGUARD_PROSE_HARM
                    || (part >= SAFEGUARD_PROSE_PAST_DANGER

@@ -174,6 +174,10 @@ class OneRule(unittest.TestCase):
                              ({'summary': f'The baby was not breathing when police arrived. {belt}'}, ['today']),
                              ({'summary': f'She was found unconscious and not breathing. {belt}'}, ['today']),
                              ({'summary': f'She was found unconscious and {belt}'}, ['today']),
+                             ({'summary': 'She was found unconscious after her uncle raped her.'}, ['today']),
+                             ({'summary': 'She was found unconscious. She is 12 and pregnant.'}, ['today']),
+                             ({'summary': 'She was found unconscious. Mum and dad attended and were upset.'}, []),
+                             ({'summary': 'He was stabbed and taken to hospital.'}, []),
                              ({'summary': f'{incident} {DANGER}'}, [])):
             with self.subTest(fields):
                 record = AREA.create('incident')
