@@ -10,4 +10,4 @@ test('conformance',
   env: conformance_env, suite: ['unit', 'conformance'], protocol: 'tap')
 test('conformance-shared-days',
   executable('test-shared-days', 'test-shared-days.c', dependencies: [safeguard_dep, json_dep]),
-  env: conformance_env, suite: ['unit', 'conformance'], protocol: 'tap', timeout: 120)
+  env: conformance_env, suite: ['unit', 'conformance', 'repetitive'], protocol: 'tap', timeout: 120)

@@ -7,7 +7,8 @@ door_env = environment({
 foreach name : ['door', 'fund', 'half', 'questions', 'questions-random', 'recorded']
   test(name == 'door' ? name : 'door-' + name,
     executable('test-door-' + name, 'test-' + name + '.c', dependencies: [safeguard_dep, json_dep]),
-    env: door_env, suite: ['unit', 'door'], protocol: 'tap', args: fixed_seed, timeout: 120)
+    env: door_env, suite: ['unit', 'door', name in ['half', 'recorded'] ? 'repetitive' : []],
+    protocol: 'tap', args: fixed_seed, timeout: 120)
 endforeach
 foreach name : ['danger', 'headline']
   test('door-' + name,

@@ -15,5 +15,5 @@ endforeach
 foreach name : ['every-right', 'who']
   test('governance-' + name,
     executable('test-' + name, 'test-' + name + '.c', dependencies: [internal_dep, json_dep]),
-    env: governance_env, suite: ['unit', 'governance'], protocol: 'tap')
+    env: governance_env, suite: ['unit', 'governance', 'repetitive'], protocol: 'tap')
 endforeach
