@@ -80,3 +80,12 @@
  * Since: 1.6
  */
 #define SAFEGUARD_AVAILABLE_IN_1_6 SAFEGUARD_EXTERN
+
+/**
+ * SAFEGUARD_AVAILABLE_IN_1_7:
+ *
+ * Marks a symbol that was added in version 1.7 of the library.
+ *
+ * Since: 1.7
+ */
+#define SAFEGUARD_AVAILABLE_IN_1_7 SAFEGUARD_EXTERN
