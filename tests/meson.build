@@ -22,6 +22,26 @@ unoptimised = ['-O0', '-U_FORTIFY_SOURCE']
 internal_dep = declare_dependency(dependencies: internal_dep, compile_args: unoptimised)
 safeguard_dep = declare_dependency(dependencies: safeguard_dep, compile_args: unoptimised)
 
+# Each subject's suite has the tests in its folder, and these from other folders.
+subject_tests = {
+  'thresholds': ['journey-journey', 'area-text-danger', 'door-concern-form', 'histories-compare', 'histories-ended-undone',
+    'histories-endings', 'histories-guarantees', 'histories-imports', 'histories-snapshot', 'histories-ten-rules',
+    'python-journey', 'python-thresholds', 'cli-circumstances', 'cli-danger', 'cli-indicator_table', 'cli-journey',
+    'cli-journey_notes', 'cli-levels', 'cli-safe_advice', 'walk-concern', 'walk-concern-steps'],
+  'governance': ['area-meeting-and-fund', 'packs-governance', 'python-governance', 'cli-assurance', 'cli-governance',
+    'cli-model_governance', 'cli-partnerships', 'cli-what_was_done', 'walk-meeting', 'walk-audit', 'walk-partnership'],
+  'reviews': ['area-process', 'area-progress', 'documents-incident', 'python-reviews', 'walk-incident'],
+  'escalation': ['area-process', 'area-progress', 'cli-dispute_notes', 'walk-dispute'],
+  'funding': ['door-fund', 'area-meeting-and-fund', 'python-funding', 'cli-fund', 'cli-fund_budget', 'cli-model_fund',
+    'walk-fund', 'walk-accepted-funds'],
+}
+subjects_of = {}
+foreach subject, tests : subject_tests
+  foreach name : tests
+    subjects_of += {name: subjects_of.get(name, []) + subject}
+  endforeach
+endforeach
+
 subdir('fuzz')
 subdir('lint')
 if get_option('introspection')
@@ -43,11 +63,6 @@ subdir('condition')
 subdir('words')
 subdir('ruling')
 subdir('procedure')
-subdir('thresholds')
-subdir('governance')
-subdir('reviews')
-subdir('escalation')
-subdir('funding')
 subdir('journey')
 subdir('policy')
 subdir('search')
@@ -65,8 +80,16 @@ subdir('caseload')
 if has_http
   subdir('http')
 endif
+
+# The subjects' tests in Python share some helpers.
+subject_env = language_env
+foreach folder : ['area', 'thresholds', 'governance']
+  subject_env.append('PYTHONPATH', meson.current_source_dir() / folder)
+endforeach
 subdir('area')
-subdir('kinds')
+foreach subject, tests : subject_tests
+  subdir(subject)
+endforeach
 subdir('histories')
 subdir('walk')
 subdir('page')

@@ -22,3 +22,16 @@ foreach name : ['links', 'overlays', 'retries', 'updates']
   test('area-' + name, python, args: files('test_' + name + '.py'), depends: libsafeguard, env: language_env,
     suite: ['languages', 'area'], timeout: 120)
 endforeach
+
+foreach name : ['meeting-and-fund', 'process', 'progress', 'text-danger']
+  test('area-' + name,
+    executable('test-area-' + name, 'test-' + name + '.c',
+      include_directories: test_inc, dependencies: [safeguard_dep, json_dep]),
+    env: {'G_TEST_SRCDIR': meson.current_source_dir()},
+    suite: ['unit', 'area', subjects_of.get('area-' + name, [])], protocol: 'tap', timeout: 120)
+endforeach
+
+foreach name : ['actions', 'added-fields', 'name-spellings', 'processes', 'systems', 'text-fields', 'three-years', 'typed-fields']
+  test('area-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: libsafeguard, env: subject_env,
+    suite: ['languages', 'area', name in ['three-years'] ? 'extended' : []], timeout: 300)
+endforeach

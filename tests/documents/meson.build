@@ -12,6 +12,6 @@ if get_option('cli')
         'SAFEGUARD': safeguard_cli.full_path(),
         'SAFEGUARD_SOURCE_ROOT': meson.project_source_root(),
       },
-      suite: ['cli', 'documents'], timeout: 120)
+      suite: ['cli', 'documents', subjects_of.get('documents-' + name, [])], timeout: 120)
   endforeach
 endif

@@ -5,3 +5,11 @@ foreach name : ['ledger', 'fund', 'shares', 'import', 'contributions']
       include_directories: test_inc, dependencies: name == 'ledger' ? internal_dep : safeguard_dep),
     env: fatal_env, suite: ['unit', 'funding'], protocol: 'tap', args: fixed_seed)
 endforeach
+
+foreach name : ['budget']
+  test('funding-' + name,
+    executable('test-' + name, 'test-' + name + '.c',
+      include_directories: test_inc, dependencies: [safeguard_dep, json_dep]),
+    env: {'G_TEST_SRCDIR': meson.current_source_dir()},
+    suite: ['unit', 'funding'], protocol: 'tap', timeout: 120)
+endforeach

@@ -17,3 +17,19 @@ foreach name : ['every-right', 'who']
     executable('test-' + name, 'test-' + name + '.c', dependencies: [internal_dep, json_dep]),
     env: governance_env, suite: ['unit', 'governance', 'repetitive'], protocol: 'tap')
 endforeach
+
+foreach name : ['audit']
+  test('governance-' + name,
+    executable('test-' + name, 'test-' + name + '.c',
+      include_directories: test_inc, dependencies: [safeguard_dep, json_dep]),
+    env: {'G_TEST_SRCDIR': meson.current_source_dir()},
+    suite: ['unit', 'governance'], protocol: 'tap', timeout: 120)
+endforeach
+
+foreach name : ['business-checklists', 'meeting-business', 'papers', 'partners']
+  test('governance-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: libsafeguard, env: subject_env,
+    suite: ['languages', 'governance'], timeout: 300)
+endforeach
+
+test('governance-partnership-record', python, args: files('test_partnership.py'), depends: libsafeguard, env: subject_env,
+  suite: ['languages', 'governance'], timeout: 300)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 foreach name : ['compare', 'ended-undone', 'endings', 'guarantees', 'imports', 'snapshot', 'ten-rules']
   test('histories-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: libsafeguard,
-    env: language_env, suite: ['languages', 'histories'], timeout: 300)
+    env: language_env, suite: ['languages', 'histories', subjects_of.get('histories-' + name, [])], timeout: 300)
 endforeach
 test('histories-lost-work', python, args: files('test_lost_work.py'), depends: libsafeguard,
   env: language_env, suite: ['languages', 'histories', 'extended'], timeout: 300)

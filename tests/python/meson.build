@@ -51,14 +51,14 @@ foreach name : python_tests
     args: [script],
     depends: safeguard_gir,
     env: python_debug_env,
-    suite: 'python',
+    suite: ['python', subjects_of.get('python-' + name, [])],
     timeout: 120,
   )
   test('python-' + name + '-release', python,
     args: [script],
     depends: safeguard_gir,
     env: python_env,
-    suite: 'python',
+    suite: ['python', subjects_of.get('python-' + name, [])],
     timeout: 120,
   )
 endforeach

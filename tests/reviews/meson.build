@@ -5,3 +5,16 @@ foreach name : ['incident', 'incident-acts', 'review']
       include_directories: test_inc, dependencies: safeguard_dep),
     env: fatal_env, suite: ['unit', 'reviews'], protocol: 'tap')
 endforeach
+
+foreach name : ['local-review', 'rapid-review']
+  test('reviews-' + name,
+    executable('test-' + name, 'test-' + name + '.c',
+      include_directories: test_inc, dependencies: [safeguard_dep, json_dep]),
+    env: {'G_TEST_SRCDIR': meson.current_source_dir()},
+    suite: ['unit', 'reviews'], protocol: 'tap', timeout: 120)
+endforeach
+
+foreach name : ['incident-history', 'incident-steps', 'recommendations']
+  test('reviews-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: libsafeguard, env: subject_env,
+    suite: ['languages', 'reviews'], timeout: 300)
+endforeach

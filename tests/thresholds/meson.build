@@ -9,3 +9,21 @@ test('thresholds-suggestions',
   executable('test-suggestions', 'test-suggestions.c', include_directories: test_inc, dependencies: safeguard_dep),
   args: [files('../words/notes-for-tuning.txt')],
   env: fatal_env, suite: ['unit', 'thresholds'], protocol: 'tap', timeout: 120)
+
+foreach name : ['concern-record', 'endings', 'episodes', 'new-reports']
+  test('thresholds-' + name,
+    executable('test-' + name, 'test-' + name + '.c', name == 'concern-record' ? [] : 'history-fixture.c',
+      include_directories: test_inc, dependencies: [safeguard_dep, json_dep]),
+    env: {'G_TEST_SRCDIR': meson.current_source_dir()},
+    suite: ['unit', 'thresholds'], protocol: 'tap', timeout: 120)
+endforeach
+
+foreach name : ['advice-items', 'case-duties', 'case-notes', 'case-properties', 'case-summaries', 'casework', 'casework-overlays',
+  'concern-caseload', 'fair-reading', 'hazards', 'honest-answers', 'indicator-trial', 'indicators',
+  'journey-agreement', 'judgements', 'ordinary-cases', 'setbacks', 'sign-advice', 'sign-pairs', 'whole-case']
+  test('thresholds-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: libsafeguard, env: subject_env,
+    suite: ['languages', 'thresholds', name in ['case-properties', 'case-summaries'] ? 'extended' : []], timeout: 300)
+endforeach
+
+test('thresholds-outcomes', python, args: files('test_outcomes.py'), depends: [libsafeguard, safeguard_cli], env: input_env,
+  suite: ['languages', 'thresholds'], timeout: 120)

@@ -46,7 +46,7 @@ class NodeTest(unittest.TestCase):
 
     def test_an_upgrade_neither_ends_nor_adds_a_check(self):
         found = subprocess.check_output(['node', HERE / 'older-checks.mjs', WEB / 'inline.mjs'], text=True)
-        self.assertEqual(found, (HERE.parent / 'kinds' / 'older-checks.txt').read_text(encoding='utf-8'))
+        self.assertEqual(found, (HERE.parent / 'area' / 'older-checks.txt').read_text(encoding='utf-8'))
 
     def test_a_damaged_download_is_rejected(self):
         whole = (WEB / 'inline.mjs').read_text(encoding='utf-8')
