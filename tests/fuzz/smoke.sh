@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # smoke.sh TARGET CORPUS DICTIONARY (OPTION|FOLDER)...: libFuzzer, in a folder of its own,
 # since it writes what it finds into the first folder that it is given.
-# If SAFEGUARD_FUZZ_SECONDS is set, it stops after that long, even if it has runs left.
 set -eu
 target=$1
 corpus=$2
@@ -14,6 +13,5 @@ status=0
 # What libFuzzer exits with when it finds something is 77, which Meson takes for a skipped test.
 # In a short run, the entropic schedule can spend most of the time counting the features of the seeds.
 "$target" -error_exitcode=1 -entropic=0 -seed=1 -max_len=4096 -timeout=20 -rss_limit_mb=2048 -print_final_stats=1 \
-  -max_total_time="${SAFEGUARD_FUZZ_SECONDS:-0}" \
   -artifact_prefix="$PWD/" -dict="$dictionary" "$found" "$corpus" "$@" 2>&1 || status=$?
 exit "$status"

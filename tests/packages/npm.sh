@@ -23,11 +23,7 @@ try_package() {
 # An optimised build would take several minutes longer.
 CFLAGS=-O0
 export CFLAGS
-if [ -n "${SAFEGUARD_FEWER_BUILDS:-}" ]; then
-  echo 'not tested: installing from a git URL'
-else
-  try_package "git+file://$repository"
-fi
+try_package "git+file://$repository"
 
 cd "$root"
 dpkg-deb --extract "$packages"/node-libsafeguard_*.deb debian

@@ -27,13 +27,8 @@ meson setup --fatal-meson-warnings --force-fallback-for=safeguard-1 build >setup
 if grep 'added in newer versions' setup.txt; then
   exit 1
 fi
-if [ -n "${SAFEGUARD_FEWER_BUILDS:-}" ]; then
-  ninja -C build --quiet case-system.p/case-system.c.o
-  echo 'not tested: linking and running the program'
-else
-  ninja -C build --quiet case-system
-  build/case-system >said.txt
-  grep -q "^Tell children's social care today" said.txt
-fi
+ninja -C build --quiet case-system
+build/case-system >said.txt
+grep -q "^Tell children's social care today" said.txt
 # Neither our tests nor our manual became a part of the program.
 ! ninja -C build -t targets all | grep -q 'subprojects/libsafeguard/\(tests\|doc\)/'

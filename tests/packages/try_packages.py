@@ -2,7 +2,7 @@
 """Runs each script beside this one over the packages that were made, and writes a log as Meson's tests do. The scripts
 are also given a git repository of the sources in the tarball.
 
-Usage: try_packages.py SOURCE-ROOT PACKAGES LOG
+Usage: try_packages.py SOURCE-ROOT PACKAGES LOG [SCRIPT]
 """
 import json
 import pathlib
@@ -21,8 +21,8 @@ def make_repository(packages, folder):
     assert not broken, f'links in the sources that lead nowhere: {broken}'
 
 
-def main(source, packages, log):
-    scripts = sorted(pathlib.Path(__file__).parent.glob('*.sh'))
+def main(source, packages, log, only='*'):
+    scripts = sorted(pathlib.Path(__file__).parent.glob(f'{only}.sh'))
     with open(log, 'w', encoding='utf-8') as lines, tempfile.TemporaryDirectory() as repository:
         make_repository(packages, repository)
         for script in scripts:

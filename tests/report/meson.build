@@ -13,7 +13,7 @@ endforeach
 test('report-apart', python, args: files('test_apart.py'), depends: safeguard_cli, env: cli_env, suite: 'report')
 test('report-edges', python, args: files('test_edges.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 test('report-secrets', python, args: files('test_secrets.py'), depends: safeguard_cli, env: cli_env,
-  suite: ['report', 'repetitive'], timeout: 120)
+  suite: 'report', timeout: 120)
 test('report-private', python, args: files('test_private.py'), depends: safeguard_cli, env: cli_env,
   suite: ['report', 'many-questions', 'extended'], timeout: 120)
 test('report-unknown', python, args: files('test_unknown.py'), depends: safeguard_cli, env: cli_env, suite: 'report')

@@ -234,6 +234,20 @@ class RunTest(unittest.TestCase):
         self.call('./run scenarios-schema', status=1)
         self.assertEqual((self.clone / 'src/packs/safeguard-scenarios.schema.json').read_text(), '{}\n')
 
+    def test_the_wheel_can_be_tested_alone(self):
+        self.assertIn('only the argument wheel', self.call('./run packages deb', status=1))
+        shutil.copytree(ROOT / 'tests/packages', self.clone / 'tests/packages', ignore=shutil.ignore_patterns('*.sh'))
+        write(self.clone, {'tests/packages/wheel.sh': 'test -f "$2/made.whl"', 'tests/packages/deb.sh': 'exit 1',
+                           'pip.py': 'open("build/packages/made.whl", "w")'})
+        write(self.clone.with_name('bin'), {'git': '[ "$1" = -C ]'}, script=True)
+        self.assertIn('1 passed, 0 failed', self.call('./run packages wheel'))
+        self.assertEqual(list(self.built('packages').glob('*.deb')), [])
+
+    def test_release_check_runs_its_script(self):
+        write(self.clone, {'.ci/release-check': 'echo checked; exit 3'}, script=True)
+        write(self.clone.with_name('bin'), {'micromamba': ''}, script=True)
+        self.assertEqual(self.call('./run release-check', status=3), 'checked\n')
+
     def test_the_tarball_has_only_sources(self):
         sources = {str(path.relative_to(self.clone)) for path in self.clone.rglob('*') if path.is_file()}
         write(self.clone, {'.git/config': ''})

@@ -14,6 +14,6 @@ test('words-open-cases',
   executable('test-open-cases', 'test-open-cases.c', include_directories: test_inc, dependencies: internal_dep),
   env: notes_env, suite: ['unit', 'words'], protocol: 'tap')
 if meson.can_run_host_binaries()
-  test('words-learned', python, args: [points_script, 'check', learn_inputs], suite: ['unit', 'words', 'training', 'extended'],
+  test('words-learned', python, args: [points_script, 'check', learn_inputs], suite: ['unit', 'words', 'extended'],
     timeout: 300)
 endif

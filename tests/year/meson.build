@@ -16,7 +16,7 @@ endif
 test('year-offices', python, args: files('test_offices.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
 test('year-mapping', python, args: files('test_mapping.py'), depends: safeguard_cli, env: cli_env, suite: 'year', timeout: 120)
 test('year-certainty', python, args: files('test_certainty.py'), depends: safeguard_cli, env: cli_env,
-  suite: ['year', 'repetitive'], timeout: 120)
+  suite: 'year', timeout: 120)
 test('year-overview', python, args: files('test_overview.py'), depends: safeguard_cli, env: cli_env, suite: 'year')
 test('year-typed', executable('test-typed', 'test-typed.c', dependencies: internal_dep),
   env: fatal_env, suite: ['unit', 'year'], protocol: 'tap')
@@ -27,5 +27,5 @@ test('year-layouts', python, args: files('layouts/test_layouts.py'), depends: sa
   suite: ['year', 'extended'], timeout: 600)
 test('year-nothing-lost', python, args: files('test_nothing_lost.py'), depends: safeguard_cli, env: cli_env, suite: 'year')
 test('year-money', python, args: files('test_money.py'), depends: safeguard_cli, env: cli_env,
-  suite: ['year', 'repetitive'], timeout: 120)
+  suite: 'year', timeout: 120)
 test('year-trackers', python, args: files('test_trackers.py'), depends: safeguard_cli, env: cli_env, suite: 'year')
