@@ -47,6 +47,11 @@ FOUND = {
         (ADOPTED, 'dispute', 'raised 2027-01-27, escalated 2027-01-29, decided 2027-02-03'),
         (SALFORD, 'process', 'opened 2022-08-01 process=review-of-practice, outcomes-reviewed 2022-08-05, '
          'difference-determined 2022-08-06'),
+        (SALFORD, 'process', 'opened 2022-09-05 process=board-agreement, '
+         'agreement-drafted 2022-09-06 boards=Adults;Families, agreement-signed 2022-09-03'),
+        (SALFORD, 'incident', 'authority-aware 2026-11-18, local-review-decided 2026-12-19, '
+         'step-done 2026-12-21 step=local-review-announced, no-review-decided 2026-12-21, '
+         'local-review-decided 2027-01-05, no-review-decided 2027-01-21'),
         (RUTLAND, 'risk', 'raised 2027-01-30, escalated 2027-01-28'),
         (RUTLAND, 'risk', 'raised 2027-01-07 likelihood=5 impact=5, scored 2027-01-04 likelihood=5 impact=5')],
 }

@@ -30,18 +30,21 @@ has_any (const SafeguardIncidentPlan *self, const char **acts, SafeguardDayNumbe
   return found;
 }
 
-/* Whether a later decision replaced any of @acts. */
-static gboolean
-was_replaced (const SafeguardIncidentPlan *self, const char **acts)
+/* The latest event for one of @acts that a later decision replaced, or NULL. */
+static SafeguardEvent *
+find_called_off (const SafeguardIncidentPlan *self, const char **acts)
 {
-  for (const char **act = acts; act != NULL && *act != NULL; act++)
-    if (safeguard_incident_find_replaced (self, *act) != NULL
-        /* Commissioning a review implies the decision to hold it. */
-        || (g_str_equal (*act, "local-review-decided")
-            && safeguard_incident_find_replaced (self, "local-review-commissioned") != NULL))
-      return TRUE;
+  SafeguardEvent *event = NULL;
 
-  return FALSE;
+  for (const char **act = acts; event == NULL && act != NULL && *act != NULL; act++)
+    {
+      event = safeguard_incident_find_replaced (self, *act);
+      /* Commissioning a review implies the decision to hold it. */
+      if (event == NULL && g_str_equal (*act, "local-review-decided"))
+        event = safeguard_incident_find_replaced (self, "local-review-commissioned");
+    }
+
+  return event;
 }
 
 static gboolean
@@ -76,9 +79,12 @@ add_step (const SafeguardIncidentPlan *self,
   gboolean is_started = has_any (self, rule->after, &start);
   gboolean has_ended = !is_started || has_any (self, rule->until, &end) || self->is_closed
                        || (self->review->local != NULL && self->review->local->closed_early != 0);
+  SafeguardEvent *called_off = find_called_off (self, rule->after);
 
-  if (!is_started && !was_replaced (self, rule->after))
+  if (!is_started && called_off == NULL)
     return;
+  if (!is_started)
+    start = safeguard_event_peek_moment (called_off)->day;
 
   const char *timescale = safeguard_review_step_say (self->changes, id, "if-overdue");
   const char *with = safeguard_review_step_say (self->changes, id, "due-with");
@@ -110,8 +116,7 @@ add_step (const SafeguardIncidentPlan *self,
   /* What was done for a review that was called off does not count for a later review. */
   g_autofree char *again = NULL;
 
-  if (is_started && done != NULL && was_replaced (self, rule->after)
-      && safeguard_event_peek_moment (done)->day < start)
+  if (done != NULL && called_off != NULL && safeguard_event_peek_moment (done)->day < start)
     {
       SafeguardItemParts earlier = parts;
 

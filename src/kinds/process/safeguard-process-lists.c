@@ -23,6 +23,20 @@ find_list (SafeguardResult *result, const char *field)
   return text;
 }
 
+/* A list that is dated after the process closed does not count. Its names are still shown, so that
+ * a wrong date cannot hide them. */
+static const char *
+find_late_list (SafeguardResult *result, const char *field)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  const char *text = NULL;
+
+  for (guint i = events->len; text == NULL && i-- > 0;)
+    text = safeguard_event_peek_particular (events->pdata[i], field);
+
+  return text;
+}
+
 typedef struct
 {
   SafeguardPlan *plan;
@@ -148,6 +162,8 @@ follow_list (SafeguardPlan *plan,
 {
   const char *text = find_list (plan->result, field->each_in);
 
+  if (text == NULL && ruling->progress->outcome != NULL)
+    text = find_late_list (plan->result, field->each_in);
   if (text == NULL)
     return;
 
