@@ -189,7 +189,7 @@ class Stub:
     def row(self, holder):
         names = [self.name_of(element) for element in self.visible(holder, 'method')]
         if self.visible(holder, 'constructor') or 'Record' in [holder.get('name'), *self.ancestors(holder)] \
-                or any(name.startswith(ACTS) for name in names):
+                or holder.get('name') == 'List' or any(name.startswith(ACTS) for name in names):
             return
         if 'get_categories' in names:
             yield '    def to_pandas(self) -> Any: ...'

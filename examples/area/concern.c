@@ -42,7 +42,7 @@ run (GError **error)
   if (!(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))
     return FALSE;
 
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+  SafeguardSummary *summary = safeguard_result_get_summary (result);
   g_autofree char *text = safeguard_summary_to_text (summary);
   SafeguardLevel *level = safeguard_level_ruling_get_level (safeguard_result_get_concern (result));
 

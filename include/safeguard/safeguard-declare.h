@@ -26,6 +26,7 @@ G_BEGIN_DECLS
   GType type_name##_get_type (void);                                                               \
   typedef struct _##TypeName TypeName;                                                             \
   typedef struct _##TypeName##Class TypeName##Class;                                               \
+  G_GNUC_BEGIN_IGNORE_DEPRECATIONS                                                                 \
   G_DEFINE_AUTOPTR_CLEANUP_FUNC (TypeName, g_object_unref)                                         \
   G_GNUC_UNUSED static inline TypeName *SAFEGUARD_##TYPE_NAME (gpointer object)                    \
   {                                                                                                \
@@ -34,7 +35,8 @@ G_BEGIN_DECLS
   G_GNUC_UNUSED static inline gboolean SAFEGUARD_IS_##TYPE_NAME (gpointer object)                  \
   {                                                                                                \
     return G_TYPE_CHECK_INSTANCE_TYPE (object, type_name##_get_type ());                           \
-  }
+  }                                                                                                \
+  G_GNUC_END_IGNORE_DEPRECATIONS
 #else
 #define SAFEGUARD_DECLARE_SEALED_TYPE(TypeName, type_name, TYPE_NAME)                              \
   GType type_name##_get_type (void);                                                               \

@@ -43,6 +43,9 @@ GType safeguard_record_status_get_type (void) G_GNUC_CONST;
 SAFEGUARD_AVAILABLE_IN_1_3
 SAFEGUARD_DECLARE_SEALED_TYPE (SafeguardResult, safeguard_result, RESULT)
 
+SAFEGUARD_AVAILABLE_IN_1_7
+SafeguardSummary *safeguard_result_get_summary (SafeguardResult *self);
+
 SAFEGUARD_AVAILABLE_IN_1_3
 GListModel *safeguard_result_get_due (SafeguardResult *self);
 

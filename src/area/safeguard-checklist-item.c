@@ -68,6 +68,14 @@ enum
   PROP_DONE,
   PROP_ACT,
   PROP_SUBJECT,
+  PROP_TO_DO_LABEL,
+  PROP_DONE_LABEL,
+  PROP_URGENCY,
+  PROP_BASIS,
+  PROP_CITATIONS,
+  PROP_STARTED_BY,
+  PROP_ENDED_BY,
+  PROP_ENDED_BECAUSE,
 };
 
 static GDate *
@@ -109,6 +117,11 @@ safeguard_checklist_item_get_property (GObject *object, guint id, GValue *value,
 {
   SafeguardChecklistItem *self = SAFEGUARD_CHECKLIST_ITEM (object);
 
+  if (self->parts.id == NULL)
+    {
+      g_param_value_set_default (spec, value);
+      return;
+    }
   switch (id)
     {
     case PROP_ID:
@@ -140,6 +153,30 @@ safeguard_checklist_item_get_property (GObject *object, guint id, GValue *value,
       break;
     case PROP_SUBJECT:
       g_value_set_string (value, self->parts.subject);
+      break;
+    case PROP_TO_DO_LABEL:
+      g_value_set_string (value, safeguard_checklist_item_get_to_do_label (self));
+      break;
+    case PROP_DONE_LABEL:
+      g_value_set_string (value, safeguard_checklist_item_get_done_label (self));
+      break;
+    case PROP_URGENCY:
+      g_value_set_enum (value, (int)safeguard_checklist_item_get_urgency (self));
+      break;
+    case PROP_BASIS:
+      g_value_set_enum (value, (int)safeguard_checklist_item_get_basis (self));
+      break;
+    case PROP_CITATIONS:
+      g_value_set_object (value, safeguard_checklist_item_get_citations (self));
+      break;
+    case PROP_STARTED_BY:
+      g_value_set_string (value, safeguard_checklist_item_get_started_by (self));
+      break;
+    case PROP_ENDED_BY:
+      g_value_set_string (value, safeguard_checklist_item_get_ended_by (self));
+      break;
+    case PROP_ENDED_BECAUSE:
+      g_value_set_string (value, safeguard_checklist_item_get_ended_because (self));
       break;
     default:
       G_OBJECT_WARN_INVALID_PROPERTY_ID (object, id, spec);
@@ -247,6 +284,81 @@ safeguard_checklist_item_class_init (SafeguardChecklistItemClass *klass)
    */
   g_object_class_install_property (object_class, PROP_SUBJECT,
                                    g_param_spec_string ("subject", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardChecklistItem:to-do-label:
+   *
+   * The step as an instruction, to show while the item is open.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_TO_DO_LABEL,
+                                   g_param_spec_string ("to-do-label", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardChecklistItem:done-label:
+   *
+   * The step as something that has happened, to show once the item is done.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_DONE_LABEL,
+                                   g_param_spec_string ("done-label", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardChecklistItem:urgency:
+   *
+   * How soon the step must be done.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_URGENCY,
+                                   g_param_spec_enum ("urgency", NULL, NULL, SAFEGUARD_TYPE_URGENCY,
+                                                      SAFEGUARD_URGENCY_UNKNOWN, flags));
+  /**
+   * SafeguardChecklistItem:basis:
+   *
+   * Whose rule asks for the step.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (
+      object_class, PROP_BASIS,
+      g_param_spec_enum ("basis", NULL, NULL, SAFEGUARD_TYPE_BASIS, SAFEGUARD_BASIS_MODEL, flags));
+  /**
+   * SafeguardChecklistItem:citations:
+   *
+   * The sources of that rule, as a list of [class@Citation].
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (
+      object_class, PROP_CITATIONS,
+      g_param_spec_object ("citations", NULL, NULL, G_TYPE_LIST_MODEL, flags));
+  /**
+   * SafeguardChecklistItem:started-by:
+   *
+   * The id of the event that made the step necessary, or %NULL.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_STARTED_BY,
+                                   g_param_spec_string ("started-by", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardChecklistItem:ended-by:
+   *
+   * The id of the event that completed the step or made it unnecessary, or %NULL.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_ENDED_BY,
+                                   g_param_spec_string ("ended-by", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardChecklistItem:ended-because:
+   *
+   * Why the item ended without being done, or %NULL.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_ENDED_BECAUSE,
+                                   g_param_spec_string ("ended-because", NULL, NULL, NULL, flags));
 }
 
 static void

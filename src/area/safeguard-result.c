@@ -13,6 +13,7 @@
 #include "safeguard-plan-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-stage-private.h"
+#include "safeguard-summary-questions-private.h"
 #include "safeguard-timescales-private.h"
 #include "safeguard-typed-entries-private.h"
 
@@ -31,7 +32,7 @@ G_DEFINE_ENUM_TYPE (SafeguardRecordStatus,
  * The result of evaluating a record: its summary, due dates and next steps.
  *
  * ```c
- * g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+ * SafeguardSummary *summary = safeguard_result_get_summary (result);
  * GListModel *due = safeguard_result_get_due (result);
  *
  * g_print ("%s\n", safeguard_summary_get_headline (summary));
@@ -69,6 +70,10 @@ enum
   PROP_DISPUTE,
   PROP_MEETING,
   PROP_FUND,
+  PROP_SUMMARY,
+  PROP_STATUS,
+  PROP_ENDED_UNDONE,
+  PROP_DOCUMENTS,
 };
 
 void
@@ -132,6 +137,14 @@ safeguard_result_get_property (GObject *object, guint id, GValue *value, GParamS
     g_value_set_boolean (value, safeguard_result_is_provisional (self));
   else if (id == PROP_VOTES)
     g_value_set_object (value, safeguard_result_get_votes (self));
+  else if (id == PROP_SUMMARY)
+    g_value_set_object (value, safeguard_result_get_summary (self));
+  else if (id == PROP_STATUS)
+    g_value_set_enum (value, (int)safeguard_result_get_status (self));
+  else if (id == PROP_ENDED_UNDONE)
+    g_value_set_object (value, safeguard_result_get_ended_undone (self));
+  else if (id == PROP_DOCUMENTS)
+    g_value_set_object (value, safeguard_result_get_documents (self));
   else
     g_value_set_object (value, safeguard_result_find_part (self, spec->value_type));
 }
@@ -420,6 +433,48 @@ safeguard_result_class_init (SafeguardResultClass *klass)
   g_object_class_install_property (
       object_class, PROP_FUND,
       g_param_spec_object ("fund", NULL, NULL, SAFEGUARD_TYPE_FUND_RULING, flags));
+  /**
+   * SafeguardResult:summary:
+   *
+   * What to do, who, by when and why. Show this first.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (
+      object_class, PROP_SUMMARY,
+      g_param_spec_object ("summary", NULL, NULL, SAFEGUARD_TYPE_SUMMARY, flags));
+  /**
+   * SafeguardResult:status:
+   *
+   * Whether the record is open, on hold or closed.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_STATUS,
+                                   g_param_spec_enum ("status", NULL, NULL,
+                                                      SAFEGUARD_TYPE_RECORD_STATUS,
+                                                      SAFEGUARD_RECORD_STATUS_OPEN, flags));
+  /**
+   * SafeguardResult:ended-undone:
+   *
+   * The urgent or statutory tasks that ended without being done, as a list of
+   * [class@ChecklistItem].
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (
+      object_class, PROP_ENDED_UNDONE,
+      g_param_spec_object ("ended-undone", NULL, NULL, G_TYPE_LIST_MODEL, flags));
+  /**
+   * SafeguardResult:documents:
+   *
+   * The documents that can be made from the record, as a list of [class@DocumentInfo].
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (
+      object_class, PROP_DOCUMENTS,
+      g_param_spec_object ("documents", NULL, NULL, G_TYPE_LIST_MODEL, flags));
 }
 
 static void
@@ -521,6 +576,38 @@ peek_list (SafeguardResult *self,
     }
 
   return g_atomic_pointer_get (place);
+}
+
+/**
+ * safeguard_result_get_summary: (get-property summary)
+ * @self: a result
+ *
+ * Gets what to do, who, by when and why. Show this first, with its safety notices.
+ *
+ * [method@Ruling.get_summary] gives an equal summary that you must free.
+ *
+ * Returns: (transfer none): the summary. Take a reference to keep it for longer than the result
+ *
+ * Since: 1.7
+ */
+SafeguardSummary *
+safeguard_result_get_summary (SafeguardResult *self)
+{
+  g_return_val_if_fail (IS_USABLE (self), NULL);
+
+  static const char key[] = "safeguard-summary";
+
+  /* Threads that ask at once each make a summary, and the first one is kept. */
+  if (g_object_get_data (G_OBJECT (self), key) == NULL)
+    {
+      SafeguardSummary *summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (self));
+
+      safeguard_summary_release_ruling (summary);
+      if (!g_object_replace_data (G_OBJECT (self), key, NULL, summary, g_object_unref, NULL))
+        g_object_unref (summary);
+    }
+
+  return g_object_get_data (G_OBJECT (self), key);
 }
 
 /**

@@ -73,6 +73,14 @@ enum
   PROP_NAME,
   PROP_SCHEMA,
   PROP_CLOCK,
+  PROP_CHECKLIST_ID,
+  PROP_CHECKLIST_IDS,
+  PROP_TO,
+  PROP_BY,
+  PROP_HOLDERS,
+  PROP_HOLDER_NAME,
+  PROP_ANSWER,
+  PROP_CITATIONS,
 };
 
 static void
@@ -93,6 +101,30 @@ safeguard_next_step_get_property (GObject *object, guint id, GValue *value, GPar
       break;
     case PROP_CLOCK:
       g_value_set_object (value, safeguard_next_step_get_clock (self));
+      break;
+    case PROP_CHECKLIST_ID:
+      g_value_set_string (value, safeguard_next_step_get_checklist_id (self));
+      break;
+    case PROP_CHECKLIST_IDS:
+      g_value_set_boxed (value, safeguard_next_step_get_checklist_ids (self));
+      break;
+    case PROP_TO:
+      g_value_set_string (value, safeguard_next_step_get_to (self));
+      break;
+    case PROP_BY:
+      g_value_set_boxed (value, safeguard_next_step_get_by (self));
+      break;
+    case PROP_HOLDERS:
+      g_value_set_boxed (value, safeguard_next_step_get_holders (self));
+      break;
+    case PROP_HOLDER_NAME:
+      g_value_set_string (value, safeguard_next_step_get_holder_name (self));
+      break;
+    case PROP_ANSWER:
+      g_value_set_enum (value, (int)safeguard_next_step_get_answer (self));
+      break;
+    case PROP_CITATIONS:
+      g_value_take_object (value, safeguard_next_step_get_citations (self));
       break;
     default:
       G_OBJECT_WARN_INVALID_PROPERTY_ID (object, id, spec);
@@ -145,6 +177,82 @@ safeguard_next_step_class_init (SafeguardNextStepClass *klass)
   g_object_class_install_property (
       object_class, PROP_CLOCK,
       g_param_spec_object ("clock", NULL, NULL, SAFEGUARD_TYPE_CLOCK, flags));
+  /**
+   * SafeguardNextStep:checklist-id:
+   *
+   * The id of the most urgent [class@ChecklistItem] that the step records, or %NULL.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_CHECKLIST_ID,
+                                   g_param_spec_string ("checklist-id", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardNextStep:checklist-ids:
+   *
+   * The ids of all the open items that the step can record, most urgent first.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (
+      object_class, PROP_CHECKLIST_IDS,
+      g_param_spec_boxed ("checklist-ids", NULL, NULL, G_TYPE_STRV, flags));
+  /**
+   * SafeguardNextStep:to:
+   *
+   * The id of the stage that the step leads to, or %NULL.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_TO,
+                                   g_param_spec_string ("to", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardNextStep:by:
+   *
+   * The ids of the agencies, groups or roles that may take the step.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_BY,
+                                   g_param_spec_boxed ("by", NULL, NULL, G_TYPE_STRV, flags));
+  /**
+   * SafeguardNextStep:holders:
+   *
+   * The ids of those who are responsible at the stage that the step leads to.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_HOLDERS,
+                                   g_param_spec_boxed ("holders", NULL, NULL, G_TYPE_STRV, flags));
+  /**
+   * SafeguardNextStep:holder-name:
+   *
+   * Who is responsible at the stage that the step leads to, as text. It can be empty.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_HOLDER_NAME,
+                                   g_param_spec_string ("holder-name", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardNextStep:answer:
+   *
+   * Whether the rules allow the step.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_ANSWER,
+                                   g_param_spec_enum ("answer", NULL, NULL,
+                                                      SAFEGUARD_TYPE_STEP_ANSWER,
+                                                      SAFEGUARD_STEP_ANSWER_OPEN, flags));
+  /**
+   * SafeguardNextStep:citations:
+   *
+   * The sources of the rule for the step, as a list of [class@Citation].
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (
+      object_class, PROP_CITATIONS,
+      g_param_spec_object ("citations", NULL, NULL, G_TYPE_LIST_MODEL, flags));
 }
 
 static void

@@ -44,6 +44,7 @@ safeguard_sources += files(
   'safeguard-summary-parts.c',
   'safeguard-summary-step.c',
   'safeguard-summary-past.c',
+  'safeguard-summary-properties.c',
   'safeguard-summary-rule.c',
   'safeguard-summary-text.c',
   'safeguard-headline.c',

@@ -13,3 +13,6 @@ SafeguardSummary *safeguard_summary_new_deferred (SafeguardSummaryParts *parts,
 GListModel *safeguard_ruling_list_first_questions (SafeguardRuling *self, gboolean danger);
 /* Leaves the questions out of the summary, as for a closed case. The result still has them. */
 void safeguard_ruling_omit_first_questions (SafeguardRuling *self);
+/* Lists the questions now, and drops the summary's reference to its result, so that the result can
+ * own the summary. Call it before the summary is shared. */
+void safeguard_summary_release_ruling (SafeguardSummary *self);

@@ -34,10 +34,109 @@ safeguard_summary_step_finalize (GObject *object)
   G_OBJECT_CLASS (safeguard_summary_step_parent_class)->finalize (object);
 }
 
+enum
+{
+  PROP_ACT = 1,
+  PROP_WHO,
+  PROP_BY,
+  PROP_DUE_DAY,
+  PROP_CONTACT,
+  PROP_CHECKLIST_ID,
+};
+
+static void
+safeguard_summary_step_get_property (GObject *object, guint id, GValue *value, GParamSpec *spec)
+{
+  SafeguardSummaryStep *self = SAFEGUARD_SUMMARY_STEP (object);
+
+  switch (id)
+    {
+    case PROP_ACT:
+      g_value_set_string (value, safeguard_summary_step_get_act (self));
+      break;
+    case PROP_WHO:
+      g_value_set_string (value, safeguard_summary_step_get_who (self));
+      break;
+    case PROP_BY:
+      g_value_set_string (value, safeguard_summary_step_get_by (self));
+      break;
+    case PROP_DUE_DAY:
+      g_value_take_boxed (value, safeguard_summary_step_get_due_day (self));
+      break;
+    case PROP_CONTACT:
+      g_value_set_string (value, safeguard_summary_step_get_contact (self));
+      break;
+    case PROP_CHECKLIST_ID:
+      g_value_set_string (value, safeguard_summary_step_get_checklist_id (self));
+      break;
+    default:
+      G_OBJECT_WARN_INVALID_PROPERTY_ID (object, id, spec);
+    }
+}
+
 static void
 safeguard_summary_step_class_init (SafeguardSummaryStepClass *klass)
 {
-  G_OBJECT_CLASS (klass)->finalize = safeguard_summary_step_finalize;
+  GObjectClass *object_class = G_OBJECT_CLASS (klass);
+  GParamFlags flags = G_PARAM_READABLE | G_PARAM_STATIC_STRINGS;
+
+  object_class->finalize = safeguard_summary_step_finalize;
+  object_class->get_property = safeguard_summary_step_get_property;
+
+  /**
+   * SafeguardSummaryStep:act:
+   *
+   * The action to take, as a sentence.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_ACT,
+                                   g_param_spec_string ("act", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardSummaryStep:who:
+   *
+   * Who is responsible, or %NULL.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_WHO,
+                                   g_param_spec_string ("who", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardSummaryStep:by:
+   *
+   * When the step is due, as text such as "today", or %NULL.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_BY,
+                                   g_param_spec_string ("by", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardSummaryStep:due-day:
+   *
+   * The due date, or %NULL.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_DUE_DAY,
+                                   g_param_spec_boxed ("due-day", NULL, NULL, G_TYPE_DATE, flags));
+  /**
+   * SafeguardSummaryStep:contact:
+   *
+   * Who to contact, with a telephone number if one is known, or %NULL.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_CONTACT,
+                                   g_param_spec_string ("contact", NULL, NULL, NULL, flags));
+  /**
+   * SafeguardSummaryStep:checklist-id:
+   *
+   * The id of the [class@ChecklistItem] that the step shows, or %NULL.
+   *
+   * Since: 1.7
+   */
+  g_object_class_install_property (object_class, PROP_CHECKLIST_ID,
+                                   g_param_spec_string ("checklist-id", NULL, NULL, NULL, flags));
 }
 
 static void

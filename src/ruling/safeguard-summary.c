@@ -7,6 +7,7 @@
 #include "safeguard-summary-lines-private.h"
 #include "safeguard-nick-private.h"
 #include "safeguard-question-private.h"
+#include "safeguard-summary-properties-private.h"
 #include "safeguard-summary-questions-private.h"
 #include "safeguard-summary-text-private.h"
 #include "safeguard-summary-rows-private.h"
@@ -75,10 +76,10 @@ safeguard_emergency_service_read (const SafeguardNode *node, SafeguardIssueLog *
  * The short form of a result, ready to display. In display order, it gives the urgency, the
  * headline, the steps to take, advice about the family, the reason and any follow-up questions.
  *
- * Get one with [method@Ruling.get_summary], and display its text unchanged.
+ * Get one with [method@Result.get_summary], and display its text unchanged.
  *
  * ```c
- * g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+ * SafeguardSummary *summary = safeguard_result_get_summary (result);
  * g_autofree char *text = safeguard_summary_to_text (summary);
  *
  * g_print ("%s", text);
@@ -146,58 +147,11 @@ safeguard_summary_finalize (GObject *object)
   G_OBJECT_CLASS (safeguard_summary_parent_class)->finalize (object);
 }
 
-enum
-{
-  PROP_HEADLINE = 1,
-  PROP_URGENCY,
-};
-
-static void
-safeguard_summary_get_property (GObject *object, guint id, GValue *value, GParamSpec *spec)
-{
-  SafeguardSummary *self = SAFEGUARD_SUMMARY (object);
-
-  switch (id)
-    {
-    case PROP_HEADLINE:
-      g_value_set_string (value, safeguard_summary_get_headline (self));
-      break;
-    case PROP_URGENCY:
-      g_value_set_enum (value, (int)safeguard_summary_get_urgency (self));
-      break;
-    default:
-      G_OBJECT_WARN_INVALID_PROPERTY_ID (object, id, spec);
-    }
-}
-
 static void
 safeguard_summary_class_init (SafeguardSummaryClass *klass)
 {
-  GObjectClass *object_class = G_OBJECT_CLASS (klass);
-  GParamFlags flags = G_PARAM_READABLE | G_PARAM_STATIC_STRINGS;
-
-  object_class->finalize = safeguard_summary_finalize;
-  object_class->get_property = safeguard_summary_get_property;
-
-  /**
-   * SafeguardSummary:headline:
-   *
-   * The first line of the summary.
-   *
-   * Since: 1.3
-   */
-  g_object_class_install_property (object_class, PROP_HEADLINE,
-                                   g_param_spec_string ("headline", NULL, NULL, NULL, flags));
-  /**
-   * SafeguardSummary:urgency:
-   *
-   * How soon someone needs to act.
-   *
-   * Since: 1.3
-   */
-  g_object_class_install_property (object_class, PROP_URGENCY,
-                                   g_param_spec_enum ("urgency", NULL, NULL, SAFEGUARD_TYPE_URGENCY,
-                                                      SAFEGUARD_URGENCY_UNKNOWN, flags));
+  G_OBJECT_CLASS (klass)->finalize = safeguard_summary_finalize;
+  safeguard_summary_install_properties (G_OBJECT_CLASS (klass));
 }
 
 static void
@@ -334,6 +288,14 @@ safeguard_summary_new_deferred (SafeguardSummaryParts *parts, SafeguardRuling *r
   self->ruling = g_object_ref (ruling);
 
   return self;
+}
+
+void
+safeguard_summary_release_ruling (SafeguardSummary *self)
+{
+  if (self->ruling != NULL && self->questions == NULL)
+    self->questions = safeguard_ruling_list_first_questions (self->ruling, self->danger);
+  g_clear_object (&self->ruling);
 }
 
 /**

@@ -243,6 +243,15 @@ await test('arrangements', () => {
     assertEqual(leeds.arrangements().councils[0].id, 'leeds');
 });
 
+await test('attributes that are also GObject properties are converted', () => {
+    const result = makeIncident().evaluate();
+    assert(result.get_summary() === result.summary);
+    for (const list of [result.endedUndone, result.documents, result.summary.shownSteps, result.nextSteps[0].citations])
+        assert(Array.isArray(list));
+    assertEqual([result.statusId, result.summary.text], ['open', result.summary.toText()]);
+    assertEqual(result.summary.steps.find(step => step.checklistId === 'notification-sent').dueDay, '2026-12-30');
+});
+
 await test('an imported plan is transferred', () => {
     const record = leeds.importRecord('concern', [{type: 'imported', at: '2026-11-02', stage: 'child-protection-plan'}]);
     const moved = Area.open('kent', {now: '2026-12-22T09:00'}).transfer(record, {at: '2026-12-01'});

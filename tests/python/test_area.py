@@ -221,6 +221,7 @@ class Records(unittest.TestCase):
         record.add('facts', child_died=False)
         result = record.evaluate()
         self.assertEqual(seen, [3])
+        self.assertIs(result.get_summary(), result.props.summary)
         for value, names in [(notify_panel(result), 'id name due_text state overdue holder_name'),
                              (result.next_steps[0], 'act name clock'), (result.summary, 'headline urgency'),
                              (record.events[0], 'id type by')]:

@@ -385,7 +385,7 @@ def _adapt_class(klass):
         return
     klass.__init__ = _refuse_construction
     if not any(info.is_constructor() or name.startswith(_ACTS) for name, info in methods.items()) \
-            and not issubclass(klass, _raw.Record):
+            and not issubclass(klass, (_raw.Record, _raw.List)):
         _add_row(klass)
 
 
