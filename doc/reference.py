@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Writes the pages on events, requests and pack keys in doc/reference, and counts the words in the guides.
+"""Writes the pages on events, requests, pack keys and getters in doc/reference, and counts the guides' words.
 
 Usage: reference.py [--check]
 
@@ -14,6 +14,7 @@ import re
 import sys
 from typing import Any, Iterable, Iterator
 
+import owning_getters
 import safeguard
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
@@ -212,7 +213,8 @@ def write_events() -> str:
 
 
 def main() -> None:
-    for name, write in ('events', write_events), ('requests', write_requests), ('pack-keys', write_pack_keys):
+    for name, write in (('events', write_events), ('requests', write_requests), ('pack-keys', write_pack_keys),
+                        ('owning-getters', lambda: owning_getters.write(ROOT))):
         path, text = ROOT / 'doc' / 'reference' / f'{name}.md', f'{write()}\n{NOTICE}\n'
         if '--check' not in sys.argv:
             path.write_text(text, encoding='utf-8')

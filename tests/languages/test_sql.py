@@ -109,7 +109,7 @@ class PostgresqlTest(unittest.TestCase):
     def setUpClass(cls):
         cls.server = cls.enterClassContext(cluster.cluster(os.environ['SAFEGUARD_LIBRARY']))
         with tempfile.TemporaryDirectory() as name:
-            test_pages.write_files((test_pages.ROOT / 'doc' / 'sql.md').read_text(encoding='utf-8'), pathlib.Path(name))
+            test_pages.write_files(test_pages.read_page('reference/postgresql.md'), pathlib.Path(name))
             cls.psql('--file', f'{name}/functions.sql')
 
     @classmethod
@@ -150,6 +150,7 @@ class PostgresqlTest(unittest.TestCase):
     def test_the_page(self):
         os.environ.update(self.server)
         test_pages.follow(self, 'sql.md')
+        test_pages.follow(self, 'reference/postgresql.md')
 
 
 if __name__ == '__main__':
