@@ -73,7 +73,6 @@ enum
   PROP_SUMMARY,
   PROP_STATUS,
   PROP_ENDED_UNDONE,
-  PROP_DOCUMENTS,
 };
 
 void
@@ -143,8 +142,6 @@ safeguard_result_get_property (GObject *object, guint id, GValue *value, GParamS
     g_value_set_enum (value, (int)safeguard_result_get_status (self));
   else if (id == PROP_ENDED_UNDONE)
     g_value_set_object (value, safeguard_result_get_ended_undone (self));
-  else if (id == PROP_DOCUMENTS)
-    g_value_set_object (value, safeguard_result_get_documents (self));
   else
     g_value_set_object (value, safeguard_result_find_part (self, spec->value_type));
 }
@@ -465,16 +462,6 @@ safeguard_result_class_init (SafeguardResultClass *klass)
   g_object_class_install_property (
       object_class, PROP_ENDED_UNDONE,
       g_param_spec_object ("ended-undone", NULL, NULL, G_TYPE_LIST_MODEL, flags));
-  /**
-   * SafeguardResult:documents:
-   *
-   * The documents that can be made from the record, as a list of [class@DocumentInfo].
-   *
-   * Since: 1.7
-   */
-  g_object_class_install_property (
-      object_class, PROP_DOCUMENTS,
-      g_param_spec_object ("documents", NULL, NULL, G_TYPE_LIST_MODEL, flags));
 }
 
 static void

@@ -11,7 +11,7 @@ from gi.repository import Gio, GLib, GObject, Safeguard  # noqa: E402
 
 SHOWN = Safeguard.Result, Safeguard.Summary, Safeguard.SummaryStep, Safeguard.ChecklistItem, Safeguard.NextStep
 # Other tests check these, because they have no getter or the overrides convert them.
-APART = {'text', 'shown-rows', 'schema'}
+APART = {'text', 'shown-rows', 'schema', 'summary'}
 AREA = Safeguard.Area.open('rutland', now='2026-12-22')
 
 
@@ -47,7 +47,8 @@ class PropertiesTest(unittest.TestCase):
             getters = {method.get_name().split('_', 1)[1].replace('_', '-') for method in kind.__info__.get_methods()
                        if method.get_name().startswith(('get_', 'is_')) and not method.get_arguments()}
             self.assertGreater(len(getters), 5)
-            self.assertEqual(getters - list_names(kind), set(), kind)
+            # The module that makes documents calls the result's, so the result cannot call it back.
+            self.assertEqual(getters - list_names(kind) - {'documents'}, set(), kind)
             self.assertFalse([spec for spec in kind.list_properties() if spec.flags & GObject.ParamFlags.WRITABLE])
 
     def test_properties_agree_with_getters(self):
@@ -65,6 +66,7 @@ class PropertiesTest(unittest.TestCase):
         self.assertEqual([text for result in RESULTS for text in result.summary.props.shown_rows],
                          [row['text'] for row in rows if not row.get('hidden')])
         summary = RESULTS[1].props.summary
+        self.assertEqual(summary.to_text(), RESULTS[1].summary.to_text())
         self.assertEqual((summary.props.danger, summary.props.text), (True, summary.to_text()))
 
     def test_a_blank_object_can_be_inspected(self):

@@ -245,7 +245,7 @@ await test('arrangements', () => {
 
 await test('attributes that are also GObject properties are converted', () => {
     const result = makeIncident().evaluate();
-    assert(result.get_summary() === result.summary);
+    assertEqual(result.get_summary().toText(), result.summary.toText());
     for (const list of [result.endedUndone, result.documents, result.summary.shownSteps, result.nextSteps[0].citations])
         assert(Array.isArray(list));
     assertEqual([result.statusId, result.summary.text], ['open', result.summary.toText()]);

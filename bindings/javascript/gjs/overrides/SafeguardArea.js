@@ -223,6 +223,8 @@ function adaptResult(prototype) {
         return typeof given === 'string' ? this.changes_since_json(given) : sinceResult.call(this, given);
     };
     replace(prototype, 'changes_since');
+    // The inherited getter is quicker for one use, because it lists the questions only on request.
+    Object.defineProperty(prototype, 'summary', {configurable: true, get: Object.getPrototypeOf(prototype).get_summary, set: undefined});
     for (const name of ['nextChange', 'next_change']) {
         Object.defineProperty(prototype, name, {
             configurable: true,

@@ -295,6 +295,8 @@ def _adapt_result(klass: Any) -> None:
 
     _replace(klass, changes_since)
     klass.changes_since = _with_path(klass.changes_since)
+    # The inherited getter is quicker for one use, because it lists the questions only on request.
+    klass.summary = property(klass.__base__.get_summary, doc=klass.get_summary.__doc__)
     klass.next_change = property(lambda self: self.dup_next_change(), doc=klass.dup_next_change.__doc__)
 
 
