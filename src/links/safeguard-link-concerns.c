@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "safeguard-concern-file-private.h"
+#include "safeguard-concern-wrong-ages-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-record-overlays-private.h"
 
@@ -22,6 +22,7 @@ typedef struct
   gboolean is_sibling;
   guint n_closed;      /* how many of the source's stored events came before its closure */
   GHashTable *live;    /* the ids of the source's entries that have open work */
+  GHashTable *stages;  /* the ids of those that began a sibling's open plan or enquiry */
   SafeguardEvent *age; /* gives the age that the target lacks; or NULL */
   GPtrArray *offers;
   GPtrArray *arrivals; /* the offers that are new to the target */
@@ -71,11 +72,37 @@ find_birth_month (SafeguardLinkedRecord *record)
   return g_strndup (date != NULL ? date : text, strlen ("YYYY-MM"));
 }
 
+/* The latest date of birth that the record's current age allows, or 0. */
+static SafeguardDayNumber
+find_birth (SafeguardLinkedRecord *record)
+{
+  const GArray *births = safeguard_concern_peek_file (record->result)->births;
+
+  return births->len > 0 ? g_array_index (births, SafeguardBirth, births->len - 1).born : 0;
+}
+
+/* Says why the two records cannot be about one child, or returns NULL. */
+static const char *
+compare_ages (SafeguardLink *link)
+{
+  g_autofree char *our_month = find_birth_month (link->target);
+  g_autofree char *their_month = find_birth_month (link->source);
+  SafeguardDayNumber ours = find_birth (link->target), theirs = find_birth (link->source);
+
+  if (our_month != NULL && their_month != NULL)
+    return g_str_equal (our_month, their_month) ? NULL
+                                                : "the two records have different months of birth";
+  if (ours != 0 && theirs != 0
+      && MAX (ours, theirs) - MIN (ours, theirs) > SAFEGUARD_MAX_AGE_DISAGREEMENT_DAYS)
+    return "the ages in the two records are more than two years apart";
+
+  return NULL;
+}
+
 static gboolean
 check_pair (SafeguardLink *link, gboolean is_sibling)
 {
-  g_autofree char *one = find_birth_month (link->target);
-  g_autofree char *other = find_birth_month (link->source);
+  const char *problem = is_sibling ? NULL : compare_ages (link);
 
   if (!is_kept_by_social_care (link->target))
     return safeguard_field_error_with_remedy (
@@ -84,11 +111,12 @@ check_pair (SafeguardLink *link, gboolean is_sibling)
         "'social-worker'.",
         "a concern can only be updated if children's social care keeps it");
 
-  return is_sibling || one == NULL || other == NULL || g_str_equal (one, other)
+  return problem == NULL
          || safeguard_field_error_with_remedy (
              &link->error, SAFEGUARD_ERROR_WRONG_VALUE, "relation",
-             "Check that they are about the same child. If so, correct the wrong date of birth.",
-             "the two records have different months of birth");
+             "Nothing was added, so act on the source's reports in the right child's record. If "
+             "both are about the same child, correct the wrong age or date of birth.",
+             "%s", problem);
 }
 
 /* A closure that only awaits a manager's review counts, and that review is listed as open work. */
@@ -158,6 +186,22 @@ has_changed (SafeguardLink *link,
          && (is_gone || entry->version > copy->version);
 }
 
+/* The source's entry that has changed since @copy was made, or NULL. */
+static const SafeguardLinkedEntry *
+find_change (SafeguardLink *link, const SafeguardLinkedEntry *copy)
+{
+  const SafeguardLinkedEntry *entry = safeguard_linked_record_find (link->source, copy->id);
+
+  if (has_changed (link, entry, copy))
+    return entry;
+
+  g_autoptr (GPtrArray) entries = safeguard_linked_record_list_copies (link->source, copy);
+
+  entry = entries->len > 0 ? entries->pdata[0] : NULL;
+
+  return has_changed (link, entry, copy) ? entry : NULL;
+}
+
 /* Only a person can withdraw a report about a child. */
 static void
 list_changes (SafeguardLink *link)
@@ -167,36 +211,62 @@ list_changes (SafeguardLink *link)
   for (guint i = 0; i < entries->len; i++)
     {
       const SafeguardLinkedEntry *copy = entries->pdata[i];
-      const SafeguardLinkedEntry *entry = safeguard_linked_record_find (link->source, copy->id);
+      const SafeguardLinkedEntry *entry = copy->is_copy ? find_change (link, copy) : NULL;
 
-      if (!copy->is_copy)
-        continue;
-      if (!has_changed (link, entry, copy))
-        entry = safeguard_linked_record_find_origin (link->source, copy->origin);
-      if (has_changed (link, entry, copy))
+      if (entry != NULL)
         safeguard_link_add_row (link, (SafeguardLinkRow){SAFEGUARD_LINK_TO_DECIDE,
                                                          safeguard_link_name_change (link, entry),
                                                          entry->id, copy->id});
     }
 }
 
-/* @copies are the target's entries with the same origin, here and below. Returns FALSE if @entry
- * was erased there, is out of date, or came from there. */
-static gboolean
-may_arrive (SafeguardLink *link,
-            const SafeguardLinkedEntry *entry,
-            const SafeguardLinkedEntry *copies)
+/* The target's entries that may be the same as @entry. These are @copies, in the functions below.
+ * (transfer container) */
+static GPtrArray *
+list_copies (SafeguardLink *link, const SafeguardLinkedEntry *entry)
 {
+  GPtrArray *copies = safeguard_linked_record_list_copies (link->target, entry);
+
+  /* Another part of the same entry may have arrived in this update. */
+  for (guint i = copies->len; i-- > 0;)
+    {
+      const SafeguardLinkedEntry *copy = copies->pdata[i];
+
+      if (copy->position >= link->target->result->revision
+          && safeguard_linked_entry_shares_origin (entry, copy))
+        g_ptr_array_remove_index (copies, i);
+    }
+
+  return copies;
+}
+
+/* Whether @copy is a later version of @entry, or is the original that it came from. */
+static gboolean
+is_old_news (const SafeguardLinkedEntry *entry, const SafeguardLinkedEntry *copy)
+{
+  gboolean is_echo = !copy->is_copy && entry->is_copy && entry->version == entry->first_version;
+
+  return safeguard_linked_entry_shares_origin (entry, copy)
+         && (is_echo || copy->first_version > entry->version);
+}
+
+/* Returns FALSE if @entry was erased in the target, is out of date, or came from there. */
+static gboolean
+may_arrive (SafeguardLink *link, const SafeguardLinkedEntry *entry, const GPtrArray *copies)
+{
+  const SafeguardLinkedEntry *latest = copies->len > 0 ? copies->pdata[0] : NULL;
+  gboolean is_erased_in_both
+      = latest != NULL && entry->is_erased && latest->version >= entry->version
+        && safeguard_linked_record_get_current (link->target, latest) != NULL;
   gboolean may = TRUE;
 
-  for (const SafeguardLinkedEntry *copy = copies; copy != NULL; copy = copy->earlier)
+  for (guint i = 0; i < copies->len; i++)
     {
-      if (copy->is_erased
-          && !(entry->is_erased && copies->version >= entry->version
-               && safeguard_linked_record_get_current (link->target, copies) != NULL))
+      const SafeguardLinkedEntry *copy = copies->pdata[i];
+
+      if (copy->is_erased && !is_erased_in_both)
         safeguard_link_ask (link, entry, "erased-here", NULL);
-      if (copy->is_erased || copy->first_version > entry->version
-          || (!copy->is_copy && entry->is_copy && entry->version == entry->first_version))
+      if (copy->is_erased || is_old_news (entry, copy))
         may = FALSE;
     }
 
@@ -204,19 +274,23 @@ may_arrive (SafeguardLink *link,
 }
 
 static gboolean
-has_arrived (SafeguardOffer *offer, const SafeguardLinkedEntry *copies)
+has_arrived (SafeguardOffer *offer, const GPtrArray *copies)
 {
-  for (const SafeguardLinkedEntry *copy = copies; copy != NULL; copy = copy->earlier)
-    for (guint i = 0; i < copy->forms->len; i++)
-      if (safeguard_offer_is_in (offer, copy->forms->pdata[i]))
-        return TRUE;
+  for (guint i = 0; i < copies->len; i++)
+    {
+      const GPtrArray *forms = ((const SafeguardLinkedEntry *)copies->pdata[i])->forms;
+
+      for (guint j = 0; j < forms->len; j++)
+        if (safeguard_offer_is_in (offer, forms->pdata[j]))
+          return TRUE;
+    }
 
   return FALSE;
 }
 
 /* Returns FALSE if the target's rules reject @offer. */
 static gboolean
-consider (Update *self, SafeguardOffer *offer, const SafeguardLinkedEntry *copies)
+consider (Update *self, SafeguardOffer *offer, const GPtrArray *copies)
 {
   if (has_arrived (offer, copies))
     return TRUE;
@@ -270,7 +344,8 @@ leave (Update *self, const SafeguardLinkedEntry *entry, SafeguardEvent *event)
 
   if (!is_understood (self->link->source->record, event))
     safeguard_link_ask (self->link, entry, "not-understood", NULL);
-  else if (matters && g_hash_table_contains (self->live, entry->id))
+  else if (g_hash_table_contains (self->stages, entry->id)
+           || (matters && g_hash_table_contains (self->live, entry->id)))
     safeguard_link_ask (self->link, entry, "open-work", NULL);
   else
     safeguard_link_add_row (self->link, (SafeguardLinkRow){SAFEGUARD_LINK_LEFT, NULL, entry->id});
@@ -281,12 +356,8 @@ read_entry (Update *self, const SafeguardLinkedEntry *entry)
 {
   SafeguardLink *link = self->link;
   SafeguardEvent *event = safeguard_linked_record_get_current (link->source, entry);
-  const SafeguardLinkedEntry *copies
-      = safeguard_linked_record_find_origin (link->target, entry->origin);
+  g_autoptr (GPtrArray) copies = list_copies (link, entry);
 
-  /* Another part of the same entry may have arrived in this update. */
-  while (copies != NULL && copies->position >= link->target->result->revision)
-    copies = copies->earlier;
   if (event == NULL || !may_arrive (link, entry, copies))
     return;
 
@@ -330,6 +401,29 @@ list_missing_work (SafeguardLink *link, const GPtrArray *items, SafeguardResult 
     }
 }
 
+/* These matter even if the source has no report, as after an import. */
+static void
+list_siblings_stages (Update *self)
+{
+  SafeguardLinkedRecord *source = self->link->source;
+  const SafeguardCasework *casework = safeguard_concern_peek_file (source->result)->casework;
+
+  for (const SafeguardCasePeriod *period = casework->last_period; period != NULL;
+       period = period->previous)
+    {
+      if (period->closed_by != NULL
+          || !safeguard_link_rules_have ("sibling", "stages", period->rule->rule.id))
+        continue;
+
+      const SafeguardLinkedEntry *entry
+          = safeguard_linked_record_find (source, safeguard_case_entry_get_id (period->entry));
+
+      safeguard_link_ask (self->link, entry, "open-work", NULL);
+      if (entry != NULL)
+        g_hash_table_add (self->stages, (gpointer)entry->id);
+    }
+}
+
 static GPtrArray *
 list_arrivals (Update *self)
 {
@@ -365,17 +459,19 @@ evaluate (SafeguardLink *link, SafeguardLinkedRecord *record)
 GPtrArray *
 safeguard_link_concerns (SafeguardLink *link, gboolean is_sibling)
 {
-  if (!evaluate (link, link->target) || !check_pair (link, is_sibling)
-      || !evaluate (link, link->source))
+  if (!evaluate (link, link->target) || !evaluate (link, link->source)
+      || !check_pair (link, is_sibling))
     return NULL;
 
   const GPtrArray *entries = safeguard_linked_record_get_entries (link->source);
   const GPtrArray *items
       = safeguard_list_peek_all (safeguard_result_get_checklist (link->source->result));
   g_autoptr (GHashTable) live = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) stages = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GPtrArray) offers = safeguard_offers_new ();
   g_autoptr (GPtrArray) arrivals = g_ptr_array_new ();
-  Update self = {link, is_sibling, .live = live, .offers = offers, .arrivals = arrivals};
+  Update self
+      = {link, is_sibling, .live = live, .stages = stages, .offers = offers, .arrivals = arrivals};
 
   if (is_kept_by_social_care (link->source))
     self.n_closed = count_closed_events (link);
@@ -388,6 +484,8 @@ safeguard_link_concerns (SafeguardLink *link, gboolean is_sibling)
       if (safeguard_item_parts_is_open (item) && item->started_by != NULL)
         g_hash_table_add (live, (gpointer)item->started_by);
     }
+  if (is_sibling)
+    list_siblings_stages (&self);
   list_changes (link);
   for (guint i = 0; i < entries->len && link->error == NULL; i++)
     read_entry (&self, entries->pdata[i]);

@@ -65,6 +65,19 @@ compare_events (gconstpointer a, gconstpointer b, gpointer record)
          - (int)safeguard_linked_record_find (record, safeguard_event_get_id (other))->position;
 }
 
+/* Whether an earlier call copied @entry from a part of the minutes that this one has not reached.
+ */
+static gboolean
+is_ahead (SafeguardLink *self, const SafeguardLinkedEntry *entry)
+{
+  if (!entry->is_copy || g_hash_table_contains (self->target->applied, entry->origin))
+    return FALSE;
+
+  g_autoptr (GPtrArray) sources = safeguard_linked_record_list_copies (self->source, entry);
+
+  return sources->len > 0;
+}
+
 static Action
 read_action (SafeguardLink *self, const char *reference, const SafeguardMoment *until)
 {
@@ -86,13 +99,10 @@ read_action (SafeguardLink *self, const char *reference, const SafeguardMoment *
       const SafeguardMoment *at = safeguard_event_peek_moment (event);
       const SafeguardLinkedEntry *entry
           = safeguard_linked_record_find (self->target, safeguard_event_get_id (event));
-      /* An earlier call may have copied this entry of the minutes, or one after it. */
-      gboolean is_ahead
-          = entry->is_copy && !g_hash_table_contains (self->target->applied, entry->origin)
-            && safeguard_linked_record_find_origin (self->source, entry->origin) != NULL;
       gboolean is_about_all = safeguard_event_is_of_type (event, SAFEGUARD_LINK_PLAN_COMPLETED);
 
-      if (is_ahead || safeguard_moment_compare (at, until) > 0 || (is_about_all && !is_agreed))
+      if (is_ahead (self, entry) || safeguard_moment_compare (at, until) > 0
+          || (is_about_all && !is_agreed))
         continue;
       if (safeguard_event_is_of_type (event, SAFEGUARD_PLAN_EVENT_AGREED))
         is_agreed = TRUE;

@@ -21,6 +21,7 @@ struct _SafeguardLinkedEntry
 {
   const char *id;
   char *origin;        /* the same in every record that the entry reaches */
+  char *name;          /* the part of the origin that stays the same if its record is rebuilt */
   guint first_version; /* the version that arrived, or 0 */
   guint version;       /* goes up with each change */
   guint position;      /* of its last correction, among the stored events */
@@ -28,7 +29,7 @@ struct _SafeguardLinkedEntry
   gboolean is_copy;
   gboolean is_erased;            /* wholly or partly */
   gboolean is_withdrawn;         /* an update retracted it */
-  SafeguardLinkedEntry *earlier; /* with the same origin, or NULL */
+  SafeguardLinkedEntry *earlier; /* with the same name, or NULL */
 };
 
 /* A record that no other thread has, with indexes that are made on demand. */
@@ -37,7 +38,7 @@ typedef struct
   SafeguardAreaRecord *record;
   SafeguardDayNumber start; /* of its earliest event, or 0 */
   GPtrArray *entries;
-  GHashTable *by_id, *by_origin, *by_subject;
+  GHashTable *by_id, *by_origin, *by_name, *by_subject;
   guint n_indexed;
   GHashTable *applied; /* the origins of the entries that it has been offered */
   SafeguardResult *result;
@@ -60,6 +61,12 @@ const GPtrArray *safeguard_linked_record_get_entries (SafeguardLinkedRecord *sel
 SafeguardLinkedEntry *safeguard_linked_record_find (SafeguardLinkedRecord *self, const char *id);
 SafeguardLinkedEntry *safeguard_linked_record_find_origin (SafeguardLinkedRecord *self,
                                                            const char *origin);
+/* The entries that may be the same as @entry, which is in another record. The latest is first.
+ * Only their content can confirm those that have another origin. (transfer container) */
+GPtrArray *safeguard_linked_record_list_copies (SafeguardLinkedRecord *self,
+                                                const SafeguardLinkedEntry *entry);
+gboolean safeguard_linked_entry_shares_origin (const SafeguardLinkedEntry *self,
+                                               const SafeguardLinkedEntry *other);
 SafeguardEvent *safeguard_linked_record_get_current (SafeguardLinkedRecord *self,
                                                      const SafeguardLinkedEntry *entry);
 /* The current events of @type that name @subject as their action, review or duty. (transfer

@@ -94,11 +94,9 @@ offer_end_of_review (SafeguardLink *self,
       = safeguard_linked_record_list_about (self->target, SAFEGUARD_EVENT_REVIEW_STARTED, id);
   g_autoptr (GPtrArray) ends
       = safeguard_linked_record_list_about (self->target, "review-ended", id);
+  g_autoptr (GPtrArray) copies = safeguard_linked_record_list_copies (self->target, entry);
 
-  if (starts->len == 0
-      || (ends->len > 0
-          && safeguard_linked_record_find_origin (self->target, entry->origin) == NULL)
-      || is_restarted (self->source, event))
+  if (starts->len == 0 || (ends->len > 0 && copies->len == 0) || is_restarted (self->source, event))
     return;
 
   SafeguardOffer *offer = safeguard_link_offer (self, entry, "review-ended", offers);
@@ -129,13 +127,16 @@ make_offers (SafeguardLink *self, const SafeguardLinkedEntry *entry, GPtrArray *
 
 /* Whether the target has seen a later version of @entry. */
 static gboolean
-is_out_of_date (SafeguardLink *self,
-                const SafeguardLinkedEntry *entry,
-                const SafeguardLinkedEntry *copies)
+is_out_of_date (SafeguardLink *self, const SafeguardLinkedEntry *entry, const GPtrArray *copies)
 {
-  for (const SafeguardLinkedEntry *copy = copies; copy != NULL; copy = copy->earlier)
-    if ((copy->is_withdrawn ? copy->version : copy->first_version) > entry->version)
-      return safeguard_linked_record_get_current (self->source, entry) != NULL;
+  for (guint i = 0; i < copies->len; i++)
+    {
+      const SafeguardLinkedEntry *copy = copies->pdata[i];
+
+      if (safeguard_linked_entry_shares_origin (entry, copy)
+          && (copy->is_withdrawn ? copy->version : copy->first_version) > entry->version)
+        return safeguard_linked_record_get_current (self->source, entry) != NULL;
+    }
 
   return FALSE;
 }
@@ -151,20 +152,21 @@ get_key (const char *type, const SafeguardNode *fields)
 
 /* Maps each of @copies to the offer that it arrived as, if that is still made. (transfer full) */
 static GHashTable *
-match_copies (const SafeguardLinkedEntry *copies, const GPtrArray *offers)
+match_copies (const GPtrArray *copies, const GPtrArray *offers)
 {
   g_autoptr (GHashTable) by_key = g_hash_table_new (g_str_hash, g_str_equal);
   GHashTable *matches = g_hash_table_new (NULL, NULL);
 
-  for (guint i = 0; copies != NULL && i < offers->len; i++)
+  for (guint i = 0; copies->len > 0 && i < offers->len; i++)
     {
       SafeguardOffer *offer = offers->pdata[i];
 
       g_hash_table_insert (
           by_key, (gpointer)get_key (offer->type, safeguard_offer_get_fields (offer)), offer);
     }
-  for (const SafeguardLinkedEntry *copy = copies; copy != NULL; copy = copy->earlier)
+  for (guint i = 0; i < copies->len; i++)
     {
+      const SafeguardLinkedEntry *copy = copies->pdata[i];
       SafeguardEvent *first = copy->forms->pdata[0];
       SafeguardOffer *offer
           = g_hash_table_lookup (by_key, get_key (safeguard_event_get_event_type (first),
@@ -181,26 +183,28 @@ match_copies (const SafeguardLinkedEntry *copies, const GPtrArray *offers)
 void
 safeguard_link_follow_changes (SafeguardLink *self, const SafeguardLinkedEntry *entry)
 {
-  const SafeguardLinkedEntry *copies
-      = safeguard_linked_record_find_origin (self->target, entry->origin);
+  g_autoptr (GPtrArray) copies = safeguard_linked_record_list_copies (self->target, entry);
   g_autoptr (GPtrArray) offers = safeguard_offers_new ();
 
-  if (copies == NULL || entry->is_copy || is_out_of_date (self, entry, copies))
+  if (copies->len == 0 || entry->is_copy || is_out_of_date (self, entry, copies))
     return;
   make_offers (self, entry, offers);
 
   g_autoptr (GHashTable) matches = match_copies (copies, offers);
   gboolean is_gone = safeguard_linked_record_get_current (self->source, entry) == NULL;
 
-  for (const SafeguardLinkedEntry *copy = copies; copy != NULL; copy = copy->earlier)
+  for (guint i = 0; i < copies->len; i++)
     {
+      const SafeguardLinkedEntry *copy = copies->pdata[i];
       SafeguardLinkRow row = {SAFEGUARD_LINK_TO_DECIDE, "differs", entry->id, copy->id,
                               "the entry no longer agrees with its copy in"};
 
       if (!copy->is_copy || g_hash_table_contains (matches, copy)
           || safeguard_linked_record_get_current (self->target, copy) == NULL)
         continue;
-      if (is_gone || entry->version > copy->first_version)
+      /* A copy with another origin could be from a different record with the same id. */
+      if (safeguard_linked_entry_shares_origin (entry, copy)
+          && (is_gone || entry->version > copy->first_version))
         {
           row.why = safeguard_link_name_change (self, entry);
           if (safeguard_link_withdraw (self, copy, entry) != NULL)
@@ -233,8 +237,7 @@ add_offer (SafeguardLink *self, SafeguardOffer *offer)
 void
 safeguard_link_add_progress (SafeguardLink *self, const SafeguardLinkedEntry *entry)
 {
-  const SafeguardLinkedEntry *copies
-      = safeguard_linked_record_find_origin (self->target, entry->origin);
+  g_autoptr (GPtrArray) copies = safeguard_linked_record_list_copies (self->target, entry);
   g_autoptr (GPtrArray) offers = safeguard_offers_new ();
 
   if (entry->is_copy || is_out_of_date (self, entry, copies))
@@ -246,9 +249,9 @@ safeguard_link_add_progress (SafeguardLink *self, const SafeguardLinkedEntry *en
   g_hash_table_add (self->target->applied, entry->origin);
   if (problem != NULL)
     safeguard_link_ask (self, entry, "differs", problem);
-  for (const SafeguardLinkedEntry *copy = copies; copy != NULL && offers->len > 0;
-       copy = copy->earlier)
+  for (guint i = 0; i < copies->len && offers->len > 0; i++)
     {
+      const SafeguardLinkedEntry *copy = copies->pdata[i];
       SafeguardOffer *offer = g_hash_table_lookup (matches, copy);
       gboolean is_gone = safeguard_linked_record_get_current (self->target, copy) == NULL;
 
@@ -259,6 +262,7 @@ safeguard_link_add_progress (SafeguardLink *self, const SafeguardLinkedEntry *en
         }
       if (offer == NULL)
         continue;
+      g_hash_table_add (self->target->applied, copy->origin);
       /* Only a person can bring back what a person retracted. */
       if (is_gone && !offer->is_redundant)
         {

@@ -3,7 +3,10 @@
  *
  * A copy has the id RECORD~ENTRY~DIGEST~VERSION.COUNTER, and the first three parts are its origin.
  * Stored records depend on this layout. Ids outlast erasure, so the digest must never cover
- * content. */
+ * content.
+ *
+ * The digest covers the time when the entry was recorded, which changes if its record is rebuilt.
+ * So an equal digest confirms that two entries are the same, but a different one proves nothing. */
 #include "safeguard-link-private.h"
 
 #include <string.h>
@@ -45,6 +48,7 @@ free_entry (gpointer data)
 
   g_ptr_array_unref (entry->forms);
   g_free (entry->origin);
+  g_free (entry->name);
   g_free (entry);
 }
 
@@ -57,6 +61,7 @@ safeguard_linked_record_new (SafeguardAreaRecord *record)
   self->entries = g_ptr_array_new_with_free_func (free_entry);
   self->by_id = g_hash_table_new (g_str_hash, g_str_equal);
   self->by_origin = g_hash_table_new (g_str_hash, g_str_equal);
+  self->by_name = g_hash_table_new (g_str_hash, g_str_equal);
   self->by_subject
       = g_hash_table_new_full (safeguard_action_reference_hash, safeguard_action_reference_equal,
                                g_free, (GDestroyNotify)g_ptr_array_unref);
@@ -78,6 +83,7 @@ safeguard_linked_record_free (SafeguardLinkedRecord *self)
   g_clear_object (&self->result);
   g_hash_table_unref (self->applied);
   g_hash_table_unref (self->by_subject);
+  g_hash_table_unref (self->by_name);
   g_hash_table_unref (self->by_origin);
   g_hash_table_unref (self->by_id);
   g_ptr_array_unref (self->entries);
@@ -191,7 +197,9 @@ index_event (SafeguardLinkedRecord *self, guint position)
           = entry->is_copy ? g_steal_pointer (&origin) : make_origin (self->record, event);
       entry->first_version = entry->version = version;
       entry->forms = g_ptr_array_new ();
-      entry->earlier = g_hash_table_lookup (self->by_origin, entry->origin);
+      entry->name = g_strndup (entry->origin, strlen (entry->origin) - DIGEST_LENGTH);
+      entry->earlier = g_hash_table_lookup (self->by_name, entry->name);
+      g_hash_table_insert (self->by_name, entry->name, entry);
       g_hash_table_insert (self->by_origin, entry->origin, entry);
       g_ptr_array_add (self->entries, entry);
     }
@@ -233,6 +241,51 @@ SafeguardLinkedEntry *
 safeguard_linked_record_find_origin (SafeguardLinkedRecord *self, const char *origin)
 {
   return g_hash_table_lookup (update_indexes (self)->by_origin, origin);
+}
+
+gboolean
+safeguard_linked_entry_shares_origin (const SafeguardLinkedEntry *self,
+                                      const SafeguardLinkedEntry *other)
+{
+  return g_str_equal (self->origin, other->origin);
+}
+
+/* Whether any version of @entry has the date that @copy was first given. */
+static gboolean
+shares_date (const SafeguardLinkedEntry *entry, const SafeguardLinkedEntry *copy)
+{
+  for (guint i = 0; i < entry->forms->len; i++)
+    if (safeguard_event_peek_moment (entry->forms->pdata[i])->day
+        == safeguard_event_peek_moment (copy->forms->pdata[0])->day)
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+may_be_same (const SafeguardLinkedEntry *entry, const SafeguardLinkedEntry *copy)
+{
+  if (safeguard_linked_entry_shares_origin (entry, copy))
+    return TRUE;
+  /* Erasure leaves only the ids to compare. Two records' own entries can share those by chance. */
+  if (entry->is_erased || copy->is_erased)
+    return entry->is_copy || copy->is_copy;
+
+  return shares_date (entry, copy);
+}
+
+GPtrArray *
+safeguard_linked_record_list_copies (SafeguardLinkedRecord *self, const SafeguardLinkedEntry *entry)
+{
+  GPtrArray *copies = g_ptr_array_new ();
+
+  for (SafeguardLinkedEntry *copy
+       = g_hash_table_lookup (update_indexes (self)->by_name, entry->name);
+       copy != NULL; copy = copy->earlier)
+    if (may_be_same (entry, copy))
+      g_ptr_array_add (copies, copy);
+
+  return copies;
 }
 
 SafeguardEvent *

@@ -265,11 +265,11 @@ safeguard_area_record_update_from_node (SafeguardAreaRecord *self,
  * `changed`, `left` or `to-decide`. **Show every `to-decide` row to a person.** If they approve an
  * entry that was withheld, call again with its `source_event` in the list `accept`.
  *
- * Errors: %SAFEGUARD_ERROR_WRONG_VALUE if the records cannot have this relation, or if children's
- * social care does not keep the concern; %SAFEGUARD_ERROR_OTHER_POLICY if records of other kinds
- * are from different partnerships; %SAFEGUARD_ERROR_UNKNOWN_ENTRY for an unknown id in `accept`;
- * %SAFEGUARD_ERROR_TOO_LARGE if the record has no room. If either record reports immediate danger,
- * the first line of the error's message says to call 999.
+ * Errors: %SAFEGUARD_ERROR_WRONG_VALUE if the records cannot have this relation, as when the ages
+ * disagree, or if children's social care does not keep the concern; %SAFEGUARD_ERROR_OTHER_POLICY
+ * if records of other kinds are from different partnerships; %SAFEGUARD_ERROR_UNKNOWN_ENTRY for an
+ * unknown id in `accept`; %SAFEGUARD_ERROR_TOO_LARGE if the record has no room. If either record
+ * reports immediate danger, the first line of the error's message says to call 999.
  *
  * Returns: (transfer full): what happened to each entry
  *

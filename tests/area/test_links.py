@@ -52,7 +52,22 @@ def is_open_in_lists(*records):
             any(row['ref'] == 'R1/A1' for row in AREA.year(list(records)).table('actions'))}
 
 
+def rebuild(record):
+    """The same entries, recorded at another time."""
+    stored = json.loads(record.to_json())
+    stored['events'] = [{**event, 'recorded': '2026-11-19T23:00:00+00:00'} for event in stored['events']]
+    return AREA.load(json.dumps(stored))
+
+
 class Actions(unittest.TestCase):
+    def test_rebuilt_minutes_repeat_nothing(self):
+        for fields in {}, {'status': 'dropped'}, {'status': 'open', 'due': '2026-12-01'}:
+            owner, minutes = review(**fields)
+            self.assertEqual([update(owner, one) for one in (minutes, rebuild(minutes))], [[('added', None)], []])
+            self.assertEqual(count_faults(owner, rebuild(minutes)), 0)
+            owner.erase(owner.events[-1].id, 'Wrong action')
+            self.assertEqual(update(owner, rebuild(minutes)), [('to-decide', 'erased-here')])
+
     def test_a_meeting_completes_any_records_action(self):
         for kind in 'meeting', 'incident', 'audit':
             owner, minutes = review(kind)

@@ -151,7 +151,119 @@ class SameChild(unittest.TestCase):
         self.assertEqual([(event['neglect'], event['signs-of-harm']) for event in target.events[1:]], [('yes', 'yes')])
 
 
+class RebuiltSource(unittest.TestCase):
+    """A school keeps its own rows, and its record is made from them again each night."""
+    ROWS = [{'type': 'facts', 'id': 'row-1', 'at': '2026-05-11', 'record-keeper': 'teacher', 'neglect': True, 'age': 7},
+            {'type': 'note', 'id': 'row-2', 'at': '2026-05-12T10:30', 'text': 'The lodger said that she is hungry.'},
+            {'type': 'went-missing', 'id': 'row-3', 'at': '2026-05-12'},
+            {'type': 'child-found-or-returned', 'id': 'row-4', 'at': '2026-05-13'}]
+
+    def build(self, minute, rows=ROWS):
+        return safeguard.Area.open('leeds', now=f'2026-05-15T16:{minute:02}').import_record('concern', rows, 'school')
+
+    def test_nothing_arrives_again(self):
+        for relation, count in ('same-child', 5), ('sibling', 1):
+            target, between = concern('C1'), concern('C2')
+            first = update(target, self.build(0), relation)
+            self.assertEqual(target.revision, 1 + count)
+            update(between, self.build(1))
+            self.assertEqual(update(target, self.build(2), relation), first)
+            update(target, between, relation)
+            self.assertEqual(target.revision, 1 + count)
+
+    def test_another_date_or_answer_is_a_new_report(self):
+        for change in {'at': '2026-05-14'}, {'overdose': True}:
+            target = concern('C1', age=7)
+            update(target, self.build(0, self.ROWS[:1]))
+            for minute in 1, 2:
+                update(target, self.build(minute, [self.ROWS[0] | change]))
+                self.assertEqual(target.revision, 3, change)
+
+    def test_erased_and_retracted_entries_stay_out(self):
+        for method, expected in ('erase', {'erased-here'}), ('retract', set()):
+            target = concern('C1')
+            update(target, self.build(0, self.ROWS[:2]))
+            [note] = [event.id for event in target.events if event.type == 'note']
+            getattr(target, method)(note, 'Another child')
+            before = target.to_json()
+            self.assertEqual(update(target, self.build(1, self.ROWS[:2]), accept=['row-2']), expected)
+            self.assertEqual((target.to_json(), 'lodger' in before), (before, method == 'retract'))
+
+    def test_a_later_change_in_the_source_is_listed(self):
+        for why, method, fields in (('corrected', 'correct', {'text': 'She is hungry.'}),
+                                    ('retracted', 'retract', {}), ('erased', 'erase', {})):
+            target, source = concern('C1'), self.build(1, self.ROWS[:2])
+            update(target, self.build(0, self.ROWS[:2]))
+            getattr(source, method)('row-2', 'A mistake', fields)
+            self.assertEqual(update(target, source), {why})
+
+    def test_a_correction_in_a_namesake_hides_no_report(self):
+        target, other = concern('C1', age=7), self.build(0, self.ROWS[:1])
+        other.correct('row-1', 'Wrong sign', neglect=False, abuse=True)
+        update(target, other)
+        update(target, self.build(1, [self.ROWS[0] | {'overdose': True}]))
+        self.assertIn('call-999', work(target))
+
+    def test_a_copy_that_version_1_6_stored_is_recognised(self):
+        stored = json.loads(concern('C1', age=7).to_json())
+        stored['events'].append({'id': 'school~row-1~3f9a61c2~0.0', 'type': 'facts', 'at': '2026-05-11',
+                                 'neglect': 'yes', 'recorded': '2026-05-12T09:00:00+01:00'})
+        target = AREA.load(json.dumps(stored))
+        self.assertEqual((update(target, self.build(0, self.ROWS[:1])), target.revision), (set(), 2))
+
+    def test_an_id_says_nothing_about_the_content(self):
+        ids = set()
+        for text in 'She is hungry.', 'He has no coat.':
+            target = concern('C1')
+            update(target, self.build(0, [self.ROWS[1] | {'text': text}]))
+            ids.add(target.events[1].id)
+        self.assertEqual(len(ids), 1)
+
+
+class Ages(unittest.TestCase):
+    def test_ages_must_be_within_two_years(self):
+        for ours, theirs, is_same in (({'age': 8}, {'age': 10}, True), ({'age': 8}, {'age': 11}, False),
+                                      ({'age': 11}, {'date_of_birth': '2018-05'}, False),
+                                      ({'date_of_birth': '2018-01-10'}, {'age': 7}, True),
+                                      ({'date_of_birth': '2026-01-10'}, {'age': 15}, False),
+                                      ({'expected_birth': '2026-08-01'}, {'age': 15}, False),
+                                      ({'expected_birth': '2026-05-01'}, {'age': 0}, True),
+                                      ({'date_of_birth': 'unknown'}, {'age': 15}, True)):
+            with self.subTest(ours=ours, theirs=theirs):
+                target, source = concern('C1', **ours), referrer(immediate_danger=True, **theirs)
+                if is_same:
+                    update(target, source)
+                else:
+                    with self.assertRaises(safeguard.Error) as caught:
+                        update(target, source)
+                    self.assertEqual((caught.exception.code, bool(caught.exception.danger)), ('wrong-value', True))
+                self.assertEqual(target.evaluate().summary.danger, is_same)
+
+    def test_an_old_age_has_grown_since(self):
+        target = AREA.create('concern', 'C1')
+        target.add('facts', at='2021-05-11', record_keeper='social-worker', age=3)
+        update(target, referrer(age=8, neglect=True))
+        self.assertEqual(target.revision, 2)
+        self.assertRaises(safeguard.Error, update, target, referrer(age=3, neglect=True))
+
+
 class Sibling(unittest.TestCase):
+    def test_a_protection_plan_or_enquiry_is_listed_while_it_is_open(self):
+        for stage, end in (('child-protection-plan', 'child-protection-plan-ended'), ('section-47-enquiry', None),
+                           ('early-help', None)):
+            target, source = concern('C1'), concern('C2')
+            start = source.add('imported', at='2026-05-11', stage=stage)
+            rows = target.update_from(source, 'sibling').rows
+            self.assertEqual([(row['source_event'], row['why']) for row in rows if row['outcome'] == 'to-decide'],
+                             [] if stage == 'early-help' else [(start, 'open-work')])
+            self.assertEqual((len(rows), target.revision), (2, 1))
+            if end:
+                source.add(end, at='2026-05-14')
+                self.assertEqual(update(target, source, 'sibling'), set())
+
+    def test_a_plan_that_a_school_reports_is_listed(self):
+        self.assertEqual(update(concern('C1'), referrer(child_protection_plan=True), 'sibling'), {'open-work'})
+
     def test_possible_harm_is_listed_but_does_not_arrive(self):
         for fact in 'in-police-protection', 'child-sexual-exploitation', 'child-died', 'nobody-to-care', 'disabled':
             for source in concern('C2', **{fact: True}), referrer(**{fact: True}):
