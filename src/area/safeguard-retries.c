@@ -7,6 +7,7 @@
 
 #include "safeguard-area-import-private.h"
 #include "safeguard-erasure-private.h"
+#include "safeguard-pack-fields-private.h"
 
 static void
 reject_id (GError **error)
@@ -34,16 +35,74 @@ reject_difference (const GPtrArray *stored, guint position, GError **error)
   reject_id (error);
 }
 
+/* The first item from @item onwards that the caller supplied, or NULL. */
+static const SafeguardNode *
+skip_derived_items (const SafeguardNode *item)
+{
+  while (item != NULL && safeguard_node_get (item, "source") == NULL)
+    item = item->next;
+
+  return item;
+}
+
+/* Compares two lists to which the library adds items of its own. Either may be NULL. */
 static gboolean
-is_same_event (SafeguardEvent *one, SafeguardEvent *other)
+has_same_supplied_items (const SafeguardNode *one, const SafeguardNode *other)
+{
+  const SafeguardNode *a = skip_derived_items (one != NULL ? one->first : NULL);
+  const SafeguardNode *b = skip_derived_items (other != NULL ? other->first : NULL);
+
+  for (; a != NULL && b != NULL; a = skip_derived_items (a->next), b = skip_derived_items (b->next))
+    if (g_strcmp0 (safeguard_node_say (a, "fact"), safeguard_node_say (b, "fact")) != 0)
+      return FALSE;
+
+  return a == b;
+}
+
+/* Whether @other has every value that the caller gave for @one. What the library works out, such
+ * as its reading of a note, can differ between versions. @fields may be NULL. */
+static gboolean
+has_given_values (const SafeguardFields *fields, SafeguardEvent *one, SafeguardEvent *other)
+{
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (one, NULL))
+    {
+      const SafeguardField *field
+          = fields != NULL ? g_hash_table_lookup (fields->names, value->key) : NULL;
+      const SafeguardNode *theirs
+          = safeguard_node_get (safeguard_event_peek_payload (other, NULL), value->key);
+      gboolean is_derived
+          = field != NULL ? field->is_derived : g_str_equal (value->key, SAFEGUARD_FIELD_TEXT_READ);
+
+      if (field != NULL && field->is_merged ? !has_same_supplied_items (value, theirs)
+                                            : !is_derived && !safeguard_node_equal (value, theirs))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+static gboolean
+has_same_fields (SafeguardAreaRecord *record, SafeguardEvent *one, SafeguardEvent *other)
+{
+  if (safeguard_node_equal (safeguard_event_peek_payload (one, NULL),
+                            safeguard_event_peek_payload (other, NULL)))
+    return TRUE;
+
+  g_autoptr (SafeguardFields) fields
+      = safeguard_area_record_get_fields (record, safeguard_event_get_event_type (one), NULL);
+
+  return has_given_values (fields, one, other) && has_given_values (fields, other, one);
+}
+
+static gboolean
+is_same_event (SafeguardAreaRecord *record, SafeguardEvent *one, SafeguardEvent *other)
 {
   return g_str_equal (safeguard_event_get_id (one), safeguard_event_get_id (other))
          && g_str_equal (safeguard_event_get_event_type (one),
                          safeguard_event_get_event_type (other))
          && g_str_equal (safeguard_event_get_when_text (one), safeguard_event_get_when_text (other))
          && g_strcmp0 (safeguard_event_get_by (one), safeguard_event_get_by (other)) == 0
-         && safeguard_node_equal (safeguard_event_peek_payload (one, NULL),
-                                  safeguard_event_peek_payload (other, NULL));
+         && has_same_fields (record, one, other);
 }
 
 /* Whether @change gives the record's event at @position. @copy is brought up to that position. */
@@ -64,7 +123,7 @@ gives_event (SafeguardAreaRecord *record,
   /* A change that is rejected cannot be the one that was stored. */
   SafeguardEvent *event = safeguard_area_record_change (copy, &change, NULL);
 
-  return event != NULL && is_same_event (event, stored->pdata[position]);
+  return event != NULL && is_same_event (copy, event, stored->pdata[position]);
 }
 
 /* An erasure cannot be made again, because it changed the earlier events. */

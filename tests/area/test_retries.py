@@ -42,6 +42,17 @@ class RetriesTest(unittest.TestCase):
         for event in EVENTS:
             self.assertEqual(self.find_code(record, **by_itself(event)), 'duplicate-event', event)
 
+    def test_what_an_earlier_version_worked_out_is_not_compared(self):
+        record = create(EVENTS)
+        for event in record['events']:
+            for name in 'text-read', 'approval-offered':
+                event.pop(name, None)
+        record['events'][1] |= {'suggested': [], 'reading': {'understood': False}}
+        self.assertEqual(self.find_code(record, events=EVENTS), 'duplicate-event')
+        for change in {}, {'text': 'Bruises on one arm.'}, {'newConcern': True}, {'suggested': ['overdose']}:
+            self.assertEqual(self.find_code(record, **by_itself(EVENTS[1] | change)),
+                             'duplicate-id' if change else 'duplicate-event', change)
+
     def test_the_new_part_is_added(self):
         for count in range(1, len(EVENTS)):
             record = create(EVENTS[:count])
