@@ -239,11 +239,16 @@ name_round (const SafeguardDiaryEntry *entry)
   return g_strdup_printf ("%s/%u/%s", entry->clock->rule->id, entry->due.day, entry->record);
 }
 
-/* What earlier files had and this one has not, each once: a calendar keeps what it is not told of.
- * What a ruling without a moment knows of, and happens after the file is made, is no news in it. */
+/* Cancels the @earlier entries that are not @open, because a calendar keeps an event until it is
+ * cancelled. An entry that ends after @stamp is left alone. So is one whose duty has moved to
+ * another UID, unless the last file @is_known to have had it. */
 static void
-add_cancelled (
-    GString *calendar, GPtrArray *earlier, GPtrArray *open, GHashTable *uids, gint64 stamp)
+add_cancelled (GString *calendar,
+               GPtrArray *earlier,
+               GPtrArray *open,
+               GHashTable *uids,
+               gboolean is_known,
+               gint64 stamp)
 {
   g_autoptr (GHashTable) rounds = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
@@ -253,12 +258,13 @@ add_cancelled (
   for (guint i = 0; i < earlier->len; i++)
     {
       SafeguardDiaryEntry *entry = g_ptr_array_index (earlier, i);
-      char *uid = entry->until <= stamp ? make_uid (entry) : NULL;
       g_autofree char *round = safeguard_diary_entry_repeats (entry) ? name_round (entry) : NULL;
-      gboolean is_still_due = round != NULL && g_hash_table_contains (rounds, round);
+      gboolean is_replaced
+          = entry->is_replaced || (round != NULL && g_hash_table_contains (rounds, round));
+      char *uid = entry->until <= stamp && (is_known || !is_replaced) ? make_uid (entry) : NULL;
 
       if (uid != NULL && g_hash_table_add (uids, uid))
-        add_cancelled_event (calendar, entry, uid, entry->is_replaced || is_still_due, stamp);
+        add_cancelled_event (calendar, entry, uid, is_replaced, stamp);
     }
 }
 
@@ -334,7 +340,7 @@ write_calendar (SafeguardDiary *self,
     }
   if (file != NULL)
     remove_unpublished (earlier, published);
-  add_cancelled (text, earlier, entries, uids, stamp);
+  add_cancelled (text, earlier, entries, uids, file != NULL, stamp);
   for (guint i = 0; i < published->len; i++)
     {
       const SafeguardEarlierEvent *event = published->pdata[i];

@@ -34,6 +34,11 @@ def old_uid(timescale, place=1, area='leeds'):
     return str(uuid.uuid5(uuid.uuid5(uuid.NAMESPACE_DNS, 'safeguard.invalid'), f'{area}\nr-1\n{timescale}\n{place}\n'))
 
 
+def old_file(*uids):
+    events = ''.join(f'BEGIN:VEVENT\nUID:{uid}\nDTSTART;VALUE=DATE:20261230\nEND:VEVENT\n' for uid in uids)
+    return f'BEGIN:VCALENDAR\nPRODID:-//libsafeguard//EN\n{events}END:VCALENDAR\n'
+
+
 def concern(*types):
     record = AREA.create('concern', 'r-1')
     for name in types:
@@ -70,10 +75,11 @@ class Calendar(unittest.TestCase):
         for area in 'camden', 'calderdale', 'bradford', 'bolton':
             record = safeguard.Area.open(area, now=TODAY).create('dispute', 'r-1')
             record.add('raised', at='2026-12-21')
-            self.assertIsNone(calendar(record)[old_uid('model-stage-1', area=area)])
-            self.assertNotIn(old_uid('model-stage-2', area=area), calendar(record))
+            first, second = (old_uid(f'model-stage-{stage}', area=area) for stage in (1, 2))
+            self.assertFalse({first, second} & set(calendar(record)))
+            self.assertIsNone(calendar(record, earlier=old_file(first))[first])
             record.add('escalated')
-            self.assertIsNone(calendar(record)[old_uid('model-stage-2', area=area)])
+            self.assertIsNone(calendar(record, earlier=old_file(second))[second])
 
     def test_a_corrected_agency_is_cancelled(self):
         self.record.correct(self.asked, 'Wrong agency', agencies=['probation'])
@@ -92,9 +98,15 @@ class Calendar(unittest.TestCase):
         self.assertEqual(calendar(self.record)[self.police], '20261230')
 
     def test_older_uids_are_kept_or_cancelled(self):
-        events = calendar(self.record)
-        self.assertIsNotNone(events[old_uid('rapid-review')])
-        self.assertEqual([events[old_uid('agency-return', place)] for place in (1, 2)], [None, None])
+        kept, replaced = old_uid('rapid-review'), [old_uid('agency-return', place) for place in (1, 2)]
+        events = calendar(self.record, earlier=old_file(kept, *replaced))
+        self.assertIsNotNone(events[kept])
+        self.assertEqual([events[uid] for uid in replaced], [None, None])
+
+    def test_a_first_file_cancels_no_live_work(self):
+        events = calendar(concern('referral-received'))
+        self.assertTrue(events and all(events.values()))
+        self.assertFalse({old_uid('agency-return', place) for place in (1, 2)} & set(calendar(self.record)))
 
     def test_an_agreed_action_is_listed_without_its_words(self):
         before = {entry['checklist_id'] for entry in diary(self.record)['undated']}
