@@ -29,6 +29,7 @@ safeguard_sources += files(
   'safeguard-placeholder-dates.c',
   'safeguard-recommendations.c',
   'safeguard-plain-notes.c',
+  'safeguard-list-omissions.c',
   'safeguard-note-checksum.c',
   'safeguard-plan-outcomes.c',
   'safeguard-plan-setting.c',

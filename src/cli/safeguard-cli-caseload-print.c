@@ -639,6 +639,11 @@ safeguard_cli_caseload_print (SafeguardResponse *response, const SafeguardCliCas
       self.period = view->n_periods > 1 ? i + 1 : 0;
       g_clear_object (&self.notes);
       self.notes = make_table (&self, "notes");
+      if (i == 0)
+        {
+          print_notes (&self, "unreadable", SAFEGUARD_TONE_STRONG);
+          print_notes (&self, "missing-overlay", SAFEGUARD_TONE_STRONG);
+        }
       if (view->trend)
         print_trend (&self);
       else if (view->counted)
@@ -672,4 +677,13 @@ safeguard_cli_caseload_print_warning (SafeguardResponse *response,
   for (guint i = 0; i < safeguard_table_get_n_rows (notes); i++)
     if (g_str_equal (get_text (notes, i, "topic"), topic))
       safeguard_cli_print_line (stderr, "%s", get_text (notes, i, "text"));
+}
+
+gboolean
+safeguard_cli_caseload_has_note (SafeguardResponse *response, const char *id, const char *topic)
+{
+  Printer self = {response};
+  g_autoptr (SafeguardTable) notes = make_table (&self, id);
+
+  return find_note (notes, topic) != NULL;
 }

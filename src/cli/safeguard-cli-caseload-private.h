@@ -23,3 +23,5 @@ gboolean safeguard_cli_caseload_print (SafeguardResponse *response,
 void safeguard_cli_caseload_print_warning (SafeguardResponse *response,
                                            const char *id,
                                            const char *topic);
+gboolean
+safeguard_cli_caseload_has_note (SafeguardResponse *response, const char *id, const char *topic);

@@ -364,14 +364,21 @@ run_caseload (SafeguardCommand *command)
                                          .publish = options.publish,
                                          .grouped = options.by != NULL,
                                          .explain = command->explain};
+  const char *notes = view.n_periods > 1 ? "notes_1" : "notes";
   int status = print_response (command, response, &view);
 
+  if (options.csv || options.ics || options.children)
+    {
+      safeguard_cli_caseload_print_warning (response, notes, "unreadable");
+      safeguard_cli_caseload_print_warning (response, notes, "missing-overlay");
+    }
+  if (safeguard_cli_caseload_has_note (response, notes, "unreadable"))
+    status = SAFEGUARD_EXIT_REFUSED;
   /* The notes follow the figures, and mean nothing if the figures could not be written. */
   if (options.csv && fflush (stdout) == 0 && !ferror (stdout))
     print_csv_notes (response, view.n_periods);
   if (options.publish && !command->json)
-    safeguard_cli_caseload_print_warning (response, view.n_periods > 1 ? "notes_1" : "notes",
-                                          "unnamed-groups");
+    safeguard_cli_caseload_print_warning (response, notes, "unnamed-groups");
   safeguard_cli_print_place (response);
   /* The answer is printed first, so that a file that cannot be written does not hide it. */
   if (save_documents (command, response, &error))

@@ -9,6 +9,7 @@
 #include "safeguard-earlier-calendar-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-list-omissions-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-policy-show-private.h"
@@ -788,24 +789,13 @@ summarise_entries (SafeguardSummaryParts *parts,
 static void
 summarise_omissions (SafeguardSummaryParts *parts, Count outside, const Gathered *gathered)
 {
-  guint n_unreadable = gathered->unreadable->len;
+  g_autofree char *omissions = safeguard_list_omissions_describe (
+      (SafeguardListOmissions){gathered->unreadable->len, gathered->n_without_overlays});
   g_autofree char *listed = g_steal_pointer (&parts->headline);
   GString *text = g_string_new (NULL);
 
-  if (n_unreadable > 0)
-    {
-      g_autofree char *records = safeguard_headline_count (n_unreadable, "record", "records");
-
-      g_string_append_printf (text, "%s could not be read, so more may be due. ", records);
-    }
-  if (gathered->n_without_overlays > 0)
-    {
-      g_autofree char *records
-          = safeguard_headline_count (gathered->n_without_overlays, "record needs", "records need");
-
-      g_string_append_printf (text, "%s local rules that are not loaded, so more may be due. ",
-                              records);
-    }
+  if (omissions != NULL)
+    g_string_append_printf (text, "%s ", omissions);
   if (gathered->gaps.n_kept > 0)
     {
       g_autofree char *dates = safeguard_headline_count (gathered->gaps.n_kept, "date", "dates");

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-foreach name : ['activity', 'agreement', 'coverage', 'comparisons', 'expected', 'formats', 'looked_after', 'missed', 'periods', 'recounted', 'trend', 'workbook', 'written'] + (xlsx_dep.found() ? ['behind', 'scopes'] : [])
+foreach name : ['activity', 'agreement', 'coverage', 'comparisons', 'expected', 'formats', 'looked_after', 'missed', 'periods', 'recounted', 'trend', 'workbook', 'written'] + (xlsx_dep.found() ? ['behind', 'incomplete', 'scopes'] : [])
   test('caseload-' + name, python,
     args: [files('test_' + name + '.py')],
     depends: safeguard_cli,
@@ -13,5 +13,5 @@ foreach name : ['markup', 'readers', 'response']
     executable('test-' + name, 'test-' + name + '.c', dependencies: [safeguard_dep, json_dep]),
     env: fatal_env, suite: ['unit', 'caseload'], protocol: 'tap')
 endforeach
-test('caseload-migration', python, args: files('test_migration.py'), depends: libsafeguard, env: language_env,
+test('caseload-migration', python, args: files('test_migration.py'), depends: safeguard_cli, env: input_env,
   suite: ['languages', 'examples'], timeout: 120)

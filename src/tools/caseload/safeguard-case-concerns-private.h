@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-case-rows-private.h"
+#include "safeguard-list-omissions-private.h"
 
 /* Stored concerns as a source for a caseload. Their events become rows, so the measures are counted
  * as for a census. Their open duties are the records' own tasks. */
@@ -17,6 +18,7 @@ typedef struct _SafeguardCaseConcerns
   SafeguardDayNumber as_at;  /* today */
   SafeguardCaseYear dates;   /* that they are taken to cover */
   gboolean has_every_review; /* no record was imported during care */
+  SafeguardListOmissions omissions;
 } SafeguardCaseConcerns;
 
 /* --- safeguard-case-concerns-read.c */
@@ -42,6 +44,10 @@ gboolean safeguard_case_rows_keep_concern (SafeguardCaseRows *rows,
 /* Adds all the records as one file. Call it after the last file. Fails if there is nothing to use.
  */
 gboolean safeguard_case_rows_add_concerns (SafeguardCaseRows *rows, GError **error);
+/* Says which records' work may be missing, or returns NULL. (transfer full) */
+char *safeguard_case_rows_describe_omissions (const SafeguardCaseRows *rows);
+/* Whether the child has a record that needs local rules that are not loaded. @self may be NULL. */
+gboolean safeguard_case_concerns_lack_overlay (const SafeguardCaseConcerns *self, guint32 child);
 /* Copies the events of the child's record. Returns FALSE if they have no record. */
 gboolean safeguard_case_concerns_fill_journey (const SafeguardCaseConcerns *self,
                                                guint32 child,

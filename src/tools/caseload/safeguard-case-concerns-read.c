@@ -106,10 +106,13 @@ read_record (SafeguardCaseRows *rows, const char *json)
                                 "a stored record is not a concern, so it is left out");
   /* The error's own message could quote the record. */
   else if (record == NULL || !safeguard_case_rows_keep_concern (rows, record, json, &error))
-    safeguard_case_rows_report (
-        rows, &rows->spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_ROW,
-        (SafeguardError)error->code,
-        "a stored record cannot be read, so it is left out. Open it by itself to see why");
+    {
+      rows->concerns->omissions.n_unreadable++;
+      safeguard_case_rows_report (
+          rows, &rows->spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_ROW,
+          (SafeguardError)error->code,
+          "a stored record cannot be read, so it is left out. Open it by itself to see why");
+    }
 }
 
 gboolean

@@ -30,6 +30,7 @@ typedef struct
   SafeguardDayNumber birth;
   gboolean is_imported;
   gboolean lacks_visits; /* the previous system did not record them */
+  gboolean lacks_overlay;
 } Record;
 
 static void
@@ -269,9 +270,6 @@ safeguard_case_rows_keep_concern (SafeguardCaseRows *rows,
           "two stored records have the same ID. Only the one with more events is used");
   if (other != NULL && other->revision >= result->revision)
     return TRUE;
-  if (safeguard_record_overlays_find_missing (record) != NULL)
-    warn (rows, SAFEGUARD_ERROR_OTHER_POLICY,
-          "a record was kept under local rules that are not loaded, so more may be due");
 
   const SafeguardCasework *casework = safeguard_concern_peek_file (result)->casework;
   g_autoptr (SafeguardStrands) strands = safeguard_strands_new (casework, FALSE);
@@ -283,6 +281,10 @@ safeguard_case_rows_keep_concern (SafeguardCaseRows *rows,
                    safeguard_strands_list_rows (strands),
                    list_tasks (casework),
                    g_array_new (FALSE, FALSE, sizeof (SafeguardDayNumber))};
+  kept->lacks_overlay = safeguard_record_overlays_find_missing (record) != NULL;
+  if (kept->lacks_overlay)
+    warn (rows, SAFEGUARD_ERROR_OTHER_POLICY,
+          "a record was kept under local rules that are not loaded, so more may be due");
   add_cases (kept, strands);
   read_entries (rows, kept, casework);
   if (record->extras != NULL)
@@ -293,6 +295,21 @@ safeguard_case_rows_keep_concern (SafeguardCaseRows *rows,
   self->as_at = result->context.at.day;
 
   return TRUE;
+}
+
+char *
+safeguard_case_rows_describe_omissions (const SafeguardCaseRows *rows)
+{
+  return rows->concerns != NULL ? safeguard_list_omissions_describe (rows->concerns->omissions)
+                                : NULL;
+}
+
+gboolean
+safeguard_case_concerns_lack_overlay (const SafeguardCaseConcerns *self, guint32 child)
+{
+  const Record *record = self != NULL ? find_record (self, child) : NULL;
+
+  return record != NULL && record->lacks_overlay;
 }
 
 gboolean
@@ -438,6 +455,7 @@ safeguard_case_rows_add_concerns (SafeguardCaseRows *rows, GError **error)
       const char *area = safeguard_area_get_id (record->area);
 
       self->area = file->n_children++ == 0 || g_strcmp0 (area, self->area) == 0 ? area : NULL;
+      self->omissions.n_without_overlays += record->lacks_overlay ? 1 : 0;
       add_record (rows, child, record);
     }
   self->dates = (SafeguardCaseYear){find_first_april (rows, file), G_MAXUINT32 - 1};

@@ -293,6 +293,7 @@ make_notes (const SafeguardTrend *self)
   SafeguardListing *notes = safeguard_caseload_begin_notes ("trend_notes");
   g_autoptr (SafeguardListing) comparisons = make_comparisons (self);
 
+  safeguard_caseload_add_omission_notes (notes, self->whole->rows);
   if (self->series->len == 0)
     safeguard_caseload_add_note (
         notes, "key", g_strdup ("There is no trend, because the files do not cover these months."));

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-caseload-tables-private.h"
 
+#include "safeguard-case-concerns-private.h"
 #include "safeguard-csv-writer-private.h"
 
 /* A caseload's tables as CSV. Analysts' scripts read these files, so the names and the order of
@@ -166,6 +167,33 @@ add_rows (GString *csv,
     }
 }
 
+/* A file with only its headings would read as nobody overdue. The row names no child. */
+static void
+add_omissions (GString *csv,
+               const SafeguardCaseload *caseload,
+               const GArray *columns,
+               gboolean name_period)
+{
+  g_autofree char *omissions = safeguard_case_rows_describe_omissions (caseload->rows);
+
+  if (omissions == NULL)
+    return;
+  if (name_period)
+    {
+      add_day (csv, caseload->year.from);
+      add_day (csv, caseload->year.to);
+    }
+  for (guint i = 0; i < columns->len; i++)
+    {
+      const char *name = g_array_index (columns, Column, i).name;
+      gboolean is_words = g_str_equal (name, "what") || g_str_equal (name, "name");
+      gboolean is_code = g_str_equal (name, "state") || g_str_equal (name, "duty");
+
+      safeguard_csv_add_cell (csv, is_words ? omissions : is_code ? "incomplete" : NULL);
+    }
+  g_string_append (csv, "\r\n");
+}
+
 char *
 safeguard_case_table_to_csv (const SafeguardListing *table)
 {
@@ -184,6 +212,7 @@ safeguard_case_periods_to_csv (const GPtrArray *periods,
                                const SafeguardCaseTableOptions *options,
                                gboolean name_periods)
 {
+  static const char *const duty_lists[] = {"due", "overdue", "due_soon", NULL};
   GString *csv = g_string_new (NULL);
 
   for (guint i = 0; i < periods->len; i++)
@@ -194,6 +223,8 @@ safeguard_case_periods_to_csv (const GPtrArray *periods,
 
       if (i == 0)
         add_names (csv, columns, name_periods);
+      if (g_strv_contains (duty_lists, id))
+        add_omissions (csv, caseload, columns, name_periods);
       add_rows (csv, table, columns, name_periods ? &caseload->year : NULL);
     }
 

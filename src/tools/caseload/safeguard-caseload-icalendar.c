@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-case-concerns-private.h"
 #include "safeguard-icalendar-private.h"
 
 /* How far back to cancel events that an earlier calendar file may have had. */
@@ -87,6 +88,9 @@ add_cancellation (Calendar *self, const SafeguardCaseDuty *duty, guint working_d
                  >= duty->due)
         add_event (self, duty, "Done: ", TRUE);
     }
+  /* It may still be due under those rules. */
+  else if (safeguard_case_concerns_lack_overlay (self->caseload->rows->concerns, duty->child))
+    return;
   else if (duty->state == SAFEGUARD_CASE_STATE_RUNNING)
     {
       /* It counts from the previous duty, which may no longer be in the files. */
@@ -101,6 +105,26 @@ add_cancellation (Calendar *self, const SafeguardCaseDuty *duty, guint working_d
     add_event (self, duty, "No longer due: ", TRUE);
 }
 
+static void
+add_omissions (Calendar *self)
+{
+  g_autofree char *omissions = safeguard_case_rows_describe_omissions (self->caseload->rows);
+
+  if (omissions == NULL)
+    return;
+
+  g_autofree char *day = safeguard_day_number_to_iso (self->caseload->year.to);
+  char *uid = safeguard_icalendar_make_uid (
+      (const char *const[]){self->caseload->authority, "incomplete", day, NULL});
+
+  g_hash_table_add (self->uids, uid);
+  safeguard_icalendar_begin_event (self->text, uid, self->stamp);
+  safeguard_icalendar_add_day (self->text, self->caseload->year.to);
+  safeguard_icalendar_add_words (self->text, "Check the caseload: this calendar is incomplete",
+                                 omissions, FALSE);
+  safeguard_icalendar_end_event (self->text);
+}
+
 /* Returns the text that was not written to the stream. (transfer full) */
 static char *
 write_calendar (Calendar *self, guint working_days)
@@ -112,6 +136,7 @@ write_calendar (Calendar *self, guint working_days)
 
   self->text = safeguard_icalendar_begin ();
   self->uids = uids;
+  add_omissions (self);
   for (guint i = 0; i < overdue->len; i++)
     add_event (self, g_ptr_array_index (overdue, i), "Overdue: ", FALSE);
   for (guint i = 0; i < soon->len; i++)

@@ -4,6 +4,7 @@
 #include "safeguard-caseload-private.h"
 
 #include "safeguard-case-activity-private.h"
+#include "safeguard-case-concerns-private.h"
 #include "safeguard-caseload-scopes-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-json-private.h"
@@ -180,7 +181,12 @@ static void
 write_unknown (const SafeguardCaseload *self, SafeguardJson *builder)
 {
   g_autoptr (GPtrArray) unknown = safeguard_caseload_list_unknown (self);
+  const SafeguardCaseConcerns *concerns = self->rows->concerns;
 
+  if (concerns != NULL && concerns->omissions.n_unreadable > 0)
+    g_ptr_array_add (unknown, g_strdup ("the work in stored records that could not be read"));
+  if (concerns != NULL && concerns->omissions.n_without_overlays > 0)
+    g_ptr_array_add (unknown, g_strdup ("work under local rules that are not loaded"));
   safeguard_json_add_strings (builder, "unknown", unknown);
 }
 

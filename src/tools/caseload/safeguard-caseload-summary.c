@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-caseload-tables-private.h"
 
+#include "safeguard-case-concerns-private.h"
 #include "safeguard-case-gaps-private.h"
 #include "safeguard-case-unsupported-private.h"
 #include "safeguard-caseload-care-private.h"
@@ -42,6 +43,22 @@ safeguard_caseload_add_note (SafeguardListing *notes, const char *topic, char *t
   safeguard_listing_put_text (notes, topic);
   safeguard_listing_put_text (notes, text);
   g_free (text);
+}
+
+void
+safeguard_caseload_add_omission_notes (SafeguardListing *notes, const SafeguardCaseRows *rows)
+{
+  if (rows->concerns == NULL)
+    return;
+
+  SafeguardListOmissions all = rows->concerns->omissions;
+
+  safeguard_caseload_add_note (notes, "unreadable",
+                               safeguard_list_omissions_describe (
+                                   (SafeguardListOmissions){.n_unreadable = all.n_unreadable}));
+  safeguard_caseload_add_note (notes, "missing-overlay",
+                               safeguard_list_omissions_describe ((SafeguardListOmissions){
+                                   .n_without_overlays = all.n_without_overlays}));
 }
 
 /* A sentence for each thing that the files do not cover. (transfer full) */
@@ -95,6 +112,7 @@ safeguard_caseload_make_notes_table (SafeguardCaseload *self,
   g_autoptr (GPtrArray) definitions = safeguard_caseload_list_definitions (self);
   SafeguardListing *notes = safeguard_caseload_begin_notes ("notes");
 
+  safeguard_caseload_add_omission_notes (notes, self->rows);
   for (guint i = 0; i < unknown->len; i++)
     safeguard_caseload_add_note (notes, "unknown", g_strdup (unknown->pdata[i]));
   for (guint i = 0; i < scopes->len; i++)
@@ -179,6 +197,22 @@ add_file_notices (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
                                       n == 1 ? "error" : "errors"));
 }
 
+/* This goes first, so that "0 overdue" is never read alone. */
+static void
+summarise_omissions (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
+{
+  g_autofree char *omissions = safeguard_case_rows_describe_omissions (self->rows);
+
+  if (omissions == NULL)
+    return;
+
+  g_autofree char *headline = parts->headline, *brief = parts->brief;
+
+  parts->headline = g_strconcat (omissions, " ", headline, NULL);
+  parts->brief = g_strconcat ("Incomplete: ", brief, NULL);
+  parts->urgency = SAFEGUARD_URGENCY_TODAY;
+}
+
 SafeguardSummary *
 safeguard_caseload_make_summary (SafeguardCaseload *self, guint threshold)
 {
@@ -205,6 +239,7 @@ safeguard_caseload_make_summary (SafeguardCaseload *self, guint threshold)
       summarise_duties (&parts, self);
       add_file_notices (&parts, self);
     }
+  summarise_omissions (&parts, self);
 
   return safeguard_summary_new_take (&parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
 }

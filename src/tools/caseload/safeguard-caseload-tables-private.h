@@ -42,6 +42,9 @@ SafeguardListing *safeguard_caseload_begin_notes (const char *id);
 /* Takes @text. Adds nothing if it is NULL. */
 void safeguard_caseload_add_note (SafeguardListing *notes, const char *topic, char *text);
 
+/* Adds the notes about stored records whose work may be missing, if there are any. */
+void safeguard_caseload_add_omission_notes (SafeguardListing *notes, const SafeguardCaseRows *rows);
+
 /* It names no child. With a @threshold, it has no numbers of children either. (transfer full) */
 SafeguardSummary *safeguard_caseload_make_summary (SafeguardCaseload *self, guint threshold);
 

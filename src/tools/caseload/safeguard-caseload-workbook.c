@@ -6,6 +6,7 @@
 
 #include "safeguard-caseload-care-private.h"
 #include "safeguard-case-activity-private.h"
+#include "safeguard-case-concerns-private.h"
 #include "safeguard-case-listed-private.h"
 #include "safeguard-case-periods-private.h"
 #include "safeguard-caseload-publish-private.h"
@@ -483,12 +484,21 @@ write_owed (Writer *self)
       = {{"Child", 16},        {"Team", 22}, {"Worker", 20},    {"Duty", 24}, {"Status", 12},
          {"Counted from", 12}, {"Due", 12},  {"Days late", 12}, {NULL, 0}};
   g_autoptr (GPtrArray) owed = safeguard_caseload_find_overdue (self->caseload);
+  g_autofree char *omissions = safeguard_case_rows_describe_omissions (self->caseload->rows);
 
   g_ptr_array_extend_and_steal (
       owed, safeguard_caseload_find_due_within (self->caseload, SAFEGUARD_CASE_SOON));
   /* The sort keeps the date order within each team. */
   g_ptr_array_sort_with_data (owed, compare_teams, self->caseload);
   begin_sheet (self, "Overdue and due soon", headings);
+  if (omissions != NULL)
+    {
+      begin_row (self);
+      put_child (self, &(SafeguardListedChild){NULL});
+      safeguard_workbook_put_word (self->book, omissions);
+      safeguard_workbook_put_word (self->book, "incomplete");
+      safeguard_workbook_end_row (self->book);
+    }
   for (guint i = 0; i < owed->len; i++)
     {
       const SafeguardCaseDuty *duty = g_ptr_array_index (owed, i);
@@ -583,7 +593,10 @@ write_period_notes (Writer *self, guint threshold)
   g_autofree char *population = safeguard_caseload_tell_population (caseload);
   g_autoptr (GPtrArray) unknown = threshold > 0 ? safeguard_caseload_list_uncovered (caseload)
                                                 : safeguard_caseload_list_unknown (caseload);
+  g_autofree char *omissions = safeguard_case_rows_describe_omissions (caseload->rows);
 
+  if (omissions != NULL)
+    write_line (self, "%s", omissions);
   write_line (self, "The figures cover %s to %s, and show the position at the end of that period.",
               from, to);
   for (guint i = 0; i < unknown->len; i++)

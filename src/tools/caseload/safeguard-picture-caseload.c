@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
 
+#include "safeguard-case-concerns-private.h"
 #include "safeguard-caseload-scopes-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-moment-private.h"
@@ -233,8 +234,11 @@ safeguard_caseload_to_svg (SafeguardCaseload *self, SafeguardCaseload *before)
   SafeguardSvg *svg = safeguard_svg_new (answer, says);
   g_autoptr (GPtrArray) unknown = safeguard_caseload_list_unknown (self);
   g_autoptr (GPtrArray) scopes = safeguard_caseload_describe_scopes (self);
+  g_autofree char *omissions = safeguard_case_rows_describe_omissions (self->rows);
 
   safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, says);
+  if (omissions != NULL)
+    safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, omissions);
   for (guint i = 0; i < unknown->len; i++)
     {
       g_autofree char *text
