@@ -5,9 +5,12 @@
 
 It expects valid returns, so correct any data errors that `safeguard caseload` lists first. It moves the cases on the
 day after the census. With current data from your own system, leave out `now`.
+
+Anyone whom a concern cannot represent is left out, and is listed on standard error. Enter those cases by hand.
 """
 import csv
 import sys
+from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import date, datetime, timedelta
@@ -23,7 +26,13 @@ Row = dict[str, str]
 NOT_HELD = ['child-seen', 'core-group-held', 'looked-after-child-visited', 'initial-health-assessment-completed',
             'review-health-assessment-completed', 'section-47-enquiry-completed']
 SHORT_BREAKS = ('V3', 'V4')
-YES = ('1', 'true')
+DIED = ('RC2', 'E2')  # The reasons for closing a case and for ending care.
+YES = ('1', 'true', 'True', 'TRUE')
+CLOSURES = ('case-closed', 'no-further-action')
+
+
+class CannotRepresent(Exception):
+    """A record would say something untrue about this child. The message says why."""
 
 
 def event(name: str, day: str | None, **fields: Any) -> Event:
@@ -80,19 +89,30 @@ def read_case(case: Element, year_began: str) -> Iterator[Event]:
 
 
 def to_iso(day: str) -> str:
-    return day and datetime.strptime(day, '%d/%m/%Y').date().isoformat()
+    try:
+        return day and datetime.strptime(day, '%d/%m/%Y' if '/' in day else '%Y-%m-%d').date().isoformat()
+    except ValueError:
+        raise CannotRepresent('a date in the SSDA903 files is not written as DD/MM/YYYY') from None
 
 
 def read_care(rows: list[Row], year_began: str) -> Iterator[Event]:
     """An episode that ends with the reason X1 is followed by another in the same period of care."""
     in_care = False
-    episodes = [row for row in rows if 'DECOM' in row and row['LS'] not in SHORT_BREAKS]
-    for episode in sorted(episodes, key=lambda row: to_iso(row['DECOM'])):
+    episodes = sorted((row for row in rows if 'DECOM' in row), key=lambda row: to_iso(row['DECOM']))
+    for episode in episodes:
+        if episode['LS'] in SHORT_BREAKS:
+            if in_care:
+                yield event('ceased-to-be-looked-after', to_iso(episode['DECOM']))
+            in_care = False
+            continue
         if not in_care:
             yield imported('looked-after', to_iso(episode['DECOM']))
         in_care = episode['REC'] in ('', 'X1')
         if not in_care:
             yield event('ceased-to-be-looked-after', to_iso(episode['DEC']))
+    episodes = [row for row in episodes if row['LS'] not in SHORT_BREAKS]
+    if not episodes:
+        return
     starts = [to_iso(row['DECOM']) for row in episodes if row['RNE'] == 'S']
     unreviewed = [start for start in starts if start >= year_began]
     for day in sorted(to_iso(row['REVIEW']) for row in rows if 'REVIEW' in row):
@@ -108,36 +128,96 @@ def read_care(rows: list[Row], year_began: str) -> Iterator[Event]:
 def read_tables(paths: Sequence[str]) -> dict[str, list[Row]]:
     rows = defaultdict(list)
     for path in paths:
-        with open(path, encoding='utf-8-sig', newline='') as file:
-            table = csv.DictReader(file)
-            if 'CHILD' not in (table.fieldnames or ()):
-                raise ValueError(f'{path} must start with the SSDA903 headings, separated by commas')
-            for row in table:
-                rows[row['CHILD']].append(row)
+        # The columns that are used have only ASCII.
+        with open(path, encoding='utf-8-sig', errors='replace', newline='') as file:
+            lines = [[cell.strip() for cell in line] for line in csv.reader(file, skipinitialspace=True) if any(line)]
+        headings = [cell.upper() for cell in lines[0]] if lines else []
+        needed = {'CHILD', 'DECOM', 'RNE', 'LS', 'DEC', 'REC'} if {'DECOM', 'LS'} & {*headings} else {'CHILD'}
+        if not needed <= {*headings}:
+            raise ValueError(f'{path} must start with the SSDA903 headings, separated by commas. '
+                             f'It lacks {", ".join(sorted(needed - {*headings}))}')
+        for line in lines[1:]:
+            row = dict(zip(headings, line + [''] * len(headings)))
+            rows[row['CHILD']].append({key: text if key == 'CHILD' else text.upper() for key, text in row.items()})
     return rows
 
 
 def list_events(child: Element, rows: list[Row], last_day: date) -> list[Event]:
+    """On one date, an earlier case's events come first, and each case's closure comes last."""
     year_began = f'{last_day.year - 1}-04-01'
+    cases = sorted(child.findall('CINdetails'),
+                   key=lambda case: (case.findtext('CINreferralDate', ''), not case.findtext('CINclosureDate')))
+    referrals = [case.findtext('CINreferralDate', '') for case in cases]
     # The referral's date lets a caseload count the same referrals as the census.
-    events = [{**one, 'x-cin-referral-date': case.findtext('CINreferralDate')}
-              for case in child.findall('CINdetails') for one in read_case(case, year_began)]
-    events = [one for one in (*events, *read_care(rows, year_began)) if one['at'] and one['at'] <= str(last_day)]
-    events.sort(key=lambda one: (one['at'], one['type'] == 'case-closed'))
-    born = child.findtext('.//PersonBirthDate') or next((to_iso(row['DOB']) for row in rows if 'DOB' in row), None)
-    return [event('facts', events[0]['at'] if events else str(last_day), record_keeper='social-worker',
-                  date_of_birth=born, expected_birth=child.findtext('.//ExpectedPersonBirthDate')), *events]
+    numbered = [(number, {**one, 'x-cin-referral-date': referrals[number - 1]})
+                for number, case in enumerate(cases, 1) for one in read_case(case, year_began)]
+    number = 0
+    for one in read_care(rows, year_began):
+        if one['type'] != 'ceased-to-be-looked-after':  # Care ends in the case that it began in.
+            number = bisect_right(referrals, one['at'])
+        numbered.append((number, one))
+    numbered = [(number, one) for number, one in numbered if one['at'] and one['at'] <= str(last_day)]
+    numbered.sort(key=lambda pair: (pair[1]['at'], pair[0], pair[1]['type'] == 'case-closed'))
+    return [one for _, one in numbered]
+
+
+def is_aged(age: int, born: str | None, day: str) -> bool:
+    return born is not None and f'{int(born[:4]) + age}{born[4:]}' <= day
+
+
+def has_open_work(child: Element, rows: list[Row]) -> bool:
+    ends = {'Assessments': 'AssessmentAuthorisationDate', 'CINPlanDates': 'CINPlanEndDate',
+            'ChildProtectionPlans': 'CPPendDate', 'Section47': 'DateOfInitialCPC'}
+    return (any(not block.findtext(end) and block.findtext('ICPCnotRequired') not in YES
+                for name, end in ends.items() for block in child.iter(name))
+            or any('DECOM' in row and not row['DEC'] and row['LS'] not in SHORT_BREAKS for row in rows))
+
+
+def check_fit(child: Element, rows: list[Row], events: list[Event], born: str | None, last_day: date) -> None:
+    """A concern has no stage for short breaks or leaving care, so it would report those cases as drifting."""
+    reasons = [element.text for element in child.iter('ReasonForClosure')] + [row.get('REC') for row in rows]
+    if child.findtext('.//PersonDeathDate') or any(reason in DIED for reason in reasons):
+        raise CannotRepresent('the child has died')
+    is_open = any(not case.findtext('CINclosureDate') and case.findtext('ReferralNFA') not in YES
+                  for case in child.findall('CINdetails'))
+    if not is_open and any(one['type'] in CLOSURES for one in events):
+        return
+    if is_aged(18, born, str(last_day)):
+        raise CannotRepresent('the case is open for an adult, such as a care leaver')
+    if events and has_open_work(child, rows):
+        return
+    if any(row.get('LS') in SHORT_BREAKS for row in rows):
+        raise CannotRepresent('the case is open for short breaks')
+    if not events or events[-1]['type'] in CLOSURES:
+        raise CannotRepresent('the returns show no assessment, plan or period of care in an open case')
+    if events[-1]['type'] == 'ceased-to-be-looked-after' and is_aged(16, born, events[-1]['at']):
+        raise CannotRepresent('the case is open for a care leaver')
+
+
+def make_record(area: safeguard.Area, id: str, child: Element, rows: list[Row], last_day: date) -> safeguard.AreaRecord:
+    events = list_events(child, rows, last_day)
+    born = child.findtext('.//PersonBirthDate') or next((to_iso(row['DOB']) for row in rows if row.get('DOB')), None)
+    check_fit(child, rows, events, born, last_day)
+    # From the first referral, so that someone who is now an adult does not seem to have been referred as one.
+    began = min([events[0]['at'], *(referral.text for referral in child.iter('CINreferralDate') if referral.text)])
+    facts = event('facts', began, record_keeper='social-worker', date_of_birth=born,
+                  expected_birth=child.findtext('.//ExpectedPersonBirthDate'))
+    return area.import_record('concern', [facts, *events], id)
 
 
 def migrate(council: str, census: str, *tables: str) -> Iterator[safeguard.AreaRecord]:
     root = parse(census).getroot()
+    for element in root.iter():
+        element.text = (element.text or '').strip()
     last_day = date.fromisoformat(root.findtext('.//ReferenceDate', ''))
     area = safeguard.Area.open(council, now=last_day + timedelta(days=1))
     children = {child.findtext('.//LAchildID', ''): child for child in root.iter('Child')}
     rows = read_tables(tables)
     for id in sorted({*children, *rows}):
-        events = list_events(children.get(id, Element('Child')), rows.get(id, []), last_day)
-        yield area.import_record('concern', events, id)
+        try:
+            yield make_record(area, id, children.get(id, Element('Child')), rows.get(id, []), last_day)
+        except (CannotRepresent, safeguard.Error) as reason:
+            print(f'{id} was not migrated: {reason}', file=sys.stderr)
 
 
 if __name__ == '__main__':

@@ -2,7 +2,9 @@
 #include "safeguard-kept-records-private.h"
 
 #include "safeguard-area-record-private.h"
+#include "safeguard-encoding-private.h"
 #include "safeguard-event-draft-private.h"
+#include "safeguard-fund-text-private.h"
 #include "safeguard-funding-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-ledger-private.h"
@@ -488,7 +490,7 @@ try_node (Batch *self, const SafeguardBeside *file, const SafeguardNode *node, G
 }
 
 static gboolean
-try_file (Batch *self, const SafeguardBeside *file, GError **error)
+try_text (Batch *self, const SafeguardBeside *file, GError **error)
 {
   g_auto (SafeguardStoredInput) stored = {NULL};
   g_autoptr (GError) failure = NULL;
@@ -513,6 +515,84 @@ try_file (Batch *self, const SafeguardBeside *file, GError **error)
 
   return check_size (self->size, error)
          && try_node (self, file, safeguard_document_get_root (document), error);
+}
+
+static const char *
+find_line_end (const char *line, const char *end)
+{
+  const char *newline = memchr (line, '\n', (gsize)(end - line));
+
+  return newline != NULL ? newline : end;
+}
+
+static const char *
+skip_spaces (const char *text, const char *end)
+{
+  while (text < end && g_ascii_isspace (*text))
+    text++;
+
+  return text;
+}
+
+/* Whether @text is JSON Lines with at least two stored records. Other lines may be damaged. */
+static gboolean
+has_record_per_line (const char *text, const char *end)
+{
+  guint n_lines = 0, n_records = 0;
+
+  for (text = skip_spaces (text, end); text < end && n_records < 2; n_lines++)
+    {
+      const char *line_end = find_line_end (text, end);
+
+      if (*text == '{' && g_strstr_len (text, line_end - text, SAFEGUARD_RECORD_FORMAT_KEY) != NULL)
+        n_records++;
+      else if (*text != '{' && n_lines == 0)
+        return FALSE;
+      text = skip_spaces (line_end, end);
+    }
+
+  return n_records == 2;
+}
+
+/* Each line is read like a file of its own, so that a damaged one hides no other. */
+static gboolean
+try_lines (Batch *self, const char *name, const char *text, const char *end, GError **error)
+{
+  for (guint number = 1; text < end; number++)
+    {
+      const char *line_end = find_line_end (text, end);
+      g_autofree char *place = g_strdup_printf ("%s, line %u", name, number);
+      g_autoptr (GBytes) line = g_bytes_new_static (text, (gsize)(line_end - text));
+
+      if (skip_spaces (text, line_end) < line_end
+          && (!may_continue (self, 0, 1, error)
+              || !try_text (self, &(SafeguardBeside){place, NULL, line}, error)))
+        return FALSE;
+      text = line_end + (line_end < end);
+    }
+
+  return TRUE;
+}
+
+static gboolean
+try_file (Batch *self, const SafeguardBeside *file, GError **error)
+{
+  gsize length;
+  const char *text = g_bytes_get_data (file->bytes, &length);
+  g_autofree char *converted = NULL;
+  /* A caller stops reading a file at one of these sizes. */
+  gboolean is_cut
+      = length == SAFEGUARD_DOCUMENT_MAX_BYTES + 1 || length >= SAFEGUARD_FUND_MAX_BYTES;
+
+  /* try_text() reports a file that is empty, too large or in an unknown encoding. */
+  if (length == 0 || is_cut
+      || !safeguard_encoding_decode (file->name, &text, &length, &converted, NULL))
+    return try_text (self, file, error);
+
+  const char *start = text + safeguard_encoding_measure_mark (text, length), *end = text + length;
+
+  return has_record_per_line (start, end) ? try_lines (self, file->name, start, end, error)
+                                          : try_text (self, file, error);
 }
 
 static gboolean

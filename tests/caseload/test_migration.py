@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The migration example's records agree with the caseload of the same files."""
 import json
+import os
 import subprocess
 import sys
 import tempfile
@@ -27,6 +28,83 @@ def write_returns(folder, children):
     for name, text in files.items():
         Path(folder, name).write_text(text)
     return [Path(folder, name) for name in files]
+
+
+def read_named(done):
+    return {line.split()[0] for line in done.stderr.splitlines()}
+
+
+def make_child(id, born, *cases, **more):
+    return writers.element('Child', writers.element('ChildIdentifiers', LAchildID=id, PersonBirthDate=born, **more),
+                           *cases)
+
+
+def make_case(referred, *blocks, **values):
+    return writers.element('CINdetails', *blocks, CINreferralDate=referred, **values)
+
+
+def assessed(start, end=None):
+    return writers.element('Assessments', AssessmentActualStartDate=start, AssessmentAuthorisationDate=end)
+
+
+class OrdinaryReturns(unittest.TestCase):
+    HEADINGS = 'CHILD,DECOM,RNE,LS,DEC,REC\n'
+
+    def migrate(self, *children, episodes=HEADINGS):
+        """Returns the results by child, and the children who were named instead."""
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (folder / 'census.xml').write_text(writers.element('Message', *children, ReferenceDate='2026-03-31'))
+        (folder / 'episodes.csv').write_text(episodes)
+        self.done = run('kent', folder / 'census.xml', folder / 'episodes.csv')
+        area = safeguard.Area.open('kent', now='2026-04-01T09:00')
+        return ({json.loads(line)['id']: area.load(line).evaluate() for line in self.done.stdout.splitlines()},
+                read_named(self.done))
+
+    def test_a_referral_on_the_day_of_a_closure_stays_open(self):
+        cases = [make_case('2025-10-06', assessed('2025-10-06', '2025-11-20'), CINclosureDate='2025-12-01'),
+                 make_case('2025-12-01', assessed('2025-12-01'))]
+        results, named = self.migrate(make_child('A', '2017-02-14', *cases), make_child('B', '2017-02-14', *cases[::-1]))
+        self.assertEqual(({id: [str(clock.due) for clock in result.due] for id, result in results.items()}, named),
+                         (dict.fromkeys('AB', ['2026-02-05']), set()))
+
+    def test_anyone_who_does_not_fit_is_named(self):
+        old, plan = make_case('2021-06-03'), writers.element('CINPlanDates', CINPlanStartDate='2025-06-02')
+        results, named = self.migrate(
+            make_child('quiet', '2014-06-17', old), make_child('adult', '2006-01-05', old),
+            make_child('leaver', '2008-09-01', old),
+            make_child('breaks', '2014-06-17', make_case('2025-05-01', assessed('2025-05-01', '2025-06-02'))),
+            make_child('died', '2014-06-17', make_case('2021-06-03', plan), PersonDeathDate='2026-03-20'),
+            make_child('planned', '2014-06-17', make_case('2021-06-03', plan)),
+            make_child('closed', '2006-01-05', make_case('2021-06-03', CINclosureDate='2025-07-01')),
+            episodes=self.HEADINGS + 'leaver,03/06/2021,S,V2,01/10/2025,E5\nbreaks,01/07/2025,S,V4,,\n'
+            'planned,01/07/2025,S,V4,,\nmistyped,31/02/2025,S,V2,,\n')
+        self.assertEqual(named, {'quiet', 'adult', 'leaver', 'breaks', 'died', 'mistyped'})
+        self.assertEqual({id: str(result.status) for id, result in results.items()},
+                         {'planned': 'open', 'closed': 'closed'})
+
+    def test_a_table_can_be_saved_in_other_ways(self):
+        child, clean = make_child('A', '2014-06-17', make_case('2025-01-06')), self.HEADINGS + 'A,06/01/2025,S,C2,,\n'
+        self.migrate(child, episodes=clean)
+        expected = self.done.stdout
+        self.assertIn('looked-after', expected)
+        for text in (clean.replace(',', ', '), clean.lower().replace('\na,', '\nA,'), clean + ',,,,,\n\n',
+                     clean.replace('06/01/2025', '2025-01-06'), clean.replace(',,', '')):
+            self.migrate(child, episodes=text)
+            self.assertEqual((self.done.stdout, self.done.stderr), (expected, ''), text)
+
+    def test_the_diary_reads_the_records(self):
+        self.migrate(*(make_child(id, '2017-02-14', make_case('2025-12-01', assessed('2025-12-01'))) for id in 'ABC'))
+        lines = self.done.stdout.splitlines()
+        damaged = '\n'.join([lines[0][:-30], '', *lines[1:]])
+        for data, expected in ((self.done.stdout.encode(), 'ABC'), (self.done.stdout.encode('utf-16'), 'ABC'),
+                               (damaged.encode(), 'BC')):
+            path = Path(self.enterContext(tempfile.TemporaryDirectory()), 'records.jsonl')
+            path.write_bytes(data)
+            done = subprocess.run([os.environ['SAFEGUARD'], 'diary', '--at', '2026-04-01', '--json', path],
+                                  capture_output=True, check=False)
+            answer = json.loads(done.stdout)
+            self.assertEqual({row['record'] for row in answer['entries'] if row['overdue']}, set(expected))
+            self.assertEqual({row['record'] for row in answer['unreadable']}, set('ABC') - set(expected))
 
 
 class Migration(unittest.TestCase):

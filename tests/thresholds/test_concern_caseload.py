@@ -67,11 +67,12 @@ class Census(unittest.TestCase):
 
     def compare(self, path):
         census, records = safeguard.Caseload(path), as_lines(*convert(path))
-        migrated = subprocess.check_output([sys.executable, ROOT / 'examples/python/migrate.py', 'england', path])
-        for files in (records, migrated, [path, records]):
+        migrated = subprocess.run([sys.executable, ROOT / 'examples/python/migrate.py', 'england', path],
+                                  capture_output=True, check=True)
+        for files, n_named in (records, 0), (migrated.stdout, len(migrated.stderr.splitlines())), ([path, records], 0):
             found = safeguard.Caseload(files, year=str(census.last_day))
             self.assertEqual(list_figures(found), list_figures(census))
-            self.assertEqual(found.n_children, census.n_children)
+            self.assertEqual(found.n_children + n_named, census.n_children)
         return list_figures(census)
 
     def test_example(self):
