@@ -8,6 +8,7 @@ safeguard_sources += files(
   'safeguard-casework-holds.c',
   'safeguard-casework-index.c',
   'safeguard-casework-imports.c',
+  'safeguard-casework-old-tasks.c',
   'safeguard-casework-reopening.c',
   'safeguard-casework-reports.c',
   'safeguard-casework-rules.c',

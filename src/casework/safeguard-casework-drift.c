@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Finds the tasks that have waited too long, although they are not urgent and cannot be overdue.
- * Only the oldest open task of each step is checked. */
+/* Finds the tasks that have waited so long that a manager should know. Only the oldest open task of
+ * each step is checked. */
 #include "safeguard-casework-private.h"
 
 static const char *
@@ -15,16 +15,43 @@ find_limit (const SafeguardCasework *self, const SafeguardCaseTask *task)
   return step != NULL ? safeguard_casework_choose (self, step->drifts_after, NULL) : NULL;
 }
 
-SafeguardDayNumber
-safeguard_casework_find_drift_day (const SafeguardCasework *self, const SafeguardCaseTask *task)
+static gboolean
+has_deadline (const SafeguardCaseTask *task)
 {
-  if (task->urgency >= SAFEGUARD_URGENCY_TODAY
-      || (task->timescale != NULL && task->timescale->limit.unit != SAFEGUARD_UNIT_NONE)
-      || safeguard_casework_is_quiet (self, task) || safeguard_casework_is_awaited (self, task))
-    return 0;
+  return task->timescale != NULL && task->timescale->limit.unit != SAFEGUARD_UNIT_NONE;
+}
 
-  SafeguardDayNumber from = MAX (MAX (task->from.day, task->suggested),
-                                 MAX (task->entry->imported_on, self->delay_reviewed));
+/* An urgent or overdue task already leads. So one with a deadline drifts only if its step says so.
+ */
+static gboolean
+can_drift (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  gboolean has_wait = has_deadline (task) ? task->timescale->kind == SAFEGUARD_TIMESCALE_KIND_DUTY
+                                                && task->step->drifts_after != NULL
+                                          : task->urgency < SAFEGUARD_URGENCY_TODAY;
+
+  return has_wait && !safeguard_casework_is_quiet (self, task)
+         && !safeguard_casework_is_awaited (self, task);
+}
+
+/* Returns 0 if the date cannot be worked out. */
+static SafeguardDayNumber
+find_deadline (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  gint64 end = safeguard_casework_find_end (self, task);
+
+  return end != 0 ? safeguard_moment_from_instant (end - 1).day : 0;
+}
+
+/* The first day after the task's wait, or 0. The wait starts no earlier than @deadline. */
+static SafeguardDayNumber
+count_wait (const SafeguardCasework *self,
+            const SafeguardCaseTask *task,
+            SafeguardDayNumber deadline)
+{
+  SafeguardDayNumber due = MAX (task->suggested, deadline);
+  SafeguardDayNumber from
+      = MAX (MAX (task->from.day, due), MAX (task->entry->imported_on, self->delay_reviewed));
 
   /* Nobody could tick a task in the previous system. */
   if (task->act == NULL && task->report == NULL)
@@ -36,6 +63,38 @@ safeguard_casework_find_drift_day (const SafeguardCasework *self, const Safeguar
       = safeguard_case_task_count (task, safeguard_moment_from_day (from), find_limit (self, task));
 
   return last != 0 ? last + 1 : 0;
+}
+
+SafeguardDayNumber
+safeguard_casework_find_drift_day (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  if (!can_drift (self, task))
+    return 0;
+  if (!has_deadline (task))
+    return count_wait (self, task, 0);
+
+  SafeguardDayNumber deadline = task->deadline != 0 ? task->deadline : find_deadline (self, task);
+
+  return deadline != 0 ? count_wait (self, task, deadline) : 0;
+}
+
+/* The day on which @task drifted, or 0 if it has not. */
+static SafeguardDayNumber
+find_past_drift_day (const SafeguardCasework *self, SafeguardCaseTask *task)
+{
+  if (MAX (task->suggested, task->deadline) >= self->at.day || !can_drift (self, task))
+    return 0;
+
+  SafeguardDayNumber day = count_wait (self, task, task->deadline);
+
+  if (day == 0 || day > self->at.day)
+    return 0;
+  if (!has_deadline (task) || task->deadline != 0)
+    return day;
+
+  /* A deadline is slow to work out, and most tasks are done before it matters. */
+  task->deadline = find_deadline (self, task);
+  return task->deadline != 0 ? find_past_drift_day (self, task) : 0;
 }
 
 static SafeguardCaseTask *
@@ -55,11 +114,10 @@ safeguard_casework_mark_drift (SafeguardCasework *self)
   for (guint i = 0; i < self->queues->len; i++)
     {
       SafeguardCaseTask *task = peek_oldest (self, i);
-      SafeguardDayNumber day = task != NULL && !task->is_drifting && task->suggested < self->at.day
-                                   ? safeguard_casework_find_drift_day (self, task)
-                                   : 0;
+      SafeguardDayNumber day
+          = task != NULL && !task->is_drifting ? find_past_drift_day (self, task) : 0;
 
-      if (day == 0 || day > self->at.day)
+      if (day == 0)
         continue;
       task->is_drifting = TRUE;
       if (first == NULL || day < first_day)

@@ -887,7 +887,8 @@ thresholds:
       family: Tell the parents, unless home may be the cause. Agree with the child how to do it.
       tell-family: "yes"
       steps:
-        - {do: Listen to the child. Get any injuries treated., who: an adult the child trusts, by: now, urgency: now, anywhere: true,
+        - {do: Listen to the child. Get any injuries treated. Ask a GP or mental health service for help.,
+           who: an adult the child trusts, by: now, urgency: now, anywhere: true,
            id: listen-and-treat, done: Child heard and any injuries treated,
            ended-by: [assessment-completed]}
     - when:
@@ -1654,7 +1655,8 @@ thresholds:
           headline: Listen to the child now. Tell children's social care today, unless you can rule out significant harm.
           short: "Today: rule out harm, or tell social care"
           steps:
-            - {do: Listen to the child. Get any injuries treated., who: an adult the child trusts, by: now, urgency: now, anywhere: true,
+            - {do: Listen to the child. Get any injuries treated. Ask a GP or mental health service for help.,
+               who: an adult the child trusts, by: now, urgency: now, anywhere: true,
                id: listen-and-treat, done: Child heard and any injuries treated,
                ended-by: [assessment-completed]}
             - weigh-harm

@@ -58,9 +58,8 @@ class Reports(HistoryTest):
 
     def test_the_answer_to_another_referral_is_not_the_result_of_a_challenge(self):
         challenged = f'{SCHOOL} sexual-abuse id=r; referral-sent; no-further-action; decision-challenged'
-        self.expect('challenge-result', challenged, 'facts neglect; referral-sent; referral-decided; case-closed')
-        self.assertEqual(play(challenged, 'facts neglect; referral-sent; referral-decided; referral-decided').ended,
-                         ['challenge-result'])
+        self.expect('challenge-result', challenged, 'facts neglect; referral-sent; no-further-action; case-closed')
+        self.assertEqual(play(challenged, 'facts neglect; referral-sent; referral-decided').ended, ['challenge-result'])
         self.expect('-challenge-result', challenged, 'referral-sent; referral-decided')
         self.expect('-challenge-result', challenged,
                     'report-decided covers=r outcome=already-known reason=Known by=MASH')

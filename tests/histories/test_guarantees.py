@@ -4,8 +4,10 @@ import re
 import unittest
 
 from generator import APPROVED, ASSESSMENT, LESSER, SIGNS, SUSPECTED, TO_PLAN
-from intended import FACT_FINDING
 from properties import INSIDE, RESPONSES, PropertyTest, close, tasks_for
+
+FACT_FINDING = {'assess-person', 'assess-each-child', 'check-household', 'check-siblings', 'identify-carer',
+                'ask-about-absence', 'ask-about-education', 'consult-home-council', 'consult-responsible-council'}
 
 
 class Guarantees(PropertyTest):

@@ -338,6 +338,16 @@ class Packs(unittest.TestCase):
         entry = case.add('report-sent')
         self.assertEqual(set(case.tasks), before | {f'file-report@{entry}'})
 
+    def test_a_name_is_reserved_only_from_the_version_that_added_it(self):
+        rules = {'terms': {'gives-way': ['child-seen']},
+                 'steps': {'write-up': {'starts': ['gives-way'], 'do': 'Write up the visit.'}}}
+        case = Case(open_with(casework=rules, **{'needs-library': '1.6'}), neglect=True)
+        entry = case.add('child-seen')
+        self.assertIn(f'write-up@{entry}', case.tasks)
+        with self.assertRaises(safeguard.Error) as raised:
+            open_with(casework=rules, **{'needs-library': '1.7'})
+        self.assertEqual(raised.exception.code, 'wrong-value')
+
     def test_a_rule_that_cannot_be_obeyed_is_rejected(self):
         step = {'starts': ['child-seen'], 'do': 'Write it up.'}
         doubling = {f't{n}': [f't{n + 1}', f't{n + 1}'] for n in range(60)} | {'t60': ['held']}

@@ -9,6 +9,7 @@
 
 #define MAX_AGE 150
 #define MAX_PREGNANCY_MONTHS 11
+#define DAYS_BIRTH_IS_NEAR 28
 
 /* A month alone means its last day, which makes the child as young as they can be. Returns 0 if the
  * field is missing or is not a date. */
@@ -130,7 +131,10 @@ safeguard_concern_list_births (SafeguardConcernFile *file)
             births, &(SafeguardBirth){given, safeguard_concern_count_back (given, (guint)age)}, 1);
       if ((day = read_date (event, SAFEGUARD_FIELD_EXPECTED_BIRTH, &earliest)) != 0
           && (entry->has_due_date = is_possible (&checker, entry, "due date", day)))
-        expected.born = day + 1;
+        {
+          expected.born = day + 1;
+          file->casework->birth_near = earliest - DAYS_BIRTH_IS_NEAR;
+        }
       if (!is_given (event, SAFEGUARD_FIELD_BIRTH))
         continue;
       if ((day = read_date (event, SAFEGUARD_FIELD_BIRTH, &earliest)) == 0)

@@ -210,9 +210,10 @@ safeguard_concern_read_decision (SafeguardConcernFile *file, SafeguardConcernEnt
       signs != NULL ? signs : safeguard_node_get (fields, "about"), NULL);
   gboolean has_names = names != NULL && names[0] != NULL;
   gboolean is_judgement = g_str_equal (entry->entry.type, SAFEGUARD_EVENT_JUDGEMENT);
+  gboolean has_approver = safeguard_node_get (fields, "approved-by") != NULL;
 
   entry->entry.is_limited = has_names || (ids != NULL && (ids->first != NULL || is_judgement));
-  if (is_judgement && has_one_open_report (file->casework))
+  if ((is_judgement || has_approver) && has_one_open_report (file->casework))
     safeguard_casework_say_name (file->casework, NULL, "one-report-open");
   list_entries (file, ids);
   if (has_names)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Tells people which urgent or statutory tasks ended without being done. */
+/* Tells people which urgent or statutory tasks ended, or gave way, without being done. */
 #include "safeguard-concern-items-private.h"
 #include "safeguard-join-private.h"
 
@@ -39,43 +39,68 @@ safeguard_concern_is_ended_undone (SafeguardConcernItems *self, const SafeguardC
          && (is_urgent (task) || is_statutory (task));
 }
 
-/* Responses to reports come first. (transfer container) */
-static GPtrArray *
-list_names (SafeguardConcernItems *self, const SafeguardCaseEntry *entry)
+/* Responses to reports come first. */
+static void
+add_name (SafeguardConcernItems *self, GPtrArray *names, const SafeguardCaseTask *task)
 {
-  GPtrArray *names = g_ptr_array_new ();
+  const char *name = safeguard_concern_name_task (self, task);
 
-  for (guint i = 0; i < self->items->len; i++)
-    {
-      const SafeguardDraftItem *item = self->items->pdata[i];
-
-      if (!item->parts.is_ended_undone || (entry != NULL && item->task->ended_by != entry))
-        continue;
-
-      const char *name = safeguard_concern_name_task (self, item->task);
-
-      if (!g_ptr_array_find_with_equal_func (names, name, g_str_equal, NULL))
-        g_ptr_array_insert (names, item->task->step->is_response ? 0 : -1, (gpointer)name);
-    }
-  return names;
+  if (!g_ptr_array_find_with_equal_func (names, name, g_str_equal, NULL))
+    g_ptr_array_insert (names, task->step->is_response ? 0 : -1, (gpointer)name);
 }
 
-const char *
-safeguard_concern_say_ended (SafeguardConcernItems *self, const SafeguardCaseEntry *entry)
+/* This may shorten @names. */
+static const char *
+join_names (SafeguardConcernItems *self, GPtrArray *names)
 {
-  g_autoptr (GPtrArray) names = list_names (self, entry);
   guint n = names->len;
 
-  if (n == 0)
-    return NULL;
   if (n > MAX_NAMED)
     {
       g_ptr_array_set_size (names, MAX_NAMED - 1);
       g_ptr_array_add (names,
                        (gpointer)KEEP (g_strdup_printf ("%u other tasks", n - (MAX_NAMED - 1))));
     }
-  return KEEP (g_strdup_printf ("%s ended without being recorded as done: %s.",
-                                n == 1 ? "This" : "These", KEEP (safeguard_join (names, " and "))));
+  return KEEP (safeguard_join (names, " and "));
+}
+
+const char *
+safeguard_concern_say_ended (SafeguardConcernItems *self, const SafeguardCaseEntry *entry)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      const SafeguardDraftItem *item = self->items->pdata[i];
+
+      if (item->parts.is_ended_undone && (entry == NULL || item->task->ended_by == entry))
+        add_name (self, names, item->task);
+    }
+  if (names->len == 0)
+    return NULL;
+
+  const char *subject = names->len == 1 ? "This" : "These";
+
+  return KEEP (g_strdup_printf ("%s ended without being recorded as done: %s.", subject,
+                                join_names (self, names)));
+}
+
+const char *
+safeguard_concern_say_old_tasks (SafeguardConcernItems *self)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      const SafeguardDraftItem *item = self->items->pdata[i];
+
+      if (item->task != NULL && item->task->queue->has_given_way
+          && safeguard_item_parts_is_open (&item->parts))
+        add_name (self, names, item->task);
+    }
+  if (names->len == 0)
+    return NULL;
+  return KEEP (g_strdup_printf ("Still not recorded as done: %s.", join_names (self, names)));
 }
 
 void

@@ -60,6 +60,8 @@ const char *safeguard_concern_say_ended (SafeguardConcernItems *self,
                                          const SafeguardCaseEntry *entry);
 /* Says what the newest entry ended. Call it once the advice about the family is settled. */
 void safeguard_concern_add_ended_notice (SafeguardConcernItems *self);
+/* A sentence that names the open tasks that have given way, or NULL if there are none. */
+const char *safeguard_concern_say_old_tasks (SafeguardConcernItems *self);
 
 /* --- safeguard-concern-guidance.c */
 

@@ -206,27 +206,33 @@ say_closed (SafeguardConcernItems *self, const SafeguardCaseEntry *closure, gboo
   return g_strjoin (" ", start, ended != NULL ? ended : "Nothing more is due.", NULL);
 }
 
-/* The answer when no task is open. */
+/* The answer when no task is open, or only those that are quiet or have given way. */
 static void
-say_nothing_is_due (SafeguardConcernItems *self, const SafeguardCaseEntry *closure)
+say_nothing_is_due (SafeguardConcernItems *self,
+                    const SafeguardCaseEntry *closure,
+                    gboolean has_old_tasks)
 {
   const SafeguardActionPlan *actions = self->file->result->actions;
   gboolean has_action
       = actions != NULL && safeguard_action_plan_count (actions, SAFEGUARD_PLAN_OPEN) > 0;
+  gboolean is_under_way
+      = safeguard_casework_find_stage (self->file->casework) != NULL || is_waiting (self);
   SafeguardSummaryParts *answer = &self->plan->answer;
 
-  if (closure == NULL
-      && (has_action
-          || (safeguard_casework_find_stage (self->file->casework) == NULL && !is_waiting (self))))
+  if (closure == NULL && (has_action || !(is_under_way || has_old_tasks)))
     return;
   if (closure != NULL)
     answer->headline = say_closed (self, closure, has_action);
-  else if (safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_WAITS))
+  else if (is_under_way && safeguard_casework_is (self->file->casework, SAFEGUARD_TERM_WAITS))
     answer->headline = g_strdup ("Children's social care has the case. Pass on any new concern.");
+  else if (has_old_tasks)
+    answer->headline = g_strdup ("Check the earlier tasks, and do or record each one.");
   else
     answer->headline = g_strdup (
         "Nothing is due. Record the next step, or close the case if the work has ended.");
-  answer->brief = g_strdup (closure != NULL ? "The case is closed" : "Nothing is due");
+  answer->brief = g_strdup (closure != NULL ? "The case is closed"
+                            : has_old_tasks ? "Check the earlier tasks"
+                                            : "Nothing is due");
   self->plan->is_verdict = TRUE;
 }
 
@@ -243,6 +249,7 @@ write_answer (SafeguardConcernItems *self)
     }
   safeguard_concern_items_add_tasks (self);
 
+  const char *old_tasks = safeguard_concern_say_old_tasks (self);
   gboolean is_busy = has_work (self) || plan->answer.danger;
   gboolean is_closed = !is_busy && file->casework->closure != NULL && !file->is_helped;
 
@@ -261,7 +268,7 @@ write_answer (SafeguardConcernItems *self)
   else if (!plan->answer.danger)
     use_stage (self);
   if (!is_busy && plan->answer.headline == NULL)
-    say_nothing_is_due (self, is_closed ? file->casework->closure : NULL);
+    say_nothing_is_due (self, is_closed ? file->casework->closure : NULL, old_tasks != NULL);
   if (is_closed || file->current == NULL)
     safeguard_ruling_omit_first_questions (SAFEGUARD_RULING (file->result));
   if (is_closed)
@@ -278,6 +285,8 @@ write_answer (SafeguardConcernItems *self)
   if (file->current == NULL && !is_social_worker (self))
     add_safety_notices (self);
   safeguard_concern_add_ended_notice (self);
+  if (!plan->answer.danger)
+    safeguard_summary_add_notice (&plan->answer, old_tasks);
   add_notices (self);
   move_contacts (self);
 }

@@ -64,5 +64,7 @@ safeguard_concern_add_times (SafeguardResult *result, GArray *times)
                             casework->states[i].days[casework->states[i].n % state->at_least],
                             state->months));
     }
+  if (casework->birth_near > casework->at.day)
+    add_day (times, casework->birth_near);
   safeguard_concern_add_birthdays (result, times);
 }
