@@ -51,3 +51,9 @@ casework:
   reasons:
     offers.early-help-began: Family Help is offered instead.
     stages.need-plan.offers: The plan ends when Family Help does.
+    # The check lists the national tasks that each new event can end, until it has a reason.
+    events.family-help-began: It is the start of early help.
+    events.family-help-assessed: It is the section 17 assessment.
+    events.family-help-plan-began: It is the child in need plan.
+    events.family-help-reviewed: It is the review of that plan.
+    events.family-help-ended: It ends early help or that plan.

@@ -195,6 +195,11 @@ is_same_duty (const SafeguardTimescaleRule *self,
               const SafeguardTimescaleRule *below,
               GHashTable *split)
 {
+  /* The first stage of every process starts and ends with the same events as the model's. */
+  if (g_strcmp0 (safeguard_node_say (self->node, SAFEGUARD_SHORT_MARK), "stage") == 0
+      && g_str_equal (safeguard_pack_get_area (below->pack), "model"))
+    return FALSE;
+
   return below->layer < self->layer && below->kind == SAFEGUARD_TIMESCALE_KIND_DUTY
          && !below->before && below->repeats.kind == self->repeats.kind
          && below->limit.unit != SAFEGUARD_UNIT_PERIOD && below->limit.unit != SAFEGUARD_UNIT_DAY

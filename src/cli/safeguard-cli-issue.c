@@ -61,6 +61,23 @@ safeguard_cli_place_of (JsonObject *issue)
   return g_string_free (place, FALSE);
 }
 
+/* An indented line is for copying into a file, so it is not wrapped. */
+static void
+print_remedy (const char *remedy, SafeguardPage *page)
+{
+  g_auto (GStrv) lines = g_strsplit (remedy, "\n", -1);
+
+  for (char **line = lines; *line != NULL; line++)
+    if (**line == ' ')
+      {
+        g_autofree char *indented = g_strconcat ("  ", *line, NULL);
+
+        safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, indented);
+      }
+    else
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", *line);
+}
+
 void
 safeguard_cli_print_issue (JsonObject *issue, SafeguardPage *page)
 {
@@ -87,7 +104,7 @@ safeguard_cli_print_issue (JsonObject *issue, SafeguardPage *page)
   if (elsewhere != NULL)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", elsewhere);
   if (remedy != NULL)
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", remedy);
+    print_remedy (remedy, page);
   if (code != NULL)
     {
       g_autofree char *text = g_strdup_printf ("[%s]", code);

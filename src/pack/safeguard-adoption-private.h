@@ -9,6 +9,7 @@ typedef struct
 {
   SafeguardPack *(*get) (guint year); /* borrowed; NULL if there is no model of that year */
   guint latest;
+  SafeguardPack *(*get_patterns) (void); /* borrowed */
 } SafeguardModels;
 
 /* Completes @layers before they are compiled. It expands the short forms of the overlays, adds the

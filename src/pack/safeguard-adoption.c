@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-additions-private.h"
 #include "safeguard-adopts-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-model-private.h"
@@ -204,6 +205,7 @@ safeguard_adoption_apply (SafeguardLayers *layers,
         confirm_short_packs (layers, edition->text);
     }
 
+  g_autoptr (GPtrArray) additions = safeguard_additions_take (layers, models, log);
   const SafeguardPack *adopter = find_adopter (layers, "model");
   SafeguardPack *model = adopter != NULL ? find_model (adopter, models, log) : NULL;
   const SafeguardNode *except = model != NULL ? safeguard_adopts_get (adopter, "except") : NULL;
@@ -226,4 +228,5 @@ safeguard_adoption_apply (SafeguardLayers *layers,
     }
   if (safeguard_layers_wants_model (layers) && (model == NULL || except != NULL))
     safeguard_model_add (layers, model != NULL ? model : models->get (models->latest));
+  safeguard_additions_merge (additions, layers, models, log);
 }

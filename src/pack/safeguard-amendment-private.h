@@ -38,6 +38,13 @@ SafeguardNode *safeguard_amendment_add_text (SafeguardAmendment *self,
                                              SafeguardNode *parent,
                                              const char *key,
                                              const char *text);
+/* Puts a copy of @value in the map or list @parent, in the place of the child called @id. If there
+ * is none, it goes before the child @before, or last if that is NULL. @id is copied. */
+SafeguardNode *safeguard_amendment_put (SafeguardAmendment *self,
+                                        SafeguardNode *parent,
+                                        const char *id,
+                                        const SafeguardNode *value,
+                                        const SafeguardNode *before);
 /* Adds a copy of @value to the end of @list. */
 void safeguard_amendment_append (SafeguardAmendment *self,
                                  SafeguardNode *list,

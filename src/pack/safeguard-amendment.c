@@ -227,6 +227,36 @@ safeguard_amendment_add_text (SafeguardAmendment *self,
   return made;
 }
 
+SafeguardNode *
+safeguard_amendment_put (SafeguardAmendment *self,
+                         SafeguardNode *parent,
+                         const char *id,
+                         const SafeguardNode *value,
+                         const SafeguardNode *before)
+{
+  const SafeguardNode *old = safeguard_node_find_rule (parent, id);
+  SafeguardNode *made = copy (self->document, value, parent);
+  const char *kept = safeguard_document_keep_text (self->document, id, strlen (id));
+
+  self->changed = TRUE;
+  made->key = parent->kind == SAFEGUARD_NODE_MAP ? kept : NULL;
+  if (made->key == NULL && made->kind == SAFEGUARD_NODE_MAP
+      && safeguard_node_get (made, "id") == NULL)
+    add_text (self, made, "id", kept);
+  if (old != NULL)
+    replace (writable (old), made);
+  else if (before == NULL)
+    append (parent, made);
+  else
+    {
+      replace (writable (before), made);
+      made->next = before;
+      parent->n_children++;
+    }
+
+  return made;
+}
+
 void
 safeguard_amendment_append (SafeguardAmendment *self,
                             SafeguardNode *list,

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "safeguard-additions-private.h"
 #include "safeguard-layers-region-private.h"
 #include "safeguard-short-private.h"
 #include "safeguard-unconfirmed-private.h"
@@ -383,8 +384,9 @@ fit_elsewhere (SafeguardModelFit *self)
     {
       const SafeguardRule *ladder = &g_array_index (ladders, SafeguardRule, i);
 
-      /* Our short packs have only the ordinary stages. */
+      /* Our short packs have only the ordinary stages, and an added process takes nothing away. */
       if (safeguard_layers_is_regional_default (self->layers, ladder->node)
+          || safeguard_node_get (ladder->node, SAFEGUARD_PACK_ADDED) != NULL
           || (safeguard_pack_is_published (ladder->pack)
               && safeguard_pack_get_in_part (ladder->pack) != NULL))
         continue;

@@ -13,7 +13,7 @@ typedef struct
   GHashTable *bodies;    /* id -> the node in the highest layer */
   GHashTable *off;       /* groups that are switched off */
   GHashTable *published; /* groups that an edition defines, not just an overlay */
-  GHashTable *seats;     /* ids of members */
+  GHashTable *seats;     /* id of a member -> the node in the highest layer */
   GHashTable *seated;    /* groups that have a member */
   GHashTable *quorums;   /* groups whose quorum has rows or is switched off */
   GHashTable *matters;   /* what the rights are about */
@@ -75,7 +75,7 @@ read_layer (Own *own, const SafeguardPack *pack)
     read_quorum (own, id_of (rule), rule);
   for (rule = first_of (governance, "seats"); rule != NULL; rule = rule->next)
     {
-      g_hash_table_add (own->seats, (char *)id_of (rule));
+      g_hash_table_insert (own->seats, (char *)id_of (rule), (gpointer)rule);
       safeguard_model_add_texts (safeguard_node_get (rule, "body"), own->seated);
     }
   for (rule = first_of (governance, "rights"); rule != NULL; rule = rule->next)
@@ -172,7 +172,11 @@ fit_seat (Own *own, const SafeguardNode *seat)
     SAFEGUARD_NODE_FOREACH (body, bodies)
       if (has_own_members (own, body->text))
         drop (own, body);
-  if (g_hash_table_contains (own->seats, seat->key)
+
+  const SafeguardNode *local = g_hash_table_lookup (own->seats, seat->key);
+
+  /* A member who is switched off stays, because `off` needs a rule below it. */
+  if ((local != NULL && safeguard_node_get (local, "off") == NULL)
       || (is_list ? bodies->first == NULL : has_own_members (own, bodies->text)))
     drop (own, seat);
 }

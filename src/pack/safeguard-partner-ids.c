@@ -70,7 +70,7 @@ safeguard_partners_list (const SafeguardLayers *layers)
          = first_of (safeguard_pack_find (safeguard_layers_get_pack (layers, i), "actors"));
          actor != NULL; actor = actor->next)
       {
-        char *id = (char *)safeguard_short_get_id (actor);
+        char *id = (char *)safeguard_rule_get_id (actor);
         gboolean is_partner = FALSE;
 
         if (id == NULL
@@ -118,7 +118,7 @@ find_council (const SafeguardNode *actors, const char *area, const SafeguardCoun
 
   for (const SafeguardNode *actor = first_of (actors); actor != NULL; actor = actor->next)
     {
-      const char *id = safeguard_short_get_id (actor);
+      const char *id = safeguard_rule_get_id (actor);
       const char *council = safeguard_node_say (actor, "council");
 
       if (council == NULL && id != NULL && g_str_has_suffix (id, "-council"))

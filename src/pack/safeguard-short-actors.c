@@ -24,7 +24,7 @@ find_called (const SafeguardNode *rules, const char *id)
     SAFEGUARD_NODE_FOREACH (rule, rules)
       if (is_called (safeguard_node_get (rule, "name"), id)
           || is_called (safeguard_node_get (rule, "also"), id))
-        return safeguard_short_get_id (rule);
+        return safeguard_rule_get_id (rule);
 
   return NULL;
 }
@@ -35,7 +35,7 @@ safeguard_short_find_actor (SafeguardShort *self, const char *name)
   g_autofree char *id = safeguard_short_make_id (name);
   g_autofree char *path = g_strconcat ("actors/", id, NULL);
   const SafeguardNode *actor = *id != '\0' ? safeguard_short_find (self, path) : NULL;
-  const char *found = actor != NULL ? safeguard_short_get_id (actor) : NULL;
+  const char *found = actor != NULL ? safeguard_rule_get_id (actor) : NULL;
 
   for (guint i = self->layer + 1; found == NULL && i-- > 0;)
     found = find_called (safeguard_node_get (safeguard_short_get_root (self, i), "actors"), id);

@@ -62,7 +62,7 @@ is_frequency (SafeguardShort *self, const SafeguardNode *meets)
 static gboolean
 is_short (SafeguardShort *self, const SafeguardNode *group)
 {
-  return group->kind == SAFEGUARD_NODE_MAP && safeguard_short_get_id (group) != NULL
+  return group->kind == SAFEGUARD_NODE_MAP && safeguard_rule_get_id (group) != NULL
          && safeguard_node_get (group, "off") == NULL
          && (safeguard_node_get (group, "cite") == NULL
              || is_scalar (safeguard_node_get (group, "quorum"))
@@ -158,7 +158,7 @@ expand_meets (SafeguardShort *self, SafeguardNode *group, const SafeguardNode *b
 {
   const SafeguardNode *meets = safeguard_node_get (group, "meets");
   const SafeguardNode *before = safeguard_node_get (base, "meets");
-  const char *group_id = safeguard_short_get_id (group);
+  const char *group_id = safeguard_rule_get_id (group);
 
   if (before != NULL && before->n_children == 1)
     before = before->first;
@@ -230,9 +230,9 @@ find_alike (const SafeguardNode *groups, const char *id)
 {
   if (groups != NULL)
     SAFEGUARD_NODE_FOREACH (group, groups)
-      if (safeguard_short_get_id (group) != NULL
-          && safeguard_nearly_alike (id, safeguard_short_get_id (group)))
-        return safeguard_short_get_id (group);
+      if (safeguard_rule_get_id (group) != NULL
+          && safeguard_nearly_alike (id, safeguard_rule_get_id (group)))
+        return safeguard_rule_get_id (group);
 
   return NULL;
 }
@@ -242,7 +242,7 @@ find_alike (const SafeguardNode *groups, const char *id)
 static void
 check_spelling (SafeguardShort *self, const SafeguardNode *group, const char *path)
 {
-  const char *id = safeguard_short_get_id (group);
+  const char *id = safeguard_rule_get_id (group);
   const char *meant = find_alike (safeguard_short_find_model (self, BODIES), id);
 
   for (guint i = self->layer; meant == NULL && i-- > 0;)
@@ -262,7 +262,7 @@ static void
 describe_new (SafeguardShort *self, SafeguardNode *group, const char *path)
 {
   const SafeguardNode *model = safeguard_short_find_model (self, path);
-  const char *id = safeguard_short_get_id (group);
+  const char *id = safeguard_rule_get_id (group);
   g_autofree char *name = g_strdelimit (g_strconcat ("the ", id, " group", NULL), "-", ' ');
 
   if (safeguard_node_get (group, "name") == NULL)
@@ -295,7 +295,7 @@ move_to_adopted (SafeguardShort *self, SafeguardNode *group, SafeguardNode *adop
 static void
 expand_group (SafeguardShort *self, SafeguardNode *group)
 {
-  const char *id = safeguard_short_get_id (group);
+  const char *id = safeguard_rule_get_id (group);
   g_autofree char *path = g_strconcat (BODIES "/", id, NULL);
   g_autofree char *separate = g_strconcat ("governance/quorum/", id, NULL);
   const SafeguardNode *below = safeguard_short_find_below (self, path);

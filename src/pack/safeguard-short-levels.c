@@ -150,7 +150,7 @@ add_rows (Levels *self, guint duty)
 
   SAFEGUARD_NODE_FOREACH (base, safeguard_short_find_model (overlay, "thresholds/table/rows"))
     {
-      const char *id = safeguard_short_get_id (base);
+      const char *id = safeguard_rule_get_id (base);
       g_autofree char *path = g_strconcat ("thresholds/table/rows/", id, NULL);
       SafeguardNode *row;
 

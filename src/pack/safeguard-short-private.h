@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-adoption-private.h"
+#include "safeguard-rule-paths-private.h"
 
 /* The short forms of an overlay are rewritten as ordinary keys before the layers are compiled. Each
  * new node has the position of the text that it came from, so errors point at the author's line. */
@@ -38,8 +39,6 @@ const SafeguardNode *safeguard_short_find_model (SafeguardShort *self, const cha
 
 /* The tree of the overlay or of a layer below it. */
 const SafeguardNode *safeguard_short_get_root (SafeguardShort *self, guint layer);
-/* The key or `id` of a rule; or NULL. */
-const char *safeguard_short_get_id (const SafeguardNode *rule);
 /* "Team managers" as "team-managers". (transfer full) */
 char *safeguard_short_make_id (const char *name);
 /* The number that @text starts with, in figures or words, or 0. @rest is what follows it. */
@@ -49,6 +48,9 @@ char *safeguard_short_tidy_limit (const char *text);
 /* Counts one short form. Returns FALSE, with an error, if the overlay has too many. */
 gboolean safeguard_short_count (SafeguardShort *self, const SafeguardNode *at);
 
+/* The section at @path in @pack, which is added if it is missing. */
+SafeguardNode *
+safeguard_short_add_section (SafeguardAmendment *pack, const char *path, const SafeguardNode *at);
 /* Adds the empty rule @id to the section at @path in @pack, in place of one with the same id. */
 SafeguardNode *safeguard_short_add_rule (SafeguardAmendment *pack,
                                          const char *path,
@@ -69,6 +71,8 @@ void safeguard_short_replace_below (SafeguardShort *self, const char *path);
 void safeguard_short_replace_below_except (SafeguardShort *self,
                                            const char *path,
                                            const GPtrArray *kept);
+/* The list of stages in a process, if it has any short form; otherwise NULL. */
+const SafeguardNode *safeguard_short_find_stages (const SafeguardNode *ladder);
 /* The name of the timescale for stage @number, which is called @who. (transfer full) */
 char *safeguard_short_name_timescale (guint number, const char *who, gboolean is_last);
 

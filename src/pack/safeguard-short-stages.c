@@ -12,6 +12,7 @@
 
 #define LADDERS "escalation/ladders"
 #define FROM_THE_START " from the start"
+#define RESPOND "respond "
 #define SAME_LIMIT "same limit"
 #define OTHERWISE "otherwise"
 #define LATER_STAGES "later-stages"
@@ -253,7 +254,7 @@ keep_other_names (Process *self,
 
   for (guint i = 0; names[i] != NULL; i++)
     if (!g_str_has_prefix (names[i], "stage-")
-        || base != find_stage (self->model, safeguard_short_get_id (base))
+        || base != find_stage (self->model, safeguard_rule_get_id (base))
         || g_str_equal (names[i], number))
       add_other_name (self, stage, list, names[i]);
   if (later != NULL && later->parent->n_children == self->stages->n_children)
@@ -395,8 +396,8 @@ add_holder (Process *self, SafeguardNode *stage, const SafeguardNode *written)
   add_text (self, stage, "holder", known != NULL ? known : id);
 }
 
-char *
-safeguard_short_name_timescale (guint number, const char *who, gboolean is_last)
+static char *
+name_timescale (const char *task, guint number, const char *who)
 {
   gboolean has_article = g_str_has_prefix (who, "The ") || g_str_has_prefix (who, "A ")
                          || g_str_has_prefix (who, "An ");
@@ -405,8 +406,20 @@ safeguard_short_name_timescale (guint number, const char *who, gboolean is_last)
   if (has_article)
     *name = g_ascii_tolower (*name);
 
-  return g_strdup_printf ("%s the disagreement at stage %u (%s)", is_last ? "Decide" : "Resolve",
-                          number, name);
+  return g_strdup_printf ("%s the disagreement at stage %u (%s)", task, number, name);
+}
+
+char *
+safeguard_short_name_timescale (guint number, const char *who, gboolean is_last)
+{
+  return name_timescale (is_last ? "Decide" : "Resolve", number, who);
+}
+
+/* Whether @limit is for a response, as in "respond within 5 days", and not for an outcome. */
+static gboolean
+is_for_response (const char *limit)
+{
+  return g_ascii_strncasecmp (limit, RESPOND, strlen (RESPOND)) == 0;
 }
 
 /* @text without "from the start". */
@@ -484,11 +497,12 @@ add_timescale (Process *self,
 
   const char *holder = safeguard_node_say (stage, "holder");
   gboolean decides = find_next_required (last) == NULL;
-  g_autofree char *length = make_length (limit->text);
-  g_autofree char *name
-      = last == item
-            ? safeguard_short_name_timescale (number, get_name (get_short (item)), decides)
-            : g_strdup_printf ("Resolve the disagreement at stages %u to %u", number, last_number);
+  gboolean is_response = is_for_response (limit->text);
+  g_autofree char *length = make_length (limit->text + (is_response ? strlen (RESPOND) : 0));
+  const char *task = is_response ? "Respond to" : decides && last == item ? "Decide" : "Resolve";
+  g_autofree char *name = last == item ? name_timescale (task, number, get_name (get_short (item)))
+                                       : g_strdup_printf ("%s the disagreement at stages %u to %u",
+                                                          task, number, last_number);
   g_autofree char *entered = g_strconcat ("entered-", first_id, NULL);
   SafeguardNode *timescale = safeguard_short_add_rule (self->overlay->own, "timescales", id, limit);
   SafeguardNode *met_by = add_list (self, timescale, "met-by");
@@ -507,6 +521,8 @@ add_timescale (Process *self,
     list_stages (
         self, safeguard_amendment_add (self->pack, timescale, "starts", SAFEGUARD_NODE_MAP, limit),
         "earlier-of", "entered", item, last->next);
+  if (is_response)
+    add_text (self, met_by, NULL, "responded");
   add_text (self, met_by, NULL, "resolved");
   add_text (self, met_by, NULL, "withdrawn");
   if (decides || last != item)
@@ -565,7 +581,7 @@ expand_stage (Process *self, SafeguardNode *stage, const SafeguardNode *written)
     {
       keep_source (self, stage, base);
       keep (self, stage, base, "gap");
-      keep_gaps (self, "stages", safeguard_short_get_id (stage));
+      keep_gaps (self, "stages", safeguard_rule_get_id (stage));
     }
   if (is_same && safeguard_node_get (base, "holder") != NULL)
     keep_holder (self, stage, base);
@@ -678,7 +694,7 @@ keep_acts (Process *self,
     return;
   SAFEGUARD_NODE_FOREACH (base, acts)
     {
-      const char *id = safeguard_short_get_id (base), *stage = safeguard_node_say (base, "stage");
+      const char *id = safeguard_rule_get_id (base), *stage = safeguard_node_say (base, "stage");
       const SafeguardNode *item = stage != NULL ? safeguard_node_find_rule (list, stage) : NULL;
 
       if (id == NULL || item == NULL || (g_str_equal (id, "decided") && item->next != NULL)
@@ -724,7 +740,7 @@ add_acts (Process *self,
     {
       act = safeguard_short_add_rule (self->pack, path, "decided", ladder);
       add_text (self, act, "name", "The disagreement is decided");
-      add_text (self, act, "stage", safeguard_short_get_id (last));
+      add_text (self, act, "stage", safeguard_rule_get_id (last));
       add_text (self, act, "closes", "decided");
     }
   act = (SafeguardNode *)safeguard_node_find_rule_path (ladder, "acts/decided");
@@ -851,9 +867,8 @@ expand_process (SafeguardShort *self, SafeguardNode *written, const SafeguardNod
   drop_old_gaps (&process, ladder);
 }
 
-/* The list of stages, if the process has any short form; otherwise NULL. */
-static const SafeguardNode *
-find_short_list (const SafeguardNode *ladder)
+const SafeguardNode *
+safeguard_short_find_stages (const SafeguardNode *ladder)
 {
   const SafeguardNode *stages = safeguard_node_get (ladder, "stages");
 
@@ -875,6 +890,6 @@ safeguard_short_expand_stages (SafeguardShort *self)
   if (ladders == NULL || ladders->kind != SAFEGUARD_NODE_MAP)
     return;
   SAFEGUARD_NODE_FOREACH (ladder, ladders)
-    if (find_short_list (ladder) != NULL)
-      expand_process (self, (SafeguardNode *)ladder, find_short_list (ladder));
+    if (safeguard_short_find_stages (ladder) != NULL)
+      expand_process (self, (SafeguardNode *)ladder, safeguard_short_find_stages (ladder));
 }

@@ -70,12 +70,6 @@ safeguard_short_find_model (SafeguardShort *self, const char *path)
       safeguard_pack_get_root (self->models->get (self->models->latest)), path);
 }
 
-const char *
-safeguard_short_get_id (const SafeguardNode *rule)
-{
-  return rule->key != NULL ? rule->key : safeguard_node_say (rule, "id");
-}
-
 char *
 safeguard_short_make_id (const char *name)
 {
@@ -149,22 +143,37 @@ safeguard_short_count (SafeguardShort *self, const SafeguardNode *at)
 }
 
 SafeguardNode *
+safeguard_short_add_section (SafeguardAmendment *pack, const char *path, const SafeguardNode *at)
+{
+  SafeguardNode *section = safeguard_amendment_get_root (pack);
+  g_auto (GStrv) keys = g_strsplit (path, "/", -1);
+  const SafeguardNode empty = {.kind = SAFEGUARD_NODE_MAP,
+                               .line = at->line,
+                               .column = at->column,
+                               .key_line = at->line,
+                               .key_column = at->column,
+                               .document = at->document};
+
+  for (char **key = keys; *key != NULL; key++)
+    {
+      SafeguardNode *inner = (SafeguardNode *)safeguard_node_find_rule (section, *key);
+
+      if (inner == NULL || inner->kind == SAFEGUARD_NODE_SCALAR)
+        inner = safeguard_amendment_put (pack, section, *key, &empty, NULL);
+      section = inner;
+    }
+
+  return section;
+}
+
+SafeguardNode *
 safeguard_short_add_rule (SafeguardAmendment *pack,
                           const char *path,
                           const char *id,
                           const SafeguardNode *at)
 {
-  SafeguardNode *section = safeguard_amendment_get_root (pack), *rule;
-  g_auto (GStrv) keys = g_strsplit (path, "/", -1);
+  SafeguardNode *section = safeguard_short_add_section (pack, path, at), *rule;
 
-  for (char **key = keys; *key != NULL; key++)
-    {
-      SafeguardNode *inner = (SafeguardNode *)safeguard_node_get (section, *key);
-
-      section = inner != NULL && inner->kind != SAFEGUARD_NODE_SCALAR
-                    ? inner
-                    : safeguard_amendment_add (pack, section, *key, SAFEGUARD_NODE_MAP, at);
-    }
   if (section->kind == SAFEGUARD_NODE_MAP)
     return safeguard_amendment_add (pack, section, id, SAFEGUARD_NODE_MAP, at);
 
@@ -286,7 +295,7 @@ drop_unit (SafeguardAmendment *pack, const char *path, const GPtrArray *kept)
   if (timescales != NULL)
     SAFEGUARD_NODE_FOREACH (timescale, timescales)
       {
-        const char *id = safeguard_short_get_id (timescale);
+        const char *id = safeguard_rule_get_id (timescale);
         g_autofree char *where = g_strconcat ("timescales/", id, NULL);
 
         if (id != NULL && g_hash_table_contains (own, id) && !g_hash_table_contains (others, id)
@@ -304,7 +313,7 @@ drop_unit (SafeguardAmendment *pack, const char *path, const GPtrArray *kept)
         if (where != NULL && (g_str_equal (where, path) || g_str_has_prefix (where, inside))
             && !is_kept (kept, path, where))
           {
-            drop_mentions (pack, safeguard_amendment_get_root (pack), safeguard_short_get_id (gap));
+            drop_mentions (pack, safeguard_amendment_get_root (pack), safeguard_rule_get_id (gap));
             safeguard_amendment_drop (pack, (SafeguardNode *)gap);
           }
       }

@@ -15,3 +15,5 @@ SafeguardPack *safeguard_bundled_model_get (guint year);
 /* Asks for its suggestions in @layers, if it covers their date and they have the national rules
  * that it refers to. */
 void safeguard_bundled_model_suggest (SafeguardLayers *layers);
+/* The model's patterns, which are a pack of their own. Borrowed. */
+SafeguardPack *safeguard_bundled_model_get_patterns (void);

@@ -4,6 +4,7 @@
 
 #include "safeguard-bundled-images-private.h"
 #include "safeguard-packs.h"
+#include "safeguard-topics-private.h"
 
 static SafeguardPack *
 read_model (guint year)
@@ -42,6 +43,14 @@ safeguard_bundled_model_get (guint year)
     g_once_init_leave (&model, read_model (year));
 
   return model;
+}
+
+SafeguardPack *
+safeguard_bundled_model_get_patterns (void)
+{
+  static SafeguardPack *patterns;
+
+  return safeguard_model_unit_load ("model-patterns.yaml", &patterns);
 }
 
 static gboolean

@@ -12,6 +12,7 @@
 #include "safeguard-issue-trial-private.h"
 #include "safeguard-model-left-out-private.h"
 #include "safeguard-node-remedy-private.h"
+#include "safeguard-overlay-check-private.h"
 #include "safeguard-pack-check-private.h"
 #include "safeguard-regional-rules-private.h"
 
@@ -257,27 +258,41 @@ check_later_days (SafeguardCatalogue *self,
     }
 }
 
-/* Returns FALSE if @pack cannot be used on @day. */
-static gboolean
-compiles (SafeguardCatalogue *self,
-          const SafeguardEditions *editions,
-          const SafeguardPack *pack,
-          SafeguardDayNumber day,
-          gboolean with_model,
-          SafeguardIssueLog *log)
+/* Returns NULL if @pack cannot be used on @day. */
+static SafeguardLayers *
+resolve (SafeguardCatalogue *self,
+         const SafeguardEditions *editions,
+         const SafeguardPack *pack,
+         SafeguardDayNumber day,
+         gboolean with_model)
 {
   SafeguardLayers *layers = safeguard_editions_resolve_pack (editions, pack, day, NULL);
 
   if (layers == NULL)
-    return FALSE;
+    return NULL;
   /* The model may not fit a user's copy of a national pack, which is not the fault of @pack. */
   if (with_model && !safeguard_layers_has_own_national_pack (layers))
     safeguard_bundled_model_suggest (layers);
   safeguard_regional_rules_add (self, safeguard_pack_get_area (pack), layers);
 
-  g_autoptr (SafeguardPolicy) policy = safeguard_policy_compile (layers, log);
+  return layers;
+}
+
+/* Takes @layers, which may be NULL. */
+static gboolean
+compiles (SafeguardLayers *layers, SafeguardIssueLog *log)
+{
+  g_autoptr (SafeguardPolicy) policy
+      = layers != NULL ? safeguard_policy_compile (layers, log) : NULL;
 
   return policy != NULL;
+}
+
+static SafeguardDayNumber
+first_day_with_model (const SafeguardPack *pack)
+{
+  return MAX (first_day (pack),
+              safeguard_pack_get_from (safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR)));
 }
 
 /* People get the model by default, so a pack has to work with it too. */
@@ -287,14 +302,13 @@ check_with_model (SafeguardCatalogue *self,
                   SafeguardPack *pack,
                   SafeguardIssueLog *log)
 {
-  SafeguardDayNumber day
-      = MAX (first_day (pack),
-             safeguard_pack_get_from (safeguard_bundled_model_get (SAFEGUARD_MODEL_YEAR)));
+  SafeguardDayNumber day = first_day_with_model (pack);
   g_autoptr (SafeguardIssueLog) with = safeguard_issue_log_new_trial (FALSE);
   g_autoptr (SafeguardIssueLog) without = safeguard_issue_log_new_trial (FALSE);
 
-  if (day > safeguard_last_day_of (pack) || compiles (self, editions, pack, day, TRUE, with)
-      || !compiles (self, editions, pack, day, FALSE, without))
+  if (day > safeguard_last_day_of (pack)
+      || compiles (resolve (self, editions, pack, day, TRUE), with)
+      || !compiles (resolve (self, editions, pack, day, FALSE), without))
     return;
 
   g_autoptr (GListModel) found = safeguard_issue_log_to_list (with);
@@ -307,6 +321,20 @@ check_with_model (SafeguardCatalogue *self,
     if (safeguard_issue_get_severity (safeguard_list_peek (found, i))
         == SAFEGUARD_ISSUE_SEVERITY_ERROR)
       safeguard_issue_log_add_issue (log, safeguard_list_peek (found, i));
+}
+
+static void
+check_overlay (SafeguardCatalogue *self,
+               const SafeguardEditions *editions,
+               SafeguardPack *pack,
+               SafeguardIssueLog *log)
+{
+  SafeguardDayNumber day = first_day_with_model (pack);
+  g_autoptr (SafeguardLayers) layers = resolve (
+      self, editions, pack, day <= safeguard_last_day_of (pack) ? day : first_day (pack), TRUE);
+
+  if (layers != NULL)
+    safeguard_overlay_check (pack, layers, log);
 }
 
 /* Gives what the layers below have wrong by themselves. */
@@ -343,6 +371,8 @@ check_pack (SafeguardCatalogue *self, SafeguardPack *pack, SafeguardIssueLog *lo
     safeguard_pack_check_answers (root, kept, log);
   if (safeguard_issue_log_get_n_errors (log) == 0)
     check_with_model (self, editions, pack, log);
+  if (safeguard_pack_is_overlay (pack) && safeguard_pack_get_beside (pack) == NULL)
+    check_overlay (self, editions, pack, log);
 
   return below;
 }

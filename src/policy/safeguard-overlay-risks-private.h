@@ -17,3 +17,7 @@ typedef struct
 GPtrArray *safeguard_overlay_risks_list (SafeguardThresholds *thresholds);
 /* Warns about each that has no reason. */
 void safeguard_overlay_risks_check (SafeguardThresholds *thresholds, SafeguardIssueLog *log);
+/* Whether a child's case usually has the event @type. The timescales of reviews and other processes
+ * are steps too, but a case rarely has their events. */
+gboolean safeguard_casework_rules_has_case_event (const SafeguardCaseworkRules *rules,
+                                                  const char *type);

@@ -5,6 +5,7 @@
 #include "safeguard-casework-additions-private.h"
 #include "safeguard-national-rules-private.h"
 #include "safeguard-node-remedy-private.h"
+#include "safeguard-overlay-check-private.h"
 #include "safeguard-timescale-events-private.h"
 
 #define OR_GIVE_REASON " If you meant it, give this name and your reason under 'casework.reasons'."
@@ -31,12 +32,10 @@ is_reason (const char *text)
 static SafeguardOverlayRisk *
 add_risk (GPtrArray *risks, const SafeguardNode *node, char *name, char *effect, const char *remedy)
 {
-  const SafeguardNode *reasons
-      = safeguard_node_find_path (safeguard_document_get_root (node->document), "casework.reasons");
-  const char *reason = safeguard_node_say (reasons, name);
   SafeguardOverlayRisk *self = g_new (SafeguardOverlayRisk, 1);
 
-  *self = (SafeguardOverlayRisk){name, effect, remedy, is_reason (reason) ? reason : NULL, node};
+  *self = (SafeguardOverlayRisk){name, effect, remedy, safeguard_overlay_find_reason (node, name),
+                                 node};
   g_ptr_array_add (risks, self);
 
   return self;
@@ -281,15 +280,15 @@ needs_word (const SafeguardWhen *when, guint word)
   return when != NULL && when->needs != NULL && safeguard_word_set_has (when->needs, word);
 }
 
-/* The timescales of reviews and other processes are steps too, but a case rarely has their events.
- */
-static gboolean
-is_case_event (const SafeguardCaseworkRules *rules, const char *type)
+gboolean
+safeguard_casework_rules_has_case_event (const SafeguardCaseworkRules *rules, const char *type)
 {
   const SafeguardCaseworkEvent *event
       = safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_EVENTS, type);
   const GPtrArray *stages = rules->parts[SAFEGUARD_CASEWORK_STAGES];
 
+  if (event == NULL)
+    return FALSE;
   for (guint i = 0; i < stages->len; i++)
     {
       const SafeguardCaseworkStage *stage = stages->pdata[i];
@@ -317,7 +316,7 @@ check_timescale (GPtrArray *risks,
 
   char **event = timescale->start.events;
 
-  while (*event != NULL && !is_case_event (rules, *event))
+  while (*event != NULL && !safeguard_casework_rules_has_case_event (rules, *event))
     event++;
   if (*event != NULL)
     add_risk (

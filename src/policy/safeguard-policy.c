@@ -7,6 +7,7 @@
 #include "safeguard-governance-diff-private.h"
 #include "safeguard-journey-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-overlay-check-private.h"
 #include "safeguard-overlay-risks-private.h"
 #include "safeguard-pack-check-private.h"
 #include "safeguard-policy-casework-private.h"
@@ -331,10 +332,11 @@ find_council (const char *text)
   return NULL;
 }
 
-static void
-complete_layers (SafeguardLayers *layers, SafeguardIssueLog *log)
+void
+safeguard_policy_complete_layers (SafeguardLayers *layers, SafeguardIssueLog *log)
 {
-  static const SafeguardModels models = {safeguard_bundled_model_get, SAFEGUARD_MODEL_YEAR};
+  static const SafeguardModels models
+      = {safeguard_bundled_model_get, SAFEGUARD_MODEL_YEAR, safeguard_bundled_model_get_patterns};
 
   safeguard_layers_lapse (layers);
   safeguard_layers_drop_outlines (layers);
@@ -369,7 +371,7 @@ safeguard_policy_compile_with (SafeguardLayers *layers, SafeguardPack *unit, Saf
   guint errors = safeguard_issue_log_get_n_errors (log);
 
   self->layers = layers;
-  complete_layers (layers, log);
+  safeguard_policy_complete_layers (layers, log);
   if (unit != NULL)
     {
       insert_above_national (layers, unit);
@@ -513,9 +515,8 @@ safeguard_policy_peek_particulars (SafeguardPolicy *self)
   return &self->particulars;
 }
 
-/* Every procedure of every room: what their acts are called. */
-static GPtrArray *
-list_procedures (const SafeguardPolicy *self)
+GPtrArray *
+safeguard_policy_list_procedures (const SafeguardPolicy *self)
 {
   GPtrArray *list = g_ptr_array_new ();
   const SafeguardReviews *reviews = (SafeguardReviews *)self->rooms[REVIEWS];
@@ -540,7 +541,7 @@ safeguard_policy_check (SafeguardLayers *layers, SafeguardIssueLog *log)
   guint errors = safeguard_issue_log_get_n_errors (log);
 
   self->layers = layers;
-  complete_layers (layers, log);
+  safeguard_policy_complete_layers (layers, log);
   if (!compile_ground (self, log))
     return FALSE;
 
@@ -549,7 +550,7 @@ safeguard_policy_check (SafeguardLayers *layers, SafeguardIssueLog *log)
   /* Of a room with errors the acts are not known, and what waits for them would look misspelt. */
   if (!failed (log, &errors))
     {
-      g_autoptr (GPtrArray) procedures = list_procedures (self);
+      g_autoptr (GPtrArray) procedures = safeguard_policy_list_procedures (self);
 
       safeguard_pack_check_alike (layers, procedures, log);
       safeguard_pack_check_steps (layers, self->timescales, procedures, log);
@@ -574,7 +575,7 @@ safeguard_policy_check_limits (SafeguardLayers *layers, SafeguardIssueLog *log)
   g_autoptr (SafeguardPolicy) self = g_object_new (SAFEGUARD_TYPE_POLICY, NULL);
 
   self->layers = layers;
-  complete_layers (layers, log);
+  safeguard_policy_complete_layers (layers, log);
   if (compile_ground (self, log))
     safeguard_timescales_check_looser (self->timescales, layers, log);
 }

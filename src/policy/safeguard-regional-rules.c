@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-additions-private.h"
 #include "safeguard-authorities-private.h"
 #include "safeguard-bundled-model-private.h"
 
@@ -55,10 +56,12 @@ has_own_process (const SafeguardLayers *layers)
       if (!safeguard_pack_is_overlay (pack)
           && g_str_has_prefix (safeguard_pack_get_area (pack), "england"))
         continue;
+
+      const SafeguardNode *process = safeguard_node_find_rule (
+          safeguard_pack_find (pack, "escalation.ladders"), "between-practitioners");
+
       if (safeguard_pack_find (pack, "adopts.model") != NULL
-          || safeguard_node_find_rule (safeguard_pack_find (pack, "escalation.ladders"),
-                                       "between-practitioners")
-                 != NULL)
+          || (process != NULL && !safeguard_addition_is_in (process, NULL)))
         return TRUE;
 
       const SafeguardNode *timescales = safeguard_pack_find (pack, "timescales");

@@ -131,7 +131,7 @@ class APack(TypedTest):
             self.assertTrue(self.text(*shlex.split(command)))
 
     def test_the_document_of_the_manual_is_typed_as_the_page_says(self):
-        page = (ROOT / 'doc' / 'writing-a-pack.md').read_text(encoding='utf-8')
+        page = (ROOT / 'doc' / 'reference' / 'pack-tools.md').read_text(encoding='utf-8')
         rows = page.partition('| Screen | Answers |\n| --- | --- |\n')[2].partition('\n\n')[0]
         keys = self.start('Borchester')
         for screen, answers in re.findall(r'^\| (.*?) \| (.*) \|$', rows, re.M):

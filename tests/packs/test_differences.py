@@ -47,7 +47,7 @@ TOLD = {
         r'indicator-topic\.(part|asks)|indicator\.step|thresholds\.levels-note',
     'where it stands, and who has read that':
         r'.+\.(cite|verified|checked)|(citation|source|section|paragraph|left-out|status|in-part|endorsed)\..+'
-        r'|pack\.(sources|status)|thresholds\.summary-of',
+        r'|pack\.(sources|status|reasons)|thresholds\.summary-of',
     'by what a rule is known, found or grouped': r'.+\.(id|also|group)|harm\.(social-care|family)|actor\.council',
     'which edition answers, and on which days; not what it decides':
         r'pack\.(safeguard-pack|needs-library|area|in-force|published|replaced|overlays|beside|earlier-editions)'

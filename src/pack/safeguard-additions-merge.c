@@ -1,0 +1,438 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Merges each addition into the rules that would apply without it. */
+#include "safeguard-additions-private.h"
+
+#include <string.h>
+
+#include "safeguard-national-rules-private.h"
+#include "safeguard-nearest-private.h"
+#include "safeguard-node-remedy-private.h"
+#include "safeguard-short-private.h"
+
+#define PATTERNS "thresholds/patterns"
+#define NO_LAYER (-1)
+
+typedef struct
+{
+  SafeguardLayers *layers;
+  SafeguardAmendment **amended; /* for each layer, once something is changed in it */
+  int own;                      /* the layer of the overlay */
+  const SafeguardModels *models;
+  SafeguardIssueLog *log;
+} Merge;
+
+/* --- the layers */
+
+static SafeguardPack *
+get_pack (Merge *self, int layer)
+{
+  return safeguard_layers_get_pack (self->layers, (guint)layer);
+}
+
+static gboolean
+is_model (Merge *self, int layer)
+{
+  return g_str_equal (safeguard_pack_get_area (get_pack (self, layer)), "model");
+}
+
+static SafeguardAmendment *
+amend (Merge *self, int layer)
+{
+  if (self->amended[layer] == NULL)
+    self->amended[layer] = safeguard_amendment_new (get_pack (self, layer));
+
+  return self->amended[layer];
+}
+
+static const SafeguardNode *
+find (Merge *self, int layer, const char *path)
+{
+  return safeguard_node_find_rule_path (self->amended[layer] != NULL
+                                            ? safeguard_amendment_get_root (self->amended[layer])
+                                            : safeguard_pack_get_root (get_pack (self, layer)),
+                                        path);
+}
+
+/* The highest layer that has @path, from the overlay down. */
+static int
+find_layer (Merge *self, const char *path)
+{
+  int layer = self->own;
+
+  while (layer != NO_LAYER && find (self, layer, path) == NULL)
+    layer--;
+
+  return layer;
+}
+
+/* The lowest layer that has @path and is not national. */
+static int
+find_local_layer (Merge *self, const char *path)
+{
+  for (int layer = 0; layer <= self->own; layer++)
+    if (!safeguard_pack_is_national (get_pack (self, layer)) && find (self, layer, path) != NULL)
+      return layer;
+
+  return NO_LAYER;
+}
+
+static const char *
+get_last_id (const char *path)
+{
+  const char *slash = strrchr (path, '/');
+
+  return slash != NULL ? slash + 1 : path;
+}
+
+/* --- inside a rule */
+
+/* The first row or minimum that matches applies, and grades are listed best first. */
+static gboolean
+goes_first (const SafeguardNode *list, const SafeguardNode *rule)
+{
+  gboolean meets = FALSE;
+
+  if (g_strcmp0 (list->key, "grades") == 0)
+    safeguard_node_as_boolean (safeguard_node_get (rule, "meets"), NULL, &meets);
+
+  return meets || g_strcmp0 (list->key, "rows") == 0 || g_strcmp0 (list->key, "minimums") == 0;
+}
+
+static void
+merge_into (SafeguardAmendment *pack, SafeguardNode *node, const SafeguardNode *written);
+
+/* Adds @written to @parent, or replaces what has its @id. An `add` in it has nothing to keep. */
+static SafeguardNode *
+put (SafeguardAmendment *pack, SafeguardNode *parent, const char *id, const SafeguardNode *written)
+{
+  const SafeguardNode *before = goes_first (parent, written) ? parent->first : NULL;
+
+  while (before != NULL && before->document == written->document)
+    before = before->next;
+  if (!safeguard_addition_is_in (written, NULL))
+    return safeguard_amendment_put (pack, parent, id, written, before);
+
+  const SafeguardNode *added = safeguard_addition_get (written, SAFEGUARD_SHAPE_VALUE);
+  SafeguardNode empty = *written;
+
+  empty.first = NULL;
+  empty.n_children = 0;
+  if (added != NULL && added->kind != SAFEGUARD_NODE_MAP)
+    empty.kind = SAFEGUARD_NODE_LIST;
+
+  SafeguardNode *node = safeguard_amendment_put (pack, parent, id, &empty, before);
+
+  merge_into (pack, node, written);
+
+  return node;
+}
+
+static void
+append_once (SafeguardAmendment *pack, SafeguardNode *list, const SafeguardNode *value)
+{
+  SAFEGUARD_NODE_FOREACH (item, list)
+    if (safeguard_node_equal (item, value))
+      return;
+  safeguard_amendment_append (pack, list, value);
+}
+
+/* One value stands for a list of one. */
+static SafeguardNode *
+make_list (SafeguardAmendment *pack, SafeguardNode *node)
+{
+  if (node->kind != SAFEGUARD_NODE_SCALAR)
+    return node;
+
+  SafeguardNode *list = safeguard_amendment_add (pack, (SafeguardNode *)node->parent, node->key,
+                                                 SAFEGUARD_NODE_LIST, node);
+
+  safeguard_amendment_append (pack, list, node);
+
+  return list;
+}
+
+/* Each key of @written replaces that of @node, unless it has an `add` of its own. */
+static void
+merge_into (SafeguardAmendment *pack, SafeguardNode *node, const SafeguardNode *written)
+{
+  const SafeguardNode *added = safeguard_addition_get (written, SAFEGUARD_SHAPE_VALUE);
+
+  if (written->kind == SAFEGUARD_NODE_SCALAR && node->kind == SAFEGUARD_NODE_LIST)
+    append_once (pack, node, written);
+  SAFEGUARD_NODE_FOREACH (value, written)
+    {
+      const char *id = safeguard_rule_get_id (value);
+      SafeguardNode *old = id != NULL ? (SafeguardNode *)safeguard_node_find_rule (node, id) : NULL;
+
+      if (value == added)
+        merge_into (pack, node, added);
+      else if (id == NULL && node->kind == SAFEGUARD_NODE_LIST)
+        append_once (pack, node, value);
+      else if (id == NULL)
+        /* The reader of the rule rejects this key, at the line of the list. */
+        safeguard_amendment_set (pack, node, "add", written);
+      else if (old != NULL && safeguard_node_is_nothing (value))
+        safeguard_amendment_drop (pack, old);
+      else if (old != NULL && (old->key == NULL || safeguard_addition_is_in (value, NULL)))
+        merge_into (pack, make_list (pack, old), value);
+      else if (!safeguard_node_is_nothing (value))
+        put (pack, node, id, value);
+    }
+}
+
+/* --- a rule that exists */
+
+/* The rule at @path, ready to be changed with @pack. The model is changed in place, because it is
+ * fitted to the partners later. Any other rule is copied, so that the overlay replaces it. */
+static SafeguardNode *
+open_rule (Merge *self, const char *path, const SafeguardNode *at, SafeguardAmendment **pack)
+{
+  int layer = find_layer (self, path);
+  g_autofree char *parent = safeguard_rule_path_dup_parent (path);
+  SafeguardNode *rule;
+
+  *pack = amend (self, is_model (self, layer) ? layer : self->own);
+  rule = (SafeguardNode *)find (self, layer, path);
+  if (!is_model (self, layer) && layer != self->own)
+    rule = safeguard_amendment_put (*pack, safeguard_short_add_section (*pack, parent, at),
+                                    get_last_id (path), rule, NULL);
+  /* A suggestion stays one until it is adopted. */
+  if (safeguard_node_get (rule, "cite") == NULL
+      || safeguard_pack_get_basis (get_pack (self, layer)) == SAFEGUARD_BASIS_MODEL)
+    return rule;
+
+  g_autofree char *section = g_strndup (path, strcspn (path, "/"));
+
+  safeguard_amendment_add_text (
+      *pack, safeguard_amendment_add (*pack, rule, "cite", SAFEGUARD_NODE_MAP, at),
+      SAFEGUARD_PACK_ITSELF, section);
+  safeguard_amendment_drop_key (*pack, rule, "verified");
+  safeguard_amendment_drop_key (*pack, rule, "because");
+
+  return rule;
+}
+
+/* A stage's `limit` belongs to its first timescale. */
+static void
+move_limit (Merge *self, SafeguardAmendment *pack, SafeguardNode *stage)
+{
+  const SafeguardNode *limit = safeguard_node_get (stage, "limit");
+  const SafeguardNode *clocks = safeguard_node_get (stage, "clocks");
+  const SafeguardNode *id = clocks != NULL && clocks->first != NULL ? clocks->first : clocks;
+
+  if (limit == NULL || limit->text == NULL || id == NULL || id->text == NULL)
+    return;
+
+  g_autofree char *path = safeguard_rule_path_join ("timescales", id->text);
+  g_autofree char *text = safeguard_short_tidy_limit (limit->text);
+
+  if (find_layer (self, path) == NO_LAYER)
+    return;
+  safeguard_amendment_drop_key (pack, stage, "limit");
+
+  SafeguardNode *timescale = open_rule (self, path, limit, &pack);
+
+  safeguard_amendment_reword (pack, safeguard_amendment_put (pack, timescale, "limit", limit, NULL),
+                              text);
+}
+
+static void
+change_rule (Merge *self, const char *path, const SafeguardNode *written)
+{
+  SafeguardAmendment *pack;
+  SafeguardNode *rule = open_rule (self, path, written, &pack);
+  gboolean are_maps = rule->kind == SAFEGUARD_NODE_MAP && written->kind == SAFEGUARD_NODE_MAP;
+
+  if (safeguard_rule_path_matches (path, "funding/*") && safeguard_node_get (rule, "says") != NULL
+      && safeguard_node_get (written, "says") == NULL && !safeguard_addition_is_in (written, NULL))
+    safeguard_node_complain_with_remedy (
+        written, self->log, SAFEGUARD_ERROR_MISSING_KEY,
+        "Add 'says', with your rule in a sentence.",
+        "the key 'says' is missing, so results would still describe the old rule");
+  /* The long and short forms of the shares cannot be mixed. */
+  if (g_str_equal (path, "funding/shares")
+      || !(are_maps || safeguard_addition_is_in (written, NULL)))
+    put (pack, (SafeguardNode *)rule->parent, get_last_id (path), written);
+  else
+    merge_into (pack, make_list (pack, rule), written);
+  if (safeguard_rule_path_matches (path, "escalation/ladders/*/stages/*"))
+    move_limit (self, pack, rule);
+}
+
+/* --- a new rule */
+
+/* It goes beside the rules that it joins, because their order can matter. */
+static SafeguardNode *
+add_rule (Merge *self, const char *path, const SafeguardNode *written, SafeguardAmendment **pack)
+{
+  g_autofree char *parent = safeguard_rule_path_dup_parent (path);
+  int layer = safeguard_rule_path_has_units (parent) || safeguard_node_get (written, "off") != NULL
+                  ? NO_LAYER
+                  : find_local_layer (self, parent);
+
+  *pack = amend (self, layer != NO_LAYER ? layer : self->own);
+
+  return put (*pack, safeguard_short_add_section (*pack, parent, written), get_last_id (path),
+              written);
+}
+
+/* A contributor or a reserve with no heading gets an income heading of its own. */
+static void
+add_heading (Merge *self, SafeguardAmendment *pack, SafeguardNode *rule, gboolean is_contributor)
+{
+  const char *name = safeguard_node_say (rule, "name");
+
+  if (name == NULL || safeguard_node_get (rule, "heading") != NULL)
+    return;
+
+  const char *own = safeguard_rule_get_id (rule);
+  g_autofree char *id = is_contributor ? g_strconcat (own, "-contribution", NULL)
+                                       : g_strconcat ("from-", own, NULL);
+  g_autofree char *path = safeguard_rule_path_join ("funding/headings", id);
+  g_autofree char *title = g_strconcat (is_contributor ? "" : "From ", name, NULL);
+  SafeguardNode empty = *rule;
+
+  safeguard_amendment_add_text (pack, rule, "heading", id);
+  if (find_layer (self, path) != NO_LAYER)
+    return;
+  empty.first = NULL;
+  empty.n_children = 0;
+
+  SafeguardNode *heading = add_rule (self, path, &empty, &pack);
+
+  *title = g_ascii_toupper (*title);
+  safeguard_amendment_add_text (pack, heading, "name", title);
+  safeguard_amendment_add_text (pack, heading, "kind", "income");
+  if (is_contributor && find_layer (self, "funding/headings/contributions") != NO_LAYER)
+    safeguard_amendment_add_text (pack, heading, "under", "contributions");
+}
+
+/* A mistyped id would add a rule, and leave the intended one unchanged. A stage is only reached
+ * from another, so a new one is usually a mistake too. */
+static void
+check_new_id (Merge *self, const char *path, const SafeguardNode *written)
+{
+  g_autofree char *parent = safeguard_rule_path_dup_parent (path);
+  int layer = find_local_layer (self, parent);
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+
+  if (layer == NO_LAYER || !safeguard_rule_path_matches (path, "escalation/ladders/*/stages/*")
+      || safeguard_node_get (written, "holder") != NULL)
+    return;
+  SAFEGUARD_NODE_FOREACH (rule, find (self, layer, parent))
+    if (safeguard_rule_get_id (rule) != NULL)
+      g_ptr_array_add (ids, (char *)safeguard_rule_get_id (rule));
+  g_ptr_array_add (ids, NULL);
+
+  g_autofree char *choices = g_strjoinv (", ", (char **)ids->pdata);
+
+  safeguard_node_complain_full (
+      written, self->log,
+      &(SafeguardComplaint){
+          SAFEGUARD_ERROR_UNKNOWN_STAGE,
+          "Use one of these ids. To add a stage, list every stage without 'add'.",
+          safeguard_nearest (get_last_id (path), (const char *const *)ids->pdata)},
+      "this process has no stage '%.60s'. Its stages are: %s", get_last_id (path), choices);
+}
+
+/* --- a unit */
+
+static void
+merge (Merge *self, const char *path, const SafeguardNode *written)
+{
+  SafeguardShape shape = safeguard_rule_path_get_shape (path);
+  gboolean is_off = safeguard_node_get (written, "off") != NULL;
+  SafeguardAmendment *pack;
+
+  if (shape != SAFEGUARD_SHAPE_VALUE && written->kind != SAFEGUARD_NODE_SCALAR && !is_off)
+    {
+      const SafeguardNode *added = safeguard_addition_get (written, shape);
+
+      SAFEGUARD_NODE_FOREACH (child, written)
+        {
+          const char *id = safeguard_rule_get_id (child);
+          g_autofree char *inner = id != NULL ? safeguard_rule_path_join (path, id) : NULL;
+
+          if (id != NULL && strchr (id, '/') == NULL)
+            merge (self, child == added ? path : inner, child);
+          else
+            safeguard_node_complain_with_remedy (
+                child, self->log, SAFEGUARD_ERROR_MISSING_KEY,
+                "Give it an 'id'. To add a stage to a process, list every stage without 'add'.",
+                "a rule under 'add' needs an id");
+        }
+    }
+  else if (is_off)
+    add_rule (self, path, written, &pack);
+  else if (find_layer (self, path) != NO_LAYER)
+    change_rule (self, path, written);
+  else
+    {
+      check_new_id (self, path, written);
+
+      SafeguardNode *rule = add_rule (self, path, written, &pack);
+      gboolean is_contributor = safeguard_rule_path_matches (path, "funding/contributors/*");
+
+      if (is_contributor || safeguard_rule_path_matches (path, "funding/reserves/*"))
+        add_heading (self, pack, rule, is_contributor);
+    }
+}
+
+/* An addition to one of the model's suggestions applies only where the model does. */
+static gboolean
+needs_model (Merge *self, const char *unit)
+{
+  for (int layer = 0; layer < self->own; layer++)
+    if (safeguard_pack_get_basis (get_pack (self, layer)) == SAFEGUARD_BASIS_MODEL)
+      return FALSE;
+
+  return find_local_layer (self, unit) == NO_LAYER
+         && safeguard_node_find_rule_path (
+                safeguard_pack_get_root (self->models->get (self->models->latest)), unit)
+                != NULL;
+}
+
+/* The model's patterns are in no layer, and apply only if no layer has any. */
+static void
+keep_model_patterns (Merge *self, const SafeguardNode *at, GPtrArray *kin)
+{
+  SafeguardPack *unit = self->models->get_patterns ();
+  SafeguardAmendment *own = amend (self, self->own);
+
+  safeguard_amendment_put (own, safeguard_short_add_section (own, "thresholds", at), "patterns",
+                           safeguard_node_find_rule_path (safeguard_pack_get_root (unit), PATTERNS),
+                           NULL);
+  g_ptr_array_add (kin, safeguard_pack_ref (unit));
+}
+
+void
+safeguard_additions_merge (const GPtrArray *additions,
+                           SafeguardLayers *layers,
+                           const SafeguardModels *models,
+                           SafeguardIssueLog *log)
+{
+  if (additions->len == 0)
+    return;
+
+  guint n = safeguard_layers_get_n_packs (layers);
+  g_autofree SafeguardAmendment **amended = g_new0 (SafeguardAmendment *, n);
+  g_autoptr (GPtrArray) kin = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_pack_unref);
+  Merge self = {layers, amended, 0, models, log};
+
+  for (guint i = 0; i < n; i++)
+    g_ptr_array_add (kin, safeguard_pack_ref (safeguard_layers_get_pack (layers, i)));
+  for (guint i = 0; i < additions->len; i++)
+    {
+      const SafeguardAddition *addition = additions->pdata[i];
+
+      while (!g_str_equal (safeguard_layers_get_ids (layers)[self.own], addition->overlay))
+        self.own++;
+      if (g_str_equal (addition->path, PATTERNS) && find_layer (&self, PATTERNS) == NO_LAYER)
+        keep_model_patterns (&self, addition->written, kin);
+      if (!needs_model (&self, addition->path))
+        merge (&self, addition->path, addition->written);
+    }
+  for (guint i = 0; i < n; i++)
+    if (amended[i] != NULL)
+      safeguard_layers_replace_pack (layers, i, safeguard_amendment_end (amended[i], kin));
+}

@@ -1,0 +1,293 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out which national tasks in a child's case each of an overlay's own events can end. It
+ * reads the conditions, and assumes that the case may be in any state. */
+#include "safeguard-overlay-check-private.h"
+
+#include "safeguard-national-rules-private.h"
+#include "safeguard-overlay-risks-private.h"
+
+/* What an entry with one event can say. */
+typedef struct
+{
+  const SafeguardCaseworkRules *rules;
+  SafeguardWordSet decided; /* the words that follow from the event alone, unlike a field or fact */
+  SafeguardWordSet possible, certain;
+} Entry;
+
+static gboolean can_hold (const Entry *self, const SafeguardWhen *when);
+
+static gboolean
+must_hold (const Entry *self, const SafeguardWhen *when)
+{
+  gboolean is_any = when->type == SAFEGUARD_WHEN_ANY;
+
+  if (when->type == SAFEGUARD_WHEN_WORD)
+    return safeguard_word_set_has (&self->certain, when->value);
+  if (!is_any && when->type != SAFEGUARD_WHEN_ALL && when->type != SAFEGUARD_WHEN_NONE)
+    return FALSE;
+  for (const SafeguardWhen *part = when->first; part != NULL; part = part->next)
+    if ((when->type == SAFEGUARD_WHEN_NONE ? !can_hold (self, part) : must_hold (self, part))
+        == is_any)
+      return is_any;
+
+  return !is_any;
+}
+
+static gboolean
+can_hold (const Entry *self, const SafeguardWhen *when)
+{
+  gboolean is_any = when->type == SAFEGUARD_WHEN_ANY;
+
+  if (when->type == SAFEGUARD_WHEN_WORD)
+    return safeguard_word_set_has (&self->possible, when->value)
+           || !safeguard_word_set_has (&self->decided, when->value);
+  if (!is_any && when->type != SAFEGUARD_WHEN_ALL && when->type != SAFEGUARD_WHEN_NONE)
+    return TRUE;
+  for (const SafeguardWhen *part = when->first; part != NULL; part = part->next)
+    if ((when->type == SAFEGUARD_WHEN_NONE ? !must_hold (self, part) : can_hold (self, part))
+        == is_any)
+      return is_any;
+
+  return !is_any;
+}
+
+/* Whether @when can hold because of the event, and not just at the same time. */
+static gboolean
+can_cause (const Entry *self, const SafeguardWhen *when)
+{
+  if (when == NULL)
+    return FALSE;
+  if (when->type == SAFEGUARD_WHEN_WORD)
+    return safeguard_word_set_has (&self->possible, when->value);
+  if (when->type != SAFEGUARD_WHEN_ANY && when->type != SAFEGUARD_WHEN_ALL)
+    return FALSE;
+  for (const SafeguardWhen *part = when->first; part != NULL; part = part->next)
+    if (can_cause (self, part))
+      return when->type == SAFEGUARD_WHEN_ANY || can_hold (self, when);
+
+  return FALSE;
+}
+
+/* Notes that only an event can say @word. Returns whether it has just become possible. */
+static gboolean
+say (Entry *self, guint word, gboolean is_possible)
+{
+  if (word == SAFEGUARD_NO_WORD)
+    return FALSE;
+  safeguard_word_set_add (&self->decided, word);
+  if (!is_possible || safeguard_word_set_has (&self->possible, word))
+    return FALSE;
+  safeguard_word_set_add (&self->possible, word);
+
+  return TRUE;
+}
+
+static gboolean
+can_end (const Entry *self, const SafeguardCaseworkStep *step)
+{
+  return can_cause (self, step->done_by) || can_cause (self, step->ended_by)
+         || (step->stage != NULL && safeguard_word_set_has (&self->possible, step->stage->closed));
+}
+
+/* Adds the events, stages and endings that follow directly. Returns whether there were any. */
+static gboolean
+follow (Entry *self)
+{
+  GPtrArray *const *parts = self->rules->parts;
+  gboolean is_more = FALSE;
+
+  for (guint i = 0; i < parts[SAFEGUARD_CASEWORK_EVENTS]->len; i++)
+    {
+      const SafeguardCaseworkEvent *event = parts[SAFEGUARD_CASEWORK_EVENTS]->pdata[i];
+
+      is_more |= say (self, event->word, can_cause (self, event->rule.when));
+      if (event->rule.when != NULL && must_hold (self, event->rule.when))
+        safeguard_word_set_add (&self->certain, event->word);
+    }
+  for (guint i = 0; i < parts[SAFEGUARD_CASEWORK_STAGES]->len; i++)
+    {
+      const SafeguardCaseworkStage *stage = parts[SAFEGUARD_CASEWORK_STAGES]->pdata[i];
+
+      is_more |= say (self, stage->opened, can_cause (self, stage->opens));
+      is_more |= say (self, stage->closed,
+                      can_cause (self, stage->closes) || can_cause (self, stage->closes_latest));
+    }
+  for (guint i = 0; i < parts[SAFEGUARD_CASEWORK_STEPS]->len; i++)
+    {
+      const SafeguardCaseworkStep *step = parts[SAFEGUARD_CASEWORK_STEPS]->pdata[i];
+
+      is_more |= say (self, step->done, can_cause (self, step->done_by));
+      is_more |= say (self, step->ended, can_end (self, step));
+    }
+
+  return is_more;
+}
+
+static gboolean
+is_national_step (const SafeguardCaseworkRules *rules, const SafeguardCaseworkStep *step)
+{
+  const SafeguardTimescaleRule *timescale = step->timescale;
+
+  if (step->rule.is_off)
+    return FALSE;
+  if (step->rule.nodes->len > 0 && !step->rule.is_local)
+    return TRUE;
+
+  if (timescale == NULL
+      || (timescale->national == NULL && !safeguard_pack_is_national (timescale->pack)))
+    return FALSE;
+  for (char **event = timescale->start.events; *event != NULL; event++)
+    if (safeguard_casework_rules_has_case_event (rules, *event))
+      return TRUE;
+
+  return FALSE;
+}
+
+static void
+append_id (GString *list, const char *id)
+{
+  g_string_append_printf (list, "%s'%s'", list->len > 0 ? ", " : "", id);
+}
+
+/* The default events that @self can count as. (transfer full) */
+static GString *
+list_national_events (const Entry *self)
+{
+  const GPtrArray *events = self->rules->parts[SAFEGUARD_CASEWORK_EVENTS];
+  GString *list = g_string_new (NULL);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const SafeguardCaseworkEvent *event = events->pdata[i];
+
+      if (!event->rule.is_local && event->rule.nodes->len > 0
+          && safeguard_word_set_has (&self->possible, event->word))
+        append_id (list, event->rule.id);
+    }
+
+  return list;
+}
+
+static void
+check_event (const Entry *blank,
+             const SafeguardCaseworkEvent *event,
+             const SafeguardNode *written,
+             SafeguardIssueLog *log)
+{
+  const GPtrArray *steps = blank->rules->parts[SAFEGUARD_CASEWORK_STEPS];
+  g_autoptr (GString) responses = g_string_new (NULL), others = g_string_new (NULL);
+  Entry entry = *blank;
+
+  say (&entry, event->word, TRUE);
+  safeguard_word_set_add (&entry.certain, event->word);
+  while (follow (&entry))
+    continue;
+  for (guint i = 0; i < steps->len; i++)
+    {
+      const SafeguardCaseworkStep *step = steps->pdata[i];
+
+      if (is_national_step (blank->rules, step) && step != blank->rules->other
+          && can_end (&entry, step))
+        append_id (step->is_response ? responses : others, step->rule.id);
+    }
+  if (responses->len == 0 && others->len == 0)
+    return;
+
+  g_autoptr (GString) counts_as = list_national_events (&entry);
+  g_autofree char *name = g_strconcat ("events.", event->rule.id, NULL);
+  g_autoptr (GString) message = g_string_new (NULL), remedy = g_string_new (NULL);
+  /* A national event brings its own safeguards, such as a manager's review of a closure. */
+  gboolean is_unguarded = responses->len > 0 && counts_as->len == 0;
+
+  g_string_printf (message, "'%.60s' ", event->rule.id);
+  if (counts_as->len > 0)
+    g_string_append_printf (message, "counts as %s, so it ", counts_as->str);
+  g_string_append_printf (message, "can complete or end these national %s: %s",
+                          responses->len > 0 ? "responses to a report" : "tasks",
+                          responses->len > 0 ? responses->str : others->str);
+  if (responses->len > 0 && others->len > 0)
+    g_string_printf (remedy, "It can also end %s. ", others->str);
+  g_string_append (
+      remedy, is_unguarded
+                  ? "Add it to a national event's 'when' instead, so that it "
+                    "gets the same safeguards."
+                  : "Some end only with a manager's approval, or if the entry names the report.");
+  safeguard_overlay_report (&(SafeguardOverlayNote){written, name, SAFEGUARD_ERROR_WRONG_VALUE,
+                                                    is_unguarded
+                                                        ? SAFEGUARD_ISSUE_SEVERITY_WARNING
+                                                        : SAFEGUARD_ISSUE_SEVERITY_INFORMATION,
+                                                    message->str, remedy->str},
+                            log);
+}
+
+static const SafeguardNode *
+find_mention (const SafeguardNode *node, const char *id)
+{
+  if (node == NULL || g_strcmp0 (node->text, id) == 0)
+    return node;
+  SAFEGUARD_NODE_FOREACH (child, node)
+    {
+      const SafeguardNode *found = find_mention (child, id);
+
+      if (found != NULL)
+        return found;
+    }
+
+  return NULL;
+}
+
+static gboolean
+is_used_nationally (const SafeguardLayers *layers, const char *id)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (layers, i);
+
+      if (safeguard_pack_is_national (pack)
+          && find_mention (safeguard_pack_find (pack, "timescales"), id) != NULL)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Where @overlay introduces @event, which may be only in a timescale. NULL if it is not its own. */
+static const SafeguardNode *
+find_own_event (const SafeguardPack *overlay,
+                const SafeguardCaseworkRules *rules,
+                const SafeguardCaseworkEvent *event)
+{
+  const char *id = event->rule.id;
+  const SafeguardNode *written
+      = safeguard_node_get (safeguard_pack_find (overlay, "casework.events"), id);
+
+  if (event->rule.nodes->len > 0 && !event->rule.is_local)
+    return NULL;
+  if (written == NULL)
+    written = find_mention (safeguard_pack_find (overlay, "timescales"), id);
+
+  return written != NULL && !is_used_nationally (rules->layers, id) ? written : NULL;
+}
+
+void
+safeguard_overlay_check_endings (const SafeguardPack *overlay,
+                                 SafeguardThresholds *thresholds,
+                                 SafeguardIssueLog *log)
+{
+  /* This saves compiling the rules. */
+  if (safeguard_pack_find (overlay, "casework") == NULL
+      && safeguard_pack_find (overlay, "timescales") == NULL)
+    return;
+
+  Entry blank = {.rules = safeguard_thresholds_peek_casework (thresholds)};
+  const GPtrArray *events = blank.rules->parts[SAFEGUARD_CASEWORK_EVENTS];
+
+  follow (&blank);
+  for (guint i = 0; i < events->len; i++)
+    {
+      const SafeguardNode *written = find_own_event (overlay, blank.rules, events->pdata[i]);
+
+      if (written != NULL)
+        check_event (&blank, events->pdata[i], written, log);
+    }
+}

@@ -1,0 +1,289 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the lines of an overlay that are valid but have no effect. */
+#include "safeguard-overlay-check-private.h"
+
+#include "safeguard-additions-private.h"
+#include "safeguard-duties-ruling-private.h"
+#include "safeguard-overlay-risks-private.h"
+#include "safeguard-procedure-private.h"
+#include "safeguard-record-names-private.h"
+#include "safeguard-stage-event-private.h"
+
+typedef struct
+{
+  SafeguardPolicy *policy;
+  const SafeguardLayers *layers;
+  GPtrArray *procedures;
+  GPtrArray *duties; /* the timescales on the partnership's own checklist */
+  SafeguardIssueLog *log;
+} Check;
+
+/* Takes @message. */
+static void
+warn (Check *self,
+      const SafeguardNode *node,
+      const char *section,
+      const char *id,
+      SafeguardError code,
+      char *message,
+      const char *remedy)
+{
+  g_autofree char *name = g_strconcat (section, ".", id, NULL);
+
+  safeguard_overlay_report (
+      &(SafeguardOverlayNote){node, name, code, SAFEGUARD_ISSUE_SEVERITY_WARNING, message, remedy},
+      self->log);
+  g_free (message);
+}
+
+/* --- escalation processes */
+
+static const SafeguardNode *
+get_process_key (Check *self, const char *id, const char *key)
+{
+  g_autofree char *path = g_strjoin (".", "escalation.ladders", id, key, NULL);
+
+  return safeguard_layers_get (self->layers, path, NULL);
+}
+
+static gboolean
+is_for_anything (Check *self, const char *id)
+{
+  return get_process_key (self, id, NULL) != NULL && get_process_key (self, id, "off") == NULL
+         && get_process_key (self, id, "covers") == NULL
+         && get_process_key (self, id, "when") == NULL;
+}
+
+/* If several processes fit equally well, one that an area has added is never chosen. */
+static void
+check_process (Check *self, const SafeguardNode *written, const char *id)
+{
+  if (!g_str_equal (id, "between-practitioners") && !g_str_equal (id, "between-partners")
+      && is_for_anything (self, id) && is_for_anything (self, "between-practitioners"))
+    warn (self, written, "escalation.ladders", id, SAFEGUARD_ERROR_UNREACHABLE_STAGE,
+          g_strdup_printf ("the process '%.60s' is never chosen, unless a disagreement gives it as "
+                           "its 'kind'",
+                           id),
+          "To replace the usual process, call it 'between-practitioners'. Otherwise put its stages "
+          "under 'stages', and say what it is for with 'covers' or 'when'.");
+}
+
+/* --- timescales */
+
+static gboolean
+is_in_a_stage (Check *self, const char *id)
+{
+  for (guint i = 0; i < self->procedures->len; i++)
+    for (guint j = 0; j < safeguard_procedure_get_n_stages (self->procedures->pdata[i]); j++)
+      {
+        const GArray *clocks
+            = safeguard_procedure_get_stage (self->procedures->pdata[i], j)->clocks;
+
+        for (guint k = 0; k < clocks->len; k++)
+          if (g_str_equal (g_array_index (clocks, const char *, k), id))
+            return TRUE;
+      }
+
+  return FALSE;
+}
+
+static gboolean
+names_timescale (const SafeguardNode *node, const char *id, gboolean is_clock)
+{
+  static const char *const keys[] = {"clock", "clocks", "meets", NULL};
+
+  if (node->kind == SAFEGUARD_NODE_SCALAR)
+    return is_clock && g_str_equal (node->text, id);
+  SAFEGUARD_NODE_FOREACH (child, node)
+    if (names_timescale (child, id,
+                         child->key != NULL ? g_strv_contains (keys, child->key) : is_clock))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Whether a level, a group, the fund or a step of a case has the timescale @id. */
+static gboolean
+is_named (Check *self, const char *id)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (self->layers); i++)
+    {
+      const SafeguardPack *pack = safeguard_layers_get_pack (self->layers, i);
+
+      if (safeguard_node_get (safeguard_pack_find (pack, "casework.steps"), id) != NULL
+          || names_timescale (safeguard_pack_get_root (pack), id, FALSE))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static gboolean
+is_process_event (Check *self, const char *event)
+{
+  for (guint i = 0; i < self->procedures->len; i++)
+    if (safeguard_procedure_find_act (self->procedures->pdata[i], event, NULL) != SAFEGUARD_NO_ACT)
+      return TRUE;
+
+  return safeguard_stage_event_parse (event).stage != NULL;
+}
+
+static gboolean
+is_event_of (const char *kind, const char *event)
+{
+  g_auto (GStrv) events = safeguard_record_names_list_events (kind);
+
+  return g_strv_contains ((const char *const *)events, event);
+}
+
+/* Whether the business unit records @event, in something other than a process. */
+static gboolean
+is_office_event (Check *self, const char *event)
+{
+  static const char *const kinds[] = {"meeting", "fund", "audit", "risk", "partnership"};
+  g_autofree char *path = g_strconcat ("governance.events.", event, NULL);
+
+  if (safeguard_layers_get (self->layers, path, NULL) != NULL
+      || safeguard_event_type_belongs_elsewhere (event))
+    return TRUE;
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    if (is_event_of (kinds[i], event))
+      return !is_event_of ("concern", event);
+
+  return FALSE;
+}
+
+static gboolean
+is_case_event (Check *self, const char *event)
+{
+  SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (self->policy, NULL);
+
+  return thresholds != NULL
+         && safeguard_casework_rules_has_case_event (
+             safeguard_thresholds_peek_casework (thresholds), event);
+}
+
+/* Why no checklist has @rule, as a remedy; or NULL if one does. Any timescale that starts from an
+ * event of no other record is a step in a child's case. */
+static const char *
+find_why_unlisted (Check *self, const SafeguardTimescaleRule *rule)
+{
+  static const char *const add_stage
+      = "Add the stage of the review or process that it belongs to, such as 'stage: rapid-review'.";
+  const char *why = NULL;
+
+  if (rule->kind != SAFEGUARD_TIMESCALE_KIND_DUTY || rule->national != NULL
+      || is_in_a_stage (self, rule->id) || g_ptr_array_find (self->duties, rule, NULL)
+      || is_named (self, rule->id))
+    return NULL;
+  if (rule->start.kind == SAFEGUARD_START_NOT_STATED)
+    return "Give the event that it 'starts' from.";
+  if (rule->start.kind == SAFEGUARD_START_DUE_OF)
+    return is_in_a_stage (self, rule->start.due_of) ? add_stage : NULL;
+  for (char **event = rule->start.events; *event != NULL; event++)
+    if (is_process_event (self, *event) && !is_case_event (self, *event))
+      why = add_stage;
+    else if (is_office_event (self, *event) && !is_case_event (self, *event))
+      why = "This event cannot start a timescale. Give the date in the record instead, or start "
+            "from the event that meets one of the partnership's regular duties.";
+    else
+      return NULL;
+
+  return why;
+}
+
+/* The national timescale runs as well as the overlay's, and waits for its own events. */
+static void
+check_own_events (Check *self,
+                  const SafeguardNode *written,
+                  const char *key,
+                  const SafeguardTimescaleRule *rule,
+                  char **own,
+                  char **national)
+{
+  const SafeguardNode *node = safeguard_node_get (written, key);
+
+  for (; node != NULL && own != NULL && *own != NULL; own++)
+    if (national == NULL || !g_strv_contains ((const char *const *)national, *own))
+      warn (self, node, "timescales", rule->id, SAFEGUARD_ERROR_CLOCK_OUT_OF_REACH,
+            g_strdup_printf ("'%.60s' does not end the national timescale '%.60s', which runs as "
+                             "well as yours",
+                             *own, rule->id),
+            "Use the national event. For a further step, add a timescale with a new id.");
+}
+
+static void
+check_timescale (Check *self, const SafeguardNode *written, const char *id)
+{
+  const SafeguardTimescaleRule *rule
+      = safeguard_timescales_find (safeguard_policy_peek_timescales (self->policy), id, NULL);
+  const char *why = rule != NULL && written->kind != SAFEGUARD_NODE_SCALAR
+                        ? find_why_unlisted (self, rule)
+                        : NULL;
+
+  /* The short form can only name an existing timescale, whose stage may have been replaced. */
+  if (rule == NULL
+      || (written->kind == SAFEGUARD_NODE_SCALAR && find_why_unlisted (self, rule) != NULL))
+    why = "It belongs to a stage that this area does not use. Change that stage's limit in your "
+          "own list of stages instead.";
+  if (why != NULL)
+    warn (self, written, "timescales", id, SAFEGUARD_ERROR_CLOCK_OUT_OF_REACH,
+          g_strdup_printf ("the timescale '%.60s' is not on any checklist", id), why);
+  if (rule == NULL || rule->national == NULL)
+    return;
+  /* In a child's case, either timescale's event completes the step. */
+  if (is_in_a_stage (self, id) || g_ptr_array_find (self->duties, rule, NULL))
+    check_own_events (self, written, "met-by", rule, rule->met_by, rule->national->met_by);
+  check_own_events (self, written, "falls-away-with", rule, rule->falls_away,
+                    rule->national->falls_away);
+}
+
+/* --- duties towards a child */
+
+/* Only the first duty that applies is used, and an added one comes last. */
+static void
+check_duty (Check *self, const SafeguardNode *written, const char *id)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (self->layers); i++)
+    {
+      const SafeguardNode *duty = safeguard_node_find_rule (
+          safeguard_pack_find (safeguard_layers_get_pack (self->layers, i), "thresholds.duties"),
+          id);
+
+      if (duty != NULL && duty->document != written->document)
+        return;
+    }
+  warn (self, written, "thresholds.duties", id, SAFEGUARD_ERROR_SHADOWED_ROW,
+        g_strdup_printf ("the duty '%.60s' is on no checklist if any national duty applies", id),
+        "Add a step under 'casework.steps' instead, or widen the 'when' of a national duty.");
+}
+
+/* --- the overlay */
+
+static void
+check_each (Check *self,
+            const SafeguardNode *rules,
+            void (*check) (Check *, const SafeguardNode *, const char *))
+{
+  if (rules == NULL)
+    return;
+  SAFEGUARD_NODE_FOREACH (rule, rules)
+    if (rule == safeguard_addition_get (rules, SAFEGUARD_SHAPE_RULES))
+      check_each (self, rule, check);
+    else if (safeguard_rule_get_id (rule) != NULL && safeguard_node_get (rule, "off") == NULL)
+      check (self, rule, safeguard_rule_get_id (rule));
+}
+
+void
+safeguard_overlay_check_unused (const SafeguardPack *overlay,
+                                SafeguardPolicy *policy,
+                                SafeguardIssueLog *log)
+{
+  g_autoptr (GPtrArray) procedures = safeguard_policy_list_procedures (policy);
+  g_autoptr (GPtrArray) duties = safeguard_policy_list_duties (policy);
+  Check self = {policy, safeguard_policy_peek_layers (policy), procedures, duties, log};
+
+  check_each (&self, safeguard_pack_find (overlay, "escalation.ladders"), check_process);
+  check_each (&self, safeguard_pack_find (overlay, "thresholds.duties"), check_duty);
+  check_each (&self, safeguard_pack_find (overlay, "timescales"), check_timescale);
+}
