@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
   'safeguard-casework-additions.c',
+  'safeguard-casework-backlog.c',
   'safeguard-casework-clocks.c',
   'safeguard-casework-conditions.c',
   'safeguard-casework-drift.c',

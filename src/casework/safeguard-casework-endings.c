@@ -201,7 +201,8 @@ name_reviewed_reports (SafeguardCasework *self, const SafeguardCaseEntry *decisi
       safeguard_casework_name_report (self, self->reports->pdata[i]);
 }
 
-/* The only place where a task ends. */
+/* The only place where a task ends. A new reason to end one must be known to
+ * safeguard_casework_leaves_backlog() too. */
 static gboolean
 try_to_end (SafeguardCasework *self, SafeguardCaseTask *task)
 {
@@ -310,7 +311,8 @@ safeguard_casework_end_tasks (SafeguardCasework *self)
 
           if (queue->dropped.length > 0 && may_end (self, queue))
             accept_late_work (self, queue);
-          if (queue->tasks.length == 0 || !(tries_all || may_end (self, queue)))
+          if (queue->tasks.length == 0 || !(tries_all || may_end (self, queue))
+              || safeguard_casework_leaves_backlog (self, queue))
             continue;
           for (GList *link = queue->tasks.head, *next; link != NULL; link = next)
             {

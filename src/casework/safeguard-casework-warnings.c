@@ -31,8 +31,10 @@ lift_warnings (SafeguardCasework *self)
           continue;
         }
       report->is_lifted = self->entry->has_effect = TRUE;
-      if (self->closure != NULL)
-        report->returns_before = safeguard_casework_add_months (self->at.day, RETURN_MONTHS);
+      if (self->closure == NULL)
+        continue;
+      report->returns_before = safeguard_casework_add_months (self->at.day, RETURN_MONTHS);
+      g_ptr_array_add (self->lifted, report);
     }
   g_ptr_array_set_size (self->unlifted, (int)n);
 }
@@ -61,13 +63,15 @@ safeguard_casework_restore_warning (SafeguardCasework *self, SafeguardCaseReport
 static void
 restore_recent_warnings (SafeguardCasework *self)
 {
-  for (guint i = 0; i < self->reports->len; i++)
+  for (guint i = 0; i < self->lifted->len; i++)
     {
-      SafeguardCaseReport *report = self->reports->pdata[i];
+      SafeguardCaseReport *report = self->lifted->pdata[i];
 
       if (!report->is_cleared && self->at.day < report->returns_before)
         safeguard_casework_restore_warning (self, report);
     }
+  /* The others are cleared or too old, and cannot return later either. */
+  g_ptr_array_set_size (self->lifted, 0);
 }
 
 void
