@@ -3,7 +3,8 @@
  *
  * A few threads serve all the connections and answer small requests themselves, which keeps the
  * processor's caches warm. Anything that could be slow goes to a worker, so that it blocks nobody.
- * Lists of records have workers of their own, so that a single record never waits for them.
+ * Lists and very long records have workers of their own, so that other requests never wait for
+ * them.
  */
 /* For POLLRDHUP. Without it, glibc also resets a handler after one signal, and a second would end
  * the program. */
@@ -37,8 +38,9 @@
 #define MAX_DISCARDED_BYTES (1 << 20)
 /* A record of this size has a few dozen events at most. */
 #define MAX_QUICK_BYTES 4096
-/* A larger record, such as a fund with thousands of events, waits with the lists. */
+/* A larger record waits with the lists. A child's record seldom has half as many events. */
 #define MAX_ORDINARY_BYTES (1 << 20)
+#define MAX_ORDINARY_EVENTS 1000
 #define MAX_BATCH_WORKERS 4
 #define STACK_BYTES ((size_t)8 << 20)
 
@@ -362,12 +364,27 @@ has_member (const HttpRoute *route, const char *name)
   return FALSE;
 }
 
+/* Parsing would be too slow here. Each event has a member "type", which is escaped if its record
+ * was sent as text. */
+static gboolean
+is_long_record (const GString *body)
+{
+  guint n_events = 0;
+
+  if (body->len > MAX_ORDINARY_BYTES)
+    return TRUE;
+  for (const char *c = body->str; (c = strstr (c, "\"type")) != NULL; c++)
+    n_events++;
+
+  return n_events > MAX_ORDINARY_EVENTS;
+}
+
 /* Returns NULL if the request is quick enough to answer at once. The work on one record depends on
  * its size, but a short request for a list can still be slow. */
 static GThreadPool *
 choose_workers (const Server *self, const Request *request)
 {
-  if (has_member (request->route, "records") || request->body->len > MAX_ORDINARY_BYTES)
+  if (has_member (request->route, "records") || is_long_record (request->body))
     return self->batch_workers;
 
   return has_member (request->route, "record") && request->body->len <= MAX_QUICK_BYTES

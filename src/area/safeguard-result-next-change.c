@@ -12,8 +12,11 @@
 #define NEVER G_MAXINT64
 /* The last duties to a child who is not yet born end at the age of 25. */
 #define MAX_DAYS (26 * 366)
-/* After this many times the search stops, and its answer is early. */
+/* The search stops, and its answer is early, once it has tried this many times or evaluated this
+ * many events in total. It can always try a few. */
 #define MAX_TIMES 100
+#define MAX_EVENTS_EVALUATED 15000
+#define MIN_TIMES 3
 
 typedef struct
 {
@@ -21,6 +24,14 @@ typedef struct
   const SafeguardBrief *brief;
   gboolean is_now;
 } Search;
+
+static guint
+count_allowed_times (const Search *self)
+{
+  guint n_events = MAX (SAFEGUARD_RECORD (self->record)->events->len, 1);
+
+  return CLAMP (MAX_EVENTS_EVALUATED / n_events, MIN_TIMES, MAX_TIMES);
+}
 
 /* If the rules reject the record, that is a change too. The caller gets the error at that time. */
 static gboolean
@@ -123,12 +134,18 @@ list_times (SafeguardResult *result, GArray *times)
 }
 
 /* Most changes happen at midnight, so this finds the date before the time. It tries near dates
- * first. */
+ * first. If it runs out of tries, it returns the first time that it has not ruled out. */
 static gint64
 bisect (const Search *self, gint64 same, gint64 changed)
 {
-  for (guint reach = 1; changed - same > 1; reach = MIN (2 * reach, MAX_DAYS))
+  const gint64 start = same;
+
+  for (guint reach = 1, n_tried = 0; changed - same > 1; reach = MIN (2 * reach, MAX_DAYS))
     {
+      /* An answer that made no progress would have the caller ask again at once. */
+      if (n_tried++ >= count_allowed_times (self) && same > start)
+        return same + 1;
+
       SafeguardDayNumber first = safeguard_moment_from_instant (same).day;
       SafeguardDayNumber last = safeguard_moment_from_instant (changed - 1).day;
       gint64 middle = same + (changed - same) / 2;
@@ -158,7 +175,7 @@ search (const Search *self, const GArray *times, gint64 same, gint64 limit)
           time = bisect (self, same, time);
           return MIN (time, limit);
         }
-      if (++n_tried == MAX_TIMES)
+      if (++n_tried == count_allowed_times (self))
         return MIN (time, limit);
       same = time;
     }
@@ -202,7 +219,7 @@ search_known_times (const Search *self, SafeguardResult *result, GArray *times)
       /* add_time() also lists the instant before each time. */
       if (*time <= same || (i + 1 < times->len && time[1] <= *time + 1))
         continue;
-      if (++n_tried == MAX_TIMES || has_changed (self, *time))
+      if (++n_tried == count_allowed_times (self) || has_changed (self, *time))
         return *time;
       same = *time;
     }
@@ -230,8 +247,8 @@ ignore_forecasts (SafeguardBrief *brief, const GPtrArray *items)
  * the packs stay the same. A scheduled job can skip the record until then. Wording, contacts and
  * suggested dates can change sooner, so always evaluate a record before you show it.
  *
- * This evaluates the record many times, so store the answer. The answer can be early if the record
- * has events that are dated in the future, or dozens of due dates.
+ * This evaluates the record many times, so store the answer. The answer is never late. It can be
+ * early if the record has hundreds of events, dozens of due dates, or events dated in the future.
  *
  * Returns: (transfer full) (nullable): the time, or %NULL if nothing changes in the next 26 years
  *

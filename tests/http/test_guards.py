@@ -4,6 +4,7 @@ import base64
 import contextlib
 import http.client
 import json
+import os
 import pathlib
 import select
 import socket
@@ -119,6 +120,22 @@ class GuardsTest(unittest.TestCase):
             self.assertEqual(select.select([link.sock for link in links], [], [], 0)[0], [])
         self.assertIn('/v1/due 503', server.log)
         self.assertNotIn('/v1/due 200', server.log)
+
+    def test_long_records_delay_no_new_report(self):
+        cycle = [{'type': 'facts', 'neglect': 'yes'}, {'type': 'referral-received'}, {'type': 'case-closed'}]
+        events = [{**event, 'at': f'{2018 + n // 48}-{1 + n // 4 % 12:02}-{1 + n % 4 * 7:02}'}
+                  for n in range(400) for event in cycle]
+        body = json.dumps({'now': NOW, 'record': {**RECORD, 'events': events}, 'with-next-change': True})
+        with Server() as server, contextlib.ExitStack() as stack:
+            # More than the server has workers for other requests.
+            links = [stack.enter_context(contextlib.closing(server.connect()))
+                     for _ in range(min(2 * os.cpu_count() + 2, 24))]
+            for link in links:
+                link.request('POST', '/v1/records/evaluate', body, {'Content-Type': 'application/json'})
+            reply = server.ask(CREATE, {**BODY, 'events': [{'type': 'facts', 'immediate-danger': True}]})
+            self.assertTrue(reply.json['summary']['danger'])
+            self.assertLess(len(select.select([link.sock for link in links], [], [], 0)[0]), len(links) // 2)
+            self.assertEqual({link.getresponse().status for link in links}, {200})
 
     def test_the_host(self):
         with Server() as server:

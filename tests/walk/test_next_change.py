@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Nothing changes before `next_change`, and something changes at it. Give seeds as arguments to try other walks."""
+import json
 import random
 import sys
 import tempfile
 import unittest
 from dataclasses import replace
-from datetime import timedelta, timezone
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 import safeguard
@@ -62,6 +63,21 @@ class NextChangeTest(unittest.TestCase):
         record.add('referral-received', at='2026-09-07')
         record.add('referral-decided')
         self.assertEqual(record.evaluate().next_change.isoformat(), '2026-10-12T00:00:00+01:00')
+
+    def test_a_very_long_record_is_early_but_never_late(self):
+        start = datetime(2026, 10, 1, 9, tzinfo=timezone.utc)
+        first = [{'type': 'facts', 'at': '2026-09-01', 'record-keeper': 'teacher', 'date-of-birth': '2022-06-01'}]
+        future = [{'type': 'facts', 'at': '2027-03-01T10:30', 'neglect': 'yes'}]
+        for last in [], future:
+            answers = []
+            for n_visits in 1, 4000:
+                events = first + [{'type': 'child-seen', 'at': '2026-09-02'}] * n_visits + last
+                record = TimedArea('leeds').load(json.dumps(
+                    {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'leeds', 'events': events}))
+                answers.append(self.check(record, start, random.Random(1), False))
+            exact, early = answers
+            self.assertGreater(early, start + DAY / 2)
+            self.assertTrue(exact is None or early <= exact, answers)
 
     def test_random_histories(self):
         areas = {}
