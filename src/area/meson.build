@@ -49,6 +49,7 @@ safeguard_sources += files(
   'safeguard-step-done.c',
   'safeguard-text-reading.c',
   'safeguard-typed-entries.c',
+  'safeguard-unknown-names.c',
   'safeguard-unused-events.c',
   'safeguard-variant-fields.c',
 )

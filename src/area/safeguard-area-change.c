@@ -21,6 +21,9 @@
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-retries-private.h"
 #include "safeguard-area-transfer-private.h"
+#include "safeguard-issue-remedy-private.h"
+#include "safeguard-place-names-private.h"
+#include "safeguard-unknown-names-private.h"
 
 #define IS_USABLE(self) (SAFEGUARD_IS_AREA_RECORD (self) && (self)->kind != NULL)
 
@@ -138,6 +141,43 @@ describe (SafeguardAreaRecord *self,
     fields = self->kind->describe (context, id, error);
 
   return safeguard_added_fields_describe (self->kind, context->policy, fields);
+}
+
+/* Like describe(), for a type that a person gave. If it is unknown, the error lists the others. */
+static SafeguardFields *
+describe_given (SafeguardAreaRecord *self,
+                const SafeguardContext *context,
+                const char *type,
+                const SafeguardEventChange *change,
+                GError **error)
+{
+  SafeguardFields *fields = describe (self, context, type, change, error);
+
+  if (error == NULL || !g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_EVENT)
+      || safeguard_issue_peek_own_remedy (safeguard_error_peek_issue (*error)) != NULL)
+    return fields;
+
+  g_autoptr (GPtrArray) all = safeguard_area_record_list_fields (self, NULL);
+
+  if (all != NULL)
+    safeguard_unknown_type_advise (error, type, change != NULL ? change->fields : NULL, all);
+
+  return NULL;
+}
+
+/* A region's rules name few agencies or groups, because its councils add the national ones. */
+static void
+ask_for_council (SafeguardAreaRecord *self, GError **error)
+{
+  if (error == NULL
+      || (!g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_ACTOR)
+          && !g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_BODY)))
+    return;
+
+  g_autofree char *remedy = safeguard_places_ask_for_council (safeguard_area_get_id (self->area));
+
+  if (remedy != NULL)
+    safeguard_error_set_remedy (error, remedy);
 }
 
 static gboolean
@@ -289,14 +329,17 @@ make_change (SafeguardAreaRecord *self, SafeguardEventChange *change, GError **e
 
   if (policy != NULL)
     fields = retracts ? safeguard_fields_new (SAFEGUARD_EVENT_RETRACTED, NULL)
-                      : describe (self, &context, type, change, error);
+                      : describe_given (self, &context, type, change, error);
   if (fields != NULL)
     event = safeguard_event_draft (retracts ? NULL : self->kind, &context, fields, change,
                                    retracts ? NULL : replaced, id, error);
   if (event == NULL)
     safeguard_error_name_event (error, type, change->corrects);
   if (event == NULL || !check (self, &context, event, replaced, error))
-    return NULL;
+    {
+      ask_for_council (self, error);
+      return NULL;
+    }
   safeguard_record_store (SAFEGUARD_RECORD (self), event);
   safeguard_record_overlays_add (self, policy);
 
@@ -543,7 +586,8 @@ safeguard_area_record_get_fields (SafeguardAreaRecord *self, const char *type, G
   SafeguardMoment now = safeguard_area_get_now (self->area);
   g_autoptr (SafeguardPolicy) policy = find_policy (self, NULL, now.day, now.day, error);
   SafeguardContext context = make_context (self, policy, now);
-  SafeguardFields *fields = policy != NULL ? describe (self, &context, type, NULL, error) : NULL;
+  SafeguardFields *fields
+      = policy != NULL ? describe_given (self, &context, type, NULL, error) : NULL;
 
   if (fields == NULL)
     safeguard_error_name_event (error, type, NULL);

@@ -10,9 +10,9 @@
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-time-private.h"
-#include "safeguard-nearest-private.h"
 #include "safeguard-placeholder-dates-private.h"
 #include "safeguard-text-reading-private.h"
+#include "safeguard-unknown-names-private.h"
 
 /* These keep an event, once escaped, within what the reader takes. */
 #define MAX_EVENT_BYTES (1024 * 1024)
@@ -55,23 +55,6 @@ find_field (const SafeguardFields *fields, const char *name)
                                                     : NULL;
 }
 
-static gboolean
-reject_field (const SafeguardFields *fields, const char *name, GError **error)
-{
-  g_autoptr (GPtrArray) names = g_ptr_array_new ();
-  g_autofree char *id = safeguard_name_to_id (name);
-
-  for (guint i = 0; i < fields->fields->len; i++)
-    g_ptr_array_add (names, ((SafeguardField *)fields->fields->pdata[i])->name);
-  g_ptr_array_add (names, recorded_by_field.name);
-  g_ptr_array_add (names, NULL);
-
-  return safeguard_field_error (
-      error, fields->unknown_field, safeguard_field_name_safely (name),
-      safeguard_nearest (id, (const char *const *)names->pdata),
-      "this type of event does not have that field (your own field names must start with 'x-')");
-}
-
 /* @seen has the names of the fields that were given, even if they were empty. */
 static gboolean
 write_given (Draft *self, const SafeguardNode *value, GHashTable *seen, SafeguardJson *json)
@@ -84,7 +67,7 @@ write_given (Draft *self, const SafeguardNode *value, GHashTable *seen, Safeguar
       || (field == NULL && strcmp (value->key, SAFEGUARD_FIELD_TIME) == 0))
     return TRUE;
   if (field == NULL && !is_own (name))
-    return reject_field (self->fields, name, &self->error);
+    return safeguard_unknown_field_reject (self->fields, value, &self->error);
   if (strcmp (name, "at") == 0)
     return safeguard_field_error (&self->error, SAFEGUARD_ERROR_UNKNOWN_KEY, NULL, name,
                                   "the date must be in the field 'at', in lower case");
@@ -262,6 +245,17 @@ write_draft (Draft *self, SafeguardWriteItem write, GError **error)
   return NULL;
 }
 
+static gboolean
+reject_missing (const SafeguardField *field, GError **error)
+{
+  g_autofree char *remedy = field->choices != NULL && field->choices->len > 0
+                                ? safeguard_unknown_name_advise ("choices", "", field->choices)
+                                : g_strdup ("Give a value for the field.");
+
+  return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_MISSING_KEY, field->name, remedy,
+                                            "the field is required");
+}
+
 /* Sets @needs_more if the table has a derived field. */
 static gboolean
 check_required (const SafeguardFields *fields,
@@ -275,8 +269,7 @@ check_required (const SafeguardFields *fields,
 
       *needs_more |= field->is_derived;
       if (field->is_required && safeguard_node_get (checked, field->name) == NULL)
-        return safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, field->name, NULL,
-                                      "the field is required");
+        return reject_missing (field, error);
     }
 
   return TRUE;

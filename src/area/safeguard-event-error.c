@@ -26,8 +26,6 @@ static const struct
     {SAFEGUARD_ERROR_MISSING_KEY, "Give a value for the field."},
     {SAFEGUARD_ERROR_WRONG_VALUE, "Correct the value."},
     {SAFEGUARD_ERROR_UNKNOWN_AREA, "Open the area with the packs that were used for the record."},
-    {SAFEGUARD_ERROR_UNKNOWN_EVENT, "Use an event type that this kind of record accepts. The "
-                                    "result's next steps list the likely ones."},
     {SAFEGUARD_ERROR_UNKNOWN_KIND, "Use one of the listed kinds."},
     {SAFEGUARD_ERROR_UNKNOWN_ENTRY, "Use the id of one of the record's current events."},
     {SAFEGUARD_ERROR_OTHER_POLICY, "Load the record in its own area."},
@@ -116,7 +114,7 @@ reword_as (GError **error, const char *path, const char *message, gboolean names
 {
   SafeguardIssue *issue = safeguard_error_peek_issue (*error);
   SafeguardError code = safeguard_issue_get_code (issue);
-  const char *remedy = safeguard_issue_get_remedy (issue);
+  const char *remedy = safeguard_issue_peek_own_remedy (issue);
   const char *nearest = safeguard_issue_get_nearest (issue);
   SafeguardPlace place = {.path = path};
   g_autoptr (SafeguardIssue) reworded

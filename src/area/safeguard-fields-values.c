@@ -12,7 +12,9 @@
 #include "safeguard-placeholder-dates-private.h"
 #include "safeguard-sum-private.h"
 #include "safeguard-whole-number-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-join-private.h"
+#include "safeguard-unknown-names-private.h"
 
 /* An error lists the choices if there are no more than this. */
 #define MAX_CHOICES_LISTED 12
@@ -28,11 +30,18 @@ safeguard_value_is_empty (const SafeguardNode *value)
 }
 
 static gboolean
-reject_choice (const SafeguardField *self, const char *nearest, GError **error)
+reject_choice (const SafeguardField *self, const char *text, const char *nearest, GError **error)
 {
   if (self->choices->len > MAX_CHOICES_LISTED)
-    return safeguard_field_error (error, self->unknown_choice, self->name, nearest,
-                                  "the value is not one of the choices in the event's schema");
+    {
+      g_autofree char *id = safeguard_name_to_id (text);
+      g_autofree char *remedy = safeguard_unknown_name_advise ("choices", id, self->choices);
+
+      safeguard_field_error (error, self->unknown_choice, self->name, nearest,
+                             "the value is not one of the choices in the event's schema");
+      safeguard_error_set_remedy (error, remedy);
+      return FALSE;
+    }
 
   g_autofree char *list = safeguard_join (self->choices, " or ");
 
@@ -74,7 +83,7 @@ store_choice (const SafeguardField *self, const char *text, SafeguardJson *json,
   const char *id = safeguard_names_find_called (names, text, FALSE);
 
   if (id == NULL && !self->is_open)
-    return reject_choice (self, suggest_choice (self, names, text), error);
+    return reject_choice (self, text, suggest_choice (self, names, text), error);
   safeguard_json_put_text (json, id != NULL ? id : text);
 
   return TRUE;
@@ -89,7 +98,7 @@ store_answer (const SafeguardField *self, const char *text, SafeguardJson *json,
 
   if (answer < 0)
     return self->type == SAFEGUARD_FIELD_ANSWER ? store_choice (self, text, json, error)
-                                                : reject_choice (self, NULL, error);
+                                                : reject_choice (self, text, NULL, error);
   if (self->type == SAFEGUARD_FIELD_ANSWER)
     safeguard_json_put_text (json, answer ? "yes" : "no");
   else

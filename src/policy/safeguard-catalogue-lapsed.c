@@ -49,7 +49,8 @@ nearest_area (const SafeguardEditions *editions, const char *name)
   if (safeguard_places_has_town (spellings[g_strv_length (spellings) - 1]))
     return NULL;
   for (guint i = 0; areas[i] != NULL; i++)
-    g_ptr_array_add (all, (gpointer)areas[i]);
+    if (!safeguard_places_is_region (areas[i]))
+      g_ptr_array_add (all, (gpointer)areas[i]);
   for (guint i = 0; names[i] != NULL; i++)
     g_ptr_array_add (all, (gpointer)names[i]);
   for (guint i = 0; places[i] != NULL; i++)
@@ -75,6 +76,16 @@ safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GEr
   if (place != NULL && area == NULL)
     {
       safeguard_place_refuse (place, error);
+      return;
+    }
+
+  g_auto (GStrv) spellings = safeguard_area_spellings (name);
+  g_autofree char *councils = area == NULL ? safeguard_places_ask_for_council (spellings[0]) : NULL;
+
+  if (councils != NULL)
+    {
+      safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL, councils,
+                                       "'%.60s' is not a council", name);
       return;
     }
   if (area == NULL || safeguard_editions_find_area (editions, area) != NULL)

@@ -15,6 +15,10 @@ const char *safeguard_places_find_council (const char *name);
 gboolean safeguard_places_is_divided (const char *name);
 /* Whether @id is a real town that could be mistaken for a typo. */
 gboolean safeguard_places_has_town (const char *id);
+/* Whether @id is a region with several councils, such as "sussex". */
+gboolean safeguard_places_is_region (const char *id);
+/* A remedy that lists the councils of the region @id, or NULL if it is not one. (transfer full) */
+char *safeguard_places_ask_for_council (const char *id);
 /* The names that may be suggested for a typo, as ids; ends in NULL. */
 const char *const *safeguard_places_get_names (void);
 /* A top-level list of places.yaml, such as "districts". */

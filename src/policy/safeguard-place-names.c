@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-authorities-private.h"
+#include "safeguard-join-private.h"
 #include "safeguard-packs.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-postcode-private.h"
@@ -293,6 +294,33 @@ safeguard_places_is_divided (const char *name)
   const Place *place = find_place (name);
 
   return place != NULL && place->kind == KIND_ABOLISHED && get_council (place) == NULL;
+}
+
+gboolean
+safeguard_places_is_region (const char *id)
+{
+  return safeguard_node_get (get_list (get_places (), "region-councils"), id) != NULL;
+}
+
+char *
+safeguard_places_ask_for_council (const char *id)
+{
+  const SafeguardNode *regions = get_list (get_places (), "region-councils");
+  const SafeguardNode *councils = safeguard_node_get (regions, id);
+
+  if (councils == NULL)
+    return NULL;
+  if (councils->kind == SAFEGUARD_NODE_SCALAR)
+    councils = safeguard_node_get (regions, councils->text);
+
+  GString *text = g_string_new ("This area has several councils, so use one of them instead: ");
+  guint i = 0;
+
+  SAFEGUARD_NODE_FOREACH (council, councils)
+    g_string_append (safeguard_join_separate (text, i++, council->next == NULL, " or "),
+                     safeguard_authorities_find (council->text)->name);
+
+  return g_string_free (g_string_append (text, ". If a child is in danger, call 999."), FALSE);
 }
 
 /* --- describing it */

@@ -22,6 +22,8 @@
 #include "safeguard-national-rules-private.h"
 #include "safeguard-authorities-private.h"
 #include "safeguard-partner-ids-private.h"
+#include "safeguard-issue-remedy-private.h"
+#include "safeguard-place-names-private.h"
 
 typedef enum
 {
@@ -732,11 +734,15 @@ static void
 refuse_absent (SafeguardPolicy *self, const char *what, GError **error)
 {
   const char *called = safeguard_layers_get_called (self->layers);
+  g_autofree char *remedy
+      = error != NULL ? safeguard_places_ask_for_council (safeguard_layers_get_area (self->layers))
+                      : NULL;
 
-  safeguard_error_set (error, SAFEGUARD_ERROR_SECTION_ABSENT, NULL, NULL,
-                       "the policy for %s on that date (%s) has no %s",
-                       called != NULL ? called : safeguard_layers_get_area (self->layers),
-                       safeguard_layers_get_edition (self->layers), what);
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_SECTION_ABSENT, NULL, remedy,
+                                   "the policy for %s on that date (%s) has no %s",
+                                   called != NULL ? called
+                                                  : safeguard_layers_get_area (self->layers),
+                                   safeguard_layers_get_edition (self->layers), what);
 }
 
 /**

@@ -84,11 +84,10 @@ safeguard_meeting_reject_type (const char *type, GError **error)
   safeguard_actions_add_types (builder);
 
   g_auto (GStrv) all = g_strv_builder_end (builder);
-  g_autofree char *types = g_strjoinv (", ", all);
 
   return safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type",
                                 safeguard_nearest (type, (const char *const *)all),
-                                "the type of a meeting's event must be one of %s", types);
+                                "a meeting does not have that type of event");
 }
 
 /* --- reading */

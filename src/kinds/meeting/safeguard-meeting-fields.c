@@ -235,6 +235,7 @@ describe_movement (const char *type)
 
   by->is_required = TRUE;
   by->description = g_strdup ("The reference that you gave when you recorded their attendance.");
+  safeguard_fields_add_alias (fields, "person", by);
 
   return fields;
 }

@@ -652,6 +652,23 @@ shared:
     says: >-
       Yorkshire has many councils. Find the right one at https://www.gov.uk/report-child-abuse-to-local-council.
 
+# The councils of each region, or the id of a region with the same councils. An error lists them if it needs a council.
+# Some regions have a pack of shared rules, so they can be opened. From general knowledge, and not checked.
+region-councils:
+  greater-london: [barking-and-dagenham, barnet, bexley, brent, bromley, camden, city-of-london, croydon, ealing,
+    enfield, greenwich, hackney, hammersmith-and-fulham, haringey, harrow, havering, hillingdon, hounslow, islington,
+    kensington-and-chelsea, kingston-upon-thames, lambeth, lewisham, merton, newham, redbridge, richmond-upon-thames,
+    southwark, sutton, tower-hamlets, waltham-forest, wandsworth, westminster]
+  greater-manchester: [bolton, bury, manchester, oldham, rochdale, salford, stockport, tameside, trafford, wigan]
+  hips-procedures: [hampshire, isle-of-wight, portsmouth, southampton]
+  london: greater-london
+  london-thresholds: greater-london
+  merseyside: [knowsley, liverpool, sefton, st-helens, wirral]
+  sussex: [brighton-and-hove, east-sussex, west-sussex]
+  teesside: [hartlepool, middlesbrough, redcar-and-cleveland, stockton-on-tees]
+  west-midlands: [birmingham, coventry, dudley, sandwell, solihull, walsall, wolverhampton]
+  west-yorkshire-region: [bradford, calderdale, kirklees, leeds, wakefield]
+
 # Only the request `places` uses the next two lists. They come from general knowledge and have not been checked.
 # `regions` have several councils. `main-towns` has larger towns that are not named after their council or district,
 # and towns whose name is also used elsewhere.
