@@ -27,6 +27,7 @@ typedef struct
   const char *top; /* the folder whose texts may be published; may be NULL */
   guint n_tables, n_word_files;
   gint64 n_word_bytes;
+  gboolean has_concern;
 } Search;
 
 static gboolean
@@ -61,13 +62,6 @@ is_readable (const char *path)
   return g_file_test (path, G_FILE_TEST_IS_REGULAR) && g_access (path, MAY_READ) == 0;
 }
 
-static gboolean
-may_be_dispute (const char *path)
-{
-  return !is_readable (path)
-         || safeguard_office_find_stored_kind_at (path) == SAFEGUARD_STORED_COUNTED;
-}
-
 /* One that cannot be opened has no path, and so is empty. */
 static void
 add_beside (Search *self, const char *path, const char *name, const char *found_in)
@@ -85,6 +79,22 @@ add_found (Search *self, const char *path, const char *name, const char *found_i
       self->files, can_read ? SAFEGUARD_OFFICE_FILE_RECORDS : SAFEGUARD_OFFICE_FILE_UNREAD, path,
       NULL, name, found_in);
   self->n_tables += can_read && has_tables (name);
+}
+
+/* The year leaves concerns out, and must say so. One is enough for that. Its file is not named,
+ * because the name may be a child's. */
+static void
+add_json (Search *self, const char *path, const char *name, const char *found_in)
+{
+  SafeguardStoredKind kind = self->for_report || !is_readable (path)
+                                 ? SAFEGUARD_STORED_COUNTED
+                                 : safeguard_office_find_stored_kind_at (path);
+
+  if (kind == SAFEGUARD_STORED_COUNTED)
+    add_found (self, path, name, found_in);
+  else if (kind == SAFEGUARD_STORED_OTHER && !self->has_concern)
+    add_found (self, path, "concerns about children", found_in);
+  self->has_concern |= kind == SAFEGUARD_STORED_OTHER;
 }
 
 static void
@@ -129,8 +139,8 @@ is_own_page (const char *path)
 static gboolean
 has_other_use (const char *path, const char *name)
 {
-  return safeguard_office_is_mapping (name) || safeguard_office_is_json (name)
-         || safeguard_office_is_always_written (name) || is_own_page (path);
+  return safeguard_office_is_mapping (name) || safeguard_office_is_always_written (name)
+         || is_own_page (path);
 }
 
 static void
@@ -165,9 +175,10 @@ add_folder (Search *self, const char *folder, const char *found_in, guint depth)
       else if (self->for_report && safeguard_office_is_document (name)
                && (depth == 1 || safeguard_office_is_always_written (name)))
         add_beside (self, path, name, found_in);
-      else if (has_tables (name)
-               || (safeguard_office_is_json (name) && (self->for_report || may_be_dispute (path))))
+      else if (has_tables (name))
         add_found (self, path, name, found_in);
+      else if (safeguard_office_is_json (name))
+        add_json (self, path, name, found_in);
       else if (!self->for_report && !has_other_use (path, name))
         add_unread (self, path, name, found_in);
     }

@@ -216,7 +216,8 @@ read_files (GBytes *const *files,
       else if (stored == SAFEGUARD_STORED_OTHER)
         safeguard_office_omit (
             self, (SafeguardCellPlace){name}, TRUE,
-            "this stored record is a concern about one child, so it is left out");
+            "the year leaves out every concern, even if its work is overdue. To see that work, "
+            "list what is due in the records");
       /* An action log in Word must be reported as not read. */
       else if (!safeguard_office_is_beside (name, files[i])
                || (safeguard_office_is_document (name)
