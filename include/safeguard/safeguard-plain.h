@@ -68,6 +68,7 @@ extern "C"
                             void *user);
 
   /* Finds the files that the command would read for the request type @verb, "year" or "report".
+   * Since 1.7 it can be "diary", which finds records.
    * Each of the @n_files has a name in @names, and in @paths a file, a folder, or NULL if it is in
    * memory. No file is read: pass those that are found to safeguard_plain_answer_files(). Paths are
    * in the encoding of the file system, which is UTF-8 on Windows. Returns JSON, for

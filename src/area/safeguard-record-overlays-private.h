@@ -14,5 +14,7 @@ char **safeguard_record_overlays_read (const SafeguardNode *root);
 guint safeguard_record_overlays_count (SafeguardAreaRecord *record);
 /* The id of the first that is not loaded, or NULL. It lasts as long as the record. */
 const char *safeguard_record_overlays_find_missing (SafeguardAreaRecord *record);
+/* A warning that one is not loaded, or NULL. (transfer full) */
+char *safeguard_record_overlays_describe_missing (SafeguardAreaRecord *record);
 /* Gives @result a warning if one is not loaded. */
 void safeguard_record_overlays_warn (SafeguardAreaRecord *record, SafeguardResult *result);

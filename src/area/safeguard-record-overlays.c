@@ -95,14 +95,23 @@ safeguard_record_overlays_find_missing (SafeguardAreaRecord *record)
   return NULL;
 }
 
-void
-safeguard_record_overlays_warn (SafeguardAreaRecord *record, SafeguardResult *result)
+char *
+safeguard_record_overlays_describe_missing (SafeguardAreaRecord *record)
 {
   const char *id = safeguard_record_overlays_find_missing (record);
 
-  if (id != NULL)
-    safeguard_result_take_safety_warning (
-        result, g_strdup_printf ("This record was kept under local rules ('%.80s') that are not "
-                                 "loaded, so more may be due. Open it with those rules.",
-                                 id));
+  return id != NULL
+             ? g_strdup_printf ("This record was kept under local rules ('%.80s') that are not "
+                                "loaded, so more may be due. Open it with those rules.",
+                                id)
+             : NULL;
+}
+
+void
+safeguard_record_overlays_warn (SafeguardAreaRecord *record, SafeguardResult *result)
+{
+  char *warning = safeguard_record_overlays_describe_missing (record);
+
+  if (warning != NULL)
+    safeguard_result_take_safety_warning (result, warning);
 }

@@ -437,8 +437,12 @@ status_of (JsonNode *answer)
       gboolean lacks_lines = json_object_has_member (object, "first")
                              && safeguard_json_length (object, "left_out") > 0;
 
+      /* Nobody may read the warnings beside a file. */
+      gboolean lacks_rows
+          = json_object_has_member (object, "csv") && safeguard_json_boolean (object, "incomplete");
+
       return json_object_has_member (object, "error") || has_errors (object) || lacks_lines
-                     || safeguard_json_length (object, "unreadable") > 0
+                     || lacks_rows || safeguard_json_length (object, "unreadable") > 0
                  ? SAFEGUARD_EXIT_REFUSED
                  : SAFEGUARD_EXIT_ANSWERED;
     }

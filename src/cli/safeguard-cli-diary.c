@@ -2,6 +2,8 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-json-private.h"
+#include "safeguard-cli-output-private.h"
+#include "safeguard-cli-record-private.h"
 #include "safeguard-cli-stored-private.h"
 
 #include <string.h>
@@ -700,6 +702,31 @@ print_diary_calendar (SafeguardCommand *command, JsonObject *answer, SafeguardPa
   print_alarms (answer, &errors);
   print_omissions (answer, &errors);
   safeguard_page_close (&errors, stderr);
+}
+
+/* Danger and anything that was left out must be seen even when the output goes to a file. */
+static void
+print_csv (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
+{
+  SafeguardPage errors;
+
+  safeguard_page_open (&errors, stderr);
+  print_alarms (answer, &errors);
+  print_omissions (answer, &errors);
+  safeguard_page_close (&errors, stderr);
+  /* Closing the page reports a failed write. */
+  safeguard_cli_print_csv (safeguard_json_text (answer, "csv"));
+}
+
+int
+safeguard_command_print_due_csv (SafeguardCommand *command)
+{
+  g_autoptr (SafeguardJson) request = safeguard_command_begin (command);
+
+  command->prints_file = TRUE;
+  safeguard_json_add_boolean (request, "with-csv", TRUE);
+
+  return safeguard_command_ask_records (command, request, print_csv);
 }
 
 static void

@@ -3,46 +3,21 @@
 #include "safeguard-cli-json-private.h"
 #include "safeguard-cli-stored-private.h"
 
+#include <safeguard/safeguard-plain.h>
 #include <string.h>
 
-#include "safeguard-compare-private.h"
-
-static gboolean
-is_record_name (const char *name)
-{
-  const char *ending = strrchr (name, '.');
-
-  return ending != NULL
-         && (g_ascii_strcasecmp (ending, ".json") == 0 || g_ascii_strcasecmp (ending, ".yaml") == 0
-             || g_ascii_strcasecmp (ending, ".yml") == 0);
-}
-
-/* Adds the records in @folder and its subfolders, in order of name. A folder that cannot be listed
- * is added itself, so that reading it gives the error. */
+/* Adds the paths of the records in @folder and its subfolders. */
 static void
 add_folder (GPtrArray *files, const char *folder)
 {
-  g_autoptr (GDir) dir = g_dir_open (folder, 0, NULL);
-  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
-  const char *name;
+  g_autofree char *text = safeguard_plain_find_files ("diary", &folder, &folder, 1);
+  g_autoptr (JsonNode) node = json_from_string (text, NULL);
+  JsonObject *found = json_node_get_object (node);
 
-  if (dir == NULL)
-    g_ptr_array_add (files, g_strdup (folder));
-  while (dir != NULL && (name = g_dir_read_name (dir)) != NULL)
-    if (name[0] != '.')
-      g_ptr_array_add (names, g_strdup (name));
-  g_ptr_array_sort (names, safeguard_compare_strings);
-  for (guint i = 0; i < names->len; i++)
-    {
-      g_autofree char *path = g_build_filename (folder, names->pdata[i], NULL);
-
-      /* A copy has no spare room. */
-      if (is_record_name (names->pdata[i]))
-        g_ptr_array_add (files, g_strdup (path));
-      else if (g_file_test (path, G_FILE_TEST_IS_DIR)
-               && !g_file_test (path, G_FILE_TEST_IS_SYMLINK))
-        add_folder (files, path);
-    }
+  for (guint i = 0; i < safeguard_json_length (found, "files"); i++)
+    g_ptr_array_add (
+        files, g_uri_unescape_string (
+                   safeguard_json_text (safeguard_json_element (found, "files", i), "path"), NULL));
 }
 
 /* The library asks for a policy when it reaches a record that names no area. */

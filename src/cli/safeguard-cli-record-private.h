@@ -1,7 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include <glib.h>
+#include "safeguard-cli-private.h"
 
 /* Whether `show` was given --events. */
 gboolean safeguard_cli_wants_events (void);
+/* Whether the command is `show`, with a folder or several files. */
+gboolean safeguard_command_shows_many (const SafeguardCommand *command);
+/* Lists what is due in them, as text or as CSV. Returns the exit status. */
+int safeguard_command_show_many (SafeguardCommand *command, gboolean as_csv);
+/* The same as CSV, once the command asks for a diary. */
+int safeguard_command_print_due_csv (SafeguardCommand *command);

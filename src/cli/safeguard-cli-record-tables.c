@@ -27,7 +27,8 @@ const GOptionEntry safeguard_cli_record_tables_options[] = {
      "list every step of a stored record's process", NULL},
     {"tables", 0, 0, G_OPTION_ARG_NONE, &options.tables, "show a stored record's tables", NULL},
     {"table", 0, 0, G_OPTION_ARG_STRING, &options.table, "show one of those tables", "ID"},
-    {"csv", 0, 0, G_OPTION_ARG_NONE, &options.csv, "print the checklist or one table as CSV", NULL},
+    {"csv", 0, 0, G_OPTION_ARG_NONE, &options.csv,
+     "print the checklist, a table or a folder's list as CSV", NULL},
     {NULL},
 };
 
@@ -259,6 +260,12 @@ find_misuse (SafeguardCommand *command)
            "with --events separately.";
   if (options.csv && command->json)
     return "--csv and --json cannot be used together\nRemove one of them.";
+  if (safeguard_command_shows_many (command))
+    return options.checklist || options.tables || options.table != NULL
+               ? "--checklist, --tables and --table are for one record\nGive one file, or use "
+                 "--csv "
+                 "alone for everything that is due."
+               : NULL;
   if (options.csv && (options.tables || options.checklist == (options.table != NULL)))
     return "--csv prints one table\nGive either --checklist or --table ID. To see the ids, use "
            "--tables without --csv.";
@@ -318,6 +325,8 @@ safeguard_command_show_record_tables (SafeguardCommand *command)
 
   if (misuse != NULL)
     return safeguard_command_misuse (command, "%s", misuse);
+  if (safeguard_command_shows_many (command))
+    return safeguard_command_show_many (command, TRUE);
   if (!safeguard_cli_check_answers (command))
     return SAFEGUARD_EXIT_MISUSED;
   safeguard_cli_speak_for_now (command);

@@ -135,8 +135,15 @@ print_events (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
     }
 }
 
-static int
-show_diary (SafeguardCommand *command)
+gboolean
+safeguard_command_shows_many (const SafeguardCommand *command)
+{
+  return command->verb == &safeguard_cli_show && command->rest != NULL && command->rest[0] != NULL
+         && (command->rest[1] != NULL || g_file_test (command->rest[0], G_FILE_TEST_IS_DIR));
+}
+
+int
+safeguard_command_show_many (SafeguardCommand *command, gboolean as_csv)
 {
   const SafeguardCliVerb *own = command->verb;
   SafeguardCliVerb diary = *own;
@@ -145,7 +152,8 @@ show_diary (SafeguardCommand *command)
   command->verb = &diary;
   default_to_now (command);
 
-  int status = safeguard_cli_diary.run (command);
+  int status
+      = as_csv ? safeguard_command_print_due_csv (command) : safeguard_cli_diary.run (command);
 
   command->verb = own;
 
@@ -157,10 +165,10 @@ run_show (SafeguardCommand *command)
 {
   if (!safeguard_command_check_arguments (command, 1, G_MAXUINT))
     return SAFEGUARD_EXIT_MISUSED;
-  if (command->rest[1] != NULL || g_file_test (command->rest[0], G_FILE_TEST_IS_DIR))
+  if (safeguard_command_shows_many (command))
     return options.events
                ? safeguard_command_misuse (command, "--events is for one record\nGive one file.")
-               : show_diary (command);
+               : safeguard_command_show_many (command, FALSE);
 
   int status = options.events && command->json ? SAFEGUARD_EXIT_ANSWERED
                                                : show_file (command, command->rest[0], NULL);
@@ -678,8 +686,9 @@ const SafeguardCliVerb safeguard_cli_show = {
     .ask = "record-evaluate",
     .arguments = "FILE-OR-FOLDER...",
     .summary = "what to do next in a record, or everything that is due in a folder",
-    .details = "For a folder or several files, it lists the open work by due date. To choose a\n"
-               "period or write a calendar file, use 'safeguard diary'.\n\n"
+    .details = "For a folder or several files, it lists the open work by due date, and --csv\n"
+               "prints all of it as one table. To choose a period or write a calendar file, use\n"
+               "'safeguard diary'.\n\n"
                "Examples:\n"
                "  safeguard show records/r-1.json\n"
                "  safeguard show records",

@@ -6,6 +6,8 @@
 #include "safeguard-clock-rounds-private.h"
 #include "safeguard-diary-checklist-private.h"
 #include "safeguard-diary-private.h"
+#include "safeguard-door-files-private.h"
+#include "safeguard-due-table-private.h"
 #include "safeguard-earlier-calendar-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
@@ -726,6 +728,135 @@ write_alarms (const Gathered *gathered, SafeguardJson *builder)
   safeguard_json_end_array (builder);
 }
 
+static SafeguardDueRecord
+name_record (const SafeguardKeptRecord *record)
+{
+  return (SafeguardDueRecord){record->stored_id != NULL ? record->stored_id : record->id,
+                              record->kind, record->area};
+}
+
+static SafeguardDueRecord
+name_unreadable (const SafeguardUnreadable *record)
+{
+  return (SafeguardDueRecord){safeguard_unreadable_get_name (record), record->kind, record->area};
+}
+
+static void
+add_problem_rows (const Gathered *gathered, SafeguardDueTable *table)
+{
+  for (guint i = 0; i < gathered->alarms->len; i++)
+    {
+      const Alarm *alarm = &g_array_index (gathered->alarms, Alarm, i);
+
+      safeguard_due_table_add (
+          table, alarm->code == ALARM_DANGER ? SAFEGUARD_DUE_DANGER : SAFEGUARD_DUE_URGENT,
+          alarm->unreadable != NULL
+              ? name_unreadable (alarm->unreadable)
+              : name_record (g_hash_table_lookup (gathered->records, alarm->record)),
+          alarm->message, NULL, alarm->checklist_id);
+    }
+  for (guint i = 0; i < gathered->unreadable->len; i++)
+    {
+      const SafeguardUnreadable *record = gathered->unreadable->pdata[i];
+      g_autofree char *text = g_strdup_printf ("Not read: %s: %s. %s", record->source,
+                                               safeguard_issue_get_message (record->issue),
+                                               safeguard_issue_get_remedy (record->issue));
+
+      safeguard_due_table_add (table, SAFEGUARD_DUE_UNREADABLE, name_unreadable (record), text,
+                               NULL, NULL);
+    }
+}
+
+/* The rows of a record that are not entries of the diary. */
+static void
+add_record_rows (const SafeguardKeptRecord *record, SafeguardDueTable *table)
+{
+  SafeguardProceedingRuling *matter = safeguard_ruling_find_proceeding (record->ruling);
+
+  if (record->overlay_warning != NULL)
+    safeguard_due_table_add (table, SAFEGUARD_DUE_OVERLAY_MISSING, name_record (record),
+                             record->overlay_warning, NULL, NULL);
+  for (guint i = 0; record->warnings != NULL && i < record->warnings->len; i++)
+    if (g_strcmp0 (record->warnings->pdata[i], record->overlay_warning) != 0)
+      safeguard_due_table_add (table, SAFEGUARD_DUE_CHECK, name_record (record),
+                               record->warnings->pdata[i], NULL, NULL);
+  /* A stored record's open tasks are all entries. */
+  if (matter == NULL || record->own_id != NULL)
+    return;
+
+  g_autofree char *holder = safeguard_proceeding_ruling_get_holder_name (matter);
+
+  safeguard_due_table_add (table, SAFEGUARD_DUE_NO_DATE, name_record (record),
+                           safeguard_proceeding_ruling_get_stage_name (matter), holder, NULL);
+}
+
+static void
+add_entry_rows (const Gathered *gathered, GListModel *entries, SafeguardDueTable *table)
+{
+  for (guint i = 0; i < g_list_model_get_n_items (entries); i++)
+    {
+      SafeguardDiaryEntry *entry = safeguard_list_peek (entries, i);
+
+      safeguard_due_table_add_entry (
+          table, name_record (g_hash_table_lookup (gathered->records, entry->record)), entry);
+    }
+}
+
+static gboolean
+wants (const SafeguardRequest *request, const char *key)
+{
+  gboolean is_wanted = FALSE;
+
+  safeguard_node_as_boolean (safeguard_node_get (request->root, key), request->log, &is_wanted);
+
+  return is_wanted;
+}
+
+/* Adds the whole list as one table, in each form that the request asks for. */
+static gboolean
+write_table (SafeguardRequest *request,
+             const Gathered *gathered,
+             const GPtrArray *records,
+             GListModel *entries,
+             GListModel *undated,
+             GDateTime *at,
+             SafeguardJson *builder,
+             GError **error)
+{
+  gboolean with_tables = wants (request, "with-tables"), with_csv = wants (request, "with-csv");
+  gboolean with_workbook = wants (request, "with-workbook");
+
+  if (!safeguard_request_check (request, error))
+    return FALSE;
+  if (!with_tables && !with_csv && !with_workbook)
+    return TRUE;
+
+  g_autoptr (SafeguardDueTable) table = safeguard_due_table_new (at);
+
+  add_problem_rows (gathered, table);
+  add_entry_rows (gathered, entries, table);
+  add_entry_rows (gathered, undated, table);
+  for (guint i = 0; i < records->len; i++)
+    add_record_rows (records->pdata[i], table);
+
+  g_autoptr (SafeguardListing) listing = safeguard_due_table_to_listing (table);
+  g_autofree char *csv = with_csv ? safeguard_listing_to_csv (listing) : NULL;
+  g_autoptr (GPtrArray) sheets = g_ptr_array_new ();
+
+  if (with_tables)
+    {
+      safeguard_json_begin_list (builder, "tables");
+      safeguard_listing_write (listing, builder);
+      safeguard_json_end_array (builder);
+    }
+  if (with_csv)
+    safeguard_json_add_text (builder, "csv", csv);
+  g_ptr_array_add (sheets, listing);
+
+  return !with_workbook
+         || safeguard_door_add_workbook (safeguard_listings_to_workbook (sheets, error), builder);
+}
+
 /* The summary lists this many alarms, and as many other urgent items. */
 #define MAX_STEPS 3
 
@@ -1003,7 +1134,10 @@ write_diary (SafeguardRequest *request,
   if (window->later && window->to != NULL)
     write_later (gathered, diary, window, builder);
   safeguard_policies_write_clocks_off (gathered->policies, builder);
-  if (!write_calendar (request, diary, window, stamp, builder, error))
+  safeguard_json_add_boolean (builder, "incomplete",
+                              gathered->unreadable->len + gathered->n_without_overlays > 0);
+  if (!write_calendar (request, diary, window, stamp, builder, error)
+      || !write_table (request, gathered, records, entries, undated, at, builder, error))
     return FALSE;
 
   SafeguardSummaryParts parts = safeguard_answer_summary_begin ();

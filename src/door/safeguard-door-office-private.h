@@ -15,3 +15,6 @@ char *safeguard_door_find_office (const char *const *paths,
                                   const char *const *names,
                                   guint n_files,
                                   gboolean for_report);
+/* The same for a diary, which reads only records. (transfer full) */
+char *
+safeguard_door_find_records (const char *const *paths, const char *const *names, guint n_files);

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "safeguard-record-files-private.h"
+
 /* An uploaded file has a path too, but the other files in its folder have nothing to do with it. */
 static gboolean
 describes_files (const SafeguardNode *root)
@@ -70,19 +72,9 @@ write_file (const SafeguardOfficeFile *file, SafeguardJson *json)
   safeguard_json_end_object (json);
 }
 
-char *
-safeguard_door_find_office (const char *const *paths,
-                            const char *const *names,
-                            guint n_files,
-                            gboolean for_report)
+static char *
+write_files (const GPtrArray *files)
 {
-  g_autoptr (GPtrArray) given = safeguard_office_files_new ();
-
-  for (guint i = 0; i < n_files; i++)
-    safeguard_office_files_add (given, SAFEGUARD_OFFICE_FILE_RECORDS, paths[i], NULL,
-                                names[i] != NULL ? names[i] : "", "");
-
-  g_autoptr (GPtrArray) files = safeguard_office_files_find (given, for_report);
   g_autoptr (GPtrArray) unread = g_ptr_array_new ();
   g_autoptr (SafeguardJson) json = safeguard_json_new ();
 
@@ -103,4 +95,49 @@ safeguard_door_find_office (const char *const *paths,
   safeguard_json_end_object (json);
 
   return safeguard_json_to_text (json);
+}
+
+char *
+safeguard_door_find_office (const char *const *paths,
+                            const char *const *names,
+                            guint n_files,
+                            gboolean for_report)
+{
+  g_autoptr (GPtrArray) given = safeguard_office_files_new ();
+
+  for (guint i = 0; i < n_files; i++)
+    safeguard_office_files_add (given, SAFEGUARD_OFFICE_FILE_RECORDS, paths[i], NULL,
+                                names[i] != NULL ? names[i] : "", "");
+
+  g_autoptr (GPtrArray) files = safeguard_office_files_find (given, for_report);
+
+  return write_files (files);
+}
+
+char *
+safeguard_door_find_records (const char *const *paths, const char *const *names, guint n_files)
+{
+  g_autoptr (GPtrArray) files = safeguard_office_files_new ();
+
+  for (guint i = 0; i < n_files; i++)
+    {
+      g_autoptr (GPtrArray) found = g_ptr_array_new_with_free_func (g_free);
+
+      if (paths[i] != NULL && g_file_test (paths[i], G_FILE_TEST_IS_DIR))
+        safeguard_record_files_add_folder (found, paths[i]);
+      else
+        safeguard_office_files_add (files, SAFEGUARD_OFFICE_FILE_RECORDS, paths[i], NULL,
+                                    names[i] != NULL ? names[i] : "", "")
+            ->position
+            = (int)i;
+      for (guint j = 0; j < found->len; j++)
+        {
+          g_autofree char *name = g_filename_display_name (found->pdata[j]);
+
+          safeguard_office_files_add (files, SAFEGUARD_OFFICE_FILE_RECORDS, found->pdata[j], NULL,
+                                      name, "");
+        }
+    }
+
+  return write_files (files);
 }

@@ -16,6 +16,7 @@ typedef struct
   const char *area, *kind; /* interned */
   GPtrArray *warnings;     /* of char *; or NULL */
   gboolean lacks_overlay;
+  char *overlay_warning; /* the one of @warnings that says so, or NULL */
 } SafeguardKeptRecord;
 
 /* Takes what the answer needs from @record, and may then drop its ruling to save memory. */

@@ -25,6 +25,7 @@ kept_record_free (SafeguardKeptRecord *record)
   g_clear_object (&record->ruling);
   g_free (record->own_id);
   g_free (record->stored_id);
+  g_free (record->overlay_warning);
   g_clear_pointer (&record->warnings, g_ptr_array_unref);
   g_free (record);
 }
@@ -331,7 +332,8 @@ add_stored (Batch *self, const SafeguardStoredInput *input, GError **error)
   record->area = g_intern_string (safeguard_area_get_id (loaded->area));
   record->kind = result->kind->name;
   record->warnings = result->warnings != NULL ? g_ptr_array_ref (result->warnings) : NULL;
-  record->lacks_overlay = safeguard_record_overlays_find_missing (loaded) != NULL;
+  record->overlay_warning = safeguard_record_overlays_describe_missing (loaded);
+  record->lacks_overlay = record->overlay_warning != NULL;
   g_ptr_array_add (self->records, record);
   if (!name_stored (self, record, result, error))
     return safeguard_stored_input_place (input, error);

@@ -210,6 +210,7 @@ report_records (guint done, guint all, gpointer watcher)
 static char *
 answer_diary (SafeguardDoor *door,
               const char *request,
+              SafeguardDocument *document,
               const char *data,
               const int64_t *sizes,
               guint n_files,
@@ -219,11 +220,17 @@ answer_diary (SafeguardDoor *door,
   g_autofree SafeguardBeside *files = g_new0 (SafeguardBeside, n_files);
   const SafeguardAside aside
       = {files, n_files, watcher.watch != NULL ? report_records : NULL, &watcher};
+  const SafeguardNode *names = safeguard_node_get (safeguard_document_get_root (document), "files");
+  const SafeguardNode *name
+      = names != NULL && names->kind == SAFEGUARD_NODE_LIST ? names->first : NULL;
   gsize at = 0;
 
   for (guint i = 0; i < n_files; i++)
     {
-      files[i].name = g_strdup_printf ("records[%u]", i);
+      files[i].name = name != NULL && name->kind == SAFEGUARD_NODE_SCALAR
+                          ? g_strdup (name->text)
+                          : g_strdup_printf ("records[%u]", i);
+      name = name != NULL ? name->next : NULL;
       files[i].bytes = g_bytes_new_static (sizes[i] > 0 ? data + at : "", (gsize)sizes[i]);
       at += (gsize)sizes[i];
     }
@@ -285,7 +292,8 @@ safeguard_plain_answer_files (int64_t number,
   if (document != NULL
       && g_strcmp0 (safeguard_node_say (safeguard_document_get_root (document), "verb"), "diary")
              == 0)
-    return answer_diary (door, request, data, sizes, (guint)n_files, (Watcher){watch, user, NULL});
+    return answer_diary (door, request, document, data, sizes, (guint)n_files,
+                         (Watcher){watch, user, NULL});
 
   g_autoptr (GPtrArray) inputs = borrow_files (data, sizes, n_files);
   g_autoptr (GCancellable) cancellable = watch != NULL ? g_cancellable_new () : NULL;
@@ -321,12 +329,13 @@ safeguard_plain_find_files (const char *verb,
                             int32_t n_files)
 {
   gboolean for_report = g_strcmp0 (verb, "report") == 0;
-  const char *misuse = !for_report && g_strcmp0 (verb, "year") != 0
-                           ? "folders can only be searched for \"year\" and \"report\" requests"
-                       : n_files < 0 ? "the number of files is negative"
-                       : n_files > 0 && (paths == NULL || names == NULL)
-                           ? "the paths or the names are NULL"
-                           : NULL;
+  gboolean for_diary = g_strcmp0 (verb, "diary") == 0;
+  const char *misuse
+      = !for_report && !for_diary && g_strcmp0 (verb, "year") != 0
+            ? "folders can only be searched for \"year\", \"report\" and \"diary\" requests"
+        : n_files < 0                                     ? "the number of files is negative"
+        : n_files > 0 && (paths == NULL || names == NULL) ? "the paths or the names are NULL"
+                                                          : NULL;
 
   if (misuse != NULL)
     {
@@ -335,7 +344,8 @@ safeguard_plain_find_files (const char *verb,
     }
   keep_error (NULL);
 
-  return safeguard_door_find_office (paths, names, (guint)n_files, for_report);
+  return for_diary ? safeguard_door_find_records (paths, names, (guint)n_files)
+                   : safeguard_door_find_office (paths, names, (guint)n_files, for_report);
 }
 
 /* The bindings have always replaced an earlier workbook, so these still count as unchanged. */

@@ -1,0 +1,8 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <glib.h>
+
+/* Adds the paths of the records in @folder and its subfolders to @files, in order of name. A folder
+ * that cannot be listed is added itself, so that reading it gives the error. */
+void safeguard_record_files_add_folder (GPtrArray *files, const char *folder);
