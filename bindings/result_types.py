@@ -3,8 +3,8 @@
 
 Usage: result_types.py [--check] Safeguard-1.gir
 
-The introspection data gives the values of the enumerations. With --check it writes nothing, and fails if a file is out
-of date.
+The introspection data gives the values of the enumerations, and the C comments that become Python's docstrings. With
+--check it writes nothing, and fails if a file is out of date.
 """
 import keyword
 import pathlib
@@ -13,6 +13,8 @@ import sys
 import textwrap
 import xml.etree.ElementTree as ElementTree
 from typing import Dict, List, NamedTuple, Optional, Set
+
+from result_docs import Docs
 
 HERE = pathlib.Path(__file__).resolve().parent
 LICENCE = 'SPDX-License-Identifier: LGPL-2.1-or-later'
@@ -32,7 +34,7 @@ KINDS = {
     'VARIANT': ('Dict[str, Any]', 'v.copied', 'Record<string, unknown>'),
     'ENUM': ('v.Id', 'v.enum', '{}'),
     'OBJECT': ('{}', "v.objects('{}')", '{}'),
-    'LIST': ('Tuple[{}, ...]', "v.objects('{}')", 'readonly {}[]'),
+    'LIST': ('v.Items[{}]', "v.objects('{}')", 'readonly {}[]'),
 }
 # The members that have no getter in C: a base class in Python, and their declarations in TypeScript.
 BY_HAND = {
@@ -41,6 +43,8 @@ BY_HAND = {
     'Result': ('v.FindsTables', '    findTable(id: string): Table | null;\n'
                                 '    changesSince(earlier: Result | string | Record<string, unknown>): '
                                 'readonly ResultChange[];\n'),
+    'Ruling': ('v.ShowsSummary', ''),
+    'Summary': ('v.ShowsText', ''),
     'Table': ('v.Rows', '    readonly columns: Column[];\n'
                         '    readonly rows: Record<string, string | number | bigint | boolean | null>[];\n'),
 }
@@ -49,6 +53,7 @@ BY_HAND = {
 class Attribute(NamedTuple):
     kind: str
     name: str
+    getter: str
     flags: Set[str]
     type: str
 
@@ -66,8 +71,9 @@ class Class(NamedTuple):
 def read_classes() -> List[Class]:
     table = (HERE.parent / 'src' / 'door' / 'safeguard-attributes.def').read_text(encoding='utf-8')
     return [Class(name, None if parent == 'Object' else parent,
-                  [Attribute(kind, attribute, set(flags.split(' | ')), type_name) for kind, attribute, flags, type_name
-                   in re.findall(r'(\w+) \((\w+), \w+, ([\w |]+)(?:,\s+(\w+))?', body)])
+                  [Attribute(kind, attribute, getter, set(flags.split(' | ')), type_name)
+                   for kind, attribute, getter, flags, type_name
+                   in re.findall(r'(\w+) \((\w+), (\w+), ([\w |]+)(?:,\s+(\w+))?', body)])
             for name, parent, body in re.findall(r'^TYPE \((\w+), (\w+)\)\n(.*?)^END', table, re.M | re.S)]
 
 
@@ -78,37 +84,51 @@ def read_enumerations(gir: str) -> Dict[str, List[str]]:
             for found in ElementTree.parse(gir).iterfind('.//{*}enumeration')}
 
 
-def python_attribute(attribute: Attribute) -> str:
+def python_name(attribute: Attribute) -> str:
+    return attribute.name + ('_' if keyword.iskeyword(attribute.name) else '')
+
+
+def docstring(text: str, indent: str) -> str:
+    text = textwrap.indent('"""' + text.replace('\\', '\\\\'), indent)
+    return text + (f'\n{indent}' if '\n' in text or text.endswith('"') else '') + '"""'
+
+
+def python_attribute(attribute: Attribute, docs: Docs) -> str:
     annotation, convert, _ = (part.format(attribute.type) for part in KINDS[attribute.kind])
     if attribute.type in VERDICTS:
         annotation, convert = 'v.Verdict', 'v.verdict'
-    if 'NULLABLE' in attribute.flags:
-        annotation = f'Union[{annotation}, MaybeNone]' if attribute.kind == 'OBJECT' else f'Optional[{annotation}]'
-    base = 'v.Method' if attribute.when == 'METHOD' else 'v.Attribute'
-    arguments = filter(None, [convert, 'is_later=True' if attribute.when in ('LATER', 'RECURSIVE') else ''])
-    name = attribute.name + ('_' if keyword.iskeyword(attribute.name) else '')
-    return f'    {name}: {base}[{annotation}] = {base}({", ".join(arguments)})\n'
+    if 'NULLABLE' in attribute.flags or docs.is_nullable(attribute.getter):
+        annotation = f'Optional[{annotation}]'
+    text = docs.of_getter(attribute.getter, attribute.kind, attribute.when == 'METHOD')
+    if attribute.when == 'METHOD':
+        call = ', '.join(filter(None, [repr(attribute.name), convert]))
+        return (f'\n    def {attribute.name}(self) -> {annotation}:\n{docstring(text, " " * 8)}\n'
+                f'        return cast({annotation!r}, self._call({call}))\n')
+    later = 'is_later=True' if attribute.when in ('LATER', 'RECURSIVE') else ''
+    lines = ''.join(f'\n            {line!r}' for line in text.splitlines(keepends=True))
+    return (f'\n    {python_name(attribute)}: v.Attribute[{annotation}] = v.Attribute(\n'
+            f'        {", ".join(filter(None, [repr(attribute.kind), convert, later]))}, doc=({lines}))\n')
 
 
 def python_bases(name: str, parent: Optional[str]) -> str:
     return ', '.join(filter(None, [parent, BY_HAND[name][0] if name in BY_HAND else None])) or 'v.Value'
 
 
-def python(classes: List[Class]) -> str:
+def python(classes: List[Class], gir: str) -> str:
+    docs = Docs(gir, {one.getter: f'{each.name}.{python_name(one)}' + ('()' if one.when == 'METHOD' else '')
+                      for each in classes for one in each.attributes if one.kind != 'WHEN'})
     return f'''# {LICENCE}
 # {NOTICE}
-"""A result and its parts. The manual describes each attribute under its getter in C."""
+"""A result and its parts. The docstrings come from the comments of the C library."""
 from __future__ import annotations
 
 import datetime
-from typing import Any, Dict, List, Optional, Tuple, Union
+from typing import Any, Dict, List, Optional, cast
 
 from . import _values as v
-
-# The value can be None, but type checkers do not insist on a test: a program knows the kind of its record.
-MaybeNone = Any
-''' + ''.join(f'\n\nclass {name}({python_bases(name, parent)}):\n    __slots__ = ()\n'
-              + ''.join(map(python_attribute, attributes)) for name, parent, attributes in classes)
+''' + ''.join(f'\n\nclass {name}({python_bases(name, parent)}):\n{docstring(docs.of_class(name), " " * 4)}\n\n'
+              '    __slots__ = ()\n' + ''.join(python_attribute(one, docs) for one in attributes)
+              for name, parent, attributes in classes)
 
 
 def javascript(classes: List[Class]) -> str:
@@ -143,7 +163,7 @@ def main() -> None:
     classes = read_classes()
     declarations = HERE / 'node' / 'index.d.ts'
     by_hand = declarations.read_text(encoding='utf-8').partition(f'// {NOTICE}')[0]
-    for path, text in ((HERE / 'python' / 'safeguard' / 'results.py', python(classes)),
+    for path, text in ((HERE / 'python' / 'safeguard' / 'results.py', python(classes, sys.argv[-1])),
                        (HERE / 'node' / 'results.cjs', javascript(classes)),
                        (declarations, by_hand + typescript(classes, read_enumerations(sys.argv[-1])))):
         if '--check' not in sys.argv:

@@ -39,6 +39,7 @@ MEMBERS = {
     'ChecklistItem': {name: f'@property\ndef {name}(self) -> Optional[datetime.date]: ...' for name in ('due', 'done')},
     'Table': {
         'columns': '@property\ndef columns(self) -> list[dict[str, str]]: ...',
+        'to_pandas': 'def to_pandas(self) -> Any: ...',
         'rows': '@property\ndef rows(self) -> Any: ...',
     },
     'Event': {
@@ -53,22 +54,12 @@ MEMBERS = {
         '__len__': 'def __len__(self) -> int: ...',
     },
     'NextStep': {
-        'get_schema': 'def get_schema(self) -> Union[dict[str, Any], Any]: ...',
-        'schema': '@property\ndef schema(self) -> Union[dict[str, Any], Any]: ...',
+        'get_schema': 'def get_schema(self) -> Optional[dict[str, Any]]: ...',
+        'schema': '@property\ndef schema(self) -> Optional[dict[str, Any]]: ...',
     },
 }
 
-# The program knows from the kind of record whether these are None. As in typeshed, `Union[X, Any]` checks each use
-# against X without demanding a test for None.
-USUALLY_THERE = {
-    'Result': {'concern': 'LevelRuling', 'incident': 'IncidentRuling', 'review': 'ReviewRuling',
-               'dispute': 'DisputeRuling', 'meeting': 'MeetingRuling', 'fund': 'FundRuling'},
-    'LevelRuling': {'level': 'Level'},
-}
-for _class, _attributes in USUALLY_THERE.items():
-    MEMBERS[_class] = {name: f'@property\ndef {name}(self) -> Union["{kind}", Any]: ...'
-                       for name, kind in _attributes.items()}
-MEMBERS['Result'].update(
+MEMBERS['Result'] = dict(
     next_change='@property\ndef next_change(self) -> Optional[datetime.datetime]: ...',
     changes_since='def changes_since(self, earlier: Union["Result", str, dict[str, Any]]) '
                   '-> Tuple["ResultChange", ...]: ...')

@@ -8,4 +8,5 @@ dispute = Area.open("leeds").create("dispute")
 dispute.add("raised", at=date.today() - timedelta(days=7), by="school", parties=["school", "local-authority"])
 dispute.add("escalated", by="school")
 result = dispute.evaluate()
+assert result.dispute  # only a dispute has this part
 print(result.dispute.stage, result.summary, *[step.name for step in result.next_steps], sep="\n")

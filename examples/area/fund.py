@@ -7,6 +7,7 @@ for partner, pence in [("local-authority", 12000000), ("health", 6000000), ("pol
     fund.add("received", from_=partner, pence=pence)
 fund.add("spent", heading="partnership-work", pence=4500000)
 statement = fund.evaluate().fund
+assert statement  # only a fund has this part
 for line in statement.income + statement.expenditure:
     print(f"{line.name:40}{line.pence / 100:12,.2f}")
 if statement.has_balance():

@@ -8,4 +8,5 @@ for person, agency in [("p1", "local-authority"), ("p2", "health"), ("p3", "poli
     meeting.add("attended", person=person, agency=agency)
 meeting.add("vote", decision="budget", local_authority="no", health="yes", police="yes")
 result = meeting.evaluate()
+assert result.meeting  # only a meeting has this part
 print(result.meeting.quorate, result.votes[0].outcome, *result.votes[0].pivotal)

@@ -53,7 +53,8 @@ def describe(record: AreaRecord, type: str) -> Values:
 
 def draw_record(db: sqlite3.Connection, record: AreaRecord, typed: Values) -> str:
     result = record.evaluate()
-    steps = [draw_form(record, f'step:{step.act}', step.name, step.schema, None, typed) for step in result.next_steps]
+    steps = [draw_form(record, f'step:{step.act}', step.name, step.schema, None, typed)
+             for step in result.next_steps if step.schema]
     if record.kind != 'dispute':  # The step asks only for the facts that matter most now.
         steps.append(draw_form(record, 'all:facts', 'Record other facts', record.describe('facts'), None, typed))
     events = [draw_form(record, f'event:{event.id}', f'{event.day}: {schema["title"]}', schema, event, typed)

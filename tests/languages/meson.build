@@ -174,6 +174,14 @@ test('examples-first-programs', python, args: [files('test_first_programs.py'), 
   depends: language_programs + records_needs, env: first_env, suite: ['languages', 'examples'], timeout: 120)
 test('python-plain-area', python, args: files('test_python_area.py'), depends: libsafeguard, env: language_env,
   suite: 'languages', timeout: 120)
+foreach name : ['due', 'errors', 'shown']
+  test('python-plain-' + name, python, args: files('test_python_' + name + '.py'), depends: [libsafeguard, safeguard_cli],
+    env: report_env, suite: 'languages', timeout: 120)
+endforeach
+foreach name : ['notebook', 'types']
+  test('python-plain-' + name, python, args: files('test_python_' + name + '.py'), depends: libsafeguard,
+    env: language_env, suite: ['languages', 'extended'], timeout: 120)
+endforeach
 test('policy-advice-review', python, args: files('..' / 'policy' / 'test_advice_review.py'),
   depends: [libsafeguard, safeguard_cli], env: input_env, suite: ['languages', 'policy'], timeout: 120)
 foreach name : ['additions', 'hour_ranges', 'national_timescales', 'older_packs', 'overlay_check', 'short_packs']

@@ -46,9 +46,10 @@ def use_an_area() -> None:
     record.retract(aware, reason='Wrong record')
     result = area.load(record.to_json()).evaluate(known='2026-12-22')
     print([(clock.name, clock.due, clock.overdue) for clock in result.due if clock.state == 'overdue'])
+    assert result.concern and result.concern.level and result.meeting and result.dispute and result.fund
     print(result.provisional, result.concern.level.name, result.meeting.quorate, result.dispute.stage)
     print([line.pence / 100 for line in result.fund.income + result.fund.expenditure], result.votes[0].pivotal)
-    print(result.next_steps[0].schema['properties'], [dict(event) for event in record.current_events])
+    print((result.next_steps[0].schema or {})['properties'], [dict(event) for event in record.current_events])
 '''
 BAD = '''
 from gi.repository import Safeguard

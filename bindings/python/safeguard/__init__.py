@@ -3,6 +3,7 @@
 
     safeguard.Area.open('leeds').create('concern').evaluate().summary.headline
     safeguard.assess('leeds', {'present': ['neglect']})['summary']['headline']
+    safeguard.list_due('records').to_pandas()
     safeguard.Caseload('census.xml').overdue.to_pandas()
 
 The manual describes the requests and answers under the JSON interface. A rejected request raises `Error`. This package
@@ -12,11 +13,13 @@ from . import results
 from ._area import Area, AreaRecord, Arrangements
 from ._caseload import Caseload
 from ._door import SHARED as _SHARED, Door
+from ._due import DueList, list_due
 from ._error import Error
 from ._event import Event
 from ._library import version
 from ._report import Report, check_report
 from ._table import Table
+from ._values import Items
 from ._year import Year, YearQuestion
 from .results import Result
 
@@ -28,6 +31,6 @@ form = _SHARED.form
 incident = _SHARED.incident
 working_days = _SHARED.working_days
 
-__all__ = ['Area', 'AreaRecord', 'Arrangements', 'Caseload', 'Door', 'Error', 'Event', 'Report', 'Result', 'Table',
-           'Year', 'YearQuestion', 'answer', 'ask', 'assess', 'check_report', 'due', 'form', 'incident', 'results',
-           'version', 'working_days']
+__all__ = ['Area', 'AreaRecord', 'Arrangements', 'Caseload', 'Door', 'DueList', 'Error', 'Event', 'Items', 'Report',
+           'Result', 'Table', 'Year', 'YearQuestion', 'answer', 'ask', 'assess', 'check_report', 'due', 'form',
+           'incident', 'list_due', 'results', 'version', 'working_days']

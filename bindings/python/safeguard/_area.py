@@ -14,13 +14,15 @@ from typing import Any, Dict, Iterable, List, Mapping, Optional, Tuple, Union
 
 from . import _library, results
 from ._door import Door, pack_names
+from ._due import DueList, ask_due
 from ._error import Error, refusal
-from ._event import Event
-from ._files import Files
+from ._event import Event, Events
+from ._files import File, Files
 from ._library import Read
 from ._report import Report
-from ._request import Path, Written, encode, members, read_mapping
-from ._values import read_columns
+from ._repr import hide_typed_text, list_typed_text
+from ._request import Path, Written, encode, members, read_file, read_mapping
+from ._values import UNTYPED_HEADLINE, Items, read_columns
 from ._year import Year
 from .results import Result
 
@@ -135,12 +137,21 @@ class Area:
         id = _make_id()
         return AreaRecord(self, {**empty, 'id': id, 'record_text': empty['record_text'].replace(empty['id'], id)})
 
-    def load(self, json: Union[str, bytes, Fields], kind: Optional[str] = None) -> AreaRecord:
-        """Loads a record saved with `to_json()`. With `kind`, it also converts one of the command's older files."""
+    def load(self, json: Union[Path, bytes, Fields], kind: Optional[str] = None) -> AreaRecord:
+        """Loads a record saved with `to_json()`, from that text or from a `pathlib.Path`.
+
+        With `kind`, it also converts one of the command's older files.
+        """
+        if isinstance(json, os.PathLike):
+            json = read_file(json)
+        elif isinstance(json, str) and json.endswith('.json') and '\n' not in json:
+            raise refusal('wrong-value', 'expected the text of a record, but found a file name', 'json',
+                          remedy='To read the file, give it as a pathlib.Path.')
         if not isinstance(json, str) and isinstance(json, Mapping):
             json = _write_exactly(json)
         if not isinstance(json, (str, bytes)):
-            raise refusal('wrong-type', f'expected a stored record, but found {type(json).__name__}', 'json')
+            raise refusal('wrong-type', f'expected a stored record, but found {type(json).__name__}', 'json',
+                          remedy='Give the text from to_json(), or a pathlib.Path.')
         keys = ('' if kind is None else _text('kind', kind)) + (
             ',"keep":true' if len(json) > _MAX_SENT_LENGTH else _KEEP_BRIEFLY)
         return AreaRecord(self, self._ask('open', self._now() + keys, encode(json) if isinstance(json, str) else json))
@@ -165,8 +176,12 @@ class Area:
         """Returns the partnership's levels, bodies, processes and other rules on a date. The default is today."""
         return Arrangements(self, _text('policy', self._options[0]) + self._now() + _when('on', on))
 
+    def list_due(self, records: Union[File, Iterable[File]], at: Optional[When] = None) -> DueList:
+        """The same as `safeguard.list_due()`, with this area's packs and current time."""
+        return ask_due(records, at, self._options[1], _AreaDoor(self))
+
     def year(self, records: Files, on: Optional[When] = None, **keys: Any) -> Year:
-        """Returns the overdue and upcoming work in the records. It also takes the files and keywords of `Year`."""
+        """Returns the partnership's work in the records, without concerns. It takes the arguments of `Year`."""
         return Year(records, door=_AreaDoor(self), **self._with_defaults(on, keys))
 
     def report(self, records: Files, year: Optional[str] = None, on: Optional[When] = None, **keys: Any) -> Report:
@@ -206,9 +221,9 @@ class Arrangements(results.Arrangements):
         """Asks whether a body may do something. Compare the result's `may` with 'yes', 'no' or 'undecided'."""
         return results.RightRuling(self._ask(_text('body', body) + _text('act', act) + _text('matter', matter)))
 
-    def search(self, words: str) -> Tuple[results.PolicyItem, ...]:
+    def search(self, words: str) -> Items[results.PolicyItem]:
         """Finds the rules that match a few words, best first."""
-        return tuple(map(results.PolicyItem, self._ask(_text('query', words))))
+        return Items.of(results.PolicyItem, map(results.PolicyItem, self._ask(_text('query', words))))
 
     def __reduce__(self) -> Tuple[Any, ...]:
         return type(self), (self._area, self._keys)
@@ -310,6 +325,8 @@ class _Evaluation:
             return self._ask(path, _SHALLOW)
         if path in _SHALLOW_LISTS:
             return self._ask(path, _SHALLOW, read=read_columns)
+        if path == UNTYPED_HEADLINE:
+            return self._hide_typed_text(self._get_details('summary')['headline'])
         name, *rest = path.split('.')
         if name == 'summary' and len(rest) == 1 and rest[0] in _SUMMARY_PARTS:
             return self._get_details(name)[rest[0]]
@@ -318,6 +335,18 @@ class _Evaluation:
             if rest[1] in item:
                 return item[rest[1]]
         return self._ask(path, '')
+
+    def _hide_typed_text(self, headline: str) -> str:
+        area, text = self._revision.area, self._revision.text()
+
+        @functools.lru_cache(maxsize=None)
+        def get_fields(type: str) -> Any:
+            try:
+                return area._ask('describe', area._now() + _text('type', type), text.encode())['schema']['properties']
+            except Error:
+                return {}  # a retraction has no schema, so all its text counts as typed
+
+        return hide_typed_text(headline, list_typed_text(json.loads(text)['events'], get_fields))
 
     def _get_details(self, name: str) -> Any:
         if name not in self._details:
@@ -352,14 +381,17 @@ class AreaRecord:
 
     @property
     def area(self) -> Area:
+        """The area whose rules apply."""
         return self._revision.area
 
     @property
     def id(self) -> str:
+        """The id that appears in lists and logs, so it must not be a name."""
         return self._id
 
     @property
     def kind(self) -> str:
+        """The kind of record, such as 'concern'."""
         return self._kind
 
     @property
@@ -368,14 +400,14 @@ class AreaRecord:
         return self._revision.number
 
     @property
-    def events(self) -> Tuple[Event, ...]:
+    def events(self) -> Events:
         """Every stored event, including corrections."""
-        return tuple(map(Event, json.loads(self.to_json())['events']))
+        return Events(map(Event, json.loads(self.to_json())['events']))
 
     @property
-    def current_events(self) -> Tuple[Event, ...]:
+    def current_events(self) -> Events:
         """The events with corrections applied."""
-        return tuple(map(Event, self._revision.ask('open', self.area._now() + ',"current":true')['current_events']))
+        return Events(map(Event, self._revision.ask('open', self.area._now() + ',"current":true')['current_events']))
 
     def list_event_types(self) -> List[str]:
         """Returns every type of event that the record accepts. `describe()` gives the fields of each."""
@@ -462,7 +494,7 @@ class AreaRecord:
         return Area.load, (self.area, self.to_json())
 
     def __repr__(self) -> str:
-        return f'<safeguard.AreaRecord {self._kind} {self._id}>'
+        return f'<safeguard.AreaRecord {self._kind} {self._id} revision={self.revision}>'
 
     def _write_fields(self, keys: str, fields: Optional[Fields], named: Dict[str, Any]) -> str:
         if fields is not None and (not hasattr(fields, 'keys') or getattr(fields, 'ndim', 1) == 2):

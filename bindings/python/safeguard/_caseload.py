@@ -84,6 +84,7 @@ class Caseload(Subject):
 
     @property
     def first_day(self) -> datetime.date:
+        """The first date of the year or period."""
         return datetime.date.fromisoformat(_member(self.answer, 'from'))
 
     @property
@@ -93,6 +94,7 @@ class Caseload(Subject):
 
     @property
     def n_children(self) -> int:
+        """The number of children in the files."""
         return int(_member(self.answer, 'children'))
 
     @property
@@ -164,6 +166,11 @@ class Caseload(Subject):
     def faults(self) -> Table:
         """The first 1,000 data errors in the files. answer['faults'] is the total number."""
         return Table(_FAULTS, _member(self.answer, 'fault_list'))
+
+    @property
+    def issues(self) -> Table:
+        """The same as `faults`. Data that cannot be read is skipped, so always check it."""
+        return self.faults
 
     @property
     def fault_rules(self) -> Table:

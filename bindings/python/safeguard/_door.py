@@ -50,6 +50,9 @@ class Door:
     def __exit__(self, *_exception: object) -> None:
         self.close()
 
+    def __repr__(self) -> str:
+        return f'<safeguard.Door with {len(self._packs)} paths of your own packs>'
+
     def __reduce__(self) -> Tuple[Any, ...]:
         """An unpickled copy reads its packs again."""
         return Door, (self._packs,)

@@ -27,6 +27,9 @@ class Error(Exception):
         self.column: Optional[int] = place.get('column') or None
         self.path: Optional[str] = place.get('path') or None
 
+    def __repr__(self) -> str:
+        return f'<safeguard.Error {self.code}{" with danger" if self.danger else ""}>'
+
     def __str__(self) -> str:
         # Nobody saw the lines of a request that was made of Python's values.
         file = None if self.source == 'request' else self.source
@@ -38,7 +41,8 @@ class Error(Exception):
         return (f'{self.danger["says"]}\n' if self.danger else '') + f'{said}{fix} [{self.code}]'
 
 
-def refusal(code: str, message: str, path: Optional[str] = None, source: Optional[str] = None) -> Error:
+def refusal(code: str, message: str, path: Optional[str] = None, source: Optional[str] = None,
+            remedy: Optional[str] = None) -> Error:
     """Of what never reaches the library, in its form and with one of its codes."""
-    return Error({'code': code, 'severity': 'error', 'message': message, 'source': source,
+    return Error({'code': code, 'severity': 'error', 'message': message, 'source': source, 'remedy': remedy,
                   'at': {'line': 0, 'column': 0, 'path': path} if path else None})

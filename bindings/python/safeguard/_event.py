@@ -3,11 +3,14 @@
 import copy
 import datetime
 import json
-from typing import Any, Dict, Iterator, Mapping, Optional, Union
+from typing import Any, Dict, Iterator, Mapping, Optional, Tuple, Union
 
+from . import _html
+from ._table import DAY, TEXT, TIME, frame_of_rows
 from ._values import read_time, read_when
 
 _NOT_IN_PAYLOAD = ('id', 'type', 'at', 'by', 'recorded')
+_COLUMNS = {'id': TEXT, 'type': TEXT, 'day': DAY, 'time': TIME, 'by': TEXT, 'recorded': TIME, 'payload': TEXT}
 
 
 class Event(Mapping[str, Any]):
@@ -28,14 +31,16 @@ class Event(Mapping[str, Any]):
         return len(self._stored)
 
     def __repr__(self) -> str:
-        return f'<safeguard.Event {self.id} {self.type}>'
+        return f'<safeguard.Event {self.id} {self.type} at={self.when_text}>'
 
     @property
     def id(self) -> str:
+        """The id that corrections and retractions refer to."""
         return str(self._stored['id'])
 
     @property
     def type(self) -> str:
+        """The type of event, such as 'note'."""
         return str(self._stored['type'])
 
     @property
@@ -50,6 +55,7 @@ class Event(Mapping[str, Any]):
 
     @property
     def when_text(self) -> str:
+        """When it happened, as it is stored."""
         return str(self._stored['at'])
 
     @property
@@ -59,10 +65,12 @@ class Event(Mapping[str, Any]):
 
     @property
     def day(self) -> datetime.date:
+        """The date when it happened, in London."""
         return datetime.date.fromisoformat(self.when_text[:len('2026-12-21')])
 
     @property
     def time(self) -> Optional[datetime.datetime]:
+        """The date and time when it happened, or None if only the date is known."""
         at = self.at
         return at if isinstance(at, datetime.datetime) else None
 
@@ -77,7 +85,22 @@ class Event(Mapping[str, Any]):
         return _to_json({name: value for name, value in self._stored.items() if name not in _NOT_IN_PAYLOAD})
 
     def to_json(self) -> str:
+        """Returns the stored event as JSON."""
         return _to_json(self._stored)
+
+
+class Events(Tuple[Event, ...]):
+    """A tuple of a record's events."""
+
+    def _list_rows(self) -> Any:
+        return [{name: getattr(event, name) for name in _COLUMNS} for event in self]
+
+    def to_pandas(self) -> Any:
+        """Returns a DataFrame with a row for each event, and real dates."""
+        return frame_of_rows(_COLUMNS, self._list_rows())
+
+    def _repr_html_(self) -> str:
+        return _html.page(_html.table(('id', 'type', 'day', 'by', 'payload'), self._list_rows()))
 
 
 def _to_json(fields: Dict[str, Any]) -> str:

@@ -3,7 +3,7 @@
 import base64
 from typing import Any, Dict, Iterable, List, Mapping, Optional, Union
 
-from . import _library
+from . import _html, _library
 from ._door import SHARED, Answer, Door
 from ._error import refusal
 from ._files import File, _read, check_output
@@ -39,7 +39,10 @@ class Report(OfficeSubject):
                            'returns': name_each(given)[len(found):], 'folders': [one.folder for one in given]})
 
     def __repr__(self) -> str:
-        return f'<safeguard.Report: {self.answer["summary"]["headline"]}>'
+        return f'<safeguard.Report: Yearly (annual) report {self.answer["year"]}, {len(self.missing)} missing>'
+
+    def _repr_html_(self) -> str:
+        return _html.page(_html.summary(self.answer['summary']))
 
     @property
     def missing(self) -> List[Dict[str, Any]]:

@@ -53,7 +53,7 @@ def read_file(path: Path) -> bytes:
         return pathlib.Path(path).read_bytes()
     except (OSError, ValueError) as error:
         raise refusal('file-unreadable', f'the file cannot be read: {getattr(error, "strerror", None) or error}',
-                      source=name_of(path)) from error
+                      source=name_of(path), remedy='Check the path and its permissions.') from error
 
 
 def encode(text: str) -> bytes:

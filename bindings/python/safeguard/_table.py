@@ -3,8 +3,20 @@
 import datetime
 from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence
 
+from . import _html
+
 # The type of a column, as pandas calls it. Whole numbers may be missing, which int32 could not be.
 TEXT, CATEGORY, DAY, WHOLE, NUMBER, YES_NO = 'object', 'category', 'datetime64[ns]', 'Int32', 'float64', 'bool'
+TIME = 'datetime64[ns, Europe/London]'
+
+
+def import_pandas() -> Any:
+    try:
+        import pandas
+    except ImportError as error:
+        raise ImportError('to_pandas() needs pandas. Install it with "pip install pandas", or use the rows as they '
+                          'are.', name='pandas') from error
+    return pandas
 
 
 def _cell(value: Any, kind: str) -> Any:
@@ -17,12 +29,20 @@ def _cell(value: Any, kind: str) -> Any:
 
 
 def _column(values: Sequence[Any], kind: str) -> Any:
-    import pandas
-
+    pandas = import_pandas()
+    if kind == TIME:
+        times = pandas.to_datetime(pandas.Series(values, dtype=TEXT), utc=True, errors='coerce')
+        return times.dt.tz_convert('Europe/London')
     if kind == DAY:
         first, last = pandas.Timestamp.min.date(), pandas.Timestamp.max.date()
+        values = [day.date() if isinstance(day, datetime.datetime) else day for day in values]
         values = [day if day is not None and first < day < last else None for day in values]
     return pandas.Series(values, dtype=kind)
+
+
+def frame_of_rows(kinds: Mapping[str, str], rows: Sequence[Any]) -> Any:
+    """Each row gives its values by column, as a dict does."""
+    return import_pandas().DataFrame({name: _column([row[name] for row in rows], kind) for name, kind in kinds.items()})
 
 
 def _day(number: Optional[int]) -> Optional[str]:
@@ -50,7 +70,7 @@ def table_of(columns: Mapping[str, Mapping[str, Any]]) -> 'Table':
 
 def frame_of(columns: Mapping[str, Mapping[str, Any]]) -> Any:
     """The same as a DataFrame, without a dict for each row, and with the categories that no row has."""
-    import pandas
+    pandas = import_pandas()
 
     def read(column: Mapping[str, Any]) -> Any:
         if 'codes' in column:
@@ -75,11 +95,19 @@ class Table(List[Dict[str, Any]]):
 
     @property
     def columns(self) -> List[str]:
+        """The name of each column, in order."""
         return list(self._kinds)
 
     def to_pandas(self) -> Any:
         """Returns a DataFrame. It has the same columns and types even if it is empty. Out-of-range dates are NaT."""
-        import pandas
+        return frame_of_rows(self._kinds, self)
 
-        return pandas.DataFrame({name: _column([row[name] for row in self], kind)
-                                 for name, kind in self._kinds.items()})
+    def __repr__(self) -> str:
+        """Shows no cells or headings, because it may be logged. `print()` and a notebook show the rows."""
+        return f'<safeguard.Table of {len(self)} row{"" if len(self) == 1 else "s"} and {len(self._kinds)} columns>'
+
+    def __str__(self) -> str:
+        return list.__repr__(self)
+
+    def _repr_html_(self) -> str:
+        return _html.page(_html.table(self.columns, self))

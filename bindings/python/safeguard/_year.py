@@ -5,7 +5,7 @@ import copy
 import datetime
 from typing import Any, Dict, Iterable, List, Mapping, NamedTuple, Optional, Union
 
-from . import _library
+from . import _html, _library
 from ._door import Answer, Door
 from ._error import refusal
 from ._files import File, check_output
@@ -15,6 +15,7 @@ from ._table import DAY, NUMBER, TEXT, WHOLE, Table
 
 _KINDS = {'text': TEXT, 'day': DAY, 'count': WHOLE, 'number': NUMBER, 'percent': NUMBER, 'pence': 'Int64',
           'boolean': 'boolean'}
+_ISSUES = {'file': TEXT, 'sheet': TEXT, 'row': WHOLE, 'column': WHOLE, 'message': TEXT}
 
 
 def _value(value: Any, kind: str) -> Any:
@@ -45,6 +46,7 @@ class Listing(Table):
         self.extend({name: _value(row.get(name), kind) for name, kind in kinds.items()} for row in table['rows'])
 
     def to_pandas(self) -> Any:
+        """Returns a DataFrame with real dates. It has the same columns and types even if it is empty."""
         frame = Table(self._kinds, ({name: _plain(row[name], kind) for name, kind in self._kinds.items()}
                                     for row in self)).to_pandas()
         frame.attrs['types'] = dict(self.types)
@@ -59,9 +61,16 @@ class YearQuestion(NamedTuple):
     kind: Optional[str]
     affects: int
 
+    def __repr__(self) -> str:
+        return f'<safeguard.YearQuestion kind={self.kind} affects={self.affects}>'
+
+    def __str__(self) -> str:
+        return '\n'.join([f'{self.place}: {self.asks}' if self.place else self.asks,
+                          *(f'  {choice}: {line}' for choice, line in self.choices.items())])
+
 
 class Year(OfficeSubject):
-    """A partnership's overdue and upcoming work.
+    """A partnership's overdue and upcoming work. It leaves out concerns about children, which `list_due()` includes.
 
     `files` is a workbook, a folder, bytes, a DataFrame or a record, or a list of them. The keyword arguments are on
     (today by default), policy, owner, group and answers. Each method also accepts them, to override the values given
@@ -74,8 +83,14 @@ class Year(OfficeSubject):
         self._read_office(*find_files(self._VERB, name_files(files)), door, keys)
 
     def __repr__(self) -> str:
-        says = self.answer['summary']['headline'] if 'summary' in self.answer else 'the empty workbook'
+        # The summary's own headline can name a group or an owner.
+        says = self.answer['overview']['headline'] if 'overview' in self.answer else 'the empty workbook'
+        if self.answer.get('summary', {}).get('danger'):
+            says = f'A child may be in danger. {says}'
         return f'<safeguard.Year on {self._request.get("on", self._request["today"])}: {says}>'
+
+    def _repr_html_(self) -> Optional[str]:
+        return _html.page(_html.summary(self.answer['summary'])) if 'summary' in self.answer else None
 
     def _answer(self, keys: Mapping[str, Any]) -> Answer:
         return self._ask(**keys) if keys else self.answer
@@ -84,6 +99,12 @@ class Year(OfficeSubject):
     def provisional(self) -> bool:
         """Whether the results depend on a question that has not been answered."""
         return bool(self.answer['summary']['provisional'])
+
+    @property
+    def issues(self) -> Table:
+        """The data errors in the files, and anything left out that could hide overdue work. Always check it."""
+        return Table(_ISSUES, ({**remark, 'message': remark['says']} for remark in self.answer['remarks']
+                               if remark['kind'] == 'fault'))
 
     @property
     def questions(self) -> List[YearQuestion]:

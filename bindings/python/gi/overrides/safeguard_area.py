@@ -331,7 +331,19 @@ def _adapt_table(klass: Any) -> None:
         return [{'id': self.get_column_id(i), 'heading': self.get_column_heading(i),
                  'type': self.get_column_type(i).value_nick} for i in range(self.get_n_columns())]
 
-    klass.rows, klass.columns = property(get_rows), property(get_columns)
+    def to_pandas(self: Any) -> Any:
+        """Returns a DataFrame with real dates. Money is in pence."""
+        return get_rows(self).to_pandas()
+
+    klass.rows, klass.columns, klass.to_pandas = property(get_rows), property(get_columns), to_pandas
+    klass._repr_html_ = lambda self: get_rows(self)._repr_html_()
+
+
+def _describe(value: Any) -> str:
+    """The usual repr has an id or the whole text, and a user may have typed part of those."""
+    from safeguard._repr import describe
+
+    return describe(value, 'Safeguard')
 
 
 class _StoredEvent:
@@ -387,3 +399,5 @@ def adapt() -> None:
     _adapt_review(_raw.ReviewRuling)
     _adapt_table(_raw.Table)
     _adapt_event(_raw.Event)
+    for name in ('ChecklistItem', 'Clock', 'FundLine', 'NextStep', 'Result', 'Summary', 'SummaryStep'):
+        getattr(_raw, name).__repr__ = _describe
