@@ -18,7 +18,7 @@ def make_lists(program: str) -> dict[str, str]:
             table += f'| {heading} | `{name}` | {summary} |\n'
             manual += f'**{name}**{arguments}\n  {summary}\n'
             heading = ''
-    return {'command-line.md': table, 'safeguard.1.rst': manual}
+    return {'reference/commands.md': table, 'safeguard.1.rst': manual}
 
 
 def main() -> None:
