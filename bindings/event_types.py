@@ -32,6 +32,7 @@ NOT_IN_FORMS = {
     'judgement': 'level-id level-name level-duty level-response', 'moderated': '*', 'note': 'suggested reading',
     'note-reviewed': '*', 'observed': '* note topics', 'opened': 'nobody-attended place chair',
     'imported': 'not-held', 'referral-received': 'in-need',
+    'recommendation-answered': 'linked-action what evidence completed-on dropped-on',
     'reminder-sent': 'to', 'return-received': '*', 'signed-off': 'vote', 'signs-of-harm-decided': 'about',
     'stood-down': 'seat', 'substitute-named': 'seat', 'vote': '*', 'raised': 'score', 'reviewed': 'score',
     'scored': 'score', 'contributions-agreed': 'by reason',

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-action-plan-private.h"
 #include "safeguard-plan-private.h"
 
 /* The recommendations of a review, audit, scrutiny or inspection. The kind does not see their
@@ -8,6 +9,9 @@
 
 #define SAFEGUARD_EVENT_RECOMMENDATION_ANSWERED "recommendation-answered"
 #define SAFEGUARD_TABLE_RECOMMENDATIONS "recommendation-progress"
+#define SAFEGUARD_FIELD_FOR_RECOMMENDATION "for-recommendation"
+/* An update sets this in a response that stands for an action in another record. */
+#define SAFEGUARD_FIELD_LINKED_ACTION "linked-action"
 
 /* Whether @type is such an event in this kind of record. */
 gboolean safeguard_recommendations_include (const SafeguardKind *kind,
@@ -28,6 +32,14 @@ void safeguard_recommendations_propose (SafeguardPlan *plan);
 /* Offers a response, if any recommendation is waiting for one. */
 void safeguard_recommendations_add_steps (SafeguardResult *result, GPtrArray *out);
 void safeguard_recommendations_add_table (SafeguardResult *result, GPtrArray *out);
+
+/* Whether any of its recommendations has an action in another record. */
+gboolean safeguard_recommendations_have_links (SafeguardResult *result);
+/* The action that the event @agreed started, or NULL if it is not counted. */
+const SafeguardPlanAction *safeguard_result_find_action (SafeguardResult *result,
+                                                         SafeguardEvent *agreed);
+/* When the work on an action that was not dropped ended, or 0 if it is open. */
+SafeguardDayNumber safeguard_plan_action_get_end (const SafeguardPlanAction *action);
 
 /* An action can name a recommendation in another record, as "X1/R1". Index every result, and then
  * link every result, before reading any of their checklists or tables. */

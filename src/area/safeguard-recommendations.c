@@ -3,6 +3,7 @@
 
 #include "safeguard-actions-private.h"
 #include "safeguard-area-record-private.h"
+#include "safeguard-event-fields-private.h"
 #include "safeguard-free-text-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-history-steal-private.h"
@@ -12,7 +13,7 @@
 #define RECEIVED "recommendation-received"
 #define ANSWERED SAFEGUARD_EVENT_RECOMMENDATION_ANSWERED
 #define REFERENCE "recommendation"
-#define LINK "for-recommendation"
+#define LINK SAFEGUARD_FIELD_FOR_RECOMMENDATION
 #define DATA "safeguard-recommendations"
 #define OUTWARD "safeguard-outward-actions"
 
@@ -111,6 +112,12 @@ describe_response (SafeguardFieldType type)
 
   safeguard_fields_add (fields, REFERENCE, "Which recommendation?", type)->is_required = TRUE;
   add_text (fields, "response", "What is the response?")->is_required = TRUE;
+  add_text (fields, SAFEGUARD_FIELD_LINKED_ACTION, "Action in another record")->is_hidden = TRUE;
+  add_text (fields, "what", "What was agreed")->is_hidden = TRUE;
+  add_text (fields, "evidence", "Evidence")->is_hidden = TRUE;
+  safeguard_fields_add (fields, "completed-on", "Completed on", SAFEGUARD_FIELD_DATE)->is_hidden
+      = TRUE;
+  safeguard_fields_add (fields, "dropped-on", "Dropped on", SAFEGUARD_FIELD_DATE)->is_hidden = TRUE;
 
   return fields;
 }
@@ -233,6 +240,34 @@ receive (SafeguardResult *result, SafeguardEvent *event, GHashTable *index, GPtr
   g_hash_table_insert (index, (char *)reference, one);
 }
 
+/* 0 unless the date in @field has come. */
+static SafeguardDayNumber
+read_past_day (SafeguardResult *result, SafeguardEvent *event, const char *field)
+{
+  SafeguardDayNumber day = 0;
+
+  return safeguard_event_read_day (event, field, &day, NULL) && day <= result->context.at.day ? day
+                                                                                              : 0;
+}
+
+static void
+add_linked_action (SafeguardResult *result, SafeguardEvent *response, Recommendation *one)
+{
+  if (read_past_day (result, response, "dropped-on") != 0)
+    return;
+
+  SafeguardDayNumber completed = read_past_day (result, response, "completed-on");
+  SafeguardPlanAction action
+      = {.reference = g_strdup (get_text (response, SAFEGUARD_FIELD_LINKED_ACTION)),
+         .what = g_strdup (get_text (response, "what")),
+         .evidence = completed != 0 ? g_strdup (get_text (response, "evidence")) : NULL,
+         .status = completed != 0 ? SAFEGUARD_PLAN_COMPLETED : SAFEGUARD_PLAN_OPEN,
+         .agreed = get_day (response),
+         .completed = completed};
+
+  g_array_append_val (one->elsewhere, action);
+}
+
 static void
 follow_up (SafeguardResult *result, SafeguardEvent *event, GHashTable *index)
 {
@@ -246,6 +281,8 @@ follow_up (SafeguardResult *result, SafeguardEvent *event, GHashTable *index)
     g_ptr_array_add (g_object_get_data (G_OBJECT (result), OUTWARD), event);
   else if (one == NULL)
     warn (result, event, "names a recommendation that is not in this record");
+  else if (is_response && get_text (event, SAFEGUARD_FIELD_LINKED_ACTION) != NULL)
+    add_linked_action (result, event, one);
   else if (is_response)
     one->answered = event;
   else
@@ -290,15 +327,31 @@ safeguard_recommendations_read (SafeguardResult *result)
       follow_up (result, events->pdata[order[i]], index);
 }
 
-/* NULL if the action was dropped, or is not counted. */
-static const SafeguardPlanAction *
-find_action (SafeguardResult *result, SafeguardEvent *agreed)
+const SafeguardPlanAction *
+safeguard_result_find_action (SafeguardResult *result, SafeguardEvent *agreed)
 {
   SafeguardReviewRuling *review = safeguard_result_get_review (result);
   const SafeguardActionPlan *plan
       = review != NULL && review->local != NULL ? review->local->plan : result->actions;
-  const SafeguardPlanAction *action
-      = plan != NULL ? g_hash_table_lookup (plan->by_reference, get_text (agreed, "action")) : NULL;
+
+  return plan != NULL ? g_hash_table_lookup (plan->by_reference, get_text (agreed, "action"))
+                      : NULL;
+}
+
+SafeguardDayNumber
+safeguard_plan_action_get_end (const SafeguardPlanAction *action)
+{
+  if (action->status == SAFEGUARD_PLAN_OPEN)
+    return 0;
+
+  return action->completed != 0 ? action->completed : MAX (action->moderated, action->signed_off);
+}
+
+/* NULL if the action was dropped, or is not counted. */
+static const SafeguardPlanAction *
+find_action (SafeguardResult *result, SafeguardEvent *agreed)
+{
+  const SafeguardPlanAction *action = safeguard_result_find_action (result, agreed);
 
   return action != NULL && action->status != SAFEGUARD_PLAN_DROPPED ? action : NULL;
 }
@@ -327,6 +380,19 @@ safeguard_recommendations_index_add (GHashTable *index, SafeguardResult *result)
     }
 }
 
+/* The action's own record is newer than what an update copied from it. */
+static void
+remove_linked_action (Recommendation *one, SafeguardResult *source, SafeguardEvent *agreed)
+{
+  g_autofree char *reference
+      = g_strjoin ("/", source->context.id, get_text (agreed, "action"), NULL);
+
+  for (guint i = one->elsewhere->len; i-- > 0;)
+    if (safeguard_action_reference_equal (
+            g_array_index (one->elsewhere, SafeguardPlanAction, i).reference, reference))
+      g_array_remove_index (one->elsewhere, i);
+}
+
 void
 safeguard_recommendations_link (GHashTable *index,
                                 SafeguardResult *result,
@@ -340,6 +406,8 @@ safeguard_recommendations_link (GHashTable *index,
       const SafeguardPlanAction *action = find_action (result, events->pdata[i]);
       Recommendation *one = g_hash_table_lookup (index, get_text (events->pdata[i], LINK));
 
+      if (one != NULL)
+        remove_linked_action (one, result, events->pdata[i]);
       if (action == NULL)
         continue;
 
@@ -362,6 +430,18 @@ safeguard_recommendations_link (GHashTable *index,
 
       g_array_append_val (one->elsewhere, copy);
     }
+}
+
+gboolean
+safeguard_recommendations_have_links (SafeguardResult *result)
+{
+  const GPtrArray *all = g_object_get_data (G_OBJECT (result), DATA);
+
+  for (guint i = 0; all != NULL && i < all->len; i++)
+    if (((const Recommendation *)all->pdata[i])->elsewhere->len > 0)
+      return TRUE;
+
+  return FALSE;
 }
 
 /* --- views */
@@ -461,12 +541,8 @@ put_row (SafeguardListing *table, const Recommendation *one, const SafeguardPlan
 
   if (action != NULL)
     {
-      gboolean is_open = action->status == SAFEGUARD_PLAN_OPEN;
-
-      status = is_open ? "Open" : "Completed";
-      finished = is_open                  ? 0
-                 : action->completed != 0 ? action->completed
-                                          : MAX (action->moderated, action->signed_off);
+      status = action->status == SAFEGUARD_PLAN_OPEN ? "Open" : "Completed";
+      finished = safeguard_plan_action_get_end (action);
     }
   safeguard_listing_put_text (table, get_text (one->received, REFERENCE));
   safeguard_listing_put_text (table, get_text (one->received, "what"));

@@ -205,8 +205,14 @@ is_for_record (const SafeguardNode *layout, SafeguardResult *result)
 static gboolean
 lacks_table (const SafeguardNode *layout, SafeguardResult *result)
 {
-  return safeguard_node_say (layout, "needs") != NULL
-         && find_table (result, layout, "needs") == NULL;
+  const char *needed = safeguard_node_say (layout, "needs");
+
+  /* An action that is kept in another record still belongs in the plan. */
+  if (g_strcmp0 (needed, "actions") == 0 && safeguard_node_get (layout, "for-each") == NULL
+      && safeguard_recommendations_have_links (result))
+    return FALSE;
+
+  return needed != NULL && find_table (result, layout, "needs") == NULL;
 }
 
 gboolean

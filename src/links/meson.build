@@ -6,6 +6,7 @@ safeguard_sources += files(
   'safeguard-link-matters.c',
   'safeguard-link-offers.c',
   'safeguard-link-progress.c',
+  'safeguard-link-recommendations.c',
   'safeguard-link-reports.c',
   'safeguard-linked-record.c',
   'safeguard-update-all.c',

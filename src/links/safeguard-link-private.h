@@ -217,6 +217,15 @@ const char *safeguard_link_offer_matter (SafeguardLink *self,
                                          const SafeguardLinkedEntry *entry,
                                          GPtrArray *offers);
 
+/* --- safeguard-link-recommendations.c. @entry is in the source. */
+
+/* Offers a response if @entry agrees an action for one of the target's recommendations. */
+void safeguard_link_offer_action (SafeguardLink *self,
+                                  const SafeguardLinkedEntry *entry,
+                                  GPtrArray *offers);
+/* Brings that response up to date with the action's progress. */
+void safeguard_link_follow_action (SafeguardLink *self, const SafeguardLinkedEntry *entry);
+
 /* --- safeguard-link-blanks.c */
 
 void safeguard_link_fill_posts (SafeguardLink *self);

@@ -143,6 +143,8 @@ link_business (SafeguardLink *link)
   for (guint i = 0; i < in_order->len; i++)
     safeguard_link_add_progress (
         link, safeguard_linked_record_find (source, safeguard_event_get_id (in_order->pdata[i])));
+  for (guint i = 0; i < theirs->len; i++)
+    safeguard_link_follow_action (link, theirs->pdata[i]);
   if (link->error == NULL)
     link->error = source->failure != NULL ? g_steal_pointer (&source->failure)
                                           : g_steal_pointer (&target->failure);
