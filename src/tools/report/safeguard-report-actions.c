@@ -276,6 +276,19 @@ list_priorities (const SafeguardReportMaking *self)
     safeguard_listing_leave_out (listing, "aim");
 }
 
+/* A priority with no actions has a row of zeros, unless the records have no actions at all. */
+static void
+add_idle_priorities (const SafeguardReportMaking *self, GTree *flows)
+{
+  g_autoptr (GArray) priorities
+      = safeguard_year_records_list_priorities (self->records, self->first);
+  Flow none = begin_flow (self);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearPriority, priority, priorities)
+    if (g_tree_nnodes (flows) > 0 && g_tree_lookup (flows, priority->name) == NULL)
+      g_tree_insert (flows, (char *)priority->name, g_memdup2 (&none, sizeof none));
+}
+
 void
 safeguard_report_add_priorities (const SafeguardReportMaking *self)
 {
@@ -288,10 +301,12 @@ safeguard_report_add_priorities (const SafeguardReportMaking *self)
       {NULL},
   };
   g_autoptr (GTree) flows = count_flows (self, get_priority);
+  g_autoptr (GTree) all = count_flows (self, get_priority);
 
   safeguard_report_begin_section (self->report, "priorities", "Progress on our priorities");
   list_priorities (self);
-  g_tree_foreach (flows, put_flow,
+  add_idle_priorities (self, all);
+  g_tree_foreach (all, put_flow,
                   safeguard_report_begin_table (self->report, "actions_by_priority",
                                                 "Actions by priority", columns,
                                                 SAFEGUARD_REPORT_PUBLIC));

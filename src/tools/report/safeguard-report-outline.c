@@ -110,6 +110,11 @@ static const SafeguardOutlineEntry outline[] = {
     {SAFEGUARD_OUTLINE_OPTIONAL, .id = "report-conclusion", .title = "Conclusions and next steps",
      .author = PARTNERS,
      .task = "sum up the year and set out next year's priorities, with who will lead each one"},
+    {SAFEGUARD_OUTLINE_OPTIONAL, .id = "report-sign-off",
+     .title = "Sign-off by the lead safeguarding partners",
+     .author = "The lead safeguarding partners",
+     .task = "confirm that you have all contributed to this report and signed it off, and give "
+             "your names and the date"},
 
     {SAFEGUARD_OUTLINE_AGENCIES,
      .task = "describe your contribution to the priorities, your main challenges, your "

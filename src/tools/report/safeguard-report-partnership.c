@@ -25,12 +25,16 @@ find_row (SafeguardListing *listing, GHashTable *rows, const char *group)
 static void
 list_decisions (const SafeguardReportMaking *self)
 {
+  /* The decision comes first, so a row is published only if its words are approved. */
+  static const SafeguardListingColumn shown[] = {
+      {"decision", "Decision"}, {"group", "Group"}, SAFEGUARD_REPORT_DAY ("day", "Date"), {NULL}};
   static const SafeguardListingColumn columns[]
       = {{"ref", "Ref"},       {"decision", "Decision"},
          {"group", "Group"},   SAFEGUARD_REPORT_DAY ("day", "Date"),
          SAFEGUARD_YEAR_PLACE, {NULL}};
   SafeguardListing *listing = safeguard_report_begin_table (
       self->report, "decision_rows", "List of decisions", columns, SAFEGUARD_REPORT_INTERNAL);
+  SafeguardListing *published = NULL;
 
   for (guint i = 0; i < self->records->decisions->len; i++)
     {
@@ -44,6 +48,14 @@ list_decisions (const SafeguardReportMaking *self)
       safeguard_listing_put_text (listing, one->group);
       safeguard_listing_put_day (listing, one->day);
       safeguard_year_put_place (listing, &one->at);
+      if (one->title == NULL)
+        continue;
+      if (published == NULL)
+        published = safeguard_report_begin_table (self->report, "decisions", "Decisions taken",
+                                                  shown, SAFEGUARD_REPORT_NO_SUMMARY);
+      safeguard_listing_put_text (published, one->title);
+      safeguard_listing_put_text (published, one->group);
+      safeguard_listing_put_day (published, one->day);
     }
 }
 

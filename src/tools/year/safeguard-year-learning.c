@@ -156,7 +156,9 @@ safeguard_year_list_audits (const SafeguardYearAsked *asked)
       safeguard_listing_put_day (listing, audit->report_due);
       safeguard_year_put_past_day (listing, audit->reported, asked->on);
       safeguard_listing_put_count (listing, audit->asked);
-      safeguard_listing_put_count (listing, is_done ? audit->received : SAFEGUARD_NOT_COUNTED);
+      /* A stored record has only the returns that had arrived by this date. */
+      safeguard_listing_put_count (
+          listing, is_done || audit->counts_agencies ? audit->received : SAFEGUARD_NOT_COUNTED);
       safeguard_listing_put_count (listing, is_done ? audit->good : SAFEGUARD_NOT_COUNTED);
       safeguard_year_put_place (listing, &audit->at);
     }
