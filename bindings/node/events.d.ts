@@ -322,7 +322,8 @@ interface Events extends
     Record<'score', 'any'>>,
   Record<'received', Record<'clause' | 'from' | 'heading' | 'purpose' | 'year', 'text'> & Record<'currency' | 'digest' |
     'generated' | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'> & Record<'spend-by', 'date'>>,
-  Record<'recommendation-answered', Record<'recommendation' | 'response', 'text'>>,
+  Record<'recommendation-answered', Record<'completed-on' | 'dropped-on' | 'evidence' | 'linked-action' | 'what', 'any'>
+    & Record<'recommendation' | 'response', 'text'>>,
   Record<'recommendation-made', Record<'reason', 'text'> & Record<'recommendation', ['local-review' | 'national-review'
     | 'learning-review' | 'no-review' | 'a-local-child-safeguarding-practice-review' | 'a-national-review' |
     'another-type-of-learning-review' | 'no-further-review']>>,
@@ -405,6 +406,6 @@ interface Events extends
   Record<'visit-made', Record<'agency' | 'by' | 'improvements' | 'reason' | 'strengths', 'text'> &
     Record<'knows-learning' | 'knows-policies', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' |
     'y']> & Record<'practitioners', 'integer'>>,
-  Record<'vote', Record<'*', 'any'> & Record<'conflicts', 'list'> & Record<'decision', 'text'> & Record<'health' |
-    'local-authority' | 'police', ['yes' | 'no' | 'abstain' | 'absent' | '0' | '1' | 'abstained' | 'against' | 'false' |
-    'for' | 'n' | 'off' | 'on' | 'true' | 'y']>> {}
+  Record<'vote', Record<'*', 'any'> & Record<'conflicts', 'list'> & Record<'decision' | 'item', 'text'> &
+    Record<'health' | 'local-authority' | 'police', ['yes' | 'no' | 'abstain' | 'absent' | '0' | '1' | 'abstained' |
+    'against' | 'false' | 'for' | 'n' | 'off' | 'on' | 'true' | 'y']>> {}

@@ -40,6 +40,20 @@ take_snapshot (SafeguardEvaluation *evaluation, GPtrArray *known)
   return history;
 }
 
+/* Returns NULL if @kind uses the dates as they are stored. (transfer full) */
+static SafeguardHistory *
+settle_dates (const SafeguardKind *kind, SafeguardHistory *snapshot)
+{
+  if (kind->settle_dates == NULL)
+    return NULL;
+
+  SafeguardHistory *copy = safeguard_history_until (snapshot, NULL, NULL);
+
+  kind->settle_dates (copy);
+
+  return copy;
+}
+
 static SafeguardResult *
 evaluate_snapshot (const SafeguardEvaluation *evaluation,
                    SafeguardHistory *snapshot,
@@ -51,8 +65,9 @@ evaluate_snapshot (const SafeguardEvaluation *evaluation,
       evaluation->known, NULL);
   SafeguardMoment at = evaluation->at;
   g_autoptr (GPtrArray) later = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr (SafeguardHistory) history
-      = safeguard_history_until (snapshot, self->kind->planned_type == NULL ? &at : NULL, later);
+  g_autoptr (SafeguardHistory) settled = settle_dates (self->kind, snapshot);
+  g_autoptr (SafeguardHistory) history = safeguard_history_until (
+      settled != NULL ? settled : snapshot, self->kind->planned_type == NULL ? &at : NULL, later);
   g_autoptr (GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
 
   safeguard_placeholders_remove (history, warnings);

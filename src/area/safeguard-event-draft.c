@@ -301,6 +301,21 @@ safeguard_event_check_size (const SafeguardNode *event, GError **error)
              MAX_EVENT_VALUES, MAX_EVENT_DEPTH);
 }
 
+/* Dates a new event that is typed up after the day to which it belongs. */
+static void
+set_default_day (const Draft *self, SafeguardMoment *moment)
+{
+  const SafeguardNode *at = safeguard_node_get (self->change->fields, "at");
+  gboolean is_undated = self->replaced == NULL && (at == NULL || safeguard_value_is_empty (at));
+  SafeguardDayNumber day
+      = is_undated && self->kind != NULL && self->kind->find_default_day != NULL
+            ? self->kind->find_default_day (self->context->history, self->fields->type)
+            : 0;
+
+  if (day != 0 && day < moment->day)
+    *moment = safeguard_moment_from_day (day);
+}
+
 /* A form has one control for the date, and another for the time. A pack or an audit may have a
  * field of its own with that name. */
 static gboolean
@@ -385,8 +400,10 @@ safeguard_event_draft (const SafeguardKind *kind,
   gboolean needs_more = change->corrects != NULL;
   g_autoptr (SafeguardDocument) checked = NULL, completed = NULL;
 
-  if (!safeguard_event_change_get_time (change, replaced, &parts.when, error)
-      || !set_time_of_day (&self, &parts.when, error)
+  if (!safeguard_event_change_get_time (change, replaced, &parts.when, error))
+    return NULL;
+  set_default_day (&self, &parts.when);
+  if (!set_time_of_day (&self, &parts.when, error)
       || (checked = write_draft (&self, write_checked, error)) == NULL)
     return NULL;
   self.checked = safeguard_document_get_root (checked);

@@ -108,6 +108,11 @@ typedef struct
    */
   void (*add_times) (SafeguardResult *result, GArray *times);
   gboolean has_agenda; /* so an action can name its agenda item */
+  /* The date of a new event of @type that is given none, or 0 for today. May be NULL. */
+  SafeguardDayNumber (*find_default_day) (SafeguardHistory *history, const char *type);
+  /* Changes dates in an evaluation's copy of the history, before later events are left out. May be
+   * NULL. */
+  void (*settle_dates) (SafeguardHistory *history);
 } SafeguardKind;
 
 /* The most events in a record that is not a fund or an audit. */

@@ -7,10 +7,11 @@
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-kind-meeting-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-meeting-business-private.h"
-#include "safeguard-meeting-private.h"
+#include "safeguard-meeting-motions-private.h"
 #include "safeguard-name-key-private.h"
-#include "safeguard-vote-private.h"
+#include "safeguard-sitting-private.h"
+#include "safeguard-step-done-private.h"
+#include "safeguard-vote-steps-private.h"
 
 /* "14:30", or NULL if the time is not known. */
 static const char *
@@ -95,7 +96,10 @@ add_attendees (SafeguardComposer *self, const SafeguardMeeting *meeting)
         safeguard_listing_put_text (table, NULL);
       else
         put_name (self, table, agency);
-      put_name (self, table, role);
+      put_name (self, table,
+                attendee->as == SAFEGUARD_PRESENCE_SUBSTITUTE && attendee->seat != NULL
+                    ? safeguard_composer_fill (self, "standing-in", "member", role, NULL)
+                    : role);
       safeguard_listing_put_text (
           table, safeguard_composer_text (self, capacities[find_capacity (attendee) - 1]));
     }
@@ -162,6 +166,105 @@ add_attendance (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
 }
 
 static void
+add_quorum_changes (SafeguardComposer *self, const SafeguardSitting *sitting)
+{
+  for (guint spell = sitting->first; (spell = safeguard_sitting_find_change (sitting, spell)) != 0;)
+    {
+      SafeguardEvent *cause = safeguard_sitting_get_cause (sitting, spell);
+      const char *id = sitting->answers[spell] != SAFEGUARD_QUORATE_YES ? "quorum-lost"
+                       : spell == sitting->assembled                    ? "quorum-gained"
+                                                                        : "quorum-regained";
+
+      safeguard_paper_add_paragraph (
+          self->paper,
+          safeguard_composer_fill (self, id, "person", safeguard_event_get_by (cause), "time",
+                                   format_time (self, safeguard_event_peek_moment (cause)), NULL));
+    }
+}
+
+static const char *
+choose_substitute_wording (const SafeguardMeeting *meeting, const SafeguardAttendee *substitute)
+{
+  SafeguardRecorded authority = safeguard_meeting_find_authority (meeting, substitute);
+
+  if (authority != SAFEGUARD_RECORDED_YES)
+    return authority == SAFEGUARD_RECORDED_NO ? "substitute-unauthorised" : "substitute-unknown";
+  if (substitute->authority == SAFEGUARD_RECORDED_YES)
+    return "substitute-authorised";
+
+  return safeguard_meeting_is_named (meeting, substitute) ? "substitute-named"
+                                                          : "substitute-allowed";
+}
+
+static void
+add_substitutes (SafeguardComposer *self, const SafeguardMeeting *meeting)
+{
+  for (guint i = 0; i < meeting->attendees->len; i++)
+    {
+      const SafeguardAttendee *one = meeting->attendees->pdata[i];
+
+      if (one->as != SAFEGUARD_PRESENCE_SUBSTITUTE || (one->seat == NULL && one->agency == NULL))
+        continue;
+
+      const char *member
+          = one->seat != NULL
+                ? one->seat->name
+                : safeguard_actors_name_member (meeting->governance->actors, one->agency);
+
+      safeguard_paper_add_paragraph (
+          self->paper, safeguard_composer_fill (self, choose_substitute_wording (meeting, one),
+                                                "person", one->person, "member", member, NULL));
+    }
+}
+
+/* Whether the chair had to rule on the meeting, or on some of its business. */
+static gboolean
+needs_chairs_ruling (SafeguardResult *result, SafeguardMeetingRuling *ruling)
+{
+  g_autoptr (GArray) decisions = safeguard_meeting_list_decisions (result);
+
+  for (guint i = 0; i < decisions->len; i++)
+    {
+      const SafeguardMeetingDecision *one = &g_array_index (decisions, SafeguardMeetingDecision, i);
+
+      if ((one->vote != NULL ? one->vote->vote->quorate
+                             : safeguard_meeting_get_decision_quorum (result, one->event))
+          == SAFEGUARD_QUORATE_CHAIR_DECIDES)
+        return TRUE;
+    }
+
+  return ruling->answer.answer == SAFEGUARD_QUORATE_CHAIR_DECIDES;
+}
+
+static gboolean
+has_business (SafeguardComposer *self)
+{
+  static const SafeguardMeetingEventType types[]
+      = {SAFEGUARD_MEETING_ITEM, SAFEGUARD_MEETING_VOTE, SAFEGUARD_MEETING_DECISION,
+         SAFEGUARD_MEETING_DISCUSSION, SAFEGUARD_MEETING_ACTION_REVIEWED};
+  const GPtrArray *events = safeguard_history_get_events (self->context->history);
+
+  for (guint i = 0; i < G_N_ELEMENTS (types); i++)
+    if (safeguard_meeting_events_find (events, types[i]) != NULL)
+      return TRUE;
+
+  return self->context->action_events != NULL && self->context->action_events->len > 0;
+}
+
+/* The step records that the chair ruled. Only the business shows which way. */
+static void
+add_chairs_ruling (SafeguardComposer *self)
+{
+  g_autoptr (GHashTable) done = safeguard_step_done_index (self->result);
+
+  if (!g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM))
+    safeguard_composer_add_paragraph (self, "chair-prompt");
+  else
+    safeguard_composer_add_paragraph (self,
+                                      has_business (self) ? "chair-went-ahead" : "chair-ruled");
+}
+
+static void
 add_quorum (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
 {
   safeguard_composer_add_heading (self, 1, "quorum");
@@ -175,6 +278,10 @@ add_quorum (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling));
 
   safeguard_paper_add_paragraph (self->paper, safeguard_summary_get_headline (summary));
+  add_quorum_changes (self, ruling->sitting);
+  add_substitutes (self, ruling->meeting);
+  if (needs_chairs_ruling (self->result, ruling))
+    add_chairs_ruling (self);
   if (safeguard_meeting_is_suggested (ruling->meeting))
     safeguard_composer_add_paragraph (self, "suggested-quorum");
 }
@@ -318,35 +425,110 @@ add_next_steps (SafeguardComposer *self,
   flush_lines (self, "next-steps", lines);
 }
 
+/* Under its agenda item, a vote needs no other subject. */
+static const char *
+name_vote (SafeguardComposer *self, const SafeguardVote *vote, SafeguardEvent *event)
+{
+  const char *name = vote->unlisted != NULL ? vote->unlisted
+                     : safeguard_vote_get_subject (vote, event) != NULL
+                         ? safeguard_event_peek_particular (event, "item")
+                         : vote->rule->name;
+  const char *motion = safeguard_composer_capitalise (self, name);
+
+  if (vote->is_replaced || vote->replaces_another)
+    return safeguard_composer_fill (self,
+                                    !vote->is_replaced       ? "final-vote"
+                                    : vote->replaces_another ? "further-vote"
+                                                             : "first-vote",
+                                    "motion", motion, NULL);
+
+  return name == vote->unlisted || name == vote->rule->name
+             ? motion
+             : safeguard_composer_text (self, "vote");
+}
+
+/* A reply by email has its own date. */
+static void
+add_vote_time (SafeguardComposer *self, SafeguardEvent *event)
+{
+  const SafeguardMoment *at = safeguard_event_peek_moment (event);
+
+  if (at->day
+      != safeguard_meeting_events_find_day (safeguard_history_get_events (self->context->history),
+                                            at->day))
+    safeguard_composer_add_field (self, "date", safeguard_composer_date (self, at->day));
+  else if (at->has_time)
+    safeguard_composer_add_field (self, "vote-time", format_time (self, at));
+}
+
+static const char *
+choose_replaced_wording (const SafeguardVoteRuling *ruling)
+{
+  if (ruling->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED)
+    return "replaced-agreed";
+
+  return ruling->outcome == SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED
+                 || ruling->outcome == SAFEGUARD_VOTE_OUTCOME_REFERRED
+             ? "replaced-not-agreed"
+             : "replaced";
+}
+
+/* Once the referral is done, it is no longer among the next steps. */
+static void
+add_referral (SafeguardComposer *self,
+              SafeguardVoteRuling *ruling,
+              const char *vote_id,
+              GHashTable *done)
+{
+  const char *referee = safeguard_vote_ruling_get_referee (ruling);
+  g_autofree char *id = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_REFER, vote_id, NULL);
+
+  if (referee != NULL && g_hash_table_contains (done, id))
+    safeguard_composer_add_field (
+        self, "referred-to",
+        safeguard_composer_capitalise (
+            self, safeguard_actors_name (ruling->vote->governance->actors, referee)));
+}
+
 static void
 add_vote (SafeguardComposer *self,
           SafeguardVoteRuling *ruling,
           guint level,
-          const char *vote_id,
+          SafeguardEvent *event,
           GHashTable *done)
 {
   SafeguardVote *vote = ruling->vote;
+
+  safeguard_paper_add_heading (self->paper, level, name_vote (self, vote, event));
+  if (vote->is_replaced || vote->replaces_another)
+    add_vote_time (self, event);
+  if (vote->is_replaced)
+    {
+      safeguard_composer_add_field (
+          self, "outcome", safeguard_composer_text (self, choose_replaced_wording (ruling)));
+      add_ballots (self, vote);
+      add_sign_offs (self, vote);
+      return;
+    }
+
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling));
 
-  safeguard_paper_add_heading (self->paper, level,
-                               safeguard_composer_capitalise (self, vote->unlisted != NULL
-                                                                        ? vote->unlisted
-                                                                        : vote->rule->name));
   safeguard_composer_add_field (self, "outcome",
                                 ruling->outcome == SAFEGUARD_VOTE_OUTCOME_UNDECIDED
                                     ? safeguard_composer_text (self, "outcome-prompt")
                                     : safeguard_summary_get_headline (summary));
   if (safeguard_summary_get_basis (summary) == SAFEGUARD_BASIS_MODEL)
     safeguard_composer_add_field (self, "rule", safeguard_composer_text (self, "suggested-rule"));
-  if (vote->quorate != 0 && vote->quorate != SAFEGUARD_QUORATE_YES)
-    safeguard_composer_add_field (
-        self, "quorum",
-        safeguard_composer_text (self, vote->quorate == SAFEGUARD_QUORATE_NO
-                                           ? "vote-not-quorate"
-                                           : "vote-quorum-unknown"));
+  if (vote->quorate == SAFEGUARD_QUORATE_NO || vote->quorate == SAFEGUARD_QUORATE_CHAIR_DECIDES)
+    safeguard_composer_add_field (self, "quorum",
+                                  safeguard_composer_text (self, "vote-not-quorate"));
+  else if (vote->quorate != 0 && vote->quorate != SAFEGUARD_QUORATE_YES)
+    safeguard_composer_add_field (self, "quorum",
+                                  safeguard_composer_text (self, "vote-quorum-unknown"));
   add_ballots (self, vote);
   add_sign_offs (self, vote);
-  add_next_steps (self, summary, vote_id, done);
+  add_referral (self, ruling, safeguard_event_get_id (event), done);
+  add_next_steps (self, summary, safeguard_event_get_id (event), done);
 }
 
 /* --- the agenda */
@@ -357,6 +539,7 @@ typedef struct
   const char *name;
   GPtrArray *decisions, *votes, *actions, *interests, *discussion;
   SafeguardQuorate quorate; /* 0 unless the item has its own event */
+  gboolean is_early;        /* it began before the quorum assembled */
 } Item;
 
 typedef struct
@@ -426,8 +609,15 @@ fill_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling, Agenda *ag
     SAFEGUARD_NODE_FOREACH (item, planned)
       ensure_item (agenda, item->text);
   for (guint i = 0; ruling != NULL && i < ruling->meeting->items->len; i++)
-    ensure_item (agenda, ((SafeguardMeetingItem *)ruling->meeting->items->pdata[i])->id)->quorate
-        = ruling->item_answers[i];
+    {
+      Item *item
+          = ensure_item (agenda, ((SafeguardMeetingItem *)ruling->meeting->items->pdata[i])->id);
+
+      item->quorate = ruling->item_answers[i];
+      item->is_early = ruling->answer.answer == SAFEGUARD_QUORATE_YES
+                       && item->quorate != SAFEGUARD_QUORATE_UNDETERMINED
+                       && ruling->spells[i] < ruling->sitting->assembled;
+    }
   for (guint i = 0, n = 0; i < events->len; i++)
     if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_DECISION)
       g_ptr_array_add (find_item (agenda, events->pdata[i])->decisions, events->pdata[i]);
@@ -453,18 +643,20 @@ add_decisions (SafeguardComposer *self, const Agenda *agenda, const Item *item)
   for (guint i = 0; i < item->decisions->len; i++)
     {
       SafeguardEvent *event = item->decisions->pdata[i];
+      SafeguardQuorate quorate = safeguard_meeting_get_decision_quorum (self->result, event);
 
       safeguard_composer_add_field (self, "decision",
                                     safeguard_event_peek_particular (event, "what"));
-      if (safeguard_meeting_get_decision_quorum (self->result, event) == SAFEGUARD_QUORATE_NO)
+      if (quorate == SAFEGUARD_QUORATE_NO)
         safeguard_composer_add_paragraph (self, "decision-not-quorate");
+      else if (quorate == SAFEGUARD_QUORATE_UNDETERMINED)
+        safeguard_composer_add_paragraph (self, "decision-quorum-unknown");
       if (safeguard_meeting_decision_lacks_vote (self->result, event))
         safeguard_composer_add_paragraph (self, "decision-needs-vote");
     }
   for (guint i = 0; i < item->votes->len; i++)
     add_vote (self, g_hash_table_lookup (agenda->rulings, item->votes->pdata[i]),
-              item->name != NULL ? 3 : 2, safeguard_event_get_id (item->votes->pdata[i]),
-              agenda->done);
+              item->name != NULL ? 3 : 2, item->votes->pdata[i], agenda->done);
 }
 
 /* Minutes give each action as it was agreed, without later changes. */
@@ -506,14 +698,18 @@ add_actions (SafeguardComposer *self, const Item *item, guint level, const char 
 }
 
 static void
-add_item_quorum (SafeguardComposer *self, SafeguardMeetingRuling *ruling, SafeguardQuorate quorate)
+add_item_quorum (SafeguardComposer *self, SafeguardMeetingRuling *ruling, const Item *item)
 {
-  if (quorate != 0 && ruling->meeting->attendees->len > 0
-      && quorate != safeguard_meeting_ruling_get_quorate (ruling))
-    safeguard_composer_add_paragraph (self, quorate == SAFEGUARD_QUORATE_YES ? "item-quorate"
-                                            : quorate == SAFEGUARD_QUORATE_NO
-                                                ? "item-not-quorate"
-                                                : "item-quorum-unknown");
+  static const char *const ids[] = {[SAFEGUARD_QUORATE_YES] = "item-quorate",
+                                    [SAFEGUARD_QUORATE_NO] = "item-not-quorate",
+                                    [SAFEGUARD_QUORATE_CHAIR_DECIDES] = "item-not-quorate",
+                                    [SAFEGUARD_QUORATE_UNDETERMINED] = "item-quorum-unknown",
+                                    [SAFEGUARD_QUORATE_UNDECIDED] = "item-quorum-unknown"};
+
+  if (item->quorate != 0 && ruling->meeting->attendees->len > 0
+      && item->quorate != safeguard_meeting_ruling_get_quorate (ruling))
+    safeguard_composer_add_paragraph (self,
+                                      item->is_early ? "item-before-quorum" : ids[item->quorate]);
 }
 
 static void
@@ -664,7 +860,7 @@ add_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
       const Item *item = items->pdata[i];
 
       safeguard_paper_add_heading (self->paper, 2, item->name);
-      add_item_quorum (self, ruling, item->quorate);
+      add_item_quorum (self, ruling, item);
       add_interests (self, ruling, item);
       add_discussion (self, item);
       if (item->discussion->len == 0)

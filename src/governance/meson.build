@@ -58,6 +58,8 @@ safeguard_sources += files(
   'safeguard-risks-compile.c',
   'safeguard-roles.c',
   'safeguard-seat-attendance.c',
+  'safeguard-sitting.c',
+  'safeguard-substitutes.c',
   'safeguard-vote-ruling-findings.c',
   'safeguard-vote-ruling.c',
   'safeguard-vote-summary.c',

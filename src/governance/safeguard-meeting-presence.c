@@ -88,21 +88,6 @@ standing_of_seat (const SafeguardSeat *seat)
                                                 : SAFEGUARD_STANDING_ADVISER;
 }
 
-gboolean
-safeguard_attendee_is_deputy (const SafeguardAttendee *attendee)
-{
-  return attendee->as == SAFEGUARD_PRESENCE_SUBSTITUTE && attendee->seat != NULL
-         && attendee->seat->deputies != NULL && attendee->role != NULL
-         && g_strv_contains ((const char *const *)attendee->seat->deputies, attendee->role);
-}
-
-gboolean
-safeguard_meeting_is_stranger (SafeguardMeeting *self, const SafeguardAttendee *attendee)
-{
-  return attendee->as == SAFEGUARD_PRESENCE_SUBSTITUTE && !self->governance->substitutes_said
-         && !safeguard_attendee_is_deputy (attendee);
-}
-
 /* The model's quorums ask only that the partners attend, so a partner's own member counts. */
 gboolean
 safeguard_meeting_is_seat_open (const SafeguardMeeting *self, const SafeguardSeat *seat)
@@ -114,38 +99,30 @@ safeguard_meeting_is_seat_open (const SafeguardMeeting *self, const SafeguardSea
               && safeguard_meeting_is_suggested (self));
 }
 
-/* 002, section 9, names deputies for three seats, who need nothing more; 004, section 3.4, wants
- * the same authority of whoever is sent. A deputy of whom it is on record that the authority is
- * missing does not count. */
+/* As many members as the seat is for may be there themselves. */
 static gboolean
-lacks_authority (SafeguardMeeting *self, const SafeguardAttendee *attendee)
+is_beside_member (const SafeguardRoll *self, const SafeguardAttendee *attendee)
 {
-  const SafeguardGovernance *governance = self->governance;
-
-  if (governance->substitutes_need_designation && !safeguard_attendee_is_deputy (attendee))
-    return TRUE;
-  if (attendee->authority == SAFEGUARD_RECORDED_YES)
-    return FALSE;
-  if (governance->substitutes_said)
-    return governance->substitutes_need_authority;
-
-  return attendee->authority == SAFEGUARD_RECORDED_NO || !safeguard_attendee_is_deputy (attendee);
+  return attendee->seat != NULL && count_members (self, attendee->seat) >= attendee->seat->count;
 }
 
 static SafeguardStanding
 standing_of_substitute (const SafeguardRoll *self, const SafeguardAttendee *attendee)
 {
-  if (attendee->seat == NULL || !safeguard_seat_is_of (attendee->seat, self->meeting->body->id))
+  const SafeguardMeeting *meeting = self->meeting;
+  const SafeguardSeat *seat = attendee->seat;
+  /* The rules may list several members for the agency, or none. */
+  gboolean is_for_agency = meeting->has_standing_orders && attendee->agency != NULL;
+
+  if (seat != NULL ? !safeguard_seat_is_of (seat, meeting->body->id) : !is_for_agency)
     return SAFEGUARD_STANDING_FOR_NOBODY;
-  if (standing_of_seat (attendee->seat) != SAFEGUARD_STANDING_COUNTS)
-    return standing_of_seat (attendee->seat);
-  if (lacks_authority (self->meeting, attendee))
+  if (seat != NULL && standing_of_seat (seat) != SAFEGUARD_STANDING_COUNTS)
+    return standing_of_seat (seat);
+  if (safeguard_meeting_find_authority (meeting, attendee) != SAFEGUARD_RECORDED_YES)
     return SAFEGUARD_STANDING_NO_AUTHORITY;
 
-  /* As many members as the seat is for may be there themselves. */
-  return count_members (self, attendee->seat) >= attendee->seat->count
-             ? SAFEGUARD_STANDING_BESIDE_MEMBER
-             : SAFEGUARD_STANDING_COUNTS;
+  return is_beside_member (self, attendee) ? SAFEGUARD_STANDING_BESIDE_MEMBER
+                                           : SAFEGUARD_STANDING_COUNTS;
 }
 
 static SafeguardStanding
@@ -252,6 +229,37 @@ safeguard_meeting_count (const SafeguardRoll *roll)
     }
 
   return counted;
+}
+
+static gboolean
+is_for_partner (const SafeguardRoll *self, const SafeguardAttendee *attendee)
+{
+  const char *agency = safeguard_attendee_get_agency (attendee);
+
+  return agency != NULL && safeguard_actors_is_partner (self->meeting->governance->actors, agency);
+}
+
+const SafeguardAttendee *
+safeguard_roll_add_unconfirmed (const SafeguardRoll *self, GArray *counted)
+{
+  const SafeguardAttendee *first = NULL;
+
+  for (guint i = 0; i < self->unauthorised->len; i++)
+    {
+      const SafeguardCounted *entry = &g_array_index (self->unauthorised, SafeguardCounted, i);
+
+      if (safeguard_meeting_find_authority (self->meeting, entry->attendee)
+              != SAFEGUARD_RECORDED_NOT
+          || !is_there (self, entry->person) || is_beside_member (self, entry->attendee))
+        continue;
+      g_array_append_vals (counted, entry, 1);
+      /* A partner's substitute is the most likely to matter. */
+      if (first == NULL
+          || (!is_for_partner (self, first) && is_for_partner (self, entry->attendee)))
+        first = entry->attendee;
+    }
+
+  return first;
 }
 
 gboolean
@@ -408,8 +416,8 @@ describe_entry (SafeguardRoll *self,
       = attendee->seat != NULL && safeguard_seat_is_of (attendee->seat, meeting->body->id);
   int agency = safeguard_index_find (agencies, safeguard_attendee_get_agency (attendee));
   g_autofree char *key = g_strdup_printf (
-      "%d %u %u %u %d %p", agency, attendee->as, attendee->authority, attendee->nominated,
-      safeguard_attendee_is_deputy (attendee), (gpointer)attendee->seat);
+      "%d %d %u %u %u %d %p", agency, attendee->agency != NULL, attendee->as, attendee->authority,
+      attendee->nominated, safeguard_attendee_is_deputy (attendee), (gpointer)attendee->seat);
 
   return (SafeguardCounted){
       .person = attendee->person,

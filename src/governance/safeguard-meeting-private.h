@@ -11,6 +11,7 @@ typedef enum
 } SafeguardRecorded;
 
 typedef struct _SafeguardAttendee SafeguardAttendee;
+typedef struct _SafeguardSitting SafeguardSitting;
 
 /* Somebody at a meeting, for one agency: a person who is there for two has two entries. */
 struct _SafeguardAttendee
@@ -45,6 +46,8 @@ struct _SafeguardMeeting
   GPtrArray *items;     /* of SafeguardMeetingItem */
   SafeguardIndex *item_ids;
   gboolean is_attendance_unknown; /* it has no attendees because none has been entered yet */
+  gboolean has_standing_orders;   /* see safeguard_meeting_seat_substitutes() */
+  gboolean has_own_substitute_rule;
 };
 
 struct _SafeguardMeetingClass
@@ -57,6 +60,13 @@ SafeguardMeeting *safeguard_meeting_make (SafeguardGovernance *governance,
                                           const char *body,
                                           SafeguardMoment moment,
                                           GError **error);
+
+/* Whether a rule is the model's, even if it has been adopted. @citations may be NULL. */
+gboolean safeguard_citations_are_of_model (GListModel *citations);
+/* Applies the standing order on deputies, which the older API does not have. Each takes their
+ * agency's place, and counts if they were named or have authority. Call it after adding everyone.
+ */
+void safeguard_meeting_seat_substitutes (SafeguardMeeting *self);
 
 /* How an attendee counts towards the quorum. */
 typedef enum
@@ -114,6 +124,15 @@ SafeguardMoment safeguard_meeting_item_get_moment (SafeguardMeeting *self,
 gboolean safeguard_meeting_check_size (SafeguardMeeting *self, GError **error);
 /* Whether a substitute is one of the deputies whom a document names for the seat. */
 gboolean safeguard_attendee_is_deputy (const SafeguardAttendee *attendee);
+/* Whether the rules or the substitute's agency named them beforehand. */
+gboolean safeguard_meeting_is_named (const SafeguardMeeting *self,
+                                     const SafeguardAttendee *attendee);
+/* Whether being named is enough for a substitute to count. */
+gboolean safeguard_meeting_accepts_naming (const SafeguardMeeting *self);
+/* Whether a substitute can act for the member. SAFEGUARD_RECORDED_NOT means that it is not known.
+ */
+SafeguardRecorded safeguard_meeting_find_authority (const SafeguardMeeting *self,
+                                                    const SafeguardAttendee *attendee);
 /* Whether the attendee is a substitute but not a deputy, and no document allows that. */
 gboolean safeguard_meeting_is_stranger (SafeguardMeeting *self, const SafeguardAttendee *attendee);
 /* Whether no rule says if the member in @seat counts towards this meeting's quorum. */
@@ -133,6 +152,8 @@ typedef struct
       two_seats_open;    /* it depends on how one person in two roles counts, which is not stated */
   gboolean seats_open;   /* it depends on whether some members count, which is not stated */
   SafeguardFacts *facts; /* as if nothing were in doubt; for the trace */
+  /* The first substitute whose unknown authority leaves the answer undetermined; or NULL. */
+  const SafeguardAttendee *unconfirmed;
 } SafeguardQuorumAnswer;
 
 void safeguard_quorum_judge (SafeguardMeeting *meeting,
@@ -166,6 +187,10 @@ typedef struct
 
 /* (transfer full): of SafeguardCounted. */
 GArray *safeguard_meeting_count (const SafeguardRoll *roll);
+/* Adds to @counted the substitutes who would count if they were known to have authority. Returns
+ * the one to ask about first, or NULL. */
+const SafeguardAttendee *safeguard_roll_add_unconfirmed (const SafeguardRoll *self,
+                                                         GArray *counted);
 /* Evaluates the quorum for any list of attendees who count. With @yes_or_not, it stops as soon as
  * the answer cannot be yes, so the other answers cannot be told apart. */
 void safeguard_quorum_judge_counted (SafeguardGovernance *governance,
@@ -182,9 +207,11 @@ struct _SafeguardMeetingRuling
   SafeguardMeeting *meeting; /* an unchanging copy */
   SafeguardMoment at;
   SafeguardQuorumAnswer answer;
-  SafeguardIndex *items; /* by id */
-  guint *spells;         /* of each item; see safeguard_roll_start() */
-  guint8 *item_answers;  /* of each item: a SafeguardQuorate */
+  SafeguardIndex *items;     /* by id */
+  guint *spells;             /* of each item; see safeguard_roll_start() */
+  guint8 *item_answers;      /* of each item: a SafeguardQuorate */
+  SafeguardSitting *sitting; /* NULL in the older API */
+  gboolean is_whole;         /* the answer is for the whole sitting, and not for the time @at */
 };
 
 struct _SafeguardMeetingRulingClass
@@ -194,6 +221,14 @@ struct _SafeguardMeetingRulingClass
 
 SafeguardMeetingRuling *safeguard_meeting_ruling_new (SafeguardMeeting *meeting,
                                                       SafeguardMoment at);
+/* A result with a sitting. It is for the whole meeting, unless @at gives a time. */
+SafeguardMeetingRuling *safeguard_meeting_ruling_new_sitting (SafeguardMeeting *meeting,
+                                                              const SafeguardMoment *at);
+/* Who was there when the answer applies. (transfer full) */
+SafeguardRoll *safeguard_meeting_ruling_call_roll (const SafeguardMeetingRuling *self);
+/* What to ask about @substitute, whose authority is not known. (transfer full) */
+char *safeguard_meeting_ask_authority (const SafeguardMeeting *self,
+                                       const SafeguardAttendee *substitute);
 /* Reports a meeting from before its group existed, or after it ended. */
 void safeguard_meeting_add_existence (const SafeguardMeeting *self, GPtrArray *out);
 void safeguard_meeting_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance *out);

@@ -50,8 +50,10 @@ static void
 add_stand_in (SafeguardMeetingRuling *self, const SafeguardAttendee *attendee, GPtrArray *out)
 {
   SafeguardMeeting *meeting = self->meeting;
-  gboolean deputy = safeguard_attendee_is_deputy (attendee);
-  GListModel *citations = deputy ? attendee->seat->citations : meeting->governance->substitutes;
+  gboolean deputy = safeguard_meeting_is_named (meeting, attendee);
+  GListModel *citations = safeguard_attendee_is_deputy (attendee)
+                              ? attendee->seat->citations
+                              : meeting->governance->substitutes;
 
   if (deputy || safeguard_meeting_is_stranger (meeting, attendee))
     g_ptr_array_add (out, safeguard_finding_new (deputy ? "deputy-stands-in" : "substitute-open",
@@ -191,7 +193,7 @@ static void
 add_attendees (SafeguardMeetingRuling *self, GPtrArray *out)
 {
   const GPtrArray *attendees = self->meeting->attendees;
-  g_autoptr (SafeguardRoll) roll = safeguard_roll_new (self->meeting, &self->at);
+  g_autoptr (SafeguardRoll) roll = safeguard_meeting_ruling_call_roll (self);
   g_autofree SafeguardStanding *standings = g_new0 (SafeguardStanding, (gsize)attendees->len + 1);
   g_autofree guint *next = NULL;
   g_autoptr (GHashTable) reported = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);

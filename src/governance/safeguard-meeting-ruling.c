@@ -6,6 +6,8 @@
 #include "safeguard-meeting-summary-private.h"
 #include "safeguard-nick-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-question-private.h"
+#include "safeguard-sitting-private.h"
 
 #include <string.h>
 
@@ -27,6 +29,7 @@ safeguard_meeting_ruling_finalize (GObject *object)
 
   safeguard_quorum_answer_clear (&self->answer);
   g_clear_pointer (&self->items, safeguard_index_free);
+  g_clear_pointer (&self->sitting, safeguard_sitting_free);
   g_free (self->spells);
   g_free (self->item_answers);
   g_clear_object (&self->meeting);
@@ -83,28 +86,63 @@ safeguard_meeting_ruling_add_undecided (SafeguardRuling *ruling, GPtrArray *out)
   add_seat_gaps (self, out);
 }
 
-/* Judges the meeting, and then each spell that has an item. */
 static void
-judge (SafeguardMeetingRuling *self)
+safeguard_meeting_ruling_add_questions (SafeguardRuling *ruling, GPtrArray *out)
+{
+  static const char *const to[] = {NULL};
+  SafeguardMeetingRuling *self = SAFEGUARD_MEETING_RULING (ruling);
+
+  if (self->answer.unconfirmed == NULL)
+    return;
+
+  g_autofree char *ask = safeguard_meeting_ask_authority (self->meeting, self->answer.unconfirmed);
+
+  g_ptr_array_add (out, safeguard_question_new ("authority", ask, NULL, to, FALSE));
+}
+
+SafeguardRoll *
+safeguard_meeting_ruling_call_roll (const SafeguardMeetingRuling *self)
+{
+  if (!self->is_whole)
+    return safeguard_roll_new (self->meeting, &self->at);
+
+  SafeguardRoll *roll = safeguard_roll_start (self->meeting, self->sitting->movements);
+
+  safeguard_roll_move (roll, self->sitting->assembled);
+
+  return roll;
+}
+
+static void
+judge_items_in_sitting (SafeguardMeetingRuling *self)
+{
+  for (guint i = 0; i < self->meeting->items->len; i++)
+    {
+      SafeguardMoment at
+          = safeguard_meeting_item_get_moment (self->meeting, self->meeting->items->pdata[i]);
+      SafeguardSpells spells = safeguard_sitting_place (
+          self->sitting, &at, safeguard_sitting_count_before (self->sitting, &at));
+
+      self->spells[i] = spells.first;
+      self->item_answers[i] = (guint8)safeguard_sitting_get_quorum (self->sitting, spells);
+    }
+}
+
+/* Judges each spell that has an item. */
+static void
+judge_items_by_time (SafeguardMeetingRuling *self, SafeguardRoll *roll)
 {
   SafeguardMeeting *meeting = self->meeting;
   guint n = meeting->items->len;
   guint n_spells = safeguard_record_get_n_events (SAFEGUARD_RECORD (meeting)) + 1;
   g_autofree guint8 *answers = g_new0 (guint8, n_spells);
-  g_autoptr (SafeguardRoll) roll = safeguard_roll_start (meeting, NULL);
   SafeguardQuorumAnswer judged;
 
-  safeguard_roll_move (roll, safeguard_roll_find_spell (roll, &self->at));
-  safeguard_quorum_judge_roll (roll, &self->answer);
-  self->items = safeguard_index_new ();
-  self->spells = g_new0 (guint, (gsize)n + 1);
-  self->item_answers = g_new0 (guint8, (gsize)n + 1);
   for (guint i = 0; i < n; i++)
     {
       const SafeguardMeetingItem *item = g_ptr_array_index (meeting->items, i);
       SafeguardMoment moment = safeguard_meeting_item_get_moment (meeting, item);
 
-      safeguard_index_add (self->items, item->id, i);
       self->spells[i] = safeguard_roll_find_spell (roll, &moment);
       answers[self->spells[i]] = SAFEGUARD_QUORATE_UNDETERMINED;
     }
@@ -118,6 +156,24 @@ judge (SafeguardMeetingRuling *self)
       }
   for (guint i = 0; i < n; i++)
     self->item_answers[i] = answers[self->spells[i]];
+}
+
+static void
+judge (SafeguardMeetingRuling *self)
+{
+  const GPtrArray *items = self->meeting->items;
+  g_autoptr (SafeguardRoll) roll = safeguard_meeting_ruling_call_roll (self);
+
+  safeguard_quorum_judge_roll (roll, &self->answer);
+  self->items = safeguard_index_new ();
+  self->spells = g_new0 (guint, (gsize)items->len + 1);
+  self->item_answers = g_new0 (guint8, (gsize)items->len + 1);
+  for (guint i = 0; i < items->len; i++)
+    safeguard_index_add (self->items, ((SafeguardMeetingItem *)items->pdata[i])->id, i);
+  if (self->is_whole)
+    judge_items_in_sitting (self);
+  else
+    judge_items_by_time (self, roll);
 }
 
 static char *
@@ -203,7 +259,7 @@ safeguard_meeting_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *b
   SafeguardExplained explained = explain (self);
   g_autofree char *when = safeguard_moment_to_iso (&self->meeting->moment);
   gboolean complete;
-  g_autoptr (SafeguardRoll) roll = safeguard_roll_new (self->meeting, &self->at);
+  g_autoptr (SafeguardRoll) roll = safeguard_meeting_ruling_call_roll (self);
   g_autoptr (GListModel) missing = safeguard_quorum_find_missing (roll, &complete);
 
   safeguard_json_begin_object (builder);
@@ -249,6 +305,7 @@ safeguard_meeting_ruling_class_init (SafeguardMeetingRulingClass *klass)
 
   G_OBJECT_CLASS (klass)->finalize = safeguard_meeting_ruling_finalize;
   ruling_class->add_findings = safeguard_meeting_ruling_add_findings;
+  ruling_class->add_questions = safeguard_meeting_ruling_add_questions;
   ruling_class->add_undecided = safeguard_meeting_ruling_add_undecided;
   ruling_class->summarise = safeguard_meeting_ruling_summarise;
   ruling_class->write_result = safeguard_meeting_ruling_write_result;
@@ -277,8 +334,8 @@ list_places (const SafeguardGovernance *governance, const SafeguardBody *body)
   return g_strv_builder_end (places);
 }
 
-SafeguardMeetingRuling *
-safeguard_meeting_ruling_new (SafeguardMeeting *meeting, SafeguardMoment at)
+static SafeguardMeetingRuling *
+make (SafeguardMeeting *meeting, SafeguardMoment at)
 {
   SafeguardMeetingRuling *self = g_object_new (SAFEGUARD_TYPE_MEETING_RULING, NULL);
 
@@ -287,6 +344,27 @@ safeguard_meeting_ruling_new (SafeguardMeeting *meeting, SafeguardMoment at)
   self->meeting = safeguard_meeting_copy (meeting);
   SAFEGUARD_RULING (self)->places = list_places (meeting->governance, meeting->body);
   self->at = at;
+
+  return self;
+}
+
+SafeguardMeetingRuling *
+safeguard_meeting_ruling_new (SafeguardMeeting *meeting, SafeguardMoment at)
+{
+  SafeguardMeetingRuling *self = make (meeting, at);
+
+  judge (self);
+
+  return self;
+}
+
+SafeguardMeetingRuling *
+safeguard_meeting_ruling_new_sitting (SafeguardMeeting *meeting, const SafeguardMoment *at)
+{
+  SafeguardMeetingRuling *self = make (meeting, at != NULL ? *at : meeting->moment);
+
+  self->sitting = safeguard_sitting_new (self->meeting);
+  self->is_whole = at == NULL;
   judge (self);
 
   return self;
@@ -298,7 +376,8 @@ safeguard_meeting_ruling_new (SafeguardMeeting *meeting, SafeguardMoment at)
  * safeguard_meeting_ruling_get_quorate:
  * @self: a ruling
  *
- * Gets whether the meeting was quorate at the moment that the ruling speaks for.
+ * Gets whether the meeting was quorate at the time that was asked about. In the result of a record,
+ * a meeting is quorate if its quorum assembled at any point.
  *
  * Returns: the answer
  *
@@ -371,7 +450,7 @@ safeguard_meeting_ruling_get_missing (SafeguardMeetingRuling *self)
 {
   g_return_val_if_fail (IS_FILLED (self), NULL);
 
-  g_autoptr (SafeguardRoll) roll = safeguard_roll_new (self->meeting, &self->at);
+  g_autoptr (SafeguardRoll) roll = safeguard_meeting_ruling_call_roll (self);
 
   return safeguard_quorum_find_missing (roll, NULL);
 }

@@ -149,7 +149,7 @@ static char *
 say_attendance (SafeguardMeetingRuling *self)
 {
   SafeguardMeeting *meeting = self->meeting;
-  g_autoptr (SafeguardRoll) roll = safeguard_roll_new (meeting, &self->at);
+  g_autoptr (SafeguardRoll) roll = safeguard_meeting_ruling_call_roll (self);
   GString *reasons = g_string_new (NULL);
   SafeguardQuorumFacts all;
 
@@ -226,6 +226,41 @@ set_headline (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
 }
 
 static const char *
+name_represented (const SafeguardMeeting *self, const SafeguardAttendee *substitute)
+{
+  const char *agency = safeguard_attendee_get_agency (substitute);
+
+  return agency != NULL ? safeguard_actors_name (self->governance->actors, agency)
+                        : substitute->seat->name;
+}
+
+char *
+safeguard_meeting_ask_authority (const SafeguardMeeting *self, const SafeguardAttendee *substitute)
+{
+  return g_strdup_printf (
+      "Did the substitute for %s have the member's authority%s?",
+      name_represented (self, substitute),
+      safeguard_meeting_accepts_naming (self) ? ", or were they named beforehand" : "");
+}
+
+static void
+ask_about_substitute (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
+{
+  const char *name = name_represented (self->meeting, self->answer.unconfirmed);
+  g_autofree char *date = safeguard_day_number_to_text (self->at.day);
+  g_autofree char *step = g_strdup_printf (
+      "Correct the attendance to say whether the substitute for %s had authority%s.", name,
+      safeguard_meeting_accepts_naming (self->meeting) ? " or was nominated" : "");
+
+  g_free (out->headline);
+  out->headline = g_strdup_printf ("It is not known whether %s was quorate on %s. That depends on "
+                                   "the authority of the substitute for %s.",
+                                   self->meeting->body->name, date, name);
+  out->brief = g_strdup ("Check the substitute's authority");
+  safeguard_summary_add_step (out, step, "the business unit", NULL, 0);
+}
+
+static const char *
 find_note (SafeguardMeetingRuling *self)
 {
   const SafeguardDecision *quorum = self->meeting->body->quorum;
@@ -253,9 +288,7 @@ add_next (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
   const char *note = find_note (self);
   g_autofree char *sentence = note != NULL ? safeguard_summary_make_sentence (note) : NULL;
 
-  safeguard_summary_add_step (
-      out, "Minute the chair's decision on whether to go ahead without a quorum.", "the chair",
-      NULL, 0);
+  safeguard_summary_add_step (out, SAFEGUARD_MINUTE_CHAIRS_RULING, "the chair", NULL, 0);
   if (sentence != NULL)
     safeguard_summary_add_row (out, "note", sentence);
 }
@@ -296,6 +329,8 @@ safeguard_meeting_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
       return;
     }
   set_rule (self, out);
+  if (self->answer.unconfirmed != NULL)
+    ask_about_substitute (self, out);
   if (self->answer.row == SAFEGUARD_NO_ROW)
     return;
   safeguard_summary_tell_finding (out, safeguard_ruling_peek_own_findings (ruling)->pdata[0]);

@@ -118,6 +118,8 @@ safeguard_meeting_copy_as_known (SafeguardRecord *record, GDateTime *known)
   copy->naming = self->naming;
   copy->moment = self->moment;
   copy->is_attendance_unknown = self->is_attendance_unknown;
+  copy->has_standing_orders = self->has_standing_orders;
+  copy->has_own_substitute_rule = self->has_own_substitute_rule;
   for (guint i = 0; i < self->attendees->len; i++)
     {
       SafeguardAttendee *attendee

@@ -395,7 +395,10 @@ need_of (const Search *search, const Step *step)
       fact = g_strconcat ("seat-", all->seats[step->index], NULL);
       return safeguard_need_new (fact, "absent", "present");
     case STEP_AUTHORITY:
-      fact = g_strconcat ("authority-for-", step->entry->attendee->seat->id, NULL);
+      fact = g_strconcat ("authority-for-",
+                          step->entry->attendee->seat != NULL ? step->entry->attendee->seat->id
+                                                              : step->entry->attendee->agency,
+                          NULL);
       return safeguard_need_new (fact, "not on record", "on record");
     case STEP_NOMINATION:
       fact = g_strconcat ("nominee-of-", safeguard_attendee_get_agency (step->entry->attendee),

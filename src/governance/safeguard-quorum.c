@@ -330,6 +330,22 @@ safeguard_quorum_judge (SafeguardMeeting *meeting,
   safeguard_quorum_judge_roll (roll, out);
 }
 
+static void
+try_unconfirmed (const SafeguardRoll *roll, GArray *counted, SafeguardQuorumAnswer *out)
+{
+  const SafeguardAttendee *unconfirmed = safeguard_roll_add_unconfirmed (roll, counted);
+  SafeguardQuorumAnswer at_best;
+
+  if (unconfirmed == NULL)
+    return;
+  safeguard_quorum_judge_counted (roll->meeting->governance, roll->meeting->body, &roll->all,
+                                  counted, FALSE, &at_best);
+  safeguard_quorum_answer_clear (&at_best);
+  if (at_best.answer != out->answer)
+    *out = (SafeguardQuorumAnswer){SAFEGUARD_QUORATE_UNDETERMINED, SAFEGUARD_NO_ROW,
+                                   .facts = out->facts, .unconfirmed = unconfirmed};
+}
+
 void
 safeguard_quorum_judge_roll (const SafeguardRoll *roll, SafeguardQuorumAnswer *out)
 {
@@ -343,6 +359,8 @@ safeguard_quorum_judge_roll (const SafeguardRoll *roll, SafeguardQuorumAnswer *o
       out->answer = SAFEGUARD_QUORATE_UNDETERMINED;
       out->row = SAFEGUARD_NO_ROW;
     }
+  if (out->answer != SAFEGUARD_QUORATE_YES)
+    try_unconfirmed (roll, counted, out);
 }
 
 void

@@ -27,7 +27,10 @@ struct _SafeguardVote
   GPtrArray *entries;       /* of SafeguardVoterEntry, in the order of their recording */
   SafeguardQuorate quorate; /* of its meeting, at the time of the vote; 0 outside a meeting */
   gboolean is_quorum_suggested;
-  char *body; /* the group whose meeting took the vote, or NULL */
+  char *body;                   /* the group whose meeting took the vote, or NULL */
+  gboolean is_allowed_by_chair; /* there was no quorum, but the chair's ruling is recorded */
+  gboolean is_replaced;         /* by a later vote on the same motion */
+  gboolean replaces_another;
 };
 
 struct _SafeguardVoteClass
@@ -45,6 +48,10 @@ const char *safeguard_vote_get_quorum_doubt (SafeguardVote *self);
 gboolean safeguard_vote_is_inquorate (SafeguardVote *self);
 /* Whether the vote was taken at a meeting of @actor, which may be NULL. */
 gboolean safeguard_vote_is_taken_by (const SafeguardVote *self, const char *actor);
+/* Whether the group @body is @actor, or is where they meet. Both may be NULL. */
+gboolean safeguard_governance_is_group_of (const SafeguardGovernance *self,
+                                           const char *body,
+                                           const char *actor);
 /* Whether a voter took no part because of a conflict, and the rule lets the others decide. */
 gboolean safeguard_vote_stands_aside (const SafeguardVote *self, const SafeguardVoterEntry *entry);
 /* The event for signing off a decision that was carried. */
@@ -72,6 +79,8 @@ void safeguard_vote_ruling_take_stance (SafeguardRuling *ruling, SafeguardStance
 void safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
 /* The id of the actor that the decision is referred to; or NULL. */
 const char *safeguard_vote_ruling_get_referee (SafeguardVoteRuling *self);
+/* Whether the decision is referred to the group with the id @body. */
+gboolean safeguard_vote_ruling_goes_to (SafeguardVoteRuling *self, const char *body);
 /* Whether the rule would refer the decision to the group that failed to agree it. */
 gboolean safeguard_vote_ruling_is_deadlocked (SafeguardVoteRuling *self);
 /* The ids of the voters who cast @ballot. (transfer full) */

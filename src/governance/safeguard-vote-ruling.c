@@ -58,7 +58,7 @@ safeguard_vote_ruling_add_questions (SafeguardRuling *ruling, GPtrArray *out)
 {
   SafeguardExplained explained = explain (SAFEGUARD_VOTE_RULING (ruling));
 
-  if (explained.table != NULL)
+  if (explained.table != NULL && !SAFEGUARD_VOTE_RULING (ruling)->vote->is_replaced)
     safeguard_explained_add_questions (&explained, NULL, out);
 }
 
@@ -173,6 +173,13 @@ safeguard_vote_ruling_get_referee (SafeguardVoteRuling *self)
 
   return g_ptr_array_index (
       rule->referred_to, safeguard_table_get_row (rule->decision->table, (guint)self->row)->index);
+}
+
+gboolean
+safeguard_vote_ruling_goes_to (SafeguardVoteRuling *self, const char *body)
+{
+  return safeguard_governance_is_group_of (self->vote->governance, body,
+                                           safeguard_vote_ruling_get_referee (self));
 }
 
 static void

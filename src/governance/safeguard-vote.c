@@ -62,6 +62,9 @@ safeguard_vote_copy_as_known (SafeguardRecord *record, GDateTime *known)
   copy->aware = self->aware;
   copy->quorate = self->quorate;
   copy->is_quorum_suggested = self->is_quorum_suggested;
+  copy->is_allowed_by_chair = self->is_allowed_by_chair;
+  copy->is_replaced = self->is_replaced;
+  copy->replaces_another = self->replaces_another;
   for (guint i = 0; i < self->entries->len; i++)
     {
       SafeguardVoterEntry *entry
@@ -105,17 +108,23 @@ safeguard_vote_is_right_open (SafeguardVote *self, const SafeguardVoterEntry *en
 }
 
 gboolean
-safeguard_vote_is_taken_by (const SafeguardVote *self, const char *actor)
+safeguard_governance_is_group_of (const SafeguardGovernance *self,
+                                  const char *body,
+                                  const char *actor)
 {
-  if (self->body == NULL || actor == NULL)
+  if (body == NULL || actor == NULL)
     return FALSE;
 
-  const char *listed
-      = safeguard_step_wording_peek (self->governance->layers, "meeting", actor, "groups");
+  const char *listed = safeguard_step_wording_peek (self->layers, "meeting", actor, "groups");
   g_auto (GStrv) groups = g_strsplit (listed != NULL ? listed : "", " ", -1);
 
-  return g_str_equal (self->body, actor)
-         || g_strv_contains ((const char *const *)groups, self->body);
+  return g_str_equal (body, actor) || g_strv_contains ((const char *const *)groups, body);
+}
+
+gboolean
+safeguard_vote_is_taken_by (const SafeguardVote *self, const char *actor)
+{
+  return safeguard_governance_is_group_of (self->governance, self->body, actor);
 }
 
 gboolean
@@ -127,7 +136,7 @@ safeguard_vote_is_inquorate (SafeguardVote *self)
 const char *
 safeguard_vote_get_quorum_doubt (SafeguardVote *self)
 {
-  if (self->quorate == 0 || self->quorate == SAFEGUARD_QUORATE_YES)
+  if (self->quorate == 0 || self->quorate == SAFEGUARD_QUORATE_YES || self->is_allowed_by_chair)
     return NULL;
   if (self->quorate == SAFEGUARD_QUORATE_CHAIR_DECIDES)
     return "the meeting was not quorate and the chair decides whether it can go ahead";

@@ -139,6 +139,38 @@ may_hold (SafeguardLink *self, const GPtrArray *terms, const char *post, Safegua
   return !has_left && n_named < (seat != NULL ? MAX (seat->count, 1) : 1);
 }
 
+/* Marks a substitute as nominated if they were a member's named substitute or delegate on @day. */
+static void
+fill_substitute (SafeguardLink *self,
+                 const SafeguardLinkedEntry *entry,
+                 const char *body,
+                 SafeguardDayNumber day)
+{
+  SafeguardEvent *event = safeguard_linked_record_get_current (self->target, entry);
+  const char *agency = safeguard_event_peek_particular (event, "agency");
+  const char *member = safeguard_event_peek_particular (event, "for");
+  const GPtrArray *terms = peek_terms (self, safeguard_event_peek_particular (event, "person"));
+
+  for (guint i = 0; body != NULL && terms != NULL && i < terms->len; i++)
+    {
+      const SafeguardTenure *term = terms->pdata[i];
+      const SafeguardSeat *seat
+          = safeguard_governance_find_seat (peek_partnership (self)->governance, term->place, NULL);
+      gboolean is_named
+          = term->kind >= SAFEGUARD_TERM_DELEGATE && safeguard_term_covers (term, day);
+
+      if (!is_named || seat == NULL || !safeguard_seat_is_of (seat, body))
+        continue;
+      if (member != NULL ? !g_str_equal (member, seat->id)
+                         : agency != NULL && g_strcmp0 (agency, seat->agency) != 0)
+        continue;
+      fill (self, entry, "nominated", "true", "the person is a named substitute in");
+      if (member == NULL)
+        fill (self, entry, "for", seat->id, NULL);
+      return;
+    }
+}
+
 /* @body may be NULL. */
 static void
 fill_post (SafeguardLink *self,
@@ -154,7 +186,14 @@ fill_post (SafeguardLink *self,
   const char *agency = safeguard_event_peek_particular (event, "agency");
   const char *typed = safeguard_event_peek_particular (event, field);
 
-  if (person == NULL || is_erased (person) || safeguard_event_peek_particular (event, "for") != NULL
+  if (person == NULL || is_erased (person))
+    return;
+  if (g_strcmp0 (as, safeguard_meeting_presences[SAFEGUARD_PRESENCE_SUBSTITUTE - 1]) == 0)
+    {
+      fill_substitute (self, entry, body, day);
+      return;
+    }
+  if (safeguard_event_peek_particular (event, "for") != NULL
       || (as != NULL && !g_str_equal (as, safeguard_meeting_presences[0])))
     return;
 

@@ -131,9 +131,11 @@ test_meeting (void)
   add (record, "attended", 2, "'person': <'p2'>, 'agency': <'health'>");
   add (record, "attended", 2, "'person': <'p3'>, 'agency': <'police'>");
   add (record, "vote", 2,
-       "'decision': <'budget'>, 'local-authority': <'yes'>, 'health': <'yes'>, 'police': <'yes'>");
+       "'decision': <'budget'>, 'item': <'This year'>, "
+       "'local-authority': <'yes'>, 'health': <'yes'>, 'police': <'yes'>");
   add (record, "vote", 2,
-       "'decision': <'budget'>, 'local-authority': <'no'>, 'health': <'no'>, 'police': <'no'>");
+       "'decision': <'budget'>, 'item': <'Next year'>, "
+       "'local-authority': <'no'>, 'health': <'no'>, 'police': <'no'>");
   ASSERT_ITEM (record, 2, "vote/e5", "done 0 2");
   ASSERT_ITEM (record, 2, "signed-off/e5", "due 0 0");
   ASSERT_ITEM (record, 2, "signed-off/e6", "not-needed 0 0");

@@ -197,11 +197,10 @@ test_quorum_of_vote (void)
        "vote-quorum-unconfirmed"},
       {"leeds", OPENED THREE "arrived by=p3 at=2026-12-01T11:00; " AGREED " at=2026-12-01T11:30",
        NULL},
-      {"leeds", OPENED THREE "arrived by=p3 at=2026-12-01T11:00; " AGREED,
-       "vote-quorum-unconfirmed"},
+      {"leeds", OPENED THREE "arrived by=p3 at=2026-12-01T11:00; " AGREED, NULL},
       {"leeds", OPENED THREE AGREED " at=2026-12-01; left by=p3 at=2026-12-01T11:00",
        "vote-quorum-unconfirmed"},
-      {"leeds", OPENED THREE AGREED "; left by=p3", NULL},
+      {"leeds", OPENED THREE AGREED "; left by=p3", "vote-quorum-unconfirmed"},
       {"leeds", OPENED THREE "left by=p3; " AGREED, "vote-quorum-unconfirmed"},
   };
 
@@ -259,8 +258,8 @@ test_vote_without_attendance (void)
       {OPENED TWO "attended person=p3 as=substitute for=police-delegate; " AGREED, FALSE},
       {OPENED TWO "attended person=p3 agency=police as=observer; " AGREED, TRUE},
       {OPENED TWO "attended person=p3 agency=police as=adviser; " AGREED, TRUE},
-      {OPENED THREE "left by=p3; " AGREED, TRUE},
-      {OPENED THREE AGREED "; arrived by=p3", TRUE},
+      {OPENED THREE "left by=p3 time=11:00; " AGREED " time=11:30", TRUE},
+      {OPENED THREE AGREED " time=10:30; arrived by=p3 time=11:00", TRUE},
       {OPENED THREE AGREED "; left by=p3", FALSE},
       {OPENED THREE "left by=p3; arrived by=p3; " AGREED, FALSE},
       {OPENED THREE "attended person=p4 agency=police; left by=p3; " AGREED, FALSE},
@@ -361,7 +360,8 @@ test_sign_off (void)
 {
   g_autoptr (SafeguardAreaRecord) record = create ("leeds", NOW, "meeting");
 
-  apply (record, AGREED "; " AGREED "; " AGREED "; signed-off by=lead-safeguarding-partners; "
+  apply (record, AGREED " item=A; " AGREED " item=B; " AGREED " item=C; "
+                        "signed-off by=lead-safeguarding-partners; "
                         "signed-off by=lead-safeguarding-partners vote=e3");
 
   g_autoptr (SafeguardResult) result = evaluate (record);

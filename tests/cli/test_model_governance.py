@@ -74,8 +74,8 @@ class ModelGovernanceTest(CommandTest):
 
     def test_a_suggestion_is_never_a_breach(self):
         record = meeting('executive', PARTNERS[:2])
-        record['present'] += [{'person': 'a', 'as': 'substitute', 'for': 'police-delegate'},
-                              {'person': 'b', 'as': 'substitute', 'agency': 'school'}]
+        record['present'] += [{'person': 'a', 'as': 'substitute', 'for': 'police-delegate', 'authority': False},
+                              {'person': 'b', 'as': 'substitute'}]
         findings = {each['code']: each['severity'] for each in self.ask('meeting', record)['findings']}
         for code in ('suggested-quorum-not-met', 'substitute-without-authority', 'substitute-for-nobody'):
             self.assertEqual(findings[code], 'advice')

@@ -105,6 +105,7 @@ class Meeting(unittest.TestCase):
             record = meeting_of(agencies)
             before = len(record.evaluate().summary.notices)
             record.add('left', at='2026-11-10', by='health')
+            record.add('arrived', at='2026-11-10', by=agencies[0])
             self.assertEqual(len(record.evaluate().summary.notices), before + added)
 
     def test_a_later_vote_to_notify_is_still_the_law(self):

@@ -292,7 +292,9 @@ EVENTS = [
       'any': 'currency digest generated outcome source',
       'integer': 'pence',
       'date': 'spend-by'}),
-    ('recommendation-answered', {'text': 'recommendation response'}),
+    ('recommendation-answered',
+     {'any': 'completed-on dropped-on evidence linked-action what',
+      'text': 'recommendation response'}),
     ('recommendation-made',
      {'text': 'reason',
       'local-review|national-review|learning-review|no-review': 'recommendation'}),
@@ -383,6 +385,6 @@ EVENTS = [
     ('vote',
      {'any': '*',
       'list': 'conflicts',
-      'text': 'decision',
+      'text': 'decision item',
       'yes|no|abstain|absent': 'health local-authority police'}),
 ]

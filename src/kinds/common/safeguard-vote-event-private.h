@@ -10,6 +10,9 @@
 /* The fields `decision` and `conflicts`, and one for each voter. Fails if the policy has no
  * governance. (transfer full) */
 SafeguardFields *safeguard_vote_event_describe (const SafeguardContext *context, GError **error);
+/* The same for a meeting, whose form also asks for the agenda item. */
+SafeguardFields *safeguard_vote_event_describe_with_item (const SafeguardContext *context,
+                                                          GError **error);
 /* The vote that @event records. An error has the field as its path. (transfer full) */
 SafeguardVote *
 safeguard_vote_event_read (SafeguardPolicy *policy, SafeguardEvent *event, GError **error);

@@ -49,7 +49,7 @@ name_voter (const SafeguardActors *actors, const char *id)
 }
 
 static SafeguardFields *
-make_fields (SafeguardGovernance *governance)
+make_fields (SafeguardGovernance *governance, gboolean asks_item)
 {
   SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_VOTE, "A vote is taken");
   SafeguardField *decision
@@ -77,7 +77,8 @@ make_fields (SafeguardGovernance *governance)
 
       safeguard_field_add_choice (conflicts, id, name_voter (actors, id));
     }
-  safeguard_fields_add (fields, "item", "Agenda item", SAFEGUARD_FIELD_TEXT)->is_hidden = TRUE;
+  safeguard_fields_add (fields, "item", "Under which agenda item?", SAFEGUARD_FIELD_TEXT)->is_hidden
+      = !asks_item;
   safeguard_fields_add (fields, ASSUMED_DATE, NULL, SAFEGUARD_FIELD_ANY);
   for (const char *const *id = safeguard_actors_get_ids (actors); *id != NULL; id++)
     add_voter (fields, *id, *id, TRUE);
@@ -92,16 +93,29 @@ make_fields (SafeguardGovernance *governance)
   return fields;
 }
 
-SafeguardFields *
-safeguard_vote_event_describe (const SafeguardContext *context, GError **error)
+static SafeguardFields *
+describe (const SafeguardContext *context, gboolean asks_item, GError **error)
 {
-  SafeguardFields *fields = safeguard_fields_find_kept (context->policy, SAFEGUARD_EVENT_VOTE);
+  const char *key = asks_item ? "meeting/" SAFEGUARD_EVENT_VOTE : SAFEGUARD_EVENT_VOTE;
+  SafeguardFields *fields = safeguard_fields_find_kept (context->policy, key);
   SafeguardGovernance *governance
       = fields == NULL ? safeguard_policy_get_governance (context->policy, error) : NULL;
 
-  return governance != NULL ? safeguard_fields_keep (context->policy, SAFEGUARD_EVENT_VOTE,
-                                                     make_fields (governance))
-                            : fields;
+  return governance != NULL
+             ? safeguard_fields_keep (context->policy, key, make_fields (governance, asks_item))
+             : fields;
+}
+
+SafeguardFields *
+safeguard_vote_event_describe (const SafeguardContext *context, GError **error)
+{
+  return describe (context, FALSE, error);
+}
+
+SafeguardFields *
+safeguard_vote_event_describe_with_item (const SafeguardContext *context, GError **error)
+{
+  return describe (context, TRUE, error);
 }
 
 /* --- reading */

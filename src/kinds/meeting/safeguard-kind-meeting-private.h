@@ -76,11 +76,12 @@ gboolean safeguard_meeting_check (const SafeguardContext *context,
                                   GError **error);
 /* Frees what safeguard_meeting_check() keeps between changes. */
 void safeguard_meeting_index_free (gpointer index);
-/* Adds a part for each vote, with its quorum and its sign-offs. @meeting may be NULL. */
-gboolean safeguard_meeting_add_votes (const SafeguardContext *context,
-                                      SafeguardMeeting *meeting,
-                                      SafeguardResult *result,
-                                      GError **error);
+SafeguardDayNumber safeguard_meeting_find_default_day (SafeguardHistory *history, const char *type);
+void safeguard_meeting_settle_dates (SafeguardHistory *history);
+/* Adds a part for each vote, with its quorum and its sign-offs. */
+gboolean safeguard_meeting_add_votes (SafeguardResult *result, GError **error);
+/* How many votes have not been replaced by a later one on the same motion. */
+guint safeguard_meeting_count_motions (SafeguardResult *result);
 /* Fills in the plan's answer. Returns the part whose headline it has, or NULL. */
 SafeguardRuling *safeguard_meeting_fill_answer (SafeguardPlan *plan);
 void safeguard_meeting_propose (const SafeguardContext *context,
@@ -99,7 +100,7 @@ gboolean safeguard_meeting_import (SafeguardAreaRecord *record,
                                    const SafeguardNode *root,
                                    GHashTable *skipped,
                                    GError **error);
-/* Makes a request's @area give the quorum at @at, and not at the start of the meeting. */
+/* Makes a request's @area give the quorum at @at, and not for the whole meeting. */
 void safeguard_meeting_set_quorum_time (SafeguardArea *area, GDateTime *at);
 gboolean safeguard_meeting_convert (SafeguardAreaRecord *record, const char *text, GError **error);
 

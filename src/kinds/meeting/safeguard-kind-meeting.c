@@ -75,11 +75,12 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
       meeting->is_attendance_unknown
           = meeting->attendees->len == 0 && !says_nobody_attended (context);
-      safeguard_result_take_part (result, safeguard_meeting_ruling_new (meeting, at));
+      safeguard_result_take_part (
+          result, safeguard_meeting_ruling_new_sitting (meeting, asked != NULL ? &at : NULL));
     }
   safeguard_unused_events_check_meeting (result);
 
-  return safeguard_meeting_add_votes (context, meeting, result, error);
+  return safeguard_meeting_add_votes (result, error);
 }
 
 /* --- next steps */
@@ -164,6 +165,8 @@ const SafeguardKind safeguard_kind_meeting = {
                             "discussion", "interest-declared", "action-reviewed", NULL},
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
     .find_day = safeguard_meeting_events_find_day,
+    .find_default_day = safeguard_meeting_find_default_day,
+    .settle_dates = safeguard_meeting_settle_dates,
     .add_types = add_types,
     .describe = safeguard_meeting_describe,
     .check = safeguard_meeting_check,

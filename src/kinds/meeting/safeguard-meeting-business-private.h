@@ -66,7 +66,9 @@ typedef struct
 
 /* In the order in which they were made. (transfer full) */
 GArray *safeguard_meeting_list_decisions (SafeguardResult *result);
-/* The quorum when the event @decision happened. */
+/* Whether the quorum for a vote or decision depends on a time that is missing. */
+gboolean safeguard_meeting_needs_time (SafeguardResult *result, SafeguardEvent *event);
+/* The quorum when the event @decision happened, or 0 if no attendance is recorded. */
 SafeguardQuorate safeguard_meeting_get_decision_quorum (SafeguardResult *result,
                                                         SafeguardEvent *decision);
 /* Whether @decision names a matter that has a voting rule, and the record has no such vote. */

@@ -2,16 +2,21 @@
 /* The checklist of a meeting: its attendance, its quorum, its votes and what follows from them. */
 #include "safeguard-kind-meeting-private.h"
 
+#include "safeguard-actions-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-meeting-business-private.h"
-#include "safeguard-meeting-private.h"
+#include "safeguard-meeting-motions-private.h"
+#include "safeguard-meeting-summary-private.h"
+#include "safeguard-sitting-private.h"
 #include "safeguard-step-done-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-vote-steps-private.h"
 #include "safeguard-worded-item-private.h"
 #include "safeguard-separate-posts-private.h"
+
+#define COVERED "The step for the meeting's quorum covers this decision."
+#define UNAFFECTED "The attendance does not change the outcome."
 
 /* The item is done if @event is given. @values is NULL unless the step is about a vote. */
 static SafeguardChecklistItem *
@@ -35,20 +40,32 @@ add_item (SafeguardPlan *plan,
 
 /* --- the meeting */
 
+/* A meeting often starts its agenda while it waits for a late member. That needs no step if it is
+ * the opening item, or if the record would show any decision that was made. */
+static gboolean
+is_while_waiting (SafeguardMeetingRuling *ruling, guint item, gboolean has_decisions)
+{
+  SafeguardMeeting *meeting = ruling->meeting;
+  SafeguardMoment at = safeguard_meeting_item_get_moment (meeting, meeting->items->pdata[item]);
+
+  return ruling->is_whole && ruling->spells[item] < ruling->sitting->assembled
+         && (has_decisions || safeguard_moment_compare (&at, &meeting->moment) <= 0);
+}
+
 static guint
-count_items (SafeguardMeetingRuling *ruling, SafeguardQuorate answer)
+count_items (SafeguardMeetingRuling *ruling, SafeguardQuorate answer, gboolean has_decisions)
 {
   guint n = 0;
 
   for (guint i = 0; i < ruling->meeting->items->len; i++)
-    n += ruling->item_answers[i] == answer;
+    n += ruling->item_answers[i] == answer && !is_while_waiting (ruling, i, has_decisions);
 
   return n;
 }
 
 typedef struct
 {
-  guint all, quorate, not_quorate;
+  guint all, quorate, not_quorate, for_chair;
 } DecisionCounts;
 
 /* Counts the decisions without a vote, and warns about any that may not be valid. */
@@ -67,6 +84,7 @@ check_decisions (SafeguardPlan *plan, const GPtrArray *events)
         counts.all++;
         counts.quorate += quorate == SAFEGUARD_QUORATE_YES;
         counts.not_quorate += quorate == SAFEGUARD_QUORATE_NO;
+        counts.for_chair += quorate == SAFEGUARD_QUORATE_CHAIR_DECIDES;
         lacks_vote
             = lacks_vote || safeguard_meeting_decision_lacks_vote (plan->result, events->pdata[i]);
       }
@@ -92,11 +110,27 @@ was_quorate_for_business (SafeguardPlan *plan,
   guint n_items = ruling->meeting->items->len;
 
   for (guint i = 0; i < votes->len; i++)
-    if (SAFEGUARD_VOTE_RULING (votes->pdata[i])->vote->quorate != SAFEGUARD_QUORATE_YES)
-      return FALSE;
+    {
+      const SafeguardVote *vote = SAFEGUARD_VOTE_RULING (votes->pdata[i])->vote;
+
+      if (!vote->is_replaced && vote->quorate != 0 && vote->quorate != SAFEGUARD_QUORATE_YES)
+        return FALSE;
+    }
 
   return n_items + votes->len + decisions.all > 0 && decisions.quorate == decisions.all
-         && count_items (ruling, SAFEGUARD_QUORATE_YES) == n_items;
+         && count_items (ruling, SAFEGUARD_QUORATE_YES, FALSE) == n_items;
+}
+
+static gboolean
+has_vote_for_chair (SafeguardResult *result)
+{
+  const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
+
+  for (guint i = 0; i < votes->len; i++)
+    if (SAFEGUARD_VOTE_RULING (votes->pdata[i])->vote->quorate == SAFEGUARD_QUORATE_CHAIR_DECIDES)
+      return TRUE;
+
+  return FALSE;
 }
 
 static void
@@ -105,6 +139,7 @@ add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, DecisionCounts 
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling));
   g_autoptr (SafeguardSummaryStep) step
       = g_list_model_get_item (safeguard_summary_get_steps (summary), 0);
+  gboolean has_decisions = decisions.all + safeguard_meeting_count_motions (plan->result) > 0;
   SafeguardItemParts parts
       = {.id = SAFEGUARD_MEETING_STEP_QUORUM,
          .to_do_label = step != NULL ? step->act : NULL,
@@ -117,11 +152,18 @@ add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, DecisionCounts 
         = safeguard_decision_get_citations (ruling->meeting->body->quorum, ruling->answer.row);
   if (was_quorate_for_business (plan, ruling, decisions))
     parts.ended_because = "The meeting was quorate for every recorded item and vote.";
-  else if (step != NULL || count_items (ruling, SAFEGUARD_QUORATE_NO) + decisions.not_quorate > 0)
+  else if (step != NULL
+           || count_items (ruling, SAFEGUARD_QUORATE_NO, has_decisions) + decisions.not_quorate > 0)
     parts.state = SAFEGUARD_ITEM_STATE_DUE;
+  else if (decisions.for_chair > 0 || has_vote_for_chair (plan->result))
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_DUE;
+      parts.to_do_label = SAFEGUARD_MINUTE_CHAIRS_RULING;
+    }
   else if (ruling->answer.answer == SAFEGUARD_QUORATE_YES)
     parts.ended_because = "The meeting was quorate.";
-  add_item (plan, parts.id, NULL, NULL, parts);
+  add_item (plan, ruling->answer.unconfirmed != NULL ? "check-authority" : parts.id, NULL, NULL,
+            parts);
 }
 
 static void
@@ -235,7 +277,7 @@ typedef struct
   SafeguardPlan *plan;
   SafeguardVoteRuling *ruling;
   SafeguardEvent *event;
-  guint number; /* from 1, or 0 if it is the only vote */
+  guint number; /* from 1, or 0 if there is only one motion */
   gboolean has_headline;
   gboolean is_after_quorum_step; /* it was entered after that step was marked as done */
   gboolean is_confirmed;
@@ -274,13 +316,18 @@ add_to_vote (const Vote *self, const char *rule, SafeguardEvent *done, Safeguard
   g_autofree char *id = safeguard_item_make_id (rule, safeguard_event_get_id (self->event), NULL);
   const char *referee = safeguard_vote_ruling_get_referee (self->ruling);
   const char *actor = g_str_equal (rule, SAFEGUARD_VOTE_STEP_REFER) ? referee : decision->sign_off;
+  const char *subject = safeguard_vote_get_subject (self->ruling->vote, self->event);
+  g_autofree char *line = subject != NULL ? safeguard_actions_make_line (subject) : NULL;
+  const char *about = decision->about != NULL ? decision->about : "the decision";
+  g_autofree char *titled = line != NULL ? g_strdup_printf ("%s '%s'", about, line) : NULL;
+  const char *name = decision->name != NULL ? decision->name : decision->id;
   const char *const values[]
       = {"{agency}",
          actor != NULL ? safeguard_actors_name (self->ruling->vote->governance->actors, actor) : "",
          "{subject}",
-         decision->about != NULL ? decision->about : "the decision",
+         titled != NULL ? titled : about,
          "{decision}",
-         decision->name != NULL ? decision->name : decision->id,
+         line != NULL ? line : name,
          NULL};
   gboolean is_worded
       = self->has_headline || (g_str_equal (rule, SAFEGUARD_VOTE_STEP_REFER) && referee == NULL);
@@ -291,6 +338,11 @@ add_to_vote (const Vote *self, const char *rule, SafeguardEvent *done, Safeguard
         : is_worded ? NULL
                     : safeguard_plan_word_step (self->plan, rule, "do-named", values);
 
+  if (self->ruling->vote->is_replaced)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      parts.ended_because = "A later vote on the same motion replaces this one.";
+    }
   parts.id = id;
   parts.to_do_label = named != NULL ? named : parts.to_do_label;
   parts.section = "Decisions";
@@ -369,25 +421,48 @@ add_step (const Vote *self, const StepRule *rule, const SafeguardSummaryStep *st
   add_to_vote (self, rule->id, NULL, parts);
 }
 
+/* Whether the step for the meeting's quorum is already asking about a substitute. */
+static gboolean
+waits_for_authority (SafeguardResult *result, GHashTable *done)
+{
+  SafeguardMeetingRuling *meeting = safeguard_result_get_meeting (result);
+
+  return meeting != NULL && meeting->answer.unconfirmed != NULL
+         && !g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM);
+}
+
+static gboolean
+is_covered_by_quorum_step (const Vote *self)
+{
+  SafeguardMeetingRuling *meeting = safeguard_result_get_meeting (self->plan->result);
+  SafeguardQuorate quorate = self->ruling->vote->quorate;
+
+  if (quorate == SAFEGUARD_QUORATE_UNDETERMINED)
+    return waits_for_authority (self->plan->result, self->done);
+
+  return quorate == SAFEGUARD_QUORATE_NO && !self->is_after_quorum_step && meeting != NULL
+         && meeting->answer.answer == SAFEGUARD_QUORATE_NO;
+}
+
 /* @step is NULL unless the quorum leaves the vote in doubt. */
 static void
 add_confirmation (const Vote *self, const SafeguardSummaryStep *step)
 {
-  SafeguardMeetingRuling *meeting = safeguard_result_get_meeting (self->plan->result);
   gboolean is_in_doubt = self->ruling->outcome != self->ruling->counted;
-  gboolean is_covered = is_in_doubt && !self->is_after_quorum_step && meeting != NULL
-                        && meeting->answer.answer == SAFEGUARD_QUORATE_NO
-                        && self->ruling->vote->quorate == SAFEGUARD_QUORATE_NO;
+  gboolean is_covered = is_in_doubt && is_covered_by_quorum_step (self);
+  g_autofree char *ask_time
+      = safeguard_meeting_needs_time (self->plan->result, self->event)
+            ? safeguard_plan_word_step (self->plan, "missing-time", "do-vote", NULL)
+            : NULL;
+  const char *check
+      = step != NULL ? step->act : "Check who was present before you act on the vote.";
 
   add_to_vote (self, SAFEGUARD_VOTE_STEP_CONFIRM, NULL,
-               (SafeguardItemParts){
-                   .to_do_label
-                   = step != NULL ? step->act : "Check who was present before you act on the vote.",
-                   .state = is_in_doubt && !is_covered ? SAFEGUARD_ITEM_STATE_DUE
-                                                       : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
-                   .ended_because = is_covered
-                                        ? "The step for the meeting's quorum covers this decision."
-                                        : "The attendance does not change the outcome."});
+               (SafeguardItemParts){.to_do_label = ask_time != NULL ? ask_time : check,
+                                    .state = is_in_doubt && !is_covered
+                                                 ? SAFEGUARD_ITEM_STATE_DUE
+                                                 : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+                                    .ended_because = is_covered ? COVERED : UNAFFECTED});
 }
 
 static SafeguardEvent *
@@ -475,6 +550,36 @@ add_vote (const Vote *self)
   safeguard_plan_sort_worded (self->plan, first);
 }
 
+/* --- a decision without a vote */
+
+static void
+add_decision (SafeguardPlan *plan, const SafeguardMeetingDecision *decision, GHashTable *done)
+{
+  const char *event = safeguard_event_get_id (decision->event);
+  g_autofree char *id = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_CONFIRM, event, NULL);
+  gboolean is_unknown = safeguard_meeting_get_decision_quorum (plan->result, decision->event)
+                        == SAFEGUARD_QUORATE_UNDETERMINED;
+
+  if (!is_unknown && !g_hash_table_contains (done, id))
+    return;
+
+  g_autofree char *line = safeguard_actions_make_line (decision->what);
+  const char *const values[] = {"{decision}", line, NULL};
+  gboolean needs_time = safeguard_meeting_needs_time (plan->result, decision->event);
+  gboolean is_due = is_unknown && !waits_for_authority (plan->result, done);
+  g_autofree char *to_do = safeguard_plan_word_step (
+      plan, needs_time ? "missing-time" : "unknown-quorum", "do", values);
+
+  add_item (plan, SAFEGUARD_VOTE_STEP_CONFIRM, values, NULL,
+            (SafeguardItemParts){.id = id,
+                                 .section = "Decisions",
+                                 .state = is_due ? SAFEGUARD_ITEM_STATE_DUE
+                                                 : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+                                 .to_do_label = to_do,
+                                 .started_by = event,
+                                 .ended_because = decision->is_in_doubt ? COVERED : UNAFFECTED});
+}
+
 /* A headline about the quorum alone would suggest that the meeting settled its business. */
 static void
 add_referral_to_headline (SafeguardPlan *plan, GHashTable *done)
@@ -502,7 +607,7 @@ safeguard_meeting_propose (const SafeguardContext *context,
                            SafeguardPlan *plan)
 {
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (context->history);
-  const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
+  gboolean is_numbered = safeguard_meeting_count_motions (result) > 1;
   g_autoptr (GArray) decisions = safeguard_meeting_list_decisions (result);
   SafeguardRuling *lead = safeguard_meeting_fill_answer (plan);
   g_autoptr (GHashTable) done = safeguard_step_done_index (result);
@@ -521,9 +626,11 @@ safeguard_meeting_propose (const SafeguardContext *context,
       const SafeguardMeetingDecision *one = &g_array_index (decisions, SafeguardMeetingDecision, i);
 
       if (one->vote != NULL)
-        add_vote (&(Vote){plan, one->vote, one->event, votes->len > 1 ? ++n : 0,
+        add_vote (&(Vote){plan, one->vote, one->event, is_numbered ? ++n : 0,
                           SAFEGUARD_RULING (one->vote) == lead, one->is_after_quorum_step,
                           one->confirmed != 0, done});
+      else
+        add_decision (plan, one, done);
     }
   if (!SAFEGUARD_IS_MEETING_RULING (lead))
     return;

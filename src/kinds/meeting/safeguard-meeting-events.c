@@ -141,8 +141,14 @@ safeguard_meeting_read_attendee (SafeguardMeeting *meeting,
 
   if (!safeguard_issue_log_check (log, error))
     return FALSE;
-  if (!safeguard_meeting_add_attendee (meeting, person, (SafeguardPresence)(presence + 1), agency,
-                                       role, error))
+
+  /* Someone who stands in without authority must not count as a member because `as` is missing. */
+  gboolean is_substitute = as == NULL && seat != NULL && has_authority && !authority;
+
+  if (!safeguard_meeting_add_attendee (meeting, person,
+                                       is_substitute ? SAFEGUARD_PRESENCE_SUBSTITUTE
+                                                     : (SafeguardPresence)(presence + 1),
+                                       agency, role, error))
     return safeguard_error_blame_field (
         error, g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_ACTOR) ? "agency"
                                                                                         : "person");
@@ -323,6 +329,8 @@ safeguard_meeting_events_read (SafeguardPolicy *policy,
             && !read_event (policy, meeting != NULL ? meeting : stand_in, event, &failure))
           reject (event, g_steal_pointer (&failure), data);
       }
+  if (meeting != NULL)
+    safeguard_meeting_seat_substitutes (meeting);
 
   return meeting;
 }

@@ -208,7 +208,9 @@ describe_attended (SafeguardGovernance *governance, const char *body)
   safeguard_fields_add (fields, "authority", "Does the substitute have the member's authority?",
                         SAFEGUARD_FIELD_BOOLEAN);
   safeguard_fields_add (fields, "nominated", "Did their agency nominate them?",
-                        SAFEGUARD_FIELD_BOOLEAN);
+                        SAFEGUARD_FIELD_BOOLEAN)
+      ->description
+      = g_strdup ("Answer yes for a deputy who was named beforehand.");
 
   return fields;
 }
@@ -353,7 +355,7 @@ safeguard_meeting_describe (const SafeguardContext *context, const char *type, G
       return NULL;
     }
   if (strcmp (type, SAFEGUARD_EVENT_VOTE) == 0)
-    return safeguard_vote_event_describe (context, error);
+    return safeguard_vote_event_describe_with_item (context, error);
 
   SafeguardGovernance *governance = safeguard_policy_get_governance (context->policy, error);
 

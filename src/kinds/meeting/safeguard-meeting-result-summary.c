@@ -2,8 +2,10 @@
 /* The answer about a meeting: one headline, and a row for the quorum and each vote. */
 #include "safeguard-kind-meeting-private.h"
 
+#include "safeguard-actions-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-meeting-private.h"
+#include "safeguard-meeting-motions-private.h"
+#include "safeguard-sitting-private.h"
 #include "safeguard-summary-caveats-private.h"
 #include "safeguard-vote-steps-private.h"
 #include "safeguard-worded-item-private.h"
@@ -15,6 +17,24 @@ is_to_notify (SafeguardRuling *part)
 {
   return SAFEGUARD_IS_VOTE_RULING (part)
          && safeguard_vote_rule_is_to_notify (SAFEGUARD_VOTE_RULING (part)->vote->rule);
+}
+
+static gboolean
+is_replaced (SafeguardRuling *part)
+{
+  return SAFEGUARD_IS_VOTE_RULING (part) && SAFEGUARD_VOTE_RULING (part)->vote->is_replaced;
+}
+
+guint
+safeguard_meeting_count_motions (SafeguardResult *result)
+{
+  const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
+  guint n = 0;
+
+  for (guint i = 0; i < votes->len; i++)
+    n += !is_replaced (votes->pdata[i]);
+
+  return n;
 }
 
 /* A vote on notifying comes before the quorum until its step is done. One that went against
@@ -35,46 +55,47 @@ find_lead (const GPtrArray *parts)
       against = against != NULL ? against : parts->pdata[i];
     }
 
-  return against == NULL && parts->len > 0 ? parts->pdata[0] : against;
+  for (guint i = 0; against == NULL && i < parts->len; i++)
+    if (!is_replaced (parts->pdata[i]))
+      return parts->pdata[i];
+
+  return against;
 }
 
-/* The quorum is that of the start, so the headline goes on to say if it was gained or lost. */
+/* (transfer full) */
+static char *
+say_change (const SafeguardSitting *sitting, guint spell)
+{
+  const SafeguardMoment *at
+      = safeguard_event_peek_moment (safeguard_sitting_get_cause (sitting, spell));
+  gboolean is_gained = sitting->answers[spell] == SAFEGUARD_QUORATE_YES;
+
+  if (!at->has_time)
+    return g_strdup (is_gained ? "It gained its quorum when a member arrived."
+                               : "It lost its quorum when a member left.");
+
+  g_autoptr (GDateTime) time = safeguard_moment_to_clock (at);
+
+  return g_date_time_format (time, is_gained ? "It was quorate from %H:%M."
+                                             : "It lost its quorum at %H:%M.");
+}
+
 static void
 add_changes (SafeguardMeetingRuling *ruling, SafeguardSummaryParts *out)
 {
-  SafeguardRecord *movements = SAFEGUARD_RECORD (ruling->meeting);
-  g_autofree guint *order = safeguard_record_order (movements);
-  guint n = safeguard_record_get_n_events (movements);
-  gboolean was_quorate = ruling->answer.answer == SAFEGUARD_QUORATE_YES;
+  const SafeguardSitting *sitting = ruling->sitting;
+  guint spell = sitting->first;
 
-  if (!ruling->at.has_time || n == 0 || n > SAFEGUARD_MEETING_MAX_ENTRIES
-      || safeguard_moment_compare (&ruling->at, &ruling->meeting->moment) != 0)
-    return;
-
-  g_autoptr (SafeguardRoll) roll = safeguard_roll_start (ruling->meeting, NULL);
-
-  for (guint i = 0, n_changes = 0; i < n && n_changes <= MAX_CHANGES; i++)
+  for (guint n = 0; ruling->is_whole && n <= MAX_CHANGES; n++)
     {
-      const SafeguardMoment *at
-          = safeguard_event_peek_moment (safeguard_record_peek_event (movements, order[i]));
-      SafeguardQuorumAnswer then;
+      if ((spell = safeguard_sitting_find_change (sitting, spell)) == 0)
+        return;
 
-      if (!at->has_time || at->day != ruling->at.day || at->instant <= ruling->at.instant)
-        continue;
-      safeguard_roll_move (roll, safeguard_roll_find_spell (roll, at));
-      safeguard_quorum_judge_roll (roll, &then);
-      safeguard_quorum_answer_clear (&then);
-      if (then.row == SAFEGUARD_NO_ROW || (then.answer == SAFEGUARD_QUORATE_YES) == was_quorate)
-        continue;
-
-      g_autoptr (GDateTime) time = safeguard_moment_to_clock (at);
       g_autofree char *before = out->headline;
-      g_autofree char *change = g_date_time_format (
-          time, was_quorate ? "It lost its quorum at %H:%M." : "It was quorate from %H:%M.");
+      g_autofree char *change = say_change (sitting, spell);
 
-      out->headline = g_strjoin (
-          " ", before, n_changes++ < MAX_CHANGES ? change : "This changed again later.", NULL);
-      was_quorate = !was_quorate;
+      out->headline
+          = g_strjoin (" ", before, n < MAX_CHANGES ? change : "This changed again later.", NULL);
     }
 }
 
@@ -104,12 +125,19 @@ contains (GPtrArray *texts, const char *text)
 static void
 add_row (SafeguardSummaryParts *answer,
          const char *name,
+         const char *subject,
          const SafeguardSummaryParts *part,
          gboolean with_headline)
 {
-  g_autoptr (GString) text
-      = g_string_new (with_headline || part->rows == NULL ? part->headline : "");
+  g_autoptr (GString) text = g_string_new (NULL);
 
+  if (subject != NULL)
+    {
+      g_autofree char *line = safeguard_actions_make_line (subject);
+
+      g_string_printf (text, "%s: ", line);
+    }
+  g_string_append (text, with_headline || part->rows == NULL ? part->headline : "");
   for (guint i = 0; part->rows != NULL && i < part->rows->len; i++)
     g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", (char *)part->rows->pdata[i]);
   safeguard_summary_add_row (answer, name, text->str);
@@ -125,6 +153,8 @@ merge_not_attending (const GPtrArray *votes, SafeguardSummaryParts *answer)
   for (guint i = 0; i < votes->len; i++)
     {
       governance = SAFEGUARD_VOTE_RULING (votes->pdata[i])->vote->governance;
+      if (is_replaced (votes->pdata[i]))
+        continue;
 
       g_auto (GStrv) ids = safeguard_vote_ruling_list_not_attending (votes->pdata[i]);
 
@@ -160,6 +190,25 @@ explain_other_notification (const GPtrArray *votes,
       }
 }
 
+/* The clerk's words for each vote, or NULL. (transfer container) */
+static GPtrArray *
+list_subjects (SafeguardResult *result)
+{
+  g_autoptr (GArray) decisions = safeguard_meeting_list_decisions (result);
+  GPtrArray *subjects = g_ptr_array_new ();
+
+  for (guint i = 0; i < decisions->len; i++)
+    {
+      const SafeguardMeetingDecision *one = &g_array_index (decisions, SafeguardMeetingDecision, i);
+
+      if (one->vote != NULL)
+        g_ptr_array_add (subjects,
+                         (char *)safeguard_vote_get_subject (one->vote->vote, one->event));
+    }
+
+  return subjects;
+}
+
 SafeguardRuling *
 safeguard_meeting_fill_answer (SafeguardPlan *plan)
 {
@@ -168,10 +217,12 @@ safeguard_meeting_fill_answer (SafeguardPlan *plan)
   gboolean is_about_vote = SAFEGUARD_IS_VOTE_RULING (plan->result->shown);
   SafeguardRuling *lead = is_about_vote ? plan->result->shown : find_lead (parts);
   g_autoptr (GPtrArray) rules = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) subjects = list_subjects (plan->result);
+  guint n_motions = safeguard_meeting_count_motions (plan->result);
 
   if (lead != NULL)
     fill_part (plan, lead, &plan->answer);
-  if (parts->len < 2 || is_about_vote)
+  if (parts->len - votes->len + n_motions < 2 || is_about_vote)
     return lead;
   if (SAFEGUARD_IS_VOTE_RULING (lead))
     safeguard_summary_remove_rows (&plan->answer);
@@ -180,14 +231,19 @@ safeguard_meeting_fill_answer (SafeguardPlan *plan)
     {
       SafeguardRuling *ruling = parts->pdata[i];
       gboolean is_vote = SAFEGUARD_IS_VOTE_RULING (ruling);
-      g_autofree char *name = is_vote && votes->len > 1 ? g_strdup_printf ("vote %u", ++number)
-                                                        : g_strdup (is_vote ? "vote" : "quorum");
+      const char *subject = is_vote ? subjects->pdata[number++] : NULL;
+
+      if (is_replaced (ruling))
+        continue;
+
+      g_autofree char *name = is_vote && n_motions > 1 ? g_strdup_printf ("vote %u", number)
+                                                       : g_strdup (is_vote ? "vote" : "quorum");
       g_auto (SafeguardSummaryParts) part = {0};
 
       safeguard_summary_parts_init (&part);
       fill_part (plan, ruling, &part);
       if (is_vote || ruling != lead)
-        add_row (&plan->answer, name, &part, !is_to_notify (ruling));
+        add_row (&plan->answer, name, subject, &part, !is_to_notify (ruling));
       safeguard_summary_merge_notices (&plan->answer, &part);
       if (contains (rules, part.rule)
           || (!is_vote && SAFEGUARD_MEETING_RULING (ruling)->meeting->body->quorum->table == NULL))

@@ -5,6 +5,7 @@
 #include "safeguard-entry-order-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-listing-private.h"
+#include "safeguard-meeting-motions-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-offices-private.h"
@@ -198,6 +199,8 @@ name_outcome (SafeguardResult *result, SafeguardEvent *event, SafeguardVoteRulin
     return outcomes[ruling->outcome - 1];
   if (safeguard_meeting_get_decision_quorum (result, event) == SAFEGUARD_QUORATE_NO)
     return "Not quorate";
+  if (safeguard_meeting_get_decision_quorum (result, event) == SAFEGUARD_QUORATE_UNDETERMINED)
+    return "Not known";
 
   return safeguard_meeting_decision_lacks_vote (result, event) ? "May need a vote" : "Agreed";
 }
@@ -213,17 +216,20 @@ read_decision (SafeguardResult *result,
   g_autofree char *own_step
       = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_CONFIRM, safeguard_event_get_id (event), NULL);
   SafeguardEvent *confirmation = g_hash_table_lookup (done, own_step);
-  gboolean is_inquorate
-      = (vote != NULL ? vote->vote->quorate : safeguard_meeting_get_decision_quorum (result, event))
-        == SAFEGUARD_QUORATE_NO;
-  SafeguardMeetingDecision self = {event, vote, safeguard_event_peek_particular (event, "what"),
-                                   .is_agreed = TRUE, .is_in_doubt = is_inquorate};
+  SafeguardQuorate quorate
+      = vote != NULL ? vote->vote->quorate : safeguard_meeting_get_decision_quorum (result, event);
+  gboolean is_inquorate = quorate == SAFEGUARD_QUORATE_NO;
+  SafeguardMeetingDecision self
+      = {event, vote, safeguard_event_peek_particular (event, "what"), .is_agreed = TRUE,
+         .is_in_doubt = is_inquorate || quorate == SAFEGUARD_QUORATE_UNDETERMINED};
   SafeguardEvent *quorum_done = g_hash_table_lookup (done, SAFEGUARD_MEETING_STEP_QUORUM);
 
   if (vote != NULL)
     {
-      self.what = vote->vote->unlisted != NULL ? vote->vote->unlisted : vote->vote->rule->name;
-      self.is_agreed = vote->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED;
+      const char *subject = safeguard_vote_get_subject (vote->vote, event);
+
+      self.what = subject != NULL ? subject : vote->vote->rule->name;
+      self.is_agreed = vote->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED && !vote->vote->is_replaced;
       self.is_in_doubt = vote->outcome != vote->counted;
       self.is_after_quorum_step
           = order != NULL
@@ -293,6 +299,8 @@ add_decisions (SafeguardResult *result, GPtrArray *out)
       const SafeguardMeetingDecision *one = &g_array_index (all, SafeguardMeetingDecision, i);
       gboolean is_waiting = one->is_in_doubt && one->confirmed == 0;
 
+      if (one->vote != NULL && one->vote->vote->is_replaced)
+        continue;
       safeguard_listing_put_text (table, safeguard_event_peek_particular (one->event, "item"));
       safeguard_listing_put_text (table, one->what);
       safeguard_listing_put_text (

@@ -50,6 +50,9 @@ check_movements (SafeguardResult *result, const GPtrArray *events, SafeguardEven
     }
   if (!lacks_time || ruling == NULL)
     return;
+  /* Any vote or decision that depends on the time has its own step. */
+  if (ruling->is_whole && ruling->answer.answer == SAFEGUARD_QUORATE_YES)
+    return;
 
   SafeguardQuorate best = find_best_answer (ruling->meeting);
 

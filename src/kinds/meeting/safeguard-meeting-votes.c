@@ -1,171 +1,279 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Links each vote of a record to the meeting's quorum at that time, and to its sign-offs. */
+/* Links each vote and decision of a record to the quorum at that time, and to its sign-offs. */
 #include "safeguard-kind-meeting-private.h"
 
-#include "safeguard-meeting-business-private.h"
-#include "safeguard-meeting-private.h"
+#include "safeguard-meeting-motions-private.h"
+#include "safeguard-name-key-private.h"
+#include "safeguard-sitting-private.h"
 #include "safeguard-step-done-private.h"
 #include "safeguard-unused-events-private.h"
 #include "safeguard-vote-steps-private.h"
-#include "safeguard-name-key-private.h"
 
 #define QUORUMS_KEY "safeguard-decision-quorums"
+#define UNPLACED_KEY "safeguard-unplaced-business"
 
-/* The quorum at the start of the meeting, and after each arrival or departure. */
 typedef struct
 {
-  GPtrArray *movements; /* borrowed, in order */
-  GArray *answers;      /* of SafeguardQuorate; one more than @movements */
-  gboolean varies;
-  SafeguardDayNumber day; /* of all the movements, if they share one and have times; otherwise 0 */
-} Timeline;
+  SafeguardResult *result;
+  SafeguardMeeting *meeting;       /* or NULL */
+  const SafeguardSitting *sitting; /* NULL unless attendance is recorded */
+  SafeguardRoll *roll;             /* likewise */
+  gboolean has_attendance;
+  const GPtrArray *events; /* in order */
+  GHashTable *done;
+  GHashTable *interests; /* from an agenda item to the set of agencies that stood aside for it */
+  GHashTable *items;     /* from an agenda item that has a time to its SafeguardSpells */
+  GHashTable *motions;
+  GPtrArray *votes;
+  GHashTable *by_id;           /* from the id of an event to its vote */
+  GHashTable *dates;           /* from a vote to the date of its event */
+  GHashTable *earlier, *later; /* from a vote to its neighbour on the same motion */
+} Reader;
 
-static void
-judge_timeline (Timeline *self, SafeguardRoll *roll)
-{
-  for (guint i = 0; i <= self->movements->len; i++)
-    {
-      SafeguardQuorumAnswer judged;
+/* --- sign-offs */
 
-      safeguard_roll_move (roll, i);
-      safeguard_quorum_judge_roll (roll, &judged);
-      safeguard_quorum_answer_clear (&judged);
-      g_array_append_val (self->answers, judged.answer);
-      self->varies |= judged.answer != g_array_index (self->answers, SafeguardQuorate, 0);
-    }
-}
-
-/* A vote that has no time, or that was entered on another day, could have been taken at any point.
- */
 static gboolean
-is_order_known (const Timeline *self, SafeguardEvent *vote)
+is_voted_by (const Reader *self, SafeguardVote *vote, SafeguardEvent *sign_off)
 {
-  const SafeguardMoment *at = safeguard_event_peek_moment (vote);
-
-  return self->movements->len == 0 || (at->has_time && at->day == self->day);
+  return GPOINTER_TO_UINT (g_hash_table_lookup (self->dates, vote))
+         <= safeguard_event_peek_moment (sign_off)->day;
 }
 
-static void
-add_movement (Timeline *self, SafeguardEvent *event)
-{
-  const SafeguardMoment *at = safeguard_event_peek_moment (event);
-
-  self->day = at->has_time && is_order_known (self, event) ? at->day : 0;
-  g_ptr_array_add (self->movements, event);
-}
-
-/* The quorum after @n_before movements. */
-static SafeguardQuorate
-find_quorum (const Timeline *self, SafeguardEvent *vote, guint n_before)
-{
-  if (self->answers->len == 0 || (self->varies && !is_order_known (self, vote)))
-    return SAFEGUARD_QUORATE_UNDETERMINED;
-
-  return g_array_index (self->answers, SafeguardQuorate, n_before);
-}
-
-/* @by_id has the votes by the ids of their events. A sign-off that names no vote is for the
- * earliest one that is waiting for it, or otherwise for the last. None before @first is waiting. */
+/* A sign-off that names no vote is for the earliest one that is waiting for it, or otherwise for
+ * the last. None before @first is waiting. It covers the motion as it was on that date. */
 static SafeguardVote *
-find_signed (const GPtrArray *votes,
-             GHashTable *by_id,
-             GHashTable *waiting,
-             guint *first,
-             SafeguardEvent *sign_off)
+find_signed (const Reader *self, GHashTable *waiting, guint *first, SafeguardEvent *sign_off)
 {
   const char *id = safeguard_event_peek_particular (sign_off, "vote");
+  const GPtrArray *votes = self->votes;
+  SafeguardVote *vote, *other;
 
-  if (id != NULL)
-    return g_hash_table_lookup (by_id, id);
   while (*first + 1 < votes->len && !g_hash_table_contains (waiting, votes->pdata[*first]))
     ++*first;
+  vote = id != NULL       ? g_hash_table_lookup (self->by_id, id)
+         : votes->len > 0 ? votes->pdata[*first]
+                          : NULL;
+  while ((other = g_hash_table_lookup (self->later, vote)) != NULL
+         && is_voted_by (self, other, sign_off))
+    vote = other;
+  while ((other = g_hash_table_lookup (self->earlier, vote)) != NULL
+         && !is_voted_by (self, vote, sign_off))
+    vote = other;
 
-  return votes->len > 0 ? votes->pdata[*first] : NULL;
+  return vote;
 }
 
 static void
-add_sign_offs (const GPtrArray *events,
-               const GPtrArray *votes,
-               GHashTable *by_id,
-               SafeguardResult *result)
+add_sign_offs (const Reader *self)
 {
   g_autoptr (GHashTable) waiting = g_hash_table_new (NULL, NULL);
   guint first = 0;
 
-  for (guint i = 0; i < votes->len; i++)
-    if (SAFEGUARD_VOTE (votes->pdata[i])->rule->sign_off != NULL)
-      {
-        g_autoptr (SafeguardVoteRuling) ruling = safeguard_vote_ruling_new (votes->pdata[i]);
-
-        if (ruling->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED)
-          g_hash_table_add (waiting, votes->pdata[i]);
-      }
-  for (guint i = 0; i < events->len; i++)
+  for (guint i = 0; i < self->votes->len; i++)
     {
-      SafeguardEvent *event = events->pdata[i];
+      SafeguardVote *vote = self->votes->pdata[i];
+      g_autoptr (SafeguardVoteRuling) ruling = vote->rule->sign_off != NULL && !vote->is_replaced
+                                                   ? safeguard_vote_ruling_new (vote)
+                                                   : NULL;
+
+      if (ruling != NULL && ruling->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED)
+        g_hash_table_add (waiting, vote);
+    }
+  for (guint i = 0; i < self->events->len; i++)
+    {
+      SafeguardEvent *event = self->events->pdata[i];
       g_autoptr (GError) failure = NULL;
 
       if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_SIGNED_OFF)
         continue;
 
-      SafeguardVote *vote = find_signed (votes, by_id, waiting, &first, event);
+      SafeguardVote *vote = find_signed (self, waiting, &first, event);
 
       if (vote == NULL)
         safeguard_field_error (&failure, SAFEGUARD_ERROR_UNKNOWN_ENTRY, NULL, NULL,
                                "the record does not have the vote that was signed off");
       if (vote == NULL || !safeguard_record_append (SAFEGUARD_RECORD (vote), event, &failure))
-        safeguard_result_skip_event (result, event, &failure);
-      else if (vote->rule->sign_off == NULL)
+        safeguard_result_skip_event (self->result, event, &failure);
+      else if (vote->rule->sign_off == NULL || vote->is_replaced)
         continue;
       else if (g_strcmp0 (safeguard_actors_find_called (vote->governance->actors,
                                                         safeguard_event_get_by (event), NULL),
                           vote->rule->sign_off)
                != 0)
-        safeguard_unused_events_add (result, event, "someone else must sign off this decision");
+        safeguard_unused_events_add (self->result, event,
+                                     "someone else must sign off this decision");
       else if (!g_hash_table_remove (waiting, vote))
-        safeguard_unused_events_add (result, event,
+        safeguard_unused_events_add (self->result, event,
                                      "the decision was not carried, or was already signed off");
     }
 }
 
-static gboolean
-is_counted_movement (SafeguardMeeting *meeting, SafeguardEvent *event)
+/* --- conflicts of interest */
+
+static void
+index_interests (Reader *self)
 {
-  return meeting != NULL
-         && safeguard_record_has_id (SAFEGUARD_RECORD (meeting), safeguard_event_get_id (event));
+  for (guint i = 0; i < self->events->len; i++)
+    {
+      SafeguardEvent *event = self->events->pdata[i];
+
+      if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_INTEREST
+          || g_strcmp0 (safeguard_event_peek_particular (event, "stood-aside"), "true") != 0)
+        continue;
+
+      const char *item = safeguard_event_peek_particular (event, "item");
+      const char *agency = safeguard_meeting_find_declarer (self->meeting, event);
+
+      if (item == NULL || agency == NULL)
+        continue;
+      if (!g_hash_table_contains (self->interests, item))
+        g_hash_table_insert (self->interests, (char *)item,
+                             g_hash_table_new (g_str_hash, g_str_equal));
+      g_hash_table_add (g_hash_table_lookup (self->interests, item), (char *)agency);
+    }
+}
+
+static gboolean
+add_interests (const Reader *self, SafeguardVote *vote, SafeguardEvent *event, GError **error)
+{
+  const char *item = safeguard_event_peek_particular (event, "item");
+  GHashTable *agencies = item != NULL ? g_hash_table_lookup (self->interests, item) : NULL;
+
+  for (char **voter = vote->rule->voters; agencies != NULL && *voter != NULL; voter++)
+    if (g_hash_table_contains (agencies, *voter)
+        && !safeguard_vote_declare_conflict (vote, *voter, error))
+      return FALSE;
+
+  return TRUE;
+}
+
+/* @agency may be NULL for any partner. */
+static gboolean
+stands_aside (const SafeguardVote *vote, const char *agency)
+{
+  for (guint i = 0; i < vote->entries->len; i++)
+    {
+      const SafeguardVoterEntry *entry = vote->entries->pdata[i];
+
+      if (safeguard_vote_stands_aside (vote, entry)
+          && (agency == NULL || g_str_equal (vote->rule->voters[entry->place], agency)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Whether @spell began with a partner leaving the room to stand aside from @vote. */
+static gboolean
+leaves_for_vote (const Reader *self, guint spell, const SafeguardVote *vote)
+{
+  SafeguardEvent *movement = safeguard_sitting_get_cause (self->sitting, spell);
+  const char *agency = safeguard_attendee_get_agency (
+      g_hash_table_lookup (self->meeting->people, safeguard_event_get_by (movement)));
+
+  return safeguard_meeting_event_get_type_of (movement) == SAFEGUARD_MEETING_LEFT && agency != NULL
+         && stands_aside (vote, agency);
+}
+
+/* --- the quorum */
+
+static gboolean
+is_counted_movement (const Reader *self, SafeguardEvent *event)
+{
+  return self->meeting != NULL
+         && safeguard_record_has_id (SAFEGUARD_RECORD (self->meeting),
+                                     safeguard_event_get_id (event));
+}
+
+static gboolean
+has_time (const Reader *self, SafeguardEvent *event)
+{
+  const SafeguardMoment *at = safeguard_event_peek_moment (event);
+
+  return at->has_time && at->day == self->meeting->moment.day;
+}
+
+/* An item lasts until the next one that starts later. */
+static void
+index_items (Reader *self)
+{
+  guint n_before = self->sitting->movements->len, end = n_before, next_end = end;
+  gint64 next_start = G_MAXINT64;
+
+  for (guint i = self->events->len; i-- > 0;)
+    {
+      SafeguardEvent *event = self->events->pdata[i];
+      const SafeguardMoment *at = safeguard_event_peek_moment (event);
+
+      if (is_counted_movement (self, event))
+        n_before--;
+      if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_ITEM
+          || !has_time (self, event))
+        continue;
+
+      SafeguardSpells start = safeguard_sitting_place (self->sitting, at, n_before);
+
+      end = at->instant < next_start ? next_end : end;
+      g_hash_table_insert (self->items, (gpointer)safeguard_event_peek_particular (event, "item"),
+                           g_memdup2 (&(SafeguardSpells){start.first, end}, sizeof start));
+      next_end = at->instant < next_start ? start.last : next_end;
+      next_start = at->instant;
+    }
+}
+
+static SafeguardSpells
+place (const Reader *self, SafeguardEvent *event, guint n_before)
+{
+  const char *item = safeguard_event_peek_particular (event, "item");
+  const SafeguardSpells *bounds = item != NULL ? g_hash_table_lookup (self->items, item) : NULL;
+
+  return bounds != NULL && !has_time (self, event)
+             ? safeguard_sitting_place_untimed (self->sitting, *bounds)
+             : safeguard_sitting_place (self->sitting, safeguard_event_peek_moment (event),
+                                        n_before);
+}
+
+static SafeguardQuorate
+find_quorum (const Reader *self, SafeguardEvent *event, SafeguardSpells spells)
+{
+  if (self->sitting->run_ends[spells.first] < spells.last)
+    g_hash_table_add (g_object_get_data (G_OBJECT (self->result), UNPLACED_KEY), event);
+
+  return safeguard_sitting_get_quorum (self->sitting, spells);
+}
+
+/* A partner who leaves the room to stand aside still counts towards the quorum. */
+static SafeguardQuorate
+find_vote_quorum (const Reader *self,
+                  const SafeguardVote *vote,
+                  SafeguardEvent *event,
+                  SafeguardSpells spells)
+{
+  if (!stands_aside (vote, NULL))
+    return find_quorum (self, event, spells);
+  while (spells.first > 0 && leaves_for_vote (self, spells.first, vote))
+    spells.first--;
+
+  const guint8 *answers = self->sitting->answers;
+
+  for (guint spell = spells.first + 1; spell <= spells.last; spell++)
+    if (answers[spell] != answers[spells.first] && !leaves_for_vote (self, spell, vote))
+      return find_quorum (self, event, spells);
+
+  return (SafeguardQuorate)answers[spells.first];
 }
 
 /* If the time of the vote is not known, any part of the meeting counts. */
 static void
-mark_not_attending (SafeguardVote *vote, const SafeguardRoll *roll, gboolean is_time_known)
+mark_not_attending (const Reader *self, SafeguardVote *vote, SafeguardSpells spells)
 {
+  safeguard_roll_move (self->roll, spells.first);
   for (guint i = 0; i < vote->entries->len; i++)
     {
       SafeguardVoterEntry *entry = vote->entries->pdata[i];
 
-      entry->is_not_attending = !safeguard_roll_represents (roll, entry->voter, !is_time_known);
-    }
-}
-
-static void
-add_parts (const GPtrArray *events, const GPtrArray *votes, SafeguardResult *result)
-{
-  g_autoptr (GHashTable) done = safeguard_step_done_index (result);
-
-  for (guint i = 0, n = 0; i < events->len; i++)
-    {
-      if (safeguard_meeting_event_get_type_of (events->pdata[i]) != SAFEGUARD_MEETING_VOTE)
-        continue;
-
-      SafeguardVoteRuling *ruling = safeguard_vote_ruling_new (votes->pdata[n++]);
-      const char *step = safeguard_vote_ruling_find_notify_step (ruling);
-      g_autofree char *id
-          = step != NULL
-                ? safeguard_item_make_id (step, safeguard_event_get_id (events->pdata[i]), NULL)
-                : NULL;
-
-      ruling->is_followed_up = id != NULL && g_hash_table_contains (done, id);
-      safeguard_result_take_part (result, ruling);
+      entry->is_not_attending
+          = !safeguard_roll_represents (self->roll, entry->voter, spells.first != spells.last);
     }
 }
 
@@ -177,6 +285,12 @@ safeguard_meeting_get_decision_quorum (SafeguardResult *result, SafeguardEvent *
 }
 
 gboolean
+safeguard_meeting_needs_time (SafeguardResult *result, SafeguardEvent *event)
+{
+  return g_hash_table_contains (g_object_get_data (G_OBJECT (result), UNPLACED_KEY), event);
+}
+
+gboolean
 safeguard_meeting_can_confirm (SafeguardResult *result, SafeguardEvent *event)
 {
   SafeguardQuorate quorate = safeguard_meeting_get_decision_quorum (result, event);
@@ -185,148 +299,153 @@ safeguard_meeting_can_confirm (SafeguardResult *result, SafeguardEvent *event)
   return quorate == SAFEGUARD_QUORATE_YES || quorate == SAFEGUARD_QUORATE_UNDECIDED;
 }
 
-/* From an agenda item to the set of agencies that stood aside for it. (transfer full) */
-static GHashTable *
-index_interests (SafeguardMeeting *meeting, const GPtrArray *events)
+/* --- reading the business */
+
+static void
+add_decision (const Reader *self, SafeguardEvent *event, guint n_before)
 {
-  GHashTable *index = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL,
-                                                (GDestroyNotify)g_hash_table_unref);
-
-  for (guint i = 0; i < events->len; i++)
-    {
-      SafeguardEvent *event = events->pdata[i];
-
-      if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_INTEREST
-          || g_strcmp0 (safeguard_event_peek_particular (event, "stood-aside"), "true") != 0)
-        continue;
-
-      const char *item = safeguard_event_peek_particular (event, "item");
-      const char *agency = safeguard_meeting_find_declarer (meeting, event);
-
-      if (item == NULL || agency == NULL)
-        continue;
-      if (!g_hash_table_contains (index, item))
-        g_hash_table_insert (index, (char *)item, g_hash_table_new (g_str_hash, g_str_equal));
-      g_hash_table_add (g_hash_table_lookup (index, item), (char *)agency);
-    }
-
-  return index;
+  if (self->sitting != NULL)
+    g_hash_table_insert (
+        g_object_get_data (G_OBJECT (self->result), QUORUMS_KEY), event,
+        GUINT_TO_POINTER (find_quorum (self, event, place (self, event, n_before))));
+  if (safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_DECISION_CONFIRMED
+      && !safeguard_meeting_can_confirm (self->result, event))
+    safeguard_unused_events_add (self->result, event,
+                                 safeguard_meeting_needs_time (self->result, event)
+                                     ? "the quorum changed during the meeting and a time is missing"
+                                     : "the record does not show that this meeting was quorate");
 }
 
 static gboolean
-add_interests (SafeguardVote *vote, SafeguardEvent *event, GHashTable *interests, GError **error)
+add_vote (const Reader *self, SafeguardEvent *event, guint n_before, GError **error)
 {
-  const char *item = safeguard_event_peek_particular (event, "item");
-  GHashTable *agencies = item != NULL ? g_hash_table_lookup (interests, item) : NULL;
+  SafeguardVote *vote = safeguard_vote_event_read (self->result->context.policy, event, error);
+  SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
 
-  for (char **voter = vote->rule->voters; agencies != NULL && *voter != NULL; voter++)
-    if (g_hash_table_contains (agencies, *voter)
-        && !safeguard_vote_declare_conflict (vote, *voter, error))
-      return FALSE;
+  if (vote == NULL)
+    return FALSE;
+  g_ptr_array_add (self->votes, vote);
+  g_hash_table_insert (self->by_id, (gpointer)safeguard_event_get_id (event), vote);
+  g_hash_table_insert (self->dates, vote, GUINT_TO_POINTER (day));
+  if (!add_interests (self, vote, event, error))
+    return FALSE;
+
+  SafeguardVote *earlier = safeguard_motions_add (self->motions, vote, event);
+  /* Like any vote by email, a reply after the meeting needs no attendance and no quorum. */
+  gboolean is_reply = earlier != NULL && self->meeting != NULL && day > self->meeting->moment.day;
+  gboolean is_in_sitting = self->sitting != NULL && !is_reply;
+  SafeguardSpells spells = is_in_sitting ? place (self, event, n_before) : (SafeguardSpells){0};
+
+  if (is_in_sitting)
+    mark_not_attending (self, vote, spells);
+  if (earlier != NULL)
+    {
+      safeguard_vote_replace (vote, earlier);
+      g_hash_table_insert (self->earlier, vote, earlier);
+      g_hash_table_insert (self->later, earlier, vote);
+    }
+  if (is_in_sitting)
+    vote->quorate = find_vote_quorum (self, vote, event, spells);
+  else if (!is_reply && (self->meeting != NULL || self->has_attendance))
+    vote->quorate = SAFEGUARD_QUORATE_UNDETERMINED;
+  if (self->meeting == NULL)
+    return TRUE;
+  vote->body = g_strdup (self->meeting->body->id);
+  vote->is_quorum_suggested = safeguard_meeting_is_suggested (self->meeting);
+  vote->is_allowed_by_chair = vote->quorate == SAFEGUARD_QUORATE_CHAIR_DECIDES
+                              && g_hash_table_contains (self->done, SAFEGUARD_MEETING_STEP_QUORUM);
+  /* A vote that is entered later must not move the due date for notifying. */
+  vote->day = MIN (day, self->meeting->moment.day);
 
   return TRUE;
 }
 
-/* Whether @movement is a partner leaving the room to stand aside from @vote. */
-static gboolean
-leaves_for_vote (SafeguardMeeting *meeting, SafeguardEvent *movement, const SafeguardVote *vote)
+static void
+add_parts (const Reader *self)
 {
-  const SafeguardAttendee *person
-      = g_hash_table_lookup (meeting->people, safeguard_event_get_by (movement));
-
-  if (person == NULL || safeguard_meeting_event_get_type_of (movement) != SAFEGUARD_MEETING_LEFT)
-    return FALSE;
-  for (guint i = 0; i < vote->entries->len; i++)
+  for (guint i = 0, n = 0; i < self->events->len; i++)
     {
-      const SafeguardVoterEntry *entry = vote->entries->pdata[i];
+      SafeguardEvent *event = self->events->pdata[i];
 
-      if (safeguard_vote_stands_aside (vote, entry)
-          && g_strcmp0 (vote->rule->voters[entry->place], safeguard_attendee_get_agency (person))
-                 == 0)
-        return TRUE;
-    }
-
-  return FALSE;
-}
-
-gboolean
-safeguard_meeting_add_votes (const SafeguardContext *context,
-                             SafeguardMeeting *meeting,
-                             SafeguardResult *result,
-                             GError **error)
-{
-  g_autoptr (GPtrArray) events = safeguard_history_sort_events (context->history);
-  g_autoptr (GPtrArray) movements = g_ptr_array_new ();
-  g_autoptr (GArray) answers = g_array_new (FALSE, FALSE, sizeof (SafeguardQuorate));
-  g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (SafeguardRoll) roll = NULL;
-  g_autoptr (GHashTable) interests = index_interests (meeting, events);
-  Timeline timeline = {movements, answers, FALSE, 0};
-  gboolean has_attendance
-      = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED) != NULL;
-  GHashTable *quorums = g_hash_table_new (NULL, NULL);
-
-  g_object_set_data_full (G_OBJECT (result), QUORUMS_KEY, quorums,
-                          (GDestroyNotify)g_hash_table_unref);
-  for (guint i = 0; i < events->len; i++)
-    if (is_counted_movement (meeting, events->pdata[i]))
-      add_movement (&timeline, events->pdata[i]);
-  if (meeting != NULL && has_attendance
-      && (safeguard_meeting_events_find (events, SAFEGUARD_MEETING_VOTE) != NULL
-          || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_DECISION) != NULL
-          || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_DECISION_CONFIRMED) != NULL))
-    roll = safeguard_roll_start (meeting, movements);
-  if (roll != NULL && movements->len <= SAFEGUARD_MEETING_MAX_ENTRIES)
-    judge_timeline (&timeline, roll);
-  for (guint i = 0, n_before = 0; i < events->len; i++)
-    {
-      SafeguardEvent *event = events->pdata[i];
-
-      if (is_counted_movement (meeting, event))
-        n_before++;
-
-      gboolean confirms
-          = safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_DECISION_CONFIRMED;
-
-      if (confirms || safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_DECISION)
-        g_hash_table_insert (quorums, event,
-                             GUINT_TO_POINTER (find_quorum (&timeline, event, n_before)));
-      if (confirms && !safeguard_meeting_can_confirm (result, event))
-        safeguard_unused_events_add (result, event,
-                                     "the record does not show that this meeting was quorate");
       if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_VOTE)
         continue;
 
-      SafeguardVote *vote = safeguard_vote_event_read (context->policy, event, error);
+      SafeguardVoteRuling *ruling = safeguard_vote_ruling_new (self->votes->pdata[n++]);
+      const char *step = safeguard_vote_ruling_find_notify_step (ruling);
+      g_autofree char *id
+          = step != NULL ? safeguard_item_make_id (step, safeguard_event_get_id (event), NULL)
+                         : NULL;
 
-      if (vote == NULL)
-        return safeguard_error_explain_event (error, event, safeguard_event_get_id (event));
-      g_ptr_array_add (votes, vote);
-      g_hash_table_insert (by_id, (gpointer)safeguard_event_get_id (event), vote);
-      if (!add_interests (vote, event, interests, error))
-        return safeguard_error_explain_event (error, event, safeguard_event_get_id (event));
-
-      guint n_counted = n_before;
-
-      while (n_counted > 0 && leaves_for_vote (meeting, movements->pdata[n_counted - 1], vote))
-        n_counted--;
-      if (meeting != NULL || has_attendance)
-        vote->quorate = find_quorum (&timeline, event, n_counted);
-      if (meeting == NULL)
-        continue;
-      if (has_attendance)
-        {
-          safeguard_roll_move (roll, n_before);
-          mark_not_attending (vote, roll, answers->len > 0 && is_order_known (&timeline, event));
-        }
-      vote->body = g_strdup (meeting->body->id);
-      vote->is_quorum_suggested = safeguard_meeting_is_suggested (meeting);
-      /* A vote that is entered later must not move the due date for notifying. */
-      vote->day = MIN (safeguard_event_peek_moment (event)->day, meeting->moment.day);
+      ruling->is_followed_up = id != NULL && g_hash_table_contains (self->done, id);
+      safeguard_result_take_part (self->result, ruling);
     }
-  add_sign_offs (events, votes, by_id, result);
-  add_parts (events, votes, result);
+}
+
+static gboolean
+read_business (Reader *self, GError **error)
+{
+  index_interests (self);
+  if (self->sitting != NULL)
+    index_items (self);
+  for (guint i = 0, n_before = 0; i < self->events->len; i++)
+    {
+      SafeguardEvent *event = self->events->pdata[i];
+      SafeguardMeetingEventType type = safeguard_meeting_event_get_type_of (event);
+
+      if (is_counted_movement (self, event))
+        n_before++;
+      else if (type == SAFEGUARD_MEETING_DECISION || type == SAFEGUARD_MEETING_DECISION_CONFIRMED)
+        add_decision (self, event, n_before);
+      else if (type == SAFEGUARD_MEETING_VOTE && !add_vote (self, event, n_before, error))
+        return safeguard_error_explain_event (error, event, safeguard_event_get_id (event));
+    }
+  add_sign_offs (self);
+  add_parts (self);
 
   return TRUE;
+}
+
+gboolean
+safeguard_meeting_add_votes (SafeguardResult *result, GError **error)
+{
+  const SafeguardMeetingRuling *ruling
+      = safeguard_result_find_part (result, SAFEGUARD_TYPE_MEETING_RULING);
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  gboolean has_attendance
+      = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ATTENDED) != NULL;
+  const SafeguardSitting *sitting = ruling != NULL && has_attendance ? ruling->sitting : NULL;
+  g_autoptr (SafeguardRoll) roll
+      = sitting != NULL ? safeguard_roll_start (sitting->meeting, sitting->movements) : NULL;
+  g_autoptr (GHashTable) done = safeguard_step_done_index (result);
+  g_autoptr (GHashTable) interests = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL,
+                                                               (GDestroyNotify)g_hash_table_unref);
+  g_autoptr (GHashTable) items = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, g_free);
+  g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (GHashTable) motions = safeguard_motions_new ();
+  g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) dates = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) earlier = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) later = g_hash_table_new (NULL, NULL);
+  Reader reader = {.result = result,
+                   .meeting = ruling != NULL ? ruling->meeting : NULL,
+                   .sitting = sitting,
+                   .roll = roll,
+                   .has_attendance = has_attendance,
+                   .events = events,
+                   .done = done,
+                   .interests = interests,
+                   .items = items,
+                   .motions = motions,
+                   .votes = votes,
+                   .by_id = by_id,
+                   .dates = dates,
+                   .earlier = earlier,
+                   .later = later};
+
+  g_object_set_data_full (G_OBJECT (result), QUORUMS_KEY, g_hash_table_new (NULL, NULL),
+                          (GDestroyNotify)g_hash_table_unref);
+  g_object_set_data_full (G_OBJECT (result), UNPLACED_KEY, g_hash_table_new (NULL, NULL),
+                          (GDestroyNotify)g_hash_table_unref);
+
+  return read_business (&reader, error);
 }

@@ -49,6 +49,12 @@ void safeguard_post_tests_add_table (SafeguardResult *result,
 /* A post is a seat, or a role that the packs name without one. Returns NULL for anything else. */
 const char *safeguard_post_get_name (SafeguardGovernance *governance, const char *id);
 
+/* Asks for the published arrangements to be updated after each change of lead partner on or after
+ * @since. */
+void safeguard_new_leads_propose (SafeguardPlan *plan,
+                                  SafeguardPartnership *partnership,
+                                  SafeguardDayNumber since);
+
 /* --- the registers that packs keep */
 
 /* Warns about each ending that matches nobody. */

@@ -307,6 +307,32 @@ has_running (Terms *terms, guint n, SafeguardDayNumber day)
   return n == 0;
 }
 
+/* An ending that names nobody is never that of someone who started on @day. Ends the one other
+ * running term, if there is one. Returns FALSE if there are several. */
+static gboolean
+end_only_term (Terms *terms, SafeguardDayNumber day)
+{
+  SafeguardTenure *found = NULL;
+
+  for (GList *one = terms->running.head, *next; one != NULL; one = next)
+    {
+      SafeguardTenure *term = one->data;
+
+      next = one->next;
+      if (!safeguard_term_covers (term, day))
+        g_queue_delete_link (&terms->running, one);
+      else if (term->from == day)
+        break;
+      else if (found != NULL)
+        return FALSE;
+      else
+        found = term;
+    }
+  end_term (found, day);
+
+  return TRUE;
+}
+
 static gboolean
 change_post (SafeguardPartnership *self,
              GHashTable *index,
@@ -325,8 +351,11 @@ change_post (SafeguardPartnership *self,
                                   "the rules in force do not have this post");
 
   Terms *terms = peek_terms (index, kind, post);
+  Terms *substitutes = peek_terms (index, SAFEGUARD_TERM_SUBSTITUTE, post);
 
-  if (person == NULL && (type < STOOD_DOWN || has_running (terms, 2, day)))
+  if (person == NULL && type == DELEGATION_ENDED && g_hash_table_size (terms->latest) == 0)
+    terms = substitutes;
+  if (person == NULL && (type < STOOD_DOWN || !end_only_term (terms, day)))
     return safeguard_field_error (error, SAFEGUARD_ERROR_MISSING_KEY, "person", NULL,
                                   "it does not say who");
   if (!read_until (event, &until, error))
@@ -334,11 +363,13 @@ change_post (SafeguardPartnership *self,
 
   const SafeguardSeat *seat = safeguard_governance_find_seat (self->governance, post, NULL);
   guint places = seat != NULL ? seat->count : 1;
-  gboolean had_term = end_terms (terms, type == APPOINTED && places == 1 ? NULL : person, day);
+  gboolean had_term
+      = person == NULL ? g_hash_table_size (terms->latest) > 0
+                       : end_terms (terms, type == APPOINTED && places == 1 ? NULL : person, day);
   gboolean is_full = has_running (peek_terms (index, SAFEGUARD_TERM_HOLDS, post), places, day);
 
-  if (type == DELEGATION_ENDED && (person != NULL || !had_term))
-    had_term |= end_terms (peek_terms (index, SAFEGUARD_TERM_SUBSTITUTE, post), person, day);
+  if (type == DELEGATION_ENDED && person != NULL)
+    had_term |= end_terms (substitutes, person, day);
   if (type == APPOINTED && is_full)
     return safeguard_field_error (error, SAFEGUARD_ERROR_SEAT_TAKEN, "post", NULL,
                                   "all %u places were filled on that date", places);
@@ -553,6 +584,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
                                                                       : SAFEGUARD_ITEM_STATE_DUE,
                                                   .done = start});
   add_appointments (plan, context->at.day);
+  safeguard_new_leads_propose (plan, peek_partnership (result), start);
   check_separate_posts (plan, context->at.day);
   safeguard_post_tests_propose (plan, peek_partnership (result));
   safeguard_duties_propose (plan);

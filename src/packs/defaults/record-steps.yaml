@@ -293,6 +293,18 @@ meeting:
   quorum:
     {order: 30, do: Confirm any decisions made without a quorum at a quorate meeting.,
      name: Decisions made without a quorum are confirmed, done: Lack of a quorum dealt with, who: the chair}
+  check-authority:
+    {order: 30, name: The substitute's authority is checked, done: Substitute's authority checked, who: the business unit}
+  missing-time:
+    do: "Record the time of the decision '{decision}', and of each arrival and departure. The quorum changed during the meeting."
+    do-vote: Record the time of the vote, and of each arrival and departure. The quorum changed during the meeting.
+  unknown-quorum: {do: "Check the quorum before you act on the decision '{decision}'."}
+  # Words in the name of a decision. Votes that may be `about-a-child` are never merged, and those that `need-no-item`
+  # are merged without an agenda item. A decision to `put-off` a referred matter leaves it on the agenda.
+  motions:
+    about-a-child: review reviews cspr lcspr scr
+    need-no-item: budget
+    put-off: defer deferred deferral postpone postponed adjourn adjourned
   vote:
     {order: 10,
      name: "A vote is held: {decision}", do: Hold the vote., done: "Vote held: {decision}"}
@@ -383,6 +395,12 @@ partnership:
   review-appointment:
     {name: "Review of the appointment of {post}", who: the safeguarding partners, short: Review an appointment,
      do: "Review the appointment of {post}, because a requirement is not met."}
+  # A new holder of one of these `posts` starts this step, if the packs have the `commitment`.
+  update-arrangements:
+    {name: Update of the published arrangements, who: the safeguarding partners, short: Update the published arrangements,
+     do: "Update the published arrangements with the new lead partner, and send them to the Department for Education.",
+     done: Published arrangements updated and sent,
+     posts: council-lead health-lead police-lead, commitment: arrangements-kept-current}
   # One person should not hold a post from each list. Working Together 2023, paragraph 63.
   separate-posts:
     chairs: partnership-chair independent-chair chair

@@ -324,6 +324,55 @@ name_group_year (SafeguardOffice *self, const SafeguardYearMeeting *meeting)
                    meeting->group);
 }
 
+/* Whether the group's own quorum names @agency. */
+static gboolean
+is_in_quorum (const SafeguardMeeting *meeting, const char *agency)
+{
+  const SafeguardDecisionTable *table = meeting->body->quorum->table;
+  SafeguardQuorumFacts all;
+  gboolean is_named = FALSE;
+
+  if (table == NULL || safeguard_meeting_is_suggested (meeting))
+    return FALSE;
+  safeguard_quorum_facts_of (meeting->governance, &all);
+  for (guint i = 0; i < all.n_agencies; i++)
+    is_named |= g_str_equal (all.agencies[i], agency) && safeguard_table_uses (table, i);
+  g_strfreev (all.agencies);
+
+  return is_named;
+}
+
+static gboolean
+is_own_subgroup (const SafeguardMeeting *meeting)
+{
+  static const char *const senior[] = {"executive", "board", "partnership", NULL};
+  const SafeguardBody *body = meeting->body;
+  gboolean has_own_quorum
+      = body->quorum->table != NULL
+        && !safeguard_citations_are_of_model (safeguard_decision_get_citations (body->quorum, 0));
+
+  if (body->kind != NULL && g_strv_contains (senior, body->kind))
+    return FALSE;
+
+  return meeting->naming != SAFEGUARD_NAMING_LISTED || has_own_quorum
+         || !safeguard_citations_are_of_model (body->citations);
+}
+
+/* The model only suggests members, apart from the safeguarding partners. It says nothing about who
+ * belongs to a partnership's own subgroup. */
+static gboolean
+is_expected (const SafeguardMeeting *meeting, const SafeguardSeat *seat)
+{
+  if (seat->agency == NULL || seat->standing != SAFEGUARD_STANDING_MEMBER
+      || !safeguard_seat_is_of (seat, meeting->body->id))
+    return FALSE;
+  if (safeguard_citations_are_of_model (seat->citations) && is_own_subgroup (meeting))
+    return is_in_quorum (meeting, seat->agency);
+
+  return !safeguard_meeting_is_suggested (meeting)
+         || safeguard_actors_is_partner (meeting->governance->actors, seat->agency);
+}
+
 /* A record lists only who attended, which would give every agency full attendance. */
 static void
 add_absent (SafeguardOffice *self, const GArray *all)
@@ -356,12 +405,7 @@ add_absent (SafeguardOffice *self, const GArray *all)
         {
           const SafeguardSeat *seat = governance->seats->pdata[i];
 
-          /* The model arrangements only suggest members, apart from the safeguarding partners. */
-          if (seat->agency != NULL
-              && (!safeguard_meeting_is_suggested (stored->meeting)
-                  || safeguard_actors_is_partner (governance->actors, seat->agency))
-              && seat->standing == SAFEGUARD_STANDING_MEMBER
-              && safeguard_seat_is_of (seat, stored->meeting->body->id))
+          if (is_expected (stored->meeting, seat))
             expect (self, stored, meeting->seats, seat->agency,
                     name_agency (self, stored, seat->agency));
         }

@@ -4,7 +4,7 @@
 #include "safeguard-year-agenda-private.h"
 
 #include "safeguard-area-record-private.h"
-#include "safeguard-meeting-business-private.h"
+#include "safeguard-meeting-motions-private.h"
 #include "safeguard-office-stored-private.h"
 #include "safeguard-office-typed-private.h"
 #include "safeguard-office-words-private.h"
@@ -221,6 +221,34 @@ add_requests (SafeguardAgenda *self, const SafeguardYearStored *stored)
       }
 }
 
+static void
+add_referrals (SafeguardAgenda *self, const SafeguardYearRecords *records)
+{
+  g_autoptr (GPtrArray) meetings = g_ptr_array_new ();
+  g_autoptr (GPtrArray) results = g_ptr_array_new ();
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
+    if (stored->result != NULL && stored->result->kind->has_agenda)
+      {
+        g_ptr_array_add (meetings, stored);
+        g_ptr_array_add (results, stored->result);
+      }
+
+  g_autoptr (GArray) referrals = safeguard_meetings_list_referrals (results);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardReferral, one, referrals)
+    {
+      const SafeguardYearStored *from = meetings->pdata[one->position];
+      g_autofree char *body
+          = safeguard_year_find_body (one->decision.vote->vote->governance, self->body, NULL);
+
+      if (safeguard_vote_ruling_goes_to (one->decision.vote, body))
+        add_row (
+            self, SAFEGUARD_AGENDA_REFERRED,
+            (SafeguardAgendaItem){from->record->id, one->decision.what, from->group, 0, &from->at});
+    }
+}
+
 void
 safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *records)
 {
@@ -272,6 +300,7 @@ safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *
                                          row->steps != NULL ? "\n" : "", step->what, ".", NULL));
         }
     }
+  add_referrals (self, records);
   add_unrecorded_meetings (self, records);
   for (guint i = 0; i < missed->len; i++)
     add_row (self, SAFEGUARD_AGENDA_MISSED,

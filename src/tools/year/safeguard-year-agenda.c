@@ -21,6 +21,7 @@ static const struct
     {"its_policies_due_for_review", "Policy to review"},
     {"steps_due_by_then", "Step due"},
     {"decisions_to_confirm", "Decision to confirm"},
+    {"decisions_referred", "Referred for decision"},
     {"meetings_missed", "Meeting not held"},
     {"figures", "Figure missing"},
 };

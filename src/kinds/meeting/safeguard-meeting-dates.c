@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What is minuted at a meeting has the meeting's date, whenever it is typed. */
+#include "safeguard-kind-meeting-private.h"
+
+#include "safeguard-actions-private.h"
+#include "safeguard-document-write-private.h"
+#include "safeguard-history-index-private.h"
+#include "safeguard-history-steal-private.h"
+
+/* An entry that is typed longer than this after its time shows that the clerk is writing up. */
+#define MAX_LIVE_DELAY G_TIME_SPAN_HOUR
+
+static gboolean
+is_minuted (const char *type)
+{
+  static const char *const own_dates[] = {"opened", "signed-off", "planned", "cancelled", NULL};
+
+  return g_str_equal (type, SAFEGUARD_PLAN_EVENT_AGREED)
+         || (g_strv_contains (safeguard_meeting_event_types, type)
+             && !g_strv_contains (own_dates, type));
+}
+
+SafeguardDayNumber
+safeguard_meeting_find_default_day (SafeguardHistory *history, const char *type)
+{
+  SafeguardEvent *opened = safeguard_meeting_events_find (safeguard_history_get_firsts (history),
+                                                          SAFEGUARD_MEETING_OPENED);
+
+  return opened != NULL && is_minuted (type) ? safeguard_event_peek_moment (opened)->day : 0;
+}
+
+/* An event with no date is stored with the time when it was typed, to the second. */
+static gboolean
+has_typing_time (SafeguardEvent *event)
+{
+  const SafeguardMoment *at = safeguard_event_peek_moment (event);
+
+  return at->has_time
+         && at->instant / G_USEC_PER_SEC == safeguard_event_peek_recorded (event) / G_USEC_PER_SEC;
+}
+
+static gboolean
+is_same_moment (const SafeguardMoment *one, const SafeguardMoment *other)
+{
+  return one->has_time == other->has_time && safeguard_moment_compare (one, other) == 0;
+}
+
+typedef struct
+{
+  GHashTable *undated; /* the events whose date and time the clerk has never given */
+  GHashTable *left;    /* the events that have a date from which the meeting has been moved */
+  gboolean is_written_up;
+} Dating;
+
+/* @opened is the current version. */
+static void
+read_versions (Dating *self, SafeguardHistory *history, SafeguardEvent *opened)
+{
+  const GPtrArray *versions = safeguard_history_get_versions (history);
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) former_days = g_hash_table_new (NULL, NULL);
+  guint n_before_move = 0;
+
+  for (guint i = 0, day = 0; i < versions->len; i++)
+    if (g_str_equal (safeguard_event_get_id (versions->pdata[i]), safeguard_event_get_id (opened))
+        && safeguard_event_peek_moment (versions->pdata[i])->day != day)
+      {
+        n_before_move = day != 0 ? i : 0;
+        g_hash_table_add (former_days, GUINT_TO_POINTER (day));
+        day = safeguard_event_peek_moment (versions->pdata[i])->day;
+      }
+  for (guint i = 0; i < versions->len; i++)
+    {
+      SafeguardEvent *version = versions->pdata[i];
+      SafeguardEvent *event = safeguard_history_find (history, safeguard_event_get_id (version));
+      const SafeguardMoment *at = safeguard_event_peek_moment (version);
+      gboolean is_at_meeting
+          = event != NULL
+            && (event == opened || is_minuted (safeguard_event_get_event_type (event)));
+
+      /* Only the version that gave an event its date matters. */
+      if (!is_at_meeting || !is_same_moment (at, safeguard_event_peek_moment (event))
+          || !g_hash_table_add (seen, event))
+        continue;
+      if (has_typing_time (version))
+        g_hash_table_add (self->undated, event);
+      else if (at->has_time
+               && safeguard_event_peek_recorded (version) > at->instant + MAX_LIVE_DELAY)
+        self->is_written_up = TRUE;
+      if (i < n_before_move && g_hash_table_contains (former_days, GUINT_TO_POINTER (at->day)))
+        g_hash_table_add (self->left, event);
+    }
+}
+
+/* The same time of day on @day. It has no time if the clocks skipped that one. */
+static SafeguardMoment
+move_to_day (const SafeguardMoment *at, SafeguardDayNumber day)
+{
+  SafeguardMoment moved = safeguard_moment_from_day (day);
+
+  if (!at->has_time)
+    return moved;
+
+  g_autoptr (GDateTime) clock = safeguard_moment_to_clock (at);
+  g_autofree char *date = safeguard_day_number_to_iso (day);
+  g_autofree char *time = g_date_time_format (clock, "%H:%M:%S");
+  g_autofree char *text = g_strjoin (" ", date, time, NULL);
+
+  return safeguard_moment_parse (text, NULL, &moved, NULL) ? moved
+                                                           : safeguard_moment_from_day (day);
+}
+
+static SafeguardMoment
+find_moment (const Dating *self, SafeguardEvent *event, SafeguardDayNumber day)
+{
+  const SafeguardMoment *at = safeguard_event_peek_moment (event);
+  gboolean is_left = g_hash_table_contains (self->left, event);
+
+  if (!g_hash_table_contains (self->undated, event))
+    return is_left ? move_to_day (at, day) : *at;
+
+  /* The time of typing is the time of the business only while the meeting is going on. */
+  return is_left || at->day > day || (at->day == day && self->is_written_up)
+             ? safeguard_moment_from_day (day)
+             : *at;
+}
+
+/* (transfer full) */
+static SafeguardEvent *
+copy_at (SafeguardEvent *event, SafeguardMoment at)
+{
+  static const char *const nothing[] = {NULL};
+  g_autoptr (SafeguardDocument) payload = safeguard_document_copy_except (
+      "payload", safeguard_event_peek_payload (event, NULL), nothing);
+  SafeguardEventParts parts = {.type = safeguard_event_get_event_type (event),
+                               .when = at,
+                               .id = safeguard_event_get_id (event),
+                               .recorded = safeguard_event_get_recorded (event),
+                               .by = safeguard_event_get_by (event),
+                               .read = payload};
+
+  return safeguard_event_make (&parts, NULL);
+}
+
+void
+safeguard_meeting_settle_dates (SafeguardHistory *history)
+{
+  const GPtrArray *events = safeguard_history_get_events (history);
+  SafeguardEvent *opened = safeguard_meeting_events_find (events, SAFEGUARD_MEETING_OPENED);
+
+  if (opened == NULL)
+    return;
+
+  g_autoptr (GHashTable) undated = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) left = g_hash_table_new (NULL, NULL);
+  Dating dating = {undated, left, FALSE};
+  SafeguardDayNumber day = safeguard_event_peek_moment (opened)->day;
+
+  read_versions (&dating, history, opened);
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardMoment at = find_moment (&dating, events->pdata[i], day);
+      SafeguardEvent *dated = is_same_moment (&at, safeguard_event_peek_moment (events->pdata[i]))
+                                  ? NULL
+                                  : copy_at (events->pdata[i], at);
+
+      if (dated != NULL)
+        safeguard_history_replace (history, i, dated);
+    }
+}
