@@ -184,8 +184,8 @@ interface Events extends
     Record<'from' | 'year', 'text'>>,
   Record<'contributions-agreed', Record<'by' | 'currency' | 'digest' | 'generated' | 'outcome' | 'reason' | 'source',
     'any'> & Record<'year', 'text'>>,
-  Record<'contributions-discussed', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
-    Record<'year', 'text'>>,
+  Record<'contributions-discussed' | 'shares-pledged', Record<'currency' | 'digest' | 'generated' | 'outcome' |
+    'source', 'any'> & Record<'year', 'text'>>,
   Record<'corrected', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'entry' |
     'reason', 'text'> & Record<'pence', 'integer'>>,
   Record<'council-involved', Record<'child' | 'council', 'text'> & Record<'role', ['where-it-happened' | 'home' |
@@ -310,7 +310,8 @@ interface Events extends
     'text'>>,
   Record<'planned', Record<'body' | 'chair' | 'place', 'text'> & Record<'date', 'date'> & Record<'items', 'list'>>,
   Record<'pledged', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' | 'year',
-    'text'> & Record<'pence' | 'years', 'integer'>>,
+    'text'> & Record<'pence' | 'years', 'integer'> & Record<'replaces', ['yes' | 'no' | '0' | '1' | 'false' | 'n' |
+    'off' | 'on' | 'true' | 'y']>>,
   Record<'price-index', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'index',
     'integer'> & Record<'year', 'text'>>,
   Record<'priority-ended', Record<'priority', 'text'>>,
@@ -344,8 +345,11 @@ interface Events extends
     Record<'pence', 'integer'> & Record<'reservation', 'text'>>,
   Record<'reservation-voided', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
     Record<'reason' | 'reservation', 'text'>>,
-  Record<'reserve-added' | 'reserve-drawn', Record<'clause' | 'reserve', 'text'> & Record<'currency' | 'digest' |
-    'generated' | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
+  Record<'reserve-added', Record<'clause' | 'reserve', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome'
+    | 'source', 'any'> & Record<'from-balance', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' |
+    'y']> & Record<'pence', 'integer'>>,
+  Record<'reserve-drawn', Record<'clause' | 'reserve', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome'
+    | 'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'reserved', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'heading',
     'text'> & Record<'pence', 'integer'> & Record<'until', 'date'>>,
   Record<'responded', Record<'agency-name' | 'by' | 'reason' | 'response', 'text'>>,

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A letter that asks one partner to pay its contribution to the fund. */
-#include "safeguard-composer-private.h"
+#include "safeguard-fund-papers-private.h"
 
 #include "safeguard-grants-private.h"
-#include "safeguard-plan-private.h"
+
 #include "safeguard-area-partnership-private.h"
 
 /* Whether the arrangements do not name @contributor, and it has only given grants. */
@@ -12,8 +12,8 @@ is_only_funder (const SafeguardBook *book, int contributor)
 {
   if (book->funding->n_added == 0 || (guint)contributor < book->funding->whole->contributors->len)
     return FALSE;
-  for (guint i = 0; i < book->promises_by_year->len; i++)
-    if (g_array_index (book->promises_by_year, SafeguardPromise, i).contributor == contributor)
+  for (guint i = 0; i < book->accounts->len; i++)
+    if (g_array_index (book->accounts, SafeguardPromise, i).contributor == contributor)
       return FALSE;
   for (guint i = 0; i < book->undertakings->len; i++)
     if (g_array_index (book->undertakings, SafeguardUndertaking, i).contributor == contributor)
@@ -44,70 +44,31 @@ list_addressees (SafeguardResult *result, SafeguardAddressees *out)
     }
 }
 
-/* One year's contribution that is not fully paid. */
+/* What the letter asks for. */
 typedef struct
 {
-  gint year;
-  gint64 amount, paid;
-  SafeguardDayNumber due;
-  SafeguardDayNumber requested;
-  gboolean is_pledged;
-  gboolean is_only_notified; /* the amount is from a notice of a cut, with no promise */
-} Debt;
-
-/* A partner is never asked for more than a cut that it has given notice of. */
-static gboolean
-find_debt (const SafeguardBook *book, int contributor, gint year, Debt *debt)
-{
-  g_autofree SafeguardContribution *all = safeguard_contributions_new (book, year);
-  const SafeguardContribution *own = &all[contributor];
-  const SafeguardFundAct *request = safeguard_plans_find (
-      book->plans, SAFEGUARD_FUND_CONTRIBUTION_REQUESTED, contributor, year);
-
-  *debt = (Debt){year,
-                 own->amount,
-                 own->promise != NULL ? own->promise->received : 0,
-                 own->promise != NULL ? own->promise->due : 0,
-                 request != NULL ? request->moment.day : 0,
-                 own->promise != NULL && own->promise->pledged > 0,
-                 own->promised == 0 && own->notice != NULL};
-
-  return own->promised > 0 || own->notice != NULL;
-}
-
-/* Uses the partner's agreed share if it has made no promise for the year. An earlier year counts
- * only if the statement shows it as unpaid. */
-static void
-add_debt (SafeguardFundRuling *statement, int contributor, gint year, GArray *debts)
-{
-  Debt debt;
-  gboolean is_promised = find_debt (statement->book, contributor, year, &debt);
-
-  if (year < statement->year && !debt.is_pledged)
-    return;
-  if (!is_promised)
-    {
-      g_autoptr (SafeguardOutlook) outlook = safeguard_outlook_new_for_year (statement, year);
-
-      if (outlook->proposal.after != NULL && outlook->proposal.agreed != 0)
-        debt.amount = outlook->proposal.after[contributor];
-    }
-  if (debt.amount > debt.paid)
-    g_array_append_val (debts, debt);
-}
+  SafeguardFundRuling *statement;
+  int contributor;     /* -1 if the letter is not addressed */
+  GPtrArray *promises; /* the unpaid years of the partner's account */
+} Request;
 
 /* Everything that is unpaid up to this year. If there is nothing, next year's contribution. */
-static GArray *
-list_debts (SafeguardFundRuling *statement, int contributor)
+static GPtrArray *
+list_unpaid (const SafeguardFundRuling *statement, int contributor)
 {
-  GArray *debts = g_array_new (FALSE, FALSE, sizeof (Debt));
+  const GArray *accounts = statement->book->accounts;
+  GPtrArray *promises = g_ptr_array_new ();
 
-  for (gint year = SAFEGUARD_LEDGER_FIRST_YEAR; contributor >= 0 && year <= statement->year; year++)
-    add_debt (statement, contributor, year, debts);
-  if (contributor >= 0 && debts->len == 0)
-    add_debt (statement, contributor, statement->year + 1, debts);
+  for (guint i = 0; i < accounts->len; i++)
+    {
+      SafeguardPromise *promise = &g_array_index (accounts, SafeguardPromise, i);
 
-  return debts;
+      if (promise->contributor == contributor && promise->unpaid > 0
+          && promise->year <= statement->year + (promises->len == 0))
+        g_ptr_array_add (promises, promise);
+    }
+
+  return promises;
 }
 
 static const char *
@@ -117,7 +78,23 @@ format_year (SafeguardComposer *self, gint year)
 }
 
 static void
-add_table (SafeguardComposer *self, const GArray *debts)
+add_instalment (SafeguardComposer *self,
+                SafeguardListing *table,
+                gint year,
+                const SafeguardInstalment *part)
+{
+  safeguard_listing_put_text (table, format_year (self, year));
+  if (part->day != 0)
+    safeguard_listing_put_day (table, part->day);
+  else
+    safeguard_listing_put_text (table, safeguard_composer_text (self, "due-prompt"));
+  safeguard_listing_put_number (table, TRUE, (double)part->pence);
+  safeguard_listing_put_number (table, TRUE, (double)(part->pence - part->unpaid));
+  safeguard_listing_put_number (table, TRUE, (double)part->unpaid);
+}
+
+static void
+add_amounts (SafeguardComposer *self, const Request *request)
 {
   static const SafeguardListingColumn columns[] = {
       {"year", "year", SAFEGUARD_COLUMN_TEXT, FALSE},
@@ -129,71 +106,145 @@ add_table (SafeguardComposer *self, const GArray *debts)
   };
   SafeguardListing *table = safeguard_composer_new_table (self, "details", columns);
 
-  for (guint i = 0; i < debts->len; i++)
+  for (guint i = 0; i < request->promises->len; i++)
     {
-      const Debt *debt = &g_array_index (debts, Debt, i);
+      const SafeguardPromise *promise = request->promises->pdata[i];
 
-      safeguard_listing_put_text (table, format_year (self, debt->year));
-      if (debt->due != 0)
-        safeguard_listing_put_day (table, debt->due);
-      else
-        safeguard_listing_put_text (table, safeguard_composer_text (self, "due-prompt"));
-      safeguard_listing_put_number (table, TRUE, (double)debt->amount);
-      safeguard_listing_put_number (table, TRUE, (double)debt->paid);
-      safeguard_listing_put_number (table, TRUE, (double)(debt->amount - debt->paid));
+      for (guint j = 0; j < promise->n_instalments; j++)
+        {
+          const SafeguardInstalment *part
+              = safeguard_book_get_instalment (request->statement->book, promise, j);
+
+          if (part->unpaid > 0)
+            add_instalment (self, table, promise->year, part);
+        }
     }
-  if (debts->len > 0)
-    safeguard_composer_add_heading (self, 1, "details");
+  safeguard_composer_add_heading (self, 1, "details");
   safeguard_paper_take_table (self->paper, table);
 }
 
-static gboolean
-is_overdue (SafeguardComposer *self, const Debt *debt)
+static void
+add_account (SafeguardComposer *self, const Request *request)
 {
-  const GPtrArray *items = safeguard_result_peek_plan (self->result)->ranked;
-  const char *year = format_year (self, debt->year);
+  static const char *const wording[][2]
+      = {{"year", "year"},         {"promised", "promised"}, {"due_so_far", "due-so-far"},
+         {"paid", "account-paid"}, {"forgiven", "forgiven"}, {"unpromised", "unpromised"},
+         {"balance", "balance"}};
+  const SafeguardPromise *last = request->promises->pdata[request->promises->len - 1];
+  SafeguardListing *table = safeguard_book_list_accounts (
+      request->statement->book, request->contributor, MAX (last->year, request->statement->year));
 
-  for (guint i = 0; i < items->len; i++)
-    {
-      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+  safeguard_listing_leave_out (table, "partner");
+  safeguard_composer_reword_table (self, table, wording, G_N_ELEMENTS (wording));
+  safeguard_composer_add_heading (self, 1, "your-account");
+  safeguard_composer_add_paragraph (self, "account-method");
+  safeguard_paper_take_table (self->paper, table);
+}
 
-      if (item->state == SAFEGUARD_ITEM_STATE_OVERDUE && g_strcmp0 (item->subject, self->to) == 0
-          && g_strcmp0 (item->detail, year) == 0)
-        return TRUE;
-    }
+static const SafeguardFundAct *
+find_act (const Request *request, SafeguardFundType type, gint year)
+{
+  return safeguard_plans_find (request->statement->book->plans, type, request->contributor, year);
+}
 
-  return FALSE;
+/* A share, an undertaking or a notice is not a debt, so the letter only mentions it to its writer.
+ * Returns FALSE if @year has none. */
+static gboolean
+add_unpledged (SafeguardComposer *self, const Request *request, gint year)
+{
+  const SafeguardBook *book = request->statement->book;
+
+  if (request->contributor < 0 || safeguard_book_has_promise (book, request->contributor, year))
+    return FALSE;
+
+  g_autofree SafeguardContribution *all = safeguard_contributions_new (book, year);
+  g_autofree gint64 *shares = safeguard_fund_ruling_dup_agreed_shares (request->statement, year);
+  const SafeguardContribution *own = &all[request->contributor];
+  gboolean is_stated = own->undertaken > 0 || own->notice != NULL;
+  gint64 pence = is_stated ? own->amount : shares != NULL ? shares[request->contributor] : 0;
+
+  if (pence <= own->paid)
+    return FALSE;
+  safeguard_paper_add_paragraph (
+      self->paper, safeguard_composer_fill (self, "not-promised", "year", format_year (self, year),
+                                            "amount", safeguard_composer_pounds (self, pence)));
+  if (own->undertaken == 0 && own->notice != NULL)
+    safeguard_composer_add_paragraph (self, "only-notified");
+
+  return TRUE;
 }
 
 static void
-add_request (SafeguardComposer *self, const GArray *debts)
+add_demand (SafeguardComposer *self, const Request *request)
 {
-  const Debt *only = debts->len == 1 ? &g_array_index (debts, Debt, 0) : NULL;
-  SafeguardDayNumber due = only != NULL ? only->due : 0, requested = 0;
-  gint64 total = 0;
-  gboolean is_only_notified = FALSE;
+  const GPtrArray *promises = request->promises;
+  const SafeguardPromise *only = promises->len == 1 ? promises->pdata[0] : NULL;
+  gboolean has_one_date = only != NULL
+                          && (only->n_instalments == 1
+                              || safeguard_book_get_instalment (request->statement->book, only,
+                                                                only->n_instalments - 2)
+                                         ->unpaid
+                                     == 0);
+  gint64 total = 0, overdue = 0;
 
-  for (guint i = 0; i < debts->len; i++)
+  for (guint i = 0; i < promises->len; i++)
     {
-      const Debt *debt = &g_array_index (debts, Debt, i);
-
-      total = safeguard_pence_add (total, debt->amount - debt->paid);
-      requested = MAX (requested, debt->requested);
-      is_only_notified |= debt->is_only_notified;
+      total += ((const SafeguardPromise *)promises->pdata[i])->unpaid;
+      overdue += ((const SafeguardPromise *)promises->pdata[i])->overdue;
     }
+
+  const char *id = promises->len > 1               ? "request-several"
+                   : only != NULL && !has_one_date ? "request-instalments"
+                   : overdue > 0                   ? "request-overdue"
+                                                   : "request";
+
   safeguard_paper_add_notice (
       self->paper,
-      safeguard_composer_fill (self,
-                               debts->len > 1                            ? "request-several"
-                               : only != NULL && is_overdue (self, only) ? "request-overdue"
-                                                                         : "request",
-                               "amount", total > 0 ? safeguard_composer_pounds (self, total) : NULL,
-                               "year", only != NULL ? format_year (self, only->year) : NULL,
-                               "due-date", safeguard_composer_date (self, due)));
-  if (debts->len == 0)
+      safeguard_composer_fill (self, id, "amount",
+                               total > 0 ? safeguard_composer_pounds (self, total) : NULL, "year",
+                               only != NULL ? format_year (self, only->year) : NULL, "due-date",
+                               safeguard_composer_date (self, only != NULL ? only->due : 0)));
+  if (overdue > 0 && !has_one_date)
+    safeguard_paper_add_paragraph (
+        self->paper, safeguard_composer_fill (self, "overdue-part", "amount",
+                                              safeguard_composer_pounds (self, overdue)));
+}
+
+/* Points for the letter's writer to check. */
+static void
+add_prompts (SafeguardComposer *self, const Request *request)
+{
+  gint year = request->statement->year;
+
+  if (!add_unpledged (self, request, year) && request->promises->len == 0
+      && !add_unpledged (self, request, year + 1))
     safeguard_composer_add_paragraph (self, "nothing-due");
-  if (is_only_notified)
-    safeguard_composer_add_paragraph (self, "only-notified");
+  for (guint i = 0; i < request->promises->len; i++)
+    {
+      const SafeguardPromise *promise = request->promises->pdata[i];
+      const SafeguardFundAct *cut = find_act (request, SAFEGUARD_FUND_CUT_NOTIFIED, promise->year);
+
+      if (cut != NULL && cut->pence < promise->received + promise->unpaid)
+        safeguard_paper_add_paragraph (
+            self->paper, safeguard_composer_fill (self, "cut-not-accepted", "year",
+                                                  format_year (self, promise->year), "amount",
+                                                  safeguard_composer_pounds (self, cut->pence)));
+    }
+}
+
+static void
+add_background (SafeguardComposer *self, const Request *request)
+{
+  SafeguardDayNumber requested = 0;
+
+  for (guint i = 0; i < request->promises->len; i++)
+    {
+      const SafeguardFundAct *act
+          = find_act (request, SAFEGUARD_FUND_CONTRIBUTION_REQUESTED,
+                      ((const SafeguardPromise *)request->promises->pdata[i])->year);
+
+      requested = MAX (requested, act != NULL ? act->moment.day : 0);
+    }
   safeguard_paper_add_paragraph (
       self->paper,
       safeguard_composer_fill (
@@ -216,14 +267,21 @@ compose (SafeguardComposer *self)
   int contributor = self->to != NULL ? safeguard_funding_find_contributor (statement->book->funding,
                                                                            self->to, NULL)
                                      : -1;
-  g_autoptr (GArray) debts = list_debts (statement, contributor);
+  g_autoptr (GPtrArray) promises = list_unpaid (statement, contributor);
+  const Request request = {statement, contributor, promises};
 
   safeguard_composer_add_field (self, "to", safeguard_composer_capitalise (self, self->to_name));
   safeguard_composer_add_field (self, "date",
                                 safeguard_composer_date (self, self->context->at.day));
   safeguard_composer_add_paragraph (self, "greeting");
-  add_request (self, debts);
-  add_table (self, debts);
+  add_demand (self, &request);
+  add_prompts (self, &request);
+  add_background (self, &request);
+  if (promises->len > 0)
+    {
+      add_amounts (self, &request);
+      add_account (self, &request);
+    }
   safeguard_composer_add_heading (self, 1, "how-to-pay");
   for (guint i = 0; i < G_N_ELEMENTS (bank); i++)
     safeguard_composer_add_field (self, bank[i][0], safeguard_composer_text (self, bank[i][1]));

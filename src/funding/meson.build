@@ -1,5 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-account-dates.c',
+  'safeguard-account-events.c',
+  'safeguard-account-table.c',
+  'safeguard-account.c',
   'safeguard-book-bars.c',
   'safeguard-book-corrections.c',
   'safeguard-book-income.c',
@@ -57,6 +61,9 @@ safeguard_sources += files(
   'safeguard-pence.c',
   'safeguard-plans.c',
   'safeguard-proposal.c',
+  'safeguard-queries-accounts.c',
+  'safeguard-queries-duplicates.c',
+  'safeguard-queries-reserves.c',
   'safeguard-review-cover.c',
   'safeguard-shares.c',
   'safeguard-statement.c',

@@ -14,6 +14,18 @@ stands_at (const SafeguardBook *self, guint32 original)
                            : safeguard_ledger_get_posting (self->ledger, original, 0).pence;
 }
 
+gint64
+safeguard_book_get_amount (const SafeguardBook *self, const SafeguardFundAct *act)
+{
+  guint32 entry;
+  const gint64 *corrected
+      = g_hash_table_size (self->corrected) > 0 && safeguard_book_find_entry (self, act, &entry)
+            ? g_hash_table_lookup (self->corrected, GUINT_TO_POINTER (entry))
+            : NULL;
+
+  return corrected != NULL ? *corrected : act->pence;
+}
+
 /* The memorandum follows what is outstanding, by @fell less than it was. */
 static void
 follow (SafeguardBook *self, SafeguardFundAct *act, guint32 mine, guint32 all, gint64 fell)
@@ -22,30 +34,6 @@ follow (SafeguardBook *self, SafeguardFundAct *act, guint32 mine, guint32 all, g
     safeguard_book_move_too (self, act, all, mine, fell);
   else
     safeguard_book_move_too (self, act, mine, all, -fell);
-}
-
-static void
-correct_promise (SafeguardBook *self,
-                 SafeguardFundAct *act,
-                 const SafeguardFundAct *original,
-                 gint64 difference)
-{
-  SafeguardPromise *promise = safeguard_book_get_promise (self, original->contributor,
-                                                          safeguard_fund_act_get_year (original));
-  gint64 before = safeguard_promise_outstanding (promise);
-
-  if (original->type == SAFEGUARD_FUND_RECEIVED)
-    {
-      safeguard_book_count_receipt (self, original, safeguard_fund_act_get_day_year (act),
-                                    difference);
-      promise->received += difference;
-      follow (self, act, self->promised[original->contributor], self->promises,
-              before - safeguard_promise_outstanding (promise));
-    }
-  else if (original->type == SAFEGUARD_FUND_PLEDGED || original->type == SAFEGUARD_FUND_DUE)
-    promise->pledged += difference;
-  else
-    promise->given_up += difference;
 }
 
 static void
@@ -97,20 +85,18 @@ safeguard_book_follow_up (SafeguardBook *self,
                           const SafeguardFundAct *original,
                           gint64 difference)
 {
+  gint year = safeguard_fund_act_get_day_year (act);
+
   safeguard_plans_add_review_cost (self->plans, original->review, difference);
   safeguard_grants_count (self, act, original, difference);
   switch (original->type)
     {
     case SAFEGUARD_FUND_RECEIVED:
       if (safeguard_fund_act_is_contribution (original, self->funding))
-        correct_promise (self, act, original, difference);
+        safeguard_book_count_receipt (self, original, year, difference);
       break;
-    case SAFEGUARD_FUND_PLEDGED:
-    case SAFEGUARD_FUND_DUE:
-    case SAFEGUARD_FUND_LAPSED:
-    case SAFEGUARD_FUND_WAIVED:
-      if (original->contributor >= 0)
-        correct_promise (self, act, original, difference);
+    case SAFEGUARD_FUND_RESERVE_DRAWN:
+      safeguard_book_count_drawing (self, original, year, difference);
       break;
     case SAFEGUARD_FUND_PAID:
       if (original->target != NULL)
@@ -127,6 +113,14 @@ safeguard_book_follow_up (SafeguardBook *self,
     }
 }
 
+static gboolean
+changes_account (const SafeguardBook *self, const SafeguardFundAct *act)
+{
+  return act->type == SAFEGUARD_FUND_RECEIVED
+             ? safeguard_fund_act_is_contribution (act, self->funding)
+             : act->type <= SAFEGUARD_FUND_WAIVED;
+}
+
 /* A promise of several years is one entry: by how much each year of it was wrong is not said. */
 static gboolean
 check_original (const SafeguardBook *self,
@@ -139,7 +133,7 @@ check_original (const SafeguardBook *self,
       = found != NULL ? g_hash_table_lookup (self->entry_acts, GUINT_TO_POINTER (original)) : NULL;
 
   if (found != NULL && safeguard_ledger_get_n_postings (self->ledger, original) == 2
-      && (first == NULL || first->years <= 1))
+      && (first == NULL || (first->years <= 1 && first->shares == NULL)))
     return TRUE;
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, NULL, NULL,
                        "no entry with that id can be corrected. The entry must already be "
@@ -178,6 +172,8 @@ safeguard_book_take_correction (SafeguardBook *self, SafeguardFundAct *act, GErr
   safeguard_book_remember (self, act, entry, "correction");
   if (first != NULL)
     safeguard_book_follow_up (self, act, first, difference);
+  if (first != NULL && changes_account (self, first))
+    safeguard_book_adjust_account (self, act, first, difference);
 
   g_autofree char *when = safeguard_day_number_to_text (act->moment.day);
   g_autofree char *pence = safeguard_pence_to_text (act->pence);

@@ -5,45 +5,33 @@
 
 /* What comes in: from a promise to the money, in kind, from reserves. */
 
-SafeguardPromise *
-safeguard_book_get_promise (SafeguardBook *self, int contributor, gint year)
+gboolean
+safeguard_funding_takes_contributions (const SafeguardFunding *self, int heading, int contributor)
 {
-  SafeguardPromise fresh = {.contributor = contributor, .year = year};
-
-  for (guint i = 0; i < self->promises_by_year->len; i++)
+  for (guint i = 0; i < self->contributors->len; i++)
     {
-      SafeguardPromise *promise = &g_array_index (self->promises_by_year, SafeguardPromise, i);
+      const SafeguardContributor *who = safeguard_funding_get_contributor (self, i);
 
-      if (promise->contributor == contributor && promise->year == year)
-        return promise;
+      if (who->heading == heading && (!who->any_agency || (int)i == contributor))
+        return TRUE;
     }
-  g_array_append_val (self->promises_by_year, fresh);
 
-  return &g_array_index (self->promises_by_year, SafeguardPromise, self->promises_by_year->len - 1);
+  /* The user's own heading, such as "Partner contributions". */
+  g_auto (GStrv) ids = g_strsplit (
+      safeguard_step_wording_peek (self->layers, "fund", "received", "headings"), " ", -1);
+
+  return g_strv_contains ((const char *const *)ids,
+                          safeguard_funding_get_heading (self, (guint)heading)->id);
 }
 
 gboolean
 safeguard_fund_act_is_contribution (const SafeguardFundAct *receipt,
                                     const SafeguardFunding *funding)
 {
-  if (receipt->contributor < 0 || receipt->is_grant)
-    return FALSE;
-  if (receipt->heading < 0)
-    return TRUE;
-  for (guint i = 0; i < funding->contributors->len; i++)
-    {
-      const SafeguardContributor *who = safeguard_funding_get_contributor (funding, i);
-
-      if (who->heading == receipt->heading && (!who->any_agency || (int)i == receipt->contributor))
-        return TRUE;
-    }
-
-  /* The user's own heading, such as "Partner contributions". */
-  g_auto (GStrv) ids = g_strsplit (
-      safeguard_step_wording_peek (funding->layers, "fund", "received", "headings"), " ", -1);
-
-  return g_strv_contains ((const char *const *)ids,
-                          safeguard_funding_get_heading (funding, (guint)receipt->heading)->id);
+  return receipt->contributor >= 0 && !receipt->is_grant
+         && (receipt->heading < 0
+             || safeguard_funding_takes_contributions (funding, receipt->heading,
+                                                       receipt->contributor));
 }
 
 void
@@ -70,69 +58,11 @@ safeguard_book_count_receipt (SafeguardBook *self,
   g_array_append_val (self->receipts, fresh);
 }
 
-gint64
-safeguard_promise_outstanding (const SafeguardPromise *promise)
-{
-  return MAX (promise->pledged - promise->received - promise->given_up, 0);
-}
-
-/* As much for each of the years, from the first on. */
-static gboolean
-take_pledge (SafeguardBook *self, SafeguardFundAct *act, GError **error)
-{
-  gint first = safeguard_fund_act_get_year (act);
-  gint64 pence;
-  const char *clause = safeguard_funding_find_clause (self->funding, "contributions") != NULL
-                           ? "contributions"
-                           : "pool";
-
-  if (__builtin_mul_overflow (act->pence, act->years, &pence)
-      || first + act->years - 1 > SAFEGUARD_LEDGER_LAST_YEAR)
-    {
-      safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-                           "the amounts are too large, or the years go beyond the calendar");
-      return FALSE;
-    }
-  if (!safeguard_book_move (self, act, clause, self->promised[act->contributor], self->promises,
-                            pence, error))
-    return FALSE;
-  if (act->pence == 0)
-    {
-      safeguard_book_add_zero (self, act, -1);
-      return TRUE;
-    }
-  for (gint year = first; year < first + act->years; year++)
-    {
-      SafeguardPromise *promise = safeguard_book_get_promise (self, act->contributor, year);
-
-      promise->pledged += act->pence;
-      promise->years = MAX (promise->years, act->years);
-    }
-
-  return TRUE;
-}
-
-/* The day by which it is owed; an amount that nobody pledged before is pledged with it. */
-static gboolean
-take_due (SafeguardBook *self, SafeguardFundAct *act, GError **error)
-{
-  gint year = safeguard_fund_act_get_year (act);
-  SafeguardPromise *promise = safeguard_book_get_promise (self, act->contributor, year);
-
-  if (promise->pledged == 0 && act->pence > 0 && !take_pledge (self, act, error))
-    return FALSE;
-  safeguard_book_get_promise (self, act->contributor, year)->due = act->moment.day;
-
-  return TRUE;
-}
-
 static gboolean
 take_receipt (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 {
   int heading = act->heading;
   const char *clause;
-  SafeguardPromise *promise;
-  gint64 outstanding;
 
   if (heading < 0 && act->contributor >= 0)
     heading = safeguard_funding_get_contributor (self->funding, (guint)act->contributor)->heading;
@@ -160,45 +90,20 @@ take_receipt (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (!safeguard_fund_act_is_contribution (act, self->funding))
     return TRUE;
 
-  promise = safeguard_book_get_promise (self, act->contributor, safeguard_fund_act_get_year (act));
-  outstanding = MIN (safeguard_promise_outstanding (promise), act->pence);
-  safeguard_book_move_too (self, act, self->promises, self->promised[act->contributor],
-                           outstanding);
   safeguard_book_count_receipt (self, act, safeguard_fund_act_get_day_year (act), act->pence);
-  promise->received += act->pence;
-  promise->received_last = MAX (promise->received_last, act->moment.day);
+  safeguard_book_adjust_account (self, act, act, act->pence);
 
   return TRUE;
 }
 
-/* What is not owed any longer: all that is outstanding, or a part. */
-static gboolean
-take_given_up (SafeguardBook *self, SafeguardFundAct *act, GError **error)
+void
+safeguard_book_count_drawing (SafeguardBook *self,
+                              const SafeguardFundAct *drawing,
+                              gint year,
+                              gint64 pence)
 {
-  SafeguardPromise *promise
-      = safeguard_book_get_promise (self, act->contributor, safeguard_fund_act_get_year (act));
-  gint64 outstanding = safeguard_promise_outstanding (promise);
-  gint64 pence = act->pence > 0 ? act->pence : outstanding;
-
-  if (pence > outstanding || pence == 0)
-    {
-      g_autofree char *amount = safeguard_pence_to_text (pence);
-      g_autofree char *limit = safeguard_pence_to_text (outstanding);
-
-      safeguard_error_set (
-          error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
-          "the amount is %s, but only %s of the promised contribution is outstanding", amount,
-          limit);
-      return FALSE;
-    }
-  if (!safeguard_book_move (self, act, "contributions", self->promises,
-                            self->promised[act->contributor], pence, error))
-    return FALSE;
-  promise = safeguard_book_get_promise (self, act->contributor, safeguard_fund_act_get_year (act));
-  promise->given_up += pence;
-  promise->given_up_last = MAX (promise->given_up_last, act->moment.day);
-
-  return TRUE;
+  if (!safeguard_funding_get_reserve (self->funding, (guint)drawing->reserve)->outside)
+    g_array_append_vals (self->drawn, &(SafeguardYearValue){year, pence}, 1);
 }
 
 /* An outside reserve pays into the fund; one of the fund's own is money that it holds already. */
@@ -223,7 +128,11 @@ take_drawn (SafeguardBook *self, SafeguardFundAct *act, GError **error)
       return FALSE;
     }
 
-  return safeguard_book_move (self, act, reserve->id, account, income, act->pence, error);
+  if (!safeguard_book_move (self, act, reserve->id, account, income, act->pence, error))
+    return FALSE;
+  safeguard_book_count_drawing (self, act, safeguard_fund_act_get_day_year (act), act->pence);
+
+  return TRUE;
 }
 
 gboolean
@@ -232,14 +141,13 @@ safeguard_book_take_income (SafeguardBook *self, SafeguardFundAct *act, GError *
   switch (act->type)
     {
     case SAFEGUARD_FUND_PLEDGED:
-      return take_pledge (self, act, error);
+    case SAFEGUARD_FUND_SHARES_PLEDGED:
     case SAFEGUARD_FUND_DUE:
-      return take_due (self, act, error);
-    case SAFEGUARD_FUND_RECEIVED:
-      return take_receipt (self, act, error);
     case SAFEGUARD_FUND_LAPSED:
     case SAFEGUARD_FUND_WAIVED:
-      return take_given_up (self, act, error);
+      return safeguard_book_take_promise (self, act, error);
+    case SAFEGUARD_FUND_RECEIVED:
+      return take_receipt (self, act, error);
     case SAFEGUARD_FUND_IN_KIND:
       return safeguard_book_move (
           self, act,
@@ -257,7 +165,8 @@ safeguard_book_take_income (SafeguardBook *self, SafeguardFundAct *act, GError *
     case SAFEGUARD_FUND_RESERVE_ADDED:
       return safeguard_book_move (
           self, act, safeguard_funding_get_reserve (self->funding, (guint)act->reserve)->id,
-          self->bank, self->reserve_accounts[act->reserve], act->pence, error);
+          act->from_balance == SAFEGUARD_FUND_SAID_YES ? self->to_reserves : self->bank,
+          self->reserve_accounts[act->reserve], act->pence, error);
     case SAFEGUARD_FUND_RESERVE_DRAWN:
       return take_drawn (self, act, error);
     default:

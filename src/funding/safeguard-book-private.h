@@ -1,27 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-account-private.h"
 #include "safeguard-finding-private.h"
-#include "safeguard-fund-private.h"
-
-/* A fund's position after some of its events: the ledger, pledges, decisions and commitments. It
- * depends only on the events. */
-typedef struct _SafeguardBook SafeguardBook;
-
-/* What one contributor promised for one financial year. */
-typedef struct
-{
-  int contributor;
-  gint year;
-  gint64 pledged;
-  gint64 received;
-  gint64 given_up; /* lapsed or waived */
-  gint64 years;    /* the consecutive years that it covers, or 0 if not pledged */
-  SafeguardDayNumber due;
-  SafeguardDayNumber received_last;
-  SafeguardDayNumber given_up_last;
-  SafeguardClock *clock; /* for @due. Only in a statement's book, and borrowed from the statement */
-} SafeguardPromise;
 
 /* What one contributor paid in under its own heading during one financial year. */
 typedef struct
@@ -104,6 +85,8 @@ typedef struct
   gint year;
 } SafeguardZero;
 
+/* A fund's position after some of its events: the ledger, pledges, decisions and commitments. It
+ * depends only on the events. */
 struct _SafeguardBook
 {
   SafeguardFunding *funding;
@@ -114,9 +97,14 @@ struct _SafeguardBook
   guint32 *given_in_kind;
   guint32 *committed; /* by heading */
   guint32 bank, promises, commitments, result, carried_forward, used_in_kind;
-  GArray *promises_by_year; /* of SafeguardPromise */
-  GArray *receipts;         /* of SafeguardReceipts */
-  GPtrArray *cases;         /* of SafeguardSpendingCase */
+  guint32 to_reserves; /* money moved from the balance */
+  GArray *accounts;    /* of SafeguardPromise */
+  GArray *changes;     /* of SafeguardAccountChange, in the order of the events */
+  GPtrArray *dues;     /* the `due` acts, in the same order; borrowed from acts */
+  GArray *instalments; /* of SafeguardInstalment. Only in a statement's book */
+  GArray *drawn;       /* of SafeguardYearValue: from the fund's own reserves */
+  GArray *receipts;    /* of SafeguardReceipts */
+  GPtrArray *cases;    /* of SafeguardSpendingCase */
   GPtrArray *commitments_made;
   GArray *budgets;
   GArray *carried; /* of SafeguardYearValue */
@@ -192,7 +180,26 @@ gboolean safeguard_book_move (SafeguardBook *self,
 /* Posts a second entry for the same event. This cannot fail if the first succeeded. */
 void safeguard_book_move_too (
     SafeguardBook *self, SafeguardFundAct *act, guint32 debit, guint32 credit, gint64 pence);
-SafeguardPromise *safeguard_book_get_promise (SafeguardBook *self, int contributor, gint year);
+/* Posts an array of SafeguardPosting under @clause, and remembers the entry. */
+gboolean safeguard_book_post (SafeguardBook *self,
+                              SafeguardFundAct *act,
+                              const char *clause,
+                              const GArray *postings,
+                              GError **error);
+/* FALSE if @act has no id or made no entry. */
+gboolean
+safeguard_book_find_entry (const SafeguardBook *self, const SafeguardFundAct *act, guint32 *entry);
+/* The amount of @act after any corrections, or -1 if it gives none. */
+gint64 safeguard_book_get_amount (const SafeguardBook *self, const SafeguardFundAct *act);
+
+/* A pledge of 0 counts. */
+gboolean safeguard_book_has_promise (const SafeguardBook *self, int contributor, gint year);
+gboolean safeguard_book_is_replaced (const SafeguardBook *self,
+                                     const SafeguardFundAct *pledge,
+                                     const SafeguardPromise *promise);
+/* Whether money from @contributor, which may be -1, is a contribution if it has this heading. */
+gboolean
+safeguard_funding_takes_contributions (const SafeguardFunding *self, int heading, int contributor);
 /* Whether @receipt counts towards its payer's pledge. A fee or a grant does not. */
 gboolean safeguard_fund_act_is_contribution (const SafeguardFundAct *receipt,
                                              const SafeguardFunding *funding);
@@ -201,7 +208,11 @@ void safeguard_book_count_receipt (SafeguardBook *self,
                                    const SafeguardFundAct *receipt,
                                    gint year,
                                    gint64 pence);
-gint64 safeguard_promise_outstanding (const SafeguardPromise *promise);
+/* Adds @pence to what was drawn from the reserve of @drawing during @year. */
+void safeguard_book_count_drawing (SafeguardBook *self,
+                                   const SafeguardFundAct *drawing,
+                                   gint year,
+                                   gint64 pence);
 
 /* An exception about @act with the templates' "what", "when" and "other", citing a clause. */
 void safeguard_book_except_act (SafeguardBook *self,

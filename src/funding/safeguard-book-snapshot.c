@@ -76,8 +76,9 @@ safeguard_book_snapshot (const SafeguardBook *self)
   safeguard_ledger_free (copy->ledger);
   copy->ledger = safeguard_ledger_snapshot (self->ledger);
   copy_accounts (copy, self);
-  replace (&copy->promises_by_year, self->promises_by_year);
+  replace (&copy->accounts, self->accounts);
   replace (&copy->receipts, self->receipts);
+  replace (&copy->drawn, self->drawn);
   replace (&copy->budgets, self->budgets);
   replace (&copy->carried, self->carried);
   replace (&copy->zeros, self->zeros);

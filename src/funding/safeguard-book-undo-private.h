@@ -12,6 +12,7 @@ typedef struct
   SafeguardFacts *answers; /* of the business case that it tests; or NULL */
   SafeguardDayNumber review_started;
   guint32 n_accounts;
+  guint first_change, end_change; /* of the partners' accounts */
   gboolean adds_names;
 } SafeguardUndo;
 

@@ -40,6 +40,7 @@ safeguard_book_try (SafeguardBook *self, SafeguardEvent *event, SafeguardUndo *u
 
   *undo = (SafeguardUndo){.funding = g_object_ref (self->funding),
                           .n_accounts = self->ledger->names->len,
+                          .first_change = self->changes->len,
                           .adds_names = funding != self->funding};
   if (act == NULL)
     return FALSE;
@@ -53,6 +54,8 @@ safeguard_book_try (SafeguardBook *self, SafeguardEvent *event, SafeguardUndo *u
     undo->act = act;
   else if (undo->adds_names)
     safeguard_book_retract (self, undo->funding);
+
+  undo->end_change = self->changes->len;
 
   return undo->act != NULL;
 }
@@ -76,9 +79,6 @@ undo_entry (SafeguardBook *self, SafeguardFundAct *act, guint32 entry)
     }
   else if (act->type == SAFEGUARD_FUND_RELEASED)
     safeguard_book_find_commitment (self, act->target, NULL)->released -= pence;
-  else if (act->type == SAFEGUARD_FUND_PLEDGED)
-    for (gint i = 0, year = safeguard_fund_act_get_year (act); i < act->years; i++)
-      safeguard_book_get_promise (self, act->contributor, year + i)->pledged -= act->pence;
   else
     safeguard_book_follow_up (self, act, act, -pence);
 }
@@ -93,6 +93,7 @@ undo_act (SafeguardBook *self, SafeguardUndo *undo)
   guint32 reservation = GPOINTER_TO_UINT (
       g_hash_table_lookup (self->reservations, settles ? act->target : act->id));
 
+  safeguard_book_undo_changes (self, undo->first_change, undo->end_change);
   if (entry != 0)
     undo_entry (self, act, entry - 1);
   if (reservation != 0)

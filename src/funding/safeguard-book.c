@@ -89,10 +89,10 @@ safeguard_book_retract (SafeguardBook *self, SafeguardFunding *funding)
 {
   g_set_object (&self->funding, funding);
   open_headings (self);
-  for (guint i = self->promises_by_year->len; i-- > 0;)
-    if (g_array_index (self->promises_by_year, SafeguardPromise, i).contributor
+  for (guint i = self->accounts->len; i-- > 0;)
+    if (g_array_index (self->accounts, SafeguardPromise, i).contributor
         >= (int)funding->contributors->len)
-      g_array_remove_index (self->promises_by_year, i);
+      g_array_remove_index (self->accounts, i);
 }
 
 static void
@@ -107,6 +107,7 @@ open_accounts (SafeguardBook *self)
   self->commitments
       = open_account (self, "Equity:Memorandum", "commitments", SAFEGUARD_ACCOUNT_MEMORANDUM);
   self->used_in_kind = open_account (self, "Equity:In-Kind", "used", SAFEGUARD_ACCOUNT_IN_KIND);
+  self->to_reserves = open_account (self, "Equity", "moved-to-reserves", SAFEGUARD_ACCOUNT_EQUITY);
   open_headings (self);
   open_contributors (self, 0);
   self->reserve_accounts = g_new0 (guint32, self->funding->reserves->len + 1);
@@ -146,7 +147,11 @@ safeguard_book_new (SafeguardFunding *funding)
   self->funding = g_object_ref (funding);
   self->ledger = safeguard_ledger_new ();
   open_accounts (self);
-  self->promises_by_year = g_array_new (FALSE, TRUE, sizeof (SafeguardPromise));
+  self->accounts = g_array_new (FALSE, TRUE, sizeof (SafeguardPromise));
+  self->changes = g_array_new (FALSE, FALSE, sizeof (SafeguardAccountChange));
+  self->dues = g_ptr_array_new ();
+  self->instalments = g_array_new (FALSE, FALSE, sizeof (SafeguardInstalment));
+  self->drawn = g_array_new (FALSE, TRUE, sizeof (SafeguardYearValue));
   self->cases = g_ptr_array_new_with_free_func ((GDestroyNotify)case_free);
   self->commitments_made = g_ptr_array_new_with_free_func ((GDestroyNotify)commitment_free);
   self->receipts = g_array_new (FALSE, TRUE, sizeof (SafeguardReceipts));
@@ -178,9 +183,11 @@ void
 safeguard_book_free (SafeguardBook *self)
 {
   GArray *arrays[]
-      = {self->promises_by_year, self->budgets, self->carried, self->indices,  self->uplifts,
-         self->undertakings,     self->talks,   self->tallies, self->receipts, self->zeros};
-  GPtrArray *lists[] = {self->cases, self->commitments_made, self->acts, self->exceptions};
+      = {self->accounts,     self->budgets,     self->carried, self->indices,  self->uplifts,
+         self->undertakings, self->talks,       self->tallies, self->receipts, self->zeros,
+         self->changes,      self->instalments, self->drawn};
+  GPtrArray *lists[]
+      = {self->cases, self->commitments_made, self->acts, self->exceptions, self->dues};
 
   for (guint i = 0; i < G_N_ELEMENTS (arrays); i++)
     g_array_unref (arrays[i]);
@@ -319,6 +326,34 @@ safeguard_book_move_too (
     g_hash_table_insert (self->entry_acts, GUINT_TO_POINTER (entry), act);
 }
 
+gboolean
+safeguard_book_post (SafeguardBook *self,
+                     SafeguardFundAct *act,
+                     const char *clause,
+                     const GArray *postings,
+                     GError **error)
+{
+  SafeguardEntryHead head = head_of (self, act, clause);
+  guint32 entry;
+
+  if (!safeguard_ledger_post (self->ledger, &head, (const SafeguardPosting *)postings->data,
+                              postings->len, &entry, error))
+    return FALSE;
+  safeguard_book_remember (self, act, entry, clause);
+
+  return TRUE;
+}
+
+gboolean
+safeguard_book_find_entry (const SafeguardBook *self, const SafeguardFundAct *act, guint32 *entry)
+{
+  gpointer found = act->id != NULL ? g_hash_table_lookup (self->entries, act->id) : NULL;
+
+  *entry = GPOINTER_TO_UINT (found) - 1;
+
+  return found != NULL;
+}
+
 /* --- entries as they are given */
 
 static gboolean
@@ -349,18 +384,9 @@ static gboolean
 take_entry (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 {
   g_autoptr (GArray) postings = g_array_new (FALSE, FALSE, sizeof (SafeguardPosting));
-  SafeguardEntryHead head;
-  guint32 entry;
 
-  if (!check_clause (self, act, error) || !resolve_postings (self, act, postings, error))
-    return FALSE;
-  head = head_of (self, act, act->clause);
-  if (!safeguard_ledger_post (self->ledger, &head, (const SafeguardPosting *)postings->data,
-                              postings->len, &entry, error))
-    return FALSE;
-  safeguard_book_remember (self, act, entry, act->clause);
-
-  return TRUE;
+  return check_clause (self, act, error) && resolve_postings (self, act, postings, error)
+         && safeguard_book_post (self, act, act->clause, postings, error);
 }
 
 static void
@@ -499,13 +525,12 @@ safeguard_book_get_cover (const SafeguardBook *self, SafeguardDayNumber day)
 
   for (guint i = 0; i < self->funding->reserves->len; i++)
     cover.kept -= safeguard_ledger_get_balance (self->ledger, self->reserve_accounts[i]);
-  for (guint i = 0; i < self->promises_by_year->len; i++)
+  for (guint i = 0; i < self->accounts->len; i++)
     {
-      const SafeguardPromise *promise
-          = &g_array_index (self->promises_by_year, SafeguardPromise, i);
+      const SafeguardPromise *promise = &g_array_index (self->accounts, SafeguardPromise, i);
 
       if (promise->year <= year)
-        cover.promised += safeguard_promise_outstanding (promise);
+        cover.promised += promise->unpaid;
     }
 
   return cover;

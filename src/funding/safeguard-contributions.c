@@ -11,10 +11,10 @@ settle (SafeguardContribution *self)
 {
   const SafeguardPromise *promise = self->promise;
   gboolean is_pledged = promise != NULL && promise->pledged > 0;
-  gint64 expected = is_pledged ? promise->pledged - promise->given_up : self->undertaken;
+  gint64 expected = is_pledged ? promise->received + promise->unpaid : self->undertaken;
 
   self->promised = is_pledged ? promise->pledged : self->undertaken;
-  self->paid = promise != NULL ? MAX (promise->received, 0) : 0;
+  self->paid = promise != NULL ? promise->received : 0;
   if (self->notice != NULL)
     expected = self->promised > 0 ? MIN (expected, self->notice->pence) : self->notice->pence;
   self->amount = MAX (expected, self->paid);
@@ -26,10 +26,9 @@ safeguard_contributions_new (const SafeguardBook *book, gint year)
   guint n = book->funding->contributors->len;
   SafeguardContribution *all = g_new0 (SafeguardContribution, n + 1);
 
-  for (guint i = 0; i < book->promises_by_year->len; i++)
+  for (guint i = 0; i < book->accounts->len; i++)
     {
-      const SafeguardPromise *promise
-          = &g_array_index (book->promises_by_year, SafeguardPromise, i);
+      const SafeguardPromise *promise = &g_array_index (book->accounts, SafeguardPromise, i);
 
       if (promise->year == year)
         all[promise->contributor].promise = promise;

@@ -89,9 +89,7 @@ add_income (SafeguardOutlook *self)
   for (guint i = 0; i < self->funding->contributors->len; i++)
     {
       int heading = safeguard_funding_get_contributor (self->funding, i)->heading;
-      /* As in the statement, any money from a contributor counts towards its pledge. */
-      gint64 received = all[i].promise != NULL ? all[i].promise->received : 0;
-      gint64 unpaid = MAX (all[i].amount - received, 0);
+      gint64 unpaid = all[i].amount - all[i].paid;
 
       if (heading == SAFEGUARD_NO_HEADING)
         continue;
@@ -135,20 +133,6 @@ forecast_heading (const SafeguardOutlook *self, guint heading, gboolean *has_bas
   return line;
 }
 
-static gboolean
-has_own_budget (const SafeguardOutlook *self, guint heading)
-{
-  for (guint i = 0; i < self->book->budgets->len; i++)
-    {
-      const SafeguardBudget *budget = &g_array_index (self->book->budgets, SafeguardBudget, i);
-
-      if (budget->heading == (int)heading && budget->year == self->year)
-        return TRUE;
-    }
-
-  return FALSE;
-}
-
 /* The part of a subtotal's own budget that is left after @used by the headings under it. */
 static SafeguardForecastLine
 forecast_subtotal (const SafeguardOutlook *self, guint heading, gint64 used)
@@ -179,7 +163,7 @@ add_spending (SafeguardOutlook *self, int group, gboolean *has_basis)
 
       total = safeguard_pence_add (total, used);
       if (heading->kind != SAFEGUARD_ACCOUNT_EXPENDITURE
-          || (heading->is_group && !has_own_budget (self, i)))
+          || (heading->is_group && !safeguard_statement_has_own_budget (self->book, i, self->year)))
         continue;
 
       SafeguardForecastLine line = heading->is_group ? forecast_subtotal (self, i, used)
@@ -211,7 +195,7 @@ add_set_aside (SafeguardOutlook *self)
 static void
 report_balance (SafeguardOutlook *self)
 {
-  const SafeguardForecast *forecast = &self->forecast;
+  SafeguardForecast *forecast = &self->forecast;
   g_autofree char *end = g_strdup_printf ("%d", self->year + 1);
   g_autofree char *income = safeguard_pence_to_text (forecast->income);
   g_autofree char *spent = safeguard_pence_to_text (forecast->spending);
@@ -224,9 +208,10 @@ report_balance (SafeguardOutlook *self)
                                 "spent", spent);
       return;
     }
+  forecast->is_overspent = forecast->balance < 0;
   safeguard_outlook_report (self, FORECAST,
-                            forecast->balance < 0 ? "forecast-shortfall" : "forecast-balance", NULL,
-                            "end", end, "income", income, "spent", spent, "pence", rest);
+                            forecast->is_overspent ? "forecast-shortfall" : "forecast-balance",
+                            NULL, "end", end, "income", income, "spent", spent, "pence", rest);
 }
 
 static void
@@ -242,6 +227,8 @@ report_method (SafeguardOutlook *self, gint64 unpaid)
   gint64 brought = safeguard_statement_get_brought (self->book, self->year);
   g_autofree char *brought_text = safeguard_pence_to_text (brought);
   g_autofree char *unpaid_text = safeguard_pence_to_text (unpaid);
+  gint64 moved = safeguard_statement_get_moved (self->book, self->year);
+  g_autofree char *moved_text = safeguard_pence_to_text (moved);
 
   if (count_complete_months (self) < MIN_MONTHS)
     safeguard_outlook_report (self, FORECAST, "forecast-early", NULL, "year",
@@ -263,6 +250,8 @@ report_method (SafeguardOutlook *self, gint64 unpaid)
 
         safeguard_outlook_report (self, METHOD, codes[i], NULL, "headings", n);
       }
+  if (moved != 0)
+    safeguard_outlook_report (self, METHOD, "forecast-moved-to-reserve", NULL, "pence", moved_text);
   if (brought != 0)
     safeguard_outlook_report (self, METHOD, "forecast-brought-forward", NULL, "pence",
                               brought_text);
@@ -291,7 +280,8 @@ safeguard_outlook_make_forecast (SafeguardOutlook *self)
   forecast->balance = safeguard_pence_add (
       safeguard_pence_add (safeguard_statement_get_brought (self->book, self->year),
                            forecast->income),
-      -forecast->spending);
+      -safeguard_pence_add (forecast->spending,
+                            safeguard_statement_get_moved (self->book, self->year)));
   report_balance (self);
   report_method (self, unpaid);
 }

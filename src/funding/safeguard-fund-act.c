@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-fund-keys-private.h"
 
+#include "safeguard-account-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-request-keys-private.h"
@@ -33,6 +34,9 @@ typedef enum
   REVIEW = 1 << 18,
   TERMS = 1 << 19, /* of a grant: "purpose" and "spend-by" */
   GRANT = 1 << 20,
+  REPLACES = 1 << 21,
+  FROM_BALANCE = 1 << 22,
+  SHARES = 1 << 23,
 } Keys;
 
 /* What each event has to have, what it may have, and how it calls what it is about. */
@@ -43,7 +47,7 @@ static const struct
   guint takes;
   const char *target;
 } types[SAFEGUARD_FUND_N_TYPES] = {
-    [SAFEGUARD_FUND_PLEDGED] = {"pledged", FROM | PENCE, YEAR | YEARS, NULL},
+    [SAFEGUARD_FUND_PLEDGED] = {"pledged", FROM | PENCE, YEAR | YEARS | REPLACES, NULL},
     [SAFEGUARD_FUND_DUE] = {"due", FROM, PENCE | YEAR, NULL},
     [SAFEGUARD_FUND_RECEIVED] = {"received", PENCE, FROM | HEADING | YEAR | CLAUSE | TERMS, NULL},
     [SAFEGUARD_FUND_LAPSED] = {"lapsed", FROM, PENCE | YEAR | REASON, NULL},
@@ -64,7 +68,8 @@ static const struct
     [SAFEGUARD_FUND_CASE_REFUSED] = {"case-refused", TARGET, REASON, "case"},
     [SAFEGUARD_FUND_COMMITTED] = {"committed", ID | PENCE, HEADING | TARGET | RULING, "case"},
     [SAFEGUARD_FUND_RELEASED] = {"released", TARGET, PENCE | REASON, "commitment"},
-    [SAFEGUARD_FUND_RESERVE_ADDED] = {"reserve-added", RESERVE | PENCE, CLAUSE, NULL},
+    [SAFEGUARD_FUND_RESERVE_ADDED]
+    = {"reserve-added", RESERVE | PENCE, CLAUSE | FROM_BALANCE, NULL},
     [SAFEGUARD_FUND_RESERVE_DRAWN] = {"reserve-drawn", RESERVE | PENCE, CLAUSE, NULL},
     [SAFEGUARD_FUND_CARRIED_FORWARD] = {"carried-forward", YEAR | PENCE, CLAUSE, NULL},
     [SAFEGUARD_FUND_CORRECTED] = {"corrected", TARGET | PENCE | REASON, 0, "entry"},
@@ -79,6 +84,7 @@ static const struct
     [SAFEGUARD_FUND_CONTRIBUTION_REQUESTED] = {"contribution-requested", FROM, YEAR, NULL},
     [SAFEGUARD_FUND_REVIEW_STARTED] = {"review-started", REVIEW, PENCE, NULL},
     [SAFEGUARD_FUND_REVIEW_ENDED] = {"review-ended", REVIEW, 0, NULL},
+    [SAFEGUARD_FUND_SHARES_PLEDGED] = {"shares-pledged", YEAR | SHARES, 0, NULL},
 };
 
 static const struct
@@ -86,12 +92,30 @@ static const struct
   guint key;
   const char *name;
 } names[] = {
-    {FROM, "from"},           {HEADING, "heading"}, {PENCE, "pence"},   {YEAR, "year"},
-    {RESERVE, "reserve"},     {PERIOD, "period"},   {UNTIL, "until"},   {TEST, "test"},
-    {TEST, "answer"},         {TEST, "reason"},     {INDEX, "index"},   {POSTINGS, "postings"},
-    {CLAUSE, "clause"},       {REASON, "reason"},   {RULING, "ruling"}, {YEARS, "years"},
-    {UPLIFT, "basis-points"}, {REVIEW, "review"},   {TERMS, "purpose"}, {TERMS, "spend-by"},
+    {FROM, "from"},
+    {HEADING, "heading"},
+    {PENCE, "pence"},
+    {YEAR, "year"},
+    {RESERVE, "reserve"},
+    {PERIOD, "period"},
+    {UNTIL, "until"},
+    {TEST, "test"},
+    {TEST, "answer"},
+    {TEST, "reason"},
+    {INDEX, "index"},
+    {POSTINGS, "postings"},
+    {CLAUSE, "clause"},
+    {REASON, "reason"},
+    {RULING, "ruling"},
+    {YEARS, "years"},
+    {UPLIFT, "basis-points"},
+    {REVIEW, "review"},
+    {TERMS, "purpose"},
+    {TERMS, "spend-by"},
     {GRANT, "grant"},
+    {REPLACES, "replaces"},
+    {FROM_BALANCE, "from-balance"},
+    {SHARES, "shares"},
 };
 
 const char *
@@ -186,6 +210,7 @@ safeguard_fund_act_unref (SafeguardFundAct *self)
   g_free (self->reason);
   g_free (self->clause);
   g_clear_pointer (&self->postings, g_array_unref);
+  g_clear_pointer (&self->shares, g_array_unref);
   g_free (self);
 }
 
@@ -259,10 +284,19 @@ get (const Reading *reading, const char *key)
 
 typedef int (*Find) (Reading *reading, const char *id, GError **error);
 
+/* A fund that accepts only the names that it lists has no account for the police's commissioner. */
 static int
 find_contributor (Reading *reading, const char *id, GError **error)
 {
-  return safeguard_funding_admit_contributor (reading->funding, id, error);
+  const SafeguardFunding *funding = *reading->funding;
+  gboolean is_unlisted_payer = reading->act->type == SAFEGUARD_FUND_RECEIVED
+                               && !funding->accepts_any
+                               && safeguard_funding_understand_contributor (funding, id, NULL) < 0;
+  int police = is_unlisted_payer && safeguard_name_funds_police (id)
+                   ? safeguard_funding_find_police (funding)
+                   : -1;
+
+  return police >= 0 ? police : safeguard_funding_admit_contributor (reading->funding, id, error);
 }
 
 static int
@@ -487,6 +521,74 @@ read_grant_terms (Reading *reading)
     act->heading = find_heading (reading, "other-income", NULL);
 }
 
+/* A receipt with no "from" is from the partner whose heading it has, unless others share it. */
+static void
+infer_payer (Reading *reading)
+{
+  SafeguardFundAct *act = reading->act;
+  const SafeguardFunding *funding = *reading->funding;
+  int owner = -1;
+
+  if (act->contributor >= 0 || act->heading < 0 || act->is_grant)
+    return;
+  for (guint i = 0; i < funding->contributors->len; i++)
+    {
+      const SafeguardContributor *who = safeguard_funding_get_contributor (funding, i);
+
+      if (who->heading != act->heading)
+        continue;
+      if (owner >= 0 || who->any_agency)
+        return;
+      owner = (int)i;
+    }
+  act->contributor = owner;
+  act->is_payer_inferred = owner >= 0;
+}
+
+static SafeguardFundAnswer
+read_answer (Reading *reading, const char *key)
+{
+  gboolean is_yes;
+
+  if (!safeguard_node_as_boolean (get (reading, key), reading->log, &is_yes))
+    return SAFEGUARD_FUND_NOT_SAID;
+
+  return is_yes ? SAFEGUARD_FUND_SAID_YES : SAFEGUARD_FUND_SAID_NO;
+}
+
+/* {"health": 6000000, "police": 2000000} */
+static void
+read_shares (Reading *reading)
+{
+  const SafeguardNode *map = get (reading, "shares");
+
+  reading->act->shares = g_array_new (FALSE, FALSE, sizeof (SafeguardPledgedShare));
+  if (!safeguard_node_is_map (map, reading->log))
+    return;
+  SAFEGUARD_NODE_FOREACH (child, map)
+    {
+      GError *error = NULL;
+      SafeguardPledgedShare share = {find_contributor (reading, child->key, &error)};
+
+      if (share.contributor < 0)
+        take_error (reading, child, error);
+      else if (read_pence (reading, child, 1, &share.pence))
+        g_array_append_val (reading->act->shares, share);
+    }
+}
+
+/* Only hashes are kept, because a note may name people. */
+static void
+read_marks (Reading *reading)
+{
+  const char *note = safeguard_node_say (reading->payload, "note");
+  const char *source = safeguard_node_say (reading->payload, "source");
+
+  reading->act->note_hash = note != NULL ? g_str_hash (note) : 0;
+  reading->act->note_has_number = note != NULL && strpbrk (note, "0123456789") != NULL;
+  reading->act->source_hash = source != NULL ? g_str_hash (source) : 0;
+}
+
 /* What the event may have: of everything else it has none, or would be refused. */
 static void
 read_values (Reading *reading)
@@ -528,6 +630,15 @@ read_values (Reading *reading)
     act->review = read_text (reading, "review");
   if ((takes & TERMS) != 0)
     read_grant_terms (reading);
+  if (act->type == SAFEGUARD_FUND_RECEIVED)
+    infer_payer (reading);
+  if ((takes & REPLACES) != 0)
+    act->replaces = read_answer (reading, "replaces");
+  if ((takes & FROM_BALANCE) != 0)
+    act->from_balance = read_answer (reading, "from-balance");
+  if ((takes & SHARES) != 0)
+    read_shares (reading);
+  read_marks (reading);
   if ((takes & GRANT) != 0)
     act->grant = read_text (reading, "grant");
   act->years = 1;

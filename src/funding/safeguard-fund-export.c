@@ -22,9 +22,9 @@ append_amount (GString *text, gint64 pence)
 /* An id is the user's, and stays what it is. What would end the description early is written so
  * that it does not: beancount has an escape for it, the others have none. */
 static char *
-description_of (const SafeguardBook *book, guint32 entry, SafeguardFundFormat format)
+description_of (const SafeguardFundAct *act, SafeguardFundFormat format)
 {
-  SafeguardFundAct *act = g_hash_table_lookup (book->entry_acts, GUINT_TO_POINTER (entry));
+
   g_autofree char *said = act != NULL ? safeguard_fund_act_describe (act) : g_strdup ("entry");
   g_autofree char *text = safeguard_shown_text (said);
   GString *description = g_string_new (NULL);
@@ -87,6 +87,7 @@ declare_account (const char *name, const char *day, SafeguardFundFormat format, 
  * be strict take nothing that was not declared. */
 static void
 declare (const SafeguardBook *book,
+         const GArray *memoranda,
          SafeguardDayNumber opened,
          SafeguardFundFormat format,
          GString *text)
@@ -96,6 +97,8 @@ declare (const SafeguardBook *book,
   SafeguardDayNumber first = opened;
 
   used[book->bank] = opened != G_MAXUINT32;
+  for (guint i = 0; i < memoranda->len; i++)
+    first = MIN (first, g_array_index (memoranda, SafeguardMemorandum, i).act->moment.day);
   for (guint32 i = 0; i < safeguard_ledger_get_n_entries (ledger); i++)
     {
       first = MIN (first, safeguard_ledger_get_head (ledger, i).effective);
@@ -116,25 +119,51 @@ declare (const SafeguardBook *book,
 }
 
 static void
-append_entry (const SafeguardBook *book, guint32 entry, SafeguardFundFormat format, GString *text)
+append_head (SafeguardDayNumber effective,
+             const SafeguardFundAct *act,
+             const char *clause,
+             SafeguardFundFormat format,
+             GString *text)
 {
-  SafeguardEntryHead head = safeguard_ledger_get_head (book->ledger, entry);
-  g_autofree char *day = safeguard_day_number_to_iso (head.effective);
-  g_autofree char *what = description_of (book, entry, format);
-  const char *clause = safeguard_ledger_get_clause (book->ledger, head.clause);
+  g_autofree char *day = safeguard_day_number_to_iso (effective);
+  g_autofree char *what = description_of (act, format);
   gboolean beancount = format == SAFEGUARD_FUND_FORMAT_BEANCOUNT;
 
   g_string_append_printf (text, beancount ? "%s * \"%s\"\n" : "%s * %s\n", day, what);
   g_string_append_printf (text, beancount ? "  clause: \"%s\"\n" : "    ; clause: %s\n", clause);
-  for (guint i = 0; i < safeguard_ledger_get_n_postings (book->ledger, entry); i++)
-    {
-      SafeguardPosting posting = safeguard_ledger_get_posting (book->ledger, entry, i);
+}
 
-      g_string_append_printf (text, "    %s  ",
-                              safeguard_ledger_get_account_name (book->ledger, posting.account));
-      append_amount (text, posting.pence);
-      g_string_append_c (text, '\n');
-    }
+static void
+append_posting (const SafeguardBook *book, SafeguardPosting posting, GString *text)
+{
+  g_string_append_printf (text, "    %s  ",
+                          safeguard_ledger_get_account_name (book->ledger, posting.account));
+  append_amount (text, posting.pence);
+  g_string_append_c (text, '\n');
+}
+
+static void
+append_entry (const SafeguardBook *book, guint32 entry, SafeguardFundFormat format, GString *text)
+{
+  SafeguardEntryHead head = safeguard_ledger_get_head (book->ledger, entry);
+
+  append_head (head.effective, g_hash_table_lookup (book->entry_acts, GUINT_TO_POINTER (entry)),
+               safeguard_ledger_get_clause (book->ledger, head.clause), format, text);
+  for (guint i = 0; i < safeguard_ledger_get_n_postings (book->ledger, entry); i++)
+    append_posting (book, safeguard_ledger_get_posting (book->ledger, entry, i), text);
+  g_string_append_c (text, '\n');
+}
+
+static void
+append_memorandum (const SafeguardBook *book,
+                   const SafeguardMemorandum *memorandum,
+                   SafeguardFundFormat format,
+                   GString *text)
+{
+  append_head (memorandum->act->moment.day, memorandum->act, "memorandum", format, text);
+  append_posting (book, (SafeguardPosting){book->promises, -memorandum->pence}, text);
+  append_posting (
+      book, (SafeguardPosting){book->promised[memorandum->contributor], memorandum->pence}, text);
   g_string_append_c (text, '\n');
 }
 
@@ -159,11 +188,21 @@ safeguard_fund_export (SafeguardFund *self, SafeguardFundFormat format)
   SAFEGUARD_HOLD_RECORD (self);
   GString *text = g_string_new (NULL);
   g_autoptr (GString) openings = g_string_new (NULL);
+  g_autoptr (GArray) memoranda = safeguard_book_list_memoranda (self->book);
+  guint32 entry = 0;
 
-  declare (self->book, append_openings (self->book, format, openings), format, text);
+  declare (self->book, memoranda, append_openings (self->book, format, openings), format, text);
   g_string_append (text, openings->str);
-  for (guint32 i = 0; i < safeguard_ledger_get_n_entries (self->book->ledger); i++)
-    append_entry (self->book, i, format, text);
+  for (guint i = 0; i < memoranda->len; i++)
+    {
+      const SafeguardMemorandum *memorandum = &g_array_index (memoranda, SafeguardMemorandum, i);
+
+      while (entry < memorandum->n_entries)
+        append_entry (self->book, entry++, format, text);
+      append_memorandum (self->book, memorandum, format, text);
+    }
+  while (entry < safeguard_ledger_get_n_entries (self->book->ledger))
+    append_entry (self->book, entry++, format, text);
 
   return g_string_free (text, FALSE);
 }

@@ -42,6 +42,7 @@ typedef enum
   SAFEGUARD_FUND_CONTRIBUTION_REQUESTED,
   SAFEGUARD_FUND_REVIEW_STARTED,
   SAFEGUARD_FUND_REVIEW_ENDED,
+  SAFEGUARD_FUND_SHARES_PLEDGED,
   SAFEGUARD_FUND_N_TYPES,
 } SafeguardFundType;
 
@@ -50,6 +51,20 @@ typedef struct
   char *account;
   gint64 pence;
 } SafeguardNamedPosting;
+
+typedef struct
+{
+  int contributor;
+  gint64 pence;
+} SafeguardPledgedShare;
+
+/* The answer to a question that an event may leave out. */
+typedef enum
+{
+  SAFEGUARD_FUND_NOT_SAID,
+  SAFEGUARD_FUND_SAID_NO,
+  SAFEGUARD_FUND_SAID_YES,
+} SafeguardFundAnswer;
 
 /* A parsed event, with numbers instead of ids. */
 typedef struct
@@ -83,6 +98,11 @@ typedef struct
   gint64 index; /* a price index, or an uplift in hundredths of a per cent */
   gboolean has_uplift;
   gboolean generated;
+  gboolean is_payer_inferred; /* @contributor comes from the heading of a receipt */
+  SafeguardFundAnswer replaces, from_balance;
+  guint note_hash, source_hash; /* for finding duplicates; 0 if there is none */
+  gboolean note_has_number;
+  GArray *shares;   /* of SafeguardPledgedShare; or NULL */
   GArray *postings; /* of SafeguardNamedPosting; NULL: none are given */
 } SafeguardFundAct;
 

@@ -32,10 +32,11 @@ record_of (const SafeguardPromise *promise)
   SafeguardRecord *record = SAFEGUARD_RECORD (safeguard_chronology_new ());
 
   add_event (record, DUE, promise->due);
-  if (safeguard_promise_outstanding (promise) > 0)
+  if (promise->unpaid > 0)
     return record;
-  if (promise->received_last >= promise->given_up_last && promise->received_last != 0)
-    add_event (record, RECEIVED, promise->received_last);
+  if (promise->last_payment != NULL
+      && (promise->given_up == 0 || promise->last_payment->moment.day >= promise->given_up_last))
+    add_event (record, RECEIVED, promise->last_payment->moment.day);
   else if (promise->given_up_last != 0)
     add_event (record, GIVEN_UP, promise->given_up_last);
 
@@ -135,11 +136,9 @@ safeguard_fund_ruling_start_clocks (SafeguardFundRuling *self)
   g_autoptr (SafeguardTimescales) timescales = find_contribution_timescales (self->funding);
 
   safeguard_started_clocks_init (&self->clocks);
-  for (guint i = 0;
-       self->funding->contribution_clock != NULL && i < self->book->promises_by_year->len; i++)
+  for (guint i = 0; self->funding->contribution_clock != NULL && i < self->book->accounts->len; i++)
     {
-      SafeguardPromise *promise
-          = &g_array_index (self->book->promises_by_year, SafeguardPromise, i);
+      SafeguardPromise *promise = &g_array_index (self->book->accounts, SafeguardPromise, i);
 
       if (promise->due != 0 && promise->pledged > 0 && promise->year <= self->year)
         start_contribution (self, timescales, promise);

@@ -31,7 +31,9 @@ add_year_end (SafeguardFundRuling *self, GPtrArray *out)
   gboolean is_too_much
       = end.differs
         && (end.calculated < 0 ? end.entered < end.calculated : end.entered > end.calculated);
-  gint64 left = end.differs ? safeguard_pence_add (end.calculated, -end.entered) : surplus;
+  gint64 moved
+      = CLAMP (safeguard_statement_get_moved (self->book, self->year), 0, MAX (surplus, 0));
+  gint64 left = end.differs ? safeguard_pence_add (end.calculated, -end.entered) : surplus - moved;
   g_autofree char *pence = safeguard_pence_to_text (ABS (left));
   GListModel *citations = safeguard_funding_cite (self->funding, "year-end");
   static const char *const overspends[] = {"overspend-undecided", "overspend-to-carry",
@@ -63,25 +65,29 @@ add_promise (SafeguardFundRuling *self, const SafeguardPromise *promise, GPtrArr
 {
   const SafeguardContributor *who
       = safeguard_funding_get_contributor (self->funding, (guint)promise->contributor);
-  gint64 outstanding = safeguard_promise_outstanding (promise);
-  g_autofree char *pence = safeguard_pence_to_text (outstanding);
   g_autofree char *year = safeguard_financial_year_to_text (promise->year);
   g_autofree char *due = promise->due != 0 ? safeguard_day_number_to_text (promise->due) : NULL;
   /* Where the documents have the clock, it says what is late. */
   gboolean judges = self->funding->contribution_clock == NULL && promise->due != 0;
-  gboolean late = judges && self->day > promise->due;
+  gboolean late = judges && promise->overdue > 0;
+  g_autofree char *pence = safeguard_pence_to_text (late ? promise->overdue : promise->unpaid);
+  g_autofree char *others = safeguard_pence_to_text (promise->from_others);
+  SafeguardDayNumber paid = promise->last_payment != NULL ? promise->last_payment->moment.day : 0;
 
-  if (outstanding > 0 && late)
+  if (promise->from_others > 0 && promise->year == self->year)
+    g_ptr_array_add (out, safeguard_finding_new ("paid-for-police", NULL, NULL, "who", who->name,
+                                                 "year", year, "pence", others, NULL));
+  if (late)
     g_ptr_array_add (out, safeguard_finding_new ("contribution-late", who->citations, NULL, "who",
                                                  who->name, "year", year, "pence", pence, "due",
                                                  due, NULL));
-  else if (outstanding > 0)
+  else if (promise->unpaid > 0)
     g_ptr_array_add (out,
                      safeguard_finding_new ("contribution-outstanding", who->citations, NULL, "who",
                                             who->name, "year", year, "pence", pence, NULL));
-  else if (judges && promise->received_last > promise->due)
+  else if (judges && paid > promise->due)
     {
-      g_autofree char *when = safeguard_day_number_to_text (promise->received_last);
+      g_autofree char *when = safeguard_day_number_to_text (paid);
 
       g_ptr_array_add (out, safeguard_finding_new ("contribution-received-late", who->citations,
                                                    NULL, "who", who->name, "year", year, "when",
@@ -287,9 +293,11 @@ safeguard_fund_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   safeguard_funding_add_typos (self->funding, out);
   add_year_end (self, out);
   safeguard_fund_ruling_add_warnings (self, out);
-  for (guint i = 0; i < self->book->promises_by_year->len; i++)
-    if (g_array_index (self->book->promises_by_year, SafeguardPromise, i).year <= self->year)
-      add_promise (self, &g_array_index (self->book->promises_by_year, SafeguardPromise, i), out);
+  for (guint i = 0; i < self->queries->len; i++)
+    g_ptr_array_add (out, g_object_ref (self->queries->pdata[i]));
+  for (guint i = 0; i < self->book->accounts->len; i++)
+    if (g_array_index (self->book->accounts, SafeguardPromise, i).year <= self->year)
+      add_promise (self, &g_array_index (self->book->accounts, SafeguardPromise, i), out);
   add_budgets (self, out);
   for (guint i = 0; i < self->funding->reserves->len; i++)
     add_reserve (self, safeguard_funding_get_reserve (self->funding, i), out);

@@ -12,6 +12,7 @@ struct _SafeguardFundRuling
   SafeguardFunding *funding;
   char *year_text;
   GPtrArray *misfits; /* of findings: events that did not fit what is left of the record */
+  GPtrArray *queries; /* of findings: entries that could mean two things */
   SafeguardStartedClocks clocks;
   SafeguardBook *book; /* as at the time of the result */
   gint year;
@@ -50,7 +51,7 @@ void safeguard_fund_ruling_write_result (SafeguardRuling *ruling, SafeguardJson 
 
 typedef struct
 {
-  gint64 calculated;     /* the opening balance, plus income, less spending */
+  gint64 calculated;     /* the opening balance, plus income, less spending and moves to reserves */
   gint64 balance;        /* that the next year opens with */
   gint64 outside_ledger; /* the part of @balance that is from before the records began */
   gint64 unconfirmed;    /* the rest of its difference from the ledger, which is not money held */
@@ -74,6 +75,8 @@ safeguard_statement_get_total (const SafeguardBook *book, SafeguardAccountKind k
 /* FALSE if none was set. */
 gboolean
 safeguard_statement_get_budget (const SafeguardBook *book, guint heading, gint year, gint64 *pence);
+/* Whether one was set for @heading itself, rather than for those under it. */
+gboolean safeguard_statement_has_own_budget (const SafeguardBook *book, guint heading, gint year);
 /* What was carried out of the year, and into it. */
 gint64 safeguard_statement_get_carried (const SafeguardBook *book, gint year);
 gint64 safeguard_statement_get_brought (const SafeguardBook *book, gint year);
@@ -91,6 +94,18 @@ gint64 safeguard_statement_get_share (const SafeguardBook *book, guint heading, 
 /* Whether a line has anything to show. */
 gboolean safeguard_statement_shows (const SafeguardBook *book, guint heading, gint year);
 gint64 safeguard_statement_get_reserve (const SafeguardBook *book, guint reserve, gint year);
+
+/* One year of the fund's own reserves, added together. */
+typedef struct
+{
+  gboolean is_used; /* any amount is not 0 */
+  gint64 opening, from_balance, new_money, drawn, closing;
+} SafeguardReserveYear;
+
+SafeguardReserveYear safeguard_statement_get_reserves (const SafeguardBook *book, gint year);
+/* What was moved from the balance to reserves during the year. */
+gint64 safeguard_statement_get_moved (const SafeguardBook *book, gint year);
+
 gint64 safeguard_statement_get_in_kind (const SafeguardBook *book, guint contributor, gint year);
 
 SafeguardFundLine *safeguard_fund_line_new (const SafeguardBook *book, guint heading, gint year);

@@ -8,16 +8,9 @@
 static const SafeguardPromise *
 find_promise (const SafeguardBook *book, int contributor, gint year)
 {
-  for (guint i = 0; i < book->promises_by_year->len; i++)
-    {
-      const SafeguardPromise *promise
-          = &g_array_index (book->promises_by_year, SafeguardPromise, i);
+  const SafeguardPromise *promise = safeguard_accounts_find (book->accounts, contributor, year);
 
-      if (promise->contributor == contributor && promise->year == year && promise->pledged > 0)
-        return promise;
-    }
-
-  return NULL;
+  return promise != NULL && promise->pledged > 0 ? promise : NULL;
 }
 
 static gboolean
@@ -151,17 +144,14 @@ find_received (const SafeguardBook *book, int contributor, gint year)
   return 0;
 }
 
-/* What was promised, or otherwise what was paid in a year that has ended. 0 if it is not known. */
+/* What was promised, or otherwise what was paid for a year that has ended. 0 if it is not known. */
 static gint64
 find_contribution (const SafeguardFundRuling *self, int contributor, gint year)
 {
-  const SafeguardPromise *promise = find_promise (self->book, contributor, year);
-  gint64 received = find_received (self->book, contributor, year);
+  const SafeguardPromise *row = safeguard_accounts_find (self->book->accounts, contributor, year);
+  gboolean has_ended = self->day == 0 || self->day >= safeguard_financial_year_end (year);
 
-  if (promise != NULL)
-    return MAX (promise->pledged - promise->given_up, received);
-
-  return self->day == 0 || self->day >= safeguard_financial_year_end (year) ? received : 0;
+  return row != NULL && (row->pledged > 0 || has_ended) ? row->received + row->unpaid : 0;
 }
 
 /* The financial year in which the standstill ends under one reading. */
@@ -286,9 +276,11 @@ write_promise (SafeguardFundRuling *self, const SafeguardPromise *promise, Safeg
       builder, "from",
       safeguard_funding_get_contributor (self->funding, (guint)promise->contributor)->id);
   safeguard_json_add_integer (builder, "pledged", promise->pledged);
-  safeguard_json_add_integer (builder, "received", promise->received);
+  safeguard_json_add_integer (builder, "received", promise->received + promise->credit);
   safeguard_json_add_integer (builder, "given_up", promise->given_up);
-  safeguard_json_add_integer (builder, "outstanding", safeguard_promise_outstanding (promise));
+  safeguard_json_add_integer (builder, "outstanding", promise->unpaid);
+  safeguard_json_add_integer (builder, "overdue", promise->overdue);
+  safeguard_json_add_integer (builder, "credit", promise->credit);
   safeguard_json_add_text (builder, "due", due);
   safeguard_json_add_integer (builder, "years", promise->years);
   safeguard_json_add_text (builder, "promised_until", until_text);

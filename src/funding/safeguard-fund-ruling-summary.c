@@ -60,9 +60,16 @@ set_headline (SafeguardFundRuling *self, SafeguardSummaryParts *out)
   g_autofree char *rest = safeguard_pence_to_text (ABS (left));
   g_autofree char *brought = describe_brought (safeguard_fund_ruling_get_brought_forward (self));
 
-  out->headline = safeguard_phrase_fill (choose_headline (has_income, has_spending, left, is_known),
-                                         "year", year, "brought", brought, "income", income,
-                                         "expenditure", expenditure, "rest", rest, (char *)NULL);
+  gint64 moved = safeguard_statement_get_moved (self->book, self->year);
+  g_autofree char *moved_text = safeguard_pence_to_text (moved);
+  const char *phrase = moved == 0 || !is_known
+                           ? choose_headline (has_income, has_spending, left, is_known)
+                       : left < 0 ? "summary-fund-moved-short"
+                                  : "summary-fund-moved-left";
+
+  out->headline = safeguard_phrase_fill (phrase, "year", year, "brought", brought, "income", income,
+                                         "expenditure", expenditure, "moved", moved_text, "rest",
+                                         rest, (char *)NULL);
   if (!is_known && has_spending)
     {
       out->brief = g_strdup_printf ("%s: balance not known", self->year_text);
@@ -215,17 +222,10 @@ may_be_contribution (const SafeguardBook *book, const SafeguardFundAct *act)
   if (book->funding->n_added == 0 || (guint)act->heading < book->funding->whole->headings->len
       || act->is_grant || safeguard_fund_act_is_contribution (act, book->funding))
     return FALSE;
-  for (guint i = 0; i < book->promises_by_year->len; i++)
-    {
-      const SafeguardPromise *promise
-          = &g_array_index (book->promises_by_year, SafeguardPromise, i);
+  const SafeguardPromise *promise = safeguard_accounts_find (book->accounts, act->contributor,
+                                                             safeguard_fund_act_get_year (act));
 
-      if (promise->contributor == act->contributor
-          && promise->year == safeguard_fund_act_get_year (act))
-        return safeguard_promise_outstanding (promise) > 0;
-    }
-
-  return FALSE;
+  return promise != NULL && promise->unpaid > 0;
 }
 
 /* Income is listed by heading, but it counts towards the promise of whoever paid. */
@@ -242,6 +242,9 @@ check_headings (SafeguardFundRuling *self, SafeguardSummaryParts *out)
       const SafeguardContributor *payer
           = safeguard_funding_get_contributor (self->funding, (guint)act->contributor);
 
+      const SafeguardPromise *account = safeguard_accounts_find (
+          self->book->accounts, act->contributor, safeguard_fund_act_get_year (act));
+
       if (may_be_contribution (self->book, act))
         {
           g_ptr_array_add (
@@ -257,7 +260,8 @@ check_headings (SafeguardFundRuling *self, SafeguardSummaryParts *out)
         {
           const SafeguardContributor *other = safeguard_funding_get_contributor (self->funding, j);
 
-          if (other->heading != act->heading || other->any_agency)
+          if (other->heading != act->heading || other->any_agency
+              || (account != NULL && account->pays_for == (int)j))
             continue;
           g_ptr_array_add (
               out->notices,
@@ -274,7 +278,8 @@ check_headings (SafeguardFundRuling *self, SafeguardSummaryParts *out)
 static void
 append_unpaid (SafeguardFundRuling *self, const SafeguardPromise *promise, GString *text)
 {
-  g_autofree char *amount = safeguard_pence_to_text (safeguard_promise_outstanding (promise));
+  g_autofree char *amount = safeguard_pence_to_text (promise->payable);
+  g_autofree char *rest = safeguard_pence_to_text (promise->unpaid - promise->payable);
   g_autofree char *year = safeguard_financial_year_to_text (promise->year);
   g_autofree char *due = promise->due != 0 ? safeguard_day_number_to_text (promise->due) : NULL;
 
@@ -286,7 +291,9 @@ append_unpaid (SafeguardFundRuling *self, const SafeguardPromise *promise, GStri
   if (due == NULL)
     g_string_append (text, " has no due date.");
   else
-    g_string_append_printf (text, " %s due on %s.", self->day > promise->due ? "was" : "is", due);
+    g_string_append_printf (text, " %s due on %s.", promise->overdue > 0 ? "was" : "is", due);
+  if (promise->unpaid > promise->payable)
+    g_string_append_printf (text, " Another %s is still to come.", rest);
 }
 
 /* The earliest due date is first, and those without one are last. */
@@ -303,7 +310,7 @@ compare_promises (gconstpointer a, gconstpointer b)
 static gboolean
 add_unpaid (SafeguardFundRuling *self, SafeguardSummaryParts *out)
 {
-  g_autoptr (GArray) promises = g_array_copy (self->book->promises_by_year);
+  g_autoptr (GArray) promises = g_array_copy (self->book->accounts);
   g_autoptr (GString) text = g_string_new (NULL);
   gboolean is_dated = FALSE;
   guint n = 0;
@@ -313,7 +320,7 @@ add_unpaid (SafeguardFundRuling *self, SafeguardSummaryParts *out)
     {
       const SafeguardPromise *promise = &g_array_index (promises, SafeguardPromise, i);
 
-      if (promise->year > self->year || safeguard_promise_outstanding (promise) == 0)
+      if (promise->year > self->year || promise->unpaid == 0)
         continue;
       is_dated |= promise->due != 0;
       if (n++ < MAX_UNPAID)
@@ -360,7 +367,12 @@ safeguard_fund_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
   check_headings (self, out);
   safeguard_fund_ruling_add_warnings (self, warnings);
   safeguard_fund_ruling_add_misspelt (self, warnings);
+  for (guint i = 0; i < self->queries->len; i++)
+    g_ptr_array_add (warnings, g_object_ref (self->queries->pdata[i]));
   for (guint i = 0; i < MIN (warnings->len, MAX_WARNINGS); i++)
     safeguard_summary_add_finding_notice (out, warnings->pdata[i]);
+  if (warnings->len > MAX_WARNINGS)
+    g_ptr_array_add (out->notices, g_strdup_printf ("Further warnings in the statement: %u.",
+                                                    warnings->len - MAX_WARNINGS));
   set_rule (self, add_unpaid (self, out), out);
 }

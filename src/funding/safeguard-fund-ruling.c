@@ -3,6 +3,7 @@
 
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-queries-private.h"
 
 #include <string.h>
 
@@ -25,6 +26,7 @@ safeguard_fund_ruling_finalize (GObject *object)
   safeguard_started_clocks_clear (&self->clocks);
   g_clear_pointer (&self->book, safeguard_book_free);
   g_clear_pointer (&self->misfits, g_ptr_array_unref);
+  g_clear_pointer (&self->queries, g_ptr_array_unref);
   g_clear_object (&self->funding);
   g_free (self->year_text);
 
@@ -114,9 +116,19 @@ safeguard_fund_ruling_new (SafeguardFunding *funding,
   self->year_text = safeguard_financial_year_to_text (year);
   self->day = at.day;
   self->misfits = g_ptr_array_new_with_free_func (g_object_unref);
+  self->queries = g_ptr_array_new_with_free_func (g_object_unref);
+
   /* Where nothing is to be left out the fund's own book is the answer. */
-  self->book = at.day == 0 || fund->book->latest < at.day ? safeguard_book_snapshot (fund->book)
-                                                          : replay (self, fund, &at);
+  gboolean is_whole = at.day == 0 || fund->book->latest < at.day;
+
+  self->book = is_whole ? safeguard_book_snapshot (fund->book) : replay (self, fund, &at);
+
+  const SafeguardBook *source = is_whole ? fund->book : self->book;
+
+  safeguard_book_close_accounts (self->book, source, at.day);
+  safeguard_fund_ruling_query_duplicates (self, source);
+  safeguard_fund_ruling_query_accounts (self, source);
+  safeguard_fund_ruling_query_reserves (self, source);
   safeguard_fund_ruling_start_clocks (self);
 
   return self;
@@ -289,6 +301,8 @@ safeguard_fund_ruling_write_result (SafeguardRuling *ruling, SafeguardJson *buil
   safeguard_json_add_integer (builder, "expenditure_total", spent);
   write_lines (builder, "subtotals", safeguard_fund_ruling_get_subtotals (self));
   safeguard_json_add_integer (builder, "surplus", income - spent);
+  safeguard_json_add_integer (builder, "moved_to_reserves",
+                              safeguard_statement_get_moved (self->book, self->year));
   safeguard_json_add_integer (builder, "brought_forward",
                               safeguard_fund_ruling_get_brought_forward (self));
   safeguard_json_add_integer (builder, "carried_forward",
@@ -476,8 +490,9 @@ safeguard_fund_ruling_has_balance (SafeguardFundRuling *self)
  * safeguard_fund_ruling_get_balance:
  * @self: a fund's result
  *
- * Gets the money that is left: the opening balance, plus the year's income, less its spending.
- * This includes money that is committed or in a reserve, but not contributions that are unpaid.
+ * Gets the money that is left: the opening balance, plus the year's income, less its spending
+ * and anything moved to a reserve. This includes money that is committed, but not reserves or
+ * unpaid contributions.
  *
  * Returns: the pence, which are negative for an overspend; 0 if
  *   [method@FundRuling.has_balance] returns %FALSE

@@ -10,7 +10,7 @@ typedef struct
 static Position
 find_position (SafeguardFundRuling *self, int contributor)
 {
-  const GArray *promises = self->book->promises_by_year, *receipts = self->book->receipts;
+  const GArray *promises = self->book->accounts, *receipts = self->book->receipts;
   Position position = {FALSE};
 
   for (guint i = 0; i < promises->len; i++)
@@ -20,7 +20,7 @@ find_position (SafeguardFundRuling *self, int contributor)
       if (promise->contributor != contributor || promise->year > self->year)
         continue;
       position.has_promised |= promise->pledged > 0;
-      position.owes |= safeguard_promise_outstanding (promise) > 0;
+      position.owes |= promise->unpaid > 0;
     }
   for (guint i = 0; i < receipts->len; i++)
     {

@@ -25,7 +25,7 @@ safeguard_pence_add (gint64 a, gint64 b)
 typedef struct
 {
   gint64 promised; /* pledged, or otherwise undertaken; 0 if neither is recorded */
-  gint64 paid;
+  gint64 paid;     /* towards this year, so it leaves out credit and arrears */
   /* The promise less anything given up or cut by notice, or the amount paid if that is more. */
   gint64 amount;
   const SafeguardPromise *promise; /* or NULL */
@@ -68,6 +68,7 @@ typedef struct
 {
   GArray *lines; /* of SafeguardForecastLine. Empty if there is no forecast */
   gint64 income, spending, balance;
+  gboolean is_overspent; /* the balance is known, and is negative */
 } SafeguardForecast;
 
 /* --- next year's shares */
@@ -167,6 +168,8 @@ void safeguard_outlook_summarise (const SafeguardOutlook *self,
                                   SafeguardSummaryParts *parts);
 /* Adds each SafeguardListing that has rows. */
 void safeguard_outlook_add_tables (const SafeguardOutlook *self, GPtrArray *out);
+/* Adds the partners' accounts up to next year, if there are any. */
+void safeguard_outlook_add_accounts (const SafeguardOutlook *self, GPtrArray *out);
 
 /* Writes the object `statement` of the request record-evaluate. @events are the record's, as
  * corrected. */
@@ -181,6 +184,15 @@ GBytes *safeguard_outlook_make_workbook (const SafeguardOutlook *self, GError **
 SafeguardListing *safeguard_outlook_list_forecast (const SafeguardOutlook *self);
 SafeguardListing *safeguard_outlook_list_recent (const SafeguardOutlook *self);
 SafeguardListing *safeguard_outlook_list_shares (const SafeguardOutlook *self);
+/* The account of @contributor, or with -1 of every partner that has made a promise. A year after
+ * @until is listed only if something has been paid for it. */
+SafeguardListing *
+safeguard_book_list_accounts (const SafeguardBook *self, int contributor, gint until);
+
+/* Each contributor's agreed share for @year, or less if it gave notice of a cut. They come from an
+ * agreed proposal, or with no proposal from the area's own shares. Returns NULL if there are none.
+ * (transfer full) */
+gint64 *safeguard_fund_ruling_dup_agreed_shares (SafeguardFundRuling *self, gint year);
 
 /* --- for the parts */
 

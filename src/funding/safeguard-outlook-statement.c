@@ -83,6 +83,8 @@ list_totals (const SafeguardOutlook *self)
                       safeguard_statement_get_brought (book, self->year)});
   put_total (table, "received", "Received", get_total (book, SAFEGUARD_ACCOUNT_INCOME, self->year));
   put_total (table, "spent", "Spent", get_total (book, SAFEGUARD_ACCOUNT_EXPENDITURE, self->year));
+  put_if_any (table, "moved", "Moved to the reserve",
+              safeguard_statement_get_moved (book, self->year));
   put_total (table, "left", "Left", left);
   put_if_any (table, "committed", "Committed but not yet spent", cover.committed);
   put_if_any (table, "set-aside", "Set aside", cover.put_by);
@@ -165,22 +167,22 @@ list_partners (const SafeguardOutlook *self)
     {
       const SafeguardContributor *who = safeguard_funding_get_contributor (self->funding, i);
       gint64 pledged = all[i].promise != NULL ? all[i].promise->pledged : 0;
-      gint64 outstanding = pledged > 0 ? safeguard_promise_outstanding (all[i].promise) : 0;
+      gint64 outstanding = pledged > 0 ? all[i].promise->unpaid : 0;
+      gint64 own = all[i].promise != NULL ? all[i].promise->paid : 0;
       gboolean has_pledged
           = pledged != 0
             || safeguard_book_has_zero (self->book, SAFEGUARD_ZERO_PLEDGED, i, self->year);
       gboolean has_paid
-          = all[i].paid != 0
-            || safeguard_book_has_zero (self->book, SAFEGUARD_ZERO_PAID, i, self->year);
+          = own != 0 || safeguard_book_has_zero (self->book, SAFEGUARD_ZERO_PAID, i, self->year);
 
       if (!has_pledged && !has_paid)
         continue;
       put_name (table, who->id, who->name);
       put_amount (table, (Amount){has_pledged, pledged});
-      put_amount (table, (Amount){has_paid, all[i].paid});
+      put_amount (table, (Amount){has_paid, own});
       put_amount (table, (Amount){has_pledged, outstanding});
       promised = safeguard_pence_add (promised, pledged);
-      paid = safeguard_pence_add (paid, all[i].paid);
+      paid = safeguard_pence_add (paid, own);
       owed = safeguard_pence_add (owed, outstanding);
       have_all_promised &= has_pledged;
       has_any_paid |= has_paid;
@@ -214,6 +216,7 @@ safeguard_outlook_make_workbook (const SafeguardOutlook *self, GError **error)
   g_autoptr (GPtrArray) tables = list_tables (self);
 
   safeguard_outlook_add_tables (self, tables);
+  safeguard_outlook_add_accounts (self, tables);
   for (guint i = tables->len; i-- > 0;)
     if (safeguard_listing_get_n_rows (tables->pdata[i]) == 0)
       g_ptr_array_remove_index (tables, i);
@@ -236,8 +239,8 @@ add_year (SafeguardJson *json, const char *name, gint year)
 static gboolean
 has_figures (const SafeguardBook *book, gint year)
 {
-  for (guint i = 0; i < book->promises_by_year->len; i++)
-    if (g_array_index (book->promises_by_year, SafeguardPromise, i).year == year)
+  for (guint i = 0; i < book->accounts->len; i++)
+    if (g_array_index (book->accounts, SafeguardPromise, i).year == year)
       return TRUE;
   for (guint i = 0; i < book->budgets->len; i++)
     if (g_array_index (book->budgets, SafeguardBudget, i).year == year)

@@ -25,6 +25,29 @@ safeguard_outlook_say (const SafeguardOutlook *self, SafeguardOutlookTopic topic
   return g_string_free (text, FALSE);
 }
 
+/* "The council £123,600, health £61,800." and then how they were worked out. (transfer full) */
+static char *
+describe_shares (const SafeguardOutlook *self)
+{
+  g_autofree char *method = safeguard_outlook_say (self, SAFEGUARD_OUTLOOK_SHARES, MAX_IN_ROW);
+  g_autoptr (GString) text = g_string_new (NULL);
+  const gint64 *shares = self->proposal.after;
+
+  for (guint i = 0; shares != NULL && i < self->funding->contributors->len; i++)
+    {
+      g_autofree char *amount = safeguard_pence_to_text (shares[i]);
+
+      if (shares[i] > 0)
+        g_string_append_printf (text, "%s%s %s", text->len > 0 ? ", " : "",
+                                safeguard_funding_get_contributor (self->funding, i)->name, amount);
+    }
+  if (text->len == 0)
+    return g_steal_pointer (&method);
+  g_string_append_printf (text, ". %s", method);
+
+  return safeguard_summary_make_sentence (text->str);
+}
+
 static void
 set_rule (const SafeguardOutlook *self, SafeguardSummaryParts *parts)
 {
@@ -61,7 +84,9 @@ safeguard_outlook_summarise (const SafeguardOutlook *self,
 
   for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
     {
-      g_autofree char *text = safeguard_outlook_say (self, rows[i].topic, MAX_IN_ROW);
+      g_autofree char *text = rows[i].topic == SAFEGUARD_OUTLOOK_SHARES
+                                  ? describe_shares (self)
+                                  : safeguard_outlook_say (self, rows[i].topic, MAX_IN_ROW);
 
       if (as_headline && rows[i].topic == lead)
         parts->headline = text != NULL ? g_steal_pointer (&text)

@@ -109,8 +109,8 @@ find_first_year (const SafeguardOutlook *self)
 {
   gint first = self->year;
 
-  for (guint i = 0; i < self->book->promises_by_year->len; i++)
-    first = MIN (first, g_array_index (self->book->promises_by_year, SafeguardPromise, i).year);
+  for (guint i = 0; i < self->book->accounts->len; i++)
+    first = MIN (first, g_array_index (self->book->accounts, SafeguardPromise, i).year);
   for (guint i = 0; i < self->book->undertakings->len; i++)
     first
         = MIN (first, g_array_index (self->book->undertakings, SafeguardUndertaking, i).first_year);

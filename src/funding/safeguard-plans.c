@@ -258,10 +258,7 @@ safeguard_plans_add (SafeguardBook *book, SafeguardFundAct *act, guint32 first_e
       for (gint i = 0; act->pence > 0 && i < act->years; i++)
         keep_if_latest (self, act, safeguard_fund_act_get_year (act) + i);
       break;
-    case SAFEGUARD_FUND_RECEIVED:
-      if (act->pence > 0 && safeguard_fund_act_is_contribution (act, book->funding))
-        keep_if_latest (self, act, safeguard_fund_act_get_year (act));
-      break;
+    case SAFEGUARD_FUND_SHARES_PLEDGED:
     case SAFEGUARD_FUND_LAPSED:
     case SAFEGUARD_FUND_WAIVED:
     case SAFEGUARD_FUND_BUDGETED:

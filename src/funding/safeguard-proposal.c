@@ -334,3 +334,29 @@ safeguard_outlook_make_proposal (SafeguardOutlook *self,
                       safeguard_finding_new (method, citations, NULL, "base", base, (char *)NULL));
   report_gaps (self, year_text);
 }
+
+gint64 *
+safeguard_fund_ruling_dup_agreed_shares (SafeguardFundRuling *self, gint year)
+{
+  gint64 *shares = NULL;
+
+  if (safeguard_book_find_proposal (self->book, year) == NULL)
+    shares = find_agreed (self->book->funding, year);
+  else
+    {
+      g_autoptr (SafeguardOutlook) outlook = safeguard_outlook_new_for_year (self, year);
+
+      if (outlook->proposal.agreed != 0)
+        shares = g_steal_pointer (&outlook->proposal.after);
+    }
+  for (guint i = 0; shares != NULL && i < self->book->funding->contributors->len; i++)
+    {
+      const SafeguardFundAct *notice
+          = safeguard_plans_find (self->book->plans, SAFEGUARD_FUND_CUT_NOTIFIED, (int)i, year);
+
+      if (notice != NULL)
+        shares[i] = MIN (shares[i], notice->pence);
+    }
+
+  return shares;
+}

@@ -68,6 +68,20 @@ safeguard_statement_get_budget (const SafeguardBook *book, guint heading, gint y
   return found || *pence > 0;
 }
 
+gboolean
+safeguard_statement_has_own_budget (const SafeguardBook *book, guint heading, gint year)
+{
+  for (guint i = 0; i < book->budgets->len; i++)
+    {
+      const SafeguardBudget *budget = &g_array_index (book->budgets, SafeguardBudget, i);
+
+      if (budget->heading == (int)heading && budget->year == year)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 gint64
 safeguard_statement_get_carried (const SafeguardBook *book, gint year)
 {
@@ -161,6 +175,36 @@ safeguard_statement_get_reserve (const SafeguardBook *book, guint reserve, gint 
 {
   return -safeguard_ledger_get_balance_after (book->ledger, book->reserve_accounts[reserve],
                                               safeguard_ledger_first_quarter (year) + 3);
+}
+
+gint64
+safeguard_statement_get_moved (const SafeguardBook *book, gint year)
+{
+  return year < SAFEGUARD_LEDGER_FIRST_YEAR
+             ? 0
+             : safeguard_ledger_get_movement (book->ledger, book->to_reserves,
+                                              safeguard_ledger_first_quarter (year), 4);
+}
+
+SafeguardReserveYear
+safeguard_statement_get_reserves (const SafeguardBook *book, gint year)
+{
+  SafeguardReserveYear self = {.from_balance = safeguard_statement_get_moved (book, year)};
+
+  for (guint i = 0; i < book->funding->reserves->len; i++)
+    {
+      self.opening += year > SAFEGUARD_LEDGER_FIRST_YEAR
+                          ? safeguard_statement_get_reserve (book, i, year - 1)
+                          : 0;
+      self.closing += safeguard_statement_get_reserve (book, i, year);
+    }
+  for (guint i = 0; i < book->drawn->len; i++)
+    if (g_array_index (book->drawn, SafeguardYearValue, i).year == year)
+      self.drawn += g_array_index (book->drawn, SafeguardYearValue, i).value;
+  self.new_money = self.closing - self.opening - self.from_balance + self.drawn;
+  self.is_used = self.opening != 0 || self.closing != 0 || self.drawn != 0;
+
+  return self;
 }
 
 gint64

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The balance that each financial year passes to the next. doc/funding.md explains how a
+/* The balance that each financial year passes to the next. doc/reference/fund.md explains how a
  * "carried-forward" event is read. */
 #include "safeguard-outlook-private.h"
 
@@ -105,7 +105,10 @@ close_year (Running *self, const SafeguardBook *book, gint year)
   SafeguardYearEnd *end = &self->end;
   const SafeguardYearValue *carried = find_last_carried (book, year);
   gint64 income = safeguard_statement_get_total (book, SAFEGUARD_ACCOUNT_INCOME, year);
-  gint64 spent = safeguard_statement_get_total (book, SAFEGUARD_ACCOUNT_EXPENDITURE, year);
+  /* Money that is moved to a reserve leaves the balance, as spending does. */
+  gint64 spent = safeguard_pence_add (
+      safeguard_statement_get_total (book, SAFEGUARD_ACCOUNT_EXPENDITURE, year),
+      safeguard_statement_get_moved (book, year));
 
   end->balance = end->calculated
       = safeguard_pence_add (end->balance, safeguard_pence_add (income, -spent));

@@ -56,7 +56,9 @@ class Documents(CommandTest):
         return re.findall(r'£([\d,]+)', self.page('contribution-request', '--to', to, events=events))
 
     def test_request(self):
-        self.assertEqual(self.amounts('health'), ['30,000', '60,000', '30,000', '30,000'])
+        self.assertEqual(self.amounts('health')[:4], ['30,000', '60,000', '30,000', '30,000'])
+        # The account follows, and ends with the same amount.
+        self.assertEqual(self.amounts('health')[-5:], ['60,000', '0', '30,000', '0', '30,000'])
         # The council has paid, and next year's share is only a proposal until it is agreed.
         self.assertEqual(self.amounts('local-authority'), [])
         agreed = {'type': 'contributions-agreed'}

@@ -6,6 +6,7 @@ safeguard_sources += files(
   'safeguard-fund-convert.c',
   'safeguard-fund-fields.c',
   'safeguard-fund-posted.c',
+  'safeguard-fund-shares.c',
   'safeguard-fund-trial.c',
   'safeguard-fund-unused.c',
   'safeguard-kind-fund.c',

@@ -14,8 +14,8 @@ typedef struct
   gint year, this_year;
   const char *year_text;
   const char *section;
-  const char *amount; /* only for a payment */
-  gboolean is_part_paid;
+  const char *amount;  /* only for a payment */
+  const char *wording; /* of a payment that is not the whole promise; or NULL */
 } Section;
 
 static const SafeguardFundAct *
@@ -60,9 +60,9 @@ add_item (const Section *self,
       "{year}", self->year_text,     "{amount}", self->amount != NULL ? self->amount : "the amount",
       "{host}", name_host (funding), "{agency}", who_name,
       NULL};
-  g_autofree char *rest = self->is_part_paid ? safeguard_plan_word_step (
-                              self->plan, safeguard_fund_type_text (type), "do-rest", values)
-                                             : NULL;
+  g_autofree char *rest = self->wording != NULL ? safeguard_plan_word_step (
+                              self->plan, safeguard_fund_type_text (type), self->wording, values)
+                                                : NULL;
 
   parts.id = id;
   parts.to_do_label = rest;
@@ -95,15 +95,16 @@ static void
 add_payment (const Section *self, const SafeguardPromise *promise)
 {
   int who = promise->contributor;
-  gint64 unpaid = safeguard_promise_outstanding (promise);
-  g_autofree char *amount = safeguard_pence_to_text (unpaid > 0 ? unpaid : promise->pledged);
+  gint64 unpaid = promise->unpaid;
+  g_autofree char *amount
+      = safeguard_pence_to_text (unpaid > 0 ? promise->payable : promise->pledged);
   const SafeguardFunding *funding = self->book->funding;
   gboolean is_host
       = g_strcmp0 (funding->host, safeguard_funding_get_contributor (funding, (guint)who)->id) == 0;
   Section payment = *self;
   const SafeguardFundAct *request = find_act (self, SAFEGUARD_FUND_CONTRIBUTION_REQUESTED, who);
   const SafeguardFundAct *paid
-      = unpaid <= 0 && promise->received > 0 ? find_act (self, SAFEGUARD_FUND_RECEIVED, who) : NULL;
+      = unpaid <= 0 && promise->received > 0 ? promise->last_payment : NULL;
   SafeguardItemParts parts = {.state = SAFEGUARD_ITEM_STATE_DUE};
 
   if (paid != NULL)
@@ -114,7 +115,9 @@ add_payment (const Section *self, const SafeguardPromise *promise)
                                       find_act (self, SAFEGUARD_FUND_WAIVED, who)),
                         "The contribution lapsed or was waived.");
   payment.amount = amount;
-  payment.is_part_paid = unpaid > 0 && promise->received > 0;
+  payment.wording = promise->payable < unpaid             ? "do-part"
+                    : unpaid > 0 && promise->received > 0 ? "do-rest"
+                                                          : NULL;
   /* The summary has one step for each unpaid contribution. With no date, the request is first,
    * but the host need not ask itself. */
   parts.is_minor = promise->due != 0 || is_host;
@@ -131,10 +134,9 @@ add_payment (const Section *self, const SafeguardPromise *promise)
 static void
 add_payments (const Section *self)
 {
-  for (guint i = 0; i < self->book->promises_by_year->len; i++)
+  for (guint i = 0; i < self->book->accounts->len; i++)
     {
-      const SafeguardPromise *promise
-          = &g_array_index (self->book->promises_by_year, SafeguardPromise, i);
+      const SafeguardPromise *promise = &g_array_index (self->book->accounts, SafeguardPromise, i);
 
       if (promise->year == self->year && promise->pledged > 0)
         add_payment (self, promise);
@@ -177,9 +179,12 @@ add_promises (const Section *self, const SafeguardProposal *proposal, gboolean i
       else if (shares != NULL && shares[i] == 0)
         parts = make_ended (SAFEGUARD_ITEM_STATE_NOT_NEEDED, NULL,
                             "The partner has no share in the proposal.");
+      const SafeguardFundAct *pledge = find_act (self, SAFEGUARD_FUND_PLEDGED, (int)i);
+
+      if (pledge == NULL && is_pledged)
+        pledge = find_act (self, SAFEGUARD_FUND_SHARES_PLEDGED, SAFEGUARD_NO_CONTRIBUTOR);
       if (is_pledged || before[i].amount > 0 || (shares != NULL && shares[i] > 0))
-        add_item (self, SAFEGUARD_FUND_PLEDGED, (int)i,
-                  find_act (self, SAFEGUARD_FUND_PLEDGED, (int)i), parts);
+        add_item (self, SAFEGUARD_FUND_PLEDGED, (int)i, pledge, parts);
     }
 }
 

@@ -46,6 +46,7 @@ static const char *const titles[SAFEGUARD_FUND_N_TYPES] = {
     [SAFEGUARD_FUND_CONTRIBUTION_REQUESTED] = "A partner is asked to pay",
     [SAFEGUARD_FUND_REVIEW_STARTED] = "A review starts, or its estimated cost changes",
     [SAFEGUARD_FUND_REVIEW_ENDED] = "A review has ended and has been paid for",
+    [SAFEGUARD_FUND_SHARES_PLEDGED] = "The agreed shares are recorded as promises",
 };
 
 typedef struct
@@ -188,6 +189,9 @@ static const struct
     {"purpose", "If it is a grant, what is it for?", SAFEGUARD_FIELD_TEXT, NULL},
     {"spend-by", "If it is a grant, when must it be spent by?", SAFEGUARD_FIELD_DATE, NULL},
     {"grant", "Id of the grant that pays for this", SAFEGUARD_FIELD_TEXT, NULL},
+    {"replaces", "Does this replace an earlier promise for the year?", SAFEGUARD_FIELD_BOOLEAN,
+     NULL},
+    {"from-balance", "Is the money moved from the fund's balance?", SAFEGUARD_FIELD_BOOLEAN, NULL},
     {"note", "Note", SAFEGUARD_FIELD_TEXT, NULL},
 };
 
@@ -197,9 +201,28 @@ static const struct
   const char *title, *label;
 } amounts[SAFEGUARD_FUND_N_TYPES] = {
     [SAFEGUARD_FUND_BUDGET_PROPOSED] = {"New total in pence (or give an uplift)", "New total"},
+    [SAFEGUARD_FUND_CORRECTED] = {"New amount in pence", "New amount"},
     [SAFEGUARD_FUND_CUT_NOTIFIED]
     = {"New contribution for the year, in pence", "New contribution for the year"},
     [SAFEGUARD_FUND_REVIEW_STARTED] = {"Estimated total cost in pence", "Estimated total cost"},
+};
+
+/* What to enter, where a field could be read in two ways. */
+static const struct
+{
+  SafeguardFundType type;
+  const char *name, *hint;
+} hints[] = {
+    {SAFEGUARD_FUND_PLEDGED, "replaces",
+     "Choose no if this is the partner's first promise for the year, or an extra amount."},
+    {SAFEGUARD_FUND_DUE, "pence",
+     "Give this only for an instalment. Record the whole year's promise first."},
+    {SAFEGUARD_FUND_RECEIVED, "year",
+     "Give this if a contribution is for a different year from the one in which it arrived."},
+    {SAFEGUARD_FUND_RESERVE_ADDED, "from-balance",
+     "Choose no for new money, or for a reserve that was held before these records began."},
+    {SAFEGUARD_FUND_CORRECTED, "pence",
+     "Give what the entry should have been, not the difference. To cancel the entry, give 0."},
 };
 
 static SafeguardField *
@@ -214,6 +237,7 @@ add_field (const Form *form, SafeguardFields *fields, const char *name)
 
         field->label = title != NULL ? amounts[form->type].label : keys[i].label;
         field->is_open = keys[i].type == SAFEGUARD_FIELD_CHOICE;
+        field->is_asked = keys[i].type == SAFEGUARD_FIELD_BOOLEAN;
         safeguard_fund_key_get_range (form->type, name, &field->min, &field->max);
         if (keys[i].offer != NULL)
           keys[i].offer (form, field);
@@ -237,10 +261,16 @@ safeguard_fund_fields_new (const SafeguardFunding *funding,
     {
       const SafeguardFundKey *key = &g_array_index (own, SafeguardFundKey, i);
 
-      add_field (&form, fields, key->name)->is_required = key->is_required;
+      SafeguardField *field = add_field (&form, fields, key->name);
+
+      field->is_derived = strcmp (key->name, "shares") == 0;
+      field->is_required = key->is_required && !field->is_derived;
     }
   for (const char *const *name = safeguard_request_any_fund_event_keys; *name != NULL; name++)
     add_field (&form, fields, *name);
+  for (guint i = 0; i < G_N_ELEMENTS (hints); i++)
+    if (hints[i].type == type)
+      safeguard_fields_find (fields, hints[i].name)->description = g_strdup (hints[i].hint);
 
   return fields;
 }

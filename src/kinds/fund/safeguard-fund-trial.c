@@ -53,22 +53,40 @@ safeguard_trial_free (SafeguardTrial *self)
 static gboolean
 needs_order (const SafeguardFundAct *act)
 {
-  SafeguardFundType type = act->type;
+  switch (act->type)
+    {
+    case SAFEGUARD_FUND_LAPSED:
+    case SAFEGUARD_FUND_WAIVED:
+    case SAFEGUARD_FUND_SHARES_PLEDGED:
+    case SAFEGUARD_FUND_TESTED:
+    case SAFEGUARD_FUND_RESERVATION_POSTED:
+    case SAFEGUARD_FUND_RESERVATION_VOIDED:
+    case SAFEGUARD_FUND_RELEASED:
+    case SAFEGUARD_FUND_RESERVE_DRAWN:
+    case SAFEGUARD_FUND_CORRECTED:
+    case SAFEGUARD_FUND_ENTRY:
+    case SAFEGUARD_FUND_PERIOD_LOCKED:
+    case SAFEGUARD_FUND_REVIEW_STARTED:
+    case SAFEGUARD_FUND_REVIEW_ENDED:
+      return TRUE;
+    case SAFEGUARD_FUND_DUE:
+      return act->pence > 0;
+    default:
+      return act->replaces == SAFEGUARD_FUND_SAID_YES || act->pence > LARGE_PENCE;
+    }
+}
 
-  return type == SAFEGUARD_FUND_LAPSED || type == SAFEGUARD_FUND_WAIVED
-         || (type == SAFEGUARD_FUND_DUE && act->pence > 0) || type == SAFEGUARD_FUND_TESTED
-         || type == SAFEGUARD_FUND_RESERVATION_POSTED || type == SAFEGUARD_FUND_RESERVATION_VOIDED
-         || type == SAFEGUARD_FUND_RELEASED || type == SAFEGUARD_FUND_RESERVE_DRAWN
-         || type == SAFEGUARD_FUND_CORRECTED || type == SAFEGUARD_FUND_ENTRY
-         || type == SAFEGUARD_FUND_PERIOD_LOCKED || type == SAFEGUARD_FUND_REVIEW_STARTED
-         || type == SAFEGUARD_FUND_REVIEW_ENDED || act->pence > LARGE_PENCE;
+static char *
+name_pledges (int contributor)
+{
+  return g_strdup_printf ("pledges %d", contributor);
 }
 
 /* Names the running total that @act changes, or that limits it. (transfer full) */
 static char *
 name_total (const SafeguardFundAct *act)
 {
-  return act->type <= SAFEGUARD_FUND_WAIVED ? g_strdup_printf ("pledges %d", act->contributor)
+  return act->type <= SAFEGUARD_FUND_WAIVED ? name_pledges (act->contributor)
          : act->reserve >= 0
              ? g_strdup ("reserves")
              : g_strconcat ("amount ", act->target != NULL ? act->target : act->id, NULL);
@@ -191,6 +209,11 @@ safeguard_trial_advance (SafeguardTrial *self, const GPtrArray *events)
                          GUINT_TO_POINTER (position));
   if (undo.act != NULL && needs_order (undo.act))
     g_hash_table_insert (self->needed, name_total (undo.act), GUINT_TO_POINTER (position));
+  for (guint i = 0; undo.act != NULL && undo.act->shares != NULL && i < undo.act->shares->len; i++)
+    g_hash_table_insert (
+        self->needed,
+        name_pledges (g_array_index (undo.act->shares, SafeguardPledgedShare, i).contributor),
+        GUINT_TO_POINTER (position));
   g_array_append_val (self->undos, undo);
   if (self->is_large && self->n_undone > 0)
     restart (self);

@@ -24,6 +24,7 @@ make_subject (const SafeguardFundAct *act)
     case SAFEGUARD_FUND_BUDGETED:
     case SAFEGUARD_FUND_CUT_NOTIFIED:
     case SAFEGUARD_FUND_PRICE_INDEX:
+    case SAFEGUARD_FUND_SHARES_PLEDGED:
       return g_strdup_printf ("%d %d %d %d", (int)act->type, get_year (act), act->contributor,
                               act->heading);
     case SAFEGUARD_FUND_BUDGET_PROPOSED:
@@ -66,6 +67,10 @@ safeguard_unused_events_check_fund (SafeguardResult *result, const SafeguardFund
 
       has_shares |= act->type == SAFEGUARD_FUND_CONTRIBUTIONS_AGREED
                     || act->type == SAFEGUARD_FUND_UPLIFT_AGREED;
+      for (guint j = 0; act->shares != NULL && j < act->shares->len; j++)
+        g_hash_table_add (
+            promised,
+            GINT_TO_POINTER (g_array_index (act->shares, SafeguardPledgedShare, j).contributor));
       if (act->type == SAFEGUARD_FUND_PLEDGED || act->type == SAFEGUARD_FUND_UNDERTAKEN
           || (act->type == SAFEGUARD_FUND_DUE && act->pence > 0))
         g_hash_table_add (promised, GINT_TO_POINTER (act->contributor));

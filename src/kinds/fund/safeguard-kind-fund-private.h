@@ -70,6 +70,15 @@ void safeguard_fund_propose (const SafeguardContext *context,
                              SafeguardPlan *plan);
 /* Adds the tests, the decision and the signature of each business case. */
 void safeguard_fund_propose_cases (SafeguardPlan *plan);
+/* This year or the next, if a partner has an agreed share for it and no promise. Otherwise 0. */
+gint safeguard_fund_find_unpledged_year (SafeguardFundRuling *statement);
+/* The kind's complete(). It writes the amounts of "shares-pledged". */
+gboolean safeguard_fund_complete_shares (const SafeguardContext *context,
+                                         const SafeguardFields *fields,
+                                         const SafeguardNode *given,
+                                         SafeguardJson *json,
+                                         GError **error);
+
 gboolean safeguard_fund_convert (SafeguardAreaRecord *record, const char *text, GError **error);
 
 /* Adds a notice for each event that has no effect. */

@@ -69,6 +69,7 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
       = safeguard_outlook_new (safeguard_result_get_fund (result), NULL);
 
   safeguard_outlook_add_tables (outlook, out);
+  safeguard_outlook_add_accounts (outlook, out);
 }
 
 /* @item is the first open item that the step completes, or NULL. */
@@ -122,6 +123,27 @@ add_step_once (SafeguardResult *result,
   is_added[type] = TRUE;
 }
 
+static void
+add_shares_step (SafeguardResult *result, GPtrArray *out)
+{
+  SafeguardFundRuling *statement = safeguard_result_get_fund (result);
+  gint year = safeguard_fund_find_unpledged_year (statement);
+
+  if (year == 0)
+    return;
+
+  g_autoptr (SafeguardFields) fields = safeguard_fund_fields_new (
+      statement->funding, SAFEGUARD_FUND_SHARES_PLEDGED, result->context.at.day);
+  SafeguardField *field = safeguard_fields_find (fields, "year");
+
+  /* Other years may have no agreed shares. */
+  g_ptr_array_set_size (field->choices, 0);
+  g_ptr_array_set_size (field->choice_titles, 0);
+  field->preset = safeguard_financial_year_to_text (year);
+  safeguard_field_add_choice (field, field->preset, NULL);
+  safeguard_result_add_step (result, out, fields, NULL);
+}
+
 /* Every form is made here, because only the statement has the record's own contributors. */
 static void
 add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
@@ -136,6 +158,7 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
       add_step (result, usual[i], NULL, out);
       is_added[usual[i]] = TRUE;
     }
+  add_shares_step (result, out);
   for (guint i = 0; i < items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
@@ -170,6 +193,7 @@ const SafeguardKind safeguard_kind_fund = {
     .planned_type = "due",
     .add_types = add_types,
     .describe = describe,
+    .complete = safeguard_fund_complete_shares,
     .check = safeguard_fund_check_change,
     .free_state = safeguard_fund_free_state,
     .evaluate = evaluate,

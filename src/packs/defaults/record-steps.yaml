@@ -362,6 +362,7 @@ fund:
   # A receipt settles a pledge if it has a contributor's heading or one of these `headings`.
   received:
     {order: 50, who: "{agency}", do-rest: "Pay the remaining {amount} of the contribution for {year}.",
+     do-part: "Pay {amount} of the contribution for {year}.",
      name: "Receive the contribution from {agency}", do: "Pay the contribution of {amount} for {year}.",
      done: "Contribution received from {agency}",
      headings: contribution contributions contributions-income contribution-income annual-contribution annual-contributions

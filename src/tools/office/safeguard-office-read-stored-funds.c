@@ -105,6 +105,11 @@ add_opening_balances (SafeguardOffice *self,
       from = MIN (from, carried->year + 1);
       to = MAX (to, carried->year + 1);
     }
+  /* A move to the reserve lowers the next opening balance, but is not one of the entries. */
+  for (gint year = MAX (to, SAFEGUARD_LEDGER_FIRST_YEAR); year <= SAFEGUARD_LEDGER_LAST_YEAR;
+       year++)
+    if (safeguard_statement_get_moved (book, year) != 0)
+      to = year + 1;
   for (gint year = from; year <= MIN (to, SAFEGUARD_LEDGER_LAST_YEAR); year++)
     {
       SafeguardYearEntry entry = {.at = {file},
@@ -134,7 +139,7 @@ add_fund (SafeguardOffice *self, const SafeguardLoadedRecord *loaded, GArray *so
     {
       add_postings (self, loaded->file, fund->book);
       add_opening_balances (self, loaded->file, fund->book, source.first);
-      SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, promise, fund->book->promises_by_year)
+      SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, promise, fund->book->accounts)
         self->records->last_fund_year = MAX (self->records->last_fund_year, (guint)promise->year);
       for (guint i = 0; i < fund->book->funding->contributors->len; i++)
         {
@@ -149,7 +154,7 @@ add_fund (SafeguardOffice *self, const SafeguardLoadedRecord *loaded, GArray *so
       safeguard_office_count_stored (self, loaded, result, NULL);
     }
   source.end = self->records->entries->len;
-  if (fund != NULL && source.end == source.first && fund->book->promises_by_year->len == 0)
+  if (fund != NULL && source.end == source.first && fund->book->accounts->len == 0)
     safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, (SafeguardCellPlace){loaded->file},
                              "the fund has no income or spending, so it is not counted");
   g_array_append_val (sources, source);

@@ -400,7 +400,7 @@ sum_payments (const SafeguardYearRecords *records, const char *agency, gint year
 static void
 add_contributors (const Reader *self, const SafeguardBook *book, guint year)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, promise, book->promises_by_year)
+  SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, promise, book->accounts)
     {
       gboolean is_pledge = promise->year == (gint)year && promise->pledged != 0;
 
@@ -412,8 +412,8 @@ add_contributors (const Reader *self, const SafeguardBook *book, guint year)
       if (is_pledge)
         {
           agency->has_agreed = agency->has_pledge = TRUE;
-          agency->agreed = promise->pledged - promise->given_up;
-          agency->unpaid = agency->agreed - promise->received;
+          agency->agreed = promise->received + promise->unpaid;
+          agency->unpaid = promise->unpaid;
         }
       else
         {

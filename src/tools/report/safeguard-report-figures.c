@@ -182,7 +182,8 @@ has_unread_entries (const SafeguardYearRecords *records)
   return FALSE;
 }
 
-/* @shows_zero: the records show that a partner without a payment has paid nothing. */
+/* @shows_zero: the records show that a partner without a payment has paid nothing. The
+ * table's data has the names of the partners that have not paid all that they agreed. */
 static void
 list_contributions (SafeguardYearlyReport *report,
                     const SafeguardYearFund *fund,
@@ -197,17 +198,21 @@ list_contributions (SafeguardYearlyReport *report,
   SafeguardListing *listing = safeguard_report_begin_table (
       report, "contributions", "Contributions by partner", columns, SAFEGUARD_REPORT_PUBLIC);
 
+  listing->data = g_ptr_array_new_with_free_func (g_free);
+  listing->free_data = (GDestroyNotify)g_ptr_array_unref;
   for (guint i = 0; i < fund->contributions->len; i++)
     {
       static const SafeguardYearAgency unlisted;
       const SafeguardYearSum *sum = &g_array_index (fund->contributions, SafeguardYearSum, i);
       const SafeguardYearAgency *agency = sum->agency != NULL ? sum->agency : &unlisted;
+      gboolean is_known = shows_zero || agency->is_from_fund || sum->pence != 0;
 
       safeguard_listing_put_text (listing, sum->name);
       safeguard_listing_put_number (listing, agency->has_last_year, (double)agency->last_year);
       safeguard_listing_put_number (listing, agency->has_agreed, (double)agency->agreed);
-      safeguard_listing_put_number (listing, shows_zero || agency->is_from_fund || sum->pence != 0,
-                                    (double)sum->pence);
+      safeguard_listing_put_number (listing, is_known, (double)sum->pence);
+      if (is_known && agency->has_agreed && sum->unpaid > 0)
+        g_ptr_array_add (listing->data, g_strdup (sum->name));
     }
   safeguard_report_add_total (report);
 }
@@ -305,13 +310,20 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
   if (!has_income && !has_spending)
     safeguard_report_miss (self->report, "income and spending for the year",
                            SAFEGUARD_REPORT_OFFICE);
-  if (!list_entries (self))
-    return;
-  put_amount (listing, "Brought forward", has_balance, fund->brought_forward);
-  put_amount (listing, "Contributions paid", has_payments, fund->contributed);
-  put_amount (listing, "Other income", has_income && (is_complete || fund->other_income != 0),
-              fund->other_income);
-  put_amount (listing, "Spending", has_spending, fund->spent);
-  put_amount (listing, "Carried forward",
-              (has_balance || fund->is_stored) && has_income && has_spending, fund->balance);
+  if (list_entries (self))
+    {
+      put_amount (listing, "Brought forward", has_balance, fund->brought_forward);
+      put_amount (listing, "Contributions paid", has_payments, fund->contributed);
+      put_amount (listing, "Other income", has_income && (is_complete || fund->other_income != 0),
+                  fund->other_income - fund->from_reserve);
+      put_amount (listing, "Spending", has_spending, fund->spent);
+      if (fund->from_reserve != 0 || fund->to_reserve != 0)
+        {
+          put_amount (listing, SAFEGUARD_REPORT_FROM_RESERVE, TRUE, fund->from_reserve);
+          put_amount (listing, "Moved to the reserve", TRUE, fund->to_reserve);
+        }
+      put_amount (listing, "Carried forward",
+                  (has_balance || fund->is_stored) && has_income && has_spending, fund->balance);
+    }
+  safeguard_report_add_reserve (self);
 }

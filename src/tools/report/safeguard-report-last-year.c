@@ -85,21 +85,22 @@ settle_figures (SafeguardYearlyReport *report, const char *file, const Safeguard
     }
 }
 
-/* Calculates the closing balance from the balance brought forward, income, other income and
- * spending, if all are known. */
+/* Calculates the closing balance in the last row from the others, if all are known. The two rows
+ * about the reserve may be absent. */
 static void
 carry_forward (SafeguardListing *statement)
 {
-  static const int signs[] = {1, 1, 1, -1};
+  static const int signs[] = {1, 1, 1, -1, 1, -1};
+  guint last = safeguard_listing_get_n_rows (statement) - 1;
   SafeguardListingCell balance = {NULL, TRUE, 0};
 
-  for (guint row = 0; row < G_N_ELEMENTS (signs); row++)
+  for (guint row = 0; row < MIN (last, G_N_ELEMENTS (signs)); row++)
     {
       balance.has_number &= safeguard_listing_get_cell (statement, row, 1)->has_number;
       balance.number += signs[row] * safeguard_listing_get_cell (statement, row, 1)->number;
     }
   if (balance.has_number)
-    *safeguard_listing_get_cell (statement, G_N_ELEMENTS (signs), 1) = balance;
+    *safeguard_listing_get_cell (statement, last, 1) = balance;
 }
 
 static void

@@ -340,24 +340,41 @@ write_cases (Writer *self)
 }
 
 static void
+write_reserve (Writer *self)
+{
+  static const char *const items[] = {"opening", "from_balance", "new_money", "drawn", "closing"};
+
+  if (safeguard_report_find_table (self->report, "reserve") == NULL)
+    return;
+  use (self, "reserve");
+  begin (self, "reserve");
+  for (guint row = 0; row < G_N_ELEMENTS (items); row++)
+    add_cell (self, items[row], row, "amount");
+  end (self);
+}
+
+static void
 write_fund (Writer *self)
 {
-  /* In the order of the rows of the statement. */
+  /* The first rows of the statement. Any about the reserve follow, and the balance is last. */
   static const char *const items[]
-      = {"brought_forward", "contributions_paid", "other_income", "spending", "carried_forward"};
+      = {"brought_forward", "contributions_paid", "other_income", "spending"};
 
   begin (self, "fund");
   use (self, "statement");
   for (guint row = 0; row < G_N_ELEMENTS (items); row++)
     add_cell (self, items[row], row, "amount");
+  add_cell (self, "carried_forward", MAX (self->n_rows, 1) - 1, "amount");
   add_column (self, "spending_by_purpose", "spending", "spent");
   add_rows (self, "contributions", "contributions", "last_year agreed paid");
+
+  const GPtrArray *short_payers = self->listing->data;
+
   safeguard_json_begin_list (self->json, "paid_less_than_agreed");
-  for (guint row = 0; row < self->n_rows; row++)
-    if (get_cell (self, row, "agreed")->has_number && get_cell (self, row, "paid")->has_number
-        && get_cell (self, row, "paid")->number < get_cell (self, row, "agreed")->number)
-      safeguard_json_put_text (self->json, get_key (self, row));
+  for (guint i = 0; i < short_payers->len; i++)
+    safeguard_json_put_text (self->json, short_payers->pdata[i]);
   safeguard_json_end_array (self->json);
+  write_reserve (self);
   end (self);
 }
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "safeguard-report-labels-private.h"
-#include "safeguard-report-making-private.h"
+#include "safeguard-report-stored-private.h"
 
 /* --- reading a table */
 
@@ -632,6 +632,7 @@ static void
 describe_statement (Writer *self)
 {
   double opening = figure_of (self, "Brought forward", "amount");
+  double drawn = figure_of (self, SAFEGUARD_REPORT_FROM_RESERVE, "amount");
 
   if (!SAY (self, "The fund's balance was $ at the start of the year and $ at ~.", opening,
             figure_of (self, "Carried forward", "amount")))
@@ -639,6 +640,16 @@ describe_statement (Writer *self)
   SAY (self, "Income for the year was $.",
        figure_of (self, "Contributions paid", "amount")
            + figure_of (self, "Other income", "amount"));
+  if (drawn > 0)
+    SAY (self, "A further $ was drawn from the reserve.", drawn);
+}
+
+static void
+describe_reserve (Writer *self)
+{
+  SAY (self, "The reserve held $ at the start of the year and $ at ~.",
+       figure_of (self, SAFEGUARD_REPORT_RESERVE_OPENING, "amount"),
+       figure_of (self, SAFEGUARD_REPORT_RESERVE_CLOSING, "amount"));
 }
 
 GStrv
@@ -672,6 +683,7 @@ safeguard_public_table_describe (const SafeguardPublicTable *table)
       {"in_kind", describe_gifts_in_kind},
       {"spending", describe_spending},
       {"statement", describe_statement},
+      {"reserve", describe_reserve},
   };
   Writer writer = {table, safeguard_public_table_count_rows (table), g_ptr_array_new ()};
 

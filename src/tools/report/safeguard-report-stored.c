@@ -29,43 +29,6 @@ ensure_table (const SafeguardReportMaking *self,
 
 /* --- arrears */
 
-/* Negative if the pledge was overpaid. */
-static gint64
-get_unpaid (const SafeguardPromise *promise)
-{
-  return promise->pledged - promise->given_up - promise->received;
-}
-
-/* Returns @promise with its share of the partner's overpayments, which go to the oldest debt first.
- */
-static SafeguardPromise
-offset_overpayments (const SafeguardReportMaking *self,
-                     const SafeguardBook *book,
-                     SafeguardPromise promise)
-{
-  gint64 credit = 0;
-  SafeguardDayNumber last = promise.received_last;
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, other, book->promises_by_year)
-    {
-      if (other->contributor != promise.contributor || other->pledged == 0
-          || other->year > (gint)self->report->year)
-        continue;
-      if (get_unpaid (other) < 0)
-        last = MAX (last, other->received_last);
-      if (get_unpaid (other) < 0 || other->year < promise.year)
-        credit -= get_unpaid (other);
-    }
-  credit = MIN (credit, get_unpaid (&promise));
-  if (credit > 0)
-    {
-      promise.received += credit;
-      promise.received_last = last;
-    }
-
-  return promise;
-}
-
 static void
 add_pledge (const SafeguardReportMaking *self,
             const SafeguardBook *book,
@@ -79,12 +42,11 @@ add_pledge (const SafeguardReportMaking *self,
       SAFEGUARD_REPORT_PENCE ("unpaid", "Still owed"),
       {NULL},
   };
-  gint64 agreed = promise->pledged - promise->given_up, unpaid = get_unpaid (promise);
-  gboolean was_paid_late = promise->year < (gint)self->report->year
-                           && safeguard_report_is_in_year (self, promise->received_last);
+  gboolean was_paid_late = promise->year < (gint)self->report->year && promise->last_payment != NULL
+                           && safeguard_report_is_in_year (self, promise->last_payment->moment.day);
 
   if (promise->pledged == 0 || promise->year > (gint)self->report->year
-      || (unpaid <= 0 && !was_paid_late))
+      || (promise->unpaid == 0 && !was_paid_late))
     return;
 
   SafeguardListing *listing = ensure_table (self, "arrears", "Unpaid contributions and arrears",
@@ -95,9 +57,9 @@ add_pledge (const SafeguardReportMaking *self,
 
   safeguard_listing_put_text (listing, safeguard_year_records_find_name (self->records, name));
   safeguard_listing_put_text (listing, year);
-  safeguard_listing_put_number (listing, TRUE, (double)agreed);
+  safeguard_listing_put_number (listing, TRUE, (double)(promise->received + promise->unpaid));
   safeguard_listing_put_number (listing, TRUE, (double)promise->received);
-  safeguard_listing_put_number (listing, TRUE, (double)MAX (unpaid, 0));
+  safeguard_listing_put_number (listing, TRUE, (double)promise->unpaid);
 }
 
 void
@@ -112,15 +74,54 @@ safeguard_report_add_arrears (const SafeguardReportMaking *self)
 
       if (fund == NULL)
         continue;
-      SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, promise, fund->book->promises_by_year)
-        {
-          SafeguardPromise net = offset_overpayments (self, fund->book, *promise);
-
-          add_pledge (self, fund->book, &net);
-        }
+      SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, promise, fund->book->accounts)
+        add_pledge (self, fund->book, promise);
     }
   if (safeguard_report_find_table (self->report, "arrears") != NULL)
     safeguard_report_add_total (self->report);
+}
+
+/* --- the reserve */
+
+void
+safeguard_report_add_reserve (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"item", "Item"}, SAFEGUARD_REPORT_PENCE ("amount", "Amount"), {NULL}};
+  static const char *const items[]
+      = {SAFEGUARD_REPORT_RESERVE_OPENING, "Moved from the balance", "Other money added", "Drawn",
+         SAFEGUARD_REPORT_RESERVE_CLOSING};
+  double amounts[G_N_ELEMENTS (items)] = {0};
+  gboolean is_used = FALSE;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->records->counted)
+    {
+      const SafeguardFundRuling *fund
+          = stored->result != NULL ? safeguard_result_get_fund (stored->result) : NULL;
+
+      if (fund == NULL)
+        continue;
+
+      SafeguardReserveYear year
+          = safeguard_statement_get_reserves (fund->book, (gint)self->report->year);
+      const gint64 own[]
+          = {year.opening, year.from_balance, year.new_money, year.drawn, year.closing};
+
+      for (guint i = 0; i < G_N_ELEMENTS (items); i++)
+        amounts[i] += (double)own[i];
+      is_used |= year.is_used;
+    }
+  if (!is_used || safeguard_year_records_withholds (self->records, "fund", NULL))
+    return;
+
+  SafeguardListing *listing = safeguard_report_begin_table (self->report, "reserve", "Reserve",
+                                                            columns, SAFEGUARD_REPORT_PUBLIC);
+
+  for (guint i = 0; i < G_N_ELEMENTS (items); i++)
+    {
+      safeguard_listing_put_text (listing, items[i]);
+      safeguard_listing_put_number (listing, TRUE, amounts[i]);
+    }
 }
 
 /* --- audits */

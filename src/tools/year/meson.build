@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-year-agenda-fund.c',
   'safeguard-year-agenda-stored.c',
   'safeguard-year-area-records.c',
   'safeguard-year-fund-events.c',

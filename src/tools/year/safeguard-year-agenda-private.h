@@ -56,3 +56,5 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardAgenda, safeguard_agenda_clear)
 
 /* Adds the business that comes from the checklists of the stored records in @records. */
 void safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *records);
+/* Adds an item if @stored is a fund that is forecast to be overspent. */
+void safeguard_agenda_add_overspend (SafeguardAgenda *self, const SafeguardYearStored *stored);

@@ -269,6 +269,9 @@ safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *
     {
       add_review (self, stored, rows, listed);
       find_risk_row (self, stored, rows);
+      if (safeguard_year_asks_for_partnership (&asked)
+          && !safeguard_year_records_withholds (records, "fund", NULL))
+        safeguard_agenda_add_overspend (self, stored);
       if (safeguard_year_asks_for_partnership (&asked))
         add_requests (self, stored);
     }

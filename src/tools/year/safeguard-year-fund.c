@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-year-rules-private.h"
 
-#include "safeguard-fund-ruling-private.h"
-#include "safeguard-ledger-private.h"
+#include "safeguard-outlook-private.h"
 
 /* The money of a year, under the business unit's own names. The entries are posted to the ledger
  * that a fund record uses, and every figure is read from that. No rule of an area changes a total,
@@ -197,6 +196,44 @@ use_stored_totals (SafeguardYearFund *self, const SafeguardBook *book, gint year
   self->spent = safeguard_statement_get_total (book, SAFEGUARD_ACCOUNT_EXPENDITURE, year);
 }
 
+/* A drawing is among the entries already, as income. A move to the reserve is not. */
+static void
+add_reserves (SafeguardYearFund *self, const SafeguardYearRecords *records, gint year)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
+    {
+      const SafeguardFundRuling *fund
+          = stored->result != NULL ? safeguard_result_get_fund (stored->result) : NULL;
+
+      if (fund == NULL || safeguard_year_records_withholds (records, "fund", NULL))
+        continue;
+
+      SafeguardReserveYear reserves = safeguard_statement_get_reserves (fund->book, year);
+
+      self->from_reserve = safeguard_pence_add (self->from_reserve, reserves.drawn);
+      self->to_reserve = safeguard_pence_add (self->to_reserve, reserves.from_balance);
+      self->reserve = safeguard_pence_add (self->reserve, reserves.closing);
+    }
+  self->balance = safeguard_pence_add (self->balance, -self->to_reserve);
+}
+
+/* Whether a sheet has any of the year's contributions, which no account then knows about. */
+static gboolean
+has_sheet_contributions (const SafeguardYearRecords *records, guint year)
+{
+  g_autoptr (GHashTable) stored_files = g_hash_table_new (NULL, NULL);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
+    g_hash_table_add (stored_files, (gpointer)stored->at.file);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearEntry, entry, records->entries)
+    if (entry->kind == SAFEGUARD_ENTRY_CONTRIBUTION
+        && safeguard_year_entry_get_year (records, entry) == year
+        && !g_hash_table_contains (stored_files, entry->at.file))
+      return TRUE;
+
+  return FALSE;
+}
+
 SafeguardYearFund *
 safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, SafeguardDayNumber until)
 {
@@ -258,6 +295,8 @@ safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, Safegu
   self->has_income
       = self->has_contributions || has_entries (records, year, SAFEGUARD_ENTRY_OTHER_INCOME);
   self->has_spending = has_entries (records, year, SAFEGUARD_ENTRY_SPENDING);
+  if (safeguard_financial_year_check ((gint)year, NULL))
+    add_reserves (self, records, (gint)year);
   if (stored != NULL)
     use_stored_totals (self, stored->book, (gint)year);
   for (guint i = self->contributions->len; i-- > 0;)
@@ -270,11 +309,14 @@ safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, Safegu
                   && (!sum->agency->is_from_fund || sum->agency->last_year == 0))))
         g_array_remove_index (self->contributions, i);
     }
-  /* A stored fund knows which year's pledge each payment was for. */
+
+  /* A sheet has no accounts, so its contributions are only compared with what was agreed. */
+  gboolean has_accounts = !has_sheet_contributions (records, year);
+
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearSum, sum, self->contributions)
     if (sum->agency != NULL)
-      sum->unpaid = stored != NULL && sum->agency->has_pledge ? sum->agency->unpaid
-                                                              : sum->agency->agreed - sum->pence;
+      sum->unpaid = has_accounts && sum->agency->has_pledge ? sum->agency->unpaid
+                                                            : sum->agency->agreed - sum->pence;
   g_array_sort (self->income, compare_sums);
   g_array_sort (self->spending, compare_sums);
 
@@ -370,8 +412,12 @@ safeguard_year_list_fund (const SafeguardYearAsked *asked)
     put_line (listing, "Spending", &g_array_index (fund->spending, SafeguardYearSum, i), TRUE);
   put_line (listing, "All income", &(SafeguardYearSum){NULL, fund->received}, fund->has_income);
   put_line (listing, "All spending", &(SafeguardYearSum){NULL, fund->spent}, fund->has_spending);
+  if (fund->to_reserve != 0)
+    put_line (listing, "Moved to the reserve", &(SafeguardYearSum){NULL, fund->to_reserve}, TRUE);
   put_line (listing, "Balance", &(SafeguardYearSum){NULL, fund->balance},
             fund->has_brought || fund->has_income);
+  if (fund->reserve != 0)
+    put_line (listing, "Held in the reserve", &(SafeguardYearSum){NULL, fund->reserve}, TRUE);
 
   return listing;
 }

@@ -137,6 +137,7 @@ typedef struct
 typedef struct
 {
   gint64 brought_forward, contributed, other_income, received, spent, balance;
+  gint64 from_reserve, to_reserve, reserve; /* of a stored fund. @other_income has the first */
   /* With no entries of a kind, its total is not known: it may be kept elsewhere. */
   gboolean has_brought, has_contributions, has_income, has_spending;
   gboolean is_stored;    /* the balances are a stored fund's own */

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-composer-private.h"
+
+/* Gives one of the result's tables the document's headings, and takes out its details. Each of the
+ * @n pairs in @wording is the id of a column and the id of its heading. */
+void safeguard_composer_reword_table (SafeguardComposer *self,
+                                      SafeguardListing *table,
+                                      const char *const (*wording)[2],
+                                      guint n);

@@ -1,0 +1,265 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Posts promises and waivers to the ledger, and records what each event does to an account. */
+#include "safeguard-book-private.h"
+
+static SafeguardPromise *
+open_year (SafeguardBook *self, int contributor, gint year)
+{
+  return safeguard_accounts_open (self->accounts, self->funding, contributor, year);
+}
+
+static void
+add_change (SafeguardBook *self, SafeguardAccountChange change)
+{
+  change.first_current = open_year (self, change.contributor, change.year)->first_current;
+  change.n_entries = safeguard_ledger_get_n_entries (self->ledger);
+  if (change.original == NULL)
+    change.original = change.act;
+  g_array_append_val (self->changes, change);
+  safeguard_accounts_apply (self->accounts, &change, 1);
+}
+
+void
+safeguard_book_undo_changes (SafeguardBook *self, guint first, guint end)
+{
+  for (guint i = end; i-- > first;)
+    {
+      const SafeguardAccountChange *change
+          = &g_array_index (self->changes, SafeguardAccountChange, i);
+
+      safeguard_accounts_apply (self->accounts, change, -1);
+      if (change->act->replaces == SAFEGUARD_FUND_SAID_YES)
+        open_year (self, change->contributor, change->year)->first_current = change->first_current;
+    }
+}
+
+/* --- promises */
+
+static const char *
+find_pledge_clause (const SafeguardBook *self)
+{
+  return safeguard_funding_find_clause (self->funding, "contributions") != NULL ? "contributions"
+                                                                                : "pool";
+}
+
+static gboolean
+reject_size (GError **error)
+{
+  safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
+                       "the amounts are too large, or the years go beyond the calendar");
+
+  return FALSE;
+}
+
+/* The amount is for each of its years. */
+static gboolean
+take_pledge (SafeguardBook *self, SafeguardFundAct *act, GError **error)
+{
+  guint32 entry = safeguard_ledger_get_n_entries (self->ledger);
+  gint first = safeguard_fund_act_get_year (act);
+  gboolean replaces = act->replaces == SAFEGUARD_FUND_SAID_YES;
+  gint64 total;
+
+  if (__builtin_mul_overflow (act->pence, act->years, &total)
+      || first + act->years - 1 > SAFEGUARD_LEDGER_LAST_YEAR)
+    return reject_size (error);
+  if (!safeguard_book_move (self, act, find_pledge_clause (self), self->promised[act->contributor],
+                            self->promises, total, error))
+    return FALSE;
+  if (act->pence == 0)
+    safeguard_book_add_zero (self, act, -1);
+
+  for (gint year = first; (act->pence > 0 || replaces) && year < first + act->years; year++)
+    {
+      gint64 replaced = replaces ? open_year (self, act->contributor, year)->pledged : 0;
+
+      add_change (self, (SafeguardAccountChange){SAFEGUARD_ACCOUNT_PROMISED, act->contributor, year,
+                                                 act->pence - replaced, act->pence, act});
+
+      SafeguardPromise *promise = open_year (self, act->contributor, year);
+
+      promise->years = replaces ? act->years : MAX (promise->years, act->years);
+      if (replaces)
+        promise->first_current = entry;
+    }
+
+  return TRUE;
+}
+
+gboolean
+safeguard_book_has_promise (const SafeguardBook *self, int contributor, gint year)
+{
+  const SafeguardPromise *promise = safeguard_accounts_find (self->accounts, contributor, year);
+
+  return (promise != NULL && promise->pledged > 0)
+         || safeguard_book_has_zero (self, SAFEGUARD_ZERO_PLEDGED, (guint)contributor, year);
+}
+
+/* One entry in the ledger has them all, so that either all of them are taken or none. */
+static gboolean
+take_shares (SafeguardBook *self, SafeguardFundAct *act, GError **error)
+{
+  g_autoptr (GArray) postings = g_array_new (FALSE, FALSE, sizeof (SafeguardPosting));
+  g_autoptr (GArray) changes = g_array_new (FALSE, FALSE, sizeof (SafeguardAccountChange));
+  SafeguardPosting total = {self->promises, 0};
+
+  for (guint i = 0; i < act->shares->len; i++)
+    {
+      const SafeguardPledgedShare *share = &g_array_index (act->shares, SafeguardPledgedShare, i);
+      SafeguardPosting posting = {self->promised[share->contributor], share->pence};
+      SafeguardAccountChange change = {SAFEGUARD_ACCOUNT_PROMISED,
+                                       share->contributor,
+                                       act->year,
+                                       share->pence,
+                                       share->pence,
+                                       act};
+
+      if (safeguard_book_has_promise (self, share->contributor, act->year))
+        continue;
+      if (__builtin_sub_overflow (total.pence, share->pence, &total.pence))
+        return reject_size (error);
+      g_array_append_val (postings, posting);
+      g_array_append_val (changes, change);
+    }
+  if (changes->len == 0)
+    return TRUE;
+
+  g_array_append_val (postings, total);
+  if (!safeguard_book_post (self, act, find_pledge_clause (self), postings, error))
+    return FALSE;
+  for (guint i = 0; i < changes->len; i++)
+    {
+      SafeguardAccountChange change = g_array_index (changes, SafeguardAccountChange, i);
+
+      add_change (self, change);
+      open_year (self, change.contributor, change.year)->years = 1;
+    }
+
+  return TRUE;
+}
+
+/* An amount that comes before any pledge is a pledge too. */
+static gboolean
+take_due (SafeguardBook *self, SafeguardFundAct *act, GError **error)
+{
+  const SafeguardPromise *promise
+      = open_year (self, act->contributor, safeguard_fund_act_get_year (act));
+
+  if (promise->pledged == 0 && act->pence > 0 && !take_pledge (self, act, error))
+    return FALSE;
+  g_ptr_array_add (self->dues, act);
+
+  return TRUE;
+}
+
+/* With no amount, it forgives all that is unpaid. */
+static gboolean
+take_waiver (SafeguardBook *self, SafeguardFundAct *act, GError **error)
+{
+  gint year = safeguard_fund_act_get_year (act);
+  const SafeguardPromise *promise = open_year (self, act->contributor, year);
+  gboolean forgives_all = act->pence <= 0;
+  gint64 limit = safeguard_promise_get_forgivable (promise);
+  gint64 posted = forgives_all ? limit : act->pence;
+
+  if (posted > limit || posted == 0)
+    {
+      g_autofree char *amount = safeguard_pence_to_text (posted);
+      g_autofree char *unpaid = safeguard_pence_to_text (promise->unpaid);
+
+      safeguard_error_set (
+          error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
+          "the amount is %s, but only %s of the promised contribution is outstanding", amount,
+          unpaid);
+      return FALSE;
+    }
+  if (!safeguard_book_move (self, act, "contributions", self->promises,
+                            self->promised[act->contributor], posted, error))
+    return FALSE;
+  add_change (self, (SafeguardAccountChange){SAFEGUARD_ACCOUNT_FORGIVEN, act->contributor, year,
+                                             forgives_all ? promise->unpaid : posted, -posted, act,
+                                             .forgives_all = forgives_all});
+
+  return TRUE;
+}
+
+gboolean
+safeguard_book_take_promise (SafeguardBook *self, SafeguardFundAct *act, GError **error)
+{
+  switch (act->type)
+    {
+    case SAFEGUARD_FUND_PLEDGED:
+      return take_pledge (self, act, error);
+    case SAFEGUARD_FUND_SHARES_PLEDGED:
+      return take_shares (self, act, error);
+    case SAFEGUARD_FUND_DUE:
+      return take_due (self, act, error);
+    default:
+      return take_waiver (self, act, error);
+    }
+}
+
+/* --- payments and corrections */
+
+/* A waiver with no amount has one once it is corrected. Returns how much less the account had
+ * forgiven than the ledger. */
+static gint64
+fix_waiver (SafeguardBook *self, const SafeguardFundAct *waiver)
+{
+  for (guint i = self->changes->len; waiver->pence <= 0 && i-- > 0;)
+    {
+      SafeguardAccountChange *change = &g_array_index (self->changes, SafeguardAccountChange, i);
+
+      if (change->act == waiver && change->forgives_all)
+        {
+          change->forgives_all = FALSE;
+          return -change->posted - change->pence;
+        }
+    }
+
+  return 0;
+}
+
+gboolean
+safeguard_book_is_replaced (const SafeguardBook *self,
+                            const SafeguardFundAct *pledge,
+                            const SafeguardPromise *promise)
+{
+  guint32 entry;
+
+  return safeguard_book_find_entry (self, pledge, &entry) && entry < promise->first_current;
+}
+
+void
+safeguard_book_adjust_account (SafeguardBook *self,
+                               const SafeguardFundAct *act,
+                               const SafeguardFundAct *original,
+                               gint64 pence)
+{
+  SafeguardAccountChange change = {.contributor = original->contributor,
+                                   .year = safeguard_fund_act_get_year (original),
+                                   .pence = pence,
+                                   .act = act,
+                                   .original = original};
+
+  switch (original->type)
+    {
+    case SAFEGUARD_FUND_RECEIVED:
+      change.side = SAFEGUARD_ACCOUNT_PAID;
+      break;
+    case SAFEGUARD_FUND_LAPSED:
+    case SAFEGUARD_FUND_WAIVED:
+      change.side = SAFEGUARD_ACCOUNT_FORGIVEN;
+      change.posted = -pence;
+      change.pence += fix_waiver (self, original);
+      break;
+    default:
+      change.side = SAFEGUARD_ACCOUNT_PROMISED;
+      change.posted = pence;
+      if (safeguard_book_is_replaced (self, original,
+                                      open_year (self, change.contributor, change.year)))
+        change.pence = 0;
+      break;
+    }
+  add_change (self, change);
+}

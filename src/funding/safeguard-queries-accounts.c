@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Warnings about promises, due dates, waivers and contributions that could mean two things. */
+#include "safeguard-queries-private.h"
+
+#include "safeguard-outlook-private.h"
+
+static const char *
+get_name (const SafeguardFundRuling *self, int contributor)
+{
+  return safeguard_funding_get_contributor (self->funding, (guint)contributor)->name;
+}
+
+static void
+add_query (SafeguardFundRuling *self,
+           const char *code,
+           const SafeguardPromise *promise,
+           gint64 pence)
+{
+  g_autofree char *who = safeguard_summary_make_sentence (get_name (self, promise->contributor));
+  g_autofree char *year = safeguard_financial_year_to_text (promise->year);
+  g_autofree char *amount = safeguard_pence_to_text (pence);
+  g_autofree char *pledged = safeguard_pence_to_text (promise->pledged);
+
+  g_ptr_array_add (self->queries,
+                   safeguard_finding_new (code, NULL, NULL, "who", who, "year", year, "pence",
+                                          amount, "pledged", pledged, (char *)NULL));
+}
+
+/* What the pledges and due dates for one year say, since the last pledge that replaced them. */
+typedef struct
+{
+  gboolean has_amount, has_pledge, has_unclear_pledge;
+  gint64 due, newest_due;
+} Terms;
+
+static void
+read_pledge (Terms *terms, const SafeguardFundAct *act, gint64 pence)
+{
+  if (act->replaces == SAFEGUARD_FUND_SAID_YES)
+    *terms = (Terms){FALSE};
+  if (pence == 0)
+    return;
+  terms->has_unclear_pledge |= terms->has_amount && act->replaces == SAFEGUARD_FUND_NOT_SAID;
+  terms->has_amount = TRUE;
+  terms->has_pledge |= act->type != SAFEGUARD_FUND_DUE;
+}
+
+/* One for each year of each account. (transfer full) */
+static Terms *
+read_terms (const SafeguardBook *source)
+{
+  const SafeguardPromise *rows = (const SafeguardPromise *)source->accounts->data;
+  Terms *all = g_new0 (Terms, source->accounts->len);
+  guint next = 0;
+
+  for (guint i = 0; i < source->acts->len; i++)
+    {
+      const SafeguardFundAct *act = source->acts->pdata[i];
+
+      for (; next < source->changes->len; next++)
+        {
+          const SafeguardAccountChange *change
+              = &g_array_index (source->changes, SafeguardAccountChange, next);
+
+          if (change->act != act)
+            break;
+          if (change->side == SAFEGUARD_ACCOUNT_PROMISED && change->original == act)
+            read_pledge (
+                &all[safeguard_accounts_find (source->accounts, change->contributor, change->year)
+                     - rows],
+                act, safeguard_book_get_amount (source, act));
+        }
+      if (act->type != SAFEGUARD_FUND_DUE)
+        continue;
+
+      Terms *terms = &all[safeguard_accounts_find (source->accounts, act->contributor,
+                                                   safeguard_fund_act_get_year (act))
+                          - rows];
+
+      terms->newest_due = MAX (safeguard_book_get_amount (source, act), 0);
+      terms->due = safeguard_pence_add (terms->due, terms->newest_due);
+    }
+
+  return all;
+}
+
+static void
+query_promise (SafeguardFundRuling *self, const SafeguardPromise *promise, const Terms *terms)
+{
+  gboolean is_new_date = terms->has_pledge && terms->due > terms->newest_due
+                         && terms->newest_due == promise->pledged;
+  gint64 excess = promise->credit + promise->sent_ahead;
+
+  if (terms->has_unclear_pledge)
+    add_query (self, "second-promise", promise, promise->pledged);
+  if (terms->due > promise->pledged && !is_new_date)
+    add_query (self, "more-due-than-promised", promise, terms->due);
+  if (promise->is_overforgiven)
+    add_query (self, "forgives-more-than-unpaid", promise, promise->forgiven);
+  if (excess > 0)
+    add_query (self, "paid-more-than-promised", promise, excess);
+}
+
+/* --- receipts that may be for another debt */
+
+static gboolean
+may_be_for (const SafeguardBook *book,
+            const SafeguardFundAct *receipt,
+            const SafeguardPromise *debt)
+{
+  gint year = safeguard_fund_act_get_year (receipt);
+
+  if (receipt->contributor == debt->contributor)
+    return debt->year < year;
+
+  const SafeguardPromise *own
+      = safeguard_accounts_find (book->accounts, receipt->contributor, year);
+
+  return debt->year == year && own->pledged == 0 && own->received > 0;
+}
+
+static void
+query_debt (SafeguardFundRuling *self, const SafeguardBook *source, const SafeguardPromise *debt)
+{
+  for (guint i = 0; i < source->changes->len; i++)
+    {
+      const SafeguardAccountChange *change
+          = &g_array_index (source->changes, SafeguardAccountChange, i);
+      const SafeguardFundAct *act = change->original;
+      gboolean has_no_year = change->side == SAFEGUARD_ACCOUNT_PAID && act->year == 0;
+
+      if (!has_no_year || safeguard_book_get_amount (source, act) != debt->unpaid
+          || !may_be_for (self->book, act, debt))
+        continue;
+
+      g_autofree char *pence = safeguard_pence_to_text (debt->unpaid);
+      g_autofree char *when = safeguard_day_number_to_text (act->moment.day);
+      g_autofree char *year = safeguard_financial_year_to_text (debt->year);
+
+      g_ptr_array_add (
+          self->queries,
+          safeguard_finding_new ("receipt-matches-another-debt", NULL, NULL, "pence", pence,
+                                 "payer", get_name (self, act->contributor), "when", when, "who",
+                                 get_name (self, debt->contributor), "year", year, "fix",
+                                 act->contributor == debt->contributor ? "which year it is for"
+                                                                       : "whose it is",
+                                 (char *)NULL));
+      return;
+    }
+}
+
+static gboolean
+is_anything_unpaid (const SafeguardBook *book, gint year)
+{
+  for (guint i = 0; i < book->accounts->len; i++)
+    {
+      const SafeguardPromise *promise = &g_array_index (book->accounts, SafeguardPromise, i);
+
+      if (promise->year <= year && promise->unpaid > 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Several partners can share a heading, and then it does not say who paid. */
+static void
+query_unnamed_payers (SafeguardFundRuling *self, const SafeguardBook *source)
+{
+  for (guint i = 0, n = 0; i < source->acts->len && n < SAFEGUARD_FUND_MAX_QUERIES; i++)
+    {
+      const SafeguardFundAct *act = source->acts->pdata[i];
+      gboolean is_unnamed
+          = act->type == SAFEGUARD_FUND_RECEIVED && act->contributor < 0 && !act->is_grant;
+
+      if (!is_unnamed || !safeguard_fund_ruling_is_recent (self, act)
+          || safeguard_book_get_amount (source, act) == 0
+          || !is_anything_unpaid (self->book, safeguard_fund_act_get_year (act))
+          || !safeguard_funding_takes_contributions (self->funding, act->heading, -1))
+        continue;
+
+      g_autofree char *pence = safeguard_pence_to_text (safeguard_book_get_amount (source, act));
+      g_autofree char *when = safeguard_day_number_to_text (act->moment.day);
+
+      g_ptr_array_add (self->queries,
+                       safeguard_finding_new ("receipt-without-payer", NULL, NULL, "pence", pence,
+                                              "when", when, (char *)NULL));
+      n++;
+    }
+}
+
+void
+safeguard_fund_ruling_query_accounts (SafeguardFundRuling *self, const SafeguardBook *source)
+{
+  g_autofree Terms *terms = read_terms (source);
+
+  for (guint i = 0; i < self->book->accounts->len; i++)
+    {
+      const SafeguardPromise *promise = &g_array_index (self->book->accounts, SafeguardPromise, i);
+
+      if (promise->year >= self->year - 1 || promise->unpaid > 0)
+        query_promise (self, promise, &terms[i]);
+      if (promise->unpaid > 0)
+        query_debt (self, source, promise);
+    }
+  query_unnamed_payers (self, source);
+}
