@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Writes a folder of invented records for the notebook, in all five subjects."""
 import pathlib
+import tempfile
 
 import safeguard
 
 
-def make_records(folder: pathlib.Path) -> None:
+def make_records() -> pathlib.Path:
+    """Returns the new folder."""
     area = safeguard.Area.open('luton', now='2026-12-07')
 
     concern = area.create('concern', 'k-17')
@@ -39,6 +41,7 @@ def make_records(folder: pathlib.Path) -> None:
     fund.add('received', at='2026-06-15', from_='health', pence=3000000)
     fund.add('spent', at='2026-09-30', heading='training', pence=1850000)
 
-    folder.mkdir(exist_ok=True)
+    folder = pathlib.Path(tempfile.mkdtemp())
     for record in (concern, incident, dispute, meeting, fund):
         (folder / f'{record.id}.json').write_text(record.to_json(), encoding='utf-8')
+    return folder

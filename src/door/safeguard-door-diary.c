@@ -1136,8 +1136,11 @@ write_diary (SafeguardRequest *request,
   safeguard_policies_write_clocks_off (gathered->policies, builder);
   safeguard_json_add_boolean (builder, "incomplete",
                               gathered->unreadable->len + gathered->n_without_overlays > 0);
-  if (!write_calendar (request, diary, window, stamp, builder, error)
-      || !write_table (request, gathered, records, entries, undated, at, builder, error))
+  if (!write_calendar (request, diary, window, stamp, builder, error))
+    return FALSE;
+  /* Only duties have a summary of their own, and they have no table. */
+  if (window->summary == NULL
+      && !write_table (request, gathered, records, entries, undated, at, builder, error))
     return FALSE;
 
   SafeguardSummaryParts parts = safeguard_answer_summary_begin ();

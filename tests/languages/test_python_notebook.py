@@ -22,7 +22,7 @@ class NotebookTest(unittest.TestCase):
         shutil.copy(EXAMPLE / 'make_records.py', folder)
         notebook = nbformat.read(EXAMPLE / 'what-is-due.ipynb', as_version=4)
         self.assertFalse([cell for cell in notebook.cells if cell.get('outputs')])
-        with mock.patch.dict(os.environ, HOME=str(folder)):
+        with mock.patch.dict(os.environ, HOME=str(folder), TMPDIR=str(folder)):
             nbclient.NotebookClient(notebook, resources={'metadata': {'path': str(folder)}}).execute()
 
         outputs = [output for cell in notebook.cells for output in cell.get('outputs', ())]

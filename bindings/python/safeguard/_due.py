@@ -14,7 +14,7 @@ from ._office import OfficeFile, find_files, name_each, name_files
 from ._request import Path, name_of
 from ._year import Listing
 
-_SHOWN_COLUMNS = ('state', 'record', 'kind', 'name', 'who', 'due')
+_SHOWN_COLUMNS = ('state', 'record', 'kind', 'name', 'who', 'due', 'suggested')
 
 
 def _read_each(files: List[OfficeFile]) -> List[bytes]:

@@ -5,7 +5,6 @@ import html
 from typing import Any, Iterable, List, Mapping, Optional, Sequence
 
 MAX_ROWS = 60
-_LEFT = 'style="text-align: left"'
 
 
 def _escape(value: Any) -> str:
@@ -34,14 +33,18 @@ def _list(tag: str, texts: Iterable[str]) -> str:
     return f'<{tag}>{items}</{tag}>' if items else ''
 
 
+def _cell(value: Any) -> str:
+    wrap = '; white-space: nowrap' if isinstance(value, datetime.date) else ''
+    return f'<td style="text-align: left{wrap}">{_escape(value)}</td>'
+
+
 def table(columns: Sequence[str], rows: Sequence[Any], limit: Optional[int] = MAX_ROWS) -> str:
     """Each row gives its values by column, as a dict does."""
     if not rows:
         return paragraph(f'No rows. The columns are: {", ".join(columns)}.')
-    head = ''.join(f'<th scope="col" {_LEFT}>{_escape(name)}</th>' for name in columns)
+    head = ''.join(f'<th scope="col" style="text-align: left">{_escape(name)}</th>' for name in columns)
     shown = rows[:limit]
-    body = ''.join('<tr>' + ''.join(f'<td {_LEFT}>{_escape(row[name])}</td>' for name in columns) + '</tr>'
-                   for row in shown)
+    body = ''.join('<tr>' + ''.join(_cell(row[name]) for name in columns) + '</tr>' for row in shown)
     more = f'These are the first {len(shown)} of {len(rows):,} rows.' if len(shown) < len(rows) else None
     return f'<table><thead><tr>{head}</tr></thead><tbody>{body}</tbody></table>{paragraph(more)}'
 
@@ -64,8 +67,8 @@ def summary(parts: Mapping[str, Any]) -> str:
         paragraph(f'The checklist has {len(steps) - len(shown)} more.' if len(shown) < len(steps) else None),
         _list('ul', parts.get('other_notices') or []),
         *(paragraph(f'{row["name"].capitalize()}: {row["text"]}') for row in rows),
-        paragraph(parts.get('family')),
-        paragraph(parts.get('reason') or parts.get('why'), 'em'),
+        paragraph(parts.get('family') and f'Family: {parts["family"]}'),
+        paragraph(parts.get('why') and f'Why: {parts.get("reason") or parts["why"]}'),
         paragraph('These answers could change the result:' if questions else None),
         _list('ul', questions),
         paragraph(parts.get('rule'), 'small'),

@@ -38,7 +38,7 @@ _COLUMN_TYPES = {'BOOLEAN': YES_NO, 'INTEGER': 'Int64', 'TEXT': TEXT, 'TEXTS': T
 _FIRST_COLUMNS = ('id', 'name', 'state', 'due')
 # A notebook has room for only the main columns of these.
 _SHOWN_COLUMNS = {'ChecklistItem': ('section', 'name', 'state', 'who', 'due', 'suggested', 'done'),
-                  'Clock': ('name', 'state', 'holder_name', 'due', 'left'),
+                  'Clock': ('name', 'state', 'holder_name', 'due', 'binding', 'left'),
                   'NextStep': ('act', 'name', 'holder_name'),
                   'PolicyItem': ('id', 'name', 'description')}
 

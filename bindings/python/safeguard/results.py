@@ -237,8 +237,8 @@ class Result(Ruling, v.FindsTables):
             'packs stay the same. A scheduled job can skip the record until then. Wording, contacts and\n'
             'suggested dates can change sooner, so always evaluate a record before you show it.\n'
             '\n'
-            'This evaluates the record many times, so store the answer. The answer can be early if the record\n'
-            'has events that are dated in the future, or dozens of due dates.\n'
+            'This evaluates the record many times, so store the answer. The answer is never late. It can be\n'
+            'early if the record has hundreds of events, dozens of due dates, or events dated in the future.\n'
             '\n'
             'It is the time, or None if nothing changes in the next 26 years.'))
 
@@ -576,7 +576,8 @@ class MeetingRuling(Ruling):
 
     quorate: v.Attribute[v.Verdict] = v.Attribute(
         'ENUM', v.verdict, doc=(
-            'Whether the meeting was quorate at the moment that the ruling speaks for.\n'
+            'Whether the meeting was quorate at the time that was asked about. In the result of a record, a\n'
+            'meeting is quorate if its quorum assembled at any point.\n'
             '\n'
             "It equals one of: 'yes', 'no', 'chair-decides', 'undetermined', 'undecided'."))
 
