@@ -92,6 +92,7 @@ foreach subject, tests : subject_tests
   subdir(subject)
 endforeach
 subdir('histories')
+subdir('rules')
 subdir('walk')
 subdir('page')
 if get_option('benchmarks')

@@ -243,6 +243,17 @@ class RunTest(unittest.TestCase):
         self.assertIn('1 passed, 0 failed', self.call('./run packages wheel'))
         self.assertEqual(list(self.built('packages').glob('*.deb')), [])
 
+    def test_snapshot_and_mutate_run_their_scripts(self):
+        self.call('./run build')
+        write(self.clone.with_name('bin'), {'ninja': ''}, script=True)
+        write(self.clone, {f'tests/{name}.py': f'import sys; print("ran {name}", *sys.argv[1:])'
+                           for name in ('rules/snapshot', 'histories/snapshot', 'rules/mutate')})
+        for verb, expected in (('snapshot', ['rules/snapshot', 'histories/snapshot']),
+                               ('snapshot reviews', ['rules/snapshot reviews']),
+                               ('snapshot histories', ['histories/snapshot']), ('mutate 7 20', ['rules/mutate 7 20'])):
+            lines = self.call(f'./run {verb}').splitlines()
+            self.assertEqual([line[4:] for line in lines if line.startswith('ran ')], expected)
+
     def test_release_check_runs_its_script(self):
         write(self.clone, {'.ci/release-check': 'echo checked; exit 3'}, script=True)
         write(self.clone.with_name('bin'), {'micromamba': ''}, script=True)

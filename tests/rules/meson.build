@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+foreach name : ['thresholds', 'governance', 'reviews', 'escalation', 'funding', 'dates']
+  test('rules-' + name, python, args: [files('snapshot.py'), '--check', name], depends: libsafeguard, env: language_env,
+    suite: ['languages', 'rules', name == 'dates' ? subject_tests.keys() : name], timeout: 120)
+endforeach
+test('rules-sources', python, args: files('test_sources.py'), depends: libsafeguard, env: language_env,
+  suite: ['languages', 'rules', 'thresholds', 'governance', 'reviews'], timeout: 120)
+# Only ./run mutate uses this.
+shared_module('changed-packs', 'changed-packs.c', name_prefix: '', build_by_default: false,
+  dependencies: [gio_dep, cc.find_library('dl', required: false)], link_args: '-Wl,--no-as-needed')
