@@ -295,7 +295,8 @@ static void
 write_opened (Opened *self, gboolean with_current, SafeguardJson *json)
 {
   SafeguardAreaRecord *record = self->held->record;
-  g_autofree char *text = self->is_compact ? safeguard_area_record_to_json (record) : NULL;
+  gboolean has_text = self->is_compact && !(self->keeps && get_flag (self->request, "token-only"));
+  g_autofree char *text = has_text ? safeguard_area_record_to_json (record) : NULL;
   g_autoptr (GListModel) current
       = with_current ? safeguard_area_record_dup_current_events (record) : NULL;
 

@@ -196,6 +196,19 @@ class AreaTest(unittest.TestCase):
         self.assertEqual((summary.why, summary.rule, summary.family, list(summary.notices)),
                          (whole['why'], whole['rule'], whole['family'], whole['notices']))
 
+    def test_a_long_record_that_was_loaded_keeps_its_text(self):
+        original = AREA.create('concern', 'c-1')
+        for _ in range(40):
+            last = original.add('note', text='Seen at school, and all was well.')
+        stored = original.to_json()
+        # There are more than the library keeps, so the first ones are read again.
+        records = [AREA.load(json.dumps(json.loads(stored), indent=1)) for _ in range(70)]
+        for read, changed, erased in records[:3], records[-3:]:
+            changed.add('child-seen')
+            erased.erase(last, 'Wrong child')
+            self.assertEqual((read.to_json(), changed.to_json()[:len(stored) - 2]), (stored, stored[:-2]))
+            self.assertEqual((len(changed.events), erased.to_json().count('Seen at')), (41, 39))
+
     def test_long_records(self):
         """There are more than the library keeps, so some are sent again."""
         text = fund(30).to_json()

@@ -152,9 +152,12 @@ class Area:
         if not isinstance(json, (str, bytes)):
             raise refusal('wrong-type', f'expected a stored record, but found {type(json).__name__}', 'json',
                           remedy='Give the text from to_json(), or a pathlib.Path.')
-        keys = ('' if kind is None else _text('kind', kind)) + (
-            ',"keep":true' if len(json) > _MAX_SENT_LENGTH else _KEEP_BRIEFLY)
-        return AreaRecord(self, self._ask('open', self._now() + keys, encode(json) if isinstance(json, str) else json))
+        is_long, data = len(json) > _MAX_SENT_LENGTH, encode(json) if isinstance(json, str) else json
+        keys = self._now() + (',"keep":true' if is_long else _KEEP_BRIEFLY)
+        if kind is not None:
+            return AreaRecord(self, self._ask('open', keys + _text('kind', kind), data))
+        # Most loaded records are only read, so a long one is not written out again until that is needed.
+        return AreaRecord(self, self._ask('open', keys + (',"token-only":true' if is_long else ''), data), data)
 
     def import_record(self, kind: str, events: Iterable[Fields], id: Optional[str] = None) -> AreaRecord:
         """Creates a record from another system's events. Each needs `type` and `at`, and can have `recorded`."""
@@ -253,7 +256,7 @@ class _AreaDoor(Door):
 class _Revision:
     """The text of a record at one revision. Revisions share the list of parts, which only grows."""
 
-    __slots__ = ('area', 'parts', 'n_parts', 'length', 'number', 'token')
+    __slots__ = ('area', 'parts', 'n_parts', 'length', 'number', 'token', 'loaded')
 
     def __init__(self, area: Area, parts: List[str], length: int, answer: Dict[str, Any]) -> None:
         self.area = area
@@ -262,10 +265,19 @@ class _Revision:
         self.length = length
         self.number: int = answer['revision']
         self.token: Optional[str] = answer.get('kept')
+        self.loaded: Optional[bytes] = None  # the caller's text, until fetch_text() has filled in the first part
         if length <= _MAX_SENT_LENGTH and self.token is not None:
             area._latest_token = self.token
 
+    def fetch_text(self) -> None:
+        loaded = self.loaded
+        if loaded is not None:
+            now = self.area._now()
+            answer = self.ask_kept('open', now, self.token, None) or self.area._ask('open', now, loaded)
+            self.parts[0], self.loaded = answer['record_text'][:-len(']}')], None
+
     def text(self) -> str:
+        self.fetch_text()
         return ''.join(self.parts[:self.n_parts]) + ']}'
 
     def ask(self, verb: str, keys: str, read: Optional[Read] = None) -> Dict[str, Any]:
@@ -370,14 +382,15 @@ class AreaRecord:
 
     __module__ = 'safeguard'
 
-    def __init__(self, area: Area, answer: Dict[str, Any]) -> None:
-        text: str = answer['record_text']
+    def __init__(self, area: Area, answer: Dict[str, Any], loaded: bytes = b'') -> None:
+        text: str = answer.get('record_text', '')
         self._kind: str = answer['kind']
         self._id: str = answer['id']
         self._erased: List[int] = []  # the revision after each erasure
         self._lock = threading.Lock()
         # The list of events is the last member, and stays open.
-        self._revision = _Revision(area, [text[:-len(']}')]], len(text), answer)
+        self._revision = _Revision(area, [text[:-len(']}')]], len(text or loaded), answer)
+        self._revision.loaded = None if text else loaded
 
     @property
     def area(self) -> Area:
@@ -528,6 +541,7 @@ class AreaRecord:
         written = self._write_fields(keys, fields, named)
         with self._lock:
             old = self._revision
+            old.fetch_text()
             keep = _KEEP_BRIEFLY if old.length <= _MAX_SENT_LENGTH else ''
             answer = old.ask('add', f'{old.area._now()}{keys},"fields":{written}{keep}')
             if 'record_text' in answer:
