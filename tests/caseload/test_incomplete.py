@@ -24,8 +24,8 @@ class Incomplete(unittest.TestCase):
         """Yields whether the list is incomplete, and what the command did."""
         for name, line in LINES.items():
             (self.folder / 'records.jsonl').write_text(f'{line}\n{json.dumps(SOUND)}\n')
-            done = subprocess.run([os.environ['SAFEGUARD'], 'caseload', 'records.jsonl', '--year', '2026-12-15', *options],
-                                  cwd=self.folder, capture_output=True, text=True, check=False)
+            command = [os.environ['SAFEGUARD'], 'caseload', 'records.jsonl', '--year', '2026-12-15', *options]
+            done = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, check=False)
             self.assertEqual(done.returncode, int(name == 'damaged'), (name, done.stderr))
             yield name != 'complete', done
 

@@ -63,7 +63,8 @@ class OrdinaryReturns(unittest.TestCase):
     def test_a_referral_on_the_day_of_a_closure_stays_open(self):
         cases = [make_case('2025-10-06', assessed('2025-10-06', '2025-11-20'), CINclosureDate='2025-12-01'),
                  make_case('2025-12-01', assessed('2025-12-01'))]
-        results, named = self.migrate(make_child('A', '2017-02-14', *cases), make_child('B', '2017-02-14', *cases[::-1]))
+        results, named = self.migrate(make_child('A', '2017-02-14', *cases),
+                                      make_child('B', '2017-02-14', *cases[::-1]))
         self.assertEqual(({id: [str(clock.due) for clock in result.due] for id, result in results.items()}, named),
                          (dict.fromkeys('AB', ['2026-02-05']), set()))
 
