@@ -170,6 +170,39 @@ test('totals can be raised and lowered, and in April the balance is brought forw
   assert.deepEqual(page.troubles, []);
 });
 
+test('a promise is revised, and on a phone the agreed shares become promises', async () => {
+  const page = await pages.open();
+  await page.setViewportSize({width: 360, height: 740});
+  const pledge = {type: 'pledged', at: '2026-04-01'};
+  await openRecord(page, recordOf([{...pledge, from: 'health', pence: 6000000}, {...pledge, from: 'local-authority', pence: 12000000},
+    {type: 'received', at: '2026-05-01', from: 'health', pence: 6000000}, {type: 'spent', at: '2026-06-01', heading: 'training', pence: 500000},
+    {type: 'reserve-added', at: '2026-07-01', reserve: 'review-reserve', pence: 100000, 'from-balance': true}]));
+  assert.deepEqual(await figures(page), ['Not recorded', '£60,000', '£5,000', '£1,000', '£54,000']);
+  await press(page, /^Contributions$/);
+  await fill(page, 'Health', {Promised: '66,000'});
+  await press(page, 'Update the contributions');
+  assert.deepEqual((await rows(page, 'accounts'))[1], ['Health', '2026-27', '£66,000', 'None recorded', '£60,000', '£0', '£6,000']);
+  assert.equal(await page.locator('#fund-exceptions').count(), 0);
+
+  await page.getByLabel('Uplift (%)').fill('10');
+  await press(page, 'Work out the shares');
+  const share = await page.locator('#fund-shares td', {hasText: '£132,000'}).boundingBox();
+  assert.ok(share.x + share.width <= 360, JSON.stringify(share));
+  await press(page, 'Add these shares to the record');
+  assert.match(await page.innerText('.sg-answer'), /£132,000.*£72,600/);
+  assert.equal(await page.getByRole('button', {name: /^Record the shares/}).count(), 0);
+
+  await page.getByText('Record something else').click();
+  await press(page, 'Future contributions are agreed');
+  await press(page, 'Add to the record');
+  await press(page, 'Record the shares for 2027-28 as promises');
+  assert.deepEqual((await rows(page, 'accounts')).filter(row => row[1] === '2027-28').map(row => row[2]), ['£132,000', '£72,600']);
+  assert.equal(await page.getByRole('button', {name: /^Record the shares/}).count(), 0);
+  await checkScreen(page, 'fund-accounts');
+  await assertPlain(page);
+  assert.deepEqual(page.troubles, []);
+});
+
 test('a budget of 0 removes the budget for that year only', async () => {
   const page = await pages.open();
   const budget = {type: 'budgeted', heading: 'training'};

@@ -9,9 +9,9 @@ import {spendingForm} from './totals-forms.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 
-const FIGURES = ['brought-forward', 'received', 'spent', 'left'];
-// The tables and the shares have these parts of the summary.
-const SHOWN_BELOW = ['in', 'out', 'budget', 'shares', 'method'];
+const FIGURES = ['brought-forward', 'received', 'spent', 'moved', 'left'];
+// The tables have these parts of the summary.
+const SHOWN_BELOW = ['in', 'out', 'method'];
 const MAX_EXCEPTIONS = 10;
 
 /** @param {RecordView} view @param {string} year */
@@ -23,13 +23,14 @@ function showYear(view, year) {
 /** @param {RecordView} view */
 function figures(view) {
   const {totals} = statementOf(view).tables;
-  const [brought, received, spent, left] = FIGURES.map(id => amountIn(totals, id));
+  const [brought, received, spent, moved, left] = FIGURES.map(id => amountIn(totals, id));
   const isOverspent = left !== null && left < 0;
   /** @param {number | null} pence @param {string} label @param {string} [unknown] */
   const figure = (pence, label, unknown = 'Not recorded') => element('li', {}, element('span', {}, label), ' ',
     element('b', {class: pence === null && 'sg-fund__unknown'}, pence === null ? unknown : pounds(pence)));
   return element('ul', {class: 'sg-fund__figures govuk-body'},
     figure(brought, 'Brought forward'), figure(received, 'Received'), figure(spent, 'Spent'),
+    moved === null ? null : figure(moved, 'Moved to the reserve'),
     figure(isOverspent ? -left : left, isOverspent ? 'Overspent' : spent === null && left !== null ? 'Left before any spending' : 'Left', 'Not known'));
 }
 

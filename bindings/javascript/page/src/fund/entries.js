@@ -107,14 +107,14 @@ export function entryButtons(view) {
     {main: [...main, 'pence', 'at'], schema: {...view.schemas[type], required: [...view.schemas[type].required, ...needed]}}));
   const canRefer = (/** @type {Schema} */ schema) => schema.required.every(name => schema.properties[name]?.oneOf?.length !== 0);
   const hasCommitments = 'commitment' in view.schemas.paid.properties;
-  const hidden = [JOURNAL, 'received', 'spent', 'committed', 'paid', 'review-started',
+  const hidden = [JOURNAL, 'shares-pledged', 'received', 'spent', 'committed', 'paid', 'review-started',
     ...Object.keys(view.schemas).filter(type => !canRefer(view.schemas[type]))];
   return element('div', {class: 'sg-screen sg-fund__entries'}, element('h2', {class: 'govuk-heading-m'}, 'Update the totals'),
     element('div', {class: 'sg-buttons'}, button('Contributions', () => view.openForm(contributionsForm(view))),
       button('Budget and spending', () => view.openForm(spendingForm(view)))),
     element('h2', {class: 'govuk-heading-m'}, 'Add one entry'),
     element('div', {class: 'sg-buttons'}, single('spent', 'Money spent', ['heading']),
-      single('received', 'A contribution paid', ['from'], ['from']),
+      single('received', 'A contribution paid', ['from', 'year'], ['from']),
       single('received', 'Other income', ['heading'], ['heading']),
       single('committed', 'A commitment', ['heading', 'case']),
       hasCommitments ? single('paid', 'Payment of a commitment', ['commitment'], ['commitment']) : null,

@@ -13,6 +13,7 @@ import {problem} from './totals-forms.js';
 /** @typedef {import('../records/types').RecordView} RecordView */
 
 const TYPE = 'budget-proposed';
+const PLEDGES = 'shares-pledged';
 
 /** @param {import('../records/types').Evaluation} evaluation */
 function proposalIn({statement, tables}) {
@@ -38,6 +39,19 @@ function proposalForm(view) {
       return record.add(TYPE, {...fields, at: shownYear(view).until, year: statementOf(view).shares.year, ...view.author});
     },
   };
+}
+
+/**
+ * A button that records the agreed shares as promises, if the library offers that step.
+ * @param {RecordView} view
+ */
+export function pledgeButton(view) {
+  const step = pastYearEnd(view) ? undefined : view.evaluation.result.next_steps.find(one => one.act === PLEDGES);
+  const year = step?.schema.properties.year.oneOf?.[0].enum[0];
+  return year === undefined ? null : element('div', {class: 'sg-note sg-screen'},
+    paragraph(`The shares for ${year} are agreed, but a partner owes nothing until its promise is recorded.`),
+    button(`Record the shares for ${year} as promises`, () => view.run(async () =>
+      view.update(await view.record.add(PLEDGES, {year, ...view.author}), `Recorded: promises for ${year}`))));
 }
 
 /** @param {RecordView} view */

@@ -127,6 +127,8 @@ function enterTotal(view, record, {grid, row, column, year, name, total}) {
   const change = total - (recorded ?? 0);
   if (total === recorded)
     return record;
+  if (column.type === 'pledged')
+    return add(view, record, year, column.type, {[grid.key]: name, pence: total, replaces: recorded !== null});
   if (column.replaces ? total > 0 : change >= 0)
     return add(view, record, year, column.type, {[grid.key]: name, pence: column.replaces ? total : change});
   const ids = new Set(statementOf(view).entries.filter(entry => entry.row === row.id).map(entry => entry.event));

@@ -4,7 +4,7 @@ import {button, details, element, paragraph} from '../elements.js';
 import {saveWorkbook} from '../files.js';
 import {answerOf, exceptionsOf, yearChooser} from '../fund/answer.js';
 import {entryButtons, findingsWithoutIds, remedyFor, schemasWithoutIds} from '../fund/entries.js';
-import {sharesOf} from '../fund/shares.js';
+import {pledgeButton, sharesOf} from '../fund/shares.js';
 import {spreadsheetField} from '../fund/spreadsheet.js';
 import {evaluateYear, pastYearEnd, shownYear, statementOf} from '../fund/statement.js';
 import {titledTable} from '../fund/tables.js';
@@ -34,10 +34,13 @@ function tablesOf(view) {
   const find = (/** @type {string} */ id) => view.evaluation.tables.find(table => table.id === id);
   const method = view.evaluation.summary.rows.find(row => row.name === 'method');
   const forecast = titledTable(find('forecast'), {without: ['budgeted']});
+  const accounts = find('accounts');
+  const unused = accounts?.rows.every(row => row.unpromised === null) ? ['unpromised'] : [];
   const incomeTable = titledTable(income, {without: income.rows.every(row => row.budgeted === null) ? ['budgeted', 'difference'] : []});
   return [
     element('div', {class: 'sg-two'}, titledTable(spending, {bars: {amount: 'pence', target: 'budgeted'}}),
       titledTable(partners, {bars: {amount: 'paid', target: 'promised'}})),
+    titledTable(accounts, {without: ['unpaid', 'overdue', ...unused], empty: 'None recorded'}),
     element('div', {class: 'sg-narrow'}, titledTable(find('reviews')), incomeTable && details('Show all income', incomeTable),
       forecast && details('Show how the forecast was worked out', paragraph(method?.text ?? ''), forecast)),
   ];
@@ -61,7 +64,7 @@ export const fund = {
     view.evaluation.findings = findingsWithoutIds(view);
     return {
       answer: answerOf(view),
-      beside: [exceptionsOf(view), entryButtons(view), yearChooser(view), pastYearEnd(view) ? null
+      beside: [exceptionsOf(view), pledgeButton(view), entryButtons(view), yearChooser(view), pastYearEnd(view) ? null
         : checklistOf(view, {open: item => openItem(view, item, {schema: view.schemas[String(item.act)], mayBeFuture: item.act === 'due'})})],
       below: [...tablesOf(view), sharesOf(view), await filesOf(view)],
     };
