@@ -13,3 +13,12 @@ foreach name : ['budget']
     env: {'G_TEST_SRCDIR': meson.current_source_dir()},
     suite: ['unit', 'funding'], protocol: 'tap', timeout: 120)
 endforeach
+
+funding_env = subject_env
+funding_env.set('SAFEGUARD', safeguard_cli.full_path())
+test('funding-accounts', python, args: files('test_accounts.py'), depends: safeguard_cli, env: funding_env,
+  suite: ['languages', 'funding'], timeout: 120)
+test('funding-views-agree', python, args: [files('test_views_agree.py'), 'Views'], depends: safeguard_cli, env: funding_env,
+  suite: ['languages', 'funding'], timeout: 120)
+test('funding-hledger', python, args: [files('test_views_agree.py'), 'Hledger'], depends: safeguard_cli, env: funding_env,
+  suite: ['languages', 'funding', 'extended'], timeout: 120)

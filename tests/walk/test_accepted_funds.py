@@ -12,7 +12,8 @@ from user import fill
 TARGETS = {'case': ('case-submitted',), 'commitment': ('committed',), 'reservation': ('reserved',),
            'entry': ('received', 'spent', 'pledged'), 'grant': ('received',)}
 ACTS = ('pledged', 'received', 'spent', 'waived', 'case-submitted', 'decided', 'case-refused', 'committed', 'paid',
-        'released', 'reserved', 'reservation-posted', 'reserve-added', 'reserve-drawn', 'carried-forward', 'corrected')
+        'released', 'reserved', 'reservation-posted', 'reserve-added', 'reserve-drawn', 'carried-forward', 'corrected',
+        'due', 'budget-proposed', 'contributions-agreed', 'shares-pledged')
 # The rules of the last two change within the three years before these dates.
 STARTS = (('rutland', date(2028, 6, 1)), ('stockport', date(2020, 6, 1)), ('stockport', date(2026, 6, 1)))
 
