@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Commands that read many records, from files and folders. */
 #include "safeguard-cli-json-private.h"
+#include "safeguard-cli-output-private.h"
 #include "safeguard-cli-stored-private.h"
 
 #include <safeguard/safeguard-plain.h>
@@ -8,16 +9,20 @@
 
 /* Adds the paths of the records in @folder and its subfolders. */
 static void
-add_folder (GPtrArray *files, const char *folder)
+add_folder (GPtrArray *files, const char *folder, gboolean reads_lines)
 {
   g_autofree char *text = safeguard_plain_find_files ("diary", &folder, &folder, 1);
   g_autoptr (JsonNode) node = json_from_string (text, NULL);
   JsonObject *found = json_node_get_object (node);
 
   for (guint i = 0; i < safeguard_json_length (found, "files"); i++)
-    g_ptr_array_add (
-        files, g_uri_unescape_string (
-                   safeguard_json_text (safeguard_json_element (found, "files", i), "path"), NULL));
+    {
+      g_autofree char *path = g_uri_unescape_string (
+          safeguard_json_text (safeguard_json_element (found, "files", i), "path"), NULL);
+
+      if (reads_lines || !safeguard_cli_has_ending (path, ".jsonl"))
+        g_ptr_array_add (files, g_steal_pointer (&path));
+    }
 }
 
 /* The library asks for a policy when it reaches a record that names no area. */
@@ -39,7 +44,7 @@ safeguard_command_ask_records (SafeguardCommand *self,
 
   for (char **path = self->rest; *path != NULL; path++)
     if (strcmp (*path, "-") != 0 && g_file_test (*path, G_FILE_TEST_IS_DIR))
-      add_folder (files, *path);
+      add_folder (files, *path, g_strcmp0 (self->verb->ask, "diary") == 0);
     else
       g_ptr_array_add (files, g_strdup (*path));
   if (files->len == 0)

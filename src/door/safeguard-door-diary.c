@@ -650,7 +650,7 @@ gather (SafeguardKeptRecord *record, gpointer data, GError **error)
     for (guint i = first; i < entries->len; i++)
       shrink_entry (self, entries->pdata[i]);
   take_policy (self, record);
-  self->n_without_overlays += record->lacks_overlay ? 1 : 0;
+  self->n_without_overlays += record->overlay_warning != NULL ? 1 : 0;
   g_hash_table_insert (self->records, (gpointer)record->id, record);
   /* This index is for replacing a record, and each is put only once. */
   g_hash_table_remove (self->diary->records, record->id);
@@ -671,7 +671,7 @@ find_calendar_gaps (Gathered *self, const GPtrArray *records)
       const SafeguardKeptRecord *record = records->pdata[i];
 
       g_hash_table_insert (tags, safeguard_calendar_tag_record (record->id),
-                           GINT_TO_POINTER (record->lacks_overlay));
+                           GINT_TO_POINTER (record->overlay_warning != NULL));
     }
   /* A readable record can have the same id. */
   for (guint i = 0; i < self->unreadable->len; i++)

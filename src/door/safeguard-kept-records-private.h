@@ -15,8 +15,7 @@ typedef struct
   char *stored_id;         /* only if @id had to differ from it */
   const char *area, *kind; /* interned */
   GPtrArray *warnings;     /* of char *; or NULL */
-  gboolean lacks_overlay;
-  char *overlay_warning; /* the one of @warnings that says so, or NULL */
+  char *overlay_warning;   /* the one of @warnings about an overlay that is not loaded, or NULL */
 } SafeguardKeptRecord;
 
 /* Takes what the answer needs from @record, and may then drop its ruling to save memory. */

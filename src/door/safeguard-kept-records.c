@@ -333,7 +333,6 @@ add_stored (Batch *self, const SafeguardStoredInput *input, GError **error)
   record->kind = result->kind->name;
   record->warnings = result->warnings != NULL ? g_ptr_array_ref (result->warnings) : NULL;
   record->overlay_warning = safeguard_record_overlays_describe_missing (loaded);
-  record->lacks_overlay = record->overlay_warning != NULL;
   g_ptr_array_add (self->records, record);
   if (!name_stored (self, record, result, error))
     return safeguard_stored_input_place (input, error);
