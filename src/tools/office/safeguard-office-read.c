@@ -169,6 +169,18 @@ add_up_sizes (GBytes *const *files)
   return n_bytes;
 }
 
+/* A concern may share a folder with the other records, so it is not among the faults. */
+static void
+omit_concern (SafeguardOffice *self, const char *name)
+{
+  SafeguardYearOmission omission
+      = {{name},
+         "the year leaves out every concern, even if it reports danger or overdue work. To see "
+         "those, list what is due in the folder"};
+
+  g_array_append_val (self->records->omissions, omission);
+}
+
 /* Such a file belongs in the folder, so it is named but is not among the faults. */
 static void
 omit_report_text (SafeguardOffice *self, const char *name)
@@ -214,10 +226,7 @@ read_files (GBytes *const *files,
       else if (stored == SAFEGUARD_STORED_COUNTED)
         g_array_append_vals (stored_files, &(SafeguardStoredFile){name, files[i]}, 1);
       else if (stored == SAFEGUARD_STORED_OTHER)
-        safeguard_office_omit (
-            self, (SafeguardCellPlace){name}, TRUE,
-            "the year leaves out every concern, even if its work is overdue. To see that work, "
-            "list what is due in the records");
+        omit_concern (self, name);
       /* An action log in Word must be reported as not read. */
       else if (!safeguard_office_is_beside (name, files[i])
                || (safeguard_office_is_document (name)
