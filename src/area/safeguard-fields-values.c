@@ -209,8 +209,10 @@ store_integer (const SafeguardField *self, const char *text, SafeguardJson *json
     }
   /* "12.00" is a whole number, but as an amount it probably means pounds. */
   if (strcmp (self->name, "pence") == 0 && strchr (digits, '.') != NULL)
-    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, self->name, NULL,
-                                  "the amount must be in whole pence, such as 1250 for £12.50");
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_WRONG_TYPE, self->name,
+        "A number of pence must be an integer, with no decimal point.",
+        "the amount must be in whole pence, such as 1250 for £12.50");
   /* As an amount, "1,200" probably means pounds too. */
   if (strcmp (self->name, "pence") != 0)
     remove_thousands_commas (digits);

@@ -14,6 +14,20 @@
 #define MAX_SIMILAR 12
 /* Shorter words, such as "to" and "not", say nothing about the subject. */
 #define MIN_WORD_LENGTH 4
+#define MIN_INITIALS 3
+
+/* Whether @id is the first letters of the words of @name, as "dob" is of "date-of-birth". */
+static gboolean
+is_initials (const char *id, const char *name)
+{
+  const char *letter = id;
+
+  for (const char *c = name; *c != '\0'; c++)
+    if ((c == name || c[-1] == '-') && *letter++ != *c)
+      return FALSE;
+
+  return *letter == '\0' && letter - id >= MIN_INITIALS;
+}
 
 /* The @names that share the most words with @id. A word that is a whole name counts twice.
  * (transfer container) */
@@ -26,7 +40,7 @@ list_similar (const char *id, const GPtrArray *names)
 
   for (guint i = 0; i < names->len; i++)
     {
-      guint n_shared = 0;
+      guint n_shared = is_initials (id, names->pdata[i]) ? 1 : 0;
 
       for (char **word = words; *word != NULL; word++)
         n_shared += g_str_equal (names->pdata[i], *word)
@@ -120,6 +134,10 @@ suggest_field (const SafeguardFields *fields,
 
   const char *nearest = safeguard_nearest (id, (const char *const *)candidates->pdata);
 
+  for (guint i = 0; i < names->len; i++)
+    if (is_initials (id, names->pdata[i]))
+      nearest = names->pdata[i];
+
   return nearest != NULL && would_accept (fields, nearest, value) ? nearest : NULL;
 }
 
@@ -142,9 +160,9 @@ safeguard_unknown_field_reject (const SafeguardFields *fields,
     }
 
   g_autofree char *list = safeguard_unknown_name_advise ("fields", id, shown);
-  g_autofree char *remedy
-      = g_strconcat (list, shown->len > MAX_LISTED ? " For the rest, see the event's schema." : "",
-                     " A field that starts with 'x-' is stored, but the rules ignore it.", NULL);
+  g_autofree char *remedy = g_strconcat (
+      list, shown->len > MAX_LISTED ? " To list the rest, call the record's describe()." : "",
+      " A field that starts with 'x-' is stored, but the rules ignore it.", NULL);
 
   set_error (error, fields->unknown_field, safeguard_field_name_safely (value->key),
              suggest_field (fields, id, value, names),

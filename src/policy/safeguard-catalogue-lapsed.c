@@ -49,8 +49,7 @@ nearest_area (const SafeguardEditions *editions, const char *name)
   if (safeguard_places_has_town (spellings[g_strv_length (spellings) - 1]))
     return NULL;
   for (guint i = 0; areas[i] != NULL; i++)
-    if (!safeguard_places_is_region (areas[i]))
-      g_ptr_array_add (all, (gpointer)areas[i]);
+    g_ptr_array_add (all, (gpointer)areas[i]);
   for (guint i = 0; names[i] != NULL; i++)
     g_ptr_array_add (all, (gpointer)names[i]);
   for (guint i = 0; places[i] != NULL; i++)
@@ -80,7 +79,11 @@ safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GEr
     }
 
   g_auto (GStrv) spellings = safeguard_area_spellings (name);
-  g_autofree char *councils = area == NULL ? safeguard_places_ask_for_council (spellings[0]) : NULL;
+  const char *nearest = area != NULL ? area : nearest_area (editions, name);
+  /* A region is not suggested, because most records need a council. */
+  const char *region
+      = nearest != NULL && !safeguard_places_is_region (spellings[0]) ? nearest : spellings[0];
+  g_autofree char *councils = area == NULL ? safeguard_places_ask_for_council (region) : NULL;
 
   if (councils != NULL)
     {
@@ -90,8 +93,7 @@ safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GEr
     }
   if (area == NULL || safeguard_editions_find_area (editions, area) != NULL)
     {
-      safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL,
-                           area != NULL ? area : nearest_area (editions, name),
+      safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL, nearest,
                            "the area '%.60s' is not recognised", name);
       return;
     }

@@ -313,7 +313,9 @@ safeguard_places_ask_for_council (const char *id)
   if (councils->kind == SAFEGUARD_NODE_SCALAR)
     councils = safeguard_node_get (regions, councils->text);
 
-  GString *text = g_string_new ("This area has several councils, so use one of them instead: ");
+  g_autofree char *name = safeguard_area_to_name (id);
+  GString *text = g_string_append (g_string_new (name),
+                                   " has several councils, so use one of them instead: ");
   guint i = 0;
 
   SAFEGUARD_NODE_FOREACH (council, councils)

@@ -73,6 +73,24 @@ class DueTest(unittest.TestCase):
     def test_records_and_the_time_of_an_area(self):
         self.assertCountEqual(self.area.list_due([self.concern, self.dispute]), safeguard.list_due(self.folder, DAY))
 
+    def test_the_text_of_records_or_none(self):
+        self.assertEqual(self.area.list_due([self.concern.to_json()]), self.area.list_due(self.concern))
+        nothing = self.area.list_due([])
+        self.assertEqual((len(nothing), nothing.incomplete, 'due' in nothing.to_pandas()), (0, False, True))
+
+    def test_json_lines_and_linked_folders_are_read_once(self):
+        (self.home / 'elsewhere').mkdir()
+        self.save(self.area.create('concern', 'linked'), '../elsewhere/k.json')
+        self.save(self.area.create('concern', 'outside'), '../outside.json')
+        for name, target in (('a', '../elsewhere'), ('b', '../elsewhere'), ('c', 'old'), ('d', '.'), ('e', '..')):
+            (self.folder / name).symlink_to(target)
+        (self.folder / 'many.jsonl').write_text('\n'.join(self.area.create('concern', id).to_json() for id in 'xy'))
+        (self.folder / 'fund.jsonl').write_text('{"type": "spent", "pence": 1}\n' * 2)
+        due = safeguard.list_due(self.folder, DAY)
+        self.assertEqual({row['record'] for row in due}, {'k-17', '=1+1', 'linked', 'x', 'y'})
+        self.assertFalse(due.incomplete)
+        self.assertEqual(self.show().stdout, due.to_csv())
+
     def test_an_event_that_was_just_added_counts(self):
         concern = safeguard.Area.open('luton').create('concern')
         concern.add('facts', immediate_danger=True)
@@ -119,7 +137,7 @@ class DueTest(unittest.TestCase):
     def test_nothing_to_read_is_an_error(self):
         (self.home / 'empty').mkdir()
         for given, code in ((self.home / 'empty', 'wrong-value'), (str(self.home / 'none'), 'file-unreadable'),
-                            ([], 'wrong-value'), (5, 'wrong-type')):
+                            (5, 'wrong-type')):
             with self.subTest(given), self.assertRaises(safeguard.Error) as caught:
                 safeguard.list_due(given)
             self.assertEqual(caught.exception.code, code)
@@ -132,7 +150,8 @@ class DueTest(unittest.TestCase):
             self.save(self.concern, f'copy-{number}.json')
         year = safeguard.Year(self.folder, on=DAY)
         omission, = year.answer['not_read']
-        self.assertTrue(omission['may_hide_actions'])
+        self.assertEqual([one for one in year.answer['remarks'] if one['kind'] == 'fault'], [])
+        self.assertIn(omission['place'], str(year))
         self.assertEqual([issue['message'] for issue in year.issues], [omission['reason']])
         self.assertNotIn('copy-', str(year.answer))
 

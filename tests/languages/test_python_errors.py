@@ -40,6 +40,7 @@ class ErrorsTest(unittest.TestCase):
     def test_a_field_is_suggested_only_if_it_would_work(self):
         for kind, event, fields, nearest in (
                 ('concern', 'facts', {'neglected': True}, 'neglect'),
+                ('concern', 'facts', {'dob': '2019-05-01'}, 'date-of-birth'),
                 ('concern', 'facts', {'name': 'A child'}, None),  # it is not an age
                 ('concern', 'facts', {'child_age': 3}, None),  # it is not an answer to child-back
                 ('concern', 'note', {'text': 'Seen', 'reasons': 'x'}, None),  # the library writes `reading`
@@ -92,11 +93,11 @@ class ErrorsTest(unittest.TestCase):
             self.assertIn('999', done.stdout)
 
     def test_a_region_is_not_suggested(self):
-        for name, nearest in (('Sussx', None), ('Hips', None), ('Stokport', 'stockport'), ('Merseyside', None)):
+        for name, council in (('Sussx', 'East Sussex'), ('Hips', 'Portsmouth'), ('Merseyside', 'Wirral')):
             with self.subTest(name), self.assertRaises(safeguard.Error) as caught:
                 safeguard.Area.open(name)
-            self.assertEqual((caught.exception.code, caught.exception.nearest), ('unknown-area', nearest))
-        self.assertIn('Wirral', list_names(caught.exception.remedy))
+            self.assertEqual((caught.exception.code, caught.exception.nearest), ('unknown-area', None))
+            self.assertIn(council, list_names(caught.exception.remedy))
 
     def test_a_missing_table_lists_the_tables(self):
         concern = AREA.create('concern')

@@ -87,6 +87,13 @@ class ShownTest(unittest.TestCase):
         for result in (concern.evaluate(), pickle.loads(pickle.dumps(concern.evaluate()))):
             self.assertIn('urgency=now danger', repr(result))
 
+    def test_a_note_hides_no_advice(self):
+        for text in ('He is not breathing', 'Call 999 now, he is not breathing', 'Bruise on baby',
+                     "Tell children's social care today"):
+            concern = AREA.create('concern')
+            concern.add('note', text=text)
+            self.assertIn(concern.evaluate().summary.headline, repr(concern.evaluate()))
+
     def test_typed_text_stays_out_of_logs_and_markup(self):
         n_quoted = 0
         for kind in KINDS:

@@ -51,7 +51,7 @@ class Door:
         self.close()
 
     def __repr__(self) -> str:
-        return f'<safeguard.Door with {len(self._packs)} paths of your own packs>'
+        return f'<safeguard.Door n_packs={len(self._packs)}>'
 
     def __reduce__(self) -> Tuple[Any, ...]:
         """An unpickled copy reads its packs again."""

@@ -4,14 +4,14 @@ import base64
 import collections
 import datetime
 import os
-from typing import Iterable, List, Optional, Tuple, Union
+from typing import Any, Iterable, List, Mapping, Optional, Tuple, Union, cast
 
 from . import _html, _library
 from ._door import SHARED, Answer, Day, Door
 from ._error import Error, refusal
 from ._files import File, _is_one, _paths, _read, check_output
 from ._office import OfficeFile, find_files, name_each, name_files
-from ._request import Path, name_of
+from ._request import Path, encode, name_of
 from ._year import Listing
 
 _SHOWN_COLUMNS = ('state', 'record', 'kind', 'name', 'who', 'due', 'suggested')
@@ -48,16 +48,19 @@ class DueList(Listing):
     __module__ = 'safeguard'
 
     def __init__(self, records: Union[File, Iterable[File]], door: Door, keys: Answer) -> None:
-        given = [records] if _is_one(records) else records
+        given: List[Any] = [records] if _is_one(records) else list(
+            records.values() if isinstance(records, Mapping) else cast('Iterable[File]', records))
+        # A database gives the text of a record, which is not a path.
+        given = [encode(one) if isinstance(one, str) and one.lstrip().startswith('{') else one for one in given]
         files = find_files('diary', name_files(given))[0]
-        if not files:
-            raise refusal('wrong-value', 'no records were found', source=name_of(records) if isinstance(
-                records, (str, os.PathLike)) else None, remedy='Give a folder of .json files, or a list of records.')
+        if given and not files:
+            raise refusal('wrong-value', 'the folder has no records', source=name_of(given[0]),
+                          remedy='Give a folder of .json files, or a list of records.')
         contents = _read_each(files)
         self._door, self._inputs = door, _paths(one.file for one in files)
         self._data, self._sizes = b''.join(contents), [len(content) for content in contents]
         self._request = {'safeguard-request': 1, 'verb': 'diary', 'lapsed': True, 'model': True,
-                         'files': name_each(files), **keys}
+                         **({'files': name_each(files)} if files else {'inputs': []}), **keys}
         self.answer: Answer = self._ask('with-tables')
         super().__init__(self.answer['tables'][0])
 
@@ -111,8 +114,8 @@ def list_due(records: Union[File, Iterable[File]], at: Optional[Day] = None, *,
              packs: Union[Path, Iterable[Path], None] = None) -> DueList:
     """Lists everything that is due in a folder of records and its subfolders, as `safeguard show` does.
 
-    `records` can also be a list of folders, files or records, of any kinds and areas. The list shows the position at
-    `at`, which is now by default. Give your own overlays in `packs`.
+    `records` can also be a list of folders, files, records or their text, of any kinds and areas. The list shows the
+    position at `at`, which is now by default. Give your own overlays in `packs`.
 
         due = safeguard.list_due('records')
         frame = due.to_pandas()

@@ -82,11 +82,14 @@ def _list_choices(schema: Dict[str, Any]) -> List[str]:
 
 
 def list_typed_text(events: Iterable[Dict[str, Any]], get_fields: Callable[[str], Dict[str, Any]]) -> Iterator[str]:
-    """Yields every string in the events that is not one of its field's choices."""
-    for event in events:
+    """Yields every string in the events that is not one of its field's choices.
+
+    A headline never quotes a note or what the library read in one. They often share its words, so they are left out.
+    """
+    for event in (event for event in events if event['type'] != 'note'):
         fields = get_fields(event['type'])
         for name, value in event.items():
-            if name not in ('id', 'type', 'at', 'recorded'):
+            if name not in ('id', 'type', 'at', 'recorded', 'text-read'):
                 choices = _list_choices(fields.get(name, {}))
                 yield from (text for text in _list_strings(value) if text not in choices)
 

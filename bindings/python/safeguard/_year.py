@@ -89,6 +89,10 @@ class Year(OfficeSubject):
             says = f'A child may be in danger. {says}'
         return f'<safeguard.Year on {self._request.get("on", self._request["today"])}: {says}>'
 
+    def __str__(self) -> str:
+        summary = self.answer.get('summary')
+        return '\n'.join([summary['headline'], *summary['notices']]) if summary else repr(self)
+
     def _repr_html_(self) -> Optional[str]:
         return _html.page(_html.summary(self.answer['summary'])) if 'summary' in self.answer else None
 
@@ -102,9 +106,11 @@ class Year(OfficeSubject):
 
     @property
     def issues(self) -> Table:
-        """The data errors in the files, and anything left out that could hide overdue work. Always check it."""
-        return Table(_ISSUES, ({**remark, 'message': remark['says']} for remark in self.answer['remarks']
-                               if remark['kind'] == 'fault'))
+        """The data errors in the files, and then anything else that was left out, such as concerns. Always check it."""
+        faults = [{**one, 'message': one['says']} for one in self.answer['remarks'] if one['kind'] == 'fault']
+        listed = {(one['place'], one['message']) for one in faults}
+        return Table(_ISSUES, faults + [{**one, 'message': one['reason']} for one in self.answer['not_read']
+                                        if (one['place'], one['reason']) not in listed])
 
     @property
     def questions(self) -> List[YearQuestion]:

@@ -632,8 +632,9 @@ class FundRuling(Ruling):
 
     balance: v.Attribute[int] = v.Attribute(
         'INTEGER', doc=(
-            "The money that is left: the opening balance, plus the year's income, less its spending. This\n"
-            'includes money that is committed or in a reserve, but not contributions that are unpaid.\n'
+            "The money that is left: the opening balance, plus the year's income, less its spending and\n"
+            'anything moved to a reserve. This includes money that is committed, but not reserves or unpaid\n'
+            'contributions.\n'
             '\n'
             'It is the pence, which are negative for an overspend; 0 if `FundRuling.has_balance()` returns\n'
             'False.'))

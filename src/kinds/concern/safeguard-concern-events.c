@@ -57,8 +57,7 @@ safeguard_concern_check_type (SafeguardThresholds *thresholds, const char *type,
   return safeguard_field_error (
       error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type",
       nearest != NULL ? nearest : safeguard_nearest (type, (const char *const *)types),
-      "a concern does not have that type of event. The types are facts, note, note-reviewed, "
-      "judgement, and timescale events such as referral-received");
+      "a concern does not have that type of event");
 }
 
 /* (transfer full) */

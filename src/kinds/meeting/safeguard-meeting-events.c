@@ -7,6 +7,7 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-meeting-business-private.h"
 #include "safeguard-meeting-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-plain-notes-private.h"
 
@@ -84,10 +85,15 @@ safeguard_meeting_reject_type (const char *type, GError **error)
   safeguard_actions_add_types (builder);
 
   g_auto (GStrv) all = g_strv_builder_end (builder);
+  g_autofree char *types = g_strjoinv (", ", all);
+  g_autofree char *remedy = g_strdup_printf ("Use one of these types of event: %s.", types);
 
-  return safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type",
-                                safeguard_nearest (type, (const char *const *)all),
-                                "a meeting does not have that type of event");
+  safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type",
+                         safeguard_nearest (type, (const char *const *)all),
+                         "a meeting does not have that type of event");
+  safeguard_error_set_remedy (error, remedy);
+
+  return FALSE;
 }
 
 /* --- reading */
