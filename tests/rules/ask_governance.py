@@ -155,8 +155,6 @@ def process(library, events):
 
     tasks = library.record(ADOPTED, 'process', events, brief=True)
     yield from checklist(tasks)
-    if tasks['status'] == 'closed':
-        yield f'"{tasks["summary"]["short"].rpartition(": ")[2]}"'
     yield from (f'next:{act}' for act in get('next_steps', shallow=True).get('act', ()))
     yield from (item(clock, clock['id'].removeprefix('model-'), 'state', 'due', 'holder', 'proposed')
                 for clock in get('clocks') if clock['state'] != 'not-started')

@@ -57,6 +57,11 @@ def try_act(acts, name, act, ask, opening, start):
     for other in others + as_list(act.get('replaces')) + as_list(act.get('replaces-until')):
         before = lead_to(other)
         yield from change(f'after {other}', ask(as_events(before)), ask(as_events([*before, name])))
+    for field, rule in act.get('fields', {}).items():
+        for choice in rule['choices'] if 'closes-as' in rule else rule.get('follow-up', {}).get('values', ()):
+            for count in range(1, rule.get('follow-up', {}).get('in-a-row', 1) + 1):
+                events = [*as_events(path[:-1]), *[{'type': name, field: choice}] * count]
+                yield from change(', '.join([f'{field}={choice}'] * count), usual, ask(events))
     if 'by' in act:
         yield from changes(usual, ((f'by {actor}', ask([*as_events(path[:-1]), {'type': name, 'by': actor}]))
                                    for actor in [*as_list(act['by']), 'school']))

@@ -43,6 +43,10 @@ def incident_lines(library, setting):
         usual = incident(library, setting, denied)
         yield [line(describe(denied), usual),
                *changes(usual, ((sign, incident(library, setting, {**denied, sign: 'yes'})) for sign in signs))]
+    for answer in 'yes', 'no':
+        case = {'child-died': 'yes', **dict.fromkeys(setting.merged('reviews/signs'), answer)}
+        form = library.ask(setting, 'form', about='incident', input=as_input(case))
+        yield line(f'the form after {describe(case)}', (question['id'] for question in form['questions']))
     if adults := setting.merged('reviews/adults'):
         rules = [*setting.listed('reviews/criteria/rows'), *setting.merged('reviews/at-once').values()]
         cases = [ways(rule['when'])[0] for rule in rules]

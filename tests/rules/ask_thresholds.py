@@ -14,20 +14,28 @@ NO_HARM = {'immediate-danger': 'no', 'likely-significant-harm': 'no', 'significa
 REACHES = {'immediate-protection': 'immediate-danger', 'section-47': 'significant-harm',
            'suspected-harm': 'abuse-or-neglect-known-or-suspected', 'possible-harm': 'radicalisation',
            'section-17': 'significant-welfare-concern', 'early-help': 'additional-need'}
-BESIDE = ('suicidal', 'significant-harm', 'immediate-danger')
+BESIDE = ('access-refused', 'significant-harm', 'immediate-danger')
 REFERRED = {'type': 'referral-received'}
+
+
+def name_step(step):
+    return (step['checklist_id'] or 'step').partition('@')[0]
+
+
+def wording(name, text):
+    """Some special cases change only the wording."""
+    return f'{DETAIL}{name}="{textwrap.shorten(text or "", 60, placeholder="...")}"'
 
 
 def summary(answer):
     said = answer['summary']
     yield from fields(said, 'urgency', 'tell_family', 'emergency_service')
     yield f'"{said["short"]}"'
+    yield wording('family', said['family'])
     for step in said['steps']:
-        name = (step.get('checklist_id') or 'step').partition('@')[0]
-        yield item({**step, 'contact': bool(step.get('contact'))}, name, 'urgency', 'due', 'contact')
-    # Some special cases change only the wording.
-    for name, text in ('first-step', said['steps'] and said['steps'][0]['do']), ('family', said['family']):
-        yield f'{DETAIL}{name}="{textwrap.shorten(text or "", 60, placeholder="...")}"'
+        yield item({**step, 'contact': bool(step['contact'])}, name_step(step), 'urgency', 'due', 'contact')
+        yield wording(name_step(step), step['do'])
+    yield from (f'{DETAIL}last={name_step(step)}' for step in said['steps'][-1:])
 
 
 @words_or_error
@@ -46,7 +54,12 @@ def tasks(library, events):
     answer = library.record(ADOPTED, 'concern', events, brief=True)
     yield from fields({**answer['summary'], **answer}, 'duty', 'level', 'status', 'tell_family')
     for task in answer['checklist']:
-        yield item(task, task['id'].partition('@')[0], 'state', 'urgency', 'due')
+        yield item(task, task['id'].partition('@')[0], 'state', 'urgency', 'due', *['act'] * (task['state'] == 'due'))
+
+
+def contacts(library, case, time):
+    said = library.ask(ADOPTED, 'assess', input=as_input(case), at=f'{ADOPTED.day}T{time}')['summary']
+    return [f'{name_step(step)}=out-of-hours' for step in said['steps'] if 'emergency duty' in (step['contact'] or '')]
 
 
 def list_rules():
@@ -124,36 +137,39 @@ def facts(library):
     yield from each_condition(library)
     yield from beside_other_duties(library)
     yield '# The questions on the form, and their groups'
-    for case in {}, {'signs-of-harm': 'yes'}, NO_HARM:
+    for case in {}, {'signs-of-harm': 'yes'}, {'fgm-found': 'yes'}, NO_HARM:
         form = library.ask(ADOPTED, 'form', about='contact', input=as_input(case))
-        yield line(describe(case), (item(question, question['id'], 'group') for question in form['questions']))
+        yield line(describe(case), (item(asked, asked['id'], 'group', 'values') for asked in form['questions']))
+
+
+def try_endings(library, events, endings):
+    """What each ending does to the tasks that were already listed."""
+    usual = [word for word in tasks(library, events) if '(' in word]
+    names = set(map(name_of, usual))
+    return changes(usual, ((ending, [word for word in tasks(library, [*events, {'type': ending}])
+                                     if name_of(word) in names]) for ending in dict.fromkeys(endings)))
+
+
+def list_endings(part):
+    named = ADOPTED.merged('thresholds/steps')
+    listed = [named[step] if isinstance(step, str) else step for step in part.get('steps', ())]
+    return [ending for step in listed for key in ('done-by', 'ended-by') for ending in as_list(step.get(key))]
 
 
 def steps(library):
     yield '# The tasks for each rule, and what changes for other reporters and after each event that can end a task'
-    named = ADOPTED.merged('thresholds/steps')
     for rule, _, case in list_rules():
-        for part, more in (rule, []), (rule.get('once-referred'), [REFERRED]):
-            if not part or 'steps' not in part:
-                continue
-            listed = [named[step] if isinstance(step, str) else step for step in part['steps']]
-            events = [as_event(case), *more]
-            usual = tasks(library, events)
-            yield line(describe(case) + ', referred' * len(more), usual)
-            if not more:
-                advice = assess(library, case)
-                for reporter in 'public', 'social-worker':
-                    yield from change(reporter, advice, assess(library, case, reporter=reporter))
-            else:
-                yield line('  advice', assess(library, case, ['referral-received']))
-            endings = [end for step in listed for key in ('done-by', 'ended-by') for end in as_list(step.get(key))]
-            names = {name_of(word) for word in usual if '(' in word}
-
-            def own(words):
-                return [word for word in words if name_of(word) in names]
-
-            yield from changes(own(usual), ((ending, own(tasks(library, [*events, {'type': ending}])))
-                                            for ending in dict.fromkeys([*endings, 'case-closed'])))
+        if 'steps' in rule:
+            advice = assess(library, case)
+            yield line(describe(case), tasks(library, [as_event(case)]))
+            for reporter in 'public', 'social-worker':
+                yield from change(reporter, advice, assess(library, case, reporter=reporter))
+            yield from change('at night', contacts(library, case, '10:00'), contacts(library, case, '23:00'))
+            yield from try_endings(library, [as_event(case)], [*list_endings(rule), 'case-closed'])
+        if 'steps' in (referred := rule.get('once-referred', {})):
+            yield line(f'{describe(case)}, referred', tasks(library, [as_event(case), REFERRED]))
+            yield line('  advice', assess(library, case, [REFERRED['type']]))
+            yield from try_endings(library, [as_event(case), REFERRED], [*list_endings(referred), 'case-closed'])
 
 
 @words_or_error
@@ -163,7 +179,7 @@ def observe(library, *events):
     yield from fields(result['suggested_level'] or {}, 'response')
     yield from fields(result, 'duty', 'level', 'signs_of_harm')
     yield from fields(answer['summary'], 'urgency', 'tell_family')
-    yield from ((step.get('checklist_id') or 'step').partition('@')[0] for step in answer['summary']['steps'])
+    yield from map(name_step, answer['summary']['steps'])
     yield f'"{answer["summary"]["short"]}"'
 
 

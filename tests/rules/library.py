@@ -129,8 +129,8 @@ def item(answer, name, *members):
 def findings(found):
     for finding in found:
         if finding['code'] not in ROUTINE:
-            yield '!' + item(finding.get('args') or finding.get('arguments') or {}, finding['code'], 'act-id', 'other',
-                             'row')
+            arguments = finding.get('args') or finding.get('arguments') or {}
+            yield '!' + item(arguments, finding['code'], 'act-id', 'other', 'row', 'outcome')
 
 
 def line(question, words):
@@ -144,7 +144,8 @@ def name_of(word):
 
 def difference(before, after):
     """+WORD for what is new or has a new value, and -NAME for what has gone."""
-    added = [word for word in after if word not in before]
+    known = set(map(name_of, before))
+    added = [word for word in after if word not in before and (name_of(word) in known or not word.startswith(DETAIL))]
     replaced = set(map(name_of, added))
     gone = dict.fromkeys(name_of(word) for word in before if word not in after)
     return [*(f'-{name}' for name in gone if name not in replaced and not name.startswith(DETAIL)),
