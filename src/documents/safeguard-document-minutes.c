@@ -6,6 +6,7 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-kind-meeting-private.h"
+#include "safeguard-link-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-meeting-motions-private.h"
 #include "safeguard-name-key-private.h"
@@ -256,8 +257,10 @@ static void
 add_chairs_ruling (SafeguardComposer *self)
 {
   g_autoptr (GHashTable) done = safeguard_step_done_index (self->result);
+  SafeguardEvent *step = g_hash_table_lookup (done, SAFEGUARD_MEETING_STEP_QUORUM);
 
-  if (!g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM))
+  /* A later meeting's confirmation completes the step too, but is not a ruling by the chair. */
+  if (step == NULL || safeguard_event_id_is_copy (safeguard_event_get_id (step)))
     safeguard_composer_add_paragraph (self, "chair-prompt");
   else
     safeguard_composer_add_paragraph (self,
@@ -451,11 +454,10 @@ name_vote (SafeguardComposer *self, const SafeguardVote *vote, SafeguardEvent *e
 static void
 add_vote_time (SafeguardComposer *self, SafeguardEvent *event)
 {
+  const SafeguardMeetingRuling *ruling = safeguard_result_get_meeting (self->result);
   const SafeguardMoment *at = safeguard_event_peek_moment (event);
 
-  if (at->day
-      != safeguard_meeting_events_find_day (safeguard_history_get_events (self->context->history),
-                                            at->day))
+  if (ruling == NULL || at->day != ruling->meeting->moment.day)
     safeguard_composer_add_field (self, "date", safeguard_composer_date (self, at->day));
   else if (at->has_time)
     safeguard_composer_add_field (self, "vote-time", format_time (self, at));

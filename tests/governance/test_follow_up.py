@@ -68,6 +68,12 @@ class NewLeads(unittest.TestCase):
         record.add('step-done', step='update-arrangements/2026-07-01')
         self.assertNotIn('update-arrangements/2026-07-01', tasks(record))
 
+    def test_an_areas_own_lead_post_counts(self):
+        record = safeguard.Area.open('salford', now='2026-12-18').create('partnership')
+        for day, person in ('2026-04-01', 'A'), ('2026-06-01', 'B'):
+            record.add('appointed', at=day, post='chief-nurse', person=person)
+        self.assertIn('update-arrangements/2026-06-01', tasks(record))
+
 
 class Year(unittest.TestCase):
     def test_returns_are_counted_before_the_audit_ends(self):

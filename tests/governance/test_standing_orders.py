@@ -173,10 +173,11 @@ class Motions(unittest.TestCase):
 
 
 class Referrals(unittest.TestCase):
-    def referred(self, *records, group='lead-partners-group'):
+    def referred(self, *records):
         plan = AREA.create('meeting', 'L9')
         plan.add('planned', at=DAY, body='lead-partners-group', date='2027-01-14')
-        return AREA.year([*records, plan], group=group).answer['agenda']['items']['decisions_referred']
+        year = AREA.year([*records, plan], group='lead-partners-group')
+        return year.answer['agenda']['items']['decisions_referred']
 
     def split(self, **fields):
         record = hold()
@@ -200,6 +201,12 @@ class Referrals(unittest.TestCase):
                 later = hold(people, body, 'L1', day)
                 later.add(type, **fields)
                 self.assertEqual(self.referred(record, later), [] if ends else ['M1'])
+
+    def test_it_is_not_lost_if_the_receiving_group_has_no_records(self):
+        record = self.split(decision='approve-budget')
+        record.add('step-done', step=tasks(record)[0])
+        self.assertIn(('Referred for decision', 'M1'), cells(AREA.year([record]).table('agenda'), 'part', 'ref'))
+        self.assertIn('Referred to The lead safeguarding partners', read(record))
 
     def test_each_subject_waits_for_its_own_decision(self):
         for decision, items in ('decision', ['Charges', 'Website']), ('commission-local-review', [None, None]):

@@ -133,7 +133,8 @@ class PrivateTest(unittest.TestCase):
         text, tables = self.publish()
         self.assertIn('Leeds Safeguarding Children Partnership: yearly (annual) report', text)
         self.assertEqual([name for name, rows in tables.items() if 'Other' in rows], [])
-        self.assertEqual([one['text'] for one in self.answer()[0]['withheld']], ['Plans are too long', 'A short plan'])
+        self.assertEqual([one['text'] for one in self.answer()[0]['withheld']],
+                         ['Adopt the plan', 'Plans are too long', 'A short plan'])
 
     def test_everything_published_is_listed_and_can_be_approved(self):
         self.generate(1, .5)

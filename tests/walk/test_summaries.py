@@ -460,7 +460,8 @@ class Summaries(unittest.TestCase):
         for agency in ('local-authority', 'health', 'police'):
             self.assertNotIn('in_doubt', history.result.to_json())
             history = history.add('attended', {'person': agency, 'agency': agency})
-        result = history.add('left', {'by': 'police', 'at': '2026-11-03T11:00'}).result
+        history = history.add('left', {'by': 'police', 'at': '2026-11-03T11:00'})
+        result = history.add('arrived', {'by': 'health', 'at': '2026-11-03'}).result
         self.assertTrue(json.loads(result.to_json())['result']['meeting']['result']['in_doubt'])
 
     def test_an_older_incident_asks_when_the_council_knew(self):
@@ -599,7 +600,7 @@ class Summaries(unittest.TestCase):
             history = make('meeting', ('opened', {'body': body}), council=council)
             for agency in ('health', 'police', 'local-authority'):
                 history = history.add('attended', {'person': agency, 'agency': agency})
-                headline = history.add('left', {'by': 'health'}).result.summary.headline
+                headline = history.add('left', {'by': 'health'}).add('arrived', {'by': agency}).result.summary.headline
                 self.assertEqual('may not' in headline, agency == 'local-authority', headline)
 
     def test_a_duty_that_is_done_for_this_quarter_shows_the_next(self):

@@ -8,6 +8,7 @@ import re
 from datetime import date
 from typing import Any
 
+import clerk
 import safeguard
 from history import CASES, DAY, Entry, History, Json, LIMITS, OPEN, PARTNERS, Setting, UNREAD
 
@@ -155,6 +156,10 @@ def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
     if history.kind == 'meeting' and 1 <= len(history.entries) <= 3 and rng.random() < 0.9:
         number = len(history.entries) - 1
         return history.add('attended', {'person': f'Partner {number}', 'agency': PARTNERS[number]})
+    if history.kind == 'meeting' and len(history.entries) > 3 and rng.random() < 0.5:
+        return clerk.minute(history, rng)
+    if history.kind == 'partnership' and history.entries and rng.random() < 0.2:
+        return clerk.change_lead(history, rng)
     if history.kind != 'incident' and len(history.entries) == 4 and rng.random() < 0.3:
         return history.add('action-agreed', fill(history.record.describe('action-agreed'), history.today, rng, 0.3))
     if history.kind not in ('concern', 'incident') and len(history.entries) == 5 and history.today.day % 2 == 0:

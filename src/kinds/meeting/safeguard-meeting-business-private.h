@@ -62,6 +62,7 @@ typedef struct
   gboolean is_agreed;
   gboolean is_in_doubt;         /* because of who attended */
   SafeguardDayNumber confirmed; /* when that doubt ended, or 0 */
+  gboolean is_referred;         /* the step to refer it is done */
 } SafeguardMeetingDecision;
 
 /* In the order in which they were made. (transfer full) */

@@ -536,7 +536,8 @@ add_vote (const Vote *self)
   add_to_vote (self, SAFEGUARD_EVENT_VOTE, self->event,
                (SafeguardItemParts){.act = SAFEGUARD_EVENT_VOTE});
   /* Notifying never waits for a quorum. */
-  if (vote->quorate != 0 && !safeguard_vote_rule_is_to_notify (vote->rule))
+  if ((vote->quorate != 0 || self->ruling->outcome != self->ruling->counted)
+      && !safeguard_vote_rule_is_to_notify (vote->rule))
     add_confirmation (self, find_step (summary, SAFEGUARD_VOTE_STEP_CONFIRM));
   for (guint i = 0; i < G_N_ELEMENTS (step_rules); i++)
     {
@@ -557,10 +558,10 @@ add_decision (SafeguardPlan *plan, const SafeguardMeetingDecision *decision, GHa
 {
   const char *event = safeguard_event_get_id (decision->event);
   g_autofree char *id = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_CONFIRM, event, NULL);
-  gboolean is_unknown = safeguard_meeting_get_decision_quorum (plan->result, decision->event)
-                        == SAFEGUARD_QUORATE_UNDETERMINED;
+  SafeguardQuorate quorate = safeguard_meeting_get_decision_quorum (plan->result, decision->event);
+  gboolean is_unknown = quorate == SAFEGUARD_QUORATE_UNDETERMINED;
 
-  if (!is_unknown && !g_hash_table_contains (done, id))
+  if (quorate == 0 && !g_hash_table_contains (done, id))
     return;
 
   g_autofree char *line = safeguard_actions_make_line (decision->what);

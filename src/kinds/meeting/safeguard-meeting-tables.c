@@ -227,7 +227,10 @@ read_decision (SafeguardResult *result,
   if (vote != NULL)
     {
       const char *subject = safeguard_vote_get_subject (vote->vote, event);
+      g_autofree char *referral = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_REFER,
+                                                          safeguard_event_get_id (event), NULL);
 
+      self.is_referred = g_hash_table_contains (done, referral);
       self.what = subject != NULL ? subject : vote->vote->rule->name;
       self.is_agreed = vote->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED && !vote->vote->is_replaced;
       self.is_in_doubt = vote->outcome != vote->counted;

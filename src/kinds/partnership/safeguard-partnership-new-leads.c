@@ -18,7 +18,8 @@ peek_rule (const SafeguardGovernance *governance, const char *key)
   return safeguard_step_wording_peek (governance->layers, "partnership", STEP, key);
 }
 
-/* An area's own post counts if it is a voting member of the lead partners' group. */
+/* An area's own post counts if the rules name it as a lead, or give it a vote in the leads' group.
+ */
 static gboolean
 is_lead_post (SafeguardGovernance *governance, const char *post)
 {
@@ -26,7 +27,12 @@ is_lead_post (SafeguardGovernance *governance, const char *post)
   const SafeguardSeat *seat = safeguard_governance_find_seat (governance, post, NULL);
   gboolean is_partner = seat != NULL && seat->votes && seat->agency != NULL
                         && safeguard_actors_is_partner (governance->actors, seat->agency);
+  SafeguardProvision *leads
+      = is_partner ? safeguard_provisions_find (governance->assurance, "leads", seat->agency, NULL)
+                   : NULL;
 
+  if (leads != NULL && g_strcmp0 (safeguard_provision_get_value (leads, "lead"), post) == 0)
+    return TRUE;
   for (guint i = 0; is_partner && seat->bodies[i] != NULL; i++)
     if (safeguard_governance_is_group_of (governance, seat->bodies[i],
                                           "lead-safeguarding-partners"))

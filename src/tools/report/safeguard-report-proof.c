@@ -90,6 +90,8 @@ find_files (const SafeguardYearRecords *records, const char *section)
     {
       ADD_FILES (files, SafeguardYearCourse, records->courses, title);
       ADD_FILES (files, SafeguardYearMeeting, records->meetings, group);
+      ADD_FILES (files, SafeguardYearDecision, records->decisions, title);
+      ADD_FILES (files, SafeguardYearDecision, records->decisions, group);
       ADD_FILES (files, SafeguardYearGroup, records->groups, name);
       add_nested_files (files, records);
     }

@@ -206,7 +206,7 @@ add_registers (SafeguardPaper *paper, const SafeguardAgenda *agenda)
   static const Register registers[] = {
       {SAFEGUARD_AGENDA_TO_CONFIRM, "Decisions that may have been made without a quorum",
        "Confirmation"},
-      {SAFEGUARD_AGENDA_REFERRED, "Matters referred to this group", "Decision", "Referred by"},
+      {SAFEGUARD_AGENDA_REFERRED, "Referred matters", "Decision", "Referred by"},
       {SAFEGUARD_AGENDA_REVIEWS, "Local reviews that are not yet published", "Assurance",
        .due_label = "Publication due"},
       {SAFEGUARD_AGENDA_RISKS, "Risks above their group's limit", "Decision", "Group", "Score"},

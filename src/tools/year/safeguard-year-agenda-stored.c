@@ -10,6 +10,7 @@
 #include "safeguard-office-words-private.h"
 #include "safeguard-recommendations-private.h"
 #include "safeguard-typed-entries-private.h"
+#include "safeguard-vote-steps-private.h"
 #include "safeguard-year-area-records-private.h"
 #include "safeguard-year-quorum-private.h"
 
@@ -113,16 +114,32 @@ has_decision_to_confirm (const SafeguardAgenda *self, const SafeguardYearStored 
   return FALSE;
 }
 
+/* Writing up a meeting is the business unit's work, and not business for the members. */
+static gboolean
+is_for_clerk (const SafeguardAgenda *self, const SafeguardYearTask *task)
+{
+  const SafeguardItemParts *item = task->parts;
+  SafeguardResult *result = task->stored->result;
+  SafeguardEvent *cause = item->started_by != NULL
+                              ? safeguard_history_find (result->context.history, item->started_by)
+                              : NULL;
+  g_autofree char *confirm
+      = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_CONFIRM, item->started_by, NULL);
+  gboolean asks_time = cause != NULL && g_str_equal (item->id, confirm)
+                       && safeguard_meeting_needs_time (result, cause);
+
+  if (asks_time || g_str_equal (item->id, SAFEGUARD_MEETING_STEP_QUORUM))
+    return has_decision_to_confirm (self, task->stored);
+
+  return g_strcmp0 (item->act, "opened") == 0 || g_strcmp0 (item->act, "attended") == 0;
+}
+
 static gboolean
 is_for_meeting (const SafeguardAgenda *self, const SafeguardYearTask *task)
 {
   const SafeguardItemParts *item = task->parts;
 
-  /* Writing up a meeting is the business unit's work, and not business for the members. */
-  if (task->stored->result->kind->has_agenda
-      && (g_strcmp0 (item->act, "opened") == 0 || g_strcmp0 (item->act, "attended") == 0
-          || (g_str_equal (item->id, SAFEGUARD_MEETING_STEP_QUORUM)
-              && has_decision_to_confirm (self, task->stored))))
+  if (task->stored->result->kind->has_agenda && is_for_clerk (self, task))
     return FALSE;
 
   return item->due <= self->until && (task->owed.due != 0 || !item->is_minor);
@@ -221,6 +238,52 @@ add_requests (SafeguardAgenda *self, const SafeguardYearStored *stored)
       }
 }
 
+/* @group is a name in the records, or NULL. */
+static gboolean
+goes_to (SafeguardVoteRuling *vote, const char *group)
+{
+  g_autofree char *body = safeguard_year_find_body (vote->vote->governance, group, NULL);
+
+  return safeguard_vote_ruling_goes_to (vote, body);
+}
+
+static gboolean
+has_receiving_group (const SafeguardYearRecords *records, SafeguardVoteRuling *vote)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearGroup, group, records->groups)
+    if (goes_to (vote, group->name))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* If the receiving group has no records, it has no agenda. The group that referred the matter then
+ * keeps sight of it, once the step to refer it has left its own agenda. */
+static void
+add_referral (SafeguardAgenda *self,
+              const SafeguardYearRecords *records,
+              const SafeguardYearStored *from,
+              const SafeguardMeetingDecision *decision)
+{
+  SafeguardAgendaItem item = {from->record->id, decision->what, from->group, 0, &from->at};
+  const char *referee = safeguard_vote_ruling_get_referee (decision->vote);
+  gboolean is_ours
+      = from->group != NULL ? g_strcmp0 (from->group, self->body) == 0 : self->is_first;
+
+  if (goes_to (decision->vote, self->body))
+    add_row (self, SAFEGUARD_AGENDA_REFERRED, item);
+  else if (is_ours && decision->is_referred && referee != NULL
+           && !has_receiving_group (records, decision->vote))
+    {
+      item.purpose = keep (
+          self,
+          g_strconcat ("Waiting for ",
+                       safeguard_actors_name (decision->vote->vote->governance->actors, referee),
+                       NULL));
+      add_row (self, SAFEGUARD_AGENDA_REFERRED, item);
+    }
+}
+
 static void
 add_referrals (SafeguardAgenda *self, const SafeguardYearRecords *records)
 {
@@ -237,16 +300,7 @@ add_referrals (SafeguardAgenda *self, const SafeguardYearRecords *records)
   g_autoptr (GArray) referrals = safeguard_meetings_list_referrals (results);
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardReferral, one, referrals)
-    {
-      const SafeguardYearStored *from = meetings->pdata[one->position];
-      g_autofree char *body
-          = safeguard_year_find_body (one->decision.vote->vote->governance, self->body, NULL);
-
-      if (safeguard_vote_ruling_goes_to (one->decision.vote, body))
-        add_row (
-            self, SAFEGUARD_AGENDA_REFERRED,
-            (SafeguardAgendaItem){from->record->id, one->decision.what, from->group, 0, &from->at});
-    }
+    add_referral (self, records, meetings->pdata[one->position], &one->decision);
 }
 
 void
