@@ -100,6 +100,17 @@ def without_levels(library):
             yield line(f'{fact}={value}', national_duty(library, {'abuse': 'yes', fact: value}))
 
 
+def judgements(library):
+    harm = ADOPTED.merged('thresholds/harm')
+    for sign, people in ('neglect', harm['family']), ('abuse', harm['social-care']):
+        yield f'# The duty after each person decides that {sign} needs only early help'
+        answers = ((by, library.ask(ADOPTED, 'assess', input={'present': [sign], 'judgements': [
+            {'duty': 'early-help', 'by': by, 'signs': [sign], 'when': ADOPTED.day, 'reason': 'Visited.'}]}))
+            for by in [*people, 'teacher'])
+        for words, names in group((by, fields(answer['result'], 'duty')) for by, answer in answers):
+            yield line(' | '.join(names), words)
+
+
 def each_condition(library):
     yield '# Each condition, just met and just missed: its first fact, then what the others change'
     cases = [{**reach, **way} for rule, reach, _ in list_rules() if 'when' in rule for way in both_ways(rule['when'])]
@@ -134,6 +145,7 @@ def beside_other_duties(library):
 def facts(library):
     yield from each_fact(library)
     yield from without_levels(library)
+    yield from judgements(library)
     yield from each_condition(library)
     yield from beside_other_duties(library)
     yield '# The questions on the form, and their groups'

@@ -28,7 +28,7 @@ from library import ADOPTED, EDITIONS, FILES, PACKS, Library, Loader, read_pack
 # Wording, citations and the description of the pack itself are not rules.
 NOT_RULES = {'safeguard-pack', 'needs-library', 'published', 'replaced', 'sources', 'status', 'cite', 'verified',
              'definitions', 'commitments', 'documents', 'event-names', 'timescale-words', 'first-screen',
-             'first-screens', 'names', 'also', 'gaps', 'social-care'}
+             'first-screens', 'names', 'also', 'gaps'}
 # The keys whose value is one of several ids. A mistake uses another id that the same key has elsewhere.
 CHOICES = {'response', 'fact', 'urgency', 'tell-family', 'holder', 'starts', 'met-by', 'falls-away-with', 'done-by',
            'ended-by', 'clock', 'enters', 'then', 'to', 'body', 'agency', 'class', 'force', 'duty', 'when', 'unless'}
