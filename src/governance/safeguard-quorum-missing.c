@@ -278,7 +278,7 @@ take_steps (const Search *search, GPtrArray *names)
       entry.agency = seat != NULL ? index_of (all->agencies, seat->agency) : -1;
       entry.seat = seat != NULL ? index_of (all->seats, seat->id) : -1;
       entry.open = attendee != NULL
-                   && (safeguard_meeting_is_seat_open (search->meeting, seat)
+                   && ((seat != NULL && safeguard_meeting_is_seat_open (search->meeting, seat))
                        || safeguard_meeting_is_stranger (search->meeting, attendee));
       if (step->kind == STEP_AGENCY || step->kind == STEP_NOMINEE)
         entry.agency = (int)step->index;

@@ -27,6 +27,9 @@ FOUND = {
          'local-review-decided 2022-10-16')],
     'entry order does not matter': [
         (RUTLAND, 'incident', 'authority-aware 2026-12-31, imported 2027-01-10 stage=with-the-panel')],
+    'saving and loading changes nothing': [
+        (Setting('stockport'), 'incident', 'authority-aware 2026-12-01, notification-sent 2026-12-02, '
+         'attended 2026-12-15 person=K agency=police as=substitute authority=no')],
     'a late entry never lowers the response': [
         (RUTLAND, 'incident', 'authority-aware 2026-12-14, rapid-review-sent 2026-12-26, '
          'facts 2026-12-26 child-seriously-harmed=yes, notification-sent 2027-01-04'),
