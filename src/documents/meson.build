@@ -14,5 +14,7 @@ safeguard_sources += files(
   'safeguard-document-referral.c',
   'safeguard-documents.c',
   'safeguard-incident-sections.c',
+  'safeguard-minutes-attendance.c',
+  'safeguard-minutes-votes.c',
   'safeguard-pack-documents.c',
 )

@@ -5,6 +5,7 @@ safeguard_sources += files(
   'safeguard-meeting-checklist.c',
   'safeguard-meeting-convert.c',
   'safeguard-meeting-dates.c',
+  'safeguard-meeting-decision-steps.c',
   'safeguard-meeting-events.c',
   'safeguard-meeting-fields.c',
   'safeguard-meeting-members.c',

@@ -84,6 +84,15 @@ gboolean safeguard_meeting_add_votes (SafeguardResult *result, GError **error);
 guint safeguard_meeting_count_motions (SafeguardResult *result);
 /* Fills in the plan's answer. Returns the part whose headline it has, or NULL. */
 SafeguardRuling *safeguard_meeting_fill_answer (SafeguardPlan *plan);
+/* The item is done if @event is given. @values is NULL unless the step is about a decision. */
+SafeguardChecklistItem *safeguard_meeting_add_step (SafeguardPlan *plan,
+                                                    const char *step,
+                                                    const char *const *values,
+                                                    SafeguardEvent *event,
+                                                    SafeguardItemParts parts);
+/* @lead is the part whose headline the plan has. @done has the steps that are marked as done. */
+void
+safeguard_meeting_propose_decisions (SafeguardPlan *plan, SafeguardRuling *lead, GHashTable *done);
 void safeguard_meeting_propose (const SafeguardContext *context,
                                 SafeguardResult *result,
                                 SafeguardPlan *plan);
