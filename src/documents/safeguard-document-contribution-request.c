@@ -214,11 +214,21 @@ add_demand (SafeguardComposer *self, const Request *request)
 static void
 add_prompts (SafeguardComposer *self, const Request *request)
 {
+  const GArray *queries = request->statement->queries;
   gint year = request->statement->year;
 
   if (!add_unpledged (self, request, year) && request->promises->len == 0
       && !add_unpledged (self, request, year + 1))
     safeguard_composer_add_paragraph (self, "nothing-due");
+  for (guint i = 0; request->promises->len > 0 && i < queries->len; i++)
+    {
+      const SafeguardFundQuery *query = &g_array_index (queries, SafeguardFundQuery, i);
+
+      if (query->debtor == request->contributor || query->debtor == SAFEGUARD_QUERY_ANYBODY)
+        safeguard_paper_add_paragraph (
+            self->paper, safeguard_composer_fill (self, "check-first", "warning",
+                                                  safeguard_finding_get_message (query->finding)));
+    }
   for (guint i = 0; i < request->promises->len; i++)
     {
       const SafeguardPromise *promise = request->promises->pdata[i];

@@ -220,10 +220,10 @@ fix_waiver (SafeguardBook *self, const SafeguardFundAct *waiver)
   return 0;
 }
 
-gboolean
-safeguard_book_is_replaced (const SafeguardBook *self,
-                            const SafeguardFundAct *pledge,
-                            const SafeguardPromise *promise)
+static gboolean
+is_replaced (const SafeguardBook *self,
+             const SafeguardFundAct *pledge,
+             const SafeguardPromise *promise)
 {
   guint32 entry;
 
@@ -256,8 +256,7 @@ safeguard_book_adjust_account (SafeguardBook *self,
     default:
       change.side = SAFEGUARD_ACCOUNT_PROMISED;
       change.posted = pence;
-      if (safeguard_book_is_replaced (self, original,
-                                      open_year (self, change.contributor, change.year)))
+      if (is_replaced (self, original, open_year (self, change.contributor, change.year)))
         change.pence = 0;
       break;
     }

@@ -194,9 +194,6 @@ gint64 safeguard_book_get_amount (const SafeguardBook *self, const SafeguardFund
 
 /* A pledge of 0 counts. */
 gboolean safeguard_book_has_promise (const SafeguardBook *self, int contributor, gint year);
-gboolean safeguard_book_is_replaced (const SafeguardBook *self,
-                                     const SafeguardFundAct *pledge,
-                                     const SafeguardPromise *promise);
 /* Whether money from @contributor, which may be -1, is a contribution if it has this heading. */
 gboolean
 safeguard_funding_takes_contributions (const SafeguardFunding *self, int heading, int contributor);

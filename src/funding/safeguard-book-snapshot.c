@@ -2,8 +2,7 @@
 #include "safeguard-grants-private.h"
 #include "safeguard-plans-private.h"
 
-/* A statement needs what the entries came to, and not the entries: it is drawn up of a million as
- * quickly as of ten. */
+/* A statement needs the totals of the entries, and not the entries. */
 
 static void
 replace (GArray **array, const GArray *with)

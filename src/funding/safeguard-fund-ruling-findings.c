@@ -294,7 +294,8 @@ safeguard_fund_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
   add_year_end (self, out);
   safeguard_fund_ruling_add_warnings (self, out);
   for (guint i = 0; i < self->queries->len; i++)
-    g_ptr_array_add (out, g_object_ref (self->queries->pdata[i]));
+    g_ptr_array_add (out,
+                     g_object_ref (g_array_index (self->queries, SafeguardFundQuery, i).finding));
   for (guint i = 0; i < self->book->accounts->len; i++)
     if (g_array_index (self->book->accounts, SafeguardPromise, i).year <= self->year)
       add_promise (self, &g_array_index (self->book->accounts, SafeguardPromise, i), out);

@@ -2,8 +2,20 @@
 #pragma once
 
 #include "safeguard-book-private.h"
+#include "safeguard-reserve-year-private.h"
 #include "safeguard-ruling-private.h"
 #include "safeguard-started-clocks-private.h"
+
+/* A warning about an entry that could mean two things. */
+typedef struct
+{
+  SafeguardFinding *finding;
+  int debtor;        /* whose debt it puts in doubt, or one of the values below */
+  gboolean is_minor; /* no amount is in doubt, so the summary leaves it out */
+} SafeguardFundQuery;
+
+#define SAFEGUARD_QUERY_NOBODY (-1)
+#define SAFEGUARD_QUERY_ANYBODY (-2)
 
 struct _SafeguardFundRuling
 {
@@ -12,7 +24,7 @@ struct _SafeguardFundRuling
   SafeguardFunding *funding;
   char *year_text;
   GPtrArray *misfits; /* of findings: events that did not fit what is left of the record */
-  GPtrArray *queries; /* of findings: entries that could mean two things */
+  GArray *queries;    /* of SafeguardFundQuery */
   SafeguardStartedClocks clocks;
   SafeguardBook *book; /* as at the time of the result */
   gint year;
@@ -94,13 +106,6 @@ gint64 safeguard_statement_get_share (const SafeguardBook *book, guint heading, 
 /* Whether a line has anything to show. */
 gboolean safeguard_statement_shows (const SafeguardBook *book, guint heading, gint year);
 gint64 safeguard_statement_get_reserve (const SafeguardBook *book, guint reserve, gint year);
-
-/* One year of the fund's own reserves, added together. */
-typedef struct
-{
-  gboolean is_used; /* any amount is not 0 */
-  gint64 opening, from_balance, new_money, drawn, closing;
-} SafeguardReserveYear;
 
 SafeguardReserveYear safeguard_statement_get_reserves (const SafeguardBook *book, gint year);
 /* What was moved from the balance to reserves during the year. */

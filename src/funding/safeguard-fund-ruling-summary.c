@@ -368,7 +368,12 @@ safeguard_fund_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
   safeguard_fund_ruling_add_warnings (self, warnings);
   safeguard_fund_ruling_add_misspelt (self, warnings);
   for (guint i = 0; i < self->queries->len; i++)
-    g_ptr_array_add (warnings, g_object_ref (self->queries->pdata[i]));
+    {
+      const SafeguardFundQuery *query = &g_array_index (self->queries, SafeguardFundQuery, i);
+
+      if (!query->is_minor)
+        g_ptr_array_add (warnings, g_object_ref (query->finding));
+    }
   for (guint i = 0; i < MIN (warnings->len, MAX_WARNINGS); i++)
     safeguard_summary_add_finding_notice (out, warnings->pdata[i]);
   if (warnings->len > MAX_WARNINGS)

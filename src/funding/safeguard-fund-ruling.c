@@ -26,7 +26,7 @@ safeguard_fund_ruling_finalize (GObject *object)
   safeguard_started_clocks_clear (&self->clocks);
   g_clear_pointer (&self->book, safeguard_book_free);
   g_clear_pointer (&self->misfits, g_ptr_array_unref);
-  g_clear_pointer (&self->queries, g_ptr_array_unref);
+  g_clear_pointer (&self->queries, g_array_unref);
   g_clear_object (&self->funding);
   g_free (self->year_text);
 
@@ -75,6 +75,12 @@ safeguard_fund_ruling_init (SafeguardFundRuling *self)
 {
 }
 
+static void
+clear_query (gpointer query)
+{
+  g_object_unref (((SafeguardFundQuery *)query)->finding);
+}
+
 /* The book as of @at: what happened later is left out, and what rested on it is told. */
 static SafeguardBook *
 replay (SafeguardFundRuling *self, SafeguardFund *fund, const SafeguardMoment *at)
@@ -116,7 +122,8 @@ safeguard_fund_ruling_new (SafeguardFunding *funding,
   self->year_text = safeguard_financial_year_to_text (year);
   self->day = at.day;
   self->misfits = g_ptr_array_new_with_free_func (g_object_unref);
-  self->queries = g_ptr_array_new_with_free_func (g_object_unref);
+  self->queries = g_array_new (FALSE, FALSE, sizeof (SafeguardFundQuery));
+  g_array_set_clear_func (self->queries, clear_query);
 
   /* Where nothing is to be left out the fund's own book is the answer. */
   gboolean is_whole = at.day == 0 || fund->book->latest < at.day;

@@ -10,7 +10,7 @@ get_name (const SafeguardFundRuling *self, int contributor)
   return safeguard_funding_get_contributor (self->funding, (guint)contributor)->name;
 }
 
-static void
+static SafeguardFundQuery *
 add_query (SafeguardFundRuling *self,
            const char *code,
            const SafeguardPromise *promise,
@@ -21,9 +21,10 @@ add_query (SafeguardFundRuling *self,
   g_autofree char *amount = safeguard_pence_to_text (pence);
   g_autofree char *pledged = safeguard_pence_to_text (promise->pledged);
 
-  g_ptr_array_add (self->queries,
-                   safeguard_finding_new (code, NULL, NULL, "who", who, "year", year, "pence",
-                                          amount, "pledged", pledged, (char *)NULL));
+  return safeguard_fund_ruling_add_query (self, promise->contributor,
+                                          safeguard_finding_new (code, NULL, NULL, "who", who,
+                                                                 "year", year, "pence", amount,
+                                                                 "pledged", pledged, (char *)NULL));
 }
 
 /* What the pledges and due dates for one year say, since the last pledge that replaced them. */
@@ -31,15 +32,20 @@ typedef struct
 {
   gboolean has_amount, has_pledge, has_unclear_pledge;
   gint64 due, newest_due;
+  const SafeguardAccountChange *raise; /* the last pledge that added to the promise; or NULL */
 } Terms;
 
 static void
-read_pledge (Terms *terms, const SafeguardFundAct *act, gint64 pence)
+read_pledge (Terms *terms, const SafeguardAccountChange *change, gint64 pence)
 {
+  const SafeguardFundAct *act = change->act;
+  gboolean is_raise = terms->has_amount && change->pence > 0;
+
   if (act->replaces == SAFEGUARD_FUND_SAID_YES)
     *terms = (Terms){FALSE};
   if (pence == 0)
     return;
+  terms->raise = is_raise ? change : NULL;
   terms->has_unclear_pledge |= terms->has_amount && act->replaces == SAFEGUARD_FUND_NOT_SAID;
   terms->has_amount = TRUE;
   terms->has_pledge |= act->type != SAFEGUARD_FUND_DUE;
@@ -68,7 +74,7 @@ read_terms (const SafeguardBook *source)
             read_pledge (
                 &all[safeguard_accounts_find (source->accounts, change->contributor, change->year)
                      - rows],
-                act, safeguard_book_get_amount (source, act));
+                change, safeguard_book_get_amount (source, act));
         }
       if (act->type != SAFEGUARD_FUND_DUE)
         continue;
@@ -84,6 +90,23 @@ read_terms (const SafeguardBook *source)
   return all;
 }
 
+/* Whether a pledge added to the promise after the last of its due dates, and so seems to be late.
+ */
+static gboolean
+is_raised_late (const SafeguardBook *book, const SafeguardPromise *promise, const Terms *terms)
+{
+  if (terms->raise == NULL || promise->n_instalments == 0)
+    return FALSE;
+
+  SafeguardDayNumber last
+      = safeguard_book_get_instalment (book, promise, promise->n_instalments - 1)->day;
+  gboolean was_paid_late
+      = promise->last_payment != NULL && promise->last_payment->moment.day > last;
+
+  return last != 0 && last < terms->raise->act->moment.day
+         && (promise->overdue > 0 || was_paid_late);
+}
+
 static void
 query_promise (SafeguardFundRuling *self, const SafeguardPromise *promise, const Terms *terms)
 {
@@ -95,6 +118,8 @@ query_promise (SafeguardFundRuling *self, const SafeguardPromise *promise, const
     add_query (self, "second-promise", promise, promise->pledged);
   if (terms->due > promise->pledged && !is_new_date)
     add_query (self, "more-due-than-promised", promise, terms->due);
+  if (is_raised_late (self->book, promise, terms))
+    add_query (self, "raised-after-due-date", promise, terms->raise->pence)->is_minor = TRUE;
   if (promise->is_overforgiven)
     add_query (self, "forgives-more-than-unpaid", promise, promise->forgiven);
   if (excess > 0)
@@ -137,8 +162,8 @@ query_debt (SafeguardFundRuling *self, const SafeguardBook *source, const Safegu
       g_autofree char *when = safeguard_day_number_to_text (act->moment.day);
       g_autofree char *year = safeguard_financial_year_to_text (debt->year);
 
-      g_ptr_array_add (
-          self->queries,
+      safeguard_fund_ruling_add_query (
+          self, debt->contributor,
           safeguard_finding_new ("receipt-matches-another-debt", NULL, NULL, "pence", pence,
                                  "payer", get_name (self, act->contributor), "when", when, "who",
                                  get_name (self, debt->contributor), "year", year, "fix",
@@ -182,9 +207,10 @@ query_unnamed_payers (SafeguardFundRuling *self, const SafeguardBook *source)
       g_autofree char *pence = safeguard_pence_to_text (safeguard_book_get_amount (source, act));
       g_autofree char *when = safeguard_day_number_to_text (act->moment.day);
 
-      g_ptr_array_add (self->queries,
-                       safeguard_finding_new ("receipt-without-payer", NULL, NULL, "pence", pence,
-                                              "when", when, (char *)NULL));
+      safeguard_fund_ruling_add_query (self, SAFEGUARD_QUERY_ANYBODY,
+                                       safeguard_finding_new ("receipt-without-payer", NULL, NULL,
+                                                              "pence", pence, "when", when,
+                                                              (char *)NULL));
       n++;
     }
 }

@@ -138,8 +138,8 @@ add_query (SafeguardFundRuling *self, const Entry *pair)
   g_autofree char *dates
       = are_within (pair, 0) ? g_strdup (first) : g_strconcat (first, " and ", second, NULL);
 
-  g_ptr_array_add (
-      self->queries,
+  safeguard_fund_ruling_add_query (
+      self, act->contributor >= 0 ? act->contributor : SAFEGUARD_QUERY_NOBODY,
       safeguard_finding_new ("possible-duplicate", NULL, NULL, "entries",
                              act->type == SAFEGUARD_FUND_RECEIVED ? "receipts" : "payments",
                              "pence", pence, "subject", subject, "dates", dates, (char *)NULL));

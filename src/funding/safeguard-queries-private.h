@@ -13,6 +13,15 @@ void safeguard_fund_ruling_query_reserves (SafeguardFundRuling *self, const Safe
 void safeguard_fund_ruling_query_duplicates (SafeguardFundRuling *self,
                                              const SafeguardBook *source);
 
+/* Takes @finding. */
+static inline SafeguardFundQuery *
+safeguard_fund_ruling_add_query (SafeguardFundRuling *self, int debtor, SafeguardFinding *finding)
+{
+  g_array_append_vals (self->queries, &(SafeguardFundQuery){finding, debtor}, 1);
+
+  return &g_array_index (self->queries, SafeguardFundQuery, self->queries->len - 1);
+}
+
 /* The most warnings of one sort about single entries. */
 #define SAFEGUARD_FUND_MAX_QUERIES 20
 

@@ -98,8 +98,8 @@ safeguard_fund_ruling_query_reserves (SafeguardFundRuling *self, const Safeguard
       g_autofree char *when = safeguard_day_number_to_text (act->moment.day);
 
       if (pence > 0 && available >= pence && n++ < SAFEGUARD_FUND_MAX_QUERIES)
-        g_ptr_array_add (
-            self->queries,
+        safeguard_fund_ruling_add_query (
+            self, SAFEGUARD_QUERY_NOBODY,
             safeguard_finding_new (is_added ? "reserve-source-unknown" : "reserve-not-drawn", NULL,
                                    NULL, "pence", amount, "when", when, (char *)NULL));
     }

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The rules of a partner's account, and what each paper shows of it. Amounts here are in pounds."""
 import json
+import pathlib
+import tempfile
 import unittest
 
 import safeguard
@@ -184,6 +186,8 @@ class Payments(Case):
                 codes = [finding.code for finding in self.fund.record.evaluate().findings]
                 self.assertEqual('paid-for-police' in codes, not unpaid)
                 self.assertEqual(self.row('balance'), (unpaid.get(2026, 0),))
+                paid = {who: row['paid'] for who, row in self.fund.report(NOW)['fund']['contributions'].items()}
+                self.assertEqual((paid['Police'], sum(paid.values())), (1_000 - unpaid.get(2026, 0), 1_200))
 
     def test_a_commissioner_pays_its_own_promise_and_its_grant_pays_none(self):
         self.police('pledged', '2026-04-01', 1_000)
@@ -232,6 +236,18 @@ class DueDates(Case):
         self.police('due', '2026-06-30', 400)
         self.police('received', '2026-06-01', 400)
         self.assertEqual((self.task().state, self.task().due), ('due', None))
+
+    def test_a_promise_raised_after_its_date_needs_another(self):
+        self.police('pledged', '2026-04-01', 1_000)
+        self.police('due', '2026-06-30')
+        self.police('received', '2026-05-01', 1_000)
+        self.police('pledged', '2026-11-01', 1_300, replaces=True)
+        warning = next(one for one in self.fund.record.evaluate().findings if one.code == 'raised-after-due-date')
+        self.assertIn(warning.message, self.fund.record.document('contribution-request', 'html', to='police').decode())
+        self.police('due', '2026-12-31', 300)
+        self.assertEqual((self.task().state, str(self.task().due)), ('due', '2026-12-31'))
+        self.assertNotIn('raised-after-due-date', [finding.code for finding in self.fund.record.evaluate().findings])
+        self.check({2026: 300})
 
     def test_instalments_with_no_pledge(self):
         for day in self.QUARTERS:
@@ -321,6 +337,17 @@ class Reserves(Case):
                          [8_000_000, 30_000, 6_000_000, 1_438_000, 500_000, 2_968_000])
         self.assertEqual((report['fund']['other_income'], report['fund']['carried_forward']), (300, 29_680))
 
+    def test_the_report_reads_a_move_in_a_file_of_events(self):
+        events = [{'type': 'received', 'at': '2017-05-01', 'from': 'police', 'pence': 90_000},
+                  {'type': 'spent', 'at': '2017-06-01', 'heading': 'staffing', 'pence': 50_000},
+                  {'type': 'reserve-added', 'at': '2018-03-31', 'reserve': 'local-authority-reserve-for-reviews',
+                   'pence': 30_000, 'from-balance': True}]
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, 'fund.json').write_text(json.dumps({'entries': events}))
+            pathlib.Path(folder, 'risks.csv').write_text('Ref,Risk,Likelihood,Impact\nR1,Vacancy,2,2\n')
+            fund = safeguard.Area.open('stockport', now='2018-06-01').report(folder, '2017-18').answer['fund']
+        self.assertEqual((fund['carried_forward'], fund['reserve']['closing']), (100, 300))
+
 
 class Shares(Case):
     def setUp(self):
@@ -337,7 +364,8 @@ class Shares(Case):
         return 'shares-pledged' in [step.act for step in self.fund.record.evaluate().next_steps]
 
     def test_the_summary_has_the_new_shares(self):
-        rows = {row['name']: row['text'] for row in json.loads(self.fund.record.evaluate().to_json())['summary']['rows']}
+        summary = json.loads(self.fund.record.evaluate().to_json())['summary']
+        rows = {row['name']: row['text'] for row in summary['rows']}
         for amount in '£123,600', '£61,800', '£20,600':
             self.assertIn(amount, rows['shares'])
 
@@ -351,7 +379,9 @@ class Shares(Case):
         self.fund.add('contributions-agreed', '2026-11-10')
         self.fund.add('pledged', '2026-11-11', 61_000, from_='health', year='2027-28')
         self.police('cut-notified', '2026-11-12', 19_000)
-        self.assertEqual(read_table(self.fund.record.document('contribution-request', 'html', to='police'), 'To pay'), [])
+        letter = self.fund.record.document('contribution-request', 'html', to='police')
+        self.assertIn('£19,000'.encode(), letter)
+        self.assertEqual(read_table(letter, 'To pay'), [])
         self.assertTrue(self.is_offered())
         pledges = self.fund.add('shares-pledged', NOW, year='2027-28')
         expected = {'local-authority': 123_600, 'health': 61_000, 'police': 19_000}

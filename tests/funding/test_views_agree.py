@@ -96,8 +96,8 @@ class Views(unittest.TestCase):
                 this_year = {who: pence for (who, year), pence in debts['accounts'].items() if year == year_of(on)}
                 if is_final(on):
                     self.assertEqual(set(map(id_of, fund.report(on)['fund']['paid_less_than_agreed'])), set(this_year))
-                self.assertEqual({id_of(row['name']): row['unpaid'] for row in AREA.year([fund.record], on).table('fund')
-                                  if row['unpaid']}, this_year)
+                lines = AREA.year([fund.record], on).table('fund')
+                self.assertEqual({id_of(line['name']): line['unpaid'] for line in lines if line['unpaid']}, this_year)
 
                 tasks = {key: task for key, task in list_tasks(fund, on).items() if key != 'first-entry'}
                 self.assertEqual({(key.split('/')[2], int(key[9:13])) for key, task in tasks.items()
@@ -122,7 +122,8 @@ class Views(unittest.TestCase):
                 own = sum(pounds * 100 for kind, _, pounds, fields in events if kind == 'received'
                           and 'health' in (fields.get('from_') or fields['heading']))
                 if 'health' in balances:
-                    self.assertEqual(sum(row['paid'] + (row['unpromised'] or 0) for row in rows if row['id'] == 'health'), own)
+                    paid = [row['paid'] + (row['unpromised'] or 0) for row in rows if row['id'] == 'health']
+                    self.assertEqual(sum(paid), own)
 
     def test_the_order_of_receipts_makes_no_difference(self):
         compared = 0
@@ -144,14 +145,16 @@ class Hledger(unittest.TestCase):
     def test_hledger_agrees_with_the_statement(self):
         for seed, _, fund, _ in list_funds():
             with self.subTest(seed=seed):
-                text = subprocess.check_output(['hledger', '--strict', '-f', '-', 'balance', '--flat', '-N', '-O', 'csv'],
-                                               input=fund.export(), text=True)
-                balances = {name: int(re.sub(r'[^-\d]', '', amount)) for name, amount in list(csv.reader(text.splitlines()))[1:]}
+                command = 'hledger --strict -f - balance --flat --no-total -O csv'.split()
+                _, *lines = csv.reader(subprocess.check_output(command, input=fund.export(), text=True).splitlines())
+                balances = Counter({name: int(re.sub(r'[^-\d]', '', amount)) for name, amount in lines})
                 result = fund.record.evaluate()
                 cover = json.loads(result.to_json())['result']['fund']['result']['cover']
-                self.assertEqual(balances.get('Assets:Bank', 0), cover['held'])
-                self.assertEqual(balances.get('Assets:Bank', 0) + balances['Equity:Reserve:Review-reserve'], result.fund.balance)
-                self.assertEqual({name.split(':')[-1].lower(): pence for name, pence in balances.items() if ':Promised:' in name},
+                bank = balances['Assets:Bank']
+                self.assertEqual(bank, cover['held'])
+                self.assertEqual(bank + balances['Equity:Reserve:Review-reserve'], result.fund.balance)
+                self.assertEqual({name.split(':')[-1].lower(): pence for name, pence in balances.items()
+                                  if ':Promised:' in name},
                                  add_up((row['id'], row['unpaid']) for row in fund.read_accounts(NOW)))
 
 

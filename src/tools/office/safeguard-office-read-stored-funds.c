@@ -6,16 +6,51 @@
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-office-budget-private.h"
 
-/* The contributor who paid in entry @number, or in the entry that it corrects; or -1. */
-static int
-find_payer (const SafeguardBook *book, guint32 number)
+/* The event of entry @number, or of the entry that it corrects; or NULL. */
+static const SafeguardFundAct *
+find_original (const SafeguardBook *book, guint32 number)
 {
   for (guint32 earlier; (earlier = safeguard_ledger_get_head (book->ledger, number).corrects) != 0;)
     number = earlier - 1;
 
-  const SafeguardFundAct *act = g_hash_table_lookup (book->entry_acts, GUINT_TO_POINTER (number));
+  return g_hash_table_lookup (book->entry_acts, GUINT_TO_POINTER (number));
+}
 
-  return act != NULL ? act->contributor : -1;
+static const char *
+name_contributor (SafeguardOffice *self, const SafeguardBook *book, int contributor)
+{
+  const SafeguardContributor *who
+      = safeguard_funding_get_contributor (book->funding, (guint)contributor);
+
+  return safeguard_office_name_stored_agency (self, book->funding->actors, who->id, who->name);
+}
+
+/* What a commissioner or mayor paid for the police is listed as the police's contribution. @listed
+ * has the amount so far for each year of each account. Returns FALSE if none of @entry is left. */
+static gboolean
+pass_to_police (SafeguardOffice *self,
+                const SafeguardBook *book,
+                const SafeguardFundAct *receipt,
+                gint64 *listed,
+                SafeguardYearEntry *entry)
+{
+  const SafeguardPromise *row = safeguard_accounts_find (book->accounts, receipt->contributor,
+                                                         safeguard_fund_act_get_year (receipt));
+
+  if (row == NULL || row->from_others >= 0)
+    return TRUE;
+
+  gint64 *so_far = &listed[row - &g_array_index (book->accounts, SafeguardPromise, 0)];
+  SafeguardYearEntry passed = *entry;
+
+  passed.party = name_contributor (self, book, row->pays_for);
+  passed.pence = CLAMP (entry->pence, 0, -row->from_others - *so_far);
+  if (passed.pence > 0)
+    g_array_append_val (self->records->entries, passed);
+  *so_far += passed.pence;
+  entry->pence -= passed.pence;
+
+  return entry->pence != 0;
 }
 
 static gboolean
@@ -35,7 +70,8 @@ add_posting (SafeguardOffice *self,
              const SafeguardBook *book,
              guint32 number,
              guint position,
-             gint64 debit)
+             gint64 debit,
+             gint64 *listed)
 {
   const SafeguardHeading *heading = safeguard_funding_get_heading (book->funding, position);
   gboolean is_income = heading->kind == SAFEGUARD_ACCOUNT_INCOME;
@@ -45,19 +81,19 @@ add_posting (SafeguardOffice *self,
          .purpose = safeguard_office_keep (self, safeguard_office_tidy_name (self, heading->name)),
          .day = safeguard_ledger_get_head (book->ledger, number).effective,
          .pence = is_income ? -debit : debit};
+  gboolean is_left = TRUE;
 
   if (is_income && is_for_contributions (book->funding, position))
     {
-      int payer = find_payer (book, number);
-      const SafeguardContributor *who
-          = payer >= 0 ? safeguard_funding_get_contributor (book->funding, (guint)payer) : NULL;
+      const SafeguardFundAct *receipt = find_original (book, number);
+      gboolean has_payer = receipt != NULL && receipt->contributor >= 0;
 
       entry.kind = SAFEGUARD_ENTRY_CONTRIBUTION;
-      entry.party = who != NULL ? safeguard_office_name_stored_agency (self, book->funding->actors,
-                                                                       who->id, who->name)
-                                : entry.purpose;
+      entry.party = has_payer ? name_contributor (self, book, receipt->contributor) : entry.purpose;
+      is_left = !has_payer || pass_to_police (self, book, receipt, listed, &entry);
     }
-  g_array_append_val (self->records->entries, entry);
+  if (is_left)
+    g_array_append_val (self->records->entries, entry);
   self->records->last_fund_year = MAX (self->records->last_fund_year,
                                        (guint)safeguard_day_number_get_financial_year (entry.day));
 }
@@ -67,6 +103,7 @@ add_postings (SafeguardOffice *self, const char *file, const SafeguardBook *book
 {
   /* For each account, the position of its heading from 1; or 0. */
   g_autofree guint *headings = g_new0 (guint, safeguard_ledger_get_n_accounts (book->ledger));
+  g_autofree gint64 *listed = g_new0 (gint64, book->accounts->len);
 
   for (guint i = 0; i < book->funding->headings->len; i++)
     if (!safeguard_funding_get_heading (book->funding, i)->is_group)
@@ -77,7 +114,8 @@ add_postings (SafeguardOffice *self, const char *file, const SafeguardBook *book
         SafeguardPosting posting = safeguard_ledger_get_posting (book->ledger, number, i);
 
         if (headings[posting.account] != 0)
-          add_posting (self, file, book, number, headings[posting.account] - 1, posting.pence);
+          add_posting (self, file, book, number, headings[posting.account] - 1, posting.pence,
+                       listed);
       }
 }
 

@@ -271,19 +271,39 @@ list_entries (const SafeguardReportMaking *self)
   return safeguard_listing_get_n_rows (listing) > 0;
 }
 
+static SafeguardListing *
+begin_amounts (SafeguardYearlyReport *report, const char *id, const char *title)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"item", "Item"}, SAFEGUARD_REPORT_PENCE ("amount", "Amount"), {NULL}};
+
+  return safeguard_report_begin_table (report, id, title, columns, SAFEGUARD_REPORT_PUBLIC);
+}
+
+static void
+list_reserve (SafeguardYearlyReport *report, const SafeguardReserveYear *reserves)
+{
+  SafeguardListing *listing = begin_amounts (report, "reserve", "Reserve");
+
+  put_amount (listing, SAFEGUARD_REPORT_RESERVE_OPENING, TRUE, reserves->opening);
+  put_amount (listing, "Moved from the balance", TRUE, reserves->from_balance);
+  put_amount (listing, "Other money added", TRUE, reserves->new_money);
+  put_amount (listing, "Drawn", TRUE, reserves->drawn);
+  put_amount (listing, SAFEGUARD_REPORT_RESERVE_CLOSING, TRUE, reserves->closing);
+}
+
 void
 safeguard_report_add_money (const SafeguardReportMaking *self)
 {
   static const SafeguardListingColumn purposes[]
       = {{"purpose", "For"}, SAFEGUARD_REPORT_PENCE ("spent", "Spent"), {NULL}};
-  static const SafeguardListingColumn items[]
-      = {{"item", "Item"}, SAFEGUARD_REPORT_PENCE ("amount", "Amount"), {NULL}};
   g_autoptr (SafeguardYearFund) fund
       = safeguard_year_fund_new (self->records, self->report->year, self->last);
   gboolean is_complete = !has_unread_entries (self->records);
   gboolean has_balance = fund->has_brought, has_payments = fund->has_contributions;
   gboolean has_income = fund->has_income, has_spending = fund->has_spending;
 
+  safeguard_year_fund_add_reserves (fund, self->report->reserves);
   safeguard_report_begin_section (self->report, "money", "Funding and spending");
   if (fund->is_too_large)
     {
@@ -304,8 +324,7 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
     put_amount (listing, g_array_index (fund->spending, SafeguardYearSum, i).name, TRUE,
                 g_array_index (fund->spending, SafeguardYearSum, i).pence);
   safeguard_report_add_total (self->report);
-  listing = safeguard_report_begin_table (self->report, "statement", "Fund statement", items,
-                                          SAFEGUARD_REPORT_PUBLIC);
+  listing = begin_amounts (self->report, "statement", "Fund statement");
   /* A balance brought forward may come from last year's record alone. */
   if (!has_income && !has_spending)
     safeguard_report_miss (self->report, "income and spending for the year",
@@ -315,15 +334,16 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
       put_amount (listing, "Brought forward", has_balance, fund->brought_forward);
       put_amount (listing, "Contributions paid", has_payments, fund->contributed);
       put_amount (listing, "Other income", has_income && (is_complete || fund->other_income != 0),
-                  fund->other_income - fund->from_reserve);
+                  fund->other_income - fund->reserves.drawn);
       put_amount (listing, "Spending", has_spending, fund->spent);
-      if (fund->from_reserve != 0 || fund->to_reserve != 0)
+      if (fund->reserves.drawn != 0 || fund->reserves.from_balance != 0)
         {
-          put_amount (listing, SAFEGUARD_REPORT_FROM_RESERVE, TRUE, fund->from_reserve);
-          put_amount (listing, "Moved to the reserve", TRUE, fund->to_reserve);
+          put_amount (listing, SAFEGUARD_REPORT_FROM_RESERVE, TRUE, fund->reserves.drawn);
+          put_amount (listing, "Moved to the reserve", TRUE, fund->reserves.from_balance);
         }
       put_amount (listing, "Carried forward",
                   (has_balance || fund->is_stored) && has_income && has_spending, fund->balance);
     }
-  safeguard_report_add_reserve (self);
+  if (fund->reserves.is_used)
+    list_reserve (self->report, &fund->reserves);
 }

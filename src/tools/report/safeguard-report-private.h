@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-reserve-year-private.h"
 #include "safeguard-monitor-private.h"
 #include "safeguard-year-answers-private.h"
 
@@ -59,7 +60,8 @@ typedef struct
   GHashTable *pack_names; /* folded */
   SafeguardIncidentNames *incident_names;
   SafeguardReportProof *proof;
-  guint n_undated_actions; /* that may have been closed this year, but are not counted */
+  guint n_undated_actions;       /* that may have been closed this year, but are not counted */
+  SafeguardReserveYear reserves; /* from a file of fund events, which is not a stored record */
 } SafeguardYearlyReport;
 
 typedef struct

@@ -7,7 +7,7 @@
 
 #include "safeguard-attendance-private.h"
 #include "safeguard-event-private.h"
-#include "safeguard-funding-private.h"
+#include "safeguard-fund-ruling-private.h"
 #include "safeguard-governance-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-request-keys-private.h"
@@ -387,6 +387,7 @@ read_fund (Reader *self, const SafeguardNode *entries, GError **error)
   g_autoptr (GListModel) income = safeguard_fund_ruling_get_income (ruling);
   g_autoptr (GListModel) spending = safeguard_fund_ruling_get_expenditure (ruling);
 
+  making->report->reserves = safeguard_statement_get_reserves (ruling->book, ruling->year);
   add_entry (self, SAFEGUARD_ENTRY_BROUGHT_FORWARD, NULL,
              safeguard_fund_ruling_get_brought_forward (ruling));
   for (guint i = 0; i < g_list_model_get_n_items (income); i++)

@@ -608,6 +608,9 @@ describe_arrears (Writer *self)
          "Partners still owed $ at ~. The amounts paid during the year include any arrears from "
          "earlier years.",
          total (self, "unpaid"));
+  else
+    SAY (self, "Arrears from earlier years were settled during the year, so partners owed $ at ~.",
+         total (self, "unpaid"));
 }
 
 static void

@@ -12,7 +12,6 @@
 
 /* Each adds a table to the last section, if the stored records have any rows for it. */
 void safeguard_report_add_arrears (const SafeguardReportMaking *self);
-void safeguard_report_add_reserve (const SafeguardReportMaking *self);
 void safeguard_report_add_grades (const SafeguardReportMaking *self,
                                   const SafeguardYearAudit *audit);
 void safeguard_report_add_post_holders (const SafeguardReportMaking *self);

@@ -37,7 +37,7 @@ add_pledge (const SafeguardReportMaking *self,
   static const SafeguardListingColumn columns[] = {
       {"agency", "Partner"},
       {"item", "Contribution for"},
-      SAFEGUARD_REPORT_PENCE ("pledged", "Pledged"),
+      SAFEGUARD_REPORT_PENCE ("pledged", "Pledged, less any write-off"),
       SAFEGUARD_REPORT_PENCE ("settled", "Paid towards it"),
       SAFEGUARD_REPORT_PENCE ("unpaid", "Still owed"),
       {NULL},
@@ -79,49 +79,6 @@ safeguard_report_add_arrears (const SafeguardReportMaking *self)
     }
   if (safeguard_report_find_table (self->report, "arrears") != NULL)
     safeguard_report_add_total (self->report);
-}
-
-/* --- the reserve */
-
-void
-safeguard_report_add_reserve (const SafeguardReportMaking *self)
-{
-  static const SafeguardListingColumn columns[]
-      = {{"item", "Item"}, SAFEGUARD_REPORT_PENCE ("amount", "Amount"), {NULL}};
-  static const char *const items[]
-      = {SAFEGUARD_REPORT_RESERVE_OPENING, "Moved from the balance", "Other money added", "Drawn",
-         SAFEGUARD_REPORT_RESERVE_CLOSING};
-  double amounts[G_N_ELEMENTS (items)] = {0};
-  gboolean is_used = FALSE;
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->records->counted)
-    {
-      const SafeguardFundRuling *fund
-          = stored->result != NULL ? safeguard_result_get_fund (stored->result) : NULL;
-
-      if (fund == NULL)
-        continue;
-
-      SafeguardReserveYear year
-          = safeguard_statement_get_reserves (fund->book, (gint)self->report->year);
-      const gint64 own[]
-          = {year.opening, year.from_balance, year.new_money, year.drawn, year.closing};
-
-      for (guint i = 0; i < G_N_ELEMENTS (items); i++)
-        amounts[i] += (double)own[i];
-      is_used |= year.is_used;
-    }
-  if (!is_used || safeguard_year_records_withholds (self->records, "fund", NULL))
-    return;
-
-  SafeguardListing *listing = safeguard_report_begin_table (self->report, "reserve", "Reserve",
-                                                            columns, SAFEGUARD_REPORT_PUBLIC);
-
-  for (guint i = 0; i < G_N_ELEMENTS (items); i++)
-    {
-      safeguard_listing_put_text (listing, items[i]);
-      safeguard_listing_put_number (listing, TRUE, amounts[i]);
-    }
 }
 
 /* --- audits */

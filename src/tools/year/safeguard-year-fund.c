@@ -196,25 +196,36 @@ use_stored_totals (SafeguardYearFund *self, const SafeguardBook *book, gint year
   self->spent = safeguard_statement_get_total (book, SAFEGUARD_ACCOUNT_EXPENDITURE, year);
 }
 
-/* A drawing is among the entries already, as income. A move to the reserve is not. */
-static void
-add_reserves (SafeguardYearFund *self, const SafeguardYearRecords *records, gint year)
+void
+safeguard_year_fund_add_reserves (SafeguardYearFund *self, SafeguardReserveYear reserves)
 {
+  const SafeguardReserveYear *sum = &self->reserves;
+
+  self->reserves
+      = (SafeguardReserveYear){sum->is_used || reserves.is_used,
+                               safeguard_pence_add (sum->opening, reserves.opening),
+                               safeguard_pence_add (sum->from_balance, reserves.from_balance),
+                               safeguard_pence_add (sum->new_money, reserves.new_money),
+                               safeguard_pence_add (sum->drawn, reserves.drawn),
+                               safeguard_pence_add (sum->closing, reserves.closing)};
+  self->balance = safeguard_pence_add (self->balance, -reserves.from_balance);
+}
+
+static void
+add_stored_reserves (SafeguardYearFund *self, const SafeguardYearRecords *records, gint year)
+{
+  if (!safeguard_financial_year_check (year, NULL)
+      || safeguard_year_records_withholds (records, "fund", NULL))
+    return;
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
     {
       const SafeguardFundRuling *fund
           = stored->result != NULL ? safeguard_result_get_fund (stored->result) : NULL;
 
-      if (fund == NULL || safeguard_year_records_withholds (records, "fund", NULL))
-        continue;
-
-      SafeguardReserveYear reserves = safeguard_statement_get_reserves (fund->book, year);
-
-      self->from_reserve = safeguard_pence_add (self->from_reserve, reserves.drawn);
-      self->to_reserve = safeguard_pence_add (self->to_reserve, reserves.from_balance);
-      self->reserve = safeguard_pence_add (self->reserve, reserves.closing);
+      if (fund != NULL)
+        safeguard_year_fund_add_reserves (self,
+                                          safeguard_statement_get_reserves (fund->book, year));
     }
-  self->balance = safeguard_pence_add (self->balance, -self->to_reserve);
 }
 
 /* Whether a sheet has any of the year's contributions, which no account then knows about. */
@@ -232,6 +243,15 @@ has_sheet_contributions (const SafeguardYearRecords *records, guint year)
       return TRUE;
 
   return FALSE;
+}
+
+/* Whether @agency, which may be NULL, is listed even if it has paid nothing. */
+static gboolean
+is_expected (const SafeguardYearAgency *agency)
+{
+  return agency != NULL
+         && (agency->agreed != 0 || agency->has_pledge
+             || (agency->is_from_fund && agency->last_year != 0));
 }
 
 SafeguardYearFund *
@@ -295,18 +315,14 @@ safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, Safegu
   self->has_income
       = self->has_contributions || has_entries (records, year, SAFEGUARD_ENTRY_OTHER_INCOME);
   self->has_spending = has_entries (records, year, SAFEGUARD_ENTRY_SPENDING);
-  if (safeguard_financial_year_check ((gint)year, NULL))
-    add_reserves (self, records, (gint)year);
+  add_stored_reserves (self, records, (gint)year);
   if (stored != NULL)
     use_stored_totals (self, stored->book, (gint)year);
   for (guint i = self->contributions->len; i-- > 0;)
     {
       const SafeguardYearSum *sum = &g_array_index (self->contributions, SafeguardYearSum, i);
 
-      if (sum->pence == 0
-          && (sum->agency == NULL
-              || (sum->agency->agreed == 0
-                  && (!sum->agency->is_from_fund || sum->agency->last_year == 0))))
+      if (sum->pence == 0 && !is_expected (sum->agency))
         g_array_remove_index (self->contributions, i);
     }
 
@@ -412,12 +428,14 @@ safeguard_year_list_fund (const SafeguardYearAsked *asked)
     put_line (listing, "Spending", &g_array_index (fund->spending, SafeguardYearSum, i), TRUE);
   put_line (listing, "All income", &(SafeguardYearSum){NULL, fund->received}, fund->has_income);
   put_line (listing, "All spending", &(SafeguardYearSum){NULL, fund->spent}, fund->has_spending);
-  if (fund->to_reserve != 0)
-    put_line (listing, "Moved to the reserve", &(SafeguardYearSum){NULL, fund->to_reserve}, TRUE);
+  if (fund->reserves.from_balance != 0)
+    put_line (listing, "Moved to the reserve",
+              &(SafeguardYearSum){NULL, fund->reserves.from_balance}, TRUE);
   put_line (listing, "Balance", &(SafeguardYearSum){NULL, fund->balance},
             fund->has_brought || fund->has_income);
-  if (fund->reserve != 0)
-    put_line (listing, "Held in the reserve", &(SafeguardYearSum){NULL, fund->reserve}, TRUE);
+  if (fund->reserves.closing != 0)
+    put_line (listing, "Held in the reserve", &(SafeguardYearSum){NULL, fund->reserves.closing},
+              TRUE);
 
   return listing;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-reserve-year-private.h"
 #include "safeguard-year-subjects-private.h"
 
 /* Applies the domain modules to a business unit's records, each under the policy for its own date.
@@ -137,7 +138,7 @@ typedef struct
 typedef struct
 {
   gint64 brought_forward, contributed, other_income, received, spent, balance;
-  gint64 from_reserve, to_reserve, reserve; /* of a stored fund. @other_income has the first */
+  SafeguardReserveYear reserves; /* what was drawn is in @other_income too */
   /* With no entries of a kind, its total is not known: it may be kept elsewhere. */
   gboolean has_brought, has_contributions, has_income, has_spending;
   gboolean is_stored;    /* the balances are a stored fund's own */
@@ -156,6 +157,8 @@ SafeguardFundRuling *safeguard_year_find_stored_fund (const SafeguardYearRecords
 /* The year from 1 April of @year, as far as @until. */
 SafeguardYearFund *
 safeguard_year_fund_new (const SafeguardYearRecords *records, guint year, SafeguardDayNumber until);
+/* A drawing must be among the entries already, as income. A move to the reserve must not be. */
+void safeguard_year_fund_add_reserves (SafeguardYearFund *self, SafeguardReserveYear reserves);
 void safeguard_year_fund_free (SafeguardYearFund *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearFund, safeguard_year_fund_free)
 /* The requested date's year if it has entries. Otherwise the earlier of that year and the records'
