@@ -234,7 +234,7 @@ add_prompts (SafeguardComposer *self, const Request *request)
       const SafeguardPromise *promise = request->promises->pdata[i];
       const SafeguardFundAct *cut = find_act (request, SAFEGUARD_FUND_CUT_NOTIFIED, promise->year);
 
-      if (cut != NULL && cut->pence < promise->received + promise->unpaid)
+      if (cut != NULL && cut->pence < promise->expected)
         safeguard_paper_add_paragraph (
             self->paper, safeguard_composer_fill (self, "cut-not-accepted", "year",
                                                   format_year (self, promise->year), "amount",

@@ -2,6 +2,8 @@
 /* Posts promises and waivers to the ledger, and records what each event does to an account. */
 #include "safeguard-book-private.h"
 
+#include "safeguard-issue-remedy-private.h"
+
 static SafeguardPromise *
 open_year (SafeguardBook *self, int contributor, gint year)
 {
@@ -162,7 +164,17 @@ take_waiver (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   gint64 limit = safeguard_promise_get_forgivable (promise);
   gint64 posted = forgives_all ? limit : act->pence;
 
-  if (posted > limit || posted == 0)
+  if (limit == 0)
+    {
+      g_autofree char *text = safeguard_financial_year_to_text (year);
+
+      safeguard_error_set_with_remedy (
+          error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL,
+          "Check the partner. If it is for another year, give that year.",
+          "nothing is unpaid for %s", text);
+      return FALSE;
+    }
+  if (posted > limit)
     {
       g_autofree char *amount = safeguard_pence_to_text (posted);
       g_autofree char *unpaid = safeguard_pence_to_text (promise->unpaid);

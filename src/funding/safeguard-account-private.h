@@ -25,6 +25,7 @@ typedef struct
   gint64 received; /* towards the promise, from any year. With no promise, the money that stayed */
   gint64 given_up; /* what was forgiven, unless it was paid after all */
   gint64 unpaid;
+  gint64 expected;    /* @received + @unpaid: the contribution for the year */
   gint64 credit;      /* above the promise, with no debt to pay */
   gint64 sent_ahead;  /* above the promise, and paying for a later year */
   gint64 from_others; /* paid by a commissioner or mayor. It is negative in their own account */

@@ -122,6 +122,7 @@ pay_own_years (Account account)
       row->received = pledged > 0 ? used : paid;
       row->given_up = CLAMP (row->forgiven, 0, pledged - used);
       row->unpaid = pledged - used - row->given_up;
+      row->expected = row->received + row->unpaid;
       row->movable = pledged > 0 ? paid - used : CLAMP (row->paid_without_year, 0, paid);
       row->credit = row->sent_ahead = row->from_others = 0;
     }
@@ -136,7 +137,10 @@ move (SafeguardPromise *from, SafeguardPromise *to, gint64 limit)
   to->received += pence;
   from->movable -= MIN (pence, from->movable);
   if (from->pledged <= 0)
-    from->received -= pence;
+    {
+      from->received -= pence;
+      from->expected -= pence;
+    }
   if (to->year > from->year)
     from->sent_ahead += pence;
   if (to->contributor == from->contributor)

@@ -118,7 +118,7 @@ changes_account (const SafeguardBook *self, const SafeguardFundAct *act)
 {
   return act->type == SAFEGUARD_FUND_RECEIVED
              ? safeguard_fund_act_is_contribution (act, self->funding)
-             : act->type <= SAFEGUARD_FUND_WAIVED;
+             : safeguard_fund_type_is_for_account (act->type);
 }
 
 /* A promise of several years is one entry: by how much each year of it was wrong is not said. */

@@ -11,7 +11,7 @@ settle (SafeguardContribution *self)
 {
   const SafeguardPromise *promise = self->promise;
   gboolean is_pledged = promise != NULL && promise->pledged > 0;
-  gint64 expected = is_pledged ? promise->received + promise->unpaid : self->undertaken;
+  gint64 expected = is_pledged ? promise->expected : self->undertaken;
 
   self->promised = is_pledged ? promise->pledged : self->undertaken;
   self->paid = promise != NULL ? promise->received : 0;

@@ -24,7 +24,6 @@ append_amount (GString *text, gint64 pence)
 static char *
 description_of (const SafeguardFundAct *act, SafeguardFundFormat format)
 {
-
   g_autofree char *said = act != NULL ? safeguard_fund_act_describe (act) : g_strdup ("entry");
   g_autofree char *text = safeguard_shown_text (said);
   GString *description = g_string_new (NULL);

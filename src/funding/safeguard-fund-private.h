@@ -46,6 +46,13 @@ typedef enum
   SAFEGUARD_FUND_N_TYPES,
 } SafeguardFundType;
 
+/* Whether @type is a pledge, a due date, a receipt or a waiver, which are first in the list. */
+static inline gboolean
+safeguard_fund_type_is_for_account (SafeguardFundType type)
+{
+  return type <= SAFEGUARD_FUND_WAIVED;
+}
+
 typedef struct
 {
   char *account;

@@ -151,7 +151,7 @@ find_contribution (const SafeguardFundRuling *self, int contributor, gint year)
   const SafeguardPromise *row = safeguard_accounts_find (self->book->accounts, contributor, year);
   gboolean has_ended = self->day == 0 || self->day >= safeguard_financial_year_end (year);
 
-  return row != NULL && (row->pledged > 0 || has_ended) ? row->received + row->unpaid : 0;
+  return row != NULL && (row->pledged > 0 || has_ended) ? row->expected : 0;
 }
 
 /* The financial year in which the standstill ends under one reading. */

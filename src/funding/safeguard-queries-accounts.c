@@ -27,28 +27,44 @@ add_query (SafeguardFundRuling *self,
                                                                  "pledged", pledged, (char *)NULL));
 }
 
-/* What the pledges and due dates for one year say, since the last pledge that replaced them. */
+/* What the pledges and due dates for one year say. */
 typedef struct
 {
-  gboolean has_amount, has_pledge, has_unclear_pledge;
-  gint64 due, newest_due;
+  /* Since the last pledge that replaced the others. */
+  gint64 promised;
+  gboolean has_pledge; /* and not only a due amount or a share */
+  gboolean has_share, has_unclear_pledge;
   const SafeguardAccountChange *raise; /* the last pledge that added to the promise; or NULL */
+
+  gint64 due, newest_due;
+  guint n_due; /* with an amount */
+  gboolean has_due_without_year;
 } Terms;
 
 static void
 read_pledge (Terms *terms, const SafeguardAccountChange *change, gint64 pence)
 {
   const SafeguardFundAct *act = change->act;
-  gboolean is_raise = terms->has_amount && change->pence > 0;
 
+  terms->raise = terms->promised > 0 && change->pence > 0 && pence > 0 ? change : NULL;
   if (act->replaces == SAFEGUARD_FUND_SAID_YES)
-    *terms = (Terms){FALSE};
+    {
+      terms->promised = 0;
+      terms->has_pledge = terms->has_share = terms->has_unclear_pledge = FALSE;
+      /* One old amount still dates the whole promise, but old instalments may no longer fit it. */
+      terms->due = terms->n_due > 1 ? terms->due : 0;
+    }
   if (pence == 0)
     return;
-  terms->raise = is_raise ? change : NULL;
-  terms->has_unclear_pledge |= terms->has_amount && act->replaces == SAFEGUARD_FUND_NOT_SAID;
-  terms->has_amount = TRUE;
-  terms->has_pledge |= act->type != SAFEGUARD_FUND_DUE;
+
+  /* Someone who enters their first pledge may not know that a due amount or a share was one. */
+  gboolean may_be_same = act->replaces == SAFEGUARD_FUND_NOT_SAID
+                         || (!terms->has_pledge && pence >= terms->promised);
+
+  terms->has_unclear_pledge |= terms->promised > 0 && may_be_same;
+  terms->promised += pence;
+  terms->has_pledge |= act->type == SAFEGUARD_FUND_PLEDGED;
+  terms->has_share |= act->type == SAFEGUARD_FUND_SHARES_PLEDGED;
 }
 
 /* One for each year of each account. (transfer full) */
@@ -74,7 +90,8 @@ read_terms (const SafeguardBook *source)
             read_pledge (
                 &all[safeguard_accounts_find (source->accounts, change->contributor, change->year)
                      - rows],
-                change, safeguard_book_get_amount (source, act));
+                change,
+                act->shares != NULL ? change->pence : safeguard_book_get_amount (source, act));
         }
       if (act->type != SAFEGUARD_FUND_DUE)
         continue;
@@ -85,6 +102,8 @@ read_terms (const SafeguardBook *source)
 
       terms->newest_due = MAX (safeguard_book_get_amount (source, act), 0);
       terms->due = safeguard_pence_add (terms->due, terms->newest_due);
+      terms->n_due += terms->newest_due > 0 ? 1 : 0;
+      terms->has_due_without_year |= act->year == 0;
     }
 
   return all;
@@ -107,11 +126,29 @@ is_raised_late (const SafeguardBook *book, const SafeguardPromise *promise, cons
          && (promise->overdue > 0 || was_paid_late);
 }
 
+/* A notice of a cut lowers the share, and is reported with the other cuts. */
+static void
+query_share (SafeguardFundRuling *self, const SafeguardPromise *promise)
+{
+  if (self->day == 0
+      || safeguard_plans_find (self->book->plans, SAFEGUARD_FUND_CUT_NOTIFIED, promise->contributor,
+                               promise->year)
+             != NULL)
+    return;
+
+  g_autofree gint64 *shares = safeguard_fund_ruling_dup_agreed_shares (self, promise->year);
+
+  if (shares != NULL && shares[promise->contributor] != promise->pledged)
+    add_query (self, "share-changed", promise, shares[promise->contributor]);
+}
+
 static void
 query_promise (SafeguardFundRuling *self, const SafeguardPromise *promise, const Terms *terms)
 {
-  gboolean is_new_date = terms->has_pledge && terms->due > terms->newest_due
+  gboolean is_new_date = (terms->has_pledge || terms->has_share) && terms->due > terms->newest_due
                          && terms->newest_due == promise->pledged;
+  const SafeguardPromise *before
+      = safeguard_accounts_find (self->book->accounts, promise->contributor, promise->year - 1);
   gint64 excess = promise->credit + promise->sent_ahead;
 
   if (terms->has_unclear_pledge)
@@ -122,6 +159,10 @@ query_promise (SafeguardFundRuling *self, const SafeguardPromise *promise, const
     add_query (self, "raised-after-due-date", promise, terms->raise->pence)->is_minor = TRUE;
   if (promise->is_overforgiven)
     add_query (self, "forgives-more-than-unpaid", promise, promise->forgiven);
+  if (promise->pledged == 0 && terms->has_due_without_year && before != NULL && before->unpaid > 0)
+    add_query (self, "due-date-in-next-year", before, before->unpaid);
+  if (terms->has_share && !terms->has_pledge && promise->year >= self->year)
+    query_share (self, promise);
   if (excess > 0)
     add_query (self, "paid-more-than-promised", promise, excess);
 }
@@ -168,7 +209,7 @@ query_debt (SafeguardFundRuling *self, const SafeguardBook *source, const Safegu
                                  "payer", get_name (self, act->contributor), "when", when, "who",
                                  get_name (self, debt->contributor), "year", year, "fix",
                                  act->contributor == debt->contributor ? "which year it is for"
-                                                                       : "whose it is",
+                                                                       : "who it is from",
                                  (char *)NULL));
       return;
     }

@@ -109,11 +109,19 @@ is_duplicate (const Entry *same, guint n, guint position)
 {
   const Entry *pair = &same[position];
   const SafeguardFundAct *a = pair[0].act, *b = pair[1].act;
+  gboolean has_same_number = a->note_has_number && a->note_hash == b->note_hash;
 
   if (are_told_apart (a, b))
     return FALSE;
   if (n == 2)
-    return are_within (pair, MAX_DAYS) || (a->note_has_number && a->note_hash == b->note_hash);
+    return are_within (pair, MAX_DAYS) || has_same_number;
+
+  /* A regular invoice has a new number each time. */
+  gboolean repeats_before = position > 0 && pair[-1].act->note_hash == a->note_hash;
+  gboolean repeats_after = position + 2 < n && pair[2].act->note_hash == a->note_hash;
+
+  if (has_same_number && !repeats_before && !repeats_after)
+    return TRUE;
 
   /* Three close together are a standard price. */
   gboolean follows_another = position > 0 && are_within (pair - 1, MAX_DAYS_IF_REGULAR);

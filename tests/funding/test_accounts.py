@@ -10,7 +10,7 @@ from views import NOW, Fund, read_table
 
 WARNINGS = {'second-promise', 'more-due-than-promised', 'forgives-more-than-unpaid', 'paid-more-than-promised',
             'receipt-matches-another-debt', 'receipt-without-payer', 'reserve-source-unknown', 'reserve-not-drawn',
-            'possible-duplicate'}
+            'possible-duplicate', 'due-date-in-next-year', 'share-changed'}
 
 
 class Case(unittest.TestCase):
@@ -52,6 +52,13 @@ class Promises(Case):
         self.check({2026: 6_000})
         self.fund.record.retract(second, 'Wrong partner')
         self.check({}, ['paid-more-than-promised'])
+
+    def test_a_pledge_after_its_invoice(self):
+        self.police('due', '2026-06-30', 6_000)
+        pledge = self.police('pledged', '2026-04-01', 6_000, replaces=False)
+        self.check({2026: 12_000}, ['second-promise'])
+        self.fund.record.correct(pledge, 'It is the same money', replaces=True)
+        self.check({2026: 6_000})
 
     def test_a_later_total_settles_an_earlier_doubt(self):
         for day in '01', '02':
@@ -249,6 +256,20 @@ class DueDates(Case):
         self.assertNotIn('raised-after-due-date', [finding.code for finding in self.fund.record.evaluate().findings])
         self.check({2026: 300})
 
+    def test_instalments_that_exceed_a_lower_promise(self):
+        self.police('pledged', '2026-04-01', 20_000)
+        for day in self.QUARTERS:
+            self.police('due', day, 5_000)
+        self.police('pledged', '2026-05-01', 15_000, replaces=True)
+        self.check({2026: 15_000}, ['more-due-than-promised'])
+
+    def test_a_date_that_is_extended_into_april(self):
+        self.police('pledged', '2025-04-01', 1_000)
+        extension = self.police('due', '2026-04-30')
+        self.check({2025: 1_000}, ['due-date-in-next-year'])
+        self.fund.record.correct(extension, 'For last year', year='2025-26')
+        self.check({2025: 1_000})
+
     def test_instalments_with_no_pledge(self):
         for day in self.QUARTERS:
             self.police('due', day, 5_000)
@@ -270,6 +291,8 @@ class Duplicates(Case):
                 (('05-01', '05-02'), 400, ({'source': 'bank'}, {}), True),
                 (('05-01', '05-08', '05-15'), 400, ({},) * 3, False),
                 (('05-01', '05-01', '05-02'), 400, ({},) * 3, False),
+                (('05-01', '06-01', '06-09'), 400, ({'note': 'INV-1'}, {'note': 'INV-2'}, {'note': 'INV-2'}), True),
+                (('05-01', '06-01', '07-01'), 400, ({'note': 'Rent 2026'},) * 3, False),
                 (('05-01', '06-01', '06-02', '07-01'), 400, ({},) * 4, True)):
             for kind, heading in ('spent', 'venues'), ('received', 'training-income'):
                 with self.subTest(kind=kind, days=days, extras=extras):
@@ -393,6 +416,7 @@ class Shares(Case):
         again = self.fund.add('shares-pledged', NOW, year='2027-28')
         self.fund.record.correct(self.proposal, 'Typo', basis_points=400)
         self.assertEqual(self.promised(), expected)
+        self.check({}, ['share-changed'])
         for event in again, pledges:
             self.fund.record.retract(event, 'Too soon')
         self.assertEqual(self.promised(), {'health': 61_000})

@@ -214,7 +214,7 @@ static const struct
   const char *name, *hint;
 } hints[] = {
     {SAFEGUARD_FUND_PLEDGED, "replaces",
-     "Choose no if this is the partner's first promise for the year, or an extra amount."},
+     "Choose yes if this is the whole amount for the year. Choose no if it is an extra amount."},
     {SAFEGUARD_FUND_DUE, "pence",
      "Give this only for an instalment. Record the whole year's promise first."},
     {SAFEGUARD_FUND_RECEIVED, "year",

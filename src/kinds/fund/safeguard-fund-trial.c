@@ -86,7 +86,7 @@ name_pledges (int contributor)
 static char *
 name_total (const SafeguardFundAct *act)
 {
-  return act->type <= SAFEGUARD_FUND_WAIVED ? name_pledges (act->contributor)
+  return safeguard_fund_type_is_for_account (act->type) ? name_pledges (act->contributor)
          : act->reserve >= 0
              ? g_strdup ("reserves")
              : g_strconcat ("amount ", act->target != NULL ? act->target : act->id, NULL);

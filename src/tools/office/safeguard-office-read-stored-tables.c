@@ -412,7 +412,7 @@ add_contributors (const Reader *self, const SafeguardBook *book, guint year)
       if (is_pledge)
         {
           agency->has_agreed = agency->has_pledge = TRUE;
-          agency->agreed = promise->received + promise->unpaid;
+          agency->agreed = promise->expected;
           agency->unpaid = promise->unpaid;
         }
       else

@@ -57,7 +57,7 @@ add_pledge (const SafeguardReportMaking *self,
 
   safeguard_listing_put_text (listing, safeguard_year_records_find_name (self->records, name));
   safeguard_listing_put_text (listing, year);
-  safeguard_listing_put_number (listing, TRUE, (double)(promise->received + promise->unpaid));
+  safeguard_listing_put_number (listing, TRUE, (double)promise->expected);
   safeguard_listing_put_number (listing, TRUE, (double)promise->received);
   safeguard_listing_put_number (listing, TRUE, (double)promise->unpaid);
 }
