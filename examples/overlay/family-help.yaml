@@ -2,7 +2,7 @@
 # An illustration of a changed process. One Family Help assessment and one plan replace early help and section 17.
 # The event names and the review interval are invented. They are not Rutland's arrangements, or national policy.
 safeguard-pack: 1
-needs-library: "1.6"
+needs-library: "1.7"
 id: family-help
 title: Family Help (an illustration)
 overlays: rutland
@@ -51,9 +51,11 @@ casework:
   reasons:
     offers.early-help-began: Family Help is offered instead.
     stages.need-plan.offers: The plan ends when Family Help does.
-    # The check lists the national tasks that each new event can end, until it has a reason.
-    events.family-help-began: It is the start of early help.
-    events.family-help-assessed: It is the section 17 assessment.
-    events.family-help-plan-began: It is the child in need plan.
-    events.family-help-reviewed: It is the review of that plan.
-    events.family-help-ended: It ends early help or that plan.
+
+# The check lists the national tasks that each new event can end, until it has a reason.
+reasons:
+  events.family-help-began: It is the start of early help.
+  events.family-help-assessed: It is the section 17 assessment.
+  events.family-help-plan-began: It is the child in need plan.
+  events.family-help-reviewed: It is the review of that plan.
+  events.family-help-ended: It ends early help or that plan.

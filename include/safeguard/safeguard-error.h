@@ -129,6 +129,9 @@ G_BEGIN_DECLS
  * @SAFEGUARD_ERROR_NARROWED_DUTY: a pack asks for more than the law does before a duty is
  *   owed; Since: 1.2
  * @SAFEGUARD_ERROR_PACKS_NOT_HELD: no packs of the version that is pinned are held; Since: 1.2
+ * @SAFEGUARD_ERROR_RULE_REMOVED: an overlay removes rules without saying so; Since: 1.7
+ * @SAFEGUARD_ERROR_NO_EFFECT: a line of an overlay has no effect; Since: 1.7
+ * @SAFEGUARD_ERROR_EVENT_ENDS_TASKS: an overlay's own event can end national tasks; Since: 1.7
  * @SAFEGUARD_ERROR_CONTRADICTION: the same fact is recorded as present and as absent
  * @SAFEGUARD_ERROR_NEEDS_TIME: a timescale needed a time of day. Not returned since 1.4
  * @SAFEGUARD_ERROR_NEEDS_SCHOOL_CALENDAR: school days were asked for and no school calendar is
@@ -258,6 +261,9 @@ typedef enum
   SAFEGUARD_ERROR_GAP_NOT_TOLD = 481,
   SAFEGUARD_ERROR_NARROWED_DUTY = 490,
   SAFEGUARD_ERROR_PACKS_NOT_HELD = 491,
+  SAFEGUARD_ERROR_RULE_REMOVED = 492,
+  SAFEGUARD_ERROR_NO_EFFECT = 493,
+  SAFEGUARD_ERROR_EVENT_ENDS_TASKS = 494,
   SAFEGUARD_ERROR_CONTRADICTION = 501,
   SAFEGUARD_ERROR_NEEDS_TIME = 502,
   SAFEGUARD_ERROR_NEEDS_SCHOOL_CALENDAR = 503,

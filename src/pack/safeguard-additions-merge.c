@@ -10,6 +10,7 @@
 #include "safeguard-short-private.h"
 
 #define PATTERNS "thresholds/patterns"
+#define STAGE "escalation/ladders/*/stages/*"
 #define NO_LAYER (-1)
 
 typedef struct
@@ -86,16 +87,22 @@ get_last_id (const char *path)
 
 /* --- inside a rule */
 
-/* The first row or minimum that matches applies, and grades are listed best first. */
-static gboolean
-goes_first (const SafeguardNode *list, const SafeguardNode *rule)
+/* The child of @list that @rule goes before, or NULL for the end. The first row or minimum that
+ * matches applies, and grades are listed best first. */
+static const SafeguardNode *
+find_next (const SafeguardNode *list, const SafeguardNode *rule)
 {
-  gboolean meets = FALSE;
+  const SafeguardNode *next = list->first;
+  gboolean meets = TRUE;
 
   if (g_strcmp0 (list->key, "grades") == 0)
     safeguard_node_as_boolean (safeguard_node_get (rule, "meets"), NULL, &meets);
+  else if (g_strcmp0 (list->key, "rows") != 0 && g_strcmp0 (list->key, "minimums") != 0)
+    return NULL;
+  while (next != NULL && (meets ? next->document == rule->document : next->next != NULL))
+    next = next->next;
 
-  return meets || g_strcmp0 (list->key, "rows") == 0 || g_strcmp0 (list->key, "minimums") == 0;
+  return next;
 }
 
 static void
@@ -105,10 +112,8 @@ merge_into (SafeguardAmendment *pack, SafeguardNode *node, const SafeguardNode *
 static SafeguardNode *
 put (SafeguardAmendment *pack, SafeguardNode *parent, const char *id, const SafeguardNode *written)
 {
-  const SafeguardNode *before = goes_first (parent, written) ? parent->first : NULL;
+  const SafeguardNode *before = find_next (parent, written);
 
-  while (before != NULL && before->document == written->document)
-    before = before->next;
   if (!safeguard_addition_is_in (written, NULL))
     return safeguard_amendment_put (pack, parent, id, written, before);
 
@@ -212,33 +217,99 @@ open_rule (Merge *self, const char *path, const SafeguardNode *at, SafeguardAmen
   return rule;
 }
 
+/* The first timescale of @stage, ready to be changed with @pack; or NULL. */
+static SafeguardNode *
+open_timescale (Merge *self,
+                const SafeguardNode *stage,
+                const SafeguardNode *at,
+                SafeguardAmendment **pack)
+{
+  const SafeguardNode *clocks = safeguard_node_get (stage, "clocks");
+  const SafeguardNode *id = clocks != NULL && clocks->first != NULL ? clocks->first : clocks;
+  g_autofree char *path
+      = id != NULL && id->text != NULL ? safeguard_rule_path_join ("timescales", id->text) : NULL;
+
+  return path != NULL && find_layer (self, path) != NO_LAYER ? open_rule (self, path, at, pack)
+                                                             : NULL;
+}
+
 /* A stage's `limit` belongs to its first timescale. */
 static void
 move_limit (Merge *self, SafeguardAmendment *pack, SafeguardNode *stage)
 {
   const SafeguardNode *limit = safeguard_node_get (stage, "limit");
-  const SafeguardNode *clocks = safeguard_node_get (stage, "clocks");
-  const SafeguardNode *id = clocks != NULL && clocks->first != NULL ? clocks->first : clocks;
 
-  if (limit == NULL || limit->text == NULL || id == NULL || id->text == NULL)
-    return;
-
-  g_autofree char *path = safeguard_rule_path_join ("timescales", id->text);
-  g_autofree char *text = safeguard_short_tidy_limit (limit->text);
-
-  if (find_layer (self, path) == NO_LAYER)
+  if (limit == NULL)
     return;
   safeguard_amendment_drop_key (pack, stage, "limit");
 
-  SafeguardNode *timescale = open_rule (self, path, limit, &pack);
+  SafeguardNode *timescale = limit->text != NULL && safeguard_short_is_plain_limit (limit->text)
+                                 ? open_timescale (self, stage, limit, &pack)
+                                 : NULL;
+
+  if (timescale == NULL)
+    {
+      safeguard_node_complain_with_remedy (
+          limit, self->log, SAFEGUARD_ERROR_WRONG_VALUE, "List every stage, and leave out 'add'.",
+          "'add' can only change the length of a stage's existing timescale");
+      return;
+    }
+
+  g_autofree char *text = safeguard_short_tidy_limit (limit->text);
 
   safeguard_amendment_reword (pack, safeguard_amendment_put (pack, timescale, "limit", limit, NULL),
                               text);
 }
 
+/* As in the short form, a stage is named after whoever is responsible for it. */
+static void
+rename_holder (Merge *self,
+               SafeguardAmendment *pack,
+               SafeguardNode *stage,
+               const SafeguardNode *written,
+               guint number)
+{
+  const char *name = safeguard_node_say (written, "name");
+  SafeguardShort overlay
+      = {self->layers,           self->amended,   (guint)self->own, amend (self, self->own),
+         .models = self->models, .log = self->log};
+  gboolean keeps_holder = safeguard_node_get (written, "holder") != NULL
+                          || g_strcmp0 (safeguard_node_say (stage, "holder"), "parties") == 0;
+
+  if (!keeps_holder)
+    {
+      const char *known = safeguard_short_find_actor (&overlay, name);
+      g_autofree char *id = known != NULL ? g_strdup (known) : safeguard_short_make_id (name);
+      g_autofree char *called = safeguard_short_name_holder (name);
+
+      if (known == NULL)
+        safeguard_short_add_actor (&overlay, id, called, written);
+      safeguard_amendment_add_text (pack, stage, "holder", id);
+    }
+
+  SafeguardNode *timescale = open_timescale (self, stage, written, &pack);
+  g_autofree char *title
+      = safeguard_short_name_timescale (number, name, safeguard_node_get (stage, "final") != NULL);
+
+  if (timescale == NULL)
+    return;
+  safeguard_amendment_add_text (pack, timescale, "name", title);
+  if (safeguard_node_get (timescale, "holder") != NULL
+      && safeguard_node_say (stage, "holder") != NULL)
+    safeguard_amendment_add_text (pack, timescale, "holder", safeguard_node_say (stage, "holder"));
+}
+
 static void
 change_rule (Merge *self, const char *path, const SafeguardNode *written)
 {
+  const SafeguardNode *old = find (self, find_layer (self, path), path);
+  const char *name = safeguard_node_say (written, "name");
+  gboolean is_renamed = name != NULL && g_strcmp0 (name, safeguard_node_say (old, "name")) != 0;
+  guint number = 1;
+
+  for (const SafeguardNode *other = old->parent->first; other != old; other = other->next)
+    number++;
+
   SafeguardAmendment *pack;
   SafeguardNode *rule = open_rule (self, path, written, &pack);
   gboolean are_maps = rule->kind == SAFEGUARD_NODE_MAP && written->kind == SAFEGUARD_NODE_MAP;
@@ -255,8 +326,11 @@ change_rule (Merge *self, const char *path, const SafeguardNode *written)
     put (pack, (SafeguardNode *)rule->parent, get_last_id (path), written);
   else
     merge_into (pack, make_list (pack, rule), written);
-  if (safeguard_rule_path_matches (path, "escalation/ladders/*/stages/*"))
-    move_limit (self, pack, rule);
+  if (!safeguard_rule_path_matches (path, STAGE) || !are_maps)
+    return;
+  move_limit (self, pack, rule);
+  if (is_renamed)
+    rename_holder (self, pack, rule, written, number);
 }
 
 /* --- a new rule */
@@ -307,16 +381,38 @@ add_heading (Merge *self, SafeguardAmendment *pack, SafeguardNode *rule, gboolea
     safeguard_amendment_add_text (pack, heading, "under", "contributions");
 }
 
-/* A mistyped id would add a rule, and leave the intended one unchanged. A stage is only reached
- * from another, so a new one is usually a mistake too. */
+/* A mistyped id would add a rule, and leave the intended one unchanged. A rule that is really new
+ * has about as many keys as the others. */
 static void
-check_new_id (Merge *self, const char *path, const SafeguardNode *written)
+check_spelling (Merge *self, const char *path, const SafeguardNode *written)
+{
+  g_autofree char *parent = safeguard_rule_path_dup_parent (path);
+  int layer = find_local_layer (self, parent);
+
+  if (layer == NO_LAYER || !safeguard_issue_log_is_strict (self->log))
+    return;
+  SAFEGUARD_NODE_FOREACH (rule, find (self, layer, parent))
+    if (safeguard_rule_get_id (rule) != NULL && written->n_children * 2 < rule->n_children
+        && safeguard_nearly_alike (get_last_id (path), safeguard_rule_get_id (rule)))
+      {
+        safeguard_node_complain_at (
+            written, self->log, SAFEGUARD_ERROR_WRONG_VALUE, SAFEGUARD_ISSUE_SEVERITY_WARNING,
+            safeguard_rule_get_id (rule),
+            "'%.60s' would be a new rule, but its id is very similar to another's",
+            get_last_id (path));
+        return;
+      }
+}
+
+/* A stage is only reached from another, so a new one is usually a mistake. */
+static void
+check_new_stage (Merge *self, const char *path, const SafeguardNode *written)
 {
   g_autofree char *parent = safeguard_rule_path_dup_parent (path);
   int layer = find_local_layer (self, parent);
   g_autoptr (GPtrArray) ids = g_ptr_array_new ();
 
-  if (layer == NO_LAYER || !safeguard_rule_path_matches (path, "escalation/ladders/*/stages/*")
+  if (layer == NO_LAYER || !safeguard_rule_path_matches (path, STAGE)
       || safeguard_node_get (written, "holder") != NULL)
     return;
   SAFEGUARD_NODE_FOREACH (rule, find (self, layer, parent))
@@ -368,13 +464,18 @@ merge (Merge *self, const char *path, const SafeguardNode *written)
     change_rule (self, path, written);
   else
     {
-      check_new_id (self, path, written);
+      check_new_stage (self, path, written);
+      check_spelling (self, path, written);
 
       SafeguardNode *rule = add_rule (self, path, written, &pack);
       gboolean is_contributor = safeguard_rule_path_matches (path, "funding/contributors/*");
 
       if (is_contributor || safeguard_rule_path_matches (path, "funding/reserves/*"))
         add_heading (self, pack, rule, is_contributor);
+      if (rule->kind == SAFEGUARD_NODE_MAP
+          && (safeguard_rule_path_matches (path, "timescales/*")
+              || safeguard_rule_path_matches (path, "thresholds/topics/*")))
+        safeguard_amendment_add_text (pack, rule, SAFEGUARD_PACK_ADDED, "true");
     }
 }
 
@@ -429,7 +530,14 @@ safeguard_additions_merge (const GPtrArray *additions,
         self.own++;
       if (g_str_equal (addition->path, PATTERNS) && find_layer (&self, PATTERNS) == NO_LAYER)
         keep_model_patterns (&self, addition->written, kin);
-      if (!needs_model (&self, addition->path))
+      if (safeguard_rule_path_matches (addition->path, "governance/procedures/*")
+          && find_layer (&self, addition->path) == NO_LAYER
+          && safeguard_node_get (addition->written, "name") == NULL)
+        safeguard_node_complain_with_remedy (
+            addition->written, log, SAFEGUARD_ERROR_MISSING_KEY,
+            "Write the whole process. To change a suggested one, copy it from the model.",
+            "this area has no process '%.60s' of its own to add to", get_last_id (addition->path));
+      else if (!needs_model (&self, addition->path))
         merge (&self, addition->path, addition->written);
     }
   for (guint i = 0; i < n; i++)

@@ -8,7 +8,7 @@
  * overlay while the model is fitted, so that nothing gives way to it, and is merged in afterwards.
  * The section `casework` has its own additions. */
 
-/* Marks an escalation process in the short form that was written under `add`. */
+/* Marks a new process, timescale or topic under `add`, so that no suggestion gives way to it. */
 #define SAFEGUARD_PACK_ADDED "x-added"
 
 typedef struct

@@ -15,6 +15,8 @@ safeguard_addition_get (const SafeguardNode *node, SafeguardShape shape)
 
   if (added == NULL)
     return NULL;
+  if (g_strcmp0 (node->key, "indicators") == 0)
+    shape = SAFEGUARD_SHAPE_RULES;
   if (added->kind == SAFEGUARD_NODE_SCALAR)
     return shape == SAFEGUARD_SHAPE_VALUE && node->n_children == 1 ? added : NULL;
   for (guint i = 0; shape == SAFEGUARD_SHAPE_RULES && rule_keys[i] != NULL; i++)

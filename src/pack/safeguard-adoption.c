@@ -7,6 +7,7 @@
 #include "safeguard-additions-private.h"
 #include "safeguard-adopts-private.h"
 #include "safeguard-document-private.h"
+#include "safeguard-former-text-private.h"
 #include "safeguard-model-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-short-private.h"
@@ -204,6 +205,8 @@ safeguard_adoption_apply (SafeguardLayers *layers,
       if (edition != NULL)
         confirm_short_packs (layers, edition->text);
     }
+
+  safeguard_former_text_restore (layers);
 
   g_autoptr (GPtrArray) additions = safeguard_additions_take (layers, models, log);
   const SafeguardPack *adopter = find_adopter (layers, "model");

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "safeguard-additions-private.h"
+#include "safeguard-former-text-private.h"
 #include "safeguard-layers-region-private.h"
 #include "safeguard-short-private.h"
 #include "safeguard-unconfirmed-private.h"
@@ -336,6 +337,31 @@ add_later_stages (Process *process, guint position)
   safeguard_amendment_drop (local, placeholder);
 }
 
+/* Stored records may name an area's old stage, which then means the model's in the same place. */
+static void
+keep_former_ids (Process *process)
+{
+  g_autofree char *path
+      = g_strconcat ("escalation/ladders/", process->ladder->key, "/stages", NULL);
+  const SafeguardNode *stages = safeguard_former_text_find (process->fit->layers, path);
+  guint position = 0;
+
+  if (stages != NULL)
+    SAFEGUARD_NODE_FOREACH (old, stages)
+      {
+        SafeguardNode *names
+            = (SafeguardNode *)safeguard_node_get (find_model_stage (process, position++), "also");
+        const SafeguardNode *id = safeguard_node_get (old, "id");
+        gboolean is_known = names == NULL;
+
+        if (names != NULL)
+          SAFEGUARD_NODE_FOREACH (name, names)
+            is_known |= safeguard_node_equal (name, id);
+        if (!is_known)
+          safeguard_amendment_add_text (process->fit->model, names, NULL, id->text);
+      }
+}
+
 static void
 fit_process (SafeguardModelFit *self, SafeguardNode *ladder)
 {
@@ -349,7 +375,10 @@ fit_process (SafeguardModelFit *self, SafeguardNode *ladder)
   guint later = own->len;
 
   if (own->len == 0)
-    return;
+    {
+      keep_former_ids (&process);
+      return;
+    }
   for (guint i = 0; i < own->len; i++)
     {
       const SafeguardRule *stage = &g_array_index (own, SafeguardRule, i);

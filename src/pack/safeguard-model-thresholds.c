@@ -2,6 +2,7 @@
 /* The model's levels of need are one unit, with their table. */
 #include "safeguard-model-private.h"
 
+#include "safeguard-former-text-private.h"
 #include "safeguard-unconfirmed-private.h"
 
 /* Our own reading of an area's levels may leave a duty with no level. */
@@ -21,6 +22,24 @@ may_have_gaps (const SafeguardLayers *layers)
   return FALSE;
 }
 
+/* An area's old level for early help may name a service, which is still who to contact. */
+static void
+keep_early_help_contact (SafeguardModelFit *self)
+{
+  const SafeguardNode *former = safeguard_former_text_find (self->layers, "thresholds/levels");
+  const SafeguardNode *levels = safeguard_model_find (self, "thresholds.levels");
+
+  if (former == NULL || levels == NULL)
+    return;
+  SAFEGUARD_NODE_FOREACH (old, former)
+    SAFEGUARD_NODE_FOREACH (level, levels)
+      if (safeguard_node_get (old, "contact") != NULL && safeguard_node_get (old, "duty") != NULL
+          && safeguard_node_equal (safeguard_node_get (old, "duty"),
+                                   safeguard_node_get (level, "duty")))
+        safeguard_amendment_add_text (self->model, (SafeguardNode *)level, "contact",
+                                      safeguard_node_say (old, "contact"));
+}
+
 void
 safeguard_model_fit_thresholds (SafeguardModelFit *self)
 {
@@ -28,7 +47,10 @@ safeguard_model_fit_thresholds (SafeguardModelFit *self)
 
   if (safeguard_model_find_local (self, "thresholds.levels", NULL) == NULL
       && safeguard_model_find_local (self, "thresholds.unnumbered-levels", NULL) == NULL)
-    return;
+    {
+      keep_early_help_contact (self);
+      return;
+    }
   if (rows != NULL && may_have_gaps (self->layers))
     safeguard_amendment_set (self->model, safeguard_amendment_get_root (self->model),
                              SAFEGUARD_PACK_FALLBACK_LEVELS, rows);

@@ -26,6 +26,7 @@ static const Place places[] = {
     {"thresholds", KEYS, TRUE},
     {"thresholds/levels", RULES},
     {"thresholds/patterns", RULES},
+    {"thresholds/topics", RULES},
     {"thresholds/table", KEYS},
     {"thresholds/table/rows", RULES},
     {"reviews", KEYS, TRUE},

@@ -45,6 +45,8 @@ char *safeguard_short_make_id (const char *name);
 guint safeguard_short_read_count (const char *text, const char **rest);
 /* "within a working week" as "5 working days". (transfer full) */
 char *safeguard_short_tidy_limit (const char *text);
+/* Whether a stage's @limit is only a length, without a phrase such as "from the start". */
+gboolean safeguard_short_is_plain_limit (const char *limit);
 /* Counts one short form. Returns FALSE, with an error, if the overlay has too many. */
 gboolean safeguard_short_count (SafeguardShort *self, const SafeguardNode *at);
 
@@ -73,6 +75,9 @@ void safeguard_short_replace_below_except (SafeguardShort *self,
                                            const GPtrArray *kept);
 /* The list of stages in a process, if it has any short form; otherwise NULL. */
 const SafeguardNode *safeguard_short_find_stages (const SafeguardNode *ladder);
+/* "Team managers" as "the team managers", and "A director" as "a director". An abbreviation or a
+ * title keeps its capitals. (transfer full) */
+char *safeguard_short_name_holder (const char *written);
 /* The name of the timescale for stage @number, which is called @who. (transfer full) */
 char *safeguard_short_name_timescale (guint number, const char *who, gboolean is_last);
 

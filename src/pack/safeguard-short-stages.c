@@ -359,10 +359,8 @@ keep_other_timescales (Process *self,
 
 /* --- the stages */
 
-/* "Team managers" as "the team managers", and "A director" as "a director". An abbreviation or a
- * title keeps its capitals. */
-static char *
-name_holder (const char *written)
+char *
+safeguard_short_name_holder (const char *written)
 {
   if (g_ascii_strcasecmp (written, "mediation") == 0)
     return g_strdup ("the mediator");
@@ -389,7 +387,7 @@ add_holder (Process *self, SafeguardNode *stage, const SafeguardNode *written)
   const char *known = self->stages->n_children == 1
                           ? "parties"
                           : safeguard_short_find_actor (self->overlay, get_name (written));
-  g_autofree char *name = name_holder (get_name (written));
+  g_autofree char *name = safeguard_short_name_holder (get_name (written));
 
   if (known == NULL)
     safeguard_short_add_actor (self->overlay, id, name, written);
@@ -420,6 +418,13 @@ static gboolean
 is_for_response (const char *limit)
 {
   return g_ascii_strncasecmp (limit, RESPOND, strlen (RESPOND)) == 0;
+}
+
+gboolean
+safeguard_short_is_plain_limit (const char *limit)
+{
+  return !is_for_response (limit) && !g_str_has_suffix (limit, FROM_THE_START)
+         && !g_str_equal (limit, SAME_LIMIT);
 }
 
 /* @text without "from the start". */
@@ -522,7 +527,13 @@ add_timescale (Process *self,
         self, safeguard_amendment_add (self->pack, timescale, "starts", SAFEGUARD_NODE_MAP, limit),
         "earlier-of", "entered", item, last->next);
   if (is_response)
-    add_text (self, met_by, NULL, "responded");
+    {
+      add_text (self, met_by, NULL, "responded");
+      add_text (self,
+                safeguard_amendment_add (self->pack, timescale, "first-screen", SAFEGUARD_NODE_MAP,
+                                         limit),
+                "late", decides ? "Overdue: respond today" : "Overdue: respond today, or escalate");
+    }
   add_text (self, met_by, NULL, "resolved");
   add_text (self, met_by, NULL, "withdrawn");
   if (decides || last != item)

@@ -142,13 +142,14 @@ contains (GListModel *issues, SafeguardIssue *issue)
  * layer below it, such as a stage that it takes the only way to. What that layer warns of without
  * it is for the author of that layer. */
 static GListModel *
-leave_out_others (GListModel *found, GListModel *below, const char *name)
+leave_out_others (GListModel *found, GListModel *below, const SafeguardPack *pack, const char *name)
 {
   GPtrArray *own = g_ptr_array_new ();
 
   for (guint i = 0; i < g_list_model_get_n_items (found); i++)
     {
-      SafeguardIssue *issue = safeguard_list_peek (found, i);
+      g_autoptr (SafeguardIssue) issue
+          = safeguard_overlay_claim_issue (pack, safeguard_list_peek (found, i));
       const char *source = safeguard_issue_get_source (issue);
 
       if (is_told (own, issue))
@@ -385,7 +386,8 @@ safeguard_catalogue_check_text (SafeguardCatalogue *self, const SafeguardPackTex
   g_autoptr (GListModel) below = pack != NULL ? check_pack (self, pack, log) : NULL;
   g_autoptr (GListModel) found = safeguard_issue_log_to_list (log);
 
-  return below != NULL ? leave_out_others (found, below, text->name) : g_steal_pointer (&found);
+  return below != NULL ? leave_out_others (found, below, pack, text->name)
+                       : g_steal_pointer (&found);
 }
 
 /**

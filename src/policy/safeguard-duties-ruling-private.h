@@ -11,3 +11,6 @@ SafeguardDutiesRuling *safeguard_policy_assess_duties_since (SafeguardPolicy *se
                                                              SafeguardRecord *record,
                                                              SafeguardDayNumber since,
                                                              SafeguardMoment at);
+/* The ids of the suggested duties that the timescale @id hides, and that no other pack does.
+ * (transfer container) */
+GPtrArray *safeguard_policy_list_hidden_duties (SafeguardPolicy *self, const char *id);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-duties-ruling-private.h"
 
+#include "safeguard-additions-private.h"
 #include "safeguard-adopts-private.h"
 #include "safeguard-assurance-private.h"
 #include "safeguard-citation-private.h"
@@ -587,6 +588,7 @@ is_meeting (SafeguardPolicy *policy, const SafeguardTimescaleRule *rule)
   return FALSE;
 }
 
+/* Whether it takes the place of the suggested duties. One under `add` does not. */
 static gboolean
 is_local_duty (gconstpointer data, gconstpointer policy)
 {
@@ -594,7 +596,35 @@ is_local_duty (gconstpointer data, gconstpointer policy)
 
   return safeguard_timescale_rule_get_basis (rule) == SAFEGUARD_BASIS_LOCAL
          && rule->repeats.kind != SAFEGUARD_REPEATS_NEVER && rule->national == NULL
+         && safeguard_node_get (rule->node, SAFEGUARD_PACK_ADDED) == NULL
          && !is_meeting ((SafeguardPolicy *)policy, rule);
+}
+
+GPtrArray *
+safeguard_policy_list_hidden_duties (SafeguardPolicy *self, const char *id)
+{
+  const SafeguardTimescaleRule *own
+      = safeguard_timescales_find (safeguard_policy_peek_timescales (self), id, NULL);
+  g_autoptr (GPtrArray) duties = safeguard_policy_list_duties (self);
+  GPtrArray *ids = g_ptr_array_new ();
+
+  if (!g_ptr_array_find (duties, own, NULL) || !is_local_duty (own, self))
+    return ids;
+  for (guint i = 0; i < duties->len; i++)
+    {
+      const SafeguardTimescaleRule *rule = duties->pdata[i];
+
+      if (is_local_duty (rule, self) && rule->pack != own->pack)
+        {
+          g_ptr_array_set_size (ids, 0);
+          break;
+        }
+      if (is_standing_duty (rule) && !is_meeting (self, rule)
+          && safeguard_timescale_rule_get_basis (rule) == SAFEGUARD_BASIS_MODEL)
+        g_ptr_array_add (ids, rule->id);
+    }
+
+  return ids;
 }
 
 /* Returns 0 if it has never been done. */

@@ -20,6 +20,10 @@ void safeguard_overlay_check (SafeguardPack *overlay,
                               const SafeguardLayers *layers,
                               SafeguardIssueLog *log);
 
+/* If @issue is in the model, returns a copy at the nearest line of @overlay, which must have caused
+ * it. Otherwise returns a new reference. */
+SafeguardIssue *safeguard_overlay_claim_issue (const SafeguardPack *overlay, SafeguardIssue *issue);
+
 typedef struct
 {
   const SafeguardNode *node; /* in the overlay */
@@ -54,7 +58,12 @@ void safeguard_overlay_check_endings (const SafeguardPack *overlay,
 
 /* --- safeguard-overlay-lines.c. Each returns indented lines of YAML. (transfer full) */
 
-/* @written, which is the unit at @path, under `add`. */
-char *safeguard_overlay_write_addition (const char *path, const SafeguardNode *written);
+#define SAFEGUARD_OVERLAY_USE_ADD "To keep them, write this part with 'add':\n"
+
+/* @written, which is the unit at @path, under `add`. The members whose ids are in @joining, which
+ * may be NULL, keep their other groups. */
+char *safeguard_overlay_write_addition (const char *path,
+                                        const SafeguardNode *written,
+                                        GPtrArray *joining);
 /* The SafeguardNodes in @rules, without their citations, under @path. */
 char *safeguard_overlay_write_rules (const char *path, const GPtrArray *rules);

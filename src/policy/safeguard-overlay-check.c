@@ -3,6 +3,8 @@
 #include "safeguard-overlay-check-private.h"
 
 #include "safeguard-additions-private.h"
+#include "safeguard-bundled-model-private.h"
+#include "safeguard-former-text-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-issue-trial-private.h"
 #include "safeguard-list-private.h"
@@ -45,6 +47,35 @@ safeguard_overlay_report (const SafeguardOverlayNote *note, SafeguardIssueLog *l
 
   safeguard_issue_set_remedy (issue, remedy);
   safeguard_issue_log_add_issue (log, issue);
+}
+
+static gboolean
+is_in_model (const SafeguardPack *overlay, SafeguardIssue *issue)
+{
+  const char *source = safeguard_issue_get_source (issue);
+
+  return source != NULL && g_str_has_prefix (source, SAFEGUARD_MODEL_PREFIX)
+         && !g_str_equal (
+             source, safeguard_document_get_name (safeguard_pack_get_root (overlay)->document));
+}
+
+SafeguardIssue *
+safeguard_overlay_claim_issue (const SafeguardPack *overlay, SafeguardIssue *issue)
+{
+  const SafeguardNode *node = safeguard_pack_get_root (overlay);
+  const char *path = safeguard_issue_get_path (issue);
+
+  if (path == NULL || !is_in_model (overlay, issue) || !safeguard_addition_is_in (node, ""))
+    return g_object_ref (issue);
+
+  g_auto (GStrv) keys = g_strsplit_set (path, ".[", -1);
+
+  for (char **key = keys; *key != NULL && safeguard_node_get (node, *key) != NULL; key++)
+    node = safeguard_node_get (node, *key);
+
+  return safeguard_issue_new_at (issue,
+                                 &(SafeguardPlace){safeguard_document_get_name (node->document),
+                                                   node->line, node->column, path});
 }
 
 /* A copy of @layers that is not yet completed. A region's pack is inserted after the layers are
@@ -91,6 +122,7 @@ check_losses (const SafeguardPack *overlay, const SafeguardLayers *layers, Safeg
   g_autoptr (SafeguardIssueLog) errors = safeguard_issue_log_new (FALSE);
   g_autoptr (SafeguardLayers) before = copy_layers (layers), after = copy_layers (layers);
 
+  safeguard_former_text_restore (before);
   keep_heading (before, overlay);
   safeguard_policy_complete_layers (before, errors);
   safeguard_policy_complete_layers (after, errors);
@@ -118,9 +150,11 @@ check_additions (const SafeguardPack *overlay,
       SafeguardError code = safeguard_issue_get_code (issue);
       gboolean compares_limits = code == SAFEGUARD_ERROR_LOOSER_TIMESCALE
                                  || code == SAFEGUARD_ERROR_INCOMPARABLE_TIMESCALE;
+      gboolean is_own = g_strcmp0 (safeguard_issue_get_source (issue), name) == 0
+                        || is_in_model (overlay, issue);
 
       if (safeguard_issue_get_severity (issue) == SAFEGUARD_ISSUE_SEVERITY_ERROR
-          || (!compares_limits && g_strcmp0 (safeguard_issue_get_source (issue), name) == 0))
+          || (is_own && !compares_limits))
         safeguard_issue_log_add_issue (log, issue);
     }
 }

@@ -6,6 +6,9 @@
 #include "safeguard-national-rules-private.h"
 #include "safeguard-overlay-risks-private.h"
 
+/* More than this are only counted, if a national event ends them too. */
+#define MAX_LISTED 12
+
 /* What an entry with one event can say. */
 typedef struct
 {
@@ -177,6 +180,7 @@ check_event (const Entry *blank,
   const GPtrArray *steps = blank->rules->parts[SAFEGUARD_CASEWORK_STEPS];
   g_autoptr (GString) responses = g_string_new (NULL), others = g_string_new (NULL);
   Entry entry = *blank;
+  guint n_others = 0;
 
   say (&entry, event->word, TRUE);
   safeguard_word_set_add (&entry.certain, event->word);
@@ -188,7 +192,10 @@ check_event (const Entry *blank,
 
       if (is_national_step (blank->rules, step) && step != blank->rules->other
           && can_end (&entry, step))
-        append_id (step->is_response ? responses : others, step->rule.id);
+        {
+          append_id (step->is_response ? responses : others, step->rule.id);
+          n_others += !step->is_response;
+        }
     }
   if (responses->len == 0 && others->len == 0)
     return;
@@ -205,14 +212,17 @@ check_event (const Entry *blank,
   g_string_append_printf (message, "can complete or end these national %s: %s",
                           responses->len > 0 ? "responses to a report" : "tasks",
                           responses->len > 0 ? responses->str : others->str);
-  if (responses->len > 0 && others->len > 0)
+  if (responses->len > 0 && counts_as->len > 0 && n_others > MAX_LISTED)
+    g_string_printf (
+        remedy, "It can also end %u other tasks, such as those for a particular risk. ", n_others);
+  else if (responses->len > 0 && others->len > 0)
     g_string_printf (remedy, "It can also end %s. ", others->str);
   g_string_append (
       remedy, is_unguarded
                   ? "Add it to a national event's 'when' instead, so that it "
                     "gets the same safeguards."
                   : "Some end only with a manager's approval, or if the entry names the report.");
-  safeguard_overlay_report (&(SafeguardOverlayNote){written, name, SAFEGUARD_ERROR_WRONG_VALUE,
+  safeguard_overlay_report (&(SafeguardOverlayNote){written, name, SAFEGUARD_ERROR_EVENT_ENDS_TASKS,
                                                     is_unguarded
                                                         ? SAFEGUARD_ISSUE_SEVERITY_WARNING
                                                         : SAFEGUARD_ISSUE_SEVERITY_INFORMATION,

@@ -4,8 +4,14 @@
 
 #include <string.h>
 
-#include "safeguard-json-private.h"
-#include "safeguard-rule-paths-private.h"
+#include "safeguard-additions-private.h"
+
+typedef struct
+{
+  GString *text;
+  const char *without; /* a key to leave out, or NULL */
+  GPtrArray *joining;  /* the ids of the members whose `body` goes under `add`, or NULL */
+} Lines;
 
 static void
 append_text (GString *out, const char *text, gboolean is_quoted)
@@ -35,78 +41,95 @@ append_key (GString *out, const char *key)
   g_string_append_c (out, ':');
 }
 
-/* Writes @node on one line. @without is a key to leave out, or NULL. */
+static gboolean
+needs_add (const Lines *self, const SafeguardNode *value)
+{
+  const char *member = safeguard_rule_get_id (value->parent);
+
+  return self->joining != NULL && member != NULL && g_strcmp0 (value->key, "body") == 0
+         && g_ptr_array_find_with_equal_func (self->joining, member, g_str_equal, NULL);
+}
+
+/* Writes @node on one line. */
 static void
-append_value (GString *out, const SafeguardNode *node, const char *without)
+append_value (Lines *self, const SafeguardNode *node)
 {
   const char *separator = "";
 
   if (node->kind == SAFEGUARD_NODE_SCALAR)
     {
-      append_text (out, node->text, node->quoted);
+      append_text (self->text, node->text, node->quoted);
       return;
     }
-  g_string_append_c (out, node->kind == SAFEGUARD_NODE_MAP ? '{' : '[');
+  g_string_append_c (self->text, node->kind == SAFEGUARD_NODE_MAP ? '{' : '[');
   SAFEGUARD_NODE_FOREACH (child, node)
     {
-      if (without != NULL && g_strcmp0 (child->key, without) == 0)
+      if (self->without != NULL && g_strcmp0 (child->key, self->without) == 0)
         continue;
-      g_string_append (out, separator);
+      g_string_append (self->text, separator);
       separator = ", ";
       if (child->key != NULL)
         {
-          append_key (out, child->key);
-          g_string_append_c (out, ' ');
+          append_key (self->text, child->key);
+          g_string_append (self->text, needs_add (self, child) ? " {add: " : " ");
         }
-      append_value (out, child, without);
+      append_value (self, child);
+      if (needs_add (self, child))
+        g_string_append_c (self->text, '}');
     }
-  g_string_append_c (out, node->kind == SAFEGUARD_NODE_MAP ? '}' : ']');
+  g_string_append_c (self->text, node->kind == SAFEGUARD_NODE_MAP ? '}' : ']');
 }
 
 static void
-indent (GString *out, guint depth)
+indent (Lines *self, guint depth)
 {
-  g_string_append_printf (out, "%*s", (int)depth * 2 + 2, "");
+  g_string_append_printf (self->text, "%*s", (int)depth * 2 + 2, "");
 }
 
 static void
-append_heading (GString *out, guint depth, const char *key)
+append_heading (Lines *self, guint depth, const char *key)
 {
-  indent (out, depth);
-  append_key (out, key);
-  g_string_append_c (out, '\n');
+  indent (self, depth);
+  append_key (self->text, key);
+  g_string_append_c (self->text, '\n');
 }
 
 static void
-append_line (GString *out, guint depth, const SafeguardNode *node, const char *without)
+append_line (Lines *self, guint depth, const SafeguardNode *node)
 {
-  indent (out, depth);
+  indent (self, depth);
   if (node->key != NULL)
-    append_key (out, node->key);
-  g_string_append (out, node->key != NULL ? " " : "- ");
-  append_value (out, node, without);
-  g_string_append_c (out, '\n');
+    append_key (self->text, node->key);
+  g_string_append (self->text, node->key != NULL ? " " : "- ");
+  append_value (self, node);
+  g_string_append_c (self->text, '\n');
 }
 
 /* Returns the depth below @path. */
 static guint
-append_path (GString *out, const char *path)
+append_path (Lines *self, const char *path)
 {
   g_auto (GStrv) keys = g_strsplit (path, "/", -1);
   guint depth = 0;
 
   for (; keys[depth] != NULL; depth++)
-    append_heading (out, depth, keys[depth]);
+    append_heading (self, depth, keys[depth]);
 
   return depth;
 }
 
 static void
-append_added (GString *out, guint depth, const SafeguardNode *node)
+append_added (Lines *self, guint depth, const SafeguardNode *node)
 {
-  append_heading (out, depth, "add");
+  const SafeguardNode *added = safeguard_addition_get (node, SAFEGUARD_SHAPE_RULES);
+
+  append_heading (self, depth, "add");
   SAFEGUARD_NODE_FOREACH (child, node)
-    append_line (out, depth + 1, child, NULL);
+    if (child != added)
+      append_line (self, depth + 1, child);
+  if (added != NULL)
+    SAFEGUARD_NODE_FOREACH (child, added)
+      append_line (self, depth + 1, child);
 }
 
 static gboolean
@@ -119,48 +142,50 @@ is_list_of_rules (const char *parent, const SafeguardNode *node)
 }
 
 char *
-safeguard_overlay_write_addition (const char *path, const SafeguardNode *written)
+safeguard_overlay_write_addition (const char *path,
+                                  const SafeguardNode *written,
+                                  GPtrArray *joining)
 {
-  GString *out = g_string_new (NULL);
+  Lines lines = {g_string_new (NULL), NULL, joining}, *self = &lines;
   gboolean has_lists = FALSE;
 
   if (safeguard_rule_path_get_shape (path) == SAFEGUARD_SHAPE_VALUE)
     {
       g_autofree char *parent = safeguard_rule_path_dup_parent (path);
-      guint depth = append_path (out, parent);
+      guint depth = append_path (self, parent);
 
-      append_heading (out, depth, "add");
-      append_line (out, depth + 1, written, NULL);
-      return g_string_free (out, FALSE);
+      append_heading (self, depth, "add");
+      append_line (self, depth + 1, written);
+      return g_string_free (self->text, FALSE);
     }
 
-  guint depth = append_path (out, path);
+  guint depth = append_path (self, path);
 
   SAFEGUARD_NODE_FOREACH (child, written)
     has_lists |= is_list_of_rules (path, child);
   if (!has_lists)
-    append_added (out, depth, written);
+    append_added (self, depth, written);
   else
     SAFEGUARD_NODE_FOREACH (child, written)
       if (is_list_of_rules (path, child))
         {
-          append_heading (out, depth, child->key);
-          append_added (out, depth + 1, child);
+          append_heading (self, depth, child->key);
+          append_added (self, depth + 1, child);
         }
       else
-        append_line (out, depth, child, NULL);
+        append_line (self, depth, child);
 
-  return g_string_free (out, FALSE);
+  return g_string_free (self->text, FALSE);
 }
 
 char *
 safeguard_overlay_write_rules (const char *path, const GPtrArray *rules)
 {
-  GString *out = g_string_new (NULL);
-  guint depth = append_path (out, path);
+  Lines lines = {g_string_new (NULL), "cite"}, *self = &lines;
+  guint depth = append_path (self, path);
 
   for (guint i = 0; i < rules->len; i++)
-    append_line (out, depth, rules->pdata[i], "cite");
+    append_line (self, depth, rules->pdata[i]);
 
-  return g_string_free (out, FALSE);
+  return g_string_free (self->text, FALSE);
 }

@@ -8,9 +8,15 @@
 #include "safeguard-additions-private.h"
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-national-rules-private.h"
+#include "safeguard-policy-processes-private.h"
 #include "safeguard-short-private.h"
+#include "safeguard-topics-private.h"
 
 #define PATTERNS "thresholds/patterns"
+#define TOPICS "thresholds/topics"
+#define PROCESSES "governance/procedures"
+/* With fewer topics than this, an overlay is unlikely to have a whole table of indicators. */
+#define MIN_WHOLE_TOPICS 3
 #define LEVELS "thresholds/levels"
 #define ELSEWHERE "escalation/elsewhere"
 
@@ -186,7 +192,9 @@ is_meant (const Comparison *self, const Rule *rule, const char *unit)
 {
   if (is_off (self, rule->path))
     return TRUE;
-  if (g_str_equal (unit, PATTERNS))
+  /* These are never adopted. */
+  if (g_str_equal (unit, PATTERNS) || g_str_equal (unit, TOPICS)
+      || safeguard_rule_path_is_within (unit, PROCESSES))
     return FALSE;
   /* An overlay that adopts the model has only the suggestions that it lists under `except`. */
   if (is_suggestion (rule) && find_written (self, "adopts/model") != NULL)
@@ -206,8 +214,9 @@ typedef struct
 {
   char *unit;
   GString *names;
-  char *list;       /* the path that the last of @names is under */
-  GPtrArray *nodes; /* the whole rules among them */
+  char *list;         /* the path that the last of @names is under */
+  GPtrArray *nodes;   /* the whole rules among them */
+  GPtrArray *joining; /* the ids of the members whose groups the overlay lists */
   gboolean are_suggestions;
 } Loss;
 
@@ -220,6 +229,7 @@ free_loss (gpointer data)
   g_free (loss->list);
   g_string_free (loss->names, TRUE);
   g_ptr_array_unref (loss->nodes);
+  g_ptr_array_unref (loss->joining);
   g_free (loss);
 }
 
@@ -229,8 +239,8 @@ is_loss_of (gconstpointer loss, gconstpointer unit)
   return g_str_equal (((const Loss *)loss)->unit, unit);
 }
 
-/* @part is the part of @rule that is lost, or NULL for all of it. */
-static void
+/* @part describes the part of @rule that is lost, or is NULL for all of it. */
+static Loss *
 add_loss (Comparison *self, const char *unit, const Rule *rule, const char *part)
 {
   guint index = self->losses->len;
@@ -241,7 +251,8 @@ add_loss (Comparison *self, const char *unit, const Rule *rule, const char *part
     {
       Loss *loss = g_new (Loss, 1);
 
-      *loss = (Loss){g_strdup (unit), g_string_new (NULL), NULL, g_ptr_array_new (), TRUE};
+      *loss = (Loss){g_strdup (unit),    g_string_new (NULL), NULL,
+                     g_ptr_array_new (), g_ptr_array_new (),  TRUE};
       g_ptr_array_add (self->losses, loss);
     }
 
@@ -252,13 +263,15 @@ add_loss (Comparison *self, const char *unit, const Rule *rule, const char *part
     g_string_append (loss->names, is_same_list ? ", " : "; ");
   if (!is_same_list && !safeguard_rule_path_is_within (unit, list) && last_slash != NULL)
     g_string_append_printf (loss->names, "%s ", last_slash + 1);
-  g_string_append_printf (loss->names, part != NULL ? "'%s' from '%s'" : "%s'%s'",
-                          part != NULL ? part : "", safeguard_rule_get_id (rule->node));
+  g_string_append_printf (loss->names, "%s'%s'", part != NULL ? part : "",
+                          safeguard_rule_get_id (rule->node));
   if (part == NULL)
     g_ptr_array_add (loss->nodes, (gpointer)rule->node);
   loss->are_suggestions &= is_suggestion (rule);
   g_free (loss->list);
   loss->list = g_steal_pointer (&list);
+
+  return loss;
 }
 
 /* Timescales and actors go with the rules that use them, and the model always has a quorum. */
@@ -267,8 +280,8 @@ is_rule_by_itself (const Rule *rule)
 {
   static const char *const subjects[]
       = {"thresholds", "reviews", "escalation", "governance", "funding", NULL};
-  static const char *const wording[]
-      = {"id", "name", "cite", "note", "verified", "because", "pick", "first-screens", NULL};
+  static const char *const wording[] = {"id",       "name",    "also", "cite",          "note",
+                                        "verified", "because", "pick", "first-screens", NULL};
 
   return safeguard_path_is_in (rule->path, subjects)
          && !safeguard_rule_path_is_within (rule->path, "governance/quorum")
@@ -295,7 +308,11 @@ compare_keys (Comparison *self, const char *unit, const Rule *old, const Rule *r
 
       if (value != NULL && safeguard_node_get (rule->node, keys[i]) == NULL
           && !names_what_is_off (self, value))
-        add_loss (self, unit, old, keys[i]);
+        {
+          g_autofree char *part = g_strdup_printf ("the key '%s' of ", keys[i]);
+
+          add_loss (self, unit, old, part);
+        }
     }
 }
 
@@ -306,16 +323,20 @@ compare_groups (Comparison *self, const char *unit, const Rule *old, const Rule 
   const SafeguardNode *was = safeguard_node_get (old->node, "body");
   const SafeguardNode *is = safeguard_node_get (rule->node, "body");
 
-  if (was == NULL || is == NULL || is->document == self->written->document)
+  if (was == NULL || is == NULL || !g_str_equal (unit, "governance/seats"))
     return;
-  SAFEGUARD_NODE_FOREACH (group, was)
-    {
-      gboolean is_kept = group->text == NULL || names_what_is_off (self, group);
 
-      SAFEGUARD_NODE_FOREACH (kept, is)
-        is_kept |= safeguard_node_equal (kept, group);
-      if (!is_kept)
-        add_loss (self, unit, old, group->text);
+  g_autofree const char **groups = safeguard_node_as_texts (was, NULL);
+  g_autofree const char **kept = safeguard_node_as_texts (is, NULL);
+
+  for (guint i = 0; groups != NULL && kept != NULL && groups[i] != NULL; i++)
+    {
+      g_autofree char *path = safeguard_rule_path_join ("governance/bodies", groups[i]);
+      g_autofree char *part = g_strdup_printf ("the place on '%s' of ", groups[i]);
+
+      if (!g_strv_contains (kept, groups[i]) && !is_off (self, path))
+        g_ptr_array_add (add_loss (self, unit, old, part)->joining,
+                         (char *)safeguard_rule_get_id (old->node));
     }
 }
 
@@ -324,15 +345,17 @@ compare_rule (Comparison *self, const Rule *old)
 {
   const Rule *rule = g_hash_table_lookup (self->after.by_path, old->path);
   gboolean is_about_levels = safeguard_rule_path_is_within (old->path, "thresholds")
-                             && !safeguard_rule_path_is_within (old->path, PATTERNS);
+                             && !safeguard_rule_path_is_within (old->path, PATTERNS)
+                             && !safeguard_rule_path_is_within (old->path, TOPICS);
   g_autofree char *unit
       = is_about_levels ? g_strdup (LEVELS) : safeguard_rule_path_dup_unit (old->path);
 
   if (g_hash_table_lookup (self->before.by_path, old->path) != old || is_meant (self, old, unit))
     return;
-  if (rule != NULL && rule->node->document != self->written->document)
+  if (rule != NULL)
     compare_groups (self, unit, old, rule);
-  else if (rule != NULL && find_written (self, old->path) != NULL)
+  if (rule != NULL && rule->node->document == self->written->document
+      && find_written (self, old->path) != NULL)
     compare_keys (self, unit, old, rule);
   if (rule != NULL || !is_rule_by_itself (old))
     return;
@@ -368,7 +391,10 @@ make_remedy (const Comparison *self, const Loss *loss)
       lines = safeguard_overlay_write_rules (loss->list, loss->nodes);
       return g_strconcat ("To keep them, add these lines:\n", lines, NULL);
     }
-  if (written == NULL || safeguard_addition_is_in (written, loss->unit))
+  if (safeguard_rule_path_is_within (loss->unit, PROCESSES))
+    return g_strdup ("Copy the whole process from the model, or give yours another id.");
+  if (written == NULL
+      || (safeguard_addition_is_in (written, loss->unit) && loss->joining->len == 0))
     return g_strdup ("They depend on a rule that this overlay changes. Give your own instead.");
   if (safeguard_rule_path_matches (loss->unit, "escalation/ladders/*"))
     {
@@ -381,13 +407,13 @@ make_remedy (const Comparison *self, const Loss *loss)
         {
           g_autofree char *path = safeguard_rule_path_join (loss->unit, "stages");
 
-          lines = safeguard_overlay_write_addition (path, written);
+          lines = safeguard_overlay_write_addition (path, written, NULL);
         }
     }
   if (lines == NULL)
-    lines = safeguard_overlay_write_addition (loss->unit, written);
+    lines = safeguard_overlay_write_addition (loss->unit, written, loss->joining);
 
-  return g_strconcat ("To keep them, write this part with 'add':\n", lines, NULL);
+  return g_strconcat (SAFEGUARD_OVERLAY_USE_ADD, lines, NULL);
 }
 
 /* The model withdraws these suggestions so that they cannot change the area's own rule. */
@@ -417,11 +443,75 @@ report (const Comparison *self, const Loss *loss, SafeguardIssueLog *log)
       path = parent;
     }
   safeguard_overlay_report (
-      &(SafeguardOverlayNote){find_written (self, path), name, SAFEGUARD_ERROR_WRONG_VALUE,
+      &(SafeguardOverlayNote){find_written (self, path), name, SAFEGUARD_ERROR_RULE_REMOVED,
                               is_expected (self, loss) ? SAFEGUARD_ISSUE_SEVERITY_INFORMATION
                                                        : SAFEGUARD_ISSUE_SEVERITY_WARNING,
                               message, remedy},
       log);
+}
+
+/* --- the model's units that are in no layer, and apply unless a layer has its own */
+
+/* `patterns: {}` turns them off. */
+static void
+add_patterns (Comparison *self, const SafeguardLayers *before)
+{
+  const SafeguardNode *own = find_written (self, PATTERNS);
+
+  if (own == NULL || own->first == NULL
+      || safeguard_layers_get (before, "thresholds.patterns", NULL) != NULL)
+    return;
+
+  const SafeguardPack *model = safeguard_bundled_model_get_patterns ();
+
+  list_rules (&self->before, model, safeguard_pack_find (model, "thresholds.patterns"), PATTERNS);
+}
+
+/* Forms keep only the model's topics that have a `part`. */
+static void
+add_topics (Comparison *self, const SafeguardLayers *before)
+{
+  static SafeguardPack *cache;
+  const SafeguardNode *own = find_written (self, TOPICS);
+
+  if (own == NULL || own->first == NULL || own->n_children >= MIN_WHOLE_TOPICS
+      || safeguard_addition_is_in (own, TOPICS)
+      || safeguard_layers_get (before, "thresholds.topics", NULL) != NULL)
+    return;
+
+  const SafeguardPack *model = safeguard_model_unit_load ("model-indicators.yaml", &cache);
+
+  SAFEGUARD_NODE_FOREACH (topic, safeguard_pack_find (model, "thresholds.topics"))
+    {
+      g_autofree char *path = safeguard_rule_path_join (TOPICS, topic->key);
+
+      if (safeguard_node_get (topic, "part") == NULL)
+        list_rules (&self->before, model, topic, path);
+    }
+}
+
+/* A process with two or more stages is meant to replace the suggested one. */
+static void
+add_processes (Comparison *self, const SafeguardLayers *before)
+{
+  const SafeguardNode *processes = find_written (self, PROCESSES);
+
+  for (const SafeguardNode *own = processes != NULL ? processes->first : NULL; own != NULL;
+       own = own->next)
+    {
+      const SafeguardNode *stages = safeguard_node_get (own, "stages");
+
+      if (own->key == NULL || (stages != NULL && stages->n_children > 1))
+        continue;
+
+      const SafeguardPack *model = safeguard_model_peek_processes ();
+      g_autofree char *path = safeguard_rule_path_join (PROCESSES, own->key);
+      g_autofree char *section = g_strconcat ("governance.procedures.", own->key, NULL);
+
+      if (safeguard_pack_find (model, section) != NULL
+          && safeguard_layers_get (before, section, NULL) == NULL)
+        list_rules (&self->before, model, safeguard_pack_find (model, section), path);
+    }
 }
 
 void
@@ -432,19 +522,12 @@ safeguard_overlay_check_losses (const SafeguardPack *overlay,
 {
   g_autoptr (GPtrArray) losses = g_ptr_array_new_with_free_func (free_loss);
   Comparison self = {.written = safeguard_pack_get_root (overlay), .losses = losses};
-  const SafeguardNode *patterns = find_written (&self, PATTERNS);
 
   init_rules (&self.before, before);
   init_rules (&self.after, after);
-  /* The model's patterns apply if no layer has any, and `patterns: {}` turns them off. */
-  if (patterns != NULL && patterns->first != NULL
-      && safeguard_layers_get (before, "thresholds.patterns", NULL) == NULL)
-    {
-      const SafeguardPack *model = safeguard_bundled_model_get_patterns ();
-
-      list_rules (&self.before, model, safeguard_pack_find (model, "thresholds.patterns"),
-                  PATTERNS);
-    }
+  add_patterns (&self, before);
+  add_topics (&self, before);
+  add_processes (&self, before);
   for (guint i = 0; i < self.before.rules->len; i++)
     compare_rule (&self, self.before.rules->pdata[i]);
   for (guint i = 0; i < losses->len; i++)

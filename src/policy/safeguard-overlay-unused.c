@@ -5,9 +5,13 @@
 #include "safeguard-additions-private.h"
 #include "safeguard-duties-ruling-private.h"
 #include "safeguard-overlay-risks-private.h"
+#include "safeguard-policy-processes-private.h"
 #include "safeguard-procedure-private.h"
 #include "safeguard-record-names-private.h"
 #include "safeguard-stage-event-private.h"
+
+#define ADD_STAGE                                                                                  \
+  "Add the stage of the review or process that it belongs to, such as 'stage: rapid-review'."
 
 typedef struct
 {
@@ -24,15 +28,15 @@ warn (Check *self,
       const SafeguardNode *node,
       const char *section,
       const char *id,
-      SafeguardError code,
       char *message,
       const char *remedy)
 {
   g_autofree char *name = g_strconcat (section, ".", id, NULL);
 
-  safeguard_overlay_report (
-      &(SafeguardOverlayNote){node, name, code, SAFEGUARD_ISSUE_SEVERITY_WARNING, message, remedy},
-      self->log);
+  safeguard_overlay_report (&(SafeguardOverlayNote){node, name, SAFEGUARD_ERROR_NO_EFFECT,
+                                                    SAFEGUARD_ISSUE_SEVERITY_WARNING, message,
+                                                    remedy},
+                            self->log);
   g_free (message);
 }
 
@@ -60,7 +64,7 @@ check_process (Check *self, const SafeguardNode *written, const char *id)
 {
   if (!g_str_equal (id, "between-practitioners") && !g_str_equal (id, "between-partners")
       && is_for_anything (self, id) && is_for_anything (self, "between-practitioners"))
-    warn (self, written, "escalation.ladders", id, SAFEGUARD_ERROR_UNREACHABLE_STAGE,
+    warn (self, written, "escalation.ladders", id,
           g_strdup_printf ("the process '%.60s' is never chosen, unless a disagreement gives it as "
                            "its 'kind'",
                            id),
@@ -168,8 +172,6 @@ is_case_event (Check *self, const char *event)
 static const char *
 find_why_unlisted (Check *self, const SafeguardTimescaleRule *rule)
 {
-  static const char *const add_stage
-      = "Add the stage of the review or process that it belongs to, such as 'stage: rapid-review'.";
   const char *why = NULL;
 
   if (rule->kind != SAFEGUARD_TIMESCALE_KIND_DUTY || rule->national != NULL
@@ -179,10 +181,10 @@ find_why_unlisted (Check *self, const SafeguardTimescaleRule *rule)
   if (rule->start.kind == SAFEGUARD_START_NOT_STATED)
     return "Give the event that it 'starts' from.";
   if (rule->start.kind == SAFEGUARD_START_DUE_OF)
-    return is_in_a_stage (self, rule->start.due_of) ? add_stage : NULL;
+    return is_in_a_stage (self, rule->start.due_of) ? ADD_STAGE : NULL;
   for (char **event = rule->start.events; *event != NULL; event++)
     if (is_process_event (self, *event) && !is_case_event (self, *event))
-      why = add_stage;
+      why = ADD_STAGE;
     else if (is_office_event (self, *event) && !is_case_event (self, *event))
       why = "This event cannot start a timescale. Give the date in the record instead, or start "
             "from the event that meets one of the partnership's regular duties.";
@@ -205,11 +207,39 @@ check_own_events (Check *self,
 
   for (; node != NULL && own != NULL && *own != NULL; own++)
     if (national == NULL || !g_strv_contains ((const char *const *)national, *own))
-      warn (self, node, "timescales", rule->id, SAFEGUARD_ERROR_CLOCK_OUT_OF_REACH,
+      warn (self, node, "timescales", rule->id,
             g_strdup_printf ("'%.60s' does not end the national timescale '%.60s', which runs as "
                              "well as yours",
                              *own, rule->id),
             "Use the national event. For a further step, add a timescale with a new id.");
+}
+
+/* A regular duty of the partnership's own hides those that the model suggests. */
+static void
+check_hidden_duties (Check *self, const SafeguardNode *written, const SafeguardTimescaleRule *rule)
+{
+  /* The suggested duties come with the suggested processes. */
+  g_autoptr (SafeguardPolicy) whole = rule->repeats.kind != SAFEGUARD_REPEATS_NEVER
+                                          ? safeguard_policy_with_processes (self->policy, NULL)
+                                          : NULL;
+  g_autoptr (GPtrArray) hidden
+      = whole != NULL ? safeguard_policy_list_hidden_duties (whole, rule->id) : NULL;
+  g_autofree char *path = safeguard_rule_path_join ("timescales", rule->id);
+
+  if (hidden == NULL || hidden->len == 0)
+    return;
+  g_ptr_array_add (hidden, NULL);
+
+  g_autofree char *ids = g_strjoinv ("', '", (char **)hidden->pdata);
+  g_autofree char *message = g_strdup_printf (
+      "this removes the suggested duties from the partnership's checklist: '%s'", ids);
+  g_autofree char *lines = safeguard_overlay_write_addition (path, written, NULL);
+  g_autofree char *remedy = g_strconcat (SAFEGUARD_OVERLAY_USE_ADD, lines, NULL);
+
+  safeguard_overlay_report (
+      &(SafeguardOverlayNote){written, g_strdelimit (path, "/", '.'), SAFEGUARD_ERROR_RULE_REMOVED,
+                              SAFEGUARD_ISSUE_SEVERITY_WARNING, message, remedy},
+      self->log);
 }
 
 static void
@@ -227,8 +257,12 @@ check_timescale (Check *self, const SafeguardNode *written, const char *id)
     why = "It belongs to a stage that this area does not use. Change that stage's limit in your "
           "own list of stages instead.";
   if (why != NULL)
-    warn (self, written, "timescales", id, SAFEGUARD_ERROR_CLOCK_OUT_OF_REACH,
-          g_strdup_printf ("the timescale '%.60s' is not on any checklist", id), why);
+    warn (self, written, "timescales", id,
+          g_strdup_printf (
+              "the timescale '%.60s' is not on the checklist of the record that starts it", id),
+          why);
+  if (rule != NULL)
+    check_hidden_duties (self, written, rule);
   if (rule == NULL || rule->national == NULL)
     return;
   /* In a child's case, either timescale's event completes the step. */
@@ -253,9 +287,10 @@ check_duty (Check *self, const SafeguardNode *written, const char *id)
       if (duty != NULL && duty->document != written->document)
         return;
     }
-  warn (self, written, "thresholds.duties", id, SAFEGUARD_ERROR_SHADOWED_ROW,
-        g_strdup_printf ("the duty '%.60s' is on no checklist if any national duty applies", id),
-        "Add a step under 'casework.steps' instead, or widen the 'when' of a national duty.");
+  warn (
+      self, written, "thresholds.duties", id,
+      g_strdup_printf ("the duty '%.60s' is not on any checklist if any national duty applies", id),
+      "Add a step under 'casework.steps' instead, or widen the 'when' of a national duty.");
 }
 
 /* --- the overlay */

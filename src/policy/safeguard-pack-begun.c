@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-former-text-private.h"
+
 /* Copies an area's short pack into its starter pack. Each section replaces its example. */
 
 #define SOURCES "\nsources:\n"
@@ -39,6 +41,11 @@ list_sections (const char *pack)
     {
       Section section = {at, strcspn (at, ":\n"), (gsize)(find_end (at) - at)};
 
+      /* The old rules are left out, and so is the comment above them. */
+      const char *comment = g_strstr_len (at, (gssize)section.length, "\n\n#");
+
+      if (comment != NULL && g_str_has_prefix (at + section.length, SAFEGUARD_PACK_FORMER))
+        section.length = (gsize)(comment - at);
       while (section.length > 0 && g_ascii_isspace (at[section.length - 1]))
         section.length--;
       if (g_ascii_isalpha (*at))
@@ -133,7 +140,7 @@ safeguard_pack_begin_from (const char *starter, const char *held)
         add_sources (pack, section);
       else if (is_called (section, "status"))
         add_status (pack, section);
-      else if (!is_header_key (section))
+      else if (!is_header_key (section) && !is_called (section, SAFEGUARD_PACK_FORMER))
         add_rules (pack, section);
     }
 

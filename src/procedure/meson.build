@@ -18,6 +18,7 @@ safeguard_sources += files(
   'safeguard-procedure.c',
   'safeguard-proceeding-findings.c',
   'safeguard-proceeding-ruling.c',
+  'safeguard-responses.c',
   'safeguard-proceeding-stance.c',
   'safeguard-proceeding-summary.c',
   'safeguard-proceeding.c',

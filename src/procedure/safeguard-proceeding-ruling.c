@@ -6,6 +6,7 @@
 #include "safeguard-gap-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-responses-private.h"
 #include "safeguard-short-mark-private.h"
 #include "safeguard-stage-private.h"
 
@@ -252,51 +253,6 @@ find_act (SafeguardProceedingRuling *self, SafeguardEvent *event)
   return act != SAFEGUARD_NO_ACT ? safeguard_procedure_get_act (self->procedure, (guint)act) : NULL;
 }
 
-/* Whether a stage says "respond within". Leaving such a stage meets its timescale too. */
-static gboolean
-has_short_response (SafeguardProceedingRuling *self)
-{
-  SafeguardTimescales *timescales = safeguard_procedure_peek_timescales (self->procedure);
-
-  for (guint i = 0; i < safeguard_timescales_get_n (timescales); i++)
-    {
-      const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
-
-      if (g_strcmp0 (safeguard_node_say (rule->node, SAFEGUARD_SHORT_MARK), "stage") == 0
-          && g_strv_contains ((const char *const *)rule->met_by, "responded"))
-        return TRUE;
-    }
-
-  return FALSE;
-}
-
-/* Whether event @n is a response that was followed by an escalation on the same date. Without a
- * time, it would also meet the next stage's timescale for a response. */
-static gboolean
-is_overtaken_response (SafeguardProceedingRuling *self, SafeguardRecord *record, guint n)
-{
-  SafeguardEvent *event = safeguard_record_peek_event (record, n);
-  const SafeguardActRule *act = find_act (self, event);
-  const SafeguardMoment *at = safeguard_event_peek_moment (event);
-
-  if (act == NULL || !g_str_equal (act->id, "responded"))
-    return FALSE;
-  while (++n < safeguard_record_get_n_events (record))
-    {
-      event = safeguard_record_peek_event (record, n);
-
-      const SafeguardMoment *later = safeguard_event_peek_moment (event);
-
-      if (later->day != at->day || (later->has_time && at->has_time))
-        continue;
-      act = find_act (self, event);
-      if (act != NULL && act->role == SAFEGUARD_ACT_ESCALATES)
-        return has_short_response (self);
-    }
-
-  return FALSE;
-}
-
 static void
 append_happened (SafeguardProceedingRuling *self, SafeguardRecord *from, SafeguardRecord *to)
 {
@@ -312,8 +268,6 @@ append_happened (SafeguardProceedingRuling *self, SafeguardRecord *from, Safegua
 
       if (!safeguard_progress_has_happened (safeguard_event_peek_moment (event), until)
           && !may_be_planned (self, id))
-        continue;
-      if (is_overtaken_response (self, from, i))
         continue;
       /* Limits know the id alone, whatever people called it. */
       if (strcmp (id, type) == 0)
@@ -391,8 +345,9 @@ list_current (SafeguardProceedingRuling *self, SafeguardRecord *record)
 /* What has happened, and for each stage that the matter came to "entered-" and "left-" it, so that
  * a limit can be counted from the start of a stage or from its end. */
 static SafeguardRecord *
-make_chronology (SafeguardProceedingRuling *self, SafeguardRecord *whole, guint first_visit)
+make_chronology (SafeguardProceedingRuling *self, SafeguardRecord *entered, guint first_visit)
 {
+  g_autoptr (SafeguardRecord) whole = safeguard_responses_filter (self->procedure, entered);
   g_autoptr (SafeguardRecord) record = first_visit > 0
                                            ? list_since_closure (self, whole, first_visit)
                                            : list_current (self, whole);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-former-text-private.h"
 #include "safeguard-finding-private.h"
 
 #define MAX_YEARS 5
@@ -49,10 +50,12 @@ is_based_on (const SafeguardPack *pack, const char *section, const char *source)
   if (cites (rules, source))
     return TRUE;
 
-  /* The levels of need also depend on the definitions, and on the pack's main document. */
+  /* The levels of need also depend on the definitions, and on the pack's main document, unless
+   * its levels are no longer used. */
   return rules != NULL && g_str_equal (section, "thresholds")
          && (cites (safeguard_pack_find (pack, "definitions"), source)
-             || g_str_equal (main_source->text, source));
+             || (g_str_equal (main_source->text, source)
+                 && safeguard_pack_find (pack, SAFEGUARD_PACK_FORMER ".judged") == NULL));
 }
 
 /* When the oldest such source of @pack was published, or NULL. */

@@ -11,6 +11,10 @@
 GPtrArray *safeguard_level_choices_list (SafeguardThresholds *thresholds, gboolean with_model);
 /* Finds a level by its number, id or name. (transfer full) (nullable) */
 SafeguardLevel *safeguard_level_choices_find (SafeguardThresholds *thresholds, const char *text);
+/* The same for a stored judgement that has only a number or an id. That may mean one of the area's
+ * old levels, which the model's have replaced. */
+SafeguardLevel *safeguard_level_choices_find_stored (SafeguardThresholds *thresholds,
+                                                     const char *text);
 /* A level that may have been chosen under other rules. It has a number if @thresholds still has it.
  * Returns NULL if @id, @name or @duty is missing or wrong. (transfer full) */
 SafeguardLevel *safeguard_level_choices_restore (SafeguardThresholds *thresholds,

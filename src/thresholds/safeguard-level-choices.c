@@ -2,6 +2,7 @@
 /* The levels that a professional can choose in a judgement. */
 #include "safeguard-level-choices-private.h"
 
+#include "safeguard-former-text-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-names-private.h"
 #include "safeguard-whole-number-private.h"
@@ -121,8 +122,66 @@ safeguard_level_choices_list (SafeguardThresholds *thresholds, gboolean with_mod
              : choices;
 }
 
-SafeguardLevel *
-safeguard_level_choices_find (SafeguardThresholds *thresholds, const char *text)
+/* Whether the area has no levels, or only the model's. */
+static gboolean
+has_model_levels (SafeguardThresholds *thresholds)
+{
+  SafeguardPack *pack = NULL;
+
+  return safeguard_layers_get (thresholds->layers, "thresholds.levels", &pack) == NULL
+         || g_str_equal (safeguard_pack_get_area (pack), "model");
+}
+
+/* A level for both need and protection carries the lesser duty. */
+static const char *
+find_former_duty (SafeguardThresholds *thresholds, const SafeguardNode *level, SafeguardGrade grade)
+{
+  const SafeguardNode *rows
+      = safeguard_former_text_find (thresholds->layers, "thresholds/table/rows");
+
+  for (const SafeguardNode *row = rows != NULL ? rows->first : NULL; row != NULL; row = row->next)
+    {
+      const SafeguardNode *then = safeguard_node_get (row, "then");
+
+      if (safeguard_node_equal (safeguard_node_get (then, "level"),
+                                safeguard_node_get (level, "number"))
+          && g_strcmp0 (safeguard_node_say (then, "statute"), SAFEGUARD_DUTY_CHILD_IN_NEED) == 0)
+        return SAFEGUARD_DUTY_CHILD_IN_NEED;
+    }
+
+  return duties[grade - 1];
+}
+
+/* Finds one of the area's old levels by its id or number. (transfer full) (nullable) */
+static SafeguardLevel *
+find_former (SafeguardThresholds *thresholds, const char *text)
+{
+  const SafeguardNode *responses = safeguard_former_text_find (thresholds->layers, "judged");
+  const SafeguardNode *levels
+      = safeguard_former_text_find (thresholds->layers, "thresholds/levels");
+  const SafeguardNode *definitions = safeguard_former_text_find (thresholds->layers, "definitions");
+
+  if (responses == NULL)
+    return NULL;
+  SAFEGUARD_NODE_FOREACH (response, responses)
+    {
+      const SafeguardNode *old
+          = safeguard_node_find_rule (levels != NULL ? levels : definitions, response->key);
+      SafeguardGrade grade = find_grade (safeguard_grade_ids, response->text);
+
+      if (grade != SAFEGUARD_GRADE_NONE
+          && (g_str_equal (text, response->key)
+              || g_strcmp0 (text, safeguard_node_say (old, "number")) == 0))
+        return safeguard_level_choices_restore (
+            thresholds, response->key, safeguard_node_say (old, "name"),
+            find_former_duty (thresholds, old, grade), response->text);
+    }
+
+  return NULL;
+}
+
+static SafeguardLevel *
+find_current (SafeguardThresholds *thresholds, const char *text)
 {
   g_autoptr (GPtrArray) choices = safeguard_level_choices_list (thresholds, TRUE);
   g_autofree char *model_id = g_strconcat ("model-", text, NULL);
@@ -154,6 +213,22 @@ safeguard_level_choices_find (SafeguardThresholds *thresholds, const char *text)
   return g_ptr_array_find_with_equal_func (choices, id != NULL ? id : model_id, has_id, &place)
              ? g_object_ref (choices->pdata[place])
              : NULL;
+}
+
+SafeguardLevel *
+safeguard_level_choices_find (SafeguardThresholds *thresholds, const char *text)
+{
+  SafeguardLevel *level = find_current (thresholds, text);
+
+  return level != NULL ? level : find_former (thresholds, text);
+}
+
+SafeguardLevel *
+safeguard_level_choices_find_stored (SafeguardThresholds *thresholds, const char *text)
+{
+  SafeguardLevel *former = has_model_levels (thresholds) ? find_former (thresholds, text) : NULL;
+
+  return former != NULL ? former : safeguard_level_choices_find (thresholds, text);
 }
 
 SafeguardLevel *

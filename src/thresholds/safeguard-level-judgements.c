@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "safeguard-former-text-private.h"
 #include "safeguard-phrase-private.h"
 
 typedef struct
@@ -23,7 +24,9 @@ is_highest_level (SafeguardJudgement *judgement, SafeguardThresholds *thresholds
   SafeguardLevel *chosen = safeguard_judgement_peek_chosen (judgement);
 
   if (level == 0 && chosen != NULL)
-    return safeguard_level_peek_texts (chosen)->grade == SAFEGUARD_GRADE_CHILD_PROTECTION;
+    return safeguard_level_peek_texts (chosen)->grade == SAFEGUARD_GRADE_CHILD_PROTECTION
+           || safeguard_former_text_is_highest_level (thresholds->layers,
+                                                      safeguard_level_get_id (chosen));
 
   return level > 0 && safeguard_thresholds_find_level (thresholds, level + 1) == NULL;
 }

@@ -18,6 +18,7 @@ typedef struct
   const SafeguardNode *asks; /* a list of facts, or NULL */
   GPtrArray *rows;           /* of SafeguardTopicRow */
   GListModel *citations;
+  gboolean is_added; /* forms offer it as well as the model's */
 } SafeguardIndicatorTopic;
 
 typedef struct

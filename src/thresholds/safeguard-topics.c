@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-additions-private.h"
 #include "safeguard-keys-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-node-remedy-private.h"
@@ -103,6 +104,7 @@ read_topic (const char *id, const SafeguardNode *node, SafeguardPack *pack, Safe
 
   safeguard_node_check_keys (node, safeguard_pack_indicator_topic_keys, log);
   topic->id = id;
+  topic->is_added = safeguard_node_get (node, SAFEGUARD_PACK_ADDED) != NULL;
   topic->name = safeguard_node_require_text (node, "name", log);
   topic->group = safeguard_node_as_text (safeguard_node_get (node, "group"), log);
   topic->part = part >= 0 ? parts[part] : NULL;
@@ -232,6 +234,12 @@ safeguard_topics_compile (SafeguardThresholds *thresholds, SafeguardIssueLog *lo
       for (guint j = 0; j < topic->rows->len; j++)
         inherit_from_model (topic->rows->pdata[j]);
       g_ptr_array_add (thresholds->topics, topic);
+      for (guint j = 0; topic->is_added && j < get_model ()->len; j++)
+        if (g_str_equal (((SafeguardIndicatorTopic *)get_model ()->pdata[j])->id, topic->id))
+          safeguard_node_complain_with_remedy (rule->node, log, SAFEGUARD_ERROR_DUPLICATE_ID,
+                                               "Give your topic another id. Forms then offer both.",
+                                               "the model already has the topic '%.60s'",
+                                               topic->id);
     }
   if (safeguard_issue_log_get_n_errors (log) == n_errors)
     for (guint i = 0; i < rules->len; i++)
@@ -243,6 +251,9 @@ static gboolean
 replaces (gconstpointer own, gconstpointer model)
 {
   const SafeguardIndicatorTopic *a = own, *b = model;
+
+  if (a->is_added)
+    return FALSE;
 
   return b->part == NULL || a->part == b->part || g_str_equal (a->id, b->id);
 }

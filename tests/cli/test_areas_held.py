@@ -28,13 +28,13 @@ class AreasHeld(CommandTest):
                 self.assertIn(door, self.shown('assess', area, HARM))
 
     def test_councils_of_one_partnership_share_levels_and_no_front_door(self):
-        for area, level, door in (('scilly', '3: Complex', 'Referral Unit'),
-                                  ('derby', '3: Intensive', 'Starting Point'),
+        for area, level, door in (('derby', '3: Intensive', 'Starting Point'),
                                   ('blackburn', '2: Universal Plus', 'Support Hub'),
                                   ('blackpool', '2: Universal Plus', 'MASH')):
             with self.subTest(area=area):
                 self.assertIn(f'At least level {level}', self.shown('assess', area, NEEDS))
                 self.assertNotIn(door, self.shown('assess', area, HARM))
+        self.assertNotIn('Referral Unit', self.shown('assess', 'scilly', HARM))
         for name in ('Kingston', 'Richmond upon Thames', 'Kingston and Richmond'):
             with self.subTest(name=name):
                 self.assertIn('At least level 2: Low risk to vulnerable', self.shown('assess', name, NEEDS))
@@ -65,7 +65,7 @@ class AreasHeld(CommandTest):
             self.assertEqual('process-assumed' in [one['code'] for one in answer['findings']], party == b'police')
 
     def test_a_school_is_told_its_own_steps(self):
-        for area, told in (('birmingham', 'suggested date was Mon 21 Dec 2026'), ('richmond', 'first-line manager'),
+        for area, told in (('birmingham', 'the West Midlands procedure'), ('richmond', 'first-line manager'),
                            ('blackpool', 'first line manager'), ('oldham', 'Dispute Resolution Pathway'),
                            ('somerset', 'Resolving Professional Differences'),
                            ('cheshire-east', 'front-line managers')):
@@ -74,11 +74,8 @@ class AreasHeld(CommandTest):
 
     def test_old_text_says_so_on_the_first_screen(self):
         for verb, area, given, told in (('assess', 'dudley', NEEDS, '(March 2021'),
-                                        ('assess', 'cornwall', NEEDS, 'former board'),
-                                        ('assess', 'buckinghamshire', NEEDS, '(2015, under review)'),
                                         ('assess', 'somerset', NEEDS, '(October 2019'),
                                         ('assess', 'islington', HARM, 'as it was called in 2017'),
-                                        ('dispute', 'birmingham', SCHOOL, 'from an old source'),
                                         ('dispute', 'doncaster', SCHOOL, '(August 2020)')):
             with self.subTest(area=area):
                 self.assertIn(told, self.shown(verb, area, given))

@@ -422,7 +422,7 @@ class NothingIsUntold(NewsTest):
                             seen.add(part)
         sections = set(json.loads((PACKS / 'safeguard-pack.schema.json').read_text())['properties'])
         frame = {'id', 'area', 'safeguard-pack', 'needs-library', 'overlays', 'beside', 'decides', 'replaced', 'note',
-                 'adopts', 'earlier-editions'}
+                 'adopts', 'earlier-editions', 'reasons'}
         self.assertEqual(sections - frame - {part[0] for part in seen}, set())
 
     def is_told(self, pack, leaf):

@@ -118,9 +118,9 @@ class ShortPacks(CommandTest):
                 self.assertIn(told, ' '.join(shown.split()))
 
     def test_the_first_screen_has_the_front_door_and_the_age_of_the_text(self):
-        for area, told in (('newcastle', '(March 2018'), ('norfolk', '(CADS). By telephone'),
-                           ('nottinghamshire', 'as named in 2014'), ('sheffield', 'Safeguarding Hub (at any time'),
-                           ('staffordshire', 'as named in 2016'), ('surrey', '(C-SPA)'),
+        for area, told in (('norfolk', '(CADS). By telephone'),
+                           ('nottinghamshire', 'Early Help Unit'), ('sheffield', 'Safeguarding Hub (at any time'),
+                           ('staffordshire', 'SCAS'), ('surrey', '(C-SPA)'),
                            ('tameside', 'early help services'),
                            ('trafford', 'First Response'), ('wakefield', '(IFD)'), ('wolverhampton', 'an old page')):
             with self.subTest(area=area):

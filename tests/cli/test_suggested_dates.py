@@ -80,9 +80,9 @@ class SuggestedDatesTest(CommandTest):
 
     def test_the_model_replaces_the_later_stages(self):
         for step in ({}, {'to': 'later-stages'}):
-            answer = self.dispute('birmingham', [RAISED, {**ESCALATED, **step}], '2026-12-24')
+            answer = self.dispute('newcastle', [RAISED, {**ESCALATED, **step}], '2026-12-24')
             self.assertEqual(answer['result']['stage'], 'model-line-managers')
-            self.assertEqual(clock(answer, 'professionals-agree')['state'], 'met')
+            self.assertEqual(clock(answer, 'model-between-practitioners-practitioners')['state'], 'met')
 
     def test_an_own_timescale_is_overdue(self):
         answer = self.dispute('kingston-upon-hull', [RAISED, ESCALATED], '2026-12-24',

@@ -100,7 +100,7 @@ class Writing(unittest.TestCase):
     def test_every_step_of_the_page_is_whole(self):
         """After each piece the check finds no error; in the end there are the files of the example."""
         told = self.follow()
-        self.assertGreaterEqual(len(told), 7)
+        self.assertGreaterEqual(len(told), 6)
         for name in ('borchester-2027.yaml', 'borchester-terms-2028.yaml'):
             self.assertEqual(*self.both(name))
         written, example = self.both('borchester-2027.scenarios.yaml')

@@ -86,6 +86,12 @@ class Governance(OverlayCase):
         made = audit(area, ('return-received', {'by': 'police', 's11-prevent': 'exceeded', 's11-training': 'not-met'}))
         self.assertEqual(len(made.evaluate().find_table('standards').rows), 9)
 
+    def test_a_grade_that_falls_short_is_not_the_worst(self):
+        area = self.open('governance: {grades: {add: {mostly-met: {name: Mostly met, meets: false}}}}')
+        schema = json.dumps(audit(area).describe('return-received'))
+        self.assertEqual(list(dict.fromkeys(re.findall(r'"([a-z-]*met)"', schema))),
+                         ['met', 'partly-met', 'mostly-met', 'not-met'])
+
 
 class Fund(OverlayCase):
     def test_a_heading(self):
@@ -97,7 +103,9 @@ class Fund(OverlayCase):
         area = self.open('funding:\n  contributors: {add: {probation: {name: probation}}}\n'
                          '  reserves: {add: {training-reserve: {name: Training reserve, purpose: training}}}')
         self.assertEqual(balance(area, ('received', {'from': 'probation', 'pence': 50})), 1050)
-        balance(area, *[('reserve-added', {'reserve': name, 'pence': 1}) for name in ('training-reserve', 'review-reserve')])
+        for name in ('training-reserve', 'review-reserve'):
+            self.assertEqual(balance(area, ('reserve-added', {'reserve': name, 'pence': 1})),
+                             balance(self.open(''), ('reserve-added', {'reserve': 'review-reserve', 'pence': 1})))
 
     def test_a_changed_clause_needs_its_own_words(self):
         self.assertEqual([issue['code'] for issue in self.check('funding: {add: {host: {agency: health}}}')],
@@ -107,8 +115,8 @@ class Fund(OverlayCase):
     def test_two_overlays_both_add(self):
         packs = [self.write(HEADING), self.write(HEADING.replace('conference', 'awards'), adopts='', name='more')]
         area = safeguard.Area.open('rutland', packs=[str(path) for path in packs], now='2026-12-18')
-        self.assertEqual(balance(area, *[('spent', {'heading': name, 'pence': 1}) for name in ('conference', 'awards')]),
-                         998)
+        spent = [('spent', {'heading': name, 'pence': 1}) for name in ('conference', 'awards')]
+        self.assertEqual(balance(area, *spent), 998)
 
 
 class Timescales(OverlayCase):
@@ -128,7 +136,9 @@ class Timescales(OverlayCase):
                          '[{id: model-line-managers, name: Team leaders, limit: 5 working days}]}}}}')
         self.assertEqual(due_dates(dispute(area))['model-stage-1'], '2026-11-12')
         self.assertEqual(due_dates(dispute(area, 'escalated'))['model-stage-2'], '2026-11-17')
-        self.assertIn('Team leaders', str(dispute(area, 'escalated').evaluate(DAY).summary))
+        for result in dispute(area, 'escalated').evaluate(DAY), dispute(area).evaluate('2026-11-20'):
+            self.assertIn('team leaders', str(result.summary).lower())
+            self.assertNotIn('line managers', str(result.summary))
 
     def test_a_new_process_keeps_the_other_routes(self):
         area = self.open('escalation: {ladders: {add: {about-money: {covers: money, stages: '
@@ -147,12 +157,29 @@ class Timescales(OverlayCase):
 
         self.assertEqual(states(), [('overdue', '2026-11-15')])
         self.assertEqual(states(('responded', {'at': '2026-11-13', 'by': 'local-authority'})), [('done', '2026-11-15')])
+        self.assertEqual(states(('responded', {'at': '2026-11-13', 'by': 'school'})), [('overdue', '2026-11-15')])
+
+    def test_a_regular_duty_joins_the_suggested_ones(self):
+        def duties(rules):
+            return {item.id for item in record(self.open(rules), 'partnership', 'opened').evaluate(DAY).checklist}
+
+        added = duties('timescales: {add: {strategy: {name: Review the strategy, repeats: {times: 1, per: year}, '
+                       'starts: arrangements-in-force, met-by: strategy-reviewed}}}')
+        self.assertEqual(added ^ duties(''), {'strategy/1'})
 
 
-class Patterns(OverlayCase):
+class Thresholds(OverlayCase):
+    def test_a_topic_joins_the_models(self):
+        def offered(rules):
+            schema = json.dumps(self.open(rules).create('concern').describe('observed'))
+            return set(re.findall(r'"([a-z-]+/[a-z0-9-]+)"', schema))
+
+        own = '{ours: {name: Ours, indicators: {damp: {says: The home is damp, response: early-help}}}}'
+        self.assertEqual(offered('thresholds: {topics: {add: %s}}' % own) ^ offered(''), {'ours/damp'})
+
     def test_the_models_patterns_still_apply(self):
         def is_reviewed(area):
-            made = record(area, 'concern', *[('referral-sent', {'at': f'2026-{month}-02'}) for month in ('05', '08', '11')])
+            made = record(area, 'concern', *[('referral-sent', {'at': f'2026-0{month}-02'}) for month in (5, 7, 9)])
             return 'repeated-referrals-sent' in made.evaluate(DAY).to_json()
 
         own = '{visits: {name: Two failed visits, count: {of: [visit-attempted], at-least: 2}, review: true}}'
@@ -181,12 +208,19 @@ class Mistakes(OverlayCase):
                       'governance: {votes: {add: {approve-budget: {add: [health]}}}}',
                       'governance: {votes: {add: {approve-budgt: {sign-off: partnership-chair}}}}',
                       'funding: {add: [conference]}',
+                      'governance: {procedures: {training: {acts: {add: {booked: {name: Booked}}}}}}',
+                      'escalation: {ladders: {between-practitioners: {stages: {add: '
+                      '[{id: model-line-managers, limit: respond within 5 days}]}}}}',
                       'escalation: {ladders: {add: {between-practitioners: [A: 1 day, B: 2 days]}}}',
                       'escalation: {ladders: {between-practitioners: {stages: {add: [Mediation: 2 days]}}}}',
                       'escalation: {ladders: {between-practitioners: {stages: {add: [{id: managers, name: A}]}}}}'):
             for adopts in ({}, {'adopts': ''}):
                 errors = [issue['source'] for issue in self.check(rules, **adopts) if issue['severity'] == 'error']
                 self.assertEqual(errors[:1], ['ours.yaml'], (rules, adopts))
+
+    def test_a_mistyped_id_is_a_warning(self):
+        found, = self.check('governance: {expectations: {add: {s11-trainng: {name: Training}}}}')
+        self.assertEqual(found['nearest'], 's11-training')
 
     def test_a_rule_can_still_be_called_add(self):
         area = self.open('governance: {bodies: {add: {name: the ADD group, quorum: two partners}}}')

@@ -12,6 +12,14 @@ STAGES = '[Practitioners: 1 working day, Managers: 5 working days]'
 LOSSES = {
     'governance: {seats: {lay-member: {name: the lay member, body: executive, class: lay}}}':
         ('governance.seats', 'police-delegate'),
+    'governance: {seats: {education-member: {name: the head, body: executive, agency: school, class: core}}}':
+        ('governance.seats', 'quality-assurance'),
+    'governance: {seats: {add: {designated-professional: {body: quality-assurance}}}}':
+        ('governance.seats', 'rapid-review-panel'),
+    'timescales: {strategy: {name: Review the strategy, repeats: {times: 1, per: year}, '
+    'starts: arrangements-in-force, met-by: strategy-reviewed}}': ('timescales.strategy', 'independent-scrutiny'),
+    'thresholds: {topics: {ours: {name: Ours, indicators: {add: {says: Has ADD, response: early-help}}}}}':
+        ('thresholds.topics', 'housing'),
     'governance: {risks: {register: quality-assurance}}': ('governance.risks', 'model-very-high'),
     'governance: {risks: {rows: [{id: ten, when: {score: {is: 10}}, then: {handling: escalated, to: executive}}]}}':
         ('governance.risks', 'model-high'),
@@ -32,7 +40,7 @@ LOSSES = {
         ('timescales.agency-returns', 'falls-away-with'),
     'escalation: {ladders: {between-partners: [{id: model-executive, name: The Board, limit: 5 working days}]}}':
         ('escalation.ladders.between-partners', 'model-lead-partners'),
-    'thresholds: {patterns: {visits: {name: Failed visits, count: {of: [visit-attempted], at-least: 2}, review: true}}}':
+    'thresholds: {patterns: {visits: {name: Visits, count: {of: [visit-attempted], at-least: 2}, review: true}}}':
         ('thresholds.patterns', 'repeated-contacts'),
 }
 
@@ -48,7 +56,7 @@ def lines_of(issue):
 class Losses(OverlayCase):
     def warning(self, rules, path, **heading):
         found, = [issue for issue in self.check(rules, **heading) if issue['at']['path'] == path and lines_of(issue)]
-        self.assertEqual(found['severity'], 'warning')
+        self.assertEqual((found['code'], found['severity']), ('rule-removed', 'warning'))
         return found
 
     def removed(self, rules):
@@ -79,6 +87,17 @@ class Losses(OverlayCase):
         self.assertIn('conference-decision', named(warning))
         self.assertEqual(self.check(rules + lines_of(warning).partition('\n')[2]), [])
 
+    def test_a_suggested_process_is_a_loss_too(self):
+        rules = 'governance: {procedures: {training: {name: Training, stages: [{id: a, name: A, holder: police}]}}}'
+        self.assertIn('rule-removed', [issue['code'] for issue in self.check(rules)])
+
+    def test_a_row_that_hides_the_models_is_reported_in_the_overlay(self):
+        rules = ('governance: {risks: {rows: {add: '
+                 '[{id: ten-up, when: {score: {at-least: 10}}, then: {handling: escalated, to: executive}}]}}}')
+        for heading in ({}, {'adopts': ''}):
+            self.assertEqual({(issue['code'], issue['source']) for issue in self.check(rules, **heading)},
+                             {('shadowed-row', 'ours.yaml'), ('impossible-row', 'ours.yaml')})
+
     def test_a_reason_ends_the_warning(self):
         rules = 'governance: {grades: {good: {name: Good, meets: true}, poor: {name: Poor, meets: false}}}\n'
         self.assertEqual(self.check(rules + 'reasons: {governance.grades: We have two grades.}'), [])
@@ -104,37 +123,39 @@ class NoEffect(OverlayCase):
 
     def test_a_process_that_is_never_chosen(self):
         self.assertEqual(self.codes('escalation: {ladders: {add: {ours: %s}}}' % STAGES),
-                         [('unreachable-stage', 'escalation.ladders.add.ours')])
+                         [('no-effect', 'escalation.ladders.add.ours')])
 
     def test_a_duty_on_no_checklist(self):
+        starts = ('notification-sent', 'raised', 'return-requested', 'appointed', 'not-stated',
+                  '{due-of: rapid-review}')
         duty = 'timescales: {tell: {name: Tell the lead member, limit: 2 working days, met-by: told, %s}}'
-        for start in ('notification-sent', 'raised', 'return-requested', 'appointed', 'not-stated', '{due-of: rapid-review}'):
-            self.assertEqual(self.codes(duty % f'starts: {start}'), [('clock-out-of-reach', 'timescales.tell')], start)
+        for start in starts:
+            self.assertEqual(self.codes(duty % f'starts: {start}'), [('no-effect', 'timescales.tell')], start)
         for rest in ('starts: notification-sent, stage: rapid-review', 'starts: raised, stage: model-practitioners',
                      'starts: executive-met', 'starts: signposted'):
             self.assertEqual(self.codes(duty % rest), [], rest)
 
     def test_a_duty_that_the_national_ones_hide(self):
-        rules = 'thresholds: {duties: [{id: ours, name: Young carers, when: young-carer, urgency: next, do: Offer help.}]}'
-        self.assertEqual(self.codes(rules), [('shadowed-row', 'thresholds.duties[0]')])
+        rules = 'thresholds: {duties: [{id: ours, name: Carers, when: young-carer, urgency: next, do: Offer help.}]}'
+        self.assertEqual(self.codes(rules), [('no-effect', 'thresholds.duties[0]')])
 
     def test_the_limit_of_a_stage_that_was_replaced(self):
-        rules = 'timescales: {model-stage-2: 5 working days}\nescalation: {ladders: {between-practitioners: %s}}' % STAGES
+        rules = 'timescales: {model-stage-2: 5 days}\nescalation: {ladders: {between-practitioners: %s}}' % STAGES
         for heading in ({}, {'adopts': ''}):
-            self.assertIn(('clock-out-of-reach', 'timescales.model-stage-2'), self.codes(rules, **heading))
+            self.assertIn(('no-effect', 'timescales.model-stage-2'), self.codes(rules, **heading))
 
     def test_an_event_that_does_not_meet_the_national_timescale(self):
         rules = 'timescales: {notify-panel: {limit: 3 working days, starts: authority-aware, met-by: %s}}'
-        self.assertEqual(self.codes(rules % 'our-form-sent'), [('clock-out-of-reach', 'timescales.notify-panel.met-by')])
+        self.assertEqual(self.codes(rules % 'our-form-sent'), [('no-effect', 'timescales.notify-panel.met-by')])
         self.assertEqual(self.codes(rules % 'notification-sent'), [])
 
 
 class Endings(OverlayCase):
     EVENT = 'casework:\n  events:\n    signposted: {name: Signposted}\n'
 
-    def is_discussion_open(self, rules, **fields):
+    def is_discussion_open(self, rules):
         area = safeguard.Area.open('rutland', packs=[str(self.write(rules))], now='2026-12-18')
-        made = record(area, 'concern', 'contact-received', ('facts', {'significant-harm': True}), ('signposted', fields))
+        made = record(area, 'concern', 'contact-received', ('facts', {'significant-harm': True}), 'signposted')
         return any(item.act == 'strategy-discussion' and item.state in ('due', 'overdue')
                    for item in made.evaluate().checklist)
 
@@ -157,11 +178,11 @@ class Endings(OverlayCase):
 
     def test_an_event_with_no_safeguards_is_a_warning(self):
         note, = self.check(self.EVENT + '  terms: {closure: {add: [signposted]}}')
-        self.assertEqual(note['severity'], 'warning')
+        self.assertEqual((note['code'], note['severity']), ('event-ends-tasks', 'warning'))
         self.assertIn('refer', named(note))
 
     def test_an_event_that_is_only_in_a_timescale(self):
-        note, = self.check('timescales: {assessment: {limit: 30 working days, starts: referral-received, met-by: signposted}}')
+        note, = self.check('timescales: {assessment: {limit: 9 days, starts: referral-received, met-by: signposted}}')
         self.assertIn('assessment', named(note))
 
 

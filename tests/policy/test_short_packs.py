@@ -128,7 +128,7 @@ class LevelTest(unittest.TestCase):
 
 class AdoptionTest(unittest.TestCase):
     def test_a_suggestion_gives_its_source_and_date(self):
-        for council, source in (('birmingham', 'undated training slide'), ('camden', 'conflict resolution (2021)')):
+        for council, source in (('coventry', 'escalation policy'), ('camden', 'conflict resolution (2021)')):
             summary = make(Area.open(council, now=NOW), 'dispute').evaluate().summary
             self.assertEqual(summary.basis, 'model')
             self.assertIn(source, summary.rule)

@@ -164,7 +164,7 @@ safeguard_judgement_event_recall (SafeguardEvent *event,
   SafeguardThresholds *then
       = policy != NULL ? safeguard_policy_get_thresholds (policy, NULL) : NULL;
   g_autoptr (SafeguardLevel) level
-      = then != NULL ? safeguard_level_choices_find (then, named) : NULL;
+      = then != NULL ? safeguard_level_choices_find_stored (then, named) : NULL;
 
   if (level == NULL)
     return;
@@ -194,7 +194,7 @@ read_level (SafeguardEvent *event, SafeguardConcern *concern, const char *named)
       safeguard_node_say (fields, "level-name"), safeguard_node_say (fields, "level-duty"),
       safeguard_node_say (fields, "level-response"));
 
-  return level != NULL ? level : safeguard_level_choices_find (concern->thresholds, named);
+  return level != NULL ? level : safeguard_level_choices_find_stored (concern->thresholds, named);
 }
 
 static gboolean

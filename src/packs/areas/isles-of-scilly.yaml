@@ -14,7 +14,7 @@ sources:
     url: https://www.supportincornwall.org.uk/kb5/cornwall/directory/site.page?id=kFKlmieyATU
 status:
   reading: >-
-    libsafeguard's own summary of the partnership's levels, as Cornwall Council describes them. It does not cover the
+    libsafeguard's own link to the partnership's threshold tool. It does not cover the current levels of need or the
     islands' front door
   in-part: {read: 2026-12-01, open: levels}
 

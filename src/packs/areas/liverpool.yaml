@@ -20,8 +20,8 @@ sources:
     url: https://liverpoolscp.org.uk/p/worried-or-concerned-about-a-child-or-young-person
 status:
   reading: >-
-    libsafeguard's own summary of the start of the page on levels, the pages on referrals and the start of the chapter
-    on escalation
+    libsafeguard's own summary of the start of the page on levels and the pages on referrals. It does not cover the
+    current escalation stages
   note: >-
     joint thresholds for Cheshire and Merseyside were being developed in September 2025, and may have replaced these
     levels
@@ -99,23 +99,36 @@ escalation:
   ladders:
     between-practitioners:
       name: A disagreement between practitioners or their agencies about a child
-      stages:
-        - id: workers
-          name: The two workers
-          do: resolve the disagreement
-          holder: parties
-          leads-to: [line-managers]
-          note: as soon as possible
-          cite: {document: escalation}
-        - id: line-managers
-          name: Their line managers
-          do: work together to resolve the disagreement
-          holder: parties
-          leads-to: [later-stages]
-          cite: {document: escalation}
-        - id: later-stages
-          name: The later stages
-          do: follow the local procedure (libsafeguard does not include its later stages)
-          holder: parties
-          cite: {document: escalation}
+      by-reference:
+        name: "Liverpool's escalation procedure"
+        says: "The chapter that was found dates from August 2019. The current stages are not included in libsafeguard."
+        cite: {document: escalation}
       cite: {document: escalation}
+
+# The stages date from August 2019.
+# Stored records may have these ids. The rules apply only if the partnership adopts them or builds on them.
+x-former:
+  escalation:
+    ladders:
+      between-practitioners:
+        name: A disagreement between practitioners or their agencies about a child
+        stages:
+          - id: workers
+            name: The two workers
+            do: resolve the disagreement
+            holder: parties
+            leads-to: [line-managers]
+            note: as soon as possible
+            cite: {document: escalation}
+          - id: line-managers
+            name: Their line managers
+            do: work together to resolve the disagreement
+            holder: parties
+            leads-to: [later-stages]
+            cite: {document: escalation}
+          - id: later-stages
+            name: The later stages
+            do: follow the local procedure (libsafeguard does not include its later stages)
+            holder: parties
+            cite: {document: escalation}
+        cite: {document: escalation}

@@ -16,7 +16,8 @@ sources:
     published: 2014
     url: https://www.wiganlscb.com/Professionals/Thresholds-of-Need-in-Wigan.aspx
 status:
-  reading: "libsafeguard's own summary of levels 1 to 3 on the current page, and level 4 on an older page from 2014"
+  reading: >-
+    libsafeguard's own summary of levels 1 to 3 on the current page. It does not cover the higher levels
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
@@ -32,10 +33,6 @@ definitions:
     name: "Level 3, Early Help (Complex Needs)"
     says: "the child has several needs that will only improve with coordinated multi-agency support"
     cite: {document: levels, section: Level 3}
-  level-4:
-    name: "Level 4, Complex or serious needs including child protection concerns"
-    says: "the child needs specialist services such as social care, and is referred immediately"
-    cite: {document: older-page, section: Level 4}
 
 thresholds:
   levels:
@@ -50,20 +47,8 @@ thresholds:
       name: Early Help (Complex Needs)
       duty: early-help
       cite: {document: levels, section: Level 3}
-    - number: 4
-      id: complex-or-serious-needs-including-child-protection-concerns
-      name: Complex or serious needs including child protection concerns
-      cite: {document: older-page, section: Level 4}
   table:
     rows:
-      - id: harm
-        when: {any: [likely-significant-harm, significant-harm]}
-        then: {level: 4, statute: section-47}
-        cite: {document: older-page, section: Level 4}
-      - id: child-in-need
-        when: {any: [significant-welfare-concern, health-or-development-impaired, disabled]}
-        then: {level: 4, statute: section-17}
-        cite: {document: older-page, section: Level 4}
       - id: several-needs
         when: complex-needs
         then: {level: 3}
@@ -78,3 +63,56 @@ thresholds:
         cite: {document: levels, section: Level 1}
   routes:
     professional: {id: front-door, name: "the Children's First Partnership Hub", cite: {document: levels}}
+
+# Level 4 is from a 2014 page.
+# Stored records may have these ids. The rules apply only if the partnership adopts them or builds on them.
+x-former:
+  judged:
+    universal: universal
+    earliest-help-additional-needs: early-help
+    early-help-complex-needs: targeted-help
+    complex-or-serious-needs-including-child-protection-concerns: child-protection
+  definitions:
+    level-4:
+      name: "Level 4, Complex or serious needs including child protection concerns"
+      says: "the child needs specialist services such as social care, and is referred immediately"
+      cite: {document: older-page, section: Level 4}
+  thresholds:
+    levels:
+      - {number: 1, id: universal, name: Universal, duty: universal, cite: {document: levels, section: Level 1}}
+      - number: 2
+        id: earliest-help-additional-needs
+        name: Earliest Help (Additional Needs)
+        duty: early-help
+        cite: {document: levels, section: Level 2}
+      - number: 3
+        id: early-help-complex-needs
+        name: Early Help (Complex Needs)
+        duty: early-help
+        cite: {document: levels, section: Level 3}
+      - number: 4
+        id: complex-or-serious-needs-including-child-protection-concerns
+        name: Complex or serious needs including child protection concerns
+        cite: {document: older-page, section: Level 4}
+    table:
+      rows:
+        - id: harm
+          when: {any: [likely-significant-harm, significant-harm]}
+          then: {level: 4, statute: section-47}
+          cite: {document: older-page, section: Level 4}
+        - id: child-in-need
+          when: {any: [significant-welfare-concern, health-or-development-impaired, disabled]}
+          then: {level: 4, statute: section-17}
+          cite: {document: older-page, section: Level 4}
+        - id: several-needs
+          when: complex-needs
+          then: {level: 3}
+          cite: {document: levels, section: Level 3}
+        - id: more-than-universal
+          when: {any: [additional-need, needs-unclear, increasing-unmet-need, complex-needs]}
+          then: {level: 2}
+          cite: {document: levels, section: Level 2}
+        - id: doing-well
+          when: {any: [good-progress, single-need-met-by-universal]}
+          then: {level: 1}
+          cite: {document: levels, section: Level 1}
