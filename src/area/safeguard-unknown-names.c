@@ -69,12 +69,11 @@ safeguard_unknown_name_advise (const char *what, const char *id, const GPtrArray
       return g_strdup_printf ("Use one of these %s: %s.", what, all);
     }
 
-  g_autoptr (GPtrArray) some
-      = g_ptr_array_copy (similar->len > 0 ? similar : (GPtrArray *)names, NULL, NULL);
+  if (similar->len == 0)
+    g_ptr_array_extend (similar, (GPtrArray *)names, NULL, NULL);
+  g_ptr_array_set_size (similar, (int)MIN (similar->len, MAX_SIMILAR));
 
-  g_ptr_array_set_size (some, (int)MIN (some->len, MAX_SIMILAR));
-
-  g_autofree char *list = safeguard_join (some, " or ");
+  g_autofree char *list = safeguard_join (similar, " or ");
 
   return g_strdup_printf ("Use one of the %u %s, such as %s.", names->len, what, list);
 }
