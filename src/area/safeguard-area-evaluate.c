@@ -12,6 +12,7 @@
 #include "safeguard-recommendations-private.h"
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-result-private.h"
+#include "safeguard-ruling-whole-private.h"
 #include "safeguard-typed-entries-private.h"
 #include "safeguard-unused-events-private.h"
 #include "safeguard-area-transfer-private.h"
@@ -178,6 +179,14 @@ compare_with_newest (SafeguardEvaluation evaluation, SafeguardResult *result)
   return result;
 }
 
+static void
+share_summary_with_parts (SafeguardRuling *result)
+{
+  for (guint i = 0; i < result->parts->len; i++)
+    if (!SAFEGUARD_IS_VOTE_RULING (result->parts->pdata[i]))
+      safeguard_ruling_join_whole (result->parts->pdata[i], result);
+}
+
 static SafeguardResult *
 evaluate_with_newest (SafeguardEvaluation evaluation, GError **error)
 {
@@ -190,6 +199,7 @@ evaluate_with_newest (SafeguardEvaluation evaluation, GError **error)
     result = compare_with_newest (evaluation, result);
   /* Comparing results made a plan, but a request may still change what it depends on. */
   g_clear_pointer (&result->plan, safeguard_plan_free);
+  share_summary_with_parts (SAFEGUARD_RULING (result));
 
   return result;
 }

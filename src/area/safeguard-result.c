@@ -12,6 +12,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-question-private.h"
+#include "safeguard-ruling-whole-private.h"
 #include "safeguard-stage-private.h"
 #include "safeguard-summary-questions-private.h"
 #include "safeguard-timescales-private.h"
@@ -40,7 +41,8 @@ G_DEFINE_ENUM_TYPE (SafeguardRecordStatus,
  * ```
  *
  * The details for each kind of record are in its parts, such as [method@Result.get_review]. The
- * findings, clocks and questions of the result are those of all its parts.
+ * findings, clocks and questions of the result are those of all its parts. Each part has the
+ * result's own summary, except for a vote.
  *
  * A result never changes, and any number of threads can use it at once. Each list is made when you
  * first ask for it.
@@ -85,6 +87,17 @@ safeguard_result_attach (SafeguardResult *self,
     self->free_attached[which](self->attached[which]);
   self->attached[which] = data;
   self->free_attached[which] = free_data;
+}
+
+static void
+safeguard_result_dispose (GObject *object)
+{
+  const GPtrArray *parts = SAFEGUARD_RULING (object)->parts;
+
+  for (guint i = 0; parts != NULL && i < parts->len; i++)
+    safeguard_ruling_leave_whole (parts->pdata[i]);
+
+  G_OBJECT_CLASS (safeguard_result_parent_class)->dispose (object);
 }
 
 static void
@@ -257,6 +270,21 @@ write_ruling (gpointer ruling, SafeguardJson *json)
     safeguard_json_put_null (json);
 }
 
+/* The meeting's part has the summary of the whole result, so this gives what it says by itself. */
+static void
+write_quorum_summary (SafeguardResult *self, SafeguardJson *json)
+{
+  SafeguardRuling *meeting = safeguard_result_find_part (self, SAFEGUARD_TYPE_MEETING_RULING);
+
+  if (meeting == NULL)
+    return;
+
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_make_own_summary (meeting);
+
+  safeguard_json_set_name (json, "quorum_summary");
+  safeguard_summary_write (summary, json);
+}
+
 static void
 write_result (SafeguardRuling *ruling, SafeguardJson *json)
 {
@@ -293,6 +321,7 @@ write_result (SafeguardRuling *ruling, SafeguardJson *json)
       safeguard_json_set_name (json, parts[i].name);
       write_ruling (safeguard_result_find_part (self, parts[i].type), json);
     }
+  write_quorum_summary (self, json);
   safeguard_json_add_list (json, "votes", safeguard_result_get_votes (self), write_ruling);
   if (self->kind->write_details != NULL)
     self->kind->write_details (&self->context, self, json);
@@ -305,6 +334,7 @@ safeguard_result_class_init (SafeguardResultClass *klass)
   GObjectClass *object_class = G_OBJECT_CLASS (klass);
   GParamFlags flags = G_PARAM_READABLE | G_PARAM_STATIC_STRINGS;
 
+  object_class->dispose = safeguard_result_dispose;
   object_class->finalize = safeguard_result_finalize;
   object_class->get_property = safeguard_result_get_property;
   klass->parent_class.add_findings = add_findings;
@@ -796,7 +826,8 @@ safeguard_result_get_votes (SafeguardResult *self)
  * safeguard_result_get_concern: (get-property concern)
  * @self: a result
  *
- * Gets the level of need and the duties towards the child.
+ * Gets the level of need and the duties towards the child. These describe only the recorded facts.
+ * The table `stages` says whether the child is on a plan, or in care.
  *
  * Returns: (transfer none) (nullable): the details, or %NULL if the record is not a concern
  *

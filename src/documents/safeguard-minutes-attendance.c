@@ -9,6 +9,7 @@
 #include "safeguard-name-key-private.h"
 #include "safeguard-sitting-private.h"
 #include "safeguard-step-done-private.h"
+#include "safeguard-ruling-whole-private.h"
 
 const char *
 safeguard_minutes_format_time (SafeguardComposer *self, const SafeguardMoment *moment)
@@ -253,7 +254,8 @@ safeguard_minutes_add_quorum (SafeguardComposer *self, SafeguardMeetingRuling *r
       return;
     }
 
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling));
+  g_autoptr (SafeguardSummary) summary
+      = safeguard_ruling_make_own_summary (SAFEGUARD_RULING (ruling));
 
   safeguard_paper_add_paragraph (self->paper, safeguard_summary_get_headline (summary));
   add_quorum_changes (self, ruling->sitting);

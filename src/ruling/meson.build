@@ -31,6 +31,7 @@ safeguard_sources += files(
   'safeguard-ruling-notes.c',
   'safeguard-ruling-parts.c',
   'safeguard-ruling-summary.c',
+  'safeguard-ruling-whole.c',
   'safeguard-ruling.c',
   'safeguard-screen-read.c',
   'safeguard-screen.c',

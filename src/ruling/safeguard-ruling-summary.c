@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-ruling-whole-private.h"
 #include "safeguard-ruling-sources-private.h"
 #include "safeguard-ruling-private.h"
 
@@ -441,22 +442,9 @@ safeguard_ruling_fill_summary (SafeguardRuling *self, SafeguardSummaryParts *par
   add_matched (self, parts);
 }
 
-/**
- * safeguard_ruling_get_summary:
- * @self: a ruling
- *
- * Gets the summary of the result, ready to display. It gives the urgency, the steps to take,
- * who to contact, advice about the family, the reason and any follow-up questions.
- *
- * Returns: (transfer full): the summary
- *
- * Since: 1.2
- */
 SafeguardSummary *
-safeguard_ruling_get_summary (SafeguardRuling *self)
+safeguard_ruling_make_own_summary (SafeguardRuling *self)
 {
-  g_return_val_if_fail (SAFEGUARD_IS_RULING (self) && self->layers != NULL, NULL);
-
   SafeguardRulingClass *klass = SAFEGUARD_RULING_GET_CLASS (self);
   gboolean is_outside = safeguard_layers_are_outside_england (self->layers);
   SafeguardSummaryParts parts;
@@ -479,6 +467,30 @@ safeguard_ruling_get_summary (SafeguardRuling *self)
   return self->lead != NULL ? safeguard_summary_new_deferred (&parts, self)
                             : safeguard_summary_new_take (
                                 &parts, safeguard_ruling_list_first_questions (self, parts.danger));
+}
+
+/**
+ * safeguard_ruling_get_summary:
+ * @self: a ruling
+ *
+ * Gets the summary of the result, ready to display. It gives the urgency, the steps to take,
+ * who to contact, advice about the family, the reason and any follow-up questions.
+ *
+ * A part of a record's result, such as [method@Result.get_concern] gives, has the summary of that
+ * whole result. A vote has its own.
+ *
+ * Returns: (transfer full): the summary
+ *
+ * Since: 1.2
+ */
+SafeguardSummary *
+safeguard_ruling_get_summary (SafeguardRuling *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_RULING (self) && self->layers != NULL, NULL);
+
+  SafeguardSummary *summary = safeguard_ruling_dup_summary_of_whole (self);
+
+  return summary != NULL ? summary : safeguard_ruling_make_own_summary (self);
 }
 
 void

@@ -23,7 +23,7 @@ foreach name : ['links', 'overlays', 'retries', 'updates']
     suite: ['languages', 'area'], timeout: 120)
 endforeach
 
-foreach name : ['meeting-and-fund', 'process', 'progress', 'text-danger']
+foreach name : ['meeting-and-fund', 'part-summaries', 'process', 'progress', 'text-danger']
   test('area-' + name,
     executable('test-area-' + name, 'test-' + name + '.c',
       include_directories: test_inc, dependencies: [safeguard_dep, json_dep]),

@@ -286,11 +286,12 @@ class Timetable(unittest.TestCase):
             result = evaluate('2027-03-25', *REVIEW, *self.HOLD, packs=packs)
             self.assertEqual(result.next_steps[0].act, 'review-written')
 
-    def test_the_reviews_own_summary_does_not_send_an_unwritten_report_today(self):
-        for draft, is_today in ([], False), ([('review-written', '2027-03-24')], True):
+    def test_the_reviews_summary_does_not_send_an_unwritten_report(self):
+        for draft, is_sent in ([], False), ([('review-written', '2027-03-24')], True):
             summary = evaluate('2027-03-25', *REVIEW, *self.HOLD, *draft, packs=None).review.summary
-            sending, = (step for step in summary.steps if step.act.startswith('Send the full report'))
-            self.assertEqual(['today' in text for text in (summary.headline, sending.by)], [is_today] * 2)
+            steps = [step.checklist_id for step in summary.steps]
+            self.assertEqual(('report-sent-before-publication' in steps, 'review-written' in steps),
+                             (is_sent, not is_sent))
 
     def test_a_plan_after_a_hold_does_not_ask_for_every_step_today(self):
         plan = 'publication-planned', '2027-03-22', {'date': '2027-07-21'}

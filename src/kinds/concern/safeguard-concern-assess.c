@@ -387,13 +387,14 @@ safeguard_concern_assess (SafeguardConcernFile *file)
   safeguard_result_take_part (file->result, whole);
   if (current->len == 0)
     return;
-  file->current
-      = current->len == episode->len ? g_object_ref (whole) : assess (file, current, FALSE);
+  if (current->len < episode->len)
+    file->own_current = assess (file, current, FALSE);
+  file->current = file->own_current != NULL ? file->own_current : whole;
 
   /* If a judgement has answered the other reports, the summary can say so. */
   if (!file->is_helped && whole->harm.weighed
       && safeguard_level_ruling_peek_advice (whole)->action
              <= MAX (safeguard_level_ruling_peek_advice (file->current)->action,
                      SAFEGUARD_ACTION_EARLY_HELP))
-    g_set_object (&file->current, whole);
+    file->current = whole;
 }

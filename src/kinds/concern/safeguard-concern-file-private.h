@@ -90,7 +90,8 @@ typedef struct
   SafeguardDayNumber empty_referral;     /* the date of a referral that came with no report, or 0 */
   const SafeguardCaseEntry *last_answer; /* of social care to a referral, or NULL */
 
-  SafeguardLevelRuling *current; /* of the reports that are not history yet, or NULL */
+  SafeguardLevelRuling *current;     /* of the reports that are not history yet, or NULL */
+  SafeguardLevelRuling *own_current; /* the same, unless it is the result's part */
   gboolean is_helped;
   gboolean is_referred; /* so its advice is for children's social care */
 } SafeguardConcernFile;

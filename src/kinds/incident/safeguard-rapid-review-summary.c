@@ -14,6 +14,7 @@
 #include "safeguard-review-returns-private.h"
 #include "safeguard-vote-event-private.h"
 #include "safeguard-vote-private.h"
+#include "safeguard-ruling-whole-private.h"
 
 #define SENT "rapid-review-sent"
 #define PARTS(item) safeguard_checklist_item_peek_parts (item)
@@ -159,7 +160,8 @@ add_quorum (const SafeguardRapidReview *self, SafeguardSummaryParts *parts)
       return;
     }
 
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (meeting));
+  g_autoptr (SafeguardSummary) summary
+      = safeguard_ruling_make_own_summary (SAFEGUARD_RULING (meeting));
   GListModel *steps = safeguard_summary_get_steps (summary);
   g_autoptr (GString) text = g_string_new (safeguard_summary_get_headline (summary));
 

@@ -12,6 +12,7 @@
 #include "safeguard-vote-steps-private.h"
 #include "safeguard-worded-item-private.h"
 #include "safeguard-separate-posts-private.h"
+#include "safeguard-ruling-whole-private.h"
 
 SafeguardChecklistItem *
 safeguard_meeting_add_step (SafeguardPlan *plan,
@@ -128,7 +129,8 @@ has_vote_for_chair (SafeguardResult *result)
 static void
 add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, DecisionCounts decisions)
 {
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (ruling));
+  g_autoptr (SafeguardSummary) summary
+      = safeguard_ruling_make_own_summary (SAFEGUARD_RULING (ruling));
   g_autoptr (SafeguardSummaryStep) step
       = g_list_model_get_item (safeguard_summary_get_steps (summary), 0);
   gboolean has_decisions = decisions.all + safeguard_meeting_count_motions (plan->result) > 0;

@@ -121,9 +121,9 @@ function voteCard(view, vote, index) {
   const outcome = qualified(OUTCOME[vote.result.outcome], vote);
   // A due date matters more than the outcome.
   const {words, look} = vote.summary.urgency === 'next' ? outcome : {words: urgency(vote.summary, vote.clocks).words, look: 'today'};
-  const notices = [...vote.summary.other_notices.filter(notice => !result.meeting?.summary.notices.includes(notice)), ...warningsOf(vote)];
+  const notices = [...vote.summary.other_notices.filter(notice => !result.quorum_summary?.notices.includes(notice)), ...warningsOf(vote)];
   const rows = [...vote.summary.rows, ...signOff?.done ? [{name: 'Signed off', text: `By ${signOff.who} on ${dayInWords(signOff.done, 'short')}`}] : []];
-  const caveat = vote.summary.caveat === result.meeting?.summary.caveat ? null : vote.summary.caveat;
+  const caveat = vote.summary.caveat === result.quorum_summary?.caveat ? null : vote.summary.caveat;
   return card(`vote-${index + 1}`, {words, look, subject: name}, {...vote.summary, rows, caveat}, notices, [
     link('Change this vote', `. ${name}`, () => view.openForm(voteForm(view, event))),
     signOff?.state === 'due' ? link('Record the sign-off', `. ${name}`, () => view.openStep('signed-off', {fixed: {vote: String(id)},
@@ -136,9 +136,9 @@ function voteCard(view, vote, index) {
  * @param {RecordView} view
  */
 export function meetingCards(view) {
-  /** @type {{meeting?: Part, votes?: Part[]}} */
-  const {meeting, votes = []} = /** @type {object} */ (view.evaluation.result);
+  /** @type {{meeting?: Part, quorum_summary?: any, votes?: Part[]}} */
+  const {meeting, quorum_summary: summary, votes = []} = /** @type {object} */ (view.evaluation.result);
   const cards = votes.map((vote, index) => ({isUrgent: vote.summary.urgency !== 'next', node: voteCard(view, vote, index)}));
-  return [actionCard(view), ...cards.filter(one => one.isUrgent).map(one => one.node), meeting ? quorumCard(view, meeting) : null,
+  return [actionCard(view), ...cards.filter(one => one.isUrgent).map(one => one.node), meeting ? quorumCard(view, {...meeting, summary}) : null,
     ...cards.filter(one => !one.isUrgent).map(one => one.node)];
 }

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-ruling-whole-private.h"
+
+#include "safeguard-summary-questions-private.h"
+
+/* The whole owns its parts, so a part cannot keep the whole alive. */
+typedef struct
+{
+  GMutex lock;
+  SafeguardRuling *whole;    /* until it is disposed */
+  SafeguardSummary *summary; /* from then on */
+} Link;
+
+/* clang-format off */
+static G_DEFINE_QUARK (safeguard-ruling-whole, link)
+    /* clang-format on */
+
+    static void free_link (gpointer data)
+{
+  Link *link = data;
+
+  g_clear_object (&link->summary);
+  g_mutex_clear (&link->lock);
+  g_free (link);
+}
+
+void
+safeguard_ruling_join_whole (SafeguardRuling *part, SafeguardRuling *whole)
+{
+  Link *link = g_new0 (Link, 1);
+
+  g_mutex_init (&link->lock);
+  link->whole = whole;
+  g_object_set_qdata_full (G_OBJECT (part), link_quark (), link, free_link);
+}
+
+void
+safeguard_ruling_leave_whole (SafeguardRuling *part)
+{
+  Link *link = g_object_get_qdata (G_OBJECT (part), link_quark ());
+
+  if (link == NULL)
+    return;
+
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&link->lock);
+
+  if (link->whole != NULL && g_atomic_int_get (&G_OBJECT (part)->ref_count) > 1)
+    {
+      link->summary = safeguard_ruling_make_own_summary (link->whole);
+      safeguard_summary_release_ruling (link->summary);
+    }
+  link->whole = NULL;
+}
+
+SafeguardSummary *
+safeguard_ruling_dup_summary_of_whole (SafeguardRuling *part)
+{
+  Link *link = g_object_get_qdata (G_OBJECT (part), link_quark ());
+
+  if (link == NULL)
+    return NULL;
+  g_mutex_lock (&link->lock);
+
+  g_autoptr (SafeguardRuling) whole = link->whole != NULL ? g_object_ref (link->whole) : NULL;
+  SafeguardSummary *kept = link->summary != NULL ? g_object_ref (link->summary) : NULL;
+
+  g_mutex_unlock (&link->lock);
+
+  return whole != NULL ? safeguard_ruling_make_own_summary (whole) : kept;
+}
