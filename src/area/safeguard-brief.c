@@ -165,6 +165,8 @@ safeguard_result_write_brief (SafeguardResult *self, SafeguardJson *json)
   safeguard_json_add_text (json, "level", brief.level);
   safeguard_json_add_text (json, "level_name", brief.level_name);
   safeguard_json_add_text (json, "duty", brief.duty);
+  if (self->kind->write_brief != NULL)
+    self->kind->write_brief (self, json);
   safeguard_json_set_name (json, "summary");
   safeguard_summary_write (summary, json);
   safeguard_json_add_list (json, "checklist", safeguard_result_get_checklist (self), write_item);
@@ -177,7 +179,7 @@ safeguard_result_write_brief (SafeguardResult *self, SafeguardJson *json)
  * safeguard_result_to_brief_json:
  * @self: a result
  *
- * Writes the status, level, summary and checklist as one line of JSON. Store it to use
+ * Writes the status, level, open stages, summary and checklist as one line of JSON. Store it to use
  * [method@Result.changes_since_json] later. It may contain personal data, so store it securely.
  *
  * Returns: (transfer full): the JSON, as `brief` in `safeguard-ruling.schema.json` describes it

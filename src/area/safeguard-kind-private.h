@@ -88,6 +88,8 @@ typedef struct
   void (*write_details) (const SafeguardContext *context,
                          SafeguardResult *result,
                          SafeguardJson *json);
+  /* The same for its brief JSON. May be NULL. */
+  void (*write_brief) (SafeguardResult *result, SafeguardJson *json);
   /* Reads a simple file into @record, with safeguard_area_record_import(). May be NULL. */
   gboolean (*convert) (SafeguardAreaRecord *record, const char *text, GError **error);
   /* The type of event that is normally dated in the future, or NULL. If there is one, evaluate() is

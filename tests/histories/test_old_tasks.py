@@ -146,6 +146,11 @@ class Endings(HistoryTest):
         self.assertEqual(self.expect('-challenge-result', f'{SCHOOL} sexual-abuse', again, 'referral-decided').ended,
                          ['challenge-result'])
 
+    def test_another_need_does_not_hide_the_check_on_a_private_foster_carer(self):
+        for facts in 'privately-fostered', 'privately-fostered child-protection-plan':
+            self.assertIn('identify-carer', urgent_steps(f'{COUNCIL} {facts}'))
+            self.expect('open -identify-carer', f'{COUNCIL} {facts}', 'private-fostering-visited')
+
 
 class Delays(HistoryTest):
     def test_a_duty_that_is_two_months_overdue_goes_to_a_manager(self):

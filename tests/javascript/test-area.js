@@ -81,7 +81,7 @@ await test('a summary divides its notices', () => {
 
 await test('a result lists its tables, and a record lists its event types', () => {
     const concern = leeds.create('concern');
-    assertEqual([concern.evaluate().tables.map(({id}) => id), concern.evaluate().findTable('returns')], [['chronology'], null]);
+    assertEqual([concern.evaluate().tables.map(({id}) => id), concern.evaluate().findTable('returns')], [['chronology', 'stages'], null]);
     assert(concern.listEventTypes().includes('referral-received'));
 });
 

@@ -393,7 +393,8 @@ class ChecklistTest(unittest.TestCase):
 
     def test_a_result_lists_and_finds_its_tables(self):
         result = LEEDS.create('concern').evaluate()
-        self.assertEqual(([table.id for table in result.tables], result.find_table('returns')), (['chronology'], None))
+        self.assertEqual(([table.id for table in result.tables], result.find_table('returns')),
+                         (['chronology', 'stages'], None))
 
     def test_every_next_step_is_one_of_the_event_types(self):
         incident = make_incident()

@@ -81,7 +81,7 @@ class Events(unittest.TestCase):
     def test_the_chronology_is_in_date_order(self):
         record = make('case-closed 10-01,referral-received 09-07,contact-received 09-04,referral-decided 09-08')
         record.retract('e4', 'Wrong record')
-        table, = record.evaluate().tables
+        table, _ = record.evaluate().tables
         self.assertEqual([row['id'] for row in table.rows], ['e3', 'e2', 'e1'])
 
 

@@ -135,6 +135,10 @@ def nothing_that_is_done_is_still_asked_for(history: History) -> Faults:
         is_latest &= sum(other['type'] == 'referral-received' for other in history.events) < 2
         # A step that is dated before its timescale started does not meet it, and the summary says so.
         is_latest &= not any('Check both dates' in notice for notice in summary.notices)
+        # A meeting that names some reports does not answer the others.
+        is_latest &= 'covers' not in event or all(
+            item.started_by in event['covers'] for item in history.result.checklist
+            if item.act == event['type'] and item.state == 'due')
         if event['type'] in requests and is_latest and not summary.danger:
             for words in (summary.headline, *(step.act for step in summary.steps)):
                 if re.search(requests[event['type']], words) and ' if ' not in words.lower():

@@ -3,6 +3,7 @@
 
 #include "safeguard-concern-file-private.h"
 #include "safeguard-actions-private.h"
+#include "safeguard-concern-stages-private.h"
 #include "safeguard-concern-events-private.h"
 #include "safeguard-concern-observed-private.h"
 #include "safeguard-note-review-private.h"
@@ -207,4 +208,5 @@ safeguard_concern_add_tables (const SafeguardContext *context,
                               GPtrArray *out)
 {
   g_ptr_array_add (out, safeguard_concern_make_chronology (result));
+  g_ptr_array_add (out, safeguard_concern_make_stages (result));
 }

@@ -10,6 +10,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-concern-judgement-private.h"
 #include "safeguard-concern-observed-private.h"
+#include "safeguard-concern-stages-private.h"
 #include "safeguard-layers-place-private.h"
 #include "safeguard-lazy-table-private.h"
 #include "safeguard-note-review-private.h"
@@ -264,5 +265,6 @@ const SafeguardKind safeguard_kind_concern = {
     .add_findings = safeguard_concern_add_date_findings,
     .add_steps = add_steps,
     .add_tables = safeguard_concern_add_tables,
+    .write_brief = safeguard_concern_write_stages,
     .convert = safeguard_concern_convert,
 };
