@@ -29,7 +29,8 @@ def draw_form(record: AreaRecord, key: str, title: str, schema: Values, stored: 
     """Draws a form that adds an event, or corrects the `stored` one. A rejected form keeps what was `typed`."""
     is_open = typed.get('_form') == key
     values = typed if is_open else stored or {}
-    fields = ''.join(draw_field(name, field, values.get(name, field.get('default', '')), name in schema['required'])
+    required = [*schema['required'], *([] if stored else ['new-concern'])]  # The writer knows best what is new.
+    fields = ''.join(draw_field(name, field, values.get(name, field.get('default', '')), name in required)
                      for name, field in sorted(schema['properties'].items(), key=lambda item: item[0] not in values))
     buttons = '<button name="_action" value="add">Save</button>'
     if stored:

@@ -10,6 +10,7 @@
 /* The parts of a concern's summary that depend on who asks. */
 
 #define AT_END G_MAXUINT
+#define TELL_LEAD "tell-lead"
 
 SafeguardSummaryStep *
 safeguard_own_step_insert (SafeguardSummaryParts *out,
@@ -87,13 +88,23 @@ safeguard_summary_advise_record (SafeguardSummaryParts *out,
   safeguard_own_step_insert (out, layers, AT_END, "write-down", NULL);
   if (!has_no_lead)
     {
-      safeguard_own_step_insert (out, layers, AT_END, "tell-lead", NULL);
+      safeguard_own_step_insert (out, layers, AT_END, TELL_LEAD, NULL);
       safeguard_own_step_insert (out, layers, AT_END, "check-history", NULL);
     }
   safeguard_own_step_insert (out, layers, AT_END, "call-if-worried", contact);
   if (has_no_lead)
     add_helpline (out, layers, AT_END);
   g_ptr_array_sort_with_data (out->steps, compare_order, (gpointer)layers);
+}
+
+void
+safeguard_summary_start_with_lead (SafeguardSummaryParts *out, const SafeguardLayers *layers)
+{
+  const SafeguardSummaryStep *later = safeguard_summary_find_step (out, TELL_LEAD);
+
+  if (later != NULL)
+    g_ptr_array_remove (out->steps, (gpointer)later);
+  safeguard_own_step_insert (out, layers, 0, TELL_LEAD, NULL);
 }
 
 void
@@ -152,7 +163,7 @@ safeguard_summary_address_audience (SafeguardSummaryParts *out,
     address_public (out, layers, duty, contact);
   else if (out->audience == SAFEGUARD_AUDIENCE_STAFF && out->action > SAFEGUARD_ACTION_NONE)
     {
-      SafeguardSummaryStep *step = safeguard_own_step_insert (out, layers, 1, "tell-lead", NULL);
+      SafeguardSummaryStep *step = safeguard_own_step_insert (out, layers, 1, TELL_LEAD, NULL);
 
       g_free (step->act);
       step->act = g_strdup (safeguard_concern_step_get (layers, step->rule, "do-too"));

@@ -6,6 +6,7 @@
 #include "safeguard-duty-step-private.h"
 #include "safeguard-level-prompts-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-own-steps-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
 
@@ -291,6 +292,29 @@ is_led_by_sign (SafeguardLevelRuling *self, const SafeguardSummaryParts *out)
          && g_strcmp0 (SAFEGUARD_SUMMARY_STEP (out->steps->pdata[0])->rule, prompt->step) == 0;
 }
 
+/* A note that seems mild must not get less than one that was not understood. */
+static gboolean
+needs_lead_first (SafeguardLevelRuling *self, const SafeguardSummaryParts *out)
+{
+  gboolean is_mild
+      = out->action < SAFEGUARD_ACTION_REFER_TODAY && out->urgency < SAFEGUARD_URGENCY_TODAY;
+  gboolean has_lead = out->audience != SAFEGUARD_AUDIENCE_SOCIAL_WORKER
+                      && !safeguard_level_ruling_has_no_lead (self);
+
+  return is_mild && has_lead && !self->cautious->is_referred;
+}
+
+static void
+put_lead_first (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+{
+  g_autofree char *headline = g_steal_pointer (&out->headline);
+
+  safeguard_summary_start_with_lead (out, self->thresholds->layers);
+  out->headline = safeguard_phrase_fill ("note-lead-first", "headline", headline, (char *)NULL);
+  g_free (out->brief);
+  out->brief = g_strdup (safeguard_phrase ("note-lead-first-brief"));
+}
+
 /* A referral that the confirmed facts already call for is never made conditional. */
 static void
 word_raised (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
@@ -310,6 +334,8 @@ word_raised (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
   safeguard_summary_depend_on_notes (out, SAFEGUARD_RULING (self)->notes,
                                      offers_help ? safeguard_phrase ("note-offer-help")
                                                  : word_referral (self->cautious, out));
+  if (needs_lead_first (self, out))
+    put_lead_first (self, out);
   if (out->action < SAFEGUARD_ACTION_REFER_TODAY && out->tell_family == SAFEGUARD_TELL_FAMILY_YES)
     safeguard_summary_set_family (out, safeguard_phrase ("note-family-check"),
                                   SAFEGUARD_TELL_FAMILY_YES);

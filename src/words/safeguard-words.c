@@ -5,6 +5,7 @@
 
 #include "safeguard-words-enquiry-private.h"
 #include "safeguard-words-neutral-private.h"
+#include "safeguard-words-replies-private.h"
 #include "safeguard-plain-words-private.h"
 
 /* Reads a note. The frames say what it is about, and the points say how urgent it is. This file
@@ -244,6 +245,15 @@ static SafeguardPattern settling_in
        "so)? "
        "(?:at|with|(?:well|nicely|fine)(?=[.,;!]|\\s*$| (?:at|with|and|to|in|since)\\b))"};
 
+/* (transfer full) */
+static char *
+blank_misleading_words (const char *text)
+{
+  g_autofree char *rest = safeguard_pattern_blank (&settling_in, text);
+
+  return safeguard_words_blank_no_reply (rest);
+}
+
 GPtrArray *
 safeguard_words_read_as (const char *text,
                          SafeguardReadAs how,
@@ -261,8 +271,7 @@ safeguard_words_read_as (const char *text,
   if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
     return out;
 
-  g_autofree char *literal
-      = is_older ? g_strdup (text) : safeguard_pattern_blank (&settling_in, text);
+  g_autofree char *literal = is_older ? g_strdup (text) : blank_misleading_words (text);
 
   safeguard_words_init (&words, is_older ? &safeguard_older_lexicon : &safeguard_lexicon, literal,
                         has (text, &depends_on_age));

@@ -44,7 +44,7 @@ task('a school writes three notes, refers, chases and challenges a refusal', () 
   await press(page, ADD);
   const referred = await savedRecord(page);
   assert.deepEqual(referred.events.map(event => [event.type, event['record-keeper'] ?? event['new-concern'] ?? []].flat().join(' ')),
-    ['facts teacher', 'note', 'note true', 'note true', 'note-reviewed', 'referral-sent']);
+    ['facts teacher', 'note true', 'note true', 'note true', 'note-reviewed', 'referral-sent']);
 
   const later = await openFile(await open('', {now: new Date('2026-12-14T10:00Z')}), referred);
   const tasks = async () => openTasks(await evaluate(pages, await savedRecord(later), '2026-12-14T10:00'));
@@ -72,6 +72,7 @@ test('a school whose first note is serious records that it sent a referral', asy
     const page = await pages.open('#concern/derby/teacher');
     await type(page, '#q-known', 'She said her stepdad hits her with a belt.');
     await type(page, '#q-noted', date);
+    await click(page, '#q-new-concern-q-yes');
     await press(page, 'Continue to the record');
     await press(page, FIRST_STEP);
     await press(page, ADD);
@@ -106,6 +107,20 @@ test('a later “no” leaves a sign of harm, but unticking it corrects the entr
   const record = await savedRecord(page);
   assert.deepEqual(record.events.map(({corrects, neglect, age}) => [corrects, neglect, age]), [[undefined, 'yes', 7], ['e1', 'unknown', 7]]);
   assert.equal((await evaluate(pages, record)).form.answers.neglect, 'unknown');
+});
+
+test('a note gets advice at once, but is not kept until its writer says whether it is new', async () => {
+  const page = await pages.open('#concern/kent');
+  await type(page, '#q-known', 'He is neglected at home.');
+  assert.match(await page.innerText('#answer'), /neglect/);
+  assert.equal(await page.locator('[name=q-new-concern]:checked').count(), 0);
+  assert.ok(await page.getByText('If unsure, choose Yes.').isVisible());
+  for (const name of ['Save record', 'Continue to the record', 'Draft a referral']) {
+    await press(page, name);
+    await page.locator('.govuk-error-summary').getByText('whether this is a new concern').waitFor();
+  }
+  await click(page, '#q-new-concern-q-no');
+  assert.deepEqual((await savedRecord(page)).events.map(event => event['new-concern']), [false]);
 });
 
 test('an answer about a new note neither repeats nor withdraws an earlier one', async () => {

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {after, before, test} from 'node:test';
 import {PYTHON, answered, chooseArea, press, start, type} from './browser.mjs';
-import {addReport, chooseEvent, evaluate, openFile, savedRecord} from './concern.mjs';
+import {addReport, chooseEvent, evaluate, openFile, savedRecord, sayNewConcern} from './concern.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -33,6 +33,7 @@ task('a childminder reports neglect, gets a written referral and adds a second i
   await page.check('#q-suggestion-neglect-q-yes');
   await check('childminder-advice');
   assert.doesNotMatch(await page.innerText('.sg-answer'), /your safeguarding lead/);
+  await sayNewConcern(page);
   assert.ok((await savedWords(page, 'Draft a referral')).includes(FIRST));
   const first = await savedRecord(page);
   assert.match((await evaluate(pages, first)).summary.action, /^refer-/);
@@ -47,6 +48,7 @@ task('a childminder reports neglect, gets a written referral and adds a second i
   assert.equal(await page.inputValue('#q-known'), '');
   await type(page, '#q-known', SECOND);
   await check('childminder-second-note');
+  await sayNewConcern(page);
   await press(page, 'Continue to the record');
   assert.ok((await chronology(page)).at(-1).includes(SECOND));
   const {events} = await savedRecord(page);
@@ -64,6 +66,7 @@ task('a social worker takes a referral through to closure', () => pages, async (
   };
   await type(page, '#q-known', FIRST);
   await page.check('#q-suggestion-neglect-q-yes');
+  await sayNewConcern(page);
   await press(page, 'Continue to the record');
   await add('Referral received');
   // 1 and 45 working days, with three bank holidays.
@@ -107,6 +110,7 @@ test('a note can have an earlier date, which the next note does not inherit', as
   assert.equal(await page.inputValue('#q-noted'), '');
   assert.deepEqual((await savedRecord(page)).events.map(({at}) => at.slice(0, 10)), ['2026-12-23', '2026-12-24']);
 
+  await sayNewConcern(page);
   await press(page, 'Continue to the record');
   assert.equal((await page.innerText('main')).split(FIRST).length, 2, 'the note is shown once');
   await page.getByText('See or change every entry').click();

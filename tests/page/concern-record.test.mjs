@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, chooseArea, saved, start, type} from './browser.mjs';
-import {addReport, chooseEvent, entries, evaluate, openFile, openSigns, savedRecord} from './concern.mjs';
+import {addReport, chooseEvent, entries, evaluate, openFile, openSigns, savedRecord, sayNewConcern} from './concern.mjs';
 import {checkScreen} from './task.mjs';
 
 let pages;
@@ -111,6 +111,7 @@ test('a decision covers the signs that it names', async () => {
   };
   await type(page, '#q-known', NEGLECT);
   await answer(page, 'suggestion-neglect', 'yes');
+  await sayNewConcern(page);
   await press('Continue to the record');
   await press('Record a decision about the signs of harm');
   await page.getByLabel('What was decided?').selectOption('section-17');
@@ -136,6 +137,7 @@ test('a concern is followed to closure, and a new report opens it again', async 
   };
   await type(page, '#q-known', NEGLECT);
   await answer(page, 'suggestion-neglect', 'yes');
+  await sayNewConcern(page);
   await press('Continue to the record');
   await recordNext('Referral received');
   await recordNext('No further action');
@@ -177,6 +179,7 @@ test('nothing is saved while the record would leave out an answer', async () => 
   await page.locator('#q-reference-error').waitFor();
   assert.match(await page.innerText('#answer'), /neglect/);
   await type(page, '#q-reference', 'R-2');
+  await sayNewConcern(page);
   await page.getByRole('button', {name: 'Save record'}).evaluate(one => [one.click(), one.click()]);
   await page.getByText('Saved to your downloads').waitFor();
   await answered(page);
@@ -190,7 +193,7 @@ test('an older file keeps the date of its note, and a fact that these rules do n
   const record = await savedRecord(page);
   assert.equal(record.events[1].at.slice(0, 16), '2026-11-02T09:15');
   assert.deepEqual(entries(record), [{type: 'facts', reporter: 'nurse', 'record-keeper': 'nurse'},
-    {type: 'note', text: NEGLECT, reporter: 'nurse'}, {type: 'note', text: 'locked in a shed'},
+    {type: 'note', text: NEGLECT, reporter: 'nurse', 'new-concern': true}, {type: 'note', text: 'locked in a shed'},
     {type: 'note-reviewed', note: 'e2', neglect: 'rejected'},
     {type: 'facts', 'immediate-danger': 'no', disabled: 'yes'}]);
 });
@@ -202,6 +205,7 @@ test('a step that is recorded with the due dates is still there on the concern s
     await answered(page);
   };
   await type(page, '#q-known', NEGLECT);
+  await sayNewConcern(page);
   await press('Continue to the record');
   await press('Referral received');
   await press('Add to the record');
@@ -219,6 +223,7 @@ test('typing over a saved concern does not put it in the next child’s file uns
   await savedRecord(page);
   assert.equal(await page.inputValue('#q-known'), '');
   await type(page, '#q-known', 'He is often late');
+  await sayNewConcern(page);
   assert.ok((await page.innerText('.sg-earlier')).includes(NEGLECT));
   await type(page, '#q-reference', 'B-2');
   await page.evaluate(() => {
@@ -245,5 +250,6 @@ test('an older file keeps a meaning that was chosen for a line, and what was rul
     answers: {'known': 'DA\nused to care for mum', 'meaning:DA': 'drug abuse', 'now:used to care for mum': 'no'},
     record: {present: ['drug abuse', 'used to care for mum'], absent: ['young-carer']}});
   assert.deepEqual(entries(await savedRecord(page)),
-    [{type: 'note', text: 'DA\nused to care for mum'}, {type: 'note', text: 'drug abuse'}, {'type': 'facts', 'young-carer': 'no'}]);
+    [{type: 'note', text: 'DA\nused to care for mum', 'new-concern': true}, {type: 'note', text: 'drug abuse'},
+      {'type': 'facts', 'young-carer': 'no'}]);
 });

@@ -3,8 +3,18 @@
 // What the tests of the concern screen share.
 import {answered, press, saved} from './browser.mjs';
 
+/** A note cannot be kept until its writer says whether it is a new concern. This says "Yes", if that is still to do. */
+export async function sayNewConcern(page) {
+  await answered(page);
+  if (await page.locator('[name=q-new-concern]').count() > 0 && await page.locator('[name=q-new-concern]:checked').count() === 0) {
+    await page.check('#q-new-concern-q-yes');
+    await answered(page);
+  }
+}
+
 /** Saves the concern, and returns its record. */
 export async function savedRecord(page) {
+  await sayNewConcern(page);
   const {text} = await saved(page, page.getByRole('button', {name: 'Save record'}));
   await answered(page);
   return JSON.parse(text);

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import {readFile} from 'node:fs/promises';
 import {after, before, test} from 'node:test';
 import {answered, start} from './browser.mjs';
+import {sayNewConcern} from './concern.mjs';
 
 let pages;
 before(async () => {
@@ -80,6 +81,7 @@ test('copied, saved, and opened again', async () => {
   await page.fill('#q-known', 'marks on his arm');
   await page.locator('#q-known').blur();
   await page.locator('.sg-read li').first().waitFor();
+  await sayNewConcern(page);
   const headline = await page.locator('#answer').innerText();
   await page.click('text=Copy for the case record');
   await page.getByText('Copied. Paste it into the case record. This page has not contacted anyone.').waitFor();

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, start, type} from './browser.mjs';
-import {addReport, entries, evaluate, openFile, openSigns, savedRecord, showAll} from './concern.mjs';
+import {addReport, entries, evaluate, openFile, openSigns, savedRecord, sayNewConcern, showAll} from './concern.mjs';
 
 let pages;
 before(async () => {
@@ -62,7 +62,7 @@ test('each suggestion shows its words, and nothing is ticked', async () => {
   assert.equal(await page.innerText('#answer'), summary.headline);
   assert.ok(await page.locator('.sg-provisional').isVisible());
   await page.waitForFunction(() => document.getElementById('status').textContent.includes('(provisional)'));
-  assert.deepEqual(entries(await savedRecord(page)), [{type: 'note', text: note}]);
+  assert.deepEqual(entries(await savedRecord(page)), [{type: 'note', text: note, 'new-concern': true}]);
 });
 
 test('a suggestion is confirmed, rejected or left unsure in one step', async () => {
@@ -138,8 +138,8 @@ test('a "no" from before the note hides nothing, and is asked again', async () =
 
     await answer(page, `fact-${fact}`, 'no');
     const second = await savedRecord(page);
-    assert.deepEqual(entries(second), [{type: 'note', text: note}, {type: 'note-reviewed', note: 'e1', [fact]: 'rejected'},
-      {type: 'facts', [fact]: 'no'}]);
+    assert.deepEqual(entries(second), [{type: 'note', text: note, 'new-concern': true},
+      {type: 'note-reviewed', note: 'e1', [fact]: 'rejected'}, {type: 'facts', [fact]: 'no'}]);
     assert.notEqual((await evaluate(pages, second)).summary.headline, first.headline);
     await page.locator('.sg-999--now').waitFor({state: 'detached'});
   }
@@ -198,6 +198,7 @@ test('advice not to tell the family first is in bold', async () => {
 test('the case record and paper say which suggestions are confirmed', async () => {
   const page = await withNote(`${NEGLECT}.\nShe is being bullied at school.`, {permissions: ['clipboard-read', 'clipboard-write']});
   await answer(page, 'suggestion-bullying', 'yes');
+  await sayNewConcern(page);
   await page.click('text=Copy for the case record');
   await page.getByText('Copied. Paste it').waitFor();
   const copied = await page.evaluate(() => navigator.clipboard.readText());

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import {readFile} from 'node:fs/promises';
 import {after, before, test} from 'node:test';
 import {start, type} from './browser.mjs';
+import {sayNewConcern} from './concern.mjs';
 
 let pages;
 before(async () => {
@@ -38,6 +39,7 @@ test('the case record and paper have each answer, and the sources', async () => 
   const page = await pages.open('#concern/leeds', CLIPBOARD);
   await page.check('#q-fact-immediate-danger-q-unknown');
   await type(page, '#q-known', 'She is neglected at home');
+  await sayNewConcern(page);
   await page.click('text=Copy for the case record');
   const text = await copied(page);
   for (const part of [/in danger right now\?: Not known\n/, /live in\?: Leeds\n/, /Note: She is neglected at home\n/,
@@ -49,6 +51,8 @@ test('the case record and paper have each answer, and the sources', async () => 
 
 test('a click straight after typing counts, and has the last words', async () => {
   const page = await pages.open('#concern', CLIPBOARD);
+  await type(page, '#q-known', 'marks');
+  await sayNewConcern(page);
   await page.fill('#q-known', 'marks on his arm');
   await page.getByText('Copy for the case record').click({delay: 50});
   assert.match(await copied(page), /Note: marks on his arm\n/);

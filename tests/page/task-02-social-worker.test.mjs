@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {after, before} from 'node:test';
 import {answered, chooseArea, saved, start, type} from './browser.mjs';
-import {addReport, entries, openFile, savedRecord} from './concern.mjs';
+import {addReport, entries, openFile, savedRecord, sayNewConcern} from './concern.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -40,6 +40,7 @@ task('a duty social worker wants Kent’s level, and a record', () => pages, asy
 
   await page.getByLabel('Your reference').fill('K-2041');
   await page.getByLabel('Your name or role').fill(AUTHOR);
+  await sayNewConcern(page);
   await press('Continue to the record');
   await press('Record a judgement of the level');
   await page.getByLabel('Intensive Support').check();
@@ -71,7 +72,7 @@ task('a duty social worker wants Kent’s level, and a record', () => pages, asy
   assert.deepEqual([record['safeguard-record'], record.kind, record.id, record.area], [1, 'concern', 'K-2041', 'kent']);
   assert.deepEqual(entries(record), [
     {type: 'facts', reporter: 'social-worker', 'record-keeper': 'social-worker', ...by},
-    {type: 'note', text: NOTE, reporter: 'social-worker', ...by},
+    {type: 'note', text: NOTE, reporter: 'social-worker', 'new-concern': true, ...by},
     {type: 'note-reviewed', note: 'e2', neglect: 'confirmed', ...by},
     {type: 'facts', 'likely-significant-harm': 'yes', ...by},
     {type: 'judgement', level: '3', by: 'social worker', reason: REASON, ...by, 'level-id': 'intensive-support',

@@ -45,6 +45,54 @@ def with_news(record, news):
     return AREA.load(json.dumps(stored))
 
 
+class FirstNotes(unittest.TestCase):
+    def test_a_mild_note_starts_with_telling_the_lead(self):
+        for text, action in (('Mum has lost her job and they are behind with the rent.', 'early-help'),
+                             ('He is severely disabled and the family need respite care.', 'child-in-need')):
+            for fields in {}, {'reporter': 'teacher'}:
+                record = AREA.create('concern')
+                record.add('note', text=text, **fields)
+                summary = record.evaluate().summary
+                steps = [step.checklist_id.partition('@')[0] for step in summary.steps]
+                self.assertEqual((summary.action, steps[0], steps.count('tell-lead')), (action, 'tell-lead', 1))
+
+    def test_someone_with_no_lead_is_not_sent_to_one(self):
+        for role in 'public', 'safeguarding-lead', 'social-worker':
+            record = AREA.create('concern')
+            record.add('note', text='Mum has lost her job and they are behind with the rent.', reporter=role)
+            result = record.evaluate()
+            self.assertEqual(result.summary.action, 'early-help')
+            self.assertEqual([item.id for item in result.checklist if item.id.startswith('tell-lead')], [])
+
+    def test_programs_may_leave_out_whether_it_is_a_new_concern(self):
+        form = AREA.create('concern').describe('note')
+        self.assertNotIn('new-concern', form['required'])
+        self.assertEqual(form['properties']['new-concern']['description'], 'If unsure, choose Yes.')
+
+
+class NoReply(unittest.TestCase):
+    def test_unanswered_messages_are_no_emergency(self):
+        for text in ('Mum is not responding to texts.', "Dad isn't responding to my calls or messages.",
+                     'Father is unresponsive to letters.', 'Mum is not answering her phone.',
+                     'Parents not responding to calls, texts or emails about the review meeting.',
+                     'I have texted twice but mum is not responding.'):
+            with self.subTest(text):
+                self.assertNotIn(open_case(text).evaluate().summary.urgency, URGENT)
+                self.assertFalse(first_concern(text).danger)
+
+    def test_silence_is_an_emergency_if_anything_else_suggests_one(self):
+        for text in ('She is not responding to my voice.', 'He is not responding to calls or touch.',
+                     'The baby is not responding to treatment.', 'He is not responding to calls of his name.',
+                     'He is lying in the garden, not responding to our calls.',
+                     'She texted goodbye and is not responding to calls.',
+                     'She took an overdose. She is not responding to messages.',
+                     'Dad threatened to drive the kids into the river and is not responding to calls.',
+                     'Mum is not responding to texts. The baby has stopped breathing.'):
+            with self.subTest(text):
+                self.assertTrue(open_case(text, new_concern=False).evaluate().summary.danger)
+                self.assertTrue(first_concern(text).danger)
+
+
 class CaseNotes(unittest.TestCase):
     def test_known_harm_is_quiet_only_on_an_open_case(self):
         self.assertIn(first_concern(KNOWN_HARM).action, ('refer-today', 'refer-now'))
@@ -104,7 +152,7 @@ class CaseNotes(unittest.TestCase):
 
 
 class FullLengthNotes(unittest.TestCase):
-    """Prints the figures in doc/error-rates.md. Do not change the reader to fit these notes."""
+    """Prints the figures in doc/reference/trials.md. Do not change the reader to fit these notes."""
 
     @classmethod
     def setUpClass(cls):

@@ -118,7 +118,7 @@ const referralQuestion = ({referred, errors}) => ({id: 'referred', kind: 'text',
 /** @param {Concern} concern @returns {Question[]} */
 function newConcernQuestion({noteSchema}) {
   const property = noteSchema?.properties[NEW_CONCERN];
-  return property ? [questionFor(NEW_CONCERN, property, false)] : [];
+  return property ? [questionFor(NEW_CONCERN, property, true)] : [];
 }
 
 /**

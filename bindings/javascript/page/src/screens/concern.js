@@ -7,7 +7,7 @@ import {areaSettled} from '../area.js';
 import {markOutOfDate} from '../busy.js';
 import {idOf} from '../choice.js';
 import {clicksIn} from '../clicks.js';
-import {givenFacts, listOf, noteOf, storeAnswer, textOf} from '../concern-answers.js';
+import {NEW_CONCERN, givenFacts, listOf, noteOf, storeAnswer, textOf} from '../concern-answers.js';
 import {NO_ANSWER, concernCard, furtherContacts, levelOf, startCard} from '../concern-card.js';
 import {earlierNotes, entriesOf, entryRows} from '../concern-entries.js';
 import {concernQuestions, plainQuestions, recordQuestions, shownAnswers} from '../concern-questions.js';
@@ -31,6 +31,7 @@ import {hasCase} from '../same-case.js';
 /** @typedef {import('../concern-types').Concern} Concern */
 
 const TITLE = 'Get advice on a concern about a child';
+const ASK_NEW_CONCERN = 'Select whether this is a new concern. If unsure, choose Yes';
 const START = 'Write a note or answer the questions';
 
 /**
@@ -208,6 +209,9 @@ function show(tools, answers, earlier) {
     const problems = [...areaProblems, ...problemsOf(concern.errors)];
     if (problems.length === 0 && !concern.result.form.started && !concern.keptRecord)
       problems.push({text: `${START} first`, field: idOf('known')});
+    // The answer is shown without this, but a note is never kept without it.
+    if (concern.noteSchema?.properties[NEW_CONCERN] && !answers[NEW_CONCERN])
+      problems.push({text: ASK_NEW_CONCERN, field: idOf(NEW_CONCERN)});
     if (problems.length > 0)
       return showErrors(problems);
     return isSameChild(concern) ? act(concern) : undefined;

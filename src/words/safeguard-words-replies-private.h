@@ -1,0 +1,8 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <glib.h>
+
+/* Returns @text with spaces in place of any words that only say that someone has not replied. The
+ * other bytes keep their places. (transfer full) */
+char *safeguard_words_blank_no_reply (const char *text);

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The reader takes "not responding" to mean unconscious. In case notes, it more often means that
+ * someone has not replied to a message. That is an emergency only if something else suggests one.
+ */
+#include "safeguard-words-replies-private.h"
+
+#include "safeguard-pattern-private.h"
+
+/* clang-format off */
+#define NOT "(?:not|\\w+n(?:'|’)?t|never|stopped|no longer)(?: been| always| really)?"
+#define SILENT "(?:" NOT " (?:respond(?:s|ed|ing)?|responsive|answer(?:s|ed|ing)?)|unresponsive|non[- ]?responsive)"
+#define MESSAGE "(?:texts?|messages?|msgs?|calls?|phonecalls?|e-?mails?|voicemails?|letters?|whatsapps?|(?:tele)?phone|mobile|" \
+                "correspondence|referrals?|requests?|invit(?:es?|ations?)|attempts (?:to|at) (?:contact|call|reach))"
+#define DESCRIPTION "(?:(?!(?:and|or|but|when|since|so|after|anything|please)\\b)[\\w'’]+ ){0,4}"
+#define OTHER_MESSAGES "(?:(?:,| or| and)(?: to| by)? " MESSAGE "){0,3}"
+#define TRIED "(?:texted|messaged|e-?mailed|written to|left (?:\\w+ ){1,2}(?:messages?|voicemails?))"
+
+static SafeguardPattern no_reply = {"(?|"
+    "(?<blank>" SILENT " (?:to |on |by |via |(?<=answer |answers |answered |answering ))" DESCRIPTION MESSAGE OTHER_MESSAGES ")|"
+    "(?<blank>" TRIED " (?:[\\w'’]+,? ){0,3}(?:but|and) (?:[\\w'’]+ ){1,3}" SILENT ")(?= *(?:[.;!?\\n]|$)))"};
+
+/* A goodbye, a threat or an overdose. */
+static SafeguardPattern fear_for_life = {
+    "good ?byes?|bye|farewell|sorry for everything|love you all|look after (?:my|the)|last (?:message|text|time)|"
+    "threat\\w*|kill\\w*|suicid\\w*|die|dies|dying|dead|death|jump\\w*|hang\\w*|rope|noose|bridge|cliff|river|railway|tracks|"
+    "end (?:it|things|everything|(?:his|her|my|their) (?:own )?life)|(?:his|her|my|their) own life|better off|"
+    "can(?:'|’|no)?t (?:go on|carry on|cope|do this|take)|had enough|(?:be|being) (?:here|around|alive)|(?:see|hear from) \\w+ again|be sorry|regret|"
+    "harm\\w*|hurt\\w*|cutting|knife|knives|weapon|gun|petrol|fire|"
+    "overdos\\w*|od|tablets|pills|paracetamol|(?:took|taken) (?:\\w+ ){0,3}(?:medication|insulin)|swallow\\w*|bleach"};
+
+/* Someone who is there, and may be unconscious. Or a child who cannot be reached. */
+static SafeguardPattern fear_for_health = {
+    "(?:to|or|and) (?:\\w+ )?(?:voices?|touch|pain|treatment)|touch(?:ed|ing)|shak\\w*|shout\\w*|(?:his|her|their) name|"
+    "floor|ground|lying|slumped|collaps\\w*|floppy|limp|blue|pale|breath\\w*|wake|waking|asleep|" NOT " moving|conscious|unconscious|"
+    "seizure|fitting|blood|bleeding|scream\\w*|crying|locked|alone|missing"};
+/* clang-format on */
+
+static gboolean
+matches (SafeguardPattern *pattern, const char *text)
+{
+  g_autoptr (GMatchInfo) match = safeguard_pattern_match (pattern, text);
+
+  return g_match_info_matches (match);
+}
+
+char *
+safeguard_words_blank_no_reply (const char *text)
+{
+  gboolean is_only_silence = matches (&no_reply, text) && !matches (&fear_for_life, text)
+                             && !matches (&fear_for_health, text);
+
+  return is_only_silence ? safeguard_pattern_blank (&no_reply, text) : g_strdup (text);
+}
