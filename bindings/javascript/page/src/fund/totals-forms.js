@@ -128,7 +128,7 @@ function enterTotal(view, record, {grid, row, column, year, name, total}) {
   if (total === recorded)
     return record;
   if (column.type === 'pledged')
-    return add(view, record, year, column.type, {[grid.key]: name, pence: total, replaces: recorded !== null});
+    return add(view, record, year, column.type, {[grid.key]: name, pence: total, replaces: recorded === null ? 'no' : 'yes'});
   if (column.replaces ? total > 0 : change >= 0)
     return add(view, record, year, column.type, {[grid.key]: name, pence: column.replaces ? total : change});
   const ids = new Set(statementOf(view).entries.filter(entry => entry.row === row.id).map(entry => entry.event));
