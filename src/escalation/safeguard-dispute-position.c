@@ -187,8 +187,11 @@ tell_overdue (SafeguardProceedingRuling *self,
                                (int)strlen (clock->slack_unit) - (clock->slack == -1 ? 1 : 0),
                                clock->slack_unit)
             : g_strdup ("");
-  g_autofree char *act = next != NULL ? g_strdup_printf ("Agree today, or escalate to %s.", next)
-                                      : g_strdup ("Reach a decision today.");
+  gboolean is_response = g_strv_contains ((const char *const *)clock->rule->met_by, "responded");
+  g_autofree char *act
+      = next != NULL ? g_strdup_printf ("%s today, or escalate to %s.",
+                                        is_response ? "Respond" : "Agree", next)
+                     : g_strdup (is_response ? "Respond today." : "Reach a decision today.");
   g_autofree char *who = safeguard_dispute_name_responsible (self);
   g_autofree char *by = safeguard_summary_say_by (clock);
 
@@ -197,8 +200,9 @@ tell_overdue (SafeguardProceedingRuling *self,
                                        ? "Your note suggests that this is overdue"
                                        : "Overdue",
                                    g_ascii_tolower (act[0]), act + 1, number, day, ago);
-  out->brief
-      = g_strdup (next != NULL ? "Overdue: agree today, or escalate" : "Overdue: decide today");
+  out->brief = g_strdup (is_response    ? "Overdue: respond today"
+                         : next != NULL ? "Overdue: agree today, or escalate"
+                                        : "Overdue: decide today");
   safeguard_summary_add_step (out, act, who, by, clock->dates.due.day);
   safeguard_dispute_identify_step (out, SAFEGUARD_DISPUTE_STEP_STAGE);
 }

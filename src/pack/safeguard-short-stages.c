@@ -527,13 +527,7 @@ add_timescale (Process *self,
         self, safeguard_amendment_add (self->pack, timescale, "starts", SAFEGUARD_NODE_MAP, limit),
         "earlier-of", "entered", item, last->next);
   if (is_response)
-    {
-      add_text (self, met_by, NULL, "responded");
-      add_text (self,
-                safeguard_amendment_add (self->pack, timescale, "first-screen", SAFEGUARD_NODE_MAP,
-                                         limit),
-                "late", decides ? "Overdue: respond today" : "Overdue: respond today, or escalate");
-    }
+    add_text (self, met_by, NULL, "responded");
   add_text (self, met_by, NULL, "resolved");
   add_text (self, met_by, NULL, "withdrawn");
   if (decides || last != item)

@@ -159,6 +159,10 @@ class Timescales(OverlayCase):
         self.assertEqual(states(('responded', {'at': '2026-11-13', 'by': 'local-authority'})), [('done', '2026-11-15')])
         self.assertEqual(states(('responded', {'at': '2026-11-13', 'by': 'school'})), [('overdue', '2026-11-15')])
 
+    def test_an_overdue_response_is_asked_for(self):
+        area = self.open('escalation: {ladders: {between-practitioners: [A: respond within 2 days, Heads: 5 days]}}')
+        self.assertIn('respond today', dispute(area).evaluate('2026-11-20').summary.headline)
+
     def test_a_regular_duty_joins_the_suggested_ones(self):
         def duties(rules):
             return {item.id for item in record(self.open(rules), 'partnership', 'opened').evaluate(DAY).checklist}
