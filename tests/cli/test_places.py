@@ -207,7 +207,7 @@ class Places(CommandTest):
         self.assertEqual((helped['result']['level'] or helped['result']['points_to'])['name'], 'Early help')
 
     def test_old_text(self):
-        for area, at, year in (('birmingham', NIGHT, '2015'), ('stockport', NIGHT, '2017'), ('wigan', NIGHT, '2014'),
+        for area, at, year in (('birmingham', NIGHT, None), ('stockport', NIGHT, '2017'), ('wigan', NIGHT, None),
                                ('dudley', '2026-03-31', None), ('dudley', '2026-04-01', '2021'),
                                ('durham', NIGHT, '2020'), ('coventry', NIGHT, None),
                                ('sheffield', NIGHT, None), ('essex', NIGHT, None), ('tameside', '2028-12-01', '2023')):
