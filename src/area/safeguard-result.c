@@ -827,7 +827,7 @@ safeguard_result_get_votes (SafeguardResult *self)
  * @self: a result
  *
  * Gets the level of need and the duties towards the child. These describe only the recorded facts.
- * The table `stages` says whether the child is on a plan, or in care.
+ * The table `stages` lists any plan or care that the record's events have begun.
  *
  * Returns: (transfer none) (nullable): the details, or %NULL if the record is not a concern
  *

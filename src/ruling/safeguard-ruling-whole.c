@@ -11,11 +11,14 @@ typedef struct
   SafeguardSummary *summary; /* from then on */
 } Link;
 
-/* clang-format off */
-static G_DEFINE_QUARK (safeguard-ruling-whole, link)
-    /* clang-format on */
+static GQuark
+link_quark (void)
+{
+  return g_quark_from_static_string ("safeguard-ruling-whole");
+}
 
-    static void free_link (gpointer data)
+static void
+free_link (gpointer data)
 {
   Link *link = data;
 
@@ -38,18 +41,19 @@ void
 safeguard_ruling_leave_whole (SafeguardRuling *part)
 {
   Link *link = g_object_get_qdata (G_OBJECT (part), link_quark ());
+  SafeguardSummary *summary = NULL;
 
-  if (link == NULL)
+  if (link == NULL || link->whole == NULL)
     return;
-
-  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&link->lock);
-
-  if (link->whole != NULL && g_atomic_int_get (&G_OBJECT (part)->ref_count) > 1)
+  if (g_atomic_int_get (&G_OBJECT (part)->ref_count) > 1)
     {
-      link->summary = safeguard_ruling_make_own_summary (link->whole);
-      safeguard_summary_release_ruling (link->summary);
+      summary = safeguard_ruling_make_own_summary (link->whole);
+      safeguard_summary_release_ruling (summary);
     }
+  g_mutex_lock (&link->lock);
+  link->summary = summary;
   link->whole = NULL;
+  g_mutex_unlock (&link->lock);
 }
 
 SafeguardSummary *

@@ -105,6 +105,7 @@ safeguard_summary_start_with_lead (SafeguardSummaryParts *out, const SafeguardLa
   if (later != NULL)
     g_ptr_array_remove (out->steps, (gpointer)later);
   safeguard_own_step_insert (out, layers, 0, TELL_LEAD, NULL);
+  safeguard_own_step_insert (out, layers, AT_END, "write-down", NULL);
 }
 
 void

@@ -10,5 +10,5 @@ SafeguardSummaryStep *safeguard_own_step_insert (SafeguardSummaryParts *out,
                                                  guint place,
                                                  const char *id,
                                                  const char *contact);
-/* Makes telling the safeguarding lead the first step. */
+/* Makes telling the safeguarding lead the first step, and adds writing the concern down. */
 void safeguard_summary_start_with_lead (SafeguardSummaryParts *out, const SafeguardLayers *layers);

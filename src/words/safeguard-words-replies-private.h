@@ -4,5 +4,6 @@
 #include <glib.h>
 
 /* Returns @text with spaces in place of any words that only say that someone has not replied. The
- * other bytes keep their places. (transfer full) */
+ * other bytes keep their places. Returns NULL if there are none, or if the silence may matter.
+ * (transfer full) */
 char *safeguard_words_blank_no_reply (const char *text);

@@ -19,6 +19,16 @@ static SafeguardPattern no_reply = {"(?|"
     "(?<blank>" SILENT " (?:to |on |by |via |(?<=answer |answers |answered |answering ))" DESCRIPTION MESSAGE OTHER_MESSAGES ")|"
     "(?<blank>" TRIED " (?:[\\w'’]+,? ){0,3}(?:but|and) (?:[\\w'’]+ ){1,3}" SILENT ")(?= *(?:[.;!?\\n]|$)))"};
 
+/* No list has every goodbye or threat, so anything that someone else has said or written counts. */
+static SafeguardPattern reported_words = {
+    "said|says?|saying|told|tells?|telling|texted|messaged|posted|wrote|written|sent|rang|phoned|warned|promised|swore|"
+    "left (?:\\w+ ){0,3}(?:note|letter|message|voicemail)s?"};
+
+/* These would match the other patterns, but suggest nothing. */
+static SafeguardPattern everyday_words = {"(?<blank>"
+    "(?:i|we)(?:'ve|’ve| have| had)?(?: also)? (?:texted|messaged|wrote|written|sent|rang|phoned|left)|"
+    "(?:seen|saw \\w+|spoken to|spoke to \\w+) alone|no (?:signs? of )?harm|ground floor|\\w+ floor flat)"};
+
 /* A goodbye, a threat or an overdose. */
 static SafeguardPattern fear_for_life = {
     "good ?byes?|bye|farewell|sorry for everything|love you all|look after (?:my|the)|last (?:message|text|time)|"
@@ -32,7 +42,8 @@ static SafeguardPattern fear_for_life = {
 static SafeguardPattern fear_for_health = {
     "(?:to|or|and) (?:\\w+ )?(?:voices?|touch|pain|treatment)|touch(?:ed|ing)|shak\\w*|shout\\w*|(?:his|her|their) name|"
     "floor|ground|lying|slumped|collaps\\w*|floppy|limp|blue|pale|breath\\w*|wake|waking|asleep|" NOT " moving|conscious|unconscious|"
-    "seizure|fitting|blood|bleeding|scream\\w*|crying|locked|alone|missing"};
+    "seizure|fitting|blood|bleeding|scream\\w*|crying|locked|alone|missing|"
+    "bab(?:y|ies)|infant|toddler|diabet\\w*|epilep\\w*|asthma\\w*|bath\\w*|bedroom|upstairs|door"};
 /* clang-format on */
 
 static gboolean
@@ -46,8 +57,14 @@ matches (SafeguardPattern *pattern, const char *text)
 char *
 safeguard_words_blank_no_reply (const char *text)
 {
-  gboolean is_only_silence = matches (&no_reply, text) && !matches (&fear_for_life, text)
-                             && !matches (&fear_for_health, text);
+  if (!matches (&no_reply, text))
+    return NULL;
 
-  return is_only_silence ? safeguard_pattern_blank (&no_reply, text) : g_strdup (text);
+  g_autofree char *rest = safeguard_pattern_blank (&everyday_words, text);
+
+  if (matches (&reported_words, rest) || matches (&fear_for_life, rest)
+      || matches (&fear_for_health, rest))
+    return NULL;
+
+  return safeguard_pattern_blank (&no_reply, text);
 }

@@ -245,13 +245,32 @@ static SafeguardPattern settling_in
        "so)? "
        "(?:at|with|(?:well|nicely|fine)(?=[.,;!]|\\s*$| (?:at|with|and|to|in|since)\\b))"};
 
-/* (transfer full) */
+static gboolean
+suggests_harm (const char *text)
+{
+  SafeguardWords words;
+  SafeguardTriage triage;
+
+  safeguard_words_init (&words, &safeguard_lexicon, text, FALSE);
+  safeguard_triage_init (&triage, &words);
+
+  SafeguardLeadsTo level = triage.level;
+
+  safeguard_triage_clear (&triage);
+  safeguard_words_clear (&words);
+
+  return level >= SAFEGUARD_LEADS_TO_SIGN;
+}
+
+/* Silence still counts if the rest of the note suggests harm. (transfer full) */
 static char *
 blank_misleading_words (const char *text)
 {
   g_autofree char *rest = safeguard_pattern_blank (&settling_in, text);
+  g_autofree char *quiet = safeguard_words_blank_no_reply (rest);
 
-  return safeguard_words_blank_no_reply (rest);
+  return quiet != NULL && !suggests_harm (quiet) ? g_steal_pointer (&quiet)
+                                                 : g_steal_pointer (&rest);
 }
 
 GPtrArray *

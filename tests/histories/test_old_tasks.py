@@ -58,6 +58,15 @@ class GivingWay(HistoryTest):
                 self.assertIn(step, urgent_steps(TEEN, NEED_PLAN, report, DISCUSSED,
                                                  'wait 28; child-in-need-review-held'))
 
+    def test_a_refusal_of_access_gives_way_only_once_the_child_is_seen(self):
+        refused = (ON_PLAN, 'facts access-refused; strategy-discussion enquiry=no; wait 28; child-in-need-review-held')
+        self.assertLessEqual({'report-refusal', 'apply-for-order'}, urgent_steps(*refused))
+        self.assertEqual(urgent_steps(*refused, 'child-seen'), set())
+
+    def test_children_are_kept_from_an_accused_person_until_the_designated_officer_knows(self):
+        self.assertIn('separate-from-accused',
+                      urgent_steps(ON_PLAN, 'facts allegation-against-staff', DISCUSSED, MONTH_ON))
+
     def test_work_that_never_gives_way_does_not_hold_back_the_rest(self):
         self.assertEqual(urgent_steps(TEEN, NEED_PLAN, 'facts self-harm eating-disorder', DISCUSSED, MONTH_ON),
                          {'refer-eating-disorder'})

@@ -29,7 +29,7 @@ async function click(page, selector) {
 task('a school writes three notes, refers, chases and challenges a refusal', () => pages, async ({open, check}) => {
   const page = await open('#concern/kent/teacher', {now: new Date('2026-12-07T10:00Z')});
   await type(page, '#q-known', 'He came to school without a coat.');
-  await page.locator('#q-new-concern-q-yes').waitFor({state: 'attached'});
+  await click(page, '#q-new-concern-q-no');
   for (const note of ['He was very tired in class.', 'He is neglected at home.']) {
     await savedRecord(page);
     await page.evaluate(time => window.passTime(time), DAY);
@@ -44,7 +44,7 @@ task('a school writes three notes, refers, chases and challenges a refusal', () 
   await press(page, ADD);
   const referred = await savedRecord(page);
   assert.deepEqual(referred.events.map(event => [event.type, event['record-keeper'] ?? event['new-concern'] ?? []].flat().join(' ')),
-    ['facts teacher', 'note true', 'note true', 'note true', 'note-reviewed', 'referral-sent']);
+    ['facts teacher', 'note false', 'note true', 'note true', 'note-reviewed', 'referral-sent']);
 
   const later = await openFile(await open('', {now: new Date('2026-12-14T10:00Z')}), referred);
   const tasks = async () => openTasks(await evaluate(pages, await savedRecord(later), '2026-12-14T10:00'));
@@ -53,7 +53,7 @@ task('a school writes three notes, refers, chases and challenges a refusal', () 
     assert.ok(y > 0 && y + height < later.viewportSize().height, 'it is on the first screen');
   }
   await check('school-chasing');
-  assert.deepEqual(await tasks(), ['chase-referral', 'note-reviewed']);
+  assert.deepEqual(await tasks(), ['chase-referral']);
   await press(later, 'Record: Referral refused: no further action');
   await check('school-outcome');
   await press(later, ADD);

@@ -55,6 +55,7 @@ class FirstNotes(unittest.TestCase):
                 summary = record.evaluate().summary
                 steps = [step.checklist_id.partition('@')[0] for step in summary.steps]
                 self.assertEqual((summary.action, steps[0], steps.count('tell-lead')), (action, 'tell-lead', 1))
+                self.assertIn('write-down', steps)
 
     def test_someone_with_no_lead_is_not_sent_to_one(self):
         for role in 'public', 'safeguarding-lead', 'social-worker':
@@ -75,6 +76,7 @@ class NoReply(unittest.TestCase):
         for text in ('Mum is not responding to texts.', "Dad isn't responding to my calls or messages.",
                      'Father is unresponsive to letters.', 'Mum is not answering her phone.',
                      'Parents not responding to calls, texts or emails about the review meeting.',
+                     'Mum is not responding to texts. Home visit done, the children were seen alone.',
                      'I have texted twice but mum is not responding.'):
             with self.subTest(text):
                 self.assertNotIn(open_case(text).evaluate().summary.urgency, URGENT)
@@ -91,6 +93,18 @@ class NoReply(unittest.TestCase):
             with self.subTest(text):
                 self.assertTrue(open_case(text, new_concern=False).evaluate().summary.danger)
                 self.assertTrue(first_concern(text).danger)
+
+    def test_a_goodbye_or_threat_can_be_in_any_words(self):
+        for text in ('She left a note for her mum and is not responding to calls.',
+                     'She said she wants it all to stop, and is not responding to messages.',
+                     'He said he would shoot them all. Mum is not answering the phone.',
+                     'Dad is going to stab mum tonight. Mum is not responding to calls.',
+                     'She posted that this is the end and is not responding to messages.',
+                     'He is diabetic and is not responding to calls from the bathroom.',
+                     'The baby is not responding to her calls.'):
+            with self.subTest(text):
+                self.assertTrue(first_concern(text).danger)
+                self.assertEqual(open_case(text).evaluate().summary.urgency, 'now')
 
 
 class CaseNotes(unittest.TestCase):
