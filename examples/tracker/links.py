@@ -16,7 +16,7 @@ REASONS = {**WITHHELD, 'open-work': 'It has open work that is not in this record
            'corrected': 'It was corrected there. Check the copy here.',
            'retracted': 'It was retracted there. Check the copy here.',
            'erased': 'It was erased there. Check the copy here.',
-           'erased-here': 'It was erased here, but that record still has it.',
+           'erased-here': 'An entry with this id was erased here. Read it in that record. If it is new, add it.',
            'not-understood': "This council's rules do not recognise all of it."}
 
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-link-ages.c',
   'safeguard-link-blanks.c',
   'safeguard-link-concerns.c',
   'safeguard-link-endings.c',

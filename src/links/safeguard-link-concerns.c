@@ -2,19 +2,13 @@
 /* Updates one concern from another, about the same child or a sibling. */
 #include "safeguard-link-private.h"
 
-#include <string.h>
-
-#include "safeguard-concern-wrong-ages-private.h"
+#include "safeguard-concern-file-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-record-overlays-private.h"
 
 /* Each needs an evaluation. If none of them closed the case, its reports arrive without `accept`.
  */
 #define MAX_CLOSURES_TRIED 8
-
-/* The most exact comes first. */
-static const char *const age_fields[]
-    = {SAFEGUARD_FIELD_BIRTH, SAFEGUARD_FIELD_AGE, SAFEGUARD_FIELD_EXPECTED_BIRTH};
 
 typedef struct
 {
@@ -36,73 +30,18 @@ is_kept_by_social_care (SafeguardLinkedRecord *record)
          == 0;
 }
 
-/* NULL if it is not known. */
-static const char *
-get_age (SafeguardEvent *event, const char *field)
+static gboolean
+has_urgent_work (SafeguardResult *result)
 {
-  const char *text = safeguard_event_peek_particular (event, field);
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
 
-  return text != NULL && strpbrk (text, "0123456789") != NULL ? text : NULL;
-}
-
-static SafeguardEvent *
-find_age (SafeguardLinkedRecord *record)
-{
-  const GPtrArray *events = safeguard_linked_record_get_events (record);
-
-  for (guint field = 0; field < G_N_ELEMENTS (age_fields); field++)
-    for (guint i = events->len; i-- > 0;)
-      if (get_age (events->pdata[i], age_fields[field]) != NULL)
-        return events->pdata[i];
-
-  return NULL;
-}
-
-/* As YYYY-MM, or NULL. (transfer full) */
-static char *
-find_birth_month (SafeguardLinkedRecord *record)
-{
-  SafeguardEvent *event = find_age (record);
-  const char *text = event != NULL ? get_age (event, SAFEGUARD_FIELD_BIRTH) : NULL;
-  SafeguardMoment born;
-  g_autofree char *date = text != NULL && safeguard_moment_parse (text, NULL, &born, NULL)
-                              ? safeguard_day_number_to_iso (born.day)
-                              : NULL;
-
-  return g_strndup (date != NULL ? date : text, strlen ("YYYY-MM"));
-}
-
-/* The latest date of birth that the record's current age allows, or 0. */
-static SafeguardDayNumber
-find_birth (SafeguardLinkedRecord *record)
-{
-  const GArray *births = safeguard_concern_peek_file (record->result)->births;
-
-  return births->len > 0 ? g_array_index (births, SafeguardBirth, births->len - 1).born : 0;
-}
-
-/* Says why the two records cannot be about one child, or returns NULL. */
-static const char *
-compare_ages (SafeguardLink *link)
-{
-  g_autofree char *our_month = find_birth_month (link->target);
-  g_autofree char *their_month = find_birth_month (link->source);
-  SafeguardDayNumber ours = find_birth (link->target), theirs = find_birth (link->source);
-
-  if (our_month != NULL && their_month != NULL)
-    return g_str_equal (our_month, their_month) ? NULL
-                                                : "the two records have different months of birth";
-  if (ours != 0 && theirs != 0
-      && MAX (ours, theirs) - MIN (ours, theirs) > SAFEGUARD_MAX_AGE_DISAGREEMENT_DAYS)
-    return "the ages in the two records are more than two years apart";
-
-  return NULL;
+  return safeguard_summary_get_urgency (summary) >= SAFEGUARD_URGENCY_TODAY;
 }
 
 static gboolean
 check_pair (SafeguardLink *link, gboolean is_sibling)
 {
-  const char *problem = is_sibling ? NULL : compare_ages (link);
+  const char *problem = is_sibling ? NULL : safeguard_link_compare_ages (link);
 
   if (!is_kept_by_social_care (link->target))
     return safeguard_field_error_with_remedy (
@@ -116,7 +55,8 @@ check_pair (SafeguardLink *link, gboolean is_sibling)
              &link->error, SAFEGUARD_ERROR_WRONG_VALUE, "relation",
              "Nothing was added, so act on the source's reports in the right child's record. If "
              "both are about the same child, correct the wrong age or date of birth.",
-             "%s", problem);
+             "%s%s", problem,
+             has_urgent_work (link->source->result) ? ", and the source has urgent work" : "");
 }
 
 /* A closure that only awaits a manager's review counts, and that review is listed as open work. */
@@ -252,8 +192,9 @@ is_old_news (const SafeguardLinkedEntry *entry, const SafeguardLinkedEntry *copy
 
 /* Returns FALSE if @entry was erased in the target, is out of date, or came from there. */
 static gboolean
-may_arrive (SafeguardLink *link, const SafeguardLinkedEntry *entry, const GPtrArray *copies)
+may_arrive (Update *self, const SafeguardLinkedEntry *entry, const GPtrArray *copies)
 {
+  SafeguardLink *link = self->link;
   const SafeguardLinkedEntry *latest = copies->len > 0 ? copies->pdata[0] : NULL;
   gboolean is_erased_in_both
       = latest != NULL && entry->is_erased && latest->version >= entry->version
@@ -264,8 +205,16 @@ may_arrive (SafeguardLink *link, const SafeguardLinkedEntry *entry, const GPtrAr
     {
       const SafeguardLinkedEntry *copy = copies->pdata[i];
 
+      if (copy->is_erased && safeguard_link_is_other_entry (link, entry, copy))
+        continue;
       if (copy->is_erased && !is_erased_in_both)
-        safeguard_link_ask (link, entry, "erased-here", NULL);
+        {
+          safeguard_link_ask (link, entry, "erased-here", NULL);
+          /* It could be a new report that has reused the id. */
+          if (!safeguard_linked_entry_shares_origin (entry, copy)
+              && g_hash_table_contains (self->live, entry->id))
+            safeguard_link_ask (link, entry, "open-work", NULL);
+        }
       if (copy->is_erased || is_old_news (entry, copy))
         may = FALSE;
     }
@@ -309,18 +258,6 @@ consider (Update *self, SafeguardOffer *offer, const GPtrArray *copies)
   return offer->event != NULL;
 }
 
-static void
-offer_age (Update *self, const SafeguardLinkedEntry *entry)
-{
-  SafeguardOffer *offer
-      = safeguard_link_offer (self->link, entry, SAFEGUARD_EVENT_FACTS, self->offers);
-
-  offer->ending = SAFEGUARD_FIELD_AGE;
-  for (guint i = 0; i < G_N_ELEMENTS (age_fields); i++)
-    if (get_age (self->age, age_fields[i]) != NULL)
-      safeguard_json_add_text (offer->json, age_fields[i], get_age (self->age, age_fields[i]));
-}
-
 /* Without the source's own rules, an event of theirs could be a report. */
 static gboolean
 is_understood (SafeguardAreaRecord *source, SafeguardEvent *event)
@@ -358,7 +295,7 @@ read_entry (Update *self, const SafeguardLinkedEntry *entry)
   SafeguardEvent *event = safeguard_linked_record_get_current (link->source, entry);
   g_autoptr (GPtrArray) copies = list_copies (link, entry);
 
-  if (event == NULL || !may_arrive (link, entry, copies))
+  if (event == NULL || !may_arrive (self, entry, copies))
     return;
 
   SafeguardOffer *report
@@ -373,7 +310,7 @@ read_entry (Update *self, const SafeguardLinkedEntry *entry)
   if (!self->is_sibling)
     safeguard_link_offer_endings (link, entry, self->offers);
   if (event == self->age)
-    offer_age (self, entry);
+    safeguard_link_offer_age (link, entry, self->offers);
   if (report == NULL && first == self->offers->len)
     leave (self, entry, event);
   for (guint i = first; i < self->offers->len; i++)
@@ -475,8 +412,8 @@ safeguard_link_concerns (SafeguardLink *link, gboolean is_sibling)
 
   if (is_kept_by_social_care (link->source))
     self.n_closed = count_closed_events (link);
-  if (!is_sibling && find_age (link->target) == NULL)
-    self.age = find_age (link->source);
+  if (!is_sibling && safeguard_linked_record_find_age (link->target) == NULL)
+    self.age = safeguard_linked_record_find_age (link->source);
   for (guint i = 0; i < items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);

@@ -132,6 +132,15 @@ safeguard_link_is_accepted (SafeguardLink *self, const SafeguardLinkedEntry *ent
   return self->accepted != NULL && g_hash_table_contains (self->accepted, entry);
 }
 
+gboolean
+safeguard_link_is_other_entry (SafeguardLink *self,
+                               const SafeguardLinkedEntry *entry,
+                               const SafeguardLinkedEntry *copy)
+{
+  return !safeguard_linked_entry_shares_origin (entry, copy)
+         && safeguard_link_is_accepted (self, entry);
+}
+
 const char *
 safeguard_link_name_change (SafeguardLink *self, const SafeguardLinkedEntry *entry)
 {

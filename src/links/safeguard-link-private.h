@@ -25,6 +25,7 @@ struct _SafeguardLinkedEntry
   guint first_version; /* the version that arrived, or 0 */
   guint version;       /* goes up with each change */
   guint position;      /* of its last correction, among the stored events */
+  guint erased_at;     /* the position of its last erasure, if it has one */
   GPtrArray *forms;    /* the stored event and its corrections */
   gboolean is_copy;
   gboolean is_erased;            /* wholly or partly */
@@ -153,6 +154,11 @@ void safeguard_link_ask (SafeguardLink *self,
                          const char *why,
                          const char *problem);
 gboolean safeguard_link_is_accepted (SafeguardLink *self, const SafeguardLinkedEntry *entry);
+/* Whether a person has said that @entry is not the one whose @copy was erased. They can do so only
+ * if the two share nothing but their ids. */
+gboolean safeguard_link_is_other_entry (SafeguardLink *self,
+                                        const SafeguardLinkedEntry *entry,
+                                        const SafeguardLinkedEntry *copy);
 /* "corrected", "retracted" or "erased", for an entry of the source. */
 const char *safeguard_link_name_change (SafeguardLink *self, const SafeguardLinkedEntry *entry);
 /* These change the target. They return the stored event, or NULL if its rules reject the change. */
@@ -170,6 +176,16 @@ SafeguardEvent *safeguard_link_fill (SafeguardLink *self,
 /* Returns the events to append to the target, which is left with others too. Returns NULL and sets
  * the link's error on failure. (transfer container) */
 GPtrArray *safeguard_link_concerns (SafeguardLink *self, gboolean is_sibling);
+
+/* --- safeguard-link-ages.c. Both records must be concerns, with a result. */
+
+/* Says why the two records cannot be about one child, or returns NULL. */
+const char *safeguard_link_compare_ages (SafeguardLink *self);
+/* The event that gives the child's age most exactly, or NULL. */
+SafeguardEvent *safeguard_linked_record_find_age (SafeguardLinkedRecord *self);
+void safeguard_link_offer_age (SafeguardLink *self,
+                               const SafeguardLinkedEntry *entry,
+                               GPtrArray *offers);
 
 /* --- safeguard-link-reports.c. Both records must have a result. */
 

@@ -256,6 +256,8 @@ safeguard_link_add_progress (SafeguardLink *self, const SafeguardLinkedEntry *en
       SafeguardOffer *offer = g_hash_table_lookup (matches, copy);
       gboolean is_gone = safeguard_linked_record_get_current (self->target, copy) == NULL;
 
+      if (copy->is_erased && safeguard_link_is_other_entry (self, entry, copy))
+        continue;
       if (copy->is_erased && is_gone)
         {
           safeguard_link_ask (self, entry, "erased-here", "the entry's copy was erased from");

@@ -209,7 +209,9 @@ index_event (SafeguardLinkedRecord *self, guint position)
       entry->version = origin != NULL ? version : entry->version + 1;
     }
   entry->is_erased |= is_erasure;
-  if (!is_erasure)
+  if (is_erasure)
+    entry->erased_at = position;
+  else
     entry->position = position;
   g_ptr_array_add (entry->forms, event);
   g_hash_table_insert (self->by_id, (gpointer)id, entry);
@@ -278,12 +280,23 @@ GPtrArray *
 safeguard_linked_record_list_copies (SafeguardLinkedRecord *self, const SafeguardLinkedEntry *entry)
 {
   GPtrArray *copies = g_ptr_array_new ();
+  const SafeguardLinkedEntry *latest = NULL;
 
   for (SafeguardLinkedEntry *copy
        = g_hash_table_lookup (update_indexes (self)->by_name, entry->name);
        copy != NULL; copy = copy->earlier)
-    if (may_be_same (entry, copy))
+    {
+      /* A copy that was made after the erasure was accepted as a different entry. */
+      gboolean is_ruled_out = copy->is_erased && latest != NULL
+                              && latest->position > copy->erased_at
+                              && !safeguard_linked_entry_shares_origin (entry, copy);
+
+      if (is_ruled_out || !may_be_same (entry, copy))
+        continue;
       g_ptr_array_add (copies, copy);
+      if (latest == NULL && !copy->is_erased)
+        latest = copy;
+    }
 
   return copies;
 }

@@ -67,6 +67,8 @@ class Actions(unittest.TestCase):
             self.assertEqual(count_faults(owner, rebuild(minutes)), 0)
             owner.erase(owner.events[-1].id, 'Wrong action')
             self.assertEqual(update(owner, rebuild(minutes)), [('to-decide', 'erased-here')])
+            self.assertEqual([update(owner, rebuild(minutes), accept=['heard']), update(owner, rebuild(minutes))],
+                             [[('added', None)], []])
 
     def test_a_meeting_completes_any_records_action(self):
         for kind in 'meeting', 'incident', 'audit':

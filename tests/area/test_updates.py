@@ -180,14 +180,27 @@ class RebuiltSource(unittest.TestCase):
                 self.assertEqual(target.revision, 3, change)
 
     def test_erased_and_retracted_entries_stay_out(self):
-        for method, expected in ('erase', {'erased-here'}), ('retract', set()):
+        for method, expected in ('erase', {'erased-here', 'open-work'}), ('retract', set()):
             target = concern('C1')
             update(target, self.build(0, self.ROWS[:2]))
             [note] = [event.id for event in target.events if event.type == 'note']
             getattr(target, method)(note, 'Another child')
             before = target.to_json()
-            self.assertEqual(update(target, self.build(1, self.ROWS[:2]), accept=['row-2']), expected)
+            self.assertEqual(update(target, self.build(1, self.ROWS[:2])), expected)
             self.assertEqual((target.to_json(), 'lodger' in before), (before, method == 'retract'))
+
+    def test_a_new_report_with_an_erased_id_can_be_accepted(self):
+        target, first = concern('C1', age=7), self.build(0, self.ROWS[1:2])
+        update(target, first)
+        target.erase(target.events[-1].id, 'Another child')
+        self.assertEqual(update(target, first, accept=['row-2']), {'erased-here'})
+        rows = [{'type': 'facts', 'id': 'row-2', 'at': '2026-05-14', 'sexual-abuse': True}]
+        self.assertEqual(update(target, self.build(1, rows)), {'erased-here', 'open-work'})
+        self.assertEqual([update(target, self.build(2, rows), accept=['row-2']), update(target, self.build(3, rows))],
+                         [set(), set()])
+        self.assertEqual((target.revision, 'strategy-discussion' in work(target)), (4, True))
+        self.assertEqual(update(target, self.build(4, [self.ROWS[1]])), {'erased-here', 'open-work'})
+        self.assertNotIn('lodger', target.to_json())
 
     def test_a_later_change_in_the_source_is_listed(self):
         for why, method, fields in (('corrected', 'correct', {'text': 'She is hungry.'}),
@@ -228,6 +241,13 @@ class Ages(unittest.TestCase):
                                       ({'date_of_birth': '2026-01-10'}, {'age': 15}, False),
                                       ({'expected_birth': '2026-08-01'}, {'age': 15}, False),
                                       ({'expected_birth': '2026-05-01'}, {'age': 0}, True),
+                                      ({'date_of_birth': '2015-06-10'}, {'age': 8}, True),
+                                      ({'date_of_birth': '2015-06-10'}, {'age': 13}, False),
+                                      ({'unborn_child': True}, {'age': 15}, False),
+                                      ({'age': 15, 'expected_birth': '2026-09-01'}, {'age': 15}, True),
+                                      ({'date_of_birth': '2011-01'}, {'age': 15, 'expected_birth': '2026-09'}, True),
+                                      ({'date_of_birth': '2026-01'}, {'age': 15, 'expected_birth': '2026-09'}, False),
+                                      ({'expected_birth': '2026-09'}, {'age': 16, 'expected_birth': '2026-09'}, True),
                                       ({'date_of_birth': 'unknown'}, {'age': 15}, True)):
             with self.subTest(ours=ours, theirs=theirs):
                 target, source = concern('C1', **ours), referrer(immediate_danger=True, **theirs)

@@ -13,6 +13,8 @@ concern:
               child-protection-plan, looked-after, unborn-child, death-expected, outside-england, age, reporter]
   # These do not arrive, but can start work. That work is listed if it is open only in the source.
   statuses: [child-protection-plan, looked-after, unborn-child]
+  # The fact that says that a baby is expected, for comparing ages.
+  unborn: unborn-child
   closures: [case-closed, no-further-action]
   # Steps that are listed if they are open only in the source.
   emergencies: [call-999, get-medical-help, see-paediatrician, report-missing]
