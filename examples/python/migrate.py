@@ -7,12 +7,14 @@ It expects valid returns, so correct any data errors that `safeguard caseload` l
 day after the census. With current data from your own system, leave out `now`.
 
 Anyone whom a concern cannot represent is left out, and is listed on standard error. Enter those cases by hand.
+The exit status is 1 if a data error was the cause.
 """
 import csv
 import sys
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from datetime import date, datetime, timedelta
 from typing import Any
 from xml.etree.ElementTree import Element, ParseError, parse
@@ -89,10 +91,10 @@ def read_case(case: Element, year_began: str) -> Iterator[Event]:
 
 
 def to_iso(day: str) -> str:
-    try:
-        return day and datetime.strptime(day, '%d/%m/%Y' if '/' in day else '%Y-%m-%d').date().isoformat()
-    except ValueError:
-        raise CannotRepresent('a date in the SSDA903 files is not written as DD/MM/YYYY') from None
+    for layout in '%d/%m/%Y', '%d/%m/%y', '%Y-%m-%d':
+        with suppress(ValueError):
+            return day and datetime.strptime(day, layout).date().isoformat()
+    raise ValueError('a date in the SSDA903 files is not written as DD/MM/YYYY')
 
 
 def read_care(rows: list[Row], year_began: str) -> Iterator[Event]:
@@ -190,7 +192,10 @@ def check_fit(child: Element, rows: list[Row], events: list[Event], born: str | 
         raise CannotRepresent('the case is open for short breaks')
     if not events or events[-1]['type'] in CLOSURES:
         raise CannotRepresent('the returns show no assessment, plan or period of care in an open case')
-    if events[-1]['type'] == 'ceased-to-be-looked-after' and is_aged(16, born, events[-1]['at']):
+    if not is_open:
+        raise CannotRepresent('care has ended, and the census has no case for the child')
+    ending = next((one for one in reversed(events) if one['type'] in (*CLOSURES, 'ceased-to-be-looked-after')), None)
+    if ending and ending['type'] not in CLOSURES and is_aged(16, born, ending['at']):
         raise CannotRepresent('the case is open for a care leaver')
 
 
@@ -205,7 +210,8 @@ def make_record(area: safeguard.Area, id: str, child: Element, rows: list[Row], 
     return area.import_record('concern', [facts, *events], id)
 
 
-def migrate(council: str, census: str, *tables: str) -> Iterator[safeguard.AreaRecord]:
+def migrate(council: str, census: str, *tables: str) -> bool:
+    """Prints the records. Returns False if a data error left anyone out."""
     root = parse(census).getroot()
     for element in root.iter():
         element.text = (element.text or '').strip()
@@ -213,18 +219,22 @@ def migrate(council: str, census: str, *tables: str) -> Iterator[safeguard.AreaR
     area = safeguard.Area.open(council, now=last_day + timedelta(days=1))
     children = {child.findtext('.//LAchildID', ''): child for child in root.iter('Child')}
     rows = read_tables(tables)
-    for id in sorted({*children, *rows}):
+    ids, reasons = sorted({*children, *rows}), []
+    for id in ids:
         try:
-            yield make_record(area, id, children.get(id, Element('Child')), rows.get(id, []), last_day)
-        except (CannotRepresent, safeguard.Error) as reason:
+            print(make_record(area, id, children.get(id, Element('Child')), rows.get(id, []), last_day).to_json())
+        except (CannotRepresent, ValueError, safeguard.Error) as reason:
             print(f'{id} was not migrated: {reason}', file=sys.stderr)
+            reasons.append(reason)
+    if reasons:
+        print(f'Not migrated: {len(reasons)} of {len(ids)} children.', file=sys.stderr)
+    return all(isinstance(reason, CannotRepresent) for reason in reasons)
 
 
 if __name__ == '__main__':
     if len(sys.argv) < 3:
         sys.exit(__doc__)
     try:
-        for record in migrate(*sys.argv[1:]):
-            print(record.to_json())
+        sys.exit(0 if migrate(*sys.argv[1:]) else 1)
     except (OSError, ParseError, ValueError, safeguard.Error) as error:
         sys.exit(f'The migration stopped: {error}')

@@ -535,24 +535,30 @@ skip_spaces (const char *text, const char *end)
   return text;
 }
 
-/* Whether @text is JSON Lines with at least two stored records. Other lines may be damaged. */
+static gboolean
+is_whole_record (const char *line, const char *end)
+{
+  g_autoptr (SafeguardDocument) document
+      = *line == '{' && g_strstr_len (line, end - line, SAFEGUARD_RECORD_FORMAT_KEY) != NULL
+            ? safeguard_document_read_record ("line", line, (gsize)(end - line), NULL)
+            : NULL;
+
+  return document != NULL;
+}
+
+/* Whether @text has several lines, and one of them is a stored record. The others may be damaged. A
+ * JSON list or a YAML file can have such a line too. */
 static gboolean
 has_record_per_line (const char *text, const char *end)
 {
-  guint n_lines = 0, n_records = 0;
+  text = skip_spaces (text, end);
+  if (skip_spaces (find_line_end (text, end), end) == end || strchr ("[#-", *text) != NULL)
+    return FALSE;
+  for (; text < end; text = skip_spaces (find_line_end (text, end), end))
+    if (is_whole_record (text, find_line_end (text, end)))
+      return TRUE;
 
-  for (text = skip_spaces (text, end); text < end && n_records < 2; n_lines++)
-    {
-      const char *line_end = find_line_end (text, end);
-
-      if (*text == '{' && g_strstr_len (text, line_end - text, SAFEGUARD_RECORD_FORMAT_KEY) != NULL)
-        n_records++;
-      else if (*text != '{' && n_lines == 0)
-        return FALSE;
-      text = skip_spaces (line_end, end);
-    }
-
-  return n_records == 2;
+  return FALSE;
 }
 
 /* Each line is read like a file of its own, so that a damaged one hides no other. */

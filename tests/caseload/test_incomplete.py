@@ -13,6 +13,7 @@ MORE = 'more may be due'
 SOUND = {'safeguard-record': 1, 'kind': 'concern', 'id': 'K1', 'area': 'leeds',
          'events': [{'type': 'referral-received', 'at': '2026-12-14'}]}
 LINES = {'complete': json.dumps(SOUND | {'id': 'K2'}), 'damaged': json.dumps(SOUND | {'id': 'K2'})[:-20],
+         'damaged start': json.dumps(SOUND | {'id': 'K2'})[30:],
          'without overlay': json.dumps(SOUND | {'id': 'K2', 'x-safeguard-overlays': ['our-visits']})}
 
 
@@ -26,7 +27,7 @@ class Incomplete(unittest.TestCase):
             (self.folder / 'records.jsonl').write_text(f'{line}\n{json.dumps(SOUND)}\n')
             command = [os.environ['SAFEGUARD'], 'caseload', 'records.jsonl', '--year', '2026-12-15', *options]
             done = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, check=False)
-            self.assertEqual(done.returncode, int(name == 'damaged'), (name, done.stderr))
+            self.assertEqual(done.returncode, int('damaged' in name), (name, done.stderr))
             yield name != 'complete', done
 
     def test_csv_has_a_row(self):

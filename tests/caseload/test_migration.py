@@ -31,7 +31,7 @@ def write_returns(folder, children):
 
 
 def read_named(done):
-    return {line.split()[0] for line in done.stderr.splitlines()}
+    return {line.split()[0] for line in done.stderr.splitlines()[:-1]}
 
 
 def make_child(id, born, *cases, **more):
@@ -72,14 +72,15 @@ class OrdinaryReturns(unittest.TestCase):
         old, plan = make_case('2021-06-03'), writers.element('CINPlanDates', CINPlanStartDate='2025-06-02')
         results, named = self.migrate(
             make_child('quiet', '2014-06-17', old), make_child('adult', '2006-01-05', old),
-            make_child('leaver', '2008-09-01', old),
+            make_child('leaver', '2008-09-01', make_case('2021-06-03', assessed('2025-11-03', '2025-12-01'))),
             make_child('breaks', '2014-06-17', make_case('2025-05-01', assessed('2025-05-01', '2025-06-02'))),
             make_child('died', '2014-06-17', make_case('2021-06-03', plan), PersonDeathDate='2026-03-20'),
             make_child('planned', '2014-06-17', make_case('2021-06-03', plan)),
             make_child('closed', '2006-01-05', make_case('2021-06-03', CINclosureDate='2025-07-01')),
             episodes=self.HEADINGS + 'leaver,03/06/2021,S,V2,01/10/2025,E5\nbreaks,01/07/2025,S,V4,,\n'
-            'planned,01/07/2025,S,V4,,\nmistyped,31/02/2025,S,V2,,\n')
-        self.assertEqual(named, {'quiet', 'adult', 'leaver', 'breaks', 'died', 'mistyped'})
+            'planned,01/07/2025,S,V4,,\nmistyped,31/02/2025,S,V2,,\nadopted,03/06/2021,S,E1,01/10/2025,E11\n')
+        self.assertEqual(named, {'quiet', 'adult', 'leaver', 'breaks', 'died', 'mistyped', 'adopted'})
+        self.assertEqual(self.done.returncode, 1)
         self.assertEqual({id: str(result.status) for id, result in results.items()},
                          {'planned': 'open', 'closed': 'closed'})
 
@@ -89,7 +90,8 @@ class OrdinaryReturns(unittest.TestCase):
         expected = self.done.stdout
         self.assertIn('looked-after', expected)
         for text in (clean.replace(',', ', '), clean.lower().replace('\na,', '\nA,'), clean + ',,,,,\n\n',
-                     clean.replace('06/01/2025', '2025-01-06'), clean.replace(',,', '')):
+                     clean.replace('06/01/2025', '2025-01-06'), clean.replace(',,', ''),
+                     clean.replace('06/01/2025', '6/1/25')):
             self.migrate(child, episodes=text)
             self.assertEqual((self.done.stdout, self.done.stderr), (expected, ''), text)
 
@@ -98,14 +100,14 @@ class OrdinaryReturns(unittest.TestCase):
         lines = self.done.stdout.splitlines()
         damaged = '\n'.join([lines[0][:-30], '', *lines[1:]])
         for data, expected in ((self.done.stdout.encode(), 'ABC'), (self.done.stdout.encode('utf-16'), 'ABC'),
-                               (damaged.encode(), 'BC')):
+                               (damaged.encode(), 'BC'), (f'{lines[0][60:]}\n{lines[1]}'.encode(), 'B')):
             path = Path(self.enterContext(tempfile.TemporaryDirectory()), 'records.jsonl')
             path.write_bytes(data)
             done = subprocess.run([os.environ['SAFEGUARD'], 'diary', '--at', '2026-04-01', '--json', path],
                                   capture_output=True, check=False)
             answer = json.loads(done.stdout)
             self.assertEqual({row['record'] for row in answer['entries'] if row['overdue']}, set(expected))
-            self.assertEqual({row['record'] for row in answer['unreadable']}, set('ABC') - set(expected))
+            self.assertEqual(len(answer['unreadable']), int(expected != 'ABC'))
 
 
 class Migration(unittest.TestCase):

@@ -69,7 +69,8 @@ class Census(unittest.TestCase):
         census, records = safeguard.Caseload(path), as_lines(*convert(path))
         migrated = subprocess.run([sys.executable, ROOT / 'examples/python/migrate.py', 'england', path],
                                   capture_output=True, check=True)
-        for files, n_named in (records, 0), (migrated.stdout, len(migrated.stderr.splitlines())), ([path, records], 0):
+        named = migrated.stderr.splitlines()[:-1]
+        for files, n_named in (records, 0), (migrated.stdout, len(named)), ([path, records], 0):
             found = safeguard.Caseload(files, year=str(census.last_day))
             self.assertEqual(list_figures(found), list_figures(census))
             self.assertEqual(found.n_children + n_named, census.n_children)

@@ -119,8 +119,11 @@ read_lists (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **e
   gsize length;
   const char *text = g_bytes_get_data (bytes, &length);
   char first = find_first (text, length);
+  /* The first line of JSON Lines may be damaged. */
+  gboolean may_be_json = first == '{' || first == '['
+                         || (length > 0 && g_strstr_len (text, (gssize)length, "\n{\"") != NULL);
 
-  if ((first == '{' || first == '[') && safeguard_case_concerns_may_be (bytes))
+  if (may_be_json && safeguard_case_concerns_may_be (bytes))
     return safeguard_case_rows_read_concerns (rows, name, bytes, error);
 
   return (safeguard_workbook_may_be (bytes)
