@@ -59,9 +59,11 @@ index_done (SafeguardResult *result)
 typedef struct
 {
   const char *name;
-  GPtrArray *decisions, *votes, *actions, *interests, *discussion;
+  GPtrArray *decisions, *actions, *interests, *discussion;
+  GPtrArray *votes;         /* with any discussion that came between them */
   SafeguardQuorate quorate; /* 0 unless the item has its own event */
   gboolean is_early;        /* it began before the quorum assembled */
+  guint n_before_vote;      /* how much of the discussion came before its latest vote */
 } Item;
 
 typedef struct
@@ -118,6 +120,16 @@ find_item (Agenda *agenda, SafeguardEvent *event)
   return ensure_item (agenda, safeguard_event_peek_particular (event, "item"));
 }
 
+/* An amendment must not be printed before the vote that led to it. */
+static void
+append_vote (Item *item, SafeguardEvent *vote)
+{
+  while (item->votes->len > 0 && item->discussion->len > item->n_before_vote)
+    g_ptr_array_add (item->votes, g_ptr_array_steal_index (item->discussion, item->n_before_vote));
+  item->n_before_vote = item->discussion->len;
+  g_ptr_array_add (item->votes, vote);
+}
+
 static void
 fill_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling, Agenda *agenda)
 {
@@ -149,7 +161,7 @@ fill_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling, Agenda *ag
       g_ptr_array_add (find_item (agenda, events->pdata[i])->discussion, events->pdata[i]);
     else if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_VOTE)
       {
-        g_ptr_array_add (find_item (agenda, events->pdata[i])->votes, events->pdata[i]);
+        append_vote (find_item (agenda, events->pdata[i]), events->pdata[i]);
         g_hash_table_insert (agenda->rulings, events->pdata[i], votes->pdata[n++]);
       }
   for (guint i = 0; actions != NULL && i < actions->len; i++)
@@ -177,8 +189,13 @@ add_decisions (SafeguardComposer *self, const Agenda *agenda, const Item *item)
         safeguard_composer_add_paragraph (self, "decision-needs-vote");
     }
   for (guint i = 0; i < item->votes->len; i++)
-    safeguard_minutes_add_vote (self, g_hash_table_lookup (agenda->rulings, item->votes->pdata[i]),
-                                item->name != NULL ? 3 : 2, item->votes->pdata[i], agenda->done);
+    if (!g_hash_table_contains (agenda->rulings, item->votes->pdata[i]))
+      safeguard_paper_add_paragraph (
+          self->paper, safeguard_event_peek_particular (item->votes->pdata[i], "what"));
+    else
+      safeguard_minutes_add_vote (self,
+                                  g_hash_table_lookup (agenda->rulings, item->votes->pdata[i]),
+                                  item->name != NULL ? 3 : 2, item->votes->pdata[i], agenda->done);
 }
 
 /* Minutes give each action as it was agreed, without later changes. */
@@ -350,6 +367,16 @@ add_others (SafeguardComposer *self,
 }
 
 static gboolean
+was_discussed (GHashTable *rulings, const Item *item)
+{
+  for (guint i = 0; i < item->votes->len; i++)
+    if (!g_hash_table_contains (rulings, item->votes->pdata[i]))
+      return TRUE;
+
+  return item->discussion->len > 0;
+}
+
+static gboolean
 was_taken (const Item *item)
 {
   return item->quorate != 0 || item->decisions->len + item->votes->len + item->actions->len > 0;
@@ -375,7 +402,7 @@ add_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
   add_matters_arising (self);
   safeguard_composer_add_heading (self, 1, "items");
   add_discussion (self, general);
-  if (items->len == 1 && general->discussion->len == 0)
+  if (items->len == 1 && !was_discussed (agenda.rulings, general))
     safeguard_composer_add_paragraph (self, "items-prompt");
   for (guint i = 1; i < items->len; i++)
     {
@@ -385,7 +412,7 @@ add_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
       add_item_quorum (self, ruling, item);
       add_interests (self, ruling, item);
       add_discussion (self, item);
-      if (item->discussion->len == 0)
+      if (!was_discussed (agenda.rulings, item))
         safeguard_composer_add_paragraph (self,
                                           was_taken (item) ? "item-prompt" : "planned-item-prompt");
       add_decisions (self, &agenda, item);

@@ -366,6 +366,11 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
   set_rule (self, out);
   if (is_notifying)
     summarise_notifying (self, timescale, out);
+  if (self->vote->is_replaced)
+    {
+      safeguard_summary_add_notice (out, "A later vote on the same motion replaces this one.");
+      return;
+    }
   add_quorum (self, is_notifying, out);
   if (is_deadlocked && !is_notifying)
     {

@@ -23,6 +23,13 @@ class Dates(unittest.TestCase):
         self.assertEqual(decisions(record, 'what', 'date'),
                          [('Undated', DATE), ('Timed', DATE), ('Dated', datetime.date(2026, 12, 10))])
 
+    def test_the_opening_has_the_planned_date(self):
+        record = AREA.create('meeting')
+        record.add('planned', at='2026-11-01', body='executive', date=DAY)
+        record.add('opened', body='executive')
+        record.add('decision', what='Undated')
+        self.assertEqual(decisions(record, 'date'), [(DATE,)])
+
     def test_completions_and_sign_offs_keep_their_own_dates(self):
         record = hold()
         record.add('vote', decision='approve-budget', **AGREED)
@@ -78,6 +85,13 @@ class Quorum(unittest.TestCase):
         record.add('decision', what='Too soon', time='10:05')
         self.assertEqual((tasks(record), decisions(record, 'to_confirm')), (['quorum'], [(True,)]))
 
+    def test_an_item_for_information_needs_no_quorum(self):
+        record = hold()
+        record.add('decision', what='Adopt the plan', time='10:30')
+        record.add('left', by='C', time='11:15')
+        record.add('item', item='Updates', time='11:30')
+        self.assertEqual((tasks(record), record.evaluate().status), ([], 'closed'))
+
     def test_a_question_about_a_time_keeps_its_answer(self):
         meeting = {'body': 'executive', 'at': f'{DAY}T10:00',
                    'present': [{'person': person, 'agency': agency} for person, agency in THREE.items()],
@@ -130,6 +144,8 @@ class Motions(unittest.TestCase):
     def test_which_votes_are_merged(self):
         for decision, first, second, is_merged in (
                 ('approve-budget', None, None, True), ('approve-budget', 'Budget', None, True),
+                ('approve-budget', None, 'Budget', True), ('decision', 'Rapid reviews', 'Rapid reviews', False),
+                ('decision', 'Review of the policy', 'Review of the policy', True),
                 ('approve-budget', 'This year', 'Next year', False), ('decision', 'Charges', 'charges', True),
                 ('decision', None, None, False), ('decision', 'Charges', 'Website', False),
                 ('commission-local-review', 'Cases', 'Cases', False), ('Hold a learning review', 'A', 'A', False),
@@ -166,6 +182,27 @@ class Motions(unittest.TestCase):
         inquorate.add('vote', at='2026-12-10', decision='decision', item='Website', police='yes')
         self.assertEqual((outcomes(inquorate)[-1], tasks(inquorate)), ('carried', []))
 
+    def test_only_the_partner_who_did_not_count_can_make_up_for_the_quorum(self):
+        record = hold(TWO)
+        record.add('attended', person='D', agency='police', authority=False)
+        record.add('vote', decision='approve-budget', **AGREED)
+        for voter, outcome in ('health', 'undetermined'), ('police', 'carried'):
+            record.add('vote', at='2026-12-10', decision='approve-budget', **{voter: 'yes'})
+            self.assertEqual(outcomes(record)[-1], outcome)
+
+    def test_an_absent_partner_can_reply_on_the_same_day(self):
+        record = hold(TWO)
+        record.add('vote', decision='approve-budget', local_authority='yes', health='yes')
+        record.add('vote', decision='approve-budget', time='16:00', police='yes')
+        self.assertEqual(outcomes(record)[-1], 'carried')
+
+    def test_the_minutes_put_an_amendment_between_its_votes(self):
+        record = hold()
+        record.add('vote', decision='approve-budget', item='Budget', **SPLIT)
+        record.add('discussion', what='The conference was removed', item='Budget')
+        record.add('vote', decision='approve-budget', item='Budget', health='yes')
+        self.assertRegex(read(record), 'first vote.*The conference was removed.*final vote')
+
     def test_a_first_vote_with_a_later_date_still_needs_the_quorum(self):
         record = hold(TWO)
         record.add('vote', at='2026-12-10', decision='approve-budget', **AGREED)
@@ -192,6 +229,10 @@ class Referrals(unittest.TestCase):
                 (THREE, 'lead-partners-group', '2026-12-15', 'vote', budget, True),
                 (THREE, 'lead-partners-group', '2026-12-15', 'decision', {'what': 'Add 3%', 'item': 'Budget'}, True),
                 (THREE, 'lead-partners-group', '2026-12-15', 'decision', {'what': 'Defer the budget'}, False),
+                (THREE, 'lead-partners-group', '2026-12-15', 'decision', {'what': 'Approve the budget'}, True),
+                (THREE, 'lead-partners-group', '2026-12-15', 'decision', {'what': 'Bring the budget back'}, False),
+                (THREE, 'lead-partners-group', '2026-12-15', 'decision', {'what': 'Agree a training budget'}, False),
+                (THREE, 'executive', '2026-12-15', 'vote', budget, False),
                 (THREE, 'lead-partners-group', '2026-12-15', 'decision', {'what': 'Renew the website'}, False),
                 (THREE, 'lead-partners-group', '2026-12-15', 'discussion', {'what': 'The budget'}, False),
                 (THREE, 'lead-partners-group', '2026-12-01', 'vote', budget, False),
@@ -207,6 +248,24 @@ class Referrals(unittest.TestCase):
         record.add('step-done', step=tasks(record)[0])
         self.assertIn(('Referred for decision', 'M1'), cells(AREA.year([record]).table('agenda'), 'part', 'ref'))
         self.assertIn('Referred to The lead safeguarding partners', read(record))
+
+    def test_business_about_another_child_or_year_does_not_end_it(self):
+        for decision, item, other in (('commission-local-review', 'Child A', 'Child B'),
+                                      ('commission-local-review', 'Child A', None),
+                                      ('approve-budget', 'Budget 2027-28', 'Revised budget 2026-27')):
+            later = hold(THREE, 'lead-partners-group', 'L1', '2026-12-15')
+            later.add('vote', decision=decision, item=other, **AGREED)
+            later.add('decision', what='Agreed to publish the local review of Child B and a summary')
+            self.assertEqual(self.referred(self.split(decision=decision, item=item), later), ['M1'])
+
+    def test_an_unticked_step_leaves_the_agenda_once_the_matter_is_settled(self):
+        record = self.split(decision='decision', item='Website')
+        self.assertIn(('M1',), cells(AREA.year([record]).table('agenda'), 'ref'))
+        for body in 'executive', 'lead-partners-group':
+            later = hold(THREE, body, 'L1', '2026-12-15')
+            later.add('vote', decision='decision', item='Website', **AGREED)
+            agenda = AREA.year([record, later], group='executive').table('agenda')
+            self.assertEqual((('M1',) in cells(agenda, 'ref'), self.referred(record, later)), (False, []))
 
     def test_each_subject_waits_for_its_own_decision(self):
         for decision, items in ('decision', ['Charges', 'Website']), ('commission-local-review', [None, None]):

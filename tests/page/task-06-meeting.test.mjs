@@ -149,7 +149,7 @@ test('departures, substitutes, other votes, sign-off and a wrong date', async ()
 
   await press(page, 'Change the group or date');
   await chooseMeeting(page, 'The executive', '16/12/2026');
-  assert.match(await card(page, 0), /^May not be quorate[^]*may not have had a quorum on Wed 16 Dec 2026/);
+  assert.match(await card(page, 0), /^Quorate[^]*was quorate on Wed 16 Dec 2026/);
   assert.match((await statuses(page)).join('|'), /Passed.*Not confirmed/);
   assert.match(await minutes(page), /Substitute for the delegated[^]*<b>Minute taker<\/b>[^]*for health left at 11:00[^]*The training plan/);
 

@@ -213,7 +213,7 @@ class Summaries(unittest.TestCase):
         history = make('meeting', ('opened', {'body': 'executive'}))
         history = history.add('attended', {'person': 'p1', 'agency': 'local-authority'})
         for voter in ('police', 'health', 'police'):
-            history = history.add('vote', {'decision': 'approve-budget', voter: 'yes'})
+            history = history.add('vote', {'decision': 'decision', voter: 'yes'})
         notice, = [one for one in history.result.summary.notices if 'attendance' in one]
         self.assertEqual((notice.count('police'), notice.count('health')), (1, 1))
 

@@ -10,6 +10,7 @@ safeguard_sources += files(
   'safeguard-meeting-fields.c',
   'safeguard-meeting-members.c',
   'safeguard-meeting-motions.c',
+  'safeguard-meeting-referrals.c',
   'safeguard-meeting-result-summary.c',
   'safeguard-meeting-schedule.c',
   'safeguard-meeting-tables.c',

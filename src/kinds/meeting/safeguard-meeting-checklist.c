@@ -33,16 +33,17 @@ safeguard_meeting_add_step (SafeguardPlan *plan,
   return safeguard_plan_add_worded (plan, step, values, parts);
 }
 
-/* A meeting often starts its agenda while it waits for a late member. That needs no step if it is
- * the opening item, or if the record would show any decision that was made. */
+/* An item with no quorum needs no step if the record would show any decision made under it. Nor
+ * does the opening item of a meeting that is waiting for a late member. */
 static gboolean
-is_while_waiting (SafeguardMeetingRuling *ruling, guint item, gboolean has_decisions)
+is_excused (SafeguardMeetingRuling *ruling, guint item, gboolean has_decisions)
 {
   SafeguardMeeting *meeting = ruling->meeting;
   SafeguardMoment at = safeguard_meeting_item_get_moment (meeting, meeting->items->pdata[item]);
+  gboolean is_opening = safeguard_moment_compare (&at, &meeting->moment) <= 0;
 
-  return ruling->is_whole && ruling->spells[item] < ruling->sitting->assembled
-         && (has_decisions || safeguard_moment_compare (&at, &meeting->moment) <= 0);
+  return ruling->is_whole
+         && (has_decisions || (is_opening && ruling->spells[item] < ruling->sitting->assembled));
 }
 
 static guint
@@ -51,7 +52,7 @@ count_items (SafeguardMeetingRuling *ruling, SafeguardQuorate answer, gboolean h
   guint n = 0;
 
   for (guint i = 0; i < ruling->meeting->items->len; i++)
-    n += ruling->item_answers[i] == answer && !is_while_waiting (ruling, i, has_decisions);
+    n += ruling->item_answers[i] == answer && !is_excused (ruling, i, has_decisions);
 
   return n;
 }

@@ -4,6 +4,7 @@
 
 #include "safeguard-actions-private.h"
 #include "safeguard-document-write-private.h"
+#include "safeguard-event-fields-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-history-steal-private.h"
 
@@ -20,11 +21,34 @@ is_minuted (const char *type)
              && !g_strv_contains (own_dates, type));
 }
 
+/* The date in the latest plan, or 0 if there is none or it was cancelled. */
+static SafeguardDayNumber
+find_planned_day (SafeguardHistory *history)
+{
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (history);
+  SafeguardDayNumber day = 0;
+
+  for (guint i = events->len; i-- > 0;)
+    {
+      SafeguardMeetingEventType type = safeguard_meeting_event_get_type_of (events->pdata[i]);
+
+      if (type == SAFEGUARD_MEETING_CANCELLED)
+        return 0;
+      if (type == SAFEGUARD_MEETING_PLANNED)
+        return safeguard_event_read_day (events->pdata[i], "date", &day, NULL) ? day : 0;
+    }
+
+  return 0;
+}
+
 SafeguardDayNumber
 safeguard_meeting_find_default_day (SafeguardHistory *history, const char *type)
 {
   SafeguardEvent *opened = safeguard_meeting_events_find (safeguard_history_get_firsts (history),
                                                           SAFEGUARD_MEETING_OPENED);
+
+  if (g_str_equal (type, safeguard_meeting_event_types[SAFEGUARD_MEETING_OPENED]))
+    return find_planned_day (history);
 
   return opened != NULL && is_minuted (type) ? safeguard_event_peek_moment (opened)->day : 0;
 }
@@ -48,7 +72,7 @@ is_same_moment (const SafeguardMoment *one, const SafeguardMoment *other)
 typedef struct
 {
   GHashTable *undated; /* the events whose date and time the clerk has never given */
-  GHashTable *left;    /* the events that have a date from which the meeting has been moved */
+  GHashTable *moved;   /* the events that have a date from which the meeting has been moved */
   gboolean is_written_up;
 } Dating;
 
@@ -88,7 +112,7 @@ read_versions (Dating *self, SafeguardHistory *history, SafeguardEvent *opened)
                && safeguard_event_peek_recorded (version) > at->instant + MAX_LIVE_DELAY)
         self->is_written_up = TRUE;
       if (i < n_before_move && g_hash_table_contains (former_days, GUINT_TO_POINTER (at->day)))
-        g_hash_table_add (self->left, event);
+        g_hash_table_add (self->moved, event);
     }
 }
 
@@ -114,18 +138,18 @@ static SafeguardMoment
 find_moment (const Dating *self, SafeguardEvent *event, SafeguardDayNumber day)
 {
   const SafeguardMoment *at = safeguard_event_peek_moment (event);
-  gboolean is_left = g_hash_table_contains (self->left, event);
+  gboolean is_moved = g_hash_table_contains (self->moved, event);
 
   if (!g_hash_table_contains (self->undated, event))
-    return is_left ? move_to_day (at, day) : *at;
+    return is_moved ? move_to_day (at, day) : *at;
 
   /* The time of typing is the time of the business only while the meeting is going on. */
-  return is_left || at->day > day || (at->day == day && self->is_written_up)
+  return is_moved || at->day > day || (at->day == day && self->is_written_up)
              ? safeguard_moment_from_day (day)
              : *at;
 }
 
-/* (transfer full) */
+/* Its parts were checked when it was stored, so this cannot fail. (transfer full) */
 static SafeguardEvent *
 copy_at (SafeguardEvent *event, SafeguardMoment at)
 {
@@ -152,19 +176,16 @@ safeguard_meeting_settle_dates (SafeguardHistory *history)
     return;
 
   g_autoptr (GHashTable) undated = g_hash_table_new (NULL, NULL);
-  g_autoptr (GHashTable) left = g_hash_table_new (NULL, NULL);
-  Dating dating = {undated, left, FALSE};
+  g_autoptr (GHashTable) moved = g_hash_table_new (NULL, NULL);
+  Dating dating = {undated, moved, FALSE};
   SafeguardDayNumber day = safeguard_event_peek_moment (opened)->day;
 
   read_versions (&dating, history, opened);
   for (guint i = 0; i < events->len; i++)
     {
       SafeguardMoment at = find_moment (&dating, events->pdata[i], day);
-      SafeguardEvent *dated = is_same_moment (&at, safeguard_event_peek_moment (events->pdata[i]))
-                                  ? NULL
-                                  : copy_at (events->pdata[i], at);
 
-      if (dated != NULL)
-        safeguard_history_replace (history, i, dated);
+      if (!is_same_moment (&at, safeguard_event_peek_moment (events->pdata[i])))
+        safeguard_history_replace (history, i, copy_at (events->pdata[i], at));
     }
 }

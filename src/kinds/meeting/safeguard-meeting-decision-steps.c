@@ -289,6 +289,12 @@ add_vote (const Vote *self)
       if (step != NULL)
         add_step (self, &step_rules[i], step);
     }
+  /* Its summary no longer has this step, but the checklist says why the step ended. */
+  if (vote->is_replaced
+      && (self->ruling->outcome == SAFEGUARD_VOTE_OUTCOME_REFERRED
+          || safeguard_vote_ruling_is_deadlocked (self->ruling)))
+    add_to_vote (self, SAFEGUARD_VOTE_STEP_REFER, NULL,
+                 (SafeguardItemParts){.to_do_label = "Refer the decision."});
   if (vote->rule->sign_off != NULL)
     add_sign_off (self);
   safeguard_plan_sort_worded (self->plan, first);

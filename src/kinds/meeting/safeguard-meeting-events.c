@@ -149,7 +149,7 @@ safeguard_meeting_read_attendee (SafeguardMeeting *meeting,
     return FALSE;
 
   /* Someone who stands in without authority must not count as a member because `as` is missing. */
-  gboolean is_substitute = as == NULL && seat != NULL && has_authority && !authority;
+  gboolean is_substitute = as == NULL && has_authority && !authority;
 
   if (!safeguard_meeting_add_attendee (meeting, person,
                                        is_substitute ? SAFEGUARD_PRESENCE_SUBSTITUTE

@@ -6,6 +6,10 @@
 
 /* The clerk's words for a vote that has no rule of its own, or NULL. Borrowed. */
 const char *safeguard_vote_get_subject (const SafeguardVote *vote, SafeguardEvent *event);
+/* Whether two votes like this could be about different children. */
+gboolean safeguard_vote_may_be_about_child (const SafeguardVote *vote, SafeguardEvent *event);
+/* Whether a clerk's @text has one of the words that the packs list under `motions.@key`. */
+gboolean safeguard_motion_has_word (const SafeguardVote *vote, const char *key, const char *text);
 
 /* An index of the latest vote on each motion. It borrows the votes and their events. */
 GHashTable *safeguard_motions_new (void);
@@ -19,8 +23,9 @@ typedef struct
 {
   guint position; /* of its meeting among the results */
   SafeguardMeetingDecision decision;
+  gboolean is_settled;
+  SafeguardResult *mentioned_by; /* the last meeting that may have settled it, or NULL */
 } SafeguardReferral;
 
-/* The referred votes in the meetings' @results that the receiving group has not decided, oldest
- * first. (transfer full) */
+/* The referred votes in the meetings' @results, oldest first. (transfer full) */
 GArray *safeguard_meetings_list_referrals (const GPtrArray *results);

@@ -28,6 +28,7 @@ typedef struct
   GHashTable *by_id;           /* from the id of an event to its vote */
   GHashTable *dates;           /* from a vote to the date of its event */
   GHashTable *earlier, *later; /* from a vote to its neighbour on the same motion */
+  GHashTable *awaited; /* from a vote that had no quorum to the set of voters who must reply */
 } Reader;
 
 /* --- sign-offs */
@@ -317,6 +318,81 @@ add_decision (const Reader *self, SafeguardEvent *event, guint n_before)
 }
 
 static gboolean
+has_ballot (const SafeguardVoterEntry *entry)
+{
+  return entry->ballot != 0 && entry->ballot != SAFEGUARD_BALLOT_ABSENT;
+}
+
+/* A further vote is by email if it is dated after the meeting, or only absent partners cast it. */
+static gboolean
+is_by_email (const Reader *self, const SafeguardVote *vote, SafeguardDayNumber day)
+{
+  guint n_absent = 0, n_present = 0;
+
+  for (guint i = 0; self->roll != NULL && i < vote->entries->len; i++)
+    {
+      const SafeguardVoterEntry *entry = vote->entries->pdata[i];
+      gboolean was_present = safeguard_roll_represents (self->roll, entry->voter, TRUE);
+
+      n_present += has_ballot (entry) && was_present;
+      n_absent += has_ballot (entry) && !was_present;
+    }
+
+  return day > self->meeting->moment.day || (n_absent > 0 && n_present == 0);
+}
+
+static gboolean
+counts_in (const Reader *self, const char *agency, guint spell)
+{
+  safeguard_roll_move (self->roll, spell);
+  for (guint i = 0; i < self->meeting->attendees->len; i++)
+    {
+      const SafeguardAttendee *one = self->meeting->attendees->pdata[i];
+
+      if (g_strcmp0 (safeguard_attendee_get_agency (one), agency) == 0
+          && safeguard_roll_get_standing (self->roll, one) == SAFEGUARD_STANDING_COUNTS)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Those who did not count must reply by email to make up for the quorum. If everyone counted and
+ * there was still no quorum, they all must. (transfer full) */
+static GHashTable *
+list_awaited (const Reader *self, const SafeguardVote *vote, SafeguardSpells spells)
+{
+  GHashTable *awaited = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (int takes_all = self->roll == NULL; takes_all <= TRUE && g_hash_table_size (awaited) == 0;
+       takes_all++)
+    for (char **voter = vote->rule->voters; *voter != NULL; voter++)
+      if (!stands_aside (vote, *voter)
+          && (takes_all || !counts_in (self, *voter, spells.first)
+              || !counts_in (self, *voter, spells.last)))
+        g_hash_table_add (awaited, *voter);
+
+  return awaited;
+}
+
+/* A vote by email needs no quorum, but one partner's reply does not speak for another. Call it
+ * before @reply has the earlier ballots. */
+static SafeguardQuorate
+find_reply_quorum (const Reader *self, SafeguardVote *reply, SafeguardVote *earlier)
+{
+  GHashTable *awaited = g_hash_table_lookup (self->awaited, earlier);
+
+  if (awaited == NULL)
+    return 0;
+  for (guint i = 0; i < reply->entries->len; i++)
+    if (has_ballot (reply->entries->pdata[i]))
+      g_hash_table_remove (awaited, ((SafeguardVoterEntry *)reply->entries->pdata[i])->voter);
+  g_hash_table_insert (self->awaited, reply, g_hash_table_ref (awaited));
+
+  return g_hash_table_size (awaited) > 0 ? earlier->quorate : 0;
+}
+
+static gboolean
 add_vote (const Reader *self, SafeguardEvent *event, guint n_before, GError **error)
 {
   SafeguardVote *vote = safeguard_vote_event_read (self->result->context.policy, event, error);
@@ -331,13 +407,14 @@ add_vote (const Reader *self, SafeguardEvent *event, guint n_before, GError **er
     return FALSE;
 
   SafeguardVote *earlier = safeguard_motions_add (self->motions, vote, event);
-  /* Like any vote by email, a reply after the meeting needs no attendance and no quorum. */
-  gboolean is_reply = earlier != NULL && self->meeting != NULL && day > self->meeting->moment.day;
+  gboolean is_reply = earlier != NULL && self->meeting != NULL && is_by_email (self, vote, day);
   gboolean is_in_sitting = self->sitting != NULL && !is_reply;
   SafeguardSpells spells = is_in_sitting ? place (self, event, n_before) : (SafeguardSpells){0};
 
   if (is_in_sitting)
     mark_not_attending (self, vote, spells);
+  if (is_reply)
+    vote->quorate = find_reply_quorum (self, vote, earlier);
   if (earlier != NULL)
     {
       safeguard_vote_replace (vote, earlier);
@@ -350,6 +427,8 @@ add_vote (const Reader *self, SafeguardEvent *event, guint n_before, GError **er
     vote->quorate = SAFEGUARD_QUORATE_UNDETERMINED;
   if (self->meeting == NULL)
     return TRUE;
+  if (!is_reply && vote->quorate != SAFEGUARD_QUORATE_YES)
+    g_hash_table_insert (self->awaited, vote, list_awaited (self, vote, spells));
   vote->body = g_strdup (self->meeting->body->id);
   vote->is_quorum_suggested = safeguard_meeting_is_suggested (self->meeting);
   vote->is_allowed_by_chair = vote->quorate == SAFEGUARD_QUORATE_CHAIR_DECIDES
@@ -426,6 +505,8 @@ safeguard_meeting_add_votes (SafeguardResult *result, GError **error)
   g_autoptr (GHashTable) dates = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) earlier = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) later = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) awaited
+      = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)g_hash_table_unref);
   Reader reader = {.result = result,
                    .meeting = ruling != NULL ? ruling->meeting : NULL,
                    .sitting = sitting,
@@ -440,7 +521,8 @@ safeguard_meeting_add_votes (SafeguardResult *result, GError **error)
                    .by_id = by_id,
                    .dates = dates,
                    .earlier = earlier,
-                   .later = later};
+                   .later = later,
+                   .awaited = awaited};
 
   g_object_set_data_full (G_OBJECT (result), QUORUMS_KEY, g_hash_table_new (NULL, NULL),
                           (GDestroyNotify)g_hash_table_unref);

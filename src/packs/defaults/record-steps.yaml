@@ -299,12 +299,16 @@ meeting:
     do: "Record the time of the decision '{decision}', and of each arrival and departure. The quorum changed during the meeting."
     do-vote: Record the time of the vote, and of each arrival and departure. The quorum changed during the meeting.
   unknown-quorum: {do: "Check the quorum before you act on the decision '{decision}'."}
-  # Words in the name of a decision. Votes that may be `about-a-child` are never merged, and those that `need-no-item`
-  # are merged without an agenda item. A decision to `put-off` a referred matter leaves it on the agenda.
+  # Words in a clerk's decision. Votes that may be `about-a-child` are never merged, nor are `reviews` unless they are of
+  # `documents`. Votes that `need-no-item` are merged without one. A decision that only mentions a referred matter ends it
+  # if it has a word from `decide`, and one with a word from `put-off` never does.
   motions:
-    about-a-child: review reviews cspr lcspr scr
+    about-a-child: cspr lcspr scr incident incidents notify notification
+    reviews: review reviews
+    documents: document policy policies procedure procedures protocol strategy guidance budget arrangements
     need-no-item: budget
-    put-off: defer deferred deferral postpone postponed adjourn adjourned
+    put-off: defer deferred deferral postpone postponed adjourn adjourned back revisit note noted
+    decide: agree agreed approve approved adopt adopted accept accepted endorse endorsed reject rejected refuse refused
   vote:
     {order: 10,
      name: "A vote is held: {decision}", do: Hold the vote., done: "Vote held: {decision}"}

@@ -114,19 +114,31 @@ has_decision_to_confirm (const SafeguardAgenda *self, const SafeguardYearStored 
   return FALSE;
 }
 
+/* The vote or decision that @task follows, if the task is the meeting's step @step. */
+static SafeguardEvent *
+find_decision (const SafeguardYearTask *task, const char *step)
+{
+  const SafeguardItemParts *item = task->parts;
+  SafeguardResult *result = task->stored->result;
+
+  if (!result->kind->has_agenda || item->started_by == NULL)
+    return NULL;
+
+  g_autofree char *id = safeguard_item_make_id (step, item->started_by, NULL);
+
+  return g_str_equal (item->id, id)
+             ? safeguard_history_find (result->context.history, item->started_by)
+             : NULL;
+}
+
 /* Writing up a meeting is the business unit's work, and not business for the members. */
 static gboolean
 is_for_clerk (const SafeguardAgenda *self, const SafeguardYearTask *task)
 {
   const SafeguardItemParts *item = task->parts;
-  SafeguardResult *result = task->stored->result;
-  SafeguardEvent *cause = item->started_by != NULL
-                              ? safeguard_history_find (result->context.history, item->started_by)
-                              : NULL;
-  g_autofree char *confirm
-      = safeguard_item_make_id (SAFEGUARD_VOTE_STEP_CONFIRM, item->started_by, NULL);
-  gboolean asks_time = cause != NULL && g_str_equal (item->id, confirm)
-                       && safeguard_meeting_needs_time (result, cause);
+  SafeguardEvent *decision = find_decision (task, SAFEGUARD_VOTE_STEP_CONFIRM);
+  gboolean asks_time
+      = decision != NULL && safeguard_meeting_needs_time (task->stored->result, decision);
 
   if (asks_time || g_str_equal (item->id, SAFEGUARD_MEETING_STEP_QUORUM))
     return has_decision_to_confirm (self, task->stored);
@@ -263,13 +275,17 @@ static void
 add_referral (SafeguardAgenda *self,
               const SafeguardYearRecords *records,
               const SafeguardYearStored *from,
-              const SafeguardMeetingDecision *decision)
+              const SafeguardReferral *referral)
 {
+  const SafeguardMeetingDecision *decision = &referral->decision;
   SafeguardAgendaItem item = {from->record->id, decision->what, from->group, 0, &from->at};
   const char *referee = safeguard_vote_ruling_get_referee (decision->vote);
   gboolean is_ours
       = from->group != NULL ? g_strcmp0 (from->group, self->body) == 0 : self->is_first;
 
+  if (referral->mentioned_by != NULL)
+    item.purpose = keep (
+        self, g_strconcat ("May have been decided at ", referral->mentioned_by->context.id, NULL));
   if (goes_to (decision->vote, self->body))
     add_row (self, SAFEGUARD_AGENDA_REFERRED, item);
   else if (is_ours && decision->is_referred && referee != NULL
@@ -284,8 +300,9 @@ add_referral (SafeguardAgenda *self,
     }
 }
 
+/* @settled gets the events of the referred votes that have been decided since. */
 static void
-add_referrals (SafeguardAgenda *self, const SafeguardYearRecords *records)
+add_referrals (SafeguardAgenda *self, const SafeguardYearRecords *records, GHashTable *settled)
 {
   g_autoptr (GPtrArray) meetings = g_ptr_array_new ();
   g_autoptr (GPtrArray) results = g_ptr_array_new ();
@@ -300,7 +317,10 @@ add_referrals (SafeguardAgenda *self, const SafeguardYearRecords *records)
   g_autoptr (GArray) referrals = safeguard_meetings_list_referrals (results);
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardReferral, one, referrals)
-    add_referral (self, records, meetings->pdata[one->position], &one->decision);
+    if (one->is_settled)
+      g_hash_table_add (settled, one->decision.event);
+    else
+      add_referral (self, records, meetings->pdata[one->position], one);
 }
 
 void
@@ -316,7 +336,9 @@ safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *
   /* An open dispute, an unpublished review or a high risk has one row, which takes in its steps. */
   g_autoptr (GHashTable) rows = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) settled = g_hash_table_new (NULL, NULL);
 
+  add_referrals (self, records, settled);
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearDispute, dispute, records->disputes)
     add_dispute (self, &asked, dispute, rows);
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
@@ -339,6 +361,8 @@ safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *
           = step->due != 0 && !is_dispute
             && (is_risk || (position != 0 && !safeguard_year_is_on_hold (task->stored->result)));
 
+      if (g_hash_table_contains (settled, find_decision (task, SAFEGUARD_VOTE_STEP_REFER)))
+        continue;
       if (!is_for_meeting (self, task) || g_hash_table_contains (listed, task->item)
           || (position == 0 && is_routine (self, task)))
         continue;
@@ -357,7 +381,6 @@ safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *
                                          row->steps != NULL ? "\n" : "", step->what, ".", NULL));
         }
     }
-  add_referrals (self, records);
   add_unrecorded_meetings (self, records);
   for (guint i = 0; i < missed->len; i++)
     add_row (self, SAFEGUARD_AGENDA_MISSED,

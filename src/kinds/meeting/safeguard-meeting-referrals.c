@@ -1,0 +1,251 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Which referred votes a later meeting has decided. One that may not have been stays open. */
+#include "safeguard-meeting-motions-private.h"
+
+#include "safeguard-meeting-private.h"
+#include "safeguard-name-key-private.h"
+
+typedef enum
+{
+  UNRELATED,
+  MENTIONS,
+  DECIDES,
+} Match;
+
+static gboolean
+is_referral (const SafeguardMeetingDecision *decision)
+{
+  return decision->vote != NULL && decision->vote->outcome == SAFEGUARD_VOTE_OUTCOME_REFERRED
+         && !decision->vote->vote->is_replaced && !decision->vote->is_followed_up;
+}
+
+static gboolean
+is_final (const SafeguardMeetingDecision *decision)
+{
+  if (decision->is_in_doubt && decision->confirmed == 0)
+    return FALSE;
+  if (decision->vote == NULL)
+    return TRUE;
+
+  const SafeguardVoteRuling *ruling = decision->vote;
+  gboolean is_lost = ruling->counted == SAFEGUARD_VOTE_OUTCOME_NOT_CARRIED
+                     && safeguard_vote_get_quorum_doubt (ruling->vote) == NULL;
+
+  return !ruling->vote->is_replaced && (decision->is_agreed || is_lost);
+}
+
+/* Here and below, any string may be NULL. */
+static gboolean
+is_same_name (const char *one, const char *other)
+{
+  return one != NULL && other != NULL
+         && safeguard_name_matches (one, other, SAFEGUARD_NAME_OF_PERSON);
+}
+
+static const char *
+skip_article (const char *text)
+{
+  return text != NULL && g_ascii_strncasecmp (text, "the ", strlen ("the ")) == 0
+             ? text + strlen ("the ")
+             : text;
+}
+
+/* Whether @text has every word of @subject. "Child A" is not in "Child B and". */
+static gboolean
+mentions (const char *text, const char *subject)
+{
+  if (text == NULL || subject == NULL)
+    return FALSE;
+
+  g_auto (GStrv) words = g_str_tokenize_and_fold (text, NULL, NULL);
+  g_auto (GStrv) wanted = g_str_tokenize_and_fold (skip_article (subject), NULL, NULL);
+
+  for (char **word = wanted; *word != NULL; word++)
+    if (!g_strv_contains ((const char *const *)words, *word))
+      return FALSE;
+
+  return wanted[0] != NULL;
+}
+
+/* Whether @subject starts @text or follows "the". So "the training budget" is not the budget. */
+static gboolean
+is_unqualified (const char *text, const char *subject)
+{
+  g_auto (GStrv) words = g_str_tokenize_and_fold (text, NULL, NULL);
+  g_auto (GStrv) wanted = g_str_tokenize_and_fold (subject, NULL, NULL);
+
+  for (guint i = 0; words[i] != NULL; i++)
+    if (g_strcmp0 (words[i], wanted[0]) == 0 && (i == 0 || g_str_equal (words[i - 1], "the")))
+      return TRUE;
+
+  return FALSE;
+}
+
+static const char *
+get_item (const SafeguardMeetingDecision *decision)
+{
+  return safeguard_event_peek_particular (decision->event, "item");
+}
+
+static gboolean
+is_general (const SafeguardVote *vote)
+{
+  return vote->rule == vote->governance->other_votes;
+}
+
+/* Both votes have rules of their own. */
+static Match
+match_listed_votes (const SafeguardMeetingDecision *later, const SafeguardMeetingDecision *referred)
+{
+  const char *item = get_item (referred), *later_item = get_item (later);
+
+  if (!g_str_equal (later->vote->vote->rule->id, referred->vote->vote->rule->id))
+    return UNRELATED;
+  if (safeguard_vote_may_be_about_child (referred->vote->vote, referred->event))
+    return is_same_name (item, later_item) || (item == NULL && later_item == NULL) ? DECIDES
+                                                                                   : MENTIONS;
+
+  gboolean may_be_same = item == NULL || later_item == NULL || mentions (item, later_item)
+                         || mentions (later_item, item);
+
+  return may_be_same ? DECIDES : MENTIONS;
+}
+
+/* @later is in the clerk's own words. */
+static Match
+match_words (const SafeguardMeetingDecision *later, const SafeguardMeetingDecision *referred)
+{
+  const SafeguardVote *vote = referred->vote->vote;
+  const char *own = safeguard_vote_get_subject (vote, referred->event);
+  const char *subject = is_general (vote) ? own : skip_article (vote->rule->about);
+  gboolean is_about_child = safeguard_vote_may_be_about_child (vote, referred->event);
+  gboolean has_same_item
+      = vote->unlisted == NULL && is_same_name (get_item (referred), get_item (later));
+  gboolean is_same_subject
+      = has_same_item || (!is_about_child && is_same_name (subject, get_item (later)));
+  gboolean is_mentioned = mentions (later->what, subject) || mentions (get_item (later), subject);
+
+  if (!is_same_subject && !is_mentioned)
+    return UNRELATED;
+  if (safeguard_motion_has_word (vote, "put-off", later->what) && !is_same_name (later->what, own))
+    return UNRELATED;
+  if (is_same_subject || is_same_name (later->what, own))
+    return DECIDES;
+
+  gboolean has_verdict
+      = later->vote != NULL || safeguard_motion_has_word (vote, "decide", later->what);
+  gboolean is_exact = is_general (vote) || is_unqualified (later->what, subject);
+
+  return has_verdict && is_exact && !is_about_child ? DECIDES : MENTIONS;
+}
+
+static gboolean
+has_no_subject (const SafeguardMeetingDecision *decision)
+{
+  return decision->vote != NULL && is_general (decision->vote->vote)
+         && safeguard_vote_get_subject (decision->vote->vote, decision->event) == NULL;
+}
+
+static Match
+match (const SafeguardMeetingDecision *later, const SafeguardMeetingDecision *referred)
+{
+  if (later->vote != NULL && !is_general (later->vote->vote))
+    return match_listed_votes (later, referred);
+  if (has_no_subject (referred) || has_no_subject (later))
+    return has_no_subject (referred) && has_no_subject (later) ? DECIDES : UNRELATED;
+
+  return match_words (later, referred);
+}
+
+/* A group can still agree a matter itself, until it has passed it on. */
+static gboolean
+can_decide (const char *body,
+            const SafeguardMeetingDecision *later,
+            const SafeguardMeetingDecision *referred)
+{
+  gboolean is_second_try = later->vote != NULL && !referred->is_referred
+                           && g_strcmp0 (referred->vote->vote->body, body) == 0;
+  gboolean is_identified
+      = !has_no_subject (referred)
+        && !safeguard_vote_may_be_about_child (referred->vote->vote, referred->event);
+
+  return (is_second_try && is_identified) || safeguard_vote_ruling_goes_to (referred->vote, body);
+}
+
+/* @waiting has the referrals that are not settled. One decision is never about two children. */
+static void
+settle (GQueue *waiting,
+        const SafeguardMeetingDecision *later,
+        SafeguardResult *result,
+        guint position)
+{
+  const char *body = safeguard_result_get_meeting (result)->meeting->body->id;
+
+  for (GList *link = waiting->head, *next; link != NULL; link = next)
+    {
+      SafeguardReferral *one = link->data;
+      const SafeguardMeetingDecision *referred = &one->decision;
+      Match found = one->position != position && can_decide (body, later, referred)
+                        ? match (later, referred)
+                        : UNRELATED;
+
+      next = link->next;
+      if (found == MENTIONS)
+        one->mentioned_by = result;
+      if (found != DECIDES)
+        continue;
+      one->is_settled = TRUE;
+      g_queue_delete_link (waiting, link);
+      if (has_no_subject (referred)
+          || safeguard_vote_may_be_about_child (referred->vote->vote, referred->event))
+        return;
+    }
+}
+
+/* On one date, a referral comes before the decision that answers it. */
+static int
+compare_days (gconstpointer a, gconstpointer b)
+{
+  const SafeguardMeetingDecision *one = &((const SafeguardReferral *)a)->decision;
+  const SafeguardMeetingDecision *other = &((const SafeguardReferral *)b)->decision;
+  int days = (int)safeguard_event_peek_moment (one->event)->day
+             - (int)safeguard_event_peek_moment (other->event)->day;
+
+  return days != 0 ? days : is_referral (other) - is_referral (one);
+}
+
+GArray *
+safeguard_meetings_list_referrals (const GPtrArray *results)
+{
+  g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (SafeguardReferral));
+  g_autoptr (GQueue) waiting = g_queue_new ();
+  GArray *referrals = g_array_new (FALSE, FALSE, sizeof (SafeguardReferral));
+
+  for (guint i = 0; i < results->len; i++)
+    {
+      g_autoptr (GArray) decisions = safeguard_meeting_list_decisions (results->pdata[i]);
+
+      for (guint j = 0; j < decisions->len; j++)
+        {
+          SafeguardReferral one = {i, g_array_index (decisions, SafeguardMeetingDecision, j)};
+
+          g_array_append_val (all, one);
+        }
+    }
+  g_array_sort (all, compare_days);
+  for (guint i = 0; i < all->len; i++)
+    {
+      SafeguardReferral *one = &g_array_index (all, SafeguardReferral, i);
+      SafeguardResult *result = results->pdata[one->position];
+
+      if (is_referral (&one->decision))
+        g_queue_push_tail (waiting, one);
+      else if (safeguard_result_get_meeting (result) != NULL && is_final (&one->decision))
+        settle (waiting, &one->decision, result, one->position);
+    }
+  for (guint i = 0; i < all->len; i++)
+    if (is_referral (&g_array_index (all, SafeguardReferral, i).decision))
+      g_array_append_val (referrals, g_array_index (all, SafeguardReferral, i));
+
+  return referrals;
+}
