@@ -4,6 +4,7 @@
 Keep each one narrow: name the steps, the entry that causes it, and the task that must be open instead.
 After a release, delete them all and change `last_release` in ./run.
 """
+import re
 from datetime import date, timedelta
 
 GIVES_WAY_AFTER = timedelta(weeks=4)
@@ -73,3 +74,10 @@ def accepted_referral_ends_challenge(loss):
     ending = ending_of(loss).get('id')
     return loss.what == 'challenge-result' and ending is not None and any(
         item.id.startswith('chase-referral') and item.ended_by == ending for item in loss.case.result.checklist)
+
+
+@intended
+def no_reply_is_no_emergency(loss):
+    """A note that only says that someone has not replied to messages calls no ambulance."""
+    is_no_reply = re.fullmatch(r'note text=\w+_is_not_responding_to_(texts|calls|emails)\.', loss.case.moves[-1])
+    return is_no_reply is not None and loss.what in ('call-999', 'check-note', 'danger')

@@ -138,7 +138,7 @@ def nothing_that_is_done_is_still_asked_for(history: History) -> Faults:
         # A meeting that names some reports does not answer the others.
         is_latest &= 'covers' not in event or all(
             item.started_by in event['covers'] for item in history.result.checklist
-            if item.act == event['type'] and item.state == 'due')
+            if item.act == event['type'] and item.state in ('due', 'later'))
         if event['type'] in requests and is_latest and not summary.danger:
             for words in (summary.headline, *(step.act for step in summary.steps)):
                 if re.search(requests[event['type']], words) and ' if ' not in words.lower():
