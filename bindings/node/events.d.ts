@@ -129,8 +129,7 @@ interface Events extends
   Record<'action-reviewed', Record<'action' | 'meeting' | 'progress' | 'status' | 'what', 'text'> &
     Record<'completed-on' | 'due', 'date'>>,
   Record<'adviser-reported' | 'channel-closed' | 'child-located' | 'early-help-ended' | 'home-education-ended' |
-    'mediated' | 'outcome-recorded' | 'resolved' | 'transition-completed' | 'withdrawn', Record<'by' | 'outcome' |
-    'reason', 'text'>>,
+    'mediated' | 'outcome-recorded' | 'transition-completed', Record<'by' | 'outcome' | 'reason', 'text'>>,
   Record<'agency-attended', Record<'agency' | 'by' | 'reason', 'text'> & Record<'attended', 'integer'>>,
   Record<'agency-training-reported', Record<'agency' | 'course' | 'impact', 'text'> & Record<'attended', 'integer'>>,
   Record<'agreement-drafted', Record<'boards' | 'by' | 'reason' | 'reporting' | 'roles', 'text'>>,
@@ -193,8 +192,8 @@ interface Events extends
     'the-incident-happened-in-its-area']>>,
   Record<'cut-notified' | 'lapsed' | 'waived', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'>
     & Record<'from' | 'reason' | 'year', 'text'> & Record<'pence', 'integer'>>,
-  Record<'decided', Record<'by' | 'case' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
-    'source', 'any'>>,
+  Record<'decided', Record<'by' | 'case' | 'decision' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' |
+    'outcome' | 'source', 'any'>>,
   Record<'decision' | 'discussion', Record<'item' | 'what', 'text'>>,
   Record<'decision-confirmed', Record<'meeting' | 'what', 'text'>>,
   Record<'delegated' | 'substitute-named', Record<'person' | 'post', 'text'> & Record<'seat', 'any'> & Record<'until',
@@ -263,6 +262,8 @@ interface Events extends
   Record<'imported', Record<'not-held', 'any'> & Record<'stage', 'text'>>,
   Record<'in-kind', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' |
     'reason', 'text'> & Record<'pence', 'integer'>>,
+  Record<'incident-details', Record<'account' | 'child' | 'disability' | 'ethnicity' | 'place' | 'sex', 'text'> &
+    Record<'incident-date', 'date'>>,
   Record<'information-received', Record<'by' | 'reason' | 'summary', 'text'> & Record<'nil', ['yes' | 'no' | '0' | '1' |
     'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'information-requested', Record<'agencies', 'list'> & Record<'by' | 'reason', 'text'> & Record<'due', 'date'>>,
@@ -333,7 +334,8 @@ interface Events extends
     'open-reviews', 'integer'>>,
   Record<'referral-details', Record<'consent', ['given' | 'refused' | 'not-asked' | 'not-safe' | 'it-is-not-safe-to-ask'
     | 'no' | 'not-asked-yet' | 'yes']> & Record<'strengths', 'text'>>,
-  Record<'referral-received', Record<'by' | 'reason', 'text'> & Record<'in-need', 'any'>>,
+  Record<'referral-received', Record<'account' | 'by' | 'child' | 'disability' | 'ethnicity' | 'place' | 'reason' |
+    'sex', 'text'> & Record<'in-need', 'any'> & Record<'incident-date', 'date'>>,
   Record<'released', Record<'commitment' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
     'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'reminder-sent', Record<'agencies', 'list'> & Record<'by' | 'reason', 'text'> & Record<'to', 'any'>>,
@@ -352,6 +354,7 @@ interface Events extends
     | 'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'reserved', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'heading',
     'text'> & Record<'pence', 'integer'> & Record<'until', 'date'>>,
+  Record<'resolved' | 'withdrawn', Record<'by' | 'decision' | 'outcome' | 'reason', 'text'>>,
   Record<'responded', Record<'agency-name' | 'by' | 'reason' | 'response', 'text'>>,
   Record<'return-received', Record<'*', 'any'> & Record<'by' | 'reason' | 's11-allegations' | 's11-joint-work' |
     's11-leadership' | 's11-learning' | 's11-listening' | 's11-policies' | 's11-recruitment' | 's11-training' |

@@ -13,7 +13,7 @@
 typedef struct
 {
   SafeguardPlan *plan;
-  gboolean is_review;
+  gboolean is_review, is_closed;
   GHashTable *changes; /* to the wording */
   GHashTable *events;  /* from make_key() to the id of the last such event */
 } Actions;
@@ -174,6 +174,12 @@ add_step (const Actions *self,
   parts.state = find_action_state (action, SAFEGUARD_PLAN_COMPLETED + step, &parts,
                                    self->plan->result->context.at.day);
   explain_end (self, action, step, &parts);
+  if (self->is_closed && step > 0
+      && (parts.state == SAFEGUARD_ITEM_STATE_DUE || parts.state == SAFEGUARD_ITEM_STATE_LATER))
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+      parts.ended_because = "The review is closed.";
+    }
   if (step == 0 && safeguard_item_parts_is_open (&parts))
     {
       g_autofree char *by = parts.clock != NULL ? safeguard_summary_say_by (parts.clock) : NULL;
@@ -232,7 +238,7 @@ safeguard_actions_propose (SafeguardPlan *plan,
   gboolean is_review = actions->procedure != NULL;
   GHashTable *changes = safeguard_review_steps_peek (
       is_review ? safeguard_procedure_peek_layers (actions->procedure) : NULL);
-  Actions self = {plan, is_review, changes, index};
+  Actions self = {plan, is_review, actions->is_closed, changes, index};
 
   warn_of_danger (plan, actions, events);
   for (guint i = 0, n_dated = 0; i < actions->actions->len; i++)
@@ -274,7 +280,7 @@ safeguard_actions_add_row (SafeguardPlan *plan, const SafeguardActionPlan *actio
     return;
 
   SafeguardDayNumber today = plan->result->context.at.day;
-  gboolean is_review = actions->procedure != NULL;
+  gboolean is_moderated = actions->procedure != NULL && !actions->is_closed;
   g_autoptr (GString) text = g_string_new (NULL);
   guint n = actions->actions->len, n_overdue = 0;
   guint n_completed = safeguard_action_plan_count (actions, SAFEGUARD_PLAN_COMPLETED);
@@ -284,13 +290,13 @@ safeguard_actions_add_row (SafeguardPlan *plan, const SafeguardActionPlan *actio
   for (guint i = 0; i < n; i++)
     n_overdue += safeguard_plan_action_is_overdue (actions->actions->pdata[i], today) ? 1 : 0;
   g_string_printf (text, "%u of %u %s %s.",
-                   n_signed_off + (is_review ? 0 : n_completed + n_moderated), n,
-                   n == 1 ? "action" : "actions", is_review ? "signed off" : "completed");
+                   n_signed_off + (is_moderated ? 0 : n_completed + n_moderated), n,
+                   n == 1 ? "action" : "actions", is_moderated ? "signed off" : "completed");
   append_count (text, n_overdue, "overdue");
   append_count (text, safeguard_action_plan_count (actions, SAFEGUARD_PLAN_OPEN) - n_overdue,
                 "open");
-  append_count (text, is_review ? n_completed : 0, "waiting for moderation");
-  append_count (text, is_review ? n_moderated : 0, "waiting for sign-off");
+  append_count (text, is_moderated ? n_completed : 0, "waiting for moderation");
+  append_count (text, is_moderated ? n_moderated : 0, "waiting for sign-off");
   append_count (text, safeguard_action_plan_count (actions, SAFEGUARD_PLAN_DROPPED), "dropped");
   safeguard_summary_add_row (&plan->answer, "plan", text->str);
 }
@@ -298,7 +304,7 @@ safeguard_actions_add_row (SafeguardPlan *plan, const SafeguardActionPlan *actio
 /* --- the table */
 
 static const char *
-name_status (const SafeguardPlanAction *action, gboolean is_review, SafeguardDayNumber today)
+name_status (const SafeguardPlanAction *action, gboolean is_moderated, SafeguardDayNumber today)
 {
   static const char *const names[] = {
       [SAFEGUARD_PLAN_OPEN] = "Open",
@@ -308,7 +314,7 @@ name_status (const SafeguardPlanAction *action, gboolean is_review, SafeguardDay
       [SAFEGUARD_PLAN_DROPPED] = "Dropped",
   };
 
-  if (!is_review
+  if (!is_moderated
       && (action->status == SAFEGUARD_PLAN_COMPLETED || action->status == SAFEGUARD_PLAN_MODERATED))
     return "Completed";
 
@@ -365,7 +371,8 @@ safeguard_actions_add_table (SafeguardResult *result,
       safeguard_listing_put_text (table, action->what);
       safeguard_listing_put_text (table, action->owner);
       safeguard_listing_put_day (table, action->due);
-      safeguard_listing_put_text (table, name_status (action, actions->procedure != NULL, today));
+      safeguard_listing_put_text (
+          table, name_status (action, actions->procedure != NULL && !actions->is_closed, today));
       safeguard_listing_put_count (table, count_days_late (action, today));
       safeguard_listing_put_day (table, action->agreed);
       safeguard_listing_put_day (table, action->first_due);

@@ -137,6 +137,9 @@ safeguard_free_text_read (SafeguardResult *result)
           SafeguardProse reading
               = safeguard_text_reading_get (&result->context, event, field->key, FALSE);
 
+          if (reading > SAFEGUARD_PROSE_ROUTINE && reading != SAFEGUARD_PROSE_TOO_LONG
+              && safeguard_text_reading_asks_about_risk (result->kind, event, field->key))
+            continue;
           if (reading >= SAFEGUARD_PROSE_HARM
               && (reading <= SAFEGUARD_PROSE_TOO_LONG || !rules_out_danger))
             ask_for_check (result, event, field->key, reading);

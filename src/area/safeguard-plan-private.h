@@ -20,6 +20,8 @@ struct _SafeguardPlan
   gboolean is_verdict;
   gboolean is_statement; /* no item replaces the headline, such as a fund's balance */
   GPtrArray *items;      /* of SafeguardChecklistItem, in the order of the process */
+  /* An item that the answer's headline asks for after its first step, or NULL. Borrowed. */
+  SafeguardChecklistItem *also_asked;
   SafeguardRecordStatus status;
   gboolean closes_when_done; /* the status becomes "closed" if no item is open */
 

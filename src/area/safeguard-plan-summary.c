@@ -233,7 +233,8 @@ has_hidden_overdue_item (const SafeguardPlan *plan)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
 
-      if (item->state == SAFEGUARD_ITEM_STATE_OVERDUE && !is_in_summary (plan, item))
+      if (item->state == SAFEGUARD_ITEM_STATE_OVERDUE && !is_in_summary (plan, item)
+          && (plan->answer.danger || !item->is_postponed))
         return TRUE;
     }
 
@@ -260,6 +261,45 @@ date_danger (const SafeguardPlan *plan,
                    g_strdup_printf ("Danger was reported on %s. This advice applies until you "
                                     "record that the danger has ended.",
                                     day));
+}
+
+/* Some overdue duties are in the headline, whatever comes first. @named is already there, and so is
+ * @also. Either may be NULL. */
+static void
+add_overdue_duties (const SafeguardPlan *plan,
+                    const SafeguardItemParts *named,
+                    SafeguardChecklistItem *also,
+                    SafeguardSummaryParts *summary)
+{
+  g_autoptr (GPtrArray) added = g_ptr_array_new ();
+
+  for (guint i = 0; i < plan->ranked->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
+      gboolean is_named = item == named || plan->ranked->pdata[i] == also;
+
+      if (item->overdue_headline == NULL || item->state != SAFEGUARD_ITEM_STATE_OVERDUE || is_named
+          || g_ptr_array_find (added, item->overdue_headline, NULL))
+        continue;
+      g_ptr_array_add (added, (gpointer)item->overdue_headline);
+      take_text (&summary->headline,
+                 g_strconcat (summary->headline,
+                              g_str_has_suffix (summary->headline, ".") ? " " : ". ",
+                              item->overdue_headline, NULL));
+    }
+}
+
+static void
+cite_law_and_date (const SafeguardPlan *plan,
+                   const SafeguardItemParts *item,
+                   SafeguardSummaryParts *summary)
+{
+  g_autofree char *date
+      = safeguard_summary_cite ("The due date is only guidance.", item->clock->rule->citations);
+
+  safeguard_summary_set_rule (summary, SAFEGUARD_RULING (plan->result)->layers, item->citations,
+                              NULL, NULL);
+  safeguard_summary_add_to_rule (summary, date);
 }
 
 void
@@ -294,11 +334,16 @@ safeguard_plan_summarise (const SafeguardPlan *self, SafeguardSummaryParts *summ
                                   "Once the child is safe, see the checklist for overdue work.");
   if (first == NULL)
     summary->urgency = MIN (summary->urgency, SAFEGUARD_URGENCY_NEXT);
-  if (keeps_headline (self, first))
-    return;
-  if (first != NULL)
+
+  gboolean is_kept = keeps_headline (self, first);
+
+  if (!is_kept && first != NULL)
+    lead_with (self, first, summary);
+  if (first != NULL && first->has_guidance_date && !summary->danger)
+    cite_law_and_date (self, first, summary);
+  if (is_kept || first != NULL)
     {
-      lead_with (self, first, summary);
+      add_overdue_duties (self, first, is_kept ? self->also_asked : NULL, summary);
       return;
     }
   take_text (&summary->headline,

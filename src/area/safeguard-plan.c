@@ -49,6 +49,8 @@ find_urgency (const SafeguardItemParts *parts, SafeguardDayNumber today)
 
   if (!safeguard_item_parts_is_open (parts))
     return SAFEGUARD_URGENCY_UNKNOWN;
+  if (parts->is_postponed)
+    return SAFEGUARD_URGENCY_NEXT;
   if (parts->state == SAFEGUARD_ITEM_STATE_OVERDUE || (has_deadline && parts->due == today))
     return MAX (parts->urgency, SAFEGUARD_URGENCY_TODAY);
 
@@ -123,6 +125,8 @@ compare_urgency (const SafeguardItemParts *one, const SafeguardItemParts *other)
     return is_for_today (other) - is_for_today (one);
   if (one->urgency != other->urgency)
     return (int)other->urgency - (int)one->urgency;
+  if (one->is_postponed != other->is_postponed)
+    return one->is_postponed - other->is_postponed;
   if (one->is_minor != other->is_minor)
     return one->is_minor - other->is_minor;
   if (is_for_today (one) && get_precedence (one) != get_precedence (other))

@@ -34,3 +34,9 @@ SafeguardProse safeguard_text_reading_get (const SafeguardContext *context,
                                            SafeguardEvent *event,
                                            const char *field,
                                            gboolean is_pack_text);
+/* Whether a field that gets no check plainly describes present danger. */
+gboolean safeguard_text_reading_warns_of_danger (SafeguardEvent *event, const char *field);
+/* Whether the kind itself asks about any harm in @field. */
+gboolean safeguard_text_reading_asks_about_risk (const SafeguardKind *kind,
+                                                 SafeguardEvent *event,
+                                                 const char *field);

@@ -17,6 +17,8 @@
 #define DEFAULTS "/org/safeguard/defaults/text-reading.yaml"
 #define RETURN "information-received"
 #define MAX_LABEL_WORDS 5
+/* The stored name for present danger that gets a warning, but no check. */
+#define WARNING "warning"
 
 /* The stored names of SafeguardProse. */
 static const char *const names[] = {"not-read", "routine",     "under-review", "harm",
@@ -114,10 +116,9 @@ safeguard_text_reading_applies (const SafeguardKind *kind,
 }
 
 static SafeguardProseCheck
-find_check (SafeguardPolicy *policy, const char *kind, const char *type, const SafeguardNode *value)
+find_check (SafeguardPolicy *policy, const char *path, const SafeguardNode *value)
 {
   const SafeguardLayers *layers = safeguard_policy_peek_layers (policy);
-  g_autofree char *path = g_strjoin ("/", kind, type, value->key, NULL);
   gboolean is_known = is_listed (get_default ("known-harm"), path);
 
   for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
@@ -172,6 +173,19 @@ is_routine_term (const char *text)
 }
 
 /* Returns the name to store. */
+/* The check for danger alone accepts looser words as present danger. */
+static SafeguardProse
+read_for_risk (const char *text)
+{
+  SafeguardProse reading = safeguard_words_read_prose (text, SAFEGUARD_PROSE_FOR_DANGER);
+
+  SAFEGUARD_NODE_FOREACH (fact, get_default ("shows-risk"))
+    if (reading < SAFEGUARD_PROSE_HARM && safeguard_words_state_fact (text, fact->text))
+      reading = SAFEGUARD_PROSE_HARM;
+
+  return reading;
+}
+
 static const char *
 read_new (const SafeguardKind *kind,
           const SafeguardContext *context,
@@ -184,7 +198,16 @@ read_new (const SafeguardKind *kind,
   if (is_routine_term (value->text))
     return names[SAFEGUARD_PROSE_ROUTINE];
 
-  SafeguardProseCheck check = find_check (context->policy, kind->name, type, value);
+  g_autofree char *path = g_strjoin ("/", kind->name, type, value->key, NULL);
+
+  if (is_listed (get_default ("only-warned-of"), path))
+    return safeguard_words_read_prose (value->text, SAFEGUARD_PROSE_FOR_PRESENT_DANGER)
+                   == SAFEGUARD_PROSE_PRESENT_DANGER
+               ? WARNING
+               : names[SAFEGUARD_PROSE_ROUTINE];
+
+  SafeguardProseCheck check = find_check (context->policy, path, value);
+
   /* The answer to a check may name the other child or the later date that raised it. */
   gboolean is_dated
       = g_str_equal (kind->name, "incident") && !safeguard_text_reading_ends_danger (type);
@@ -198,6 +221,9 @@ read_new (const SafeguardKind *kind,
       value->text, check,
       is_dated ? kind->find_day (safeguard_history_get_firsts (context->history), day) : 0, day,
       &has_harm);
+
+  if (is_listed (get_default ("asks-about-risk"), path))
+    reading = MAX (reading, read_for_risk (value->text));
 
   return has_harm && check != SAFEGUARD_PROSE_FOR_DANGER && names_with_harm[reading] != NULL
              ? names_with_harm[reading]
@@ -243,6 +269,24 @@ gboolean
 safeguard_text_reading_is_stored (SafeguardEvent *event, const char *field)
 {
   return get_stored (event, field) != NULL;
+}
+
+gboolean
+safeguard_text_reading_warns_of_danger (SafeguardEvent *event, const char *field)
+{
+  return g_strcmp0 (get_stored (event, field), WARNING) == 0
+         && g_strcmp0 (safeguard_event_peek_particular (event, field), SAFEGUARD_ERASED_TEXT) != 0;
+}
+
+gboolean
+safeguard_text_reading_asks_about_risk (const SafeguardKind *kind,
+                                        SafeguardEvent *event,
+                                        const char *field)
+{
+  g_autofree char *path
+      = g_strjoin ("/", kind->name, safeguard_event_get_event_type (event), field, NULL);
+
+  return is_listed (get_default ("asks-about-risk"), path);
 }
 
 gboolean
@@ -346,6 +390,8 @@ safeguard_text_reading_get (const SafeguardContext *context,
   for (guint i = 0; stored != NULL && i < G_N_ELEMENTS (names); i++)
     if (g_str_equal (stored, names[i]) || g_strcmp0 (stored, names_with_harm[i]) == 0)
       return i;
+  if (g_strcmp0 (stored, WARNING) == 0)
+    return SAFEGUARD_PROSE_ROUTINE;
   /* Any other name needs a check for danger, even if this version does not know it. */
   if (stored != NULL)
     return SAFEGUARD_PROSE_DANGER;

@@ -145,10 +145,13 @@ add_challenge (SafeguardComposer *self, const SafeguardDisputeStage *stage)
   safeguard_composer_add_heading (self, 1, "challenge");
   for (guint i = 0; stage->challenges != NULL && i < stage->challenges->len; i++)
     {
-      const char *text = g_array_index (stage->challenges, SafeguardDisputeEntry, i).text;
+      const SafeguardDisputeEntry *entry
+          = &g_array_index (stage->challenges, SafeguardDisputeEntry, i);
+      gboolean is_theirs = entry->text != NULL && g_ptr_array_find (stage->others, entry->by, NULL);
 
-      safeguard_paper_add_paragraph (self->paper, text);
-      has_text |= text != NULL;
+      safeguard_paper_add_paragraph (self->paper,
+                                     is_theirs ? describe_entry (self, entry) : entry->text);
+      has_text |= entry->text != NULL && !is_theirs;
     }
   if (!has_text)
     safeguard_composer_add_paragraph (self, is_about_business (self) ? "business-prompt"

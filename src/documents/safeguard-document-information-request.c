@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The letter that asks one agency for information for a rapid review, and the form for its return.
- * It leaves the organisation, so it says nothing about the facts or the other agencies. */
+ * It leaves the organisation, so it says nothing about the criteria or the other agencies. */
 #include "safeguard-incident-sections-private.h"
 
 #include "safeguard-review-returns-private.h"
 #include "safeguard-area-partnership-private.h"
+#include "safeguard-incident-details-private.h"
 
 static SafeguardProceedingRuling *
 get_review (SafeguardResult *result)
@@ -22,7 +23,8 @@ list_addressees (SafeguardResult *result, SafeguardAddressees *out)
       const SafeguardAgency *agency = review->returns->agencies->pdata[i];
       g_autofree char *label = safeguard_agency_make_label (agency);
 
-      if (agency->n_asked > 0)
+      if (agency->n_asked > 0
+          && safeguard_returns_find (review->returns, review->procedure, agency->said) == agency)
         safeguard_addressees_add (out, agency->said, label);
     }
 }
@@ -88,6 +90,13 @@ add_contacts (SafeguardComposer *self)
 }
 
 static void
+add_known (SafeguardComposer *self, const char *id, const char *value)
+{
+  if (value != NULL)
+    safeguard_composer_add_field (self, id, value);
+}
+
+static void
 add_form (SafeguardComposer *self, const char *due)
 {
   safeguard_paper_add_page_break (self->paper);
@@ -97,7 +106,16 @@ add_form (SafeguardComposer *self, const char *due)
   safeguard_composer_add_field (self, "due", safeguard_composer_or (self, due, "due-prompt"));
   safeguard_composer_add_field (self, "child", safeguard_composer_text (self, "child-prompt"));
   safeguard_composer_add_field (self, "family", safeguard_composer_text (self, "family-prompt"));
-  safeguard_composer_add_field (self, "account", safeguard_composer_text (self, "account-prompt"));
+  add_known (self, "child-identity", safeguard_incident_describe_children (self));
+  add_known (self, "incident-date",
+             safeguard_incident_get_detail (self, SAFEGUARD_FIELD_INCIDENT_DATE));
+  add_known (self, "incident-place",
+             safeguard_incident_get_detail (self, SAFEGUARD_FIELD_INCIDENT_PLACE));
+  safeguard_composer_add_field (
+      self, "account",
+      safeguard_composer_or (self,
+                             safeguard_incident_get_detail (self, SAFEGUARD_FIELD_INCIDENT_ACCOUNT),
+                             "account-prompt"));
   safeguard_composer_add_field (self, "period", safeguard_composer_text (self, "period-prompt"));
 
   safeguard_composer_add_heading (self, 2, "involvement");

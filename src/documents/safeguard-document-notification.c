@@ -60,6 +60,18 @@ add_recipient (SafeguardComposer *self,
   safeguard_listing_put_text (table, safeguard_composer_or (self, sent, "not-recorded"));
 }
 
+/* Whether the criterion at @index is met without the words of a note. */
+static gboolean
+is_confirmed (SafeguardIncidentRuling *incident, guint index)
+{
+  SafeguardRuling *ruling = SAFEGUARD_RULING (incident);
+
+  return !ruling->assumes
+         || (ruling->baseline != NULL
+             && SAFEGUARD_INCIDENT_RULING (ruling->baseline)->states[index]
+                    == SAFEGUARD_ROW_STATE_YES);
+}
+
 static void
 add_recipients (SafeguardComposer *self)
 {
@@ -79,7 +91,7 @@ add_recipients (SafeguardComposer *self)
       const SafeguardCriterion *criterion = incident->reviews->criteria->pdata[i];
       const char *timescale = criterion->clocks != NULL ? criterion->clocks[0] : NULL;
 
-      if (incident->states[i] != SAFEGUARD_ROW_STATE_YES)
+      if (incident->states[i] != SAFEGUARD_ROW_STATE_YES || !is_confirmed (incident, i))
         continue;
 
       const char *to = name_recipients (self, incident->reviews, criterion->to);

@@ -157,8 +157,32 @@ add_return_summary (SafeguardComposer *self, const SafeguardAgency *agency)
     safeguard_composer_add_paragraph (self, "return-prompt");
 }
 
+/* A request after the report was last sent is for a later review. */
+static GPtrArray *
+list_agencies (SafeguardComposer *self, const SafeguardRapidReview *review)
+{
+  SafeguardProceedingRuling *ruling
+      = safeguard_result_find_part (self->result, SAFEGUARD_TYPE_REVIEW_RULING);
+  GPtrArray *agencies = g_ptr_array_new ();
+  SafeguardDayNumber sent = 0;
+
+  for (guint i = 0; i < review->events->len; i++)
+    if (g_str_equal (safeguard_rapid_review_get_type_of (review->reviews, review->events->pdata[i]),
+                     SENT))
+      sent = safeguard_event_peek_moment (review->events->pdata[i])->day;
+  for (guint i = 0; ruling != NULL && i < ruling->returns->agencies->len; i++)
+    {
+      SafeguardAgency *agency = ruling->returns->agencies->pdata[i];
+
+      if (sent == 0 || review->is_queried || agency->asked <= sent)
+        g_ptr_array_add (agencies, agency);
+    }
+
+  return agencies;
+}
+
 static void
-add_returns (SafeguardComposer *self)
+add_returns (SafeguardComposer *self, const SafeguardRapidReview *review)
 {
   static const SafeguardListingColumn columns[] = {
       {"agency", "agency", SAFEGUARD_COLUMN_TEXT, FALSE},
@@ -166,12 +190,11 @@ add_returns (SafeguardComposer *self)
       {"return", "return", SAFEGUARD_COLUMN_TEXT, FALSE},
       {0},
   };
-  SafeguardProceedingRuling *ruling
-      = safeguard_result_find_part (self->result, SAFEGUARD_TYPE_REVIEW_RULING);
-  const GPtrArray *agencies = ruling != NULL ? ruling->returns->agencies : NULL;
+  g_autoptr (GPtrArray) agencies = list_agencies (self, review);
+  gboolean is_any_missing = FALSE;
 
   safeguard_composer_add_heading (self, 1, "returns");
-  if (agencies == NULL || agencies->len == 0)
+  if (agencies->len == 0)
     {
       safeguard_composer_add_paragraph (self, "returns-prompt");
       return;
@@ -189,9 +212,10 @@ add_returns (SafeguardComposer *self)
           table,
           safeguard_composer_or (self, safeguard_composer_date (self, agency->asked), "not-asked"));
       safeguard_listing_put_text (table, describe_return (self, agency));
+      is_any_missing |= safeguard_agency_is_missing (agency);
     }
   safeguard_paper_take_table (self->paper, table);
-  if (ruling->returns->missing->len > 0)
+  if (is_any_missing)
     safeguard_composer_add_paragraph (self, "missing-prompt");
   for (guint i = 0; i < agencies->len; i++)
     add_return_summary (self, agencies->pdata[i]);
@@ -465,7 +489,7 @@ compose (SafeguardComposer *self)
   safeguard_incident_add_facts (self, FALSE);
   add_prompt (self, 2, "history");
   safeguard_incident_add_actions (self, review);
-  add_returns (self);
+  add_returns (self, review);
   add_panel (self, review);
   safeguard_composer_add_heading (self, 1, "analysis");
   add_prompt (self, 2, "experience");

@@ -20,6 +20,10 @@ const char *safeguard_incident_name_actor (SafeguardComposer *self,
                                            const SafeguardRapidReview *review,
                                            const char *said);
 
+/* The incident's date, place or account, as it is printed; or NULL. */
+const char *safeguard_incident_get_detail (SafeguardComposer *self, const char *field);
+/* The sex, ethnicity and disability of each child, one child on a line; or NULL. */
+const char *safeguard_incident_describe_children (SafeguardComposer *self);
 /* Adds a notice if a child is in danger. */
 void safeguard_incident_add_danger (SafeguardComposer *self);
 /* Each of these adds its own heading. */
@@ -32,6 +36,7 @@ guint safeguard_incident_add_votes (SafeguardComposer *self, gboolean on_notifyi
 /* The checklist item for @timescale, or NULL. */
 const SafeguardItemParts *safeguard_incident_get_item (SafeguardComposer *self,
                                                        const char *timescale);
-/* The checklist item that the event @act completes for @subject, or NULL. */
+/* The checklist item that the event @act completes for @subject, or NULL. An open one comes first.
+ */
 const SafeguardItemParts *
 safeguard_incident_get_item_for (SafeguardComposer *self, const char *act, const char *subject);

@@ -10,6 +10,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-authorities-private.h"
+#include "safeguard-incident-details-private.h"
 
 const char *
 safeguard_incident_get_authority (SafeguardComposer *self)
@@ -53,15 +54,18 @@ safeguard_incident_get_item_for (SafeguardComposer *self, const char *act, const
 {
   const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (self->result));
 
+  const SafeguardItemParts *found = NULL;
+
   for (guint i = 0; i < items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
 
-      if (g_strcmp0 (item->subject, subject) == 0 && g_strcmp0 (item->act, act) == 0)
-        return item;
+      if (g_strcmp0 (item->subject, subject) == 0 && g_strcmp0 (item->act, act) == 0
+          && (found == NULL || !safeguard_item_parts_is_open (found)))
+        found = item;
     }
 
-  return NULL;
+  return found;
 }
 
 const char *
@@ -97,7 +101,7 @@ safeguard_incident_add_danger (SafeguardComposer *self)
                                                          (char *)NULL));
 }
 
-/* A record has no personal details, so these are always prompts. */
+/* A record has no names or addresses, so these are always prompts. */
 static void
 add_prompts (SafeguardComposer *self, const char *const *ids)
 {
@@ -134,14 +138,54 @@ add_age (SafeguardComposer *self, guint index)
         safeguard_composer_take (self, safeguard_facts_get_text (facts, (guint)age)));
 }
 
+/* @child is an id, or NULL to take the details from any entry. */
+static void
+add_identity (SafeguardComposer *self, const char *child)
+{
+  gboolean has_any = FALSE;
+
+  for (const char *const *field = safeguard_child_detail_fields; *field != NULL; field++)
+    has_any |= safeguard_incident_details_find (self->result, *field, child) != NULL;
+  for (const char *const *field = safeguard_child_detail_fields; has_any && *field != NULL; field++)
+    {
+      g_autofree char *label = g_strconcat ("child-", *field, (char *)NULL);
+
+      safeguard_composer_add_field (self, label,
+                                    safeguard_incident_details_find (self->result, *field, child));
+    }
+  safeguard_composer_add_field (
+      self, "child-identity",
+      safeguard_composer_text (self, has_any ? "child-culture-prompt" : "child-identity-prompt"));
+}
+
+static gboolean
+has_facts (SafeguardComposer *self, const char *id)
+{
+  const SafeguardChild *child;
+
+  for (guint i = 0;
+       i < safeguard_incident_ruling_count_children (safeguard_result_get_incident (self->result));
+       i++)
+    if ((child = safeguard_children_peek (self->result, i)) != NULL && child->id != NULL
+        && safeguard_incident_is_same_child (child->id, id))
+      return TRUE;
+
+  return FALSE;
+}
+
 void
 safeguard_incident_add_child (SafeguardComposer *self)
 {
   guint n = safeguard_incident_ruling_count_children (safeguard_result_get_incident (self->result));
   SafeguardListing *children = safeguard_children_list (self->result);
   SafeguardListing *councils = safeguard_councils_list (self->result);
+  g_autoptr (GPtrArray) described = safeguard_incident_details_list_children (self->result);
+  gboolean is_one_child
+      = n == 1 && described->len <= 1
+        && (described->len == 0 || safeguard_children_peek (self->result, 0) == NULL
+            || has_facts (self, described->pdata[0]));
 
-  safeguard_composer_add_heading (self, 1, n > 1 ? "children" : "child");
+  safeguard_composer_add_heading (self, 1, is_one_child ? "child" : "children");
   if (children != NULL)
     safeguard_paper_take_table (self->paper, children);
   for (guint i = 0; i < n; i++)
@@ -152,13 +196,61 @@ safeguard_incident_add_child (SafeguardComposer *self)
         safeguard_paper_add_heading (self->paper, 2, child->label);
       add_prompts (self, (const char *[]){"child-name", "child-born", NULL});
       add_age (self, i);
-      add_prompts (self, (const char *[]){"child-identity", "child-address", "child-status",
-                                          "child-school", "child-carers", "child-siblings", NULL});
+      add_identity (self, is_one_child                         ? NULL
+                          : child != NULL && child->id != NULL ? child->id
+                                                               : "");
+      add_prompts (self, (const char *[]){"child-address", "child-status", "child-school",
+                                          "child-carers", "child-siblings", NULL});
     }
+  for (guint i = 0; !is_one_child && i < described->len; i++)
+    if (!has_facts (self, described->pdata[i]))
+      {
+        safeguard_paper_add_heading (
+            self->paper, 2,
+            safeguard_composer_fill (self, "other-child", "id", described->pdata[i], (char *)NULL));
+        add_prompts (self, (const char *[]){"child-name", "child-born", NULL});
+        add_identity (self, described->pdata[i]);
+      }
   if (councils == NULL)
     return;
   safeguard_composer_add_heading (self, 2, "councils");
   safeguard_paper_take_table (self->paper, councils);
+}
+
+static void
+describe_child (SafeguardComposer *self, const char *id, GString *text)
+{
+  const char *separator = text->len > 0 ? "\n" : "";
+  gboolean is_named = id == NULL || *id == '\0';
+
+  for (const char *const *field = safeguard_child_detail_fields; *field != NULL; field++)
+    {
+      const char *value = safeguard_incident_details_find (self->result, *field, id);
+      g_autofree char *label = g_strconcat ("child-", *field, (char *)NULL);
+
+      if (value == NULL)
+        continue;
+      g_string_append (text, separator);
+      if (!is_named)
+        g_string_append_printf (
+            text, "%s. ", safeguard_composer_fill (self, "other-child", "id", id, (char *)NULL));
+      g_string_append_printf (text, "%s: %s", safeguard_composer_text (self, label), value);
+      separator = "; ";
+      is_named = TRUE;
+    }
+}
+
+const char *
+safeguard_incident_describe_children (SafeguardComposer *self)
+{
+  g_autoptr (GPtrArray) ids = safeguard_incident_details_list_children (self->result);
+  GString *text = g_string_new (NULL);
+
+  describe_child (self, "", text);
+  for (guint i = 0; i < ids->len; i++)
+    describe_child (self, ids->pdata[i], text);
+
+  return safeguard_composer_take (self, g_string_free (text, text->len == 0));
 }
 
 static gboolean
@@ -171,7 +263,8 @@ is_criterion (const SafeguardReviews *reviews, guint fact)
   return FALSE;
 }
 
-/* The id of the wording for what is known about @fact, or NULL if nothing is. */
+/* The id of the wording for what is known about @fact. NULL if nothing is, or a note only suggests
+ * it. */
 static const char *
 get_answer (SafeguardIncidentRuling *incident, guint fact)
 {
@@ -179,7 +272,7 @@ get_answer (SafeguardIncidentRuling *incident, guint fact)
   SafeguardTruth confirmed = safeguard_facts_get_flag (get_confirmed_facts (incident), fact);
 
   if (assumed == SAFEGUARD_TRUTH_PRESENT)
-    return confirmed == assumed ? "yes" : "suggested";
+    return confirmed == assumed ? "yes" : NULL;
 
   return confirmed == SAFEGUARD_TRUTH_ABSENT ? "no" : NULL;
 }
@@ -225,15 +318,62 @@ add_facts_of_child (SafeguardComposer *self, guint index, gboolean with_unknown)
   safeguard_paper_take_table (self->paper, table);
 }
 
+const char *
+safeguard_incident_get_detail (SafeguardComposer *self, const char *field)
+{
+  const char *value = safeguard_incident_details_find (self->result, field, NULL);
+
+  if (value == NULL || !g_str_equal (field, SAFEGUARD_FIELD_INCIDENT_DATE))
+    return value;
+
+  return safeguard_composer_date (self, safeguard_incident_details_get_day (self->result));
+}
+
+static void
+add_detail (SafeguardComposer *self, const char *id, const char *field)
+{
+  g_autofree char *prompt = g_strconcat (id, "-prompt", (char *)NULL);
+
+  safeguard_composer_add_field (
+      self, id, safeguard_composer_or (self, safeguard_incident_get_detail (self, field), prompt));
+}
+
 void
 safeguard_incident_add_facts (SafeguardComposer *self, gboolean with_unknown)
 {
   guint n = safeguard_incident_ruling_count_children (safeguard_result_get_incident (self->result));
 
   safeguard_composer_add_heading (self, 1, "incident");
-  add_prompts (self, (const char *[]){"incident-date", "incident-place", "incident-account", NULL});
+  add_detail (self, "incident-date", SAFEGUARD_FIELD_INCIDENT_DATE);
+  add_detail (self, "incident-place", SAFEGUARD_FIELD_INCIDENT_PLACE);
+  add_detail (self, "incident-account", SAFEGUARD_FIELD_INCIDENT_ACCOUNT);
   for (guint i = 0; i < n; i++)
     add_facts_of_child (self, i, with_unknown);
+  if (SAFEGUARD_RULING (safeguard_result_get_incident (self->result))->assumes)
+    safeguard_composer_add_paragraph (self, "unconfirmed-prompt");
+}
+
+/* Whether only the words of a note call for @action. */
+static gboolean
+is_guessed (SafeguardComposer *self, const SafeguardImmediateAction *action)
+{
+  SafeguardIncidentRuling *incident = safeguard_result_get_incident (self->result);
+
+  if (action->done != NULL || action->agreed != NULL)
+    return FALSE;
+  for (guint i = 0; i < incident->reviews->acts->len; i++)
+    {
+      const SafeguardIncidentAct *act = incident->reviews->acts->pdata[i];
+
+      for (guint j = 0; g_str_equal (act->id, action->id)
+                        && j < safeguard_incident_ruling_count_children (incident);
+           j++)
+        if (safeguard_incident_act_holds (
+                act, get_confirmed_facts (safeguard_incident_ruling_peek_child (incident, j))))
+          return FALSE;
+    }
+
+  return TRUE;
 }
 
 static const char *
@@ -243,12 +383,12 @@ describe_action (SafeguardComposer *self, const SafeguardImmediateAction *action
       = safeguard_incident_get_item_for (self, SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE, action->id);
 
   if (action->done == NULL)
-    return safeguard_composer_fill (self,
-                                    item->state == SAFEGUARD_ITEM_STATE_OVERDUE ? "action-overdue"
-                                    : item->due != 0                            ? "action-due"
-                                                                                : "action-open",
-                                    "date", safeguard_composer_date (self, item->due),
-                                    (char *)NULL);
+    return safeguard_composer_fill (
+        self,
+        item->state == SAFEGUARD_ITEM_STATE_OVERDUE             ? "action-overdue"
+        : item->due != 0 && safeguard_item_parts_is_open (item) ? "action-due"
+                                                                : "action-open",
+        "date", safeguard_composer_date (self, item->due), (char *)NULL);
 
   const char *outcome = safeguard_event_peek_particular (action->done, "outcome");
 
@@ -276,6 +416,8 @@ safeguard_incident_add_actions (SafeguardComposer *self, const SafeguardRapidRev
       const char *by = action->done != NULL ? safeguard_event_get_by (action->done) : NULL;
       const char *who = safeguard_incident_name_actor (self, review, by != NULL ? by : action->who);
 
+      if (is_guessed (self, action))
+        continue;
       safeguard_listing_put_text (table, action->name);
       safeguard_listing_put_text (table, safeguard_composer_or (self, who, "not-recorded"));
       safeguard_listing_put_text (table, describe_action (self, action));

@@ -4,6 +4,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-stance-private.h"
+#include "safeguard-dispute-steps-private.h"
 
 /**
  * SafeguardDisputeRuling:
@@ -162,6 +163,38 @@ safeguard_dispute_ruling_init (SafeguardDisputeRuling *self)
 {
 }
 
+const SafeguardFurtherStep *
+safeguard_dispute_ruling_find_referral (SafeguardDisputeRuling *self)
+{
+  for (guint i = 0; i < self->escalation->further->len; i++)
+    {
+      const SafeguardFurtherStep *step = self->escalation->further->pdata[i];
+
+      if (step->is_last_resort && g_str_equal (step->id, "secretary-of-state")
+          && safeguard_dispute_ruling_has_further_step (self, step))
+        return step;
+    }
+
+  return NULL;
+}
+
+/* Partners who escalate from their last stage do have somewhere to go. A guess records nothing. */
+static void
+read_referral (SafeguardDisputeRuling *self)
+{
+  SafeguardProgress *progress = SAFEGUARD_PROCEEDING_RULING (self)->progress;
+
+  const SafeguardFurtherStep *step = safeguard_dispute_ruling_find_referral (self);
+
+  if (step == NULL || safeguard_dispute_is_guessed (self))
+    return;
+  self->referral = progress->beyond.day != 0 ? step : NULL;
+  for (guint i = progress->remarks->len; i-- > 0;)
+    if (g_array_index (progress->remarks, SafeguardRemark, i).kind
+        == SAFEGUARD_REMARK_NOWHERE_TO_GO)
+      g_array_remove_index (progress->remarks, i);
+}
+
 SafeguardDisputeRuling *
 safeguard_dispute_ruling_new (SafeguardEscalation *escalation,
                               SafeguardDispute *dispute,
@@ -180,6 +213,7 @@ safeguard_dispute_ruling_new (SafeguardEscalation *escalation,
   self->was_found = dispute->was_found;
   safeguard_proceeding_ruling_set_up (SAFEGUARD_PROCEEDING_RULING (self), self->ladder->procedure,
                                       SAFEGUARD_PROCEEDING (dispute), at);
+  read_referral (self);
 
   return self;
 }

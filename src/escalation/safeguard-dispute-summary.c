@@ -851,22 +851,22 @@ safeguard_dispute_ruling_has_further_step (SafeguardDisputeRuling *self,
                  && g_strv_contains (step->covers, self->subject->id)));
 }
 
-/* Whether someone has tried to escalate from the current stage, which is the last. */
-static gboolean
-is_deadlocked (const SafeguardProgress *progress)
+/* No local stage is left, so there is no date to meet. */
+static void
+summarise_referral (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
 {
-  for (guint i = 0; progress->visits->len > 0 && i < progress->remarks->len; i++)
-    {
-      const SafeguardRemark *remark = &g_array_index (progress->remarks, SafeguardRemark, i);
+  g_autofree char *day
+      = safeguard_day_number_to_text (SAFEGUARD_PROCEEDING_RULING (self)->progress->beyond.day);
 
-      if (remark->kind == SAFEGUARD_REMARK_NOWHERE_TO_GO
-          && remark->when.day
-                 >= g_array_index (progress->visits, SafeguardVisit, progress->visits->len - 1)
-                        .entered.day)
-        return TRUE;
-    }
-
-  return FALSE;
+  out->urgency = SAFEGUARD_URGENCY_NEXT;
+  out->headline = g_strdup_printf (
+      "Record the outcome when the Secretary of State replies. This was referred on %s.", day);
+  out->brief = g_strdup ("With the Secretary of State");
+  out->why = safeguard_summary_cite ("No local stage is left.", self->referral->citations);
+  safeguard_summary_set_rule (out, self->escalation->layers, self->referral->citations, NULL, NULL);
+  safeguard_summary_add_step (out, "Record the outcome when the Secretary of State replies.",
+                              self->referral->who, NULL, 0);
+  safeguard_dispute_identify_step (out, SAFEGUARD_DISPUTE_STEP_STAGE);
 }
 
 static void
@@ -883,12 +883,13 @@ add_further_steps (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
     {
       const SafeguardFurtherStep *step = self->escalation->further->pdata[i];
 
-      if (step->after != NULL || !safeguard_dispute_ruling_has_further_step (self, step)
+      if (step->after != NULL || step == self->referral
+          || !safeguard_dispute_ruling_has_further_step (self, step)
           || (step->is_last_resort && !is_last))
         continue;
       safeguard_summary_add_step (out, step->act, step->who, NULL, 0);
       safeguard_dispute_identify_step (out, step->id);
-      if (!step->is_last_resort || !is_deadlocked (ruling->progress) || ruling->progress->at_risk)
+      if (!step->is_last_resort || ruling->progress->beyond.day == 0 || ruling->progress->at_risk)
         continue;
 
       g_autofree char *headline = out->headline;
@@ -907,7 +908,10 @@ safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
   SafeguardDisputeRuling *self = SAFEGUARD_DISPUTE_RULING (ruling);
   const SafeguardProgress *progress = SAFEGUARD_PROCEEDING_RULING (ruling)->progress;
 
-  summarise_dispute (ruling, out);
+  if (self->referral != NULL && progress->outcome == NULL && !progress->risk)
+    summarise_referral (self, out);
+  else
+    summarise_dispute (ruling, out);
   if (progress->at_risk && !out->danger)
     summarise_risk (ruling, out);
   if (progress->outcome == NULL && !out->danger)

@@ -82,6 +82,7 @@ struct _SafeguardDisputeRuling
   char *reading;
   const SafeguardDisputeSubject *subject;
   gboolean events_from_note;
+  const SafeguardFurtherStep *referral; /* to the Secretary of State, once it is made; or NULL */
   SafeguardDayNumber adopted_from; /* when the area's adopted rules start, if that is later; or 0 */
 };
 
@@ -147,6 +148,8 @@ SafeguardDispute *safeguard_dispute_new_from_note (SafeguardEscalation *escalati
 SafeguardDisputeRuling *safeguard_dispute_ruling_new (SafeguardEscalation *escalation,
                                                       SafeguardDispute *dispute,
                                                       SafeguardMoment at);
+/* The step of going to the Secretary of State, if that applies to this dispute; or NULL. */
+const SafeguardFurtherStep *safeguard_dispute_ruling_find_referral (SafeguardDisputeRuling *self);
 /* Fills in the summary with the packs' wording. */
 void safeguard_dispute_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out);
 /* The document that has the area's process, if we do not include it; or NULL. The model's stages

@@ -125,6 +125,16 @@ standing_of_substitute (const SafeguardRoll *self, const SafeguardAttendee *atte
                                            : SAFEGUARD_STANDING_COUNTS;
 }
 
+/* The designated nurse or doctor advises the executive, but represents health at a rapid review. An
+ * area's own quorum decides that for itself. */
+static gboolean
+speaks_for_partner (const SafeguardMeeting *meeting, const SafeguardSeat *seat)
+{
+  return g_str_equal (meeting->body->id, "rapid-review-panel")
+         && g_str_equal (seat->id, "designated-professional")
+         && safeguard_meeting_is_suggested (meeting);
+}
+
 static SafeguardStanding
 standing_if_there (const SafeguardRoll *self, const SafeguardAttendee *attendee)
 {
@@ -140,7 +150,8 @@ standing_if_there (const SafeguardRoll *self, const SafeguardAttendee *attendee)
       break;
     }
   if (attendee->seat != NULL && safeguard_seat_is_of (attendee->seat, self->meeting->body->id))
-    return standing_of_seat (attendee->seat);
+    return speaks_for_partner (self->meeting, attendee->seat) ? SAFEGUARD_STANDING_COUNTS
+                                                              : standing_of_seat (attendee->seat);
 
   return SAFEGUARD_STANDING_COUNTS;
 }

@@ -743,15 +743,43 @@ timescales:
 
 reviews:
   checklist:
+    # The law that makes each of these steps a duty. Their dates come from guidance.
+    notification-sent: {cite: {document: children-act-2004, section: section 16C(1)}}
+    partners-decision:
+      cite: [{document: children-act-2004, section: section 16F(1)}, {document: review-regulations, section: regulation 11}]
+    local-review-commissioned: {cite: {document: review-regulations, section: regulation 12}}
+    progress-monitored: {cite: {document: children-act-2004, section: section 16F(3)(b)}}
+    review-written: {cite: {document: children-act-2004, section: section 16F(3)(a)}}
+    report-sent-before-publication:
+      cite: [{document: children-act-2004, section: section 16F(3)(c)}, {document: review-regulations, section: regulation 16}]
+    local-review-published: &publish {cite: {document: children-act-2004, section: section 16F(4)}}
+    publication-planned: *publish
+    improvements-published:
+      name: The improvements are published
+      do: >-
+        Publish whatever information about the improvements you consider appropriate. Send it to the national panel and
+        the Secretary of State 7 days before, and keep it public for a year.
+      done: Improvements published
+      who: the safeguarding partners
+      stage: publication
+      order: 190
+      after: [publication-withheld]
+      until: [local-review-published]
+      short: Publish the improvements
+      why: The partners must publish the improvements even if they withhold the report.
+      in-summary: true
+      cite:
+        - {document: children-act-2004, section: section 16F(5)}
+        - {document: review-regulations, section: regulations 16(2) and 17}
     decision-reconsidered:
       name: The partners reconsider their decision
-      do: Reconsider the decision on a further review. Record what you decide, and give the national panel your reasons.
+      do: Reconsider the decision on a further review. Record what you decide.
       done: Decision reconsidered
       who: the safeguarding partners
       stage: with-the-panel
       after: [panel-answered]
       if-outcome: disagrees
-      until: [no-review-decided, local-review-decided, learning-review-decided]
+      until: [no-review-decided, local-review-decided, learning-review-decided, rapid-review-sent]
       headline: Reconsider the decision on a further review.
       short: Reconsider the decision
       why: The national panel disagrees with the decision.

@@ -1066,15 +1066,44 @@ reviews:
     cite: {document: panel-questions}
   # These steps are outside `procedure`, so that they also apply where an area has its own.
   checklist:
+    # The law that makes each of these steps a duty. Their dates come from guidance.
+    notification-sent: {cite: {document: children-act-2004, section: section 16C(1)}}
+    partners-decision:
+      cite: [{document: children-act-2004, section: section 16F(1)}, {document: review-regulations, section: regulation 11}]
+    local-review-commissioned: {cite: {document: review-regulations, section: regulation 12}}
+    progress-monitored: {cite: {document: children-act-2004, section: section 16F(3)(b)}}
+    review-written: {cite: {document: children-act-2004, section: section 16F(3)(a)}}
+    report-sent-before-publication:
+      cite: [{document: children-act-2004, section: section 16F(3)(c)}, {document: review-regulations, section: regulation 16}]
+    local-review-published: &publish {cite: {document: children-act-2004, section: section 16F(4)}}
+    publication-planned: *publish
+    improvements-published:
+      name: The improvements are published
+      do: >-
+        Publish whatever information about the improvements you consider appropriate. Send it to the national panel and
+        the Secretary of State 7 days before, and keep it public for a year.
+      done: Improvements published
+      who: the safeguarding partners
+      stage: publication
+      order: 190
+      after: [publication-withheld]
+      until: [local-review-published]
+      short: Publish the improvements
+      why: The partners must publish the improvements even if they withhold the report.
+      in-summary: true
+      cite:
+        - {document: children-act-2004, section: section 16F(5)}
+        - {document: review-regulations, section: regulations 16(2) and 17}
+    tell-panel: {cite: {document: working-together, paragraph: "344"}}
     decision-reconsidered:
       name: The partners reconsider their decision
-      do: Reconsider the decision on a further review. Record what you decide, and give the national panel your reasons.
+      do: Reconsider the decision on a further review. Record what you decide.
       done: Decision reconsidered
       who: the safeguarding partners
       stage: with-the-panel
       after: [panel-answered]
       if-outcome: disagrees
-      until: [no-review-decided, local-review-decided, learning-review-decided]
+      until: [no-review-decided, local-review-decided, learning-review-decided, rapid-review-sent]
       headline: Reconsider the decision on a further review.
       short: Reconsider the decision
       why: The national panel disagrees with the decision.
@@ -1094,6 +1123,7 @@ reviews:
       why: The national panel needs more information before it gives its view.
       in-summary: true
       cite:
+        - {document: children-act-2004, section: section 16D}
         - {document: working-together, paragraph: "347"}
         - {document: working-together, paragraph: "348"}
     national-review-discussed:
@@ -1122,6 +1152,16 @@ reviews:
       after: [local-review-decided]
       until: [review-written, report-sent-before-publication, local-review-published, publication-withheld]
       cite: {document: working-together, paragraph: "355"}
+    review-focus-agreed:
+      name: A review that is not required has reasons and a focus
+      do: If the criteria for a review are not met, record why you have chosen to hold one, and what it will focus on.
+      done: Reasons and focus recorded
+      who: the safeguarding partners
+      stage: local-review
+      order: 27
+      after: [local-review-decided]
+      advice-on: [local-review-commissioned]
+      cite: {document: working-together, paragraph: "338"}
     local-review-announced:
       name: The Panel, Ofsted and the Department for Education are informed of the review and the reviewer
       do: >-
@@ -1155,7 +1195,7 @@ reviews:
       name: The report's contents are checked
       do: >-
         Check the report. It must summarise any recommended improvements, and analyse the underlying reasons for what
-        was or was not done. It should name the reviewer.
+        was or was not done. It should name the reviewer. Each recommendation should say who must act, and by when.
       done: Report's contents checked
       who: the safeguarding partners
       stage: publication
@@ -1163,6 +1203,7 @@ reviews:
       after: [review-written]
       until: [local-review-published, publication-withheld]
       cite:
+        - {document: review-regulations, section: regulation 15}
         - {document: working-together, paragraph: "360"}
         - {document: working-together, paragraph: "361"}
         - {document: working-together, paragraph: "362"}
@@ -1178,6 +1219,7 @@ reviews:
       after: [review-written]
       until: [local-review-published, publication-withheld]
       cite:
+        - {document: review-regulations, section: regulation 17}
         - {document: working-together, paragraph: "362"}
         - {document: working-together, paragraph: "363"}
     report-sent-to-ofsted:
@@ -1190,7 +1232,6 @@ reviews:
       stage: publication
       order: 155
       after: [review-written, report-sent-before-publication, local-review-published, publication-withheld]
-      due-with: report-sent-before-publication
       short: Send the report to Ofsted
       in-summary: true
       cite:
@@ -1638,23 +1679,23 @@ documents:
       discuss the review with the family.
   notification:
     send-to: >-
-      Notify through the online notification system, 'Report a serious child safeguarding incident' on GOV.UK. It is open
-      at all hours (Working Together 2023, page 144). You should choose the category 'death' or 'serious harm'. Use 'other'
-      only for a clear reason, such as a notification about a perpetrator (paragraph 334).
+      [Notify through the online notification system, 'Report the death or serious harm of a child or care leaver' on GOV.UK.
+      It is open at all hours (Working Together 2023, page 144). You should choose the category 'death' or 'serious harm'. Use
+      'other' only for a clear reason, such as a notification about a perpetrator (paragraph 334).]
   rapid-review:
     send-to: >-
-      This report should go to the national panel at Mailbox.NationalReviewPanel@education.gov.uk as soon as it is
+      [This report should go to the national panel at Mailbox.NationalReviewPanel@education.gov.uk as soon as it is
       complete (Working Together 2023, paragraph 344 and page 144). That page counts the 15 working days from the
       incident, which can give an earlier date. If the national panel asks for more information, you must provide it
-      (paragraph 347).
+      (paragraph 347).]
     criteria: |-
-      The partners must take these criteria into account (Working Together 2023, page 135).
+      These criteria apply to the decision (Working Together 2023, page 135).
       Might the case show that improvements are needed, including any that were identified before? [Give your view.]
       Might it show recurring themes in safeguarding children? [Give your view.]
       Might it raise concerns about how two or more agencies work together? [Give your view.]
       Has the national panel concluded that a local review may be more appropriate? [Say whether it has.]
     considerations: |-
-      They should also consider these points (Working Together 2023, page 136).
+      These points are also relevant (Working Together 2023, page 136).
       Is there concern about what a single agency did? [Give your view.]
       Was no agency involved, and is that a concern? [Give your view.]
       Is more than one local authority, police area or integrated care board involved, such as after a move? [Name them.]

@@ -71,11 +71,12 @@ typedef struct
   int stage;           /* or NO_STAGE */
   const char *outcome; /* borrowed from the procedure; NULL while it is open */
   SafeguardMoment closed;
-  SafeguardMoment last; /* the last act that happened */
-  gboolean escalated;   /* also where the stages are not included */
-  gboolean begun;       /* something happened that is more than a remark */
-  const char *task;     /* the last act's instruction, or NULL for the stage's */
-  gboolean risk;        /* a child is at immediate risk */
+  SafeguardMoment beyond; /* when it was escalated from its last stage, if it was */
+  SafeguardMoment last;   /* the last act that happened */
+  gboolean escalated;     /* also where the stages are not included */
+  gboolean begun;         /* something happened that is more than a remark */
+  const char *task;       /* the last act's instruction, or NULL for the stage's */
+  gboolean risk;          /* a child is at immediate risk */
   SafeguardMoment risk_since;
   gboolean at_risk; /* a child is at risk, which needs action today but is not an emergency */
   gboolean at_risk_confirmed;  /* FALSE if only the words of a note suggest it */

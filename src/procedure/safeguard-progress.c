@@ -337,6 +337,7 @@ enter (Replay *replay, guint stage)
   leave (progress, replay->when);
   g_array_append_val (progress->visits, visit);
   progress->stage = (int)stage;
+  progress->beyond = SAFEGUARD_MOMENT_NONE;
   progress->task = NULL;
 }
 
@@ -524,6 +525,8 @@ escalate (Replay *replay)
   if (to == SAFEGUARD_NO_STAGE)
     {
       remark (replay, SAFEGUARD_REMARK_NOWHERE_TO_GO, replay->progress->stage, NULL);
+      if (replay->progress->beyond.day == 0)
+        replay->progress->beyond = *replay->when;
       return;
     }
   if (to == replay->progress->stage)

@@ -8,7 +8,8 @@
 #define SAFEGUARD_EVENT_REMINDER_SENT "reminder-sent"
 #define SAFEGUARD_EVENT_RETURNS_COMPLETE "returns-complete"
 
-/* An agency that was asked for information, or that sent some without being asked. */
+/* An agency that was asked for information, or that sent some without being asked. If it is asked
+ * again after it has replied, the new request has another of these. */
 typedef struct
 {
   char *said;          /* as the record first names it */
@@ -22,8 +23,11 @@ typedef struct
   SafeguardDayNumber reminded; /* the date of the last reminder, or 0 */
   SafeguardDayNumber received; /* 0 while a return is missing */
   GPtrArray *returns;          /* of SafeguardEvent, in order */
+  SafeguardEvent *request;     /* the last one that named it, or NULL */
+  SafeguardEvent *repeated_by; /* the first one, if it had already sent a return; or NULL */
+
   /* Only for the comparison. */
-  guint asked_at;            /* the position of the last event that asked for more */
+  guint n_earlier_stages;    /* how many events had begun a stage when it was last asked */
   guint n_earlier_reminders; /* how many reminders went to everyone before it was asked */
 } SafeguardAgency;
 
@@ -46,7 +50,7 @@ gboolean safeguard_is_returns_event (const char *type);
 SafeguardReturns *
 safeguard_returns_new (const SafeguardProcedure *procedure, SafeguardRecord *record, gint64 at);
 void safeguard_returns_free (SafeguardReturns *self);
-/* The agency that was asked and that @name means, or NULL. Borrowed. */
+/* The last request to the agency that @name means, or NULL. Borrowed. */
 const SafeguardAgency *safeguard_returns_find (const SafeguardReturns *self,
                                                const SafeguardProcedure *procedure,
                                                const char *name);

@@ -18,6 +18,7 @@ typedef struct
   GHashTable *by_general;      /* the same for the agencies with a general name */
   GHashTable *senders;         /* from the key of a sender that no request names to its agency */
   GPtrArray *unasked;          /* the senders that fit no request */
+  guint n_stages;              /* how many events so far began a stage */
   guint n_reminders;           /* how many reminders so far named no agency */
   SafeguardDayNumber reminded; /* the date of the last of those */
   guint changed_at;            /* the position of the last event that asked for or gave a return */
@@ -177,6 +178,8 @@ agency_free (Agency *self)
   g_free (self->name);
   g_free (self->key);
   g_ptr_array_unref (self->returns);
+  g_clear_object (&self->request);
+  g_clear_object (&self->repeated_by);
   g_free (self);
 }
 
@@ -211,23 +214,30 @@ safeguard_agency_make_label (const SafeguardAgency *self)
 
 /* --- requests and returns */
 
+/* @agency takes the place of an earlier request to the same agency. */
 static void
 add_to_type (GHashTable *types, Agency *agency)
 {
-  g_hash_table_insert (types, (char *)agency->type,
-                       g_hash_table_contains (types, agency->type) ? NULL : agency);
+  gpointer known = NULL;
+  gboolean is_only = !g_hash_table_lookup_extended (types, agency->type, NULL, &known)
+                     || (known != NULL && has_key (((Agency *)known)->key, agency->key));
+
+  g_hash_table_insert (types, (char *)agency->type, is_only ? agency : NULL);
 }
 
+/* A return does not answer a later request. */
 static Agency *
-add_agency (Tally *tally, const char *said)
+add_agency (Tally *tally, const char *said, SafeguardEvent *request)
 {
   g_autoptr (Agency) agency = agency_new (tally->actors, said);
   Agency *known = g_hash_table_lookup (tally->by_key, agency->key);
 
-  if (known != NULL)
+  if (known != NULL && (known->request == request || known->n_received < MAX (known->n_asked, 1)))
     return known;
+  if (known != NULL || g_hash_table_contains (tally->senders, agency->key))
+    agency->repeated_by = g_object_ref (request);
   g_ptr_array_add (tally->agencies, agency);
-  g_hash_table_insert (tally->by_key, agency->key, agency);
+  g_hash_table_replace (tally->by_key, agency->key, agency);
   if (agency->type != NULL)
     add_to_type (tally->by_type, agency);
   if (agency->is_general)
@@ -236,7 +246,30 @@ add_agency (Tally *tally, const char *said)
   return g_steal_pointer (&agency);
 }
 
-/* A name that is listed twice means two agencies. A name in a later request is a reminder. */
+/* Someone may enter a return before the first request that it answers, on the same day. So this
+ * adds the agencies that nobody has heard from, before the rest of that day's events. */
+static void
+add_first_requests (Tally *tally, SafeguardEvent *event)
+{
+  const SafeguardNode *agencies
+      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "agencies");
+
+  for (const SafeguardNode *one = NULL; (one = next_agency (agencies, one)) != NULL;)
+    {
+      g_autoptr (Agency) named = agency_new (tally->actors, one->text);
+
+      if (g_hash_table_contains (tally->by_key, named->key))
+        continue;
+
+      Agency *agency = add_agency (tally, one->text, event);
+
+      agency->request = g_object_ref (event);
+      agency->n_asked = 1;
+    }
+}
+
+/* A name that is listed twice means two agencies. Asking again for a missing return is a reminder.
+ */
 static void
 add_request (SafeguardReturns *self, Tally *tally, SafeguardEvent *event, guint position)
 {
@@ -253,22 +286,29 @@ add_request (SafeguardReturns *self, Tally *tally, SafeguardEvent *event, guint 
     }
   for (const SafeguardNode *one = NULL; (one = next_agency (agencies, one)) != NULL;)
     {
-      Agency *agency = add_agency (tally, one->text);
+      Agency *agency = add_agency (tally, one->text, event);
       guint n = GPOINTER_TO_UINT (g_hash_table_lookup (listed, agency)) + 1;
+      gboolean is_new = agency->asked == 0;
+      /* A date that passed in an earlier stage does not apply to this request. */
+      gboolean is_lapsed = agency->n_earlier_stages < tally->n_stages
+                           && agency->due < safeguard_event_peek_moment (event)->day;
 
       g_hash_table_insert (listed, agency, GUINT_TO_POINTER (n));
-      /* A return that has arrived keeps its due date. */
-      if (due.day != 0 && (agency->n_asked == 0 || agency->n_received < MAX (n, agency->n_asked)))
+      g_set_object (&agency->request, event);
+      agency->n_earlier_stages = tally->n_stages;
+      if (due.day != 0 || is_lapsed)
         agency->due = due.day;
-      if (agency->n_asked == 0)
+      if (is_new || is_lapsed)
         {
           agency->asked = safeguard_event_peek_moment (event)->day;
           agency->n_earlier_reminders = tally->n_reminders;
         }
-      if (n <= agency->n_asked)
+      if (!is_new && n <= agency->n_asked)
         continue;
-      agency->n_asked = n;
-      agency->asked_at = tally->changed_at = position;
+      agency->n_asked = MAX (agency->n_asked, n);
+      tally->changed_at = position;
+      if (safeguard_agency_is_missing (agency))
+        agency->received = 0;
     }
 }
 
@@ -324,8 +364,10 @@ add_return (SafeguardReturns *self, Tally *tally, SafeguardEvent *event, guint p
   Agency *agency = g_hash_table_lookup (tally->by_key, sender->key);
   Agency *earlier = agency == NULL ? g_hash_table_lookup (tally->senders, sender->key) : NULL;
 
+  Agency *asked = earlier != NULL ? find_by_type (tally, sender) : NULL;
+
   /* A second return from the same sender does not answer for another agency. */
-  if (earlier != NULL)
+  if (earlier != NULL && (asked == NULL || asked == earlier))
     {
       g_ptr_array_add (earlier->returns, g_object_ref (event));
       return;
@@ -396,7 +438,7 @@ complete_returns (Tally *tally, SafeguardEvent *event, guint position)
     {
       Agency *agency = g_ptr_array_index (tally->agencies, i);
 
-      if (agency->asked_at < position && safeguard_agency_is_missing (agency))
+      if (agency->asked != 0 && safeguard_agency_is_missing (agency))
         receive (tally, agency, agency->n_asked - agency->n_received, event, position);
     }
 }
@@ -426,6 +468,15 @@ find_act (const SafeguardProcedure *procedure, SafeguardEvent *event, gint64 at)
   return act != SAFEGUARD_NO_ACT ? safeguard_procedure_get_act (procedure, (guint)act)->id : type;
 }
 
+static gboolean
+begins_stage (const SafeguardProcedure *procedure, const char *act)
+{
+  int position = safeguard_procedure_find_act (procedure, act, NULL);
+
+  return position != SAFEGUARD_NO_ACT
+         && safeguard_procedure_get_act (procedure, (guint)position)->enters != SAFEGUARD_NO_STAGE;
+}
+
 static void
 compare (SafeguardReturns *self,
          const SafeguardProcedure *procedure,
@@ -449,29 +500,30 @@ compare (SafeguardReturns *self,
   g_autofree guint *order = safeguard_record_order (record);
   guint n = safeguard_record_get_n_events (record);
 
-  /* The requests come first, because a return may be recorded before its request. */
-  for (guint i = 0; i < n; i++)
+  for (guint i = 0, day_end = 0; i < n; i++)
     {
       SafeguardEvent *event = safeguard_record_peek_event (record, order[i]);
       const char *act = find_act (procedure, event, at);
 
+      for (; day_end < n; day_end++)
+        {
+          SafeguardEvent *next = safeguard_record_peek_event (record, order[day_end]);
+
+          if (safeguard_event_peek_moment (next)->day > safeguard_event_peek_moment (event)->day)
+            break;
+          if (strcmp (find_act (procedure, next, at), SAFEGUARD_EVENT_INFORMATION_REQUESTED) == 0)
+            add_first_requests (&tally, next);
+        }
       if (strcmp (act, SAFEGUARD_EVENT_INFORMATION_REQUESTED) == 0)
         add_request (self, &tally, event, i);
-      else if (strcmp (act, SAFEGUARD_EVENT_REMINDER_SENT) == 0 && is_to_everyone (event))
-        tally.n_reminders++;
-    }
-  tally.n_reminders = 0;
-  for (guint i = 0; i < n; i++)
-    {
-      SafeguardEvent *event = safeguard_record_peek_event (record, order[i]);
-      const char *act = find_act (procedure, event, at);
-
-      if (strcmp (act, SAFEGUARD_EVENT_INFORMATION_RECEIVED) == 0)
+      else if (strcmp (act, SAFEGUARD_EVENT_INFORMATION_RECEIVED) == 0)
         add_return (self, &tally, event, i);
       else if (strcmp (act, SAFEGUARD_EVENT_RETURNS_COMPLETE) == 0)
         complete_returns (&tally, event, i);
       else if (strcmp (act, SAFEGUARD_EVENT_REMINDER_SENT) == 0)
         add_reminder (self, &tally, event);
+      else if (begins_stage (procedure, act))
+        tally.n_stages++;
     }
   for (guint i = 0; i < agencies->len; i++)
     {
@@ -536,6 +588,8 @@ safeguard_returns_find (const SafeguardReturns *self,
   g_autoptr (GHashTable) by_type = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) by_general = g_hash_table_new (g_str_hash, g_str_equal);
 
+  const Agency *found = NULL;
+
   for (guint i = 0; i < self->agencies->len; i++)
     {
       Agency *agency = self->agencies->pdata[i];
@@ -543,12 +597,14 @@ safeguard_returns_find (const SafeguardReturns *self,
       if (agency->n_asked == 0)
         break;
       if (has_key (agency->key, named->key))
-        return agency;
+        found = agency;
       if (agency->type != NULL)
         add_to_type (by_type, agency);
       if (agency->is_general)
         add_to_type (by_general, agency);
     }
 
-  return find_by_type (&(Tally){.by_type = by_type, .by_general = by_general}, named);
+  return found != NULL
+             ? found
+             : find_by_type (&(Tally){.by_type = by_type, .by_general = by_general}, named);
 }

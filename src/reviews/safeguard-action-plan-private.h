@@ -48,6 +48,7 @@ typedef struct _SafeguardActionPlan
   GPtrArray *clocks;  /* for the actions with a due date */
   GHashTable *by_reference;
   GStringChunk *texts;
+  gboolean is_closed; /* its review is closed, so a completed action needs nothing more */
   /* The actions that may be open, completed or moderated, for an event about the whole plan. */
   GPtrArray *waiting[SAFEGUARD_PLAN_SIGNED_OFF];
 } SafeguardActionPlan;
@@ -80,9 +81,9 @@ gboolean safeguard_event_read_day (SafeguardEvent *event,
                                    GError **error);
 
 guint safeguard_action_plan_count (const SafeguardActionPlan *self, SafeguardPlanStatus status);
-/* How many actions are neither signed off nor dropped. */
+/* How many actions are neither signed off nor dropped, or are open if the review is closed. */
 guint safeguard_action_plan_count_unfinished (const SafeguardActionPlan *self);
-/* The date on which the last action was signed off or dropped. */
+/* The date on which the last action was finished. */
 SafeguardDayNumber safeguard_action_plan_find_end (const SafeguardActionPlan *self);
 gboolean safeguard_plan_action_is_overdue (const SafeguardPlanAction *self,
                                            SafeguardDayNumber today);

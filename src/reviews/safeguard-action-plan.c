@@ -366,6 +366,9 @@ safeguard_action_plan_count (const SafeguardActionPlan *self, SafeguardPlanStatu
 guint
 safeguard_action_plan_count_unfinished (const SafeguardActionPlan *self)
 {
+  if (self->is_closed)
+    return safeguard_action_plan_count (self, SAFEGUARD_PLAN_OPEN);
+
   return self->actions->len - safeguard_action_plan_count (self, SAFEGUARD_PLAN_SIGNED_OFF)
          - safeguard_action_plan_count (self, SAFEGUARD_PLAN_DROPPED);
 }
@@ -379,7 +382,8 @@ safeguard_action_plan_find_end (const SafeguardActionPlan *self)
     {
       const SafeguardPlanAction *action = self->actions->pdata[i];
 
-      end = MAX (end, MAX (action->signed_off, action->dropped));
+      end = MAX (end,
+                 MAX (self->is_closed ? action->completed : action->signed_off, action->dropped));
     }
 
   return end;

@@ -235,6 +235,7 @@ safeguard_incident_ruling_class_init (SafeguardIncidentRulingClass *klass)
 static void
 safeguard_incident_ruling_init (SafeguardIncidentRuling *self)
 {
+  SAFEGUARD_RULING (self)->keeps_confirmed_headline = TRUE;
   safeguard_started_clocks_init (&self->clocks);
   safeguard_started_clocks_init (&self->conditional);
 }

@@ -221,7 +221,7 @@ safeguard_review_ruling_has_only_actions_left (SafeguardReviewRuling *self)
   return safeguard_review_ruling_has_state (self, "concluded");
 }
 
-/* A review with actions ends when the last one is signed off, and not before. */
+/* A review with actions ends when the last one is signed off, or is completed if it was closed. */
 static void
 settle_outcome (SafeguardReviewRuling *self)
 {
@@ -279,6 +279,7 @@ void
 safeguard_review_ruling_take_local (SafeguardReviewRuling *self, SafeguardLocalReview *local)
 {
   self->local = local;
+  local->plan->is_closed = SAFEGUARD_PROCEEDING_RULING (self)->progress->outcome != NULL;
   safeguard_action_plan_start_clocks (local->plan, &SAFEGUARD_RULING (self)->at);
   if (local->planned != 0)
     move_milestones (self);

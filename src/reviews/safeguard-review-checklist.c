@@ -26,6 +26,8 @@ free_step (gpointer data)
   g_free (self->waits_for);
   g_free (self->why_after);
   g_free (self->hidden_after);
+  g_free (self->advice_on);
+  g_clear_object (&self->citations);
   g_ptr_array_unref (self->values);
   g_free (self);
 }
@@ -59,14 +61,23 @@ read_step (gpointer id, gpointer step, gpointer log)
   self->waits_for = safeguard_node_as_texts (get_value (self, "waits-for"), log);
   self->why_after = safeguard_node_as_texts (get_value (self, "why-after"), log);
   self->hidden_after = safeguard_node_as_texts (get_value (self, "hidden-after"), log);
+  self->due_with = safeguard_node_as_text (get_value (self, "due-with"), log);
+  self->advice_on = safeguard_node_as_texts (get_value (self, "advice-on"), log);
+  /* An added step reads its own. */
+  if (self->after != NULL)
+    g_clear_object (&self->citations);
   self->order = DEFAULT_ORDER;
   safeguard_node_as_boolean (get_value (self, "in-summary"), log, &self->in_summary);
   safeguard_node_as_integer (get_value (self, "order"), 0, SAFEGUARD_REVIEW_STEP_MAX_ORDER, log,
                              &self->order);
 }
 
+/* @pack is NULL for the defaults. */
 static void
-index_steps (GHashTable *index, const SafeguardNode *steps)
+index_steps (GHashTable *index,
+             SafeguardPack *pack,
+             const SafeguardNode *steps,
+             SafeguardIssueLog *log)
 {
   if (steps == NULL || steps->kind != SAFEGUARD_NODE_MAP)
     return;
@@ -80,6 +91,8 @@ index_steps (GHashTable *index, const SafeguardNode *steps)
           found->values = g_ptr_array_sized_new (step->n_children);
           g_hash_table_insert (index, (gpointer)step->key, found);
         }
+      if (pack != NULL && found->citations == NULL && safeguard_node_get (step, "cite") != NULL)
+        found->citations = safeguard_pack_read_citations (pack, step, log);
       SAFEGUARD_NODE_FOREACH (value, step)
         if (value->key != NULL)
           g_ptr_array_add (found->values, (gpointer)value);
@@ -95,8 +108,8 @@ make_index (gpointer layers)
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
 
   for (guint i = layers != NULL ? safeguard_layers_get_n_packs (layers) : 0; i-- > 0;)
-    index_steps (index, get_changes (layers, i));
-  index_steps (index, safeguard_step_defaults_load (DEFAULTS, &defaults));
+    index_steps (index, safeguard_layers_get_pack (layers, i), get_changes (layers, i), log);
+  index_steps (index, NULL, safeguard_step_defaults_load (DEFAULTS, &defaults), log);
   g_hash_table_foreach (index, read_step, log);
 
   return index;
@@ -172,8 +185,9 @@ static void
 check_step (SafeguardPack *pack, const SafeguardNode *step, SafeguardIssueLog *log)
 {
   static const char *const texts[]
-      = {"name",  "do",      "done",       "who",      "headline",   "short",     "why", "clock",
-         "stage", "same-as", "if-overdue", "due-with", "if-outcome", "why-after", NULL};
+      = {"name",       "do",        "done",         "who",     "headline",   "short",
+         "why",        "clock",     "stage",        "same-as", "if-overdue", "due-with",
+         "if-outcome", "why-after", "also-overdue", NULL};
   static const char *const on_hold[] = {"waits", "continues", NULL};
   static const char *const comes_first[]
       = {"always", "before-deadlines", "unless-urgent", "never", NULL};
@@ -199,6 +213,7 @@ check_step (SafeguardPack *pack, const SafeguardNode *step, SafeguardIssueLog *l
   g_free (safeguard_node_as_texts (safeguard_node_get (step, "after"), log));
   g_free (safeguard_node_as_texts (safeguard_node_get (step, "until"), log));
   g_free (safeguard_node_as_texts (safeguard_node_get (step, "waits-for"), log));
+  g_free (safeguard_node_as_texts (safeguard_node_get (step, "advice-on"), log));
   if (safeguard_node_get (step, "after") == NULL)
     return;
   safeguard_pack_check_citations (pack, step, log);

@@ -232,8 +232,11 @@ lead_with_earlier (SafeguardProceedingRuling *self,
       out->headline = g_strdup ("Finish the report, and then send it to the national panel.");
       out->brief = g_strdup ("Finish the report");
     }
-  /* A planned date does not make an overdue duty any less urgent. */
-  if ((!is_late || waits_for_draft (self, pair, earlier)) && safeguard_limit_is_late (pair->later))
+  gboolean leads_with_delay
+      = (!is_late || waits_for_draft (self, pair, earlier)) && pair->planned < today;
+
+  /* Until a newly planned date, the work is to keep to that plan. */
+  if (leads_with_delay && safeguard_limit_is_late (pair->later))
     {
       g_autofree char *headline = g_steal_pointer (&out->headline);
 
@@ -256,6 +259,9 @@ tell_wait (SafeguardProceedingRuling *self,
   safeguard_summary_keep_steps (out, 0);
   add_step (self, pair, pair->later, get_act (pair->later->rule), by, get_later_day (pair), out);
   add_stage_step (self, pair, out);
+  if (pair->planned > safeguard_proceeding_ruling_get_day (self)
+      && safeguard_limit_is_late (pair->later))
+    out->urgency = SAFEGUARD_URGENCY_BY;
   if (pair->planned != 0 && is_plan_possible (pair, allowed))
     {
       safeguard_limit_tell_headline (out, pair->later->rule, NULL, by);

@@ -82,6 +82,8 @@ is_going_ahead (SafeguardReviewRuling *self)
     return TRUE;
   for (guint i = 0; notified != SAFEGUARD_NO_ACT && i < ruling->progress->n_acts; i++)
     if (ruling->progress->counts[i] > 0
+        && !g_str_equal (safeguard_procedure_get_act (ruling->procedure, i)->id,
+                         "no-review-decided")
         && safeguard_positions_contain (safeguard_procedure_get_act (ruling->procedure, i)->after,
                                         (guint)notified))
       return TRUE;

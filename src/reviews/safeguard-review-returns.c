@@ -55,6 +55,9 @@ safeguard_review_get_default_date (SafeguardProceedingRuling *self, SafeguardDay
                                  !safeguard_clock_binds_by (returns, returns->dates.due.day)};
   else if (review != NULL)
     date.day = add_working_days (self, review->dates.due.day, -DAYS_AFTER_RETURNS);
+  /* The rapid review's timetable does not apply to a request that is made after it was sent. */
+  if (review != NULL && review->dates.met.day != 0 && review->dates.met.day < asked)
+    date.day = 0;
   if (date.day == 0)
     return date;
   /* An agency cannot be late before it has been asked. */
@@ -278,7 +281,8 @@ warn_uncounted (const SafeguardReturns *returns, SafeguardSummaryParts *out)
 
       take_notice (out,
                    g_strdup_printf ("The %s from %s %s not match a request. If you asked under "
-                                    "another name, use the same name in both entries.",
+                                    "another name, use the same name in both entries. A return "
+                                    "cannot answer a later request.",
                                     unasked->len == 1 ? "return" : "returns", names,
                                     unasked->len == 1 ? "is kept, but does" : "are kept, but do"));
     }

@@ -78,3 +78,9 @@ safeguard_incident_facts_have_state (const SafeguardFacts *facts, const char *na
 {
   return holds (safeguard_node_get (get_section ("states"), name), NULL, facts);
 }
+
+guint
+safeguard_review_get_months_before_chasing (void)
+{
+  return (guint)g_ascii_strtoull (get_section ("months-before-chasing-panel")->text, NULL, 10);
+}

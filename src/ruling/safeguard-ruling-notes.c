@@ -242,6 +242,20 @@ is_same_advice (SafeguardSummary *confirmed, const SafeguardSummaryParts *out)
   return TRUE;
 }
 
+/* Whether the confirmed facts alone call for the first step of @out today. */
+static gboolean
+has_same_first_step (SafeguardSummary *confirmed, const SafeguardSummaryParts *out)
+{
+  const GPtrArray *steps = safeguard_list_peek_all (safeguard_summary_get_steps (confirmed));
+
+  return out->urgency >= SAFEGUARD_URGENCY_TODAY
+         && safeguard_summary_get_urgency (confirmed) == out->urgency && steps->len > 0
+         && out->steps->len > 0
+         && g_strcmp0 (SAFEGUARD_SUMMARY_STEP (steps->pdata[0])->rule,
+                       SAFEGUARD_SUMMARY_STEP (out->steps->pdata[0])->rule)
+                == 0;
+}
+
 /* What the confirmed facts call for is never made conditional. */
 void
 safeguard_ruling_summarise_assumed (SafeguardRuling *self, SafeguardSummaryParts *out)
@@ -252,7 +266,13 @@ safeguard_ruling_summarise_assumed (SafeguardRuling *self, SafeguardSummaryParts
 
   out->provisional |= self->assumes;
   /* A note that only repeats known facts can still name a service, or implicate the family. */
-  if (self->assumes && (out->danger || confirmed == NULL || !is_same_advice (confirmed, out)))
+  if (self->assumes && !out->danger && confirmed != NULL && self->keeps_confirmed_headline
+      && has_same_first_step (confirmed, out))
+    {
+      g_free (out->headline);
+      out->headline = g_strdup (headline);
+    }
+  else if (self->assumes && (out->danger || confirmed == NULL || !is_same_advice (confirmed, out)))
     safeguard_summary_depend_on_notes (out, self->notes, NULL);
   else if (out->danger && self->notes->traits.service != SAFEGUARD_EMERGENCY_SERVICE_NONE)
     safeguard_summary_word_emergency (out, self->notes, TRUE);

@@ -25,6 +25,7 @@ struct _SafeguardRuling
   gboolean assumes;      /* the whole result assumes that the notes were read correctly */
   SafeguardFacts *confirmed; /* the facts before safeguard_ruling_assume_notes() added to them */
   SafeguardRuling *baseline; /* the result of those facts alone; NULL if there is none */
+  gboolean keeps_confirmed_headline; /* if a note only adds later steps */
 
   /* A result that combines others has their findings, questions and gaps as its own. */
   GPtrArray *parts;      /* of SafeguardRuling; NULL if it combines none */

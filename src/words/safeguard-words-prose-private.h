@@ -40,3 +40,5 @@ gboolean safeguard_words_describe_harm_too (const char *text);
  * older reader uses this too. */
 guint32
 safeguard_words_find_latest_date (const char *plain, const GDate *known, const GDate *written);
+/* Whether @text says that @fact applies now. */
+gboolean safeguard_words_state_fact (const char *text, const char *fact);

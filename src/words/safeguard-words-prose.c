@@ -144,6 +144,28 @@ safeguard_words_read_prose (const char *text, SafeguardProseCheck check)
 }
 
 gboolean
+safeguard_words_state_fact (const char *text, const char *fact)
+{
+  if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
+    return FALSE;
+
+  SafeguardNoteTraits traits;
+  SafeguardNoteNews news;
+  g_autoptr (GPtrArray) taken
+      = safeguard_words_read_as (text, SAFEGUARD_READ_FIELD, &traits, &news);
+
+  for (guint i = 0; i < taken->len; i++)
+    {
+      const SafeguardTaken *one = taken->pdata[i];
+
+      if (one->said == SAFEGUARD_SAID_PRESENT && g_strcmp0 (one->meaning->fact, fact) == 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+gboolean
 safeguard_words_describe_harm_too (const char *text)
 {
   g_auto (GStrv) sentences = split_sentences (text);

@@ -163,7 +163,8 @@ test_corrected_date (void)
 
   g_assert_cmpstr (safeguard_clock_get_id (clock), ==, "notify-panel");
   g_assert_cmpstr (safeguard_clock_get_holder_name (clock), ==, "the local authority");
-  g_assert_cmpuint (count_steps_due (summary, 30, G_DATE_DECEMBER), ==, 1);
+  /* The other partners are told in the same 5 working days. */
+  g_assert_cmpuint (count_steps_due (summary, 30, G_DATE_DECEMBER), ==, 2);
 }
 
 static void

@@ -48,8 +48,9 @@ class IncidentDocuments(DocumentTest):
         note = {'type': 'note', 'text': 'the child died at Quentin Road'}
         for name in ('notification', 'rapid-review'):
             document = self.compose(name, record={**record, 'events': []}, more=[note])
-            answer, = (cells[0] for question, cells in list_rows(document).items() if question.endswith('died?'))
-            self.assertIn(answer, prompts(document))
+            answers = [cells[0] for question, cells in list_rows(document).items() if question.endswith('died?')]
+            self.assertEqual(answers, ['[Not known]'] if name == 'notification' else [])
+            self.assertTrue(any('nobody has confirmed' in prompt for prompt in prompts(document)))
             self.assertNotIn('Quentin', all_text(document))
 
     def test_danger_comes_first(self):

@@ -146,16 +146,16 @@ test_turns (void)
        "'parties': <['school', 'local-authority', 'police']>");
   assert_turn (record, "2026-11-02", "response/1", "the local authority and the police");
   add (record, "responded", "2026-11-03", "'by': <'police'>");
-  assert_turn (record, "2026-11-03", "response/1", "the local authority");
+  assert_turn (record, "2026-11-03", "outcome/1", "the school");
   add (record, "responded", "2026-11-04", "'by': <'local-authority'>");
   assert_turn (record, "2026-11-04", "outcome/1", "the school");
   add (record, "responded", "2026-11-05", "'by': <'school'>");
   assert_turn (record, "2026-11-05", "response/1", "the local authority and the police");
-  /* Whoever escalates makes the next challenge. A suggested date is never overdue. */
+  /* The school stays the challenger, whoever escalates. A suggested date is never overdue. */
   add (record, "escalated", "2026-11-06", "'by': <'police'>");
-  assert_turn (record, "2026-12-01", "response/2", "the school and the local authority");
+  assert_turn (record, "2026-12-01", "response/2", "the local authority and the police");
   add (record, "responded", "2026-12-02", "");
-  assert_turn (record, "2026-12-02", "outcome/2", "the police");
+  assert_turn (record, "2026-12-02", "outcome/2", "the school");
   add (record, "escalated", "2026-12-03", "'to': <'stage-4'>");
   assert_turn (record, "2026-12-03", "outcome/4", "the delegated safeguarding partners");
 }

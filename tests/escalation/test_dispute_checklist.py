@@ -473,10 +473,14 @@ class FurtherSteps(unittest.TestCase):
             record.add('raised', by='police', parties=['police', 'local-authority'], kind='between-partners')
             self.assertNotIn('secretary-of-state', self.shown(record))
             for _ in range(5):
-                record.add('escalated', by='police')
+                if 'secretary-of-state' not in self.shown(record):
+                    record.add('escalated', by='police')
             self.assertIn('secretary-of-state', self.shown(record))
             record.add('resolved')
             self.assertEqual(items(record)['secretary-of-state'].state, 'not-needed')
+            record.add('reopened')
+            record.add('escalated', by='police')
+            self.assertEqual(items(record)['secretary-of-state'].state, 'done')
         self.assertNotIn('secretary-of-state', items(raised(kind='between-practitioners')))
 
     def test_a_practitioner_can_ask_for_a_conference(self):

@@ -70,6 +70,19 @@ class DisputesTest(unittest.TestCase):
         self.assertEqual(self.year('faults', 'where'), [])
         self.assertEqual(json.loads(self.call('report', '--json'))['disputes']['raised'], 4)
 
+    def test_subjects_and_decisions_are_counted(self):
+        for about, decision, count in (('the threshold', 'changed', 12), ('money', 'upheld', 10), (MARKER, None, 11)):
+            for number in range(count):
+                record = dispute(f'{decision}-{number}', 0, '2025-06-04')
+                record['events'][0].update(about=about, kind='between-practitioners')
+                record['events'][-1].update({'decision': decision} if decision else {})
+                self.save(record)
+        self.assertEqual(set(self.year('disputes', 'subject', 'decision')),
+                         {('a threshold decision', 'changed'), ('money', 'upheld'), ('another subject', None)})
+        tables = self.publish()
+        self.assertEqual(tables['disputes_by_subject'], ['12', '11', '10', '33'])
+        self.assertEqual(tables['disputes_by_decision'], ['12', '10', '0', '11', '33'])
+
     def test_the_position_on_an_earlier_date(self):
         self.save(dispute('a', 2, '2025-06-16'))
         self.assertEqual(self.year('disputes', 'step', 'state', 'working_days', on='2025-06-03'), [(2, 'open', 1)])

@@ -289,7 +289,7 @@ test_late_plan (void)
   g_assert_cmpuint (count_findings (record, "2027-01-29", "planned-publication-late"), ==, 0);
   g_assert_cmpuint (count_findings (record, "2027-02-01", "planned-publication-late"), ==, 1);
   assert_item (record, "2027-05-25", "local-review-published", "overdue 2027-05-24");
-  assert_headline (record, "2027-05-25", SAFEGUARD_URGENCY_TODAY, "21 Jul 2027");
+  assert_headline (record, "2027-05-25", SAFEGUARD_URGENCY_BY, "21 Jul 2027");
 }
 
 /* 40 working days before 24 May, past 3 May and Easter, is 24 March. */
@@ -719,6 +719,33 @@ test_random_events (void)
     }
 }
 
+/* Nobody ticks the immediate actions, or records sending the rapid review. */
+static void
+test_referral_to_publication (void)
+{
+  g_autoptr (SafeguardArea) area = open_area (catalogue, "rutland");
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "incident", "r-1", NULL);
+
+  add (record, "referral-received", "2025-01-20",
+       "'by': <'police'>, 'incident-date': <'2025-01-18'>");
+  add (record, "facts", "2025-01-20",
+       "'child-seriously-harmed': <true>, 'abuse-or-neglect-known-or-suspected': <true>, "
+       "'in-area': <true>");
+  assert_item (record, "2025-01-21", "notification-sent", "due 2025-01-27");
+  add (record, "notification-sent", "2025-01-22", NULL);
+  add (record, "rapid-review-convened", "2025-02-05", NULL);
+  add (record, "local-review-decided", "2025-02-05", NULL);
+  add (record, "panel-answered", "2025-03-04", "'outcome': <'agrees'>");
+  add (record, "local-review-commissioned", "2025-03-10", NULL);
+  add (record, "put-on-hold", "2025-04-01", "'waiting-for': <'criminal-proceedings'>");
+  assert_item (record, "2025-09-01", "local-review-published", "overdue 2025-08-05");
+  add (record, "hold-ended", "2025-10-01", NULL);
+  add (record, "report-sent-before-publication", "2025-12-01", NULL);
+  add (record, "local-review-published", "2025-12-15", NULL);
+  add (record, "review-closed", "2025-12-15", NULL);
+  g_assert_true (is_closed (record, "2026-06-01"));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -728,6 +755,7 @@ main (int argc, char **argv)
 
   g_test_add_func ("/timetable/planned-date", test_planned_date);
   g_test_add_func ("/timetable/report-sent", test_report_sent);
+  g_test_add_func ("/timetable/referral-to-publication", test_referral_to_publication);
   g_test_add_func ("/timetable/late-plan", test_late_plan);
   g_test_add_func ("/timetable/adopted", test_adopted);
   g_test_add_func ("/reviewer/every-answer", test_every_answer);

@@ -544,7 +544,8 @@ test_danger_after_actions (void)
   const char *note
       = add (record, "note", "2026-12-15", "'text': <'his baby sister has an unexplained bruise'>");
 
-  assert_item (record, "2026-12-15", ACTION ("other-children"), "due");
+  assert_item (record, "2026-12-15", ACTION ("other-children"), "done on 12-14");
+  g_assert_cmpint (get_urgency (record, "2026-12-15"), >=, SAFEGUARD_URGENCY_TODAY);
   g_assert_true (safeguard_area_record_retract (record, note, "Wrong record", NULL, NULL));
   assert_item (record, "2026-12-15", ACTION ("other-children"), "done on 12-14");
   add (record, "facts", "2026-12-16", "'sexual-abuse': <true>");

@@ -90,10 +90,11 @@ class ChangedReviews(unittest.TestCase):
     def test_a_review_is_called_off_and_decided_again(self):
         record = make('incident', *self.WRITTEN, event('step-done', 6, step='local-review-announced'),
                       event('panel-answered', 6), event('no-review-decided', 7))
-        self.assertEqual((to_do(record), due(record)), ({'review-closed'}, {}))
+        self.assertEqual((to_do(record), due(record)), ({'tell-panel@e10'}, {}))
         record.add(*event('local-review-decided', 10))
         self.assertEqual(due(record)['publish-local-review'], '2027-05-10')
-        self.assertLess({'local-review-commissioned', 'local-review-announced/again'}, to_do(record))
+        states = {item.id: item.state for item in record.evaluate().checklist}
+        self.assertEqual([states['local-review-commissioned'], states['local-review-announced/again']], ['due', 'advice'])
 
     def test_a_hold_cannot_be_reviewed_before_its_event(self):
         record = make('incident', *self.WRITTEN, self.TRIAL)
@@ -265,7 +266,8 @@ class Decisions(unittest.TestCase):
             for action in 'joint-response', 'other-children':
                 record.add('immediate-action-done', action=action)
             self.assertNotIn('later-death', to_do(record))
-            self.assertEqual(summary(record).urgency, 'by')
+            self.assertNotIn('notify-looked-after-death', due(record))
+            self.assertEqual(summary(record).urgency, 'by' if history == REVIEWED[:1] else 'next')
 
     def test_restoring_one_duty_does_not_delay_another(self):
         record = make('incident', AWARE, event('facts', 2, child_died=True, looked_after=True), NOT_MET,
@@ -307,7 +309,8 @@ class Duties(unittest.TestCase):
             self.assertNotIn('review-last-date-for-panel', due(record))
             record.add(sent)
             self.assertNotIn(sent, to_do(record) | offered(record))
-            record.add('step-done', at=TODAY, step='withholding-explained')
+            for step in 'withholding-explained', 'improvements-published':
+                record.add('step-done', at=TODAY, step=step)
             self.assertNotIn('Secretary of State', steps(record))
 
 
@@ -673,8 +676,7 @@ class EndedItems(unittest.TestCase):
     def test_rejecting_a_note_ends_its_items_for_a_reason(self):
         expected = [event('facts', 7, death_expected=True, abuse_or_neglect_known_or_suspected=False,
                           child_seriously_harmed=False)]
-        for text, more, name in (('He took an overdose last night.', [], 'new-concern'),
-                                 ('Dad is hitting her right now with a knife.', [], 'call-999'),
+        for text, more, name in (('Dad is hitting her right now with a knife.', [], 'call-999'),
                                  ('The child has died.', [], 'later-death'),
                                  ('The child has died.', expected, 'support-other-children@e4')):
             record = make('incident', *HARMED, REVIEWED[0], event('note', 6, text=text), *more)
@@ -851,8 +853,9 @@ class NationalSteps(unittest.TestCase):
             for year in (2024, 2026):
                 with self.subTest(area=area, year=year):
                     states = self.states(self.review(area, year), f'{year}-10-10')
-                    for step in ('local-review-announced', 'report-sent-to-ofsted', 'delay-explained'):
-                        self.assertEqual(states[step], 'due')
+                    self.assertEqual([states['report-sent-to-ofsted'], states['delay-explained']], ['advice', 'due'])
+                    states = self.states(self.review(area, year), f'{year}-04-20')
+                    self.assertEqual(states['local-review-announced'], 'advice')
         self.assertNotIn('delay-explained', self.states(self.review(year=2021), '2021-10-10'))
 
     def test_a_delay_needs_reasons(self):
@@ -872,11 +875,11 @@ class NationalSteps(unittest.TestCase):
         self.assertNotIn('delay-explained', states)
         self.assertEqual(record.evaluate(TODAY).status, 'closed')
 
-    def test_a_closed_review_that_was_withheld_only_needs_sending(self):
+    def test_a_closed_review_that_was_withheld_keeps_its_legal_duties(self):
         record = self.review()
         record.add('publication-withheld', at='2025-10-01', reason='It would identify the child')
         record.add('review-closed', at='2025-10-02')
-        self.assertEqual(to_do(record), {'report-sent-before-publication'})
+        self.assertEqual(to_do(record), {'report-sent-before-publication', 'improvements-published'})
 
     def test_documents_use_the_pack(self):
         record = self.review()

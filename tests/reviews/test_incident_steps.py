@@ -35,7 +35,7 @@ PROTECTED = *START, done('2026-05-13'), done('2026-05-13', 'other-children'), NO
 
 
 class HarmUnderReview(unittest.TestCase):
-    NOTE = 'note', '2026-05-20', {'text': 'The chronology ends with the non-accidental injury.'}
+    NOTE = 'note', '2026-05-20', {'text': 'The doctor has found another non-accidental injury.'}
 
     def receive(self, text, events=PROTECTED):
         return evaluate('2026-05-20', *events,

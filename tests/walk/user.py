@@ -150,6 +150,11 @@ def take_step(history: History, rng: random.Random, is_messy: bool) -> History:
                                fill(history.record.describe('council-involved'), history.today, rng, 0.8))
         return history.add('facts', {'child': rng.choice(WORDS['child']), **NOTIFIABLE,
                                      rng.choice(('child-died', 'looked-after')): rng.choice(('yes', 'no'))})
+    if history.kind == 'incident' and history.entries and history.today.day % 11 == 0 and rng.random() < 0.5:
+        if history.result.ended_undone:
+            return history.add('step-reopened', {'step': rng.choice(history.result.ended_undone).id})
+        act = rng.choice(('referral-received', 'incident-details'))
+        return history.add(act, {'incident-date': str(history.today - 3 * DAY), 'place': 'At home', 'sex': 'female'})
     if any(entry.act == 'rapid-review-sent' for entry in history.entries) and rng.random() < 0.15:
         act = 'reopened' if history.is_closed else rng.choice(REVIEW_TURNS)
         return history.add(act, fill(history.record.describe(act), history.today, rng, 0.8))

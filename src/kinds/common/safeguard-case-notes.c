@@ -12,10 +12,15 @@
 #include "safeguard-stored-note-private.h"
 #include "safeguard-text-danger-private.h"
 
+#define OPENED_KEY "safeguard-case-opened"
+#define NEVER_ROUTINE_KEY "safeguard-case-never-routine"
+#define CAUSE_KEY "safeguard-case-cause"
+
 typedef struct
 {
   SafeguardEvent *event;
   char *checksum;
+  gboolean is_routine; /* on an open case, it reports nothing new */
   SafeguardNotes *read;
   SafeguardNotes *settled;   /* on its own */
   GHashTable *answers;       /* from a fact to its value in the last review that has one */
@@ -76,6 +81,73 @@ remove_danger (SafeguardNotes *read)
   read->traits.is_plain_danger = FALSE;
 }
 
+void
+safeguard_case_notes_open_from (SafeguardResult *result,
+                                SafeguardEvent *event,
+                                const char *const *never_routine)
+{
+  g_object_set_data (G_OBJECT (result), NEVER_ROUTINE_KEY, (gpointer)never_routine);
+  g_object_set_data (G_OBJECT (result), OPENED_KEY, event);
+}
+
+void
+safeguard_case_notes_set_cause_known (SafeguardResult *result)
+{
+  g_object_set_data (G_OBJECT (result), CAUSE_KEY, GINT_TO_POINTER (TRUE));
+}
+
+gboolean
+safeguard_case_notes_is_on_open_case (SafeguardResult *result, SafeguardEvent *note)
+{
+  SafeguardEvent *opened = g_object_get_data (G_OBJECT (result), OPENED_KEY);
+
+  return opened != NULL
+         && safeguard_result_find_entry (result, note, NULL).number
+                > safeguard_result_find_entry (result, opened, NULL).number;
+}
+
+static gboolean
+suggests_any (const SafeguardNode *fields, const char *const *facts)
+{
+  const SafeguardNode *suggested = safeguard_node_get (fields, SAFEGUARD_FIELD_SUGGESTED);
+
+  if (suggested != NULL)
+    SAFEGUARD_NODE_FOREACH (one, suggested)
+      if (g_strcmp0 (safeguard_node_say (one, "said"), "stated") == 0
+          && safeguard_node_say (one, "fact") != NULL
+          && g_strv_contains (facts, safeguard_node_say (one, "fact")))
+        return TRUE;
+
+  return FALSE;
+}
+
+/* An arrest is routine news on an open case, but it may be the first sign that a death was abuse.
+ */
+static gboolean
+is_never_routine (const Notes *self, const Note *note)
+{
+  GObject *result = G_OBJECT (self->fill->result);
+
+  return suggests_any (safeguard_event_peek_payload (note->event, NULL),
+                       g_object_get_data (result, NEVER_ROUTINE_KEY))
+         || (g_object_get_data (result, CAUSE_KEY) == NULL
+             && safeguard_stored_note_find_highest (note->read) >= SAFEGUARD_LEADS_TO_SIGN);
+}
+
+static void
+read_for_news (Notes *self, Note *note)
+{
+  const SafeguardNode *fields = safeguard_event_peek_payload (note->event, NULL);
+  SafeguardNoteNews news = safeguard_stored_note_get_news (fields);
+
+  if (news == SAFEGUARD_NEWS_ROUTINE && is_never_routine (self, note))
+    return;
+  safeguard_stored_note_apply_news (note->read, self->vocabulary, fields);
+  note->is_routine = news == SAFEGUARD_NEWS_ROUTINE;
+  if (news == SAFEGUARD_NEWS_POSSIBLE_EMERGENCY)
+    safeguard_text_danger_doubt_note (self->fill->result, note->event);
+}
+
 static void
 add_note (Notes *self, SafeguardEvent *event)
 {
@@ -88,6 +160,8 @@ add_note (Notes *self, SafeguardEvent *event)
                                           safeguard_event_peek_payload (event, NULL));
   if (safeguard_text_danger_is_account (&self->fill->result->context, event))
     remove_danger (note->read);
+  else if (safeguard_case_notes_is_on_open_case (self->fill->result, event))
+    read_for_news (self, note);
   note->answers = g_hash_table_new (g_str_hash, g_str_equal);
   note->outdated = g_hash_table_new (g_str_hash, g_str_equal);
   note->confirmations = g_hash_table_new (g_str_hash, g_str_equal);
@@ -340,6 +414,8 @@ GPtrArray *
 safeguard_case_notes_fill (SafeguardFactsFill *fill, const GPtrArray *events)
 {
   g_autoptr (GPtrArray) notes = g_ptr_array_new_with_free_func (free_note);
+  /* A person can confirm what these suggest, but nothing else depends on them. */
+  g_autoptr (GPtrArray) routine = g_ptr_array_new_with_free_func (free_note);
   g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
   Notes self = {fill, safeguard_facts_get_vocabulary (fill->record->facts), notes, by_id};
   GPtrArray *reviews = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_fields_unref);
@@ -355,6 +431,9 @@ safeguard_case_notes_fill (SafeguardFactsFill *fill, const GPtrArray *events)
   for (guint i = 0; i < events->len; i++)
     if (is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE_REVIEWED))
       confirm (&self, events->pdata[i]);
+  for (guint i = notes->len; i-- > 0;)
+    if (((Note *)notes->pdata[i])->is_routine)
+      g_ptr_array_add (routine, g_ptr_array_steal_index (notes, i));
   for (guint i = 0; i < notes->len; i++)
     add_reports (&self, notes->pdata[i]);
   safeguard_facts_fill_finish (fill);

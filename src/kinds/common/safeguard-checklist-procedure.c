@@ -6,7 +6,7 @@
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-ids-private.h"
-#include "safeguard-imported-private.h"
+#include "safeguard-record-milestones-private.h"
 #include "safeguard-list-private.h"
 
 typedef struct
@@ -566,7 +566,7 @@ safeguard_checklist_add_procedure (SafeguardResult *result,
                                    GPtrArray *out)
 {
   guint n_stages = safeguard_procedure_get_n_stages (ruling->procedure);
-  g_autoptr (GListModel) clocks = safeguard_imported_list_clocks (result);
+  g_autoptr (GListModel) clocks = safeguard_record_milestones_list_clocks (result);
   g_autoptr (GHashTable) listed = g_hash_table_new (g_str_hash, g_str_equal);
   g_autofree Step *steps = g_new0 (Step, ruling->progress->n_acts + 1);
   g_autofree gboolean *visited = g_new0 (gboolean, n_stages + 1);

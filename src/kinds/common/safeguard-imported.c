@@ -6,11 +6,10 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-entry-order-private.h"
 #include "safeguard-history-steal-private.h"
-#include "safeguard-list-private.h"
+#include "safeguard-record-milestones-private.h"
 #include "safeguard-step-wording-private.h"
 #include "safeguard-unused-events-private.h"
 
-#define CLOCKS_KEY "safeguard-imported-clocks"
 #define STAGES "/org/safeguard/defaults/import-stages.yaml"
 
 typedef struct
@@ -232,21 +231,6 @@ safeguard_imported_is_after (SafeguardResult *result,
   return position != SAFEGUARD_NO_STAGE && (int)find_latest (result).stage > position;
 }
 
-/* Marks @item as not recorded, unless it was done or another event ended it. */
-static void
-end_item (SafeguardChecklistItem *item, SafeguardEvent *start)
-{
-  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
-
-  if (parts.state == SAFEGUARD_ITEM_STATE_DONE
-      || (parts.ended_by != NULL && !g_str_equal (parts.ended_by, safeguard_event_get_id (start))))
-    return;
-  parts.state = SAFEGUARD_ITEM_STATE_NOT_RECORDED;
-  parts.ended_by = safeguard_event_get_id (start);
-  parts.ended_because = "The record was imported at a later stage.";
-  safeguard_checklist_item_set_parts (item, &parts);
-}
-
 /* An import stands for an event whose details and earlier steps are missing. That is not a breach.
  */
 static gboolean
@@ -263,80 +247,15 @@ is_about_missing_history (gconstpointer finding, gconstpointer start)
          && g_variant_lookup (arguments, "when", "&s", &when) && g_str_equal (when, date);
 }
 
-/* From the id of each timescale to whether all its items are not recorded. (transfer container) */
-static GHashTable *
-index_not_recorded (const GPtrArray *items)
-{
-  GHashTable *index = g_hash_table_new (g_str_hash, g_str_equal);
-
-  for (guint i = 0; i < items->len; i++)
-    {
-      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
-      gboolean is_missing = item->state == SAFEGUARD_ITEM_STATE_NOT_RECORDED;
-
-      if (item->clock != NULL
-          && !(is_missing && g_hash_table_contains (index, item->clock->rule->id)))
-        g_hash_table_insert (index, item->clock->rule->id, GINT_TO_POINTER (is_missing));
-    }
-
-  return index;
-}
-
-static gboolean
-is_not_recorded (gconstpointer data, gconstpointer index)
-{
-  const SafeguardClock *clock = data;
-
-  return clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE
-         && g_hash_table_lookup ((gpointer)index, clock->rule->id) != NULL;
-}
-
-static void
-remove_matches (GListModel **list, GEqualFunc matches, gconstpointer data)
-{
-  g_autoptr (GListModel) all = *list;
-  GPtrArray *kept = g_ptr_array_new_with_free_func (g_object_unref);
-
-  for (guint i = 0; i < g_list_model_get_n_items (all); i++)
-    if (!matches (safeguard_list_peek (all, i), data))
-      g_ptr_array_add (kept, g_list_model_get_item (all, i));
-  *list = safeguard_list_new_take (g_list_model_get_item_type (all), kept);
-}
-
 void
 safeguard_imported_remove_breaches (SafeguardResult *result)
 {
-  SafeguardRuling *whole = SAFEGUARD_RULING (result);
   SafeguardEvent *start = safeguard_imported_find (result);
 
   if (start == NULL)
     return;
-
-  g_autoptr (GHashTable) index = index_not_recorded (safeguard_result_peek_plan (result)->items);
-
-  for (guint i = 0; i < whole->parts->len; i++)
-    {
-      SafeguardRuling *part = whole->parts->pdata[i];
-
-      /* This fills in both lists. */
-      g_object_unref (safeguard_ruling_get_findings (part));
-      remove_matches (&part->clocks, is_not_recorded, index);
-      remove_matches (&part->own_findings, is_about_missing_history, start);
-      g_clear_object (&part->findings);
-    }
-  g_object_set_data_full (G_OBJECT (result), CLOCKS_KEY, g_steal_pointer (&whole->clocks),
-                          g_object_unref);
-  g_clear_object (&whole->own_findings);
-  g_clear_object (&whole->findings);
-  g_clear_pointer (&result->plan, safeguard_plan_free);
-}
-
-GListModel *
-safeguard_imported_list_clocks (SafeguardResult *result)
-{
-  GListModel *all = g_object_get_data (G_OBJECT (result), CLOCKS_KEY);
-
-  return all != NULL ? g_object_ref (all) : safeguard_ruling_get_clocks (SAFEGUARD_RULING (result));
+  safeguard_record_milestones_remove_clocks (result);
+  safeguard_record_milestones_remove_findings (result, is_about_missing_history, start);
 }
 
 gboolean
@@ -383,49 +302,37 @@ safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part)
 
   const GPtrArray *events = safeguard_history_get_events (plan->result->context.history);
   SafeguardEntryOrder *order = safeguard_entry_order_new (plan->result->context.history);
-  SafeguardEntry start = safeguard_entry_order_find (order, import.start, NULL);
-  g_autoptr (GHashTable) later = g_hash_table_new (g_str_hash, g_str_equal);
+  SafeguardMilestone milestone
+      = {safeguard_entry_order_find (order, import.start, NULL),
+         "The record was imported at a later stage.", plan->result->context.history, order};
   g_autoptr (GHashTable) sections = g_hash_table_new (g_str_hash, g_str_equal);
   gboolean has_news = FALSE;
   const GArray *visits = ruling->progress->visits;
   gboolean has_moved_since = visits->len > 0
                              && g_array_index (visits, SafeguardVisit, visits->len - 1).entered.day
-                                    >= safeguard_entry_get_day (&start);
+                                    >= safeguard_entry_get_day (&milestone.entry);
 
   /* A record that has gone back to a stage needs its steps again. */
   for (guint i = 0; i < import.stage && !(has_moved_since && (int)i == ruling->progress->stage);
        i++)
     g_hash_table_add (sections, safeguard_procedure_get_stage (ruling->procedure, i)->name);
   for (guint i = 0; i < events->len; i++)
-    {
-      SafeguardEntry entry = safeguard_entry_order_find (order, events->pdata[i], NULL);
-      gboolean is_report = safeguard_is_case_event (safeguard_event_get_event_type (entry.event));
-
-      /* Filling in an earlier step afterwards is not news. */
-      if ((entry.number > start.number
-           && (is_report || !safeguard_entry_is_dated_before (&entry, &start)))
-          || safeguard_entry_is_dated_before (&start, &entry))
-        {
-          g_hash_table_add (later, (gpointer)safeguard_event_get_id (entry.event));
-          has_news |= is_report;
-        }
-    }
-  safeguard_entry_order_free (order);
+    has_news |= safeguard_is_case_event (safeguard_event_get_event_type (events->pdata[i]))
+                && safeguard_milestone_precedes (&milestone, events->pdata[i]);
   for (guint i = 0; i < plan->items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
       const SafeguardActRule *act
           = item->act != NULL ? safeguard_acts_find (ruling->procedure, item->act) : NULL;
 
-      if (counts_back_from (item, import.start))
-        end_item (plan->items->pdata[i], import.start);
-      if (outlasts_import (item, act, import, has_news))
-        continue;
-      if ((g_strcmp0 (item->ended_by, safeguard_event_get_id (import.start)) == 0
-           || (item->section != NULL && g_hash_table_contains (sections, item->section)))
-          && item->urgency < SAFEGUARD_URGENCY_NOW && g_strcmp0 (item->subject_field, "action") != 0
-          && (item->started_by == NULL || !g_hash_table_contains (later, item->started_by))
-          && (item->clock == NULL || item->clock->started.day < safeguard_entry_get_day (&start)))
-        end_item (plan->items->pdata[i], import.start);
+      gboolean is_earlier
+          = g_strcmp0 (item->ended_by, safeguard_event_get_id (import.start)) == 0
+            || (item->section != NULL && g_hash_table_contains (sections, item->section));
+
+      if (counts_back_from (item, import.start)
+          || (is_earlier && !outlasts_import (item, act, import, has_news)
+              && safeguard_milestone_can_end (&milestone, item)))
+        safeguard_milestone_end (&milestone, plan->items->pdata[i]);
     }
+  safeguard_entry_order_free (order);
 }

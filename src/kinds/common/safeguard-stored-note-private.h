@@ -55,3 +55,5 @@ void safeguard_stored_note_merge (SafeguardNotes *all,
                                   const SafeguardVocabulary *vocabulary,
                                   const SafeguardNotes *note,
                                   const SafeguardNotes *hints);
+/* The highest response that anything in @note leads to. */
+SafeguardLeadsTo safeguard_stored_note_find_highest (const SafeguardNotes *note);

@@ -210,8 +210,8 @@ safeguard_stored_note_check (const char *field, const char *text, GError **error
                                                SAFEGUARD_WORDS_MAX_LENGTH);
 }
 
-static SafeguardLeadsTo
-get_highest (const SafeguardNotes *note)
+SafeguardLeadsTo
+safeguard_stored_note_find_highest (const SafeguardNotes *note)
 {
   SafeguardLeadsTo highest = note->hint;
 
@@ -357,8 +357,8 @@ safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
   SafeguardNoteNews news = text != NULL ? SAFEGUARD_NEWS_UNKNOWN : SAFEGUARD_NEWS_CONCERN;
   gboolean clear = text == NULL || read_text (note, vocabulary, text, owner, &news);
   g_autoptr (GHashTable) sources = add_supplied (note, vocabulary, given, &news);
-  gboolean doubts_danger
-      = get_highest (note) == SAFEGUARD_LEADS_TO_DANGER && news < SAFEGUARD_NEWS_EMERGENCY;
+  gboolean doubts_danger = safeguard_stored_note_find_highest (note) == SAFEGUARD_LEADS_TO_DANGER
+                           && news < SAFEGUARD_NEWS_EMERGENCY;
 
   if (doubts_danger && news > SAFEGUARD_NEWS_ROUTINE)
     news = SAFEGUARD_NEWS_POSSIBLE_EMERGENCY;
@@ -597,7 +597,7 @@ safeguard_stored_note_apply_news (SafeguardNotes *note,
     doubt_danger (note);
 
   SafeguardNoteNews news = safeguard_stored_note_get_news (fields);
-  SafeguardLeadsTo highest = get_highest (note);
+  SafeguardLeadsTo highest = safeguard_stored_note_find_highest (note);
   SafeguardMeaning hint
       = {.name = safeguard_phrase ("note-possible-harm"), .leads_to = SAFEGUARD_LEADS_TO_SIGN};
   int is_new = safeguard_word_to_answer (get_text (fields, SAFEGUARD_FIELD_NEW_CONCERN, ""));

@@ -25,3 +25,7 @@ gboolean safeguard_text_danger_is_account (const SafeguardContext *context, Safe
  */
 void safeguard_text_danger_add_notice (const SafeguardContext *context,
                                        SafeguardSummaryParts *parts);
+/* Gives @note a check for danger, because it may describe an emergency. */
+void safeguard_text_danger_doubt_note (SafeguardResult *result, SafeguardEvent *note);
+/* Whether the set of @events is not empty, and each has an open check for danger. */
+gboolean safeguard_text_danger_checks_all (const SafeguardContext *context, GHashTable *events);

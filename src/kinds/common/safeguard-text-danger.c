@@ -340,6 +340,41 @@ safeguard_text_danger_find_unanswered (const SafeguardContext *context)
   return unanswered;
 }
 
+void
+safeguard_text_danger_doubt_note (SafeguardResult *result, SafeguardEvent *note)
+{
+  SafeguardContext *context = &result->context;
+
+  if (context->doubtful_notes == NULL)
+    {
+      context->doubtful_notes = g_hash_table_new (g_str_hash, g_str_equal);
+      g_object_set_data_full (G_OBJECT (result), "safeguard-doubtful-notes",
+                              context->doubtful_notes, (GDestroyNotify)g_hash_table_unref);
+    }
+  g_hash_table_add (context->doubtful_notes, (gpointer)safeguard_event_get_id (note));
+}
+
+gboolean
+safeguard_text_danger_checks_all (const SafeguardContext *context, GHashTable *events)
+{
+  g_autoptr (GHashTable) unanswered = NULL;
+  GHashTableIter iter;
+  gpointer event;
+
+  g_hash_table_iter_init (&iter, events);
+  while (g_hash_table_iter_next (&iter, &event, NULL))
+    {
+      if (event == NULL || get_field (context, event) == NULL || is_under_review (context, event))
+        return FALSE;
+      if (unanswered == NULL)
+        unanswered = safeguard_text_danger_find_unanswered (context);
+      if (!g_hash_table_contains (unanswered, event))
+        return FALSE;
+    }
+
+  return unanswered != NULL;
+}
+
 gboolean
 safeguard_text_danger_is_unchecked (const SafeguardContext *context)
 {

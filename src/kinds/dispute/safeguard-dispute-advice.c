@@ -225,6 +225,43 @@ find_soonest (const Advice *self)
   return found;
 }
 
+/* Whether the dispute is under way, and nothing but general advice makes it urgent. A check has its
+ * own urgency, and so does a deadline. */
+static gboolean
+is_under_way (const Advice *self)
+{
+  const SafeguardDisputeLog *log = self->log;
+  const SafeguardDisputeStage *stage = safeguard_dispute_log_get_last (log);
+  SafeguardChecklistItem *soonest = find_soonest (self);
+
+  gboolean has_moved
+      = stage != NULL
+        && (stage->first_reply != NULL || !stage->is_first || self->ruling->progress->escalated);
+  gboolean is_urgent = log->is_danger || log->is_at_risk || log->is_urgent_subject
+                       || (soonest != NULL && peek (soonest)->due <= log->on);
+
+  return has_moved && !is_urgent
+         && !safeguard_dispute_is_guessed (SAFEGUARD_DISPUTE_RULING (self->ruling));
+}
+
+static void
+lower_urgency (const Advice *self)
+{
+  SafeguardSummaryParts *answer = &self->plan->answer;
+
+  if (answer->urgency < SAFEGUARD_URGENCY_TODAY || !is_under_way (self))
+    return;
+  answer->urgency = SAFEGUARD_URGENCY_NEXT;
+  for (guint i = 0; i < answer->steps->len; i++)
+    {
+      SafeguardSummaryStep *step = answer->steps->pdata[i];
+
+      if (step->clock == NULL && step->due <= self->log->on
+          && step->urgency != SAFEGUARD_URGENCY_NOW)
+        g_clear_pointer (&step->by, g_free);
+    }
+}
+
 /* The item that the answer's headline asks for, or NULL. */
 static SafeguardChecklistItem *
 find_asked (const Advice *self)
@@ -307,6 +344,7 @@ word_outcome (const Advice *self)
   g_autofree char *action = NULL;
   g_autofree char *officer = NULL;
   g_autofree char *contact = NULL;
+  const SafeguardDisputeStage *stage = safeguard_dispute_log_get_last (self->log);
 
   if (self->log->is_paused)
     {
@@ -315,7 +353,9 @@ word_outcome (const Advice *self)
       parts.brief = safeguard_dispute_say (self->log, "outcome", "short-on-hold");
       parts.by = NULL;
     }
-  else if (self->log->goes_to != NULL)
+  else if (self->log->referral != NULL)
+    return;
+  else if (self->log->goes_to != NULL && (self->log->is_urgent_subject || !stage->has_reply))
     {
       action = g_strdup (parts.to_do_label);
       parts.brief = safeguard_dispute_say (self->log, "outcome", "short-elsewhere");
@@ -328,13 +368,24 @@ word_outcome (const Advice *self)
       parts.contact = officer != NULL ? officer : contact;
       parts.why = self->plan->answer.why;
     }
-  else if (self->log->turn == SAFEGUARD_DISPUTE_TURN_ACCEPT
+  else if ((self->log->turn == SAFEGUARD_DISPUTE_TURN_ACCEPT || self->log->goes_to != NULL)
            && parts.state != SAFEGUARD_ITEM_STATE_OVERDUE && !self->ruling->progress->stage_failed)
     {
       action = ask_to_accept (self, &parts);
       parts.to_do_label = safeguard_dispute_say (self->log, "outcome", "do-accept");
       parts.brief = safeguard_dispute_say (self->log, get_accept_step (self), "short");
-      parts.who = self->log->who;
+      parts.who = self->log->who != NULL ? self->log->who : parts.who;
+    }
+  /* The first conversation has happened, and the challenger has replied. */
+  else if (stage->is_first && stage->first_reply != NULL
+           && self->log->turn == SAFEGUARD_DISPUTE_TURN_RESPOND && parts.suggested
+           && parts.due >= self->log->on)
+    {
+      g_autofree char *by = safeguard_summary_say_by (parts.clock);
+
+      action = safeguard_plan_word_step (self->plan, "outcome", "headline-other-stage",
+                                         (const char *[]){"{by}", by, NULL});
+      parts.brief = safeguard_dispute_say (self->log, "outcome", "short-other-stage");
     }
   else
     return;
@@ -455,6 +506,7 @@ safeguard_dispute_use_advice (const SafeguardDisputeLog *log, SafeguardPlan *pla
       = safeguard_dispute_find_item (plan, SAFEGUARD_FIELD_RISK_NOT_KNOWN);
 
   list_further_steps (&self);
+  lower_urgency (&self);
   for (guint i = 0; i < plan->answer.steps->len; i++)
     use_step (&self, plan->answer.steps->pdata[i]);
   if (log->goes_to == NULL)

@@ -98,6 +98,7 @@ static void
 add_response (const Section *self)
 {
   const SafeguardDisputeStage *stage = self->stage;
+  g_autofree char *missing = NULL;
   SafeguardItemParts parts
       = {.id = "response",
          .is_minor = TRUE, /* the row "next" shows it */
@@ -113,6 +114,12 @@ add_response (const Section *self)
     {
       parts.state = SAFEGUARD_ITEM_STATE_DUE;
       parts.who = self->log->who;
+    }
+  else if (stage->ending == NULL && self->log->turn == SAFEGUARD_DISPUTE_TURN_ACCEPT)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_DUE;
+      parts.who = missing = safeguard_dispute_join_names (stage->awaited);
+      parts.is_minor = FALSE;
     }
   else if (stage->ending == NULL || g_str_equal (stage->ending, "decided"))
     {
@@ -259,11 +266,11 @@ add_advice (const SafeguardDisputeLog *log,
                               .started_by = stage != NULL ? get_id (stage->began_by) : NULL,
                               .is_minor = TRUE};
 
-  if (stage != NULL && stage->answered_by != NULL)
+  if (stage != NULL && stage->first_reply != NULL)
     {
       parts.state = SAFEGUARD_ITEM_STATE_DONE;
-      parts.done = safeguard_event_peek_moment (stage->answered_by)->day;
-      parts.ended_by = get_id (stage->answered_by);
+      parts.done = safeguard_event_peek_moment (stage->first_reply)->day;
+      parts.ended_by = get_id (stage->first_reply);
     }
   else if (stage != NULL ? stage->ending != NULL : log->outcome != NULL)
     {
@@ -500,6 +507,13 @@ add_other_route (const SafeguardDisputeLog *log,
       parts.ended_by = get_id (stage->ended_by);
       parts.ended_because = NULL;
     }
+  else if (stage != NULL && !has_ended && !log->is_urgent_subject
+           && (stage->first_reply != NULL || stage->ending != NULL))
+    {
+      /* The route is still the right one, if the disagreement goes on. */
+      parts.state = SAFEGUARD_ITEM_STATE_LATER;
+      parts.urgency = SAFEGUARD_URGENCY_NEXT;
+    }
   safeguard_plan_add_worded (plan, SAFEGUARD_DISPUTE_STEP_OTHER_ROUTE, NULL, parts);
 }
 
@@ -668,6 +682,22 @@ add_follow_ups (const SafeguardDisputeLog *log,
     }
 }
 
+static void
+add_referral (const SafeguardDisputeLog *log, SafeguardPlan *plan)
+{
+  const SafeguardFurtherStep *step = SAFEGUARD_DISPUTE_RULING (get_ruling (log))->referral;
+
+  safeguard_plan_add_worded (
+      plan, step->id, NULL,
+      (SafeguardItemParts){.id = step->id,
+                           .section = "Advice",
+                           .state = SAFEGUARD_ITEM_STATE_DONE,
+                           .act = "escalated",
+                           .done = safeguard_event_peek_moment (log->referral)->day,
+                           .ended_by = get_id (log->referral),
+                           .citations = step->citations});
+}
+
 void
 safeguard_dispute_add_process (const SafeguardDisputeLog *log, SafeguardPlan *plan)
 {
@@ -683,6 +713,8 @@ safeguard_dispute_add_process (const SafeguardDisputeLog *log, SafeguardPlan *pl
   if (get_ruling (log) == NULL)
     return;
   add_stages (log, plan);
+  if (log->referral != NULL)
+    add_referral (log, plan);
   add_all_advice (log, plan);
   add_other_timescales (log, plan);
 

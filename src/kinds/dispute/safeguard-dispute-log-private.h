@@ -4,6 +4,7 @@
 #include <safeguard/safeguard.h>
 
 #include "safeguard-moment-private.h"
+#include "safeguard-history-private.h"
 
 /* What was said at each stage of a dispute, and who needs to act next. The rules decide the stages;
  * this only sorts the record's events into them. */
@@ -13,6 +14,7 @@
 #define SAFEGUARD_FIELD_WANTED "wanted"
 #define SAFEGUARD_FIELD_RESPONSE "response"
 #define SAFEGUARD_FIELD_OUTCOME "outcome"
+#define SAFEGUARD_FIELD_DECISION "decision"
 
 /* Something that was recorded. */
 typedef struct
@@ -47,6 +49,8 @@ typedef struct
   const char *wanted;
   GArray *challenges, *responses, *outcomes; /* of SafeguardDisputeEntry */
   SafeguardDayNumber acknowledged;
+  SafeguardEvent *first_reply; /* from any agency but the challenger; or NULL */
+  gboolean has_reply;          /* to what the challenger last said */
   SafeguardDayNumber answered; /* when the last response that was awaited came */
   GPtrArray *awaited;          /* the names of the agencies that are known not to have responded */
 } SafeguardDisputeStage;
@@ -80,6 +84,10 @@ typedef struct
   const char *goes_to; /* where it must go, if no escalation process covers it; or NULL */
   gboolean is_danger, is_at_risk, is_paused;
   gboolean is_last_stage;
+  gboolean is_urgent_subject;   /* an allegation, or whether to notify a serious incident */
+  SafeguardEvent *referral;     /* to the Secretary of State; or NULL */
+  const char *subject;          /* see safeguard_dispute_name_subject() */
+  const char *decision;         /* "changed", "upheld" or "overtaken", once it is closed; or NULL */
   gboolean is_danger_suggested; /* only words suggest it, and nobody has confirmed it */
   SafeguardDisputeTurn turn;
   const char *who;    /* whose turn it is; NULL if it is nobody's */
@@ -106,3 +114,22 @@ char *safeguard_dispute_join_names (const GPtrArray *names);
 /* The texts of @entries, one per line. If there are several, each starts with who and when. NULL if
  * none has a text. (transfer full) */
 char *safeguard_dispute_entries_join (const GArray *entries);
+
+/* The set of escalations that repeat what another side did on the same day. They are not further
+ * steps. (transfer full) */
+GHashTable *safeguard_dispute_find_joint_escalations (SafeguardHistory *history,
+                                                      const SafeguardProcedure *procedure);
+
+/* What became of the decision that was challenged. The list ends with a NULL id. */
+typedef struct
+{
+  const char *id, *name;
+} SafeguardDisputeDecision;
+
+extern const SafeguardDisputeDecision safeguard_dispute_decisions[];
+
+/* The id that @text gives, in any letter case, or NULL. */
+const char *safeguard_dispute_read_decision (const char *text);
+/* The subject that the words of @about or the process @kind show, such as "a threshold decision".
+ * Returns a static string, or NULL if neither says. Either may be NULL. */
+const char *safeguard_dispute_name_subject (const char *about, const char *kind);

@@ -10,6 +10,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-stage-responder-private.h"
 #include "safeguard-join-private.h"
+#include "safeguard-dispute-steps-private.h"
 
 #define UNNAMED_CHALLENGER "the agency that raised it"
 #define UNNAMED_RESPONDENT "the other agency"
@@ -25,7 +26,8 @@ typedef struct
   const char *raised_by;  /* an id; or NULL */
   guint n_visits;         /* how many of the ruling's visits are in the log */
   GHashTable *levels;     /* those reached so far */
-  gboolean was_raised;
+  GHashTable *joint;      /* the escalations that are not further steps */
+  guint n_raised;
 } Reader;
 
 static const char *
@@ -218,6 +220,7 @@ static void
 await_others (const Reader *self, SafeguardDisputeStage *stage)
 {
   stage->answered = 0;
+  stage->has_reply = FALSE;
   g_ptr_array_set_size (stage->awaited, 0);
   if (self->challenger == NULL)
     return;
@@ -417,7 +420,7 @@ begins_unnamed_stage (const Reader *self, SafeguardEvent *event, const Safeguard
 
   /* As in is_raised_anew(). */
   return act->role == SAFEGUARD_ACT_BEGINS
-         && (self->was_raised || safeguard_event_peek_moment (event)->day > last->ended);
+         && (self->n_raised > 0 || safeguard_event_peek_moment (event)->day > last->ended);
 }
 
 /* Adds the stages that @event led into. */
@@ -465,7 +468,11 @@ read_challenge (Reader *self,
 {
   const char *party = find_side (self, event), *wanted = get_text (event, SAFEGUARD_FIELD_WANTED);
 
-  if (party != NULL)
+  gboolean starts_dispute
+      = act->role == SAFEGUARD_ACT_BEGINS && (self->n_raised == 1 || stage->began_by == event);
+
+  /* An agency that takes a challenge to its own manager does not become the challenger. */
+  if (party != NULL && (starts_dispute || self->challenger == NULL))
     self->challenger = party;
   name_sides (self, stage);
   add_entry (self, stage->challenges, event, SAFEGUARD_FIELD_CHALLENGE);
@@ -494,6 +501,9 @@ read_response (const Reader *self, SafeguardDisputeStage *stage, SafeguardEvent 
     g_ptr_array_remove (stage->awaited, (gpointer)party);
   else
     g_ptr_array_set_size (stage->awaited, 0);
+  stage->has_reply = TRUE;
+  if (stage->first_reply == NULL)
+    stage->first_reply = event;
   if (stage->awaited->len > 0)
     return;
   stage->answered_by = event;
@@ -518,6 +528,15 @@ read_outcome (const Reader *self,
 }
 
 static void
+read_joint_escalation (const Reader *self, SafeguardEvent *event)
+{
+  SafeguardDisputeStage *stage = get_last (self->log);
+
+  if (stage != NULL && stage->ending == NULL)
+    add_entry (self, stage->challenges, event, SAFEGUARD_FIELD_CHALLENGE);
+}
+
+static void
 read_event (Reader *self, SafeguardEvent *event)
 {
   const SafeguardProcedure *procedure = self->ruling->procedure;
@@ -536,10 +555,15 @@ read_event (Reader *self, SafeguardEvent *event)
   gboolean closes
       = act->closes != NULL && (act->provided || safeguard_procedure_get_n_stages (procedure) == 0);
 
+  if (g_hash_table_contains (self->joint, event))
+    {
+      read_joint_escalation (self, event);
+      return;
+    }
   follow (self, event, act);
   if (act->role == SAFEGUARD_ACT_REOPENS && log->stages->len == n_before)
     g_ptr_array_add (log->unused_reopenings, event);
-  self->was_raised |= act->role == SAFEGUARD_ACT_BEGINS;
+  self->n_raised += act->role == SAFEGUARD_ACT_BEGINS;
 
   SafeguardDisputeStage *stage = get_last (log);
 
@@ -561,7 +585,19 @@ read_event (Reader *self, SafeguardEvent *event)
     stage->acknowledged = day;
   read_outcome (self, n_before, event, act);
   if (closes)
-    end_stage (stage, event, act->closes);
+    {
+      end_stage (stage, event, act->closes);
+      log->decision
+          = log->outcome != NULL
+                ? safeguard_dispute_read_decision (get_text (event, SAFEGUARD_FIELD_DECISION))
+                : NULL;
+    }
+  if (log->stages->len > n_before)
+    log->referral = NULL;
+  else if (act->role == SAFEGUARD_ACT_ESCALATES && log->referral == NULL
+           && SAFEGUARD_DISPUTE_RULING (self->ruling)->referral != NULL
+           && day == self->ruling->progress->beyond.day)
+    log->referral = event;
 }
 
 /* --- who needs to act next */
@@ -582,13 +618,13 @@ find_turn (const Reader *self)
                                                &self->ruling->parties)
                == SAFEGUARD_NO_STAGE;
 
-  if (log->is_last_stage && stage->body != NULL)
+  if (log->referral != NULL || (log->is_last_stage && stage->body != NULL))
     {
       log->turn = SAFEGUARD_DISPUTE_TURN_DECIDE;
-      log->who = stage->body;
+      log->who = log->referral != NULL ? "the Secretary of State" : stage->body;
       log->action = "make a decision";
     }
-  else if (stage->answered != 0)
+  else if (stage->has_reply)
     {
       log->turn = SAFEGUARD_DISPUTE_TURN_ACCEPT;
       log->who = stage->challenger != NULL ? stage->challenger : UNNAMED_CHALLENGER;
@@ -633,6 +669,21 @@ add_later_stages (SafeguardDisputeLog *self, SafeguardProceedingRuling *ruling)
     }
 }
 
+static gboolean
+has_urgent_subject (SafeguardDisputeRuling *ruling)
+{
+  const SafeguardLadder *route = safeguard_dispute_ruling_find_elsewhere (ruling);
+  const char *matters[]
+      = {ruling->ladder->kind, ruling->about, ruling->subject != NULL ? ruling->subject->id : NULL};
+
+  for (guint i = 0; i < G_N_ELEMENTS (matters); i++)
+    if (g_strcmp0 (matters[i], "whether-to-notify") == 0
+        || g_strcmp0 (matters[i], "allegation-against-staff") == 0)
+      return TRUE;
+
+  return route != NULL && route->to_officer;
+}
+
 SafeguardDisputeLog *
 safeguard_dispute_log_new (SafeguardResult *result)
 {
@@ -658,8 +709,11 @@ safeguard_dispute_log_new (SafeguardResult *result)
   g_autoptr (GHashTable) levels = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) names = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GPtrArray) sides = g_ptr_array_new ();
-  Reader reader = {self,  ruling, safeguard_procedure_peek_actors (ruling->procedure),
-                   names, sides,  .levels = levels};
+  g_autoptr (GHashTable) joint
+      = safeguard_dispute_find_joint_escalations (result->context.history, ruling->procedure);
+  Reader reader = {self,          ruling, safeguard_procedure_peek_actors (ruling->procedure),
+                   names,         sides,  .levels = levels,
+                   .joint = joint};
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
 
   self->outcome = ruling->progress->outcome;
@@ -668,12 +722,15 @@ safeguard_dispute_log_new (SafeguardResult *result)
   self->is_danger_suggested = self->is_danger && SAFEGUARD_RULING (dispute)->assumes;
   self->is_at_risk = ruling->progress->at_risk;
   self->goes_to = dispute->ladder->goes_to;
+  self->is_urgent_subject = has_urgent_subject (dispute);
   read_names (&reader, events);
   self->parties = keep (self, safeguard_dispute_join_names (sides));
   for (guint i = 0; i < events->len; i++)
     read_event (&reader, events->pdata[i]);
   if (self->stages->len > 0)
     self->began = g_array_index (self->stages, SafeguardDisputeStage, 0).began;
+  self->subject = safeguard_dispute_name_subject (
+      dispute->about != NULL ? dispute->about : self->about, dispute->ladder->kind);
   add_later_stages (self, ruling);
   find_turn (&reader);
 

@@ -18,6 +18,8 @@ safeguard_dispute_say (const SafeguardDisputeLog *log, const char *step, const c
 void safeguard_dispute_add_risks (const SafeguardDisputeLog *log, SafeguardPlan *plan);
 void safeguard_dispute_add_process (const SafeguardDisputeLog *log, SafeguardPlan *plan);
 void safeguard_dispute_use_advice (const SafeguardDisputeLog *log, SafeguardPlan *plan);
+void safeguard_dispute_ask_about_old_risk (const SafeguardDisputeLog *log, SafeguardPlan *plan);
+void safeguard_dispute_warn_of_early_entry (const SafeguardDisputeLog *log, SafeguardPlan *plan);
 
 /* These return NULL if there is no such item. The outcome is that of the last stage so far. */
 SafeguardChecklistItem *safeguard_dispute_find_item (const SafeguardPlan *plan, const char *id);

@@ -7,6 +7,9 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-worded-item-private.h"
+#include "safeguard-record-milestones-private.h"
+#include "safeguard-text-danger-private.h"
+#include "safeguard-text-reading-private.h"
 
 #define SECTION "The child"
 
@@ -22,6 +25,7 @@ typedef struct
   SafeguardProceedingRuling *ruling;
   SafeguardPlan *plan;
   Risk danger, at_risk, unknown;
+  SafeguardEvent *closure;    /* the last, if it was entered after the report of @danger */
   gboolean is_unknown_closed; /* the dispute was closed after the last report of @unknown */
   gboolean is_known_safe;     /* "at-risk-ended" follows the last report of @at_risk */
 } Risks;
@@ -33,6 +37,75 @@ follow (Risk *risk, SafeguardEvent *event, gboolean reports, gboolean ends)
     *risk = (Risk){event, NULL};
   else if (ends && risk->ending == NULL)
     risk->ending = event;
+}
+
+/* Plain, present danger is already an immediate risk, and text that is too long has its own check.
+ */
+static gboolean
+has_worrying_words (const Risks *self, SafeguardEvent *event)
+{
+  const SafeguardResult *result = self->log->result;
+
+  if (!safeguard_text_reading_is_stored (event, SAFEGUARD_FIELD_CHALLENGE)
+      || !safeguard_text_reading_asks_about_risk (result->kind, event, SAFEGUARD_FIELD_CHALLENGE))
+    return FALSE;
+
+  SafeguardProse reading
+      = safeguard_text_reading_get (&result->context, event, SAFEGUARD_FIELD_CHALLENGE, FALSE);
+
+  if (reading == SAFEGUARD_PROSE_PRESENT_DANGER)
+    return safeguard_text_reading_has_harm_too (event, SAFEGUARD_FIELD_CHALLENGE);
+
+  return reading >= SAFEGUARD_PROSE_HARM && reading != SAFEGUARD_PROSE_TOO_LONG;
+}
+
+static gboolean
+says_risk_not_known (SafeguardEvent *event)
+{
+  return g_strcmp0 (safeguard_event_peek_particular (event, SAFEGUARD_FIELD_RISK_NOT_KNOWN), "true")
+         == 0;
+}
+
+/* An answer does not cover words that were entered after it, whatever their date. Nor does a
+ * closure come after a danger that was entered later. */
+static void
+read_entry_order (Risks *self)
+{
+  SafeguardHistory *history = self->log->result->context.history;
+  const GPtrArray *versions = safeguard_history_get_versions (history);
+  g_autoptr (GHashTable) texts = g_hash_table_new (g_str_hash, g_str_equal);
+  SafeguardEvent *unanswered = NULL;
+
+  for (guint i = 0; i < versions->len; i++)
+    {
+      const char *id = safeguard_event_get_id (versions->pdata[i]);
+      const char *text
+          = safeguard_event_peek_particular (versions->pdata[i], SAFEGUARD_FIELD_CHALLENGE);
+      gboolean has_new_text = g_strcmp0 (text, g_hash_table_lookup (texts, id)) != 0;
+      gboolean is_new = g_hash_table_insert (texts, (gpointer)id, (gpointer)text);
+      SafeguardEvent *event = safeguard_history_find (history, id);
+      const SafeguardActRule *act
+          = event != NULL ? safeguard_acts_find (self->ruling->procedure,
+                                                 safeguard_event_get_event_type (event))
+                          : NULL;
+
+      if (act == NULL)
+        continue;
+      if (has_new_text && has_worrying_words (self, event))
+        unanswered = event;
+      if (!is_new)
+        continue;
+      if (act->closes != NULL || g_str_equal (act->id, SAFEGUARD_EVENT_AT_RISK)
+          || g_str_equal (act->id, SAFEGUARD_EVENT_AT_RISK_ENDED))
+        unanswered = NULL;
+      if (act->closes != NULL || act->role == SAFEGUARD_ACT_RISK)
+        self->closure = act->closes != NULL ? event : NULL;
+    }
+  if (unanswered != NULL && (self->unknown.ending != NULL || self->is_unknown_closed))
+    {
+      self->unknown = (Risk){unanswered, NULL};
+      self->is_unknown_closed = FALSE;
+    }
 }
 
 static void
@@ -63,13 +136,12 @@ read_events (Risks *self)
       follow (&self->at_risk, event, is_at_risk, is_safe || closes);
       self->is_known_safe = is_safe || (self->is_known_safe && !is_at_risk);
       follow (&self->unknown, event,
-              g_strcmp0 (safeguard_event_peek_particular (event, SAFEGUARD_FIELD_RISK_NOT_KNOWN),
-                         "true")
-                  == 0,
+              says_risk_not_known (event) || has_worrying_words (self, event),
               is_safe || is_at_risk);
       if (closes || self->unknown.report == event)
         self->is_unknown_closed = closes;
     }
+  read_entry_order (self);
 }
 
 static void
@@ -190,7 +262,9 @@ add_unknown (const Risks *self)
   SafeguardItemParts parts
       = {.id = SAFEGUARD_FIELD_RISK_NOT_KNOWN,
          .headline = safeguard_dispute_say (log, SAFEGUARD_FIELD_RISK_NOT_KNOWN, "headline"),
-         .why = safeguard_dispute_say (log, SAFEGUARD_FIELD_RISK_NOT_KNOWN, "why"),
+         .why = safeguard_dispute_say (
+             log, SAFEGUARD_FIELD_RISK_NOT_KNOWN,
+             says_risk_not_known (self->unknown.report) ? "why" : "why-suggested"),
          .state = SAFEGUARD_ITEM_STATE_DUE,
          .urgency = SAFEGUARD_URGENCY_TODAY,
          .act = SAFEGUARD_EVENT_AT_RISK_ENDED};
@@ -222,4 +296,22 @@ safeguard_dispute_add_risks (const SafeguardDisputeLog *log, SafeguardPlan *plan
     add_at_risk (&self);
   if (self.unknown.report != NULL)
     add_unknown (&self);
+}
+
+void
+safeguard_dispute_ask_about_old_risk (const SafeguardDisputeLog *log, SafeguardPlan *plan)
+{
+  Risks self = {.log = log,
+                .ruling = safeguard_result_find_part (log->result, SAFEGUARD_TYPE_DISPUTE_RULING),
+                .plan = plan};
+
+  if (!log->is_danger || log->is_danger_suggested || log->outcome == NULL
+      || safeguard_text_danger_is_unchecked (&log->result->context))
+    return;
+  read_events (&self);
+  if (self.closure != NULL && self.danger.report != NULL
+      && self.ruling->progress->risk_since.day <= log->closed)
+    safeguard_milestone_ask_about_risk (
+        plan, safeguard_dispute_find_item (plan, SAFEGUARD_EVENT_IMMEDIATE_RISK),
+        self.danger.report);
 }

@@ -265,6 +265,21 @@ add_text (SafeguardFields *fields, const char *name, const char *title)
   safeguard_fields_add (fields, name, title, SAFEGUARD_FIELD_TEXT);
 }
 
+/* An area's own field with the same name keeps its meaning. */
+static void
+add_decision (SafeguardFields *fields)
+{
+  if (safeguard_fields_find (fields, SAFEGUARD_FIELD_DECISION) != NULL)
+    return;
+
+  SafeguardField *field = safeguard_fields_add (
+      fields, SAFEGUARD_FIELD_DECISION, "What happened to the decision that was challenged?",
+      SAFEGUARD_FIELD_CHOICE);
+
+  for (const SafeguardDisputeDecision *one = safeguard_dispute_decisions; one->id != NULL; one++)
+    safeguard_field_add_choice (field, one->id, one->name);
+}
+
 static void
 add_stage_fields (SafeguardFields *fields,
                   const SafeguardProcedure *procedure,
@@ -278,6 +293,8 @@ add_stage_fields (SafeguardFields *fields,
   else if (act->closes != NULL || strcmp (act->id, "mediated") == 0
            || strcmp (act->id, "adviser-reported") == 0)
     add_text (fields, SAFEGUARD_FIELD_OUTCOME, "What was the outcome?");
+  if (act->closes != NULL)
+    add_decision (fields);
   if (is_challenge)
     {
       add_text (fields, SAFEGUARD_FIELD_CHALLENGE, "What do you disagree with, and why?");
@@ -492,12 +509,14 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
   g_autoptr (GPtrArray) texts = g_ptr_array_new ();
   g_autoptr (GHashTable) unanswered = safeguard_text_danger_find_unanswered (context);
+  g_autoptr (GHashTable) joint = safeguard_dispute_find_joint_escalations (
+      context->history, SAFEGUARD_PROCEEDING (dispute)->procedure);
 
   for (guint i = 0; i < events->len; i++)
     {
       guint n_before = texts->len;
 
-      if (!is_description (events->pdata[i]))
+      if (!is_description (events->pdata[i]) && !g_hash_table_contains (joint, events->pdata[i]))
         safeguard_acts_count (result, dispute, events->pdata[i]);
       count_described_danger (context, dispute, events->pdata[i], texts);
       /* Words about a danger that has ended must not choose the emergency service. */
@@ -550,6 +569,20 @@ add_turn (const SafeguardDisputeLog *log, SafeguardSummaryParts *parts)
       text);
 }
 
+static void
+name_missing_responses (const SafeguardDisputeLog *log, SafeguardSummaryParts *parts)
+{
+  g_autofree char *names
+      = log->turn == SAFEGUARD_DISPUTE_TURN_ACCEPT
+            ? safeguard_dispute_join_names (safeguard_dispute_log_get_last (log)->awaited)
+            : NULL;
+  g_autofree char *notice
+      = names != NULL ? g_strdup_printf ("No response is recorded from %s.", names) : NULL;
+
+  if (notice != NULL)
+    safeguard_summary_add_notice (parts, notice);
+}
+
 /* `at-risk-ended` also answers `risk-not-known`, and the notice about a withdrawal. */
 static void
 warn_of_unused_events (const SafeguardDisputeLog *log, SafeguardPlan *plan)
@@ -590,11 +623,14 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
     }
   safeguard_ruling_fill_summary (ruling, &plan->answer);
   add_turn (log, &plan->answer);
+  name_missing_responses (log, &plan->answer);
   safeguard_dispute_add_risks (log, plan);
   warn_of_unused_events (log, plan);
   safeguard_dispute_add_process (log, plan);
   safeguard_imported_end_stages (plan, ruling);
   safeguard_dispute_use_advice (log, plan);
+  safeguard_dispute_ask_about_old_risk (log, plan);
+  safeguard_dispute_warn_of_early_entry (log, plan);
   safeguard_text_danger_propose (context, plan, IMMEDIATE_RISK_ENDED);
 }
 
@@ -646,6 +682,17 @@ needs_raising (const SafeguardContext *context)
   return head == NULL || is_description (head);
 }
 
+/* Whether the next escalation goes to the Secretary of State. */
+static gboolean
+can_refer (SafeguardProceedingRuling *ruling)
+{
+  return ruling->progress->beyond.day == 0
+         && safeguard_dispute_ruling_find_referral (SAFEGUARD_DISPUTE_RULING (ruling)) != NULL
+         && safeguard_progress_find_next_stage (ruling->progress, ruling->procedure,
+                                                &ruling->parties)
+                == SAFEGUARD_NO_STAGE;
+}
+
 static void
 add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *out)
 {
@@ -679,7 +726,7 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
                            NULL);
   /* If the packs do not include the stages, the rules offer no stage to go to. */
   if (ruling != NULL && ruling->progress->outcome == NULL
-      && safeguard_procedure_get_n_stages (ruling->procedure) == 0)
+      && (safeguard_procedure_get_n_stages (ruling->procedure) == 0 || can_refer (ruling)))
     safeguard_acts_add_step (result, out, "escalated", NULL);
   safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_IMMEDIATE_RISK, NULL);
 }

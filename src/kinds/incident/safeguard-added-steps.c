@@ -77,8 +77,7 @@ add_step (const SafeguardIncidentPlan *self,
   SafeguardDayNumber end = self->result->context.at.day;
   SafeguardDayNumber start = end;
   gboolean is_started = has_any (self, rule->after, &start);
-  gboolean has_ended = !is_started || has_any (self, rule->until, &end) || self->is_closed
-                       || (self->review->local != NULL && self->review->local->closed_early != 0);
+  gboolean has_ended = !is_started || has_any (self, rule->until, &end);
   SafeguardEvent *called_off = find_called_off (self, rule->after);
 
   if (!is_started && called_off == NULL)
@@ -87,7 +86,6 @@ add_step (const SafeguardIncidentPlan *self,
     start = safeguard_event_peek_moment (called_off)->day;
 
   const char *timescale = safeguard_review_step_say (self->changes, id, "if-overdue");
-  const char *with = safeguard_review_step_say (self->changes, id, "due-with");
 
   if (is_started && timescale != NULL && done == NULL && !was_missed (self, timescale, end))
     return;
@@ -95,18 +93,14 @@ add_step (const SafeguardIncidentPlan *self,
   /* Any problem was reported when the policy was compiled. */
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
   g_autoptr (GListModel) citations = safeguard_pack_read_citations (pack, step, log);
-  SafeguardChecklistItem *other = with != NULL ? safeguard_incident_find_item (self, with) : NULL;
+
   SafeguardItemParts parts
       = {id, id, .state = has_ended ? SAFEGUARD_ITEM_STATE_NOT_RECORDED : SAFEGUARD_ITEM_STATE_DUE,
          .act = SAFEGUARD_EVENT_STEP_DONE, .citations = citations};
 
   if (!has_ended && !safeguard_incident_has_listed_act (self, rule->waits_for, TRUE))
     parts.state = SAFEGUARD_ITEM_STATE_LATER;
-  if (other != NULL && !has_ended)
-    parts.due = safeguard_checklist_item_peek_parts (other)->due;
-  if (parts.due < safeguard_incident_find_last_resumption (self))
-    parts.due = 0;
-  parts.suggested = parts.due != 0;
+
   if (!is_started)
     {
       parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;

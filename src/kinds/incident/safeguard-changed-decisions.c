@@ -27,6 +27,28 @@ safeguard_review_index_replaced (SafeguardReviewRuling *review)
 }
 
 void
+safeguard_review_accept_gaps (SafeguardReviewRuling *review, SafeguardIncidentRuling *incident)
+{
+  const SafeguardProceedingRuling *process = SAFEGUARD_PROCEEDING_RULING (review);
+  GArray *remarks = process->progress->remarks;
+
+  if (safeguard_review_ruling_count (review, SAFEGUARD_EVENT_PANEL_ANSWERED) == 0
+      && !safeguard_review_ruling_is_not_needed (review, incident))
+    return;
+  for (guint i = remarks->len; i-- > 0;)
+    {
+      const SafeguardRemark *remark = &g_array_index (remarks, SafeguardRemark, i);
+
+      if (remark->kind == SAFEGUARD_REMARK_OUT_OF_ORDER
+          && process->progress->counts[remark->other] == 0
+          && g_str_equal (
+              safeguard_procedure_get_act (process->procedure, (guint)remark->other)->id,
+              "notification-sent"))
+        g_array_remove_index (remarks, i);
+    }
+}
+
+void
 safeguard_review_accept_repeats (SafeguardResult *result, SafeguardReviewRuling *review)
 {
   const SafeguardProceedingRuling *process = SAFEGUARD_PROCEEDING_RULING (review);

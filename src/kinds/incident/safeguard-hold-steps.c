@@ -103,9 +103,8 @@ postpone (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
       parts.suggested = FALSE;
     }
   parts.to_do_label = label;
-  parts.headline = safeguard_review_step_say (self->changes, "step-on-hold", "headline");
-  parts.brief = safeguard_review_step_say (self->changes, "step-on-hold", "short");
-  parts.why = safeguard_review_step_say (self->changes, "step-on-hold", "why");
+  parts.is_postponed = parts.state == SAFEGUARD_ITEM_STATE_OVERDUE;
+  parts.is_minor |= parts.is_postponed;
   safeguard_checklist_item_set_parts (item, &parts);
 }
 
@@ -163,6 +162,21 @@ add_reviews (const SafeguardIncidentPlan *self, const SafeguardProcessHold *hold
     }
 }
 
+/* The hold has already asked for the reasons, so the work that can now go ahead comes first. */
+static void
+postpone_explanation (const SafeguardIncidentPlan *self)
+{
+  SafeguardChecklistItem *item = safeguard_incident_find_item (self, "delay-explained");
+
+  if (item == NULL)
+    return;
+
+  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+
+  parts.is_postponed = TRUE;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
 void
 safeguard_incident_propose_holds (const SafeguardIncidentPlan *self)
 {
@@ -173,7 +187,7 @@ safeguard_incident_propose_holds (const SafeguardIncidentPlan *self)
 
   g_autoptr (GHashTable) done = safeguard_step_done_index (self->result);
   const SafeguardClock *publication = safeguard_review_ruling_find_publication (self->review);
-  gboolean covers_delay = safeguard_incident_is_on_hold (self);
+  gboolean covers_delay = safeguard_incident_is_on_hold (self), caused_delay = FALSE;
 
   for (guint i = 0; i < self->plan->items->len; i++)
     postpone (self, self->plan->items->pdata[i]);
@@ -185,9 +199,12 @@ safeguard_incident_propose_holds (const SafeguardIncidentPlan *self)
       SafeguardEvent *explained = g_hash_table_lookup (done, id);
 
       /* A hold that ended before the report was due does not explain why it is late. */
-      covers_delay
-          |= explained != NULL && hold->ended != NULL && publication != NULL
-             && safeguard_event_peek_moment (hold->ended)->day >= publication->dates.due.day;
+      gboolean is_cause
+          = hold->ended != NULL && publication != NULL
+            && safeguard_event_peek_moment (hold->ended)->day >= publication->dates.due.day;
+
+      covers_delay |= is_cause && explained != NULL;
+      caused_delay |= is_cause;
       add_step (self, hold,
                 (SafeguardItemParts){
                     EXPLAINED, .state = SAFEGUARD_ITEM_STATE_DUE, .act = SAFEGUARD_EVENT_STEP_DONE,
@@ -203,6 +220,8 @@ safeguard_incident_propose_holds (const SafeguardIncidentPlan *self)
   if (covers_delay)
     safeguard_incident_end_item (self, "delay-explained",
                                  "The step to explain the hold covers this.");
+  else if (caused_delay)
+    postpone_explanation (self);
 }
 
 void
@@ -230,4 +249,15 @@ safeguard_incident_describe_holds (const SafeguardIncidentPlan *self)
 
   safeguard_summary_add_notice (
       answer, holds->len > 1 ? several : describe_cause (self, holds->pdata[0], "why"));
+
+  SafeguardClock *publication = safeguard_review_ruling_find_publication (self->review);
+
+  if (publication == NULL || publication->state != SAFEGUARD_CLOCK_STATE_OVERDUE)
+    return;
+
+  g_autofree char *day = safeguard_day_number_to_text (publication->dates.due.day);
+
+  g_ptr_array_add (answer->notices,
+                   safeguard_review_step_fill (self->changes, "step-on-hold", "why",
+                                               (const char *[]){"{day}", day, NULL}));
 }

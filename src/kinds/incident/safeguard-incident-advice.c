@@ -15,6 +15,9 @@
 #include "safeguard-text-danger-private.h"
 #include "safeguard-worded-item-private.h"
 #include "safeguard-review-terms-private.h"
+#include "safeguard-incident-milestones-private.h"
+#include "safeguard-record-milestones-private.h"
+#include "safeguard-note-review-private.h"
 
 #define RISK_ENDED "immediate-risk-ended"
 #define PARTS(item) safeguard_checklist_item_peek_parts (item)
@@ -23,6 +26,7 @@ typedef struct
 {
   SafeguardSummaryParts says;
   SafeguardChecklistItem *asked; /* what its headline asks for, unless that has ended */
+  gboolean is_old_risk;          /* its danger was reported before a milestone */
 } Advice;
 
 static Advice
@@ -130,10 +134,14 @@ word_item (const SafeguardIncidentPlan *self,
   SafeguardItemParts parts = *PARTS (item);
   GPtrArray *steps = self->plan->answer.steps;
 
-  /* The review's progress does not cover danger, or a note that nobody has checked. */
+  /* The review's progress does not cover danger. */
   if (is_immediate_action (&parts) && parts.state == SAFEGUARD_ITEM_STATE_NOT_RECORDED
-      && (advice->says.danger || advice->says.provisional))
-    parts.state = SAFEGUARD_ITEM_STATE_DUE;
+      && advice->says.danger && !advice->is_old_risk)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_DUE;
+      parts.ended_by = NULL;
+      parts.is_ended_undone = FALSE;
+    }
   /* It may be another council's duty. */
   if (is_forecast (step) && parts.state == SAFEGUARD_ITEM_STATE_NOT_NEEDED
       && !self->is_past_first_steps && parts.ended_by == NULL
@@ -221,6 +229,8 @@ word_items (const SafeguardIncidentPlan *self, Advice *advice)
 
       if (item == NULL && step->rule != NULL)
         item = add_item (self, step);
+      if (item != NULL && PARTS (item)->is_postponed)
+        item = safeguard_incident_find_item (self, SAFEGUARD_EVENT_PUBLICATION_PLANNED);
       if (item == NULL
           || safeguard_incident_waits_for_hold (self, safeguard_incident_item_get_rule (item)))
         continue;
@@ -320,7 +330,7 @@ find_earlier (const SafeguardIncidentPlan *self,
 
       if (item->urgency >= SAFEGUARD_URGENCY_TODAY && safeguard_item_parts_is_open (item))
         return NULL;
-      if (item->state == SAFEGUARD_ITEM_STATE_OVERDUE)
+      if (item->state == SAFEGUARD_ITEM_STATE_OVERDUE && !item->is_postponed)
         return safeguard_incident_get_stage (self, items->pdata[i]) == self->rapid_stage
                        && item->advice_place == 0
                    ? items->pdata[i]
@@ -352,6 +362,7 @@ bring_forward (const SafeguardIncidentPlan *self, SafeguardChecklistItem *goal, 
   guint i;
 
   if (!g_ptr_array_find (items, goal, &i) || !safeguard_incident_item_is_pending (PARTS (goal))
+      || PARTS (goal)->is_postponed
       || safeguard_incident_waits_for_hold (self, safeguard_incident_item_get_rule (goal)))
     return NULL;
 
@@ -364,15 +375,18 @@ bring_forward (const SafeguardIncidentPlan *self, SafeguardChecklistItem *goal, 
     {
       SafeguardItemParts parts = *PARTS (items->pdata[i]);
 
-      if (parts.is_minor || !safeguard_item_parts_is_open (&parts)
-          || safeguard_incident_waits_for_hold (self,
-                                                safeguard_incident_item_get_rule (items->pdata[i]))
-          || (last->due != 0 && parts.due > last->due)
-          || (parts.due != 0 && !parts.suggested && parts.due <= today)
-          || (is_urgent
-              && (first_stage == self->rapid_stage || parts.subject != NULL
-                  || (parts.advice_place == 0
-                      && !safeguard_review_step_is (self->changes, parts.id, "essential")))))
+      const char *rule = safeguard_incident_item_get_rule (items->pdata[i]);
+      gboolean is_preparation = !parts.is_minor && safeguard_item_parts_is_open (&parts)
+                                && !safeguard_incident_waits_for_hold (self, rule)
+                                && !safeguard_review_group_has ("beside-the-review", rule);
+      gboolean keeps_date = (last->due != 0 && parts.due > last->due)
+                            || (parts.due != 0 && !parts.suggested && parts.due <= today);
+      gboolean is_essential
+          = first_stage != self->rapid_stage && parts.subject == NULL
+            && (parts.advice_place != 0
+                || safeguard_review_step_is (self->changes, parts.id, "essential"));
+
+      if (!is_preparation || keeps_date || (is_urgent && !is_essential))
         continue;
       if (day == 0 || parts.due <= day)
         {
@@ -518,11 +532,10 @@ explain (const SafeguardIncidentPlan *self, const Advice *advice, gboolean is_of
   const char *after = safeguard_review_step_say (self->changes,
                                                  is_action ? item->subject : item->id, "why-after");
 
-  if (g_str_equal (safeguard_incident_item_get_rule (advice->asked), "note-after-action")
-      || (is_action && item->subject != NULL
-          && g_hash_table_contains (self->rapid->done, item->subject)
-          && safeguard_incident_history_has_later_note (self->result)))
+  if (g_str_equal (safeguard_incident_item_get_rule (advice->asked), "note-after-action"))
     why = safeguard_review_step_say (self->changes, "note-after-action", "why");
+  else if (safeguard_incident_history_find_reopening (self->result, item->id) != NULL)
+    why = safeguard_review_step_say (self->changes, "reopened-step", "why");
   else if (is_action && self->is_past_first_steps)
     why = safeguard_review_step_say (self->changes, "report-after-review", "why");
   else if (why == NULL
@@ -544,6 +557,7 @@ set_headline (const SafeguardIncidentPlan *self, const Advice *advice)
 
   if (advice->asked == NULL && !self->plan->is_verdict)
     g_clear_pointer (&answer->headline, g_free);
+  self->plan->also_asked = advice->asked;
   if (earlier == NULL)
     {
       if (advice->asked != NULL)
@@ -588,6 +602,32 @@ set_headline (const SafeguardIncidentPlan *self, const Advice *advice)
   answer->conditional &= first->urgency < SAFEGUARD_URGENCY_NOW;
   put_first (earlier,
              advice->asked != NULL ? PARTS (advice->asked)->urgency : SAFEGUARD_URGENCY_UNKNOWN);
+}
+
+/* Whether a duty is left, although the review is closed or the criteria are not met. */
+static gboolean
+has_duty_left (const SafeguardIncidentPlan *self)
+{
+  gboolean has_local_review
+      = self->review != NULL && safeguard_review_ruling_awaits_publication (self->review);
+
+  for (guint i = 0; (self->is_closed || has_local_review) && i < self->plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = PARTS (self->plan->items->pdata[i]);
+
+      gboolean is_law
+          = item->citations != NULL
+            && safeguard_citations_get_basis (item->citations, item->basis) == SAFEGUARD_BASIS_LAW;
+
+      if (safeguard_item_parts_is_open (item)
+          && (is_law
+              || safeguard_review_group_has (
+                  "leads-after-closure",
+                  safeguard_incident_item_get_rule (self->plan->items->pdata[i]))))
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 /* Words the answer for a review that has ended or is not needed. Returns whether it is one. */
@@ -654,6 +694,32 @@ add_danger_items (const SafeguardIncidentPlan *self, const GPtrArray *steps, con
     }
 }
 
+/* The last report of danger, if a milestone came after every report. Otherwise NULL. */
+static SafeguardEvent *
+find_old_risk (const SafeguardIncidentPlan *self)
+{
+  SafeguardEvent *last = NULL;
+
+  for (guint i = 0; i < self->rapid->events->len; i++)
+    {
+      SafeguardEvent *event = self->rapid->events->pdata[i];
+      const char *answer = safeguard_event_peek_particular (event, SAFEGUARD_FACT_DANGER);
+      gboolean is_confirmed = answer != NULL
+                              && (safeguard_word_to_answer (answer) == 1
+                                  || g_str_equal (answer, SAFEGUARD_REVIEW_CONFIRMED));
+
+      if (!is_confirmed
+          && !g_str_equal (safeguard_rapid_review_get_type_of (self->rapid->reviews, event),
+                           SAFEGUARD_EVENT_IMMEDIATE_RISK))
+        continue;
+      if (!safeguard_incident_milestones_cover (self->result, event))
+        return NULL;
+      last = event;
+    }
+
+  return last;
+}
+
 /* Recorded danger replaces danger that a note only suggests, unless that needs another service. */
 static void
 propose_danger (const SafeguardIncidentPlan *self, Advice *facts, Advice *review)
@@ -663,6 +729,15 @@ propose_danger (const SafeguardIncidentPlan *self, Advice *facts, Advice *review
         && (!facts->says.danger
             || (facts->says.conditional && facts->says.service == review->says.service));
   Advice *advice = is_event ? review : facts;
+  /* Words that suggest danger may be about something new. */
+  gboolean is_suggested = (facts->says.danger && facts->says.provisional)
+                          || review->says.provisional
+                          || safeguard_text_danger_is_unchecked (&self->result->context)
+                          || safeguard_incident_history_has_later_note (self->result)
+                          || safeguard_incident_history_is_new (self->result, NULL);
+  SafeguardEvent *old_risk = is_suggested ? NULL : find_old_risk (self);
+
+  advice->is_old_risk = old_risk != NULL;
 
   if (is_event)
     safeguard_incident_ruling_add_other_children (self->incident, &review->says);
@@ -680,6 +755,8 @@ propose_danger (const SafeguardIncidentPlan *self, Advice *facts, Advice *review
 
   if (is_event && g_list_model_get_n_items (call->citations) > 0)
     safeguard_summary_set_rule (&self->plan->answer, self->layers, call->citations, NULL, NULL);
+  if (old_risk != NULL)
+    safeguard_milestone_ask_about_risk (self->plan, self->plan->items->pdata[0], old_risk);
 }
 
 static void
@@ -822,7 +899,7 @@ safeguard_incident_propose_advice (const SafeguardIncidentPlan *self)
               && !lead->says.conditional))
         lead = &review;
     }
-  plan->is_verdict = lead->asked == NULL
+  plan->is_verdict = lead->asked == NULL && !has_duty_left (self)
                      && (has_review ? word_outcome (self, &review.says) : !asks_for_work (&facts));
   use_answer (plan, lead);
   plan->answer.action = SAFEGUARD_ACTION_NONE;

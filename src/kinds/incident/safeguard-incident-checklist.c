@@ -14,6 +14,8 @@
 #include "safeguard-review-returns-private.h"
 #include "safeguard-stage-private.h"
 #include "safeguard-review-terms-private.h"
+#include "safeguard-incident-milestones-private.h"
+#include "safeguard-incident-details-private.h"
 
 #define CLOSED "review-closed"
 #define N_ORDERS (SAFEGUARD_REVIEW_STEP_MAX_ORDER + 1)
@@ -338,6 +340,8 @@ add_process (SafeguardIncidentPlan *self)
   safeguard_incident_propose_rapid_review (self);
   safeguard_incident_propose_local_review (self);
   safeguard_incident_propose_added_steps (self);
+  safeguard_incident_propose_panel_steps (self);
+  safeguard_incident_propose_referral (self);
   safeguard_incident_propose_actions (self);
   safeguard_incident_propose_called_off (self);
 }
@@ -445,7 +449,7 @@ finish_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
     parts.started_by = find_start (self, parts.clock);
   if (!is_pending && parts.state != SAFEGUARD_ITEM_STATE_DONE && parts.ended_because == NULL)
     explain_end (self, &parts);
-  if (is_pending && parts.due != 0 && !parts.suggested)
+  if (is_pending && parts.due != 0 && !parts.suggested && !parts.is_postponed)
     {
       parts.is_minor = FALSE;
       if (parts.headline == NULL && parts.clock != NULL
@@ -518,7 +522,7 @@ show_minor_items (SafeguardPlan *plan)
       SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
 
       parts.is_minor = FALSE;
-      if (safeguard_item_parts_is_open (&parts))
+      if (safeguard_item_parts_is_open (&parts) && !parts.is_postponed)
         safeguard_checklist_item_set_parts (plan->items->pdata[i], &parts);
     }
 }
@@ -576,17 +580,22 @@ safeguard_incident_fill_plan (SafeguardPlan *plan)
   safeguard_incident_propose_further_deaths (&self);
   for (guint i = 0; i < plan->items->len; i++)
     finish_item (&self, plan->items->pdata[i]);
-  if (self.process != NULL)
-    {
-      safeguard_incident_propose_holds (&self);
-      add_closing (&self);
-    }
   safeguard_imported_end_stages (plan, self.process);
+  safeguard_incident_pass_milestones (&self, 0);
+  if (self.process != NULL)
+    safeguard_incident_propose_holds (&self);
+  safeguard_incident_label_duties (&self);
+  if (self.process != NULL)
+    add_closing (&self);
   safeguard_incident_propose_advice (&self);
   if (!plan->is_verdict && !has_open_item (plan, FALSE))
     show_minor_items (plan);
   plan->status = find_status (&self);
-  if (plan->answer.danger || self.review == NULL)
+  if (plan->answer.danger)
+    return;
+  safeguard_incident_describe_milestones (&self);
+  safeguard_incident_describe_referral (&self);
+  if (self.review == NULL)
     return;
   safeguard_review_ruling_add_local_notices (self.review, &plan->answer);
   safeguard_incident_describe_holds (&self);

@@ -62,7 +62,7 @@ safeguard_councils_propose (const SafeguardIncidentPlan *plan)
 {
   g_autoptr (GHashTable) done = safeguard_step_done_index (plan->result);
   g_autoptr (GHashTable) listed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  SafeguardEvent *closure = NULL;
+
   const GPtrArray *events = plan->rapid->events;
 
   g_hash_table_add (listed, g_strdup (safeguard_area_get_id (plan->result->context.area)));
@@ -71,16 +71,13 @@ safeguard_councils_propose (const SafeguardIncidentPlan *plan)
       const char *name;
       char *council = read_council (events->pdata[i], &name);
 
-      if (plan->is_closed
-          && g_str_equal (safeguard_event_get_event_type (events->pdata[i]), "review-closed"))
-        closure = events->pdata[i];
       if (council == NULL || !g_hash_table_add (listed, council))
         continue;
 
       g_autofree char *id = safeguard_item_make_id (STEP, council, NULL);
-      SafeguardItemParts parts = {id, .act = SAFEGUARD_EVENT_STEP_DONE,
-                                  .state = closure != NULL ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
-                                                           : SAFEGUARD_ITEM_STATE_DUE};
+      SafeguardItemParts parts
+          = {id, .act = SAFEGUARD_EVENT_STEP_DONE, .state = SAFEGUARD_ITEM_STATE_DUE,
+             .started_by = safeguard_event_get_id (events->pdata[i])};
 
       safeguard_incident_item_complete (&parts, g_hash_table_lookup (done, id));
       safeguard_incident_add_named_step (plan, STEP, name, parts);

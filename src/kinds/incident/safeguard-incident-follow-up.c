@@ -6,6 +6,8 @@
 #include "safeguard-incident-children-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-review-terms-private.h"
+#include "safeguard-text-danger-private.h"
+#include "safeguard-incident-milestones-private.h"
 
 /* The item is open unless @response completed it, or it ended for the reason @because. */
 static void
@@ -75,6 +77,27 @@ add_further_children (const SafeguardIncidentPlan *self)
     }
 }
 
+/* A note has one check at a time, and the check for danger comes first. */
+static void
+add_note_check (const SafeguardIncidentPlan *self)
+{
+  SafeguardResult *result = self->result;
+  gboolean needs_review = safeguard_case_events_need_review (result);
+  gboolean waits = safeguard_incident_ruling_get_danger (self->incident) != SAFEGUARD_TRUTH_PRESENT
+                   && safeguard_text_danger_checks_all (
+                       &result->context, safeguard_incident_history_peek_unchecked (result));
+
+  safeguard_incident_add_immediate_step (
+      self, "note-after-action",
+      (SafeguardItemParts){SAFEGUARD_EVENT_NOTE_REVIEWED, .section = SAFEGUARD_SECTION_IMMEDIATE,
+                           .state = waits ? SAFEGUARD_ITEM_STATE_LATER : SAFEGUARD_ITEM_STATE_DUE,
+                           /* For a note that only repeats a sign, a notice asks the same. */
+                           .is_included = !needs_review,
+                           .act
+                           = needs_review ? SAFEGUARD_EVENT_NOTE_REVIEWED : SAFEGUARD_EVENT_FACTS,
+                           .urgency = SAFEGUARD_URGENCY_TODAY});
+}
+
 static void
 add_new_reports (const SafeguardIncidentPlan *self)
 {
@@ -104,16 +127,7 @@ add_new_reports (const SafeguardIncidentPlan *self)
     add_item (self, "later-death", "notification-sent", SAFEGUARD_URGENCY_TODAY, NULL,
               "The recorded facts no longer call for this.");
   if (safeguard_incident_history_has_later_note (result))
-    safeguard_incident_add_immediate_step (
-        self, "note-after-action",
-        (SafeguardItemParts){SAFEGUARD_EVENT_NOTE_REVIEWED, .section = SAFEGUARD_SECTION_IMMEDIATE,
-                             .state = SAFEGUARD_ITEM_STATE_DUE,
-                             /* For a note that only repeats a sign, a notice asks the same. */
-                             .is_included = !safeguard_case_events_need_review (result),
-                             .act = safeguard_case_events_need_review (result)
-                                        ? SAFEGUARD_EVENT_NOTE_REVIEWED
-                                        : SAFEGUARD_EVENT_FACTS,
-                             .urgency = SAFEGUARD_URGENCY_TODAY});
+    add_note_check (self);
   else if (safeguard_rapid_review_find (self->rapid, SAFEGUARD_EVENT_NOTE) != NULL)
     {
       gboolean is_open = safeguard_case_events_need_review (result);
@@ -193,6 +207,7 @@ safeguard_incident_propose_support (const SafeguardIncidentPlan *self, gboolean 
   gboolean is_reviewed;
   g_autoptr (GPtrArray) reports = safeguard_incident_history_list_harm (self->result, &is_reviewed);
   const GPtrArray *done = self->result->steps_done;
+  guint first = self->plan->items->len;
 
   /* A sign can show the harm, and then no entry reports the harm itself. */
   for (guint i = 0; i < MAX (reports->len, is_advised ? 1u : 0u); i++)
@@ -202,11 +217,14 @@ safeguard_incident_propose_support (const SafeguardIncidentPlan *self, gboolean 
       const char *because = i + 1 < reports->len ? "A later report has its own step."
                             : !is_advised
                                 ? "The recorded facts do not call for this as a separate step."
-                            : is_reviewed ? "The review has moved on to a later step."
-                                          : NULL;
-      SafeguardItemParts parts = {
-          id, .state = because != NULL ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_DUE,
-          .act = SAFEGUARD_EVENT_STEP_DONE, .started_by = report, .ended_because = because};
+                                : NULL;
+      SafeguardItemParts parts
+          = {id,
+             .state = because != NULL ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_DUE,
+             .act = SAFEGUARD_EVENT_STEP_DONE,
+             .started_by = report,
+             .ended_because = because,
+             .outlasts_milestones = !is_reviewed};
 
       /* The record's status depends on this, so it cannot wait until the plan is ranked. */
       for (guint j = 0; because == NULL && parts.done == 0 && j < done->len; j++)
@@ -220,6 +238,7 @@ safeguard_incident_propose_support (const SafeguardIncidentPlan *self, gboolean 
                        safeguard_incident_item_new (self, SAFEGUARD_STEP_SUPPORT, parts));
     }
   add_rejected_support (self);
+  safeguard_incident_pass_milestones (self, first);
 }
 
 void

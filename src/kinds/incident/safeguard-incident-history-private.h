@@ -45,5 +45,19 @@ gboolean *safeguard_incident_history_list_once_needed (SafeguardResult *result);
  * review covers the last one. (transfer container) */
 GPtrArray *safeguard_incident_history_list_harm (SafeguardResult *result, gboolean *is_reviewed);
 
-/* Whether a note that nobody has checked came after a completed action. */
+/* Whether a note that nobody has checked came after the harm was recorded, or after a completed
+ * action. */
 gboolean safeguard_incident_history_has_later_note (SafeguardResult *result);
+/* The set of notes that still have a question to answer. */
+GHashTable *safeguard_incident_history_peek_unchecked (SafeguardResult *result);
+
+/* The events that end earlier steps, in order. An import after the rapid review is one. */
+const GPtrArray *safeguard_incident_history_peek_milestones (SafeguardResult *result);
+/* The last `step-reopened` for the item @id, or NULL. One before the first milestone is ignored. */
+SafeguardEvent *safeguard_incident_history_find_reopening (SafeguardResult *result, const char *id);
+
+/* The notification that also told Ofsted of the first death that @timescale is for, or NULL. */
+SafeguardEvent *safeguard_incident_history_find_death_notice (SafeguardResult *result,
+                                                              const char *timescale);
+/* Whether a death may have been reported after the rest of the incident. */
+gboolean safeguard_incident_history_has_news_of_death (SafeguardResult *result);

@@ -15,12 +15,15 @@
 #include "safeguard-stored-note-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-review-terms-private.h"
+#include "safeguard-incident-milestones-private.h"
+#include "safeguard-case-notes-private.h"
 
 #define AWARE "authority-aware"
 #define NOTIFIED "notification-sent"
 #define NOT_MET "criteria-not-met"
 #define CLOSED "review-closed"
 #define OVERDOSE "overdose"
+#define ABUSE "abuse-or-neglect-known-or-suspected"
 #define DIED "child-died"
 #define HARMED "child-seriously-harmed"
 #define IMPORTED_REVIEW SAFEGUARD_EVENT_IMPORTED
@@ -37,7 +40,10 @@ typedef struct
   GPtrArray *events;        /* in the order in which they happened */
   SafeguardEvent *ending;   /* the first event that ends the immediate actions, or NULL */
   SafeguardEvent *progress; /* reports that it does not cover are new; or NULL */
-  GHashTable *outdated;     /* a set of events */
+  GPtrArray *milestones;
+  GHashTable *reopenings; /* from the id of a step to the last event that reopened it */
+  GHashTable *unchecked;  /* the set of notes that still have a question to answer */
+  GHashTable *outdated;   /* a set of events */
   SafeguardDayNumber last_outdated;
   SafeguardDayNumber restored; /* when the restored timescales start; 0 to leave them as they are */
   GPtrArray *new_acts;
@@ -61,6 +67,9 @@ free_history (gpointer data)
   g_object_unref (self->facts);
   safeguard_incident_reports_free (self->reports);
   g_ptr_array_unref (self->events);
+  g_ptr_array_unref (self->milestones);
+  g_hash_table_unref (self->reopenings);
+  g_hash_table_unref (self->unchecked);
   g_hash_table_unref (self->outdated);
   g_ptr_array_unref (self->new_acts);
   safeguard_protective_steps_free (self->protection);
@@ -316,6 +325,81 @@ overrule_decisions (History *self, SafeguardResult *result)
     }
 }
 
+/* Whether the facts show a death in care or a care leaver's death. */
+static gboolean
+needs_ofsted (const History *self)
+{
+  for (guint i = 0; i < self->reviews->criteria->len; i++)
+    if (!((SafeguardCriterion *)self->reviews->criteria->pdata[i])->rapid_review
+        && self->facts->states[i] == SAFEGUARD_ROW_STATE_YES)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Whether the person was an adult, or abuse and neglect are recorded as not suspected. */
+static gboolean
+is_review_excluded (const History *self)
+{
+  int abuse = safeguard_vocabulary_find (self->reviews->vocabulary, ABUSE);
+
+  for (guint i = 0; i < self->reviews->criteria->len; i++)
+    {
+      const SafeguardCriterion *criterion = self->reviews->criteria->pdata[i];
+      const SafeguardFacts *facts = safeguard_incident_ruling_find_closest (self->facts, i)->facts;
+      gboolean is_denied
+          = abuse != SAFEGUARD_NO_FACT
+            && safeguard_facts_get_flag (facts, (guint)abuse) == SAFEGUARD_TRUTH_ABSENT;
+
+      if (criterion->rapid_review && !is_denied
+          && !safeguard_adult_rule_excludes (self->reviews->adults, criterion->id, facts))
+        return FALSE;
+    }
+
+  return safeguard_incident_ruling_rules_out (self->facts, NULL);
+}
+
+static gboolean
+was_abuse_denied (const History *self)
+{
+  for (guint i = 0; i < self->events->len; i++)
+    {
+      const char *answer = safeguard_event_peek_particular (self->events->pdata[i], ABUSE);
+
+      if (answer != NULL && safeguard_word_to_answer (answer) == 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* One form notifies both the panel and Ofsted. A form that was only for Ofsted starts no rapid
+ * review, so if abuse is suspected later, the panel must be notified from then. */
+static void
+find_notifications_to_ofsted (History *self)
+{
+  SafeguardDayNumber met = G_MAXUINT32;
+
+  if (!needs_ofsted (self) || find_first (self, TYPES (NOTIFIED)) == NULL)
+    return;
+  if (needs_rapid_review (self) && was_abuse_denied (self))
+    get_criteria_time (self, &met);
+  else if (!is_review_excluded (self))
+    return;
+
+  SafeguardEvent *review = find_first (self, safeguard_review_group ("holds-rapid-review"));
+
+  if (review != NULL && get_day (review) < met)
+    return;
+  for (guint i = 0; i < self->events->len; i++)
+    if (is_one_of (self, self->events->pdata[i], TYPES (NOTIFIED))
+        && get_day (self->events->pdata[i]) < met)
+      {
+        g_hash_table_add (self->outdated, self->events->pdata[i]);
+        self->restored = met != G_MAXUINT32 ? met : self->restored;
+      }
+}
+
 static void
 find_outdated (History *self)
 {
@@ -401,6 +485,60 @@ find_death (const History *self, const SafeguardCriterion *criterion)
                  && is_met_on (self, criterion, death.since)
              ? death.since
              : 0;
+}
+
+gboolean
+safeguard_incident_history_has_news_of_death (SafeguardResult *result)
+{
+  const History *self = get_history (result);
+
+  return is_death_news (self) || safeguard_incident_ruling_count_children (self->facts) > 1;
+}
+
+/* When the death of the child at @index was reported. */
+static SafeguardReportTime
+get_death_time (const History *self, guint index)
+{
+  History own = *self;
+
+  if (self->facts->children == NULL)
+    return get_reports (self, DIED).changed;
+  own.reports = safeguard_incident_reports_new (
+      self->result->context.history, safeguard_children_peek (self->result, index)->statements,
+      safeguard_incident_ruling_peek_child (self->facts, index)->facts);
+
+  SafeguardReportTime time = get_reports (&own, DIED).changed;
+
+  safeguard_incident_reports_free (own.reports);
+
+  return time;
+}
+
+SafeguardEvent *
+safeguard_incident_history_find_death_notice (SafeguardResult *result, const char *timescale)
+{
+  const History *self = get_history (result);
+  SafeguardReportTime first = {.position = G_MAXUINT};
+
+  for (guint row = 0; row < self->reviews->criteria->len; row++)
+    {
+      const SafeguardCriterion *criterion = self->reviews->criteria->pdata[row];
+
+      if (criterion->clocks == NULL || g_strcmp0 (criterion->clocks[0], timescale) != 0)
+        continue;
+      for (guint i = 0; i < safeguard_incident_ruling_count_children (self->facts); i++)
+        {
+          if (safeguard_incident_ruling_peek_child (self->facts, i)->states[row]
+              != SAFEGUARD_ROW_STATE_YES)
+            continue;
+
+          SafeguardReportTime time = get_death_time (self, i);
+
+          first = time.position < first.position ? time : first;
+        }
+    }
+
+  return first.at.day != 0 ? find_covering (self, TYPES (NOTIFIED), first) : NULL;
 }
 
 /* The earliest such date for the children who meet the criterion at @index. */
@@ -548,7 +686,7 @@ static void
 add_further_deaths (const SafeguardIncidentPlan *plan, guint row, const SafeguardClock *clock)
 {
   const History *self = get_history (plan->result);
-  const char *const *acts = (const char *const *)clock->rule->met_by;
+  const char *const *acts = TYPES (clock->rule->met_by[0], NOTIFIED);
   guint n = self->facts->children->len;
   g_autofree SafeguardReportTime *times = g_new (SafeguardReportTime, n);
   SafeguardReportTime first = {.position = G_MAXUINT};
@@ -658,6 +796,55 @@ is_new (const History *self, SafeguardReportTime time)
   return !covers (self, self->progress, time);
 }
 
+/* Whether a report at @time came too late for a milestone to end @act. Facts that are typed up
+ * after the decision, with an earlier date, are still covered by the review that is sent. */
+static gboolean
+outlasts_milestones (const History *self, const SafeguardIncidentAct *act, SafeguardReportTime time)
+{
+  History own = *self;
+
+  SafeguardEvent *notified = find_first (self, TYPES (NOTIFIED));
+
+  if (self->milestones->len == 0)
+    return is_new (self, time);
+  if (notified != NULL && time.at.day > get_day (notified)
+      && time.position > self->reports->first_position
+      && safeguard_review_group_has ("answers-later-report", act->id))
+    return TRUE;
+  own.progress = self->milestones->pdata[0];
+
+  return is_new (&own, time)
+         && (find_end (self) == NULL || time.at.day >= get_day (own.progress)
+             || is_new (self, time));
+}
+
+const GPtrArray *
+safeguard_incident_history_peek_milestones (SafeguardResult *result)
+{
+  return get_history (result)->milestones;
+}
+
+SafeguardEvent *
+safeguard_incident_history_find_reopening (SafeguardResult *result, const char *id)
+{
+  return g_hash_table_lookup (get_history (result)->reopenings, id);
+}
+
+static gboolean
+is_reopened (const History *self, const SafeguardIncidentAct *act)
+{
+  g_autofree char *id
+      = safeguard_item_make_id (SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE, act->id, NULL);
+
+  return g_hash_table_contains (self->reopenings, id);
+}
+
+GHashTable *
+safeguard_incident_history_peek_unchecked (SafeguardResult *result)
+{
+  return get_history (result)->unchecked;
+}
+
 gboolean
 safeguard_incident_history_has_later_note (SafeguardResult *result)
 {
@@ -728,15 +915,15 @@ find_unchecked (const History *self)
 /* What is needed while the reports are given to the engine. */
 typedef struct
 {
-  GHashTable *unchecked;            /* a set of notes */
+
   GHashTable *done;                 /* from an immediate action to its last event */
   SafeguardEvent *aware, *decision; /* the first of each, or NULL */
 } Reading;
 
 static gboolean
-is_unchecked (const History *self, const Reading *reading, const SafeguardFactEntry *said)
+is_unchecked (const History *self, const SafeguardFactEntry *said)
 {
-  return g_hash_table_contains (reading->unchecked, said->entry.event) && !said->is_again
+  return g_hash_table_contains (self->unchecked, said->entry.event) && !said->is_again
          && self->reports->facts[said->fact].confirmed < said->entry.number;
 }
 
@@ -768,17 +955,16 @@ report_note (History *self, const Reading *reading, SafeguardEvent *note)
 
       self->has_later_note |= done != NULL && !covers (self, done, time);
     }
-  if (safeguard_stored_note_get_news (safeguard_event_peek_payload (note, NULL))
-          != SAFEGUARD_NEWS_ROUTINE
-      && !safeguard_text_danger_is_account (&self->result->context, note))
-    call_for (self, reading, "worrying-note", time, TRUE);
+  self->has_later_note |= safeguard_case_notes_is_on_open_case (self->result, note)
+                          && !safeguard_text_danger_is_account (&self->result->context, note);
 }
 
-/* Returns the time of all the reports that call for @act. */
+/* Returns the time of all the reports that call for @act. An unchecked note counts only if nothing
+ * else does, so that it brings back no action that has ended. */
 static SafeguardReportTime
 report_act (const History *self, const Reading *reading, const SafeguardIncidentAct *act)
 {
-  SafeguardReportTime all = {0};
+  SafeguardReportTime all = {0}, guessed = {0};
   const SafeguardIncidentReport *report;
   gboolean is_override = act->even_if != NULL && act->unless != NULL
                          && safeguard_table_is_met (act->unless, self->facts->facts);
@@ -791,9 +977,10 @@ report_act (const History *self, const Reading *reading, const SafeguardIncident
            || (is_override && g_strv_contains (act->even_if, get_id (self, fact))))
           && counts (self, report))
         {
-          call_for (self, reading, act->id, report->time,
-                    is_unchecked (self, reading, report->said));
-          safeguard_report_time_add (&all, report->time);
+          gboolean is_guess = is_unchecked (self, report->said);
+
+          call_for (self, reading, act->id, report->time, is_guess);
+          safeguard_report_time_add (is_guess ? &guessed : &all, report->time);
         }
     }
   /* What was done for the first child does not cover one who was reported afterwards. */
@@ -807,7 +994,7 @@ report_act (const History *self, const Reading *reading, const SafeguardIncident
         safeguard_report_time_add (&all, time);
       }
 
-  return all;
+  return all.at.day != 0 ? all : guessed;
 }
 
 static void
@@ -816,7 +1003,7 @@ report_sign (const History *self, const Reading *reading, const SafeguardInciden
   if (!is_sign_of_harm (self->result, (guint)report->said->fact))
     return;
   if (counts (self, report) && is_new (self, report->time)
-      && !(self->has_later_note && is_unchecked (self, reading, report->said)))
+      && !(self->has_later_note && is_unchecked (self, report->said)))
     call_for (self, reading, "new-concern", report->time, FALSE);
   else if (report->time.at.day > get_day (self->events->pdata[0])
            || (reading->decision != NULL && !covers (self, reading->decision, report->time))
@@ -864,9 +1051,9 @@ follow_protection (History *self)
 {
   const GPtrArray *acts = self->reviews->acts;
   g_autoptr (SafeguardRapidReview) rapid = safeguard_rapid_review_new (self->result);
-  g_autoptr (GHashTable) unchecked = find_unchecked (self);
+
   g_autofree SafeguardReportTime *times = g_new (SafeguardReportTime, acts->len);
-  Reading reading = {unchecked, rapid->done, find_first (self, TYPES (AWARE)),
+  Reading reading = {rapid->done, find_first (self, TYPES (AWARE)),
                      find_first (self, safeguard_review_group ("decides-criteria"))};
   const SafeguardIncidentReport *report;
 
@@ -875,7 +1062,7 @@ follow_protection (History *self)
     {
       SafeguardEvent *event = self->events->pdata[i];
 
-      if (g_hash_table_contains (unchecked, event))
+      if (g_hash_table_contains (self->unchecked, event))
         report_note (self, &reading, event);
       safeguard_protective_steps_add_event (
           self->protection, safeguard_result_find_entry (self->result, event, NULL),
@@ -899,7 +1086,7 @@ follow_protection (History *self)
       if (!safeguard_incident_ruling_calls_for (self->facts, act)
           || (done != NULL && !safeguard_protective_steps_is_open (self->protection, act->id)))
         continue;
-      if (is_new (self, times[i]))
+      if (outlasts_milestones (self, act, times[i]) || is_reopened (self, act))
         g_ptr_array_add (self->new_acts, act);
       if (done != NULL && !self->has_later_note)
         explain_early_action (self, done, times[i].position);
@@ -982,7 +1169,7 @@ safeguard_incident_history_list_harm (SafeguardResult *result, gboolean *is_revi
   const History *self = get_history (result);
   g_autoptr (GPtrArray) entries
       = safeguard_statements_list (safeguard_case_events_peek_statements (result));
-  SafeguardEvent *end = find_end (self);
+  SafeguardEvent *end = self->milestones->len > 0 ? self->milestones->pdata[0] : NULL;
   GPtrArray *events = g_ptr_array_new ();
   gboolean is_known[2] = {FALSE, FALSE};
 
@@ -1087,6 +1274,30 @@ remove_reopened (History *self)
   return undone;
 }
 
+static void
+find_milestones (History *self)
+{
+  GPtrArray *milestones = self->milestones
+      = safeguard_incident_milestones_list (self->reviews, self->events, self->outdated);
+  guint place = 0;
+
+  while (self->imported_review != NULL && place < milestones->len
+         && get_day (milestones->pdata[place]) <= get_day (self->imported_review))
+    place++;
+  if (self->imported_review != NULL && !g_ptr_array_find (milestones, self->imported_review, NULL))
+    g_ptr_array_insert (milestones, (int)place, self->imported_review);
+  for (guint i = 0; milestones->len > 0 && i < self->events->len; i++)
+    {
+      SafeguardEvent *event = self->events->pdata[i];
+      const char *step = safeguard_event_is_of_type (event, SAFEGUARD_EVENT_STEP_REOPENED)
+                             ? safeguard_event_peek_particular (event, SAFEGUARD_FIELD_STEP)
+                             : NULL;
+
+      if (step != NULL && get_day (event) >= get_day (milestones->pdata[0]))
+        g_hash_table_insert (self->reopenings, (gpointer)step, event);
+    }
+}
+
 gboolean
 safeguard_incident_history_read (SafeguardResult *result,
                                  SafeguardIncident *incident,
@@ -1118,6 +1329,8 @@ safeguard_incident_history_read (SafeguardResult *result,
     self->imported_review = import;
   self->outdated = g_hash_table_new (NULL, NULL);
   self->new_acts = g_ptr_array_new ();
+  self->reopenings = g_hash_table_new (g_str_hash, g_str_equal);
+  self->unchecked = find_unchecked (self);
   self->ending = find_first (self, safeguard_review_group ("ends-immediate-actions"));
   g_object_set_qdata_full (G_OBJECT (result), history_quark (), self, free_history);
   find_outdated (self);
@@ -1125,6 +1338,8 @@ safeguard_incident_history_read (SafeguardResult *result,
   for (guint i = 0; self->last_outdated != 0 && i < undone->len; i++)
     g_hash_table_add (self->outdated, undone->pdata[i]);
   overrule_decisions (self, result);
+  find_notifications_to_ofsted (self);
+  find_milestones (self);
 
   SafeguardEvent *end = find_end (self);
 
@@ -1139,7 +1354,7 @@ safeguard_incident_history_read (SafeguardResult *result,
   safeguard_case_copy_facts (SAFEGUARD_CASE (alone), SAFEGUARD_CASE (incident));
   alone->children = incident->children != NULL ? g_ptr_array_ref (incident->children) : NULL;
   end_old_acts (self, alone, result->context.at);
-  if (end != NULL)
+  if (self->milestones->len > 0)
     end_old_acts (self, incident, result->context.at);
   self->first_answer = safeguard_reviews_assess_at (self->reviews, alone, at, error);
 

@@ -73,6 +73,8 @@ void safeguard_incident_propose_act (const SafeguardIncidentPlan *self,
 void safeguard_incident_propose_rapid_review (const SafeguardIncidentPlan *self);
 void safeguard_incident_propose_local_review (const SafeguardIncidentPlan *self);
 void safeguard_incident_propose_added_steps (const SafeguardIncidentPlan *self);
+/* Telling the national panel of a changed decision, and waiting for its response. */
+void safeguard_incident_propose_panel_steps (const SafeguardIncidentPlan *self);
 void safeguard_incident_propose_actions (const SafeguardIncidentPlan *self);
 void safeguard_incident_propose_further_deaths (const SafeguardIncidentPlan *self);
 /* Makes steps wait for the draft, and keeps local dates within the deadline that they serve. */
@@ -81,6 +83,8 @@ void safeguard_incident_fit_local_dates (const SafeguardIncidentPlan *self);
 SafeguardDayNumber safeguard_incident_find_last_resumption (const SafeguardIncidentPlan *self);
 /* Whether that took @item off its own timescale. */
 gboolean safeguard_incident_item_is_retimed (SafeguardChecklistItem *item);
+/* Cites the law for each legal duty, and makes each reminder advice on its task. */
+void safeguard_incident_label_duties (const SafeguardIncidentPlan *self);
 /* Chooses and words the steps of the rapid review that the summary shows. @asked is the headline's
  * item, or NULL. */
 void safeguard_incident_show_rapid_review (const SafeguardIncidentPlan *self,

@@ -24,6 +24,9 @@
 #include "safeguard-vote-event-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-review-terms-private.h"
+#include "safeguard-case-notes-private.h"
+#include "safeguard-incident-details-private.h"
+#include "safeguard-incident-milestones-private.h"
 
 #define AWARE "authority-aware"
 #define NOTIFYING "notify-serious-incident"
@@ -37,9 +40,15 @@ is_type (SafeguardEvent *event, const char *type)
 static gboolean
 is_act (SafeguardEvent *event)
 {
-  return !safeguard_is_case_event (safeguard_event_get_event_type (event))
-         && !is_type (event, SAFEGUARD_EVENT_VOTE)
-         && !is_type (event, SAFEGUARD_EVENT_COUNCIL_INVOLVED);
+  static const char *const others[] = {SAFEGUARD_EVENT_VOTE,
+                                       SAFEGUARD_EVENT_COUNCIL_INVOLVED,
+                                       SAFEGUARD_EVENT_STEP_REOPENED,
+                                       SAFEGUARD_EVENT_INCIDENT_DETAILS,
+                                       SAFEGUARD_EVENT_INCIDENT_REFERRED,
+                                       NULL};
+  const char *type = safeguard_event_get_event_type (event);
+
+  return !safeguard_is_case_event (type) && !safeguard_ids_contain (others, type);
 }
 
 /* The duties run from when the council found out, however long ago the incident was. */
@@ -54,7 +63,9 @@ find_day (const GPtrArray *events, SafeguardDayNumber otherwise)
 
       if (is_type (events->pdata[i], AWARE) && (aware == 0 || day < aware))
         aware = day;
-      if (is_act (events->pdata[i]) && (act == 0 || day < act))
+      if ((is_act (events->pdata[i])
+           || is_type (events->pdata[i], SAFEGUARD_EVENT_INCIDENT_REFERRED))
+          && (act == 0 || day < act))
         act = day;
     }
 
@@ -141,9 +152,12 @@ describe (const SafeguardContext *context, const char *type, GError **error)
 
   if (fields != NULL)
     return fields;
-  fields = strcmp (type, SAFEGUARD_EVENT_COUNCIL_INVOLVED) == 0
-               ? safeguard_councils_describe ()
-               : describe_act (context, reviews, type, error);
+  if (strcmp (type, SAFEGUARD_EVENT_COUNCIL_INVOLVED) == 0)
+    fields = safeguard_councils_describe ();
+  else if (strcmp (type, SAFEGUARD_EVENT_STEP_REOPENED) == 0)
+    fields = safeguard_step_reopened_describe ();
+  else if ((fields = safeguard_incident_details_describe (type)) == NULL)
+    fields = describe_act (context, reviews, type, error);
 
   return fields != NULL ? safeguard_fields_keep (context->policy, key, fields) : NULL;
 }
@@ -158,6 +172,9 @@ check (const SafeguardContext *context,
     return TRUE;
   if (is_type (event, SAFEGUARD_EVENT_VOTE))
     return safeguard_vote_event_check (context->policy, event, error);
+  if (is_type (event, SAFEGUARD_EVENT_INCIDENT_DETAILS)
+      || is_type (event, SAFEGUARD_EVENT_INCIDENT_REFERRED))
+    return safeguard_incident_details_check (event, error);
   if (!is_act (event))
     return safeguard_children_check (context, event, error)
            && safeguard_case_events_check (context, event, replaced, error);
@@ -294,9 +311,9 @@ follow (SafeguardReviews *reviews,
 }
 
 static gboolean
-records_harm (SafeguardEvent *event)
+records_fact (SafeguardEvent *event, const char *group)
 {
-  for (const char *const *id = safeguard_review_group ("harm"); *id != NULL; id++)
+  for (const char *const *id = safeguard_review_group (group); *id != NULL; id++)
     {
       const char *answer = safeguard_event_peek_particular (event, *id);
 
@@ -309,20 +326,57 @@ records_harm (SafeguardEvent *event)
   return FALSE;
 }
 
-/* Free text is read against this date, to tell the harm under review from new danger. */
+/* Free text is read against the incident's date, to tell the harm under review from new danger. A
+ * note that follows the harm, or the decision to notify it, is read for what is new. */
 static void
-date_incident (SafeguardContext *context)
+date_incident (SafeguardResult *result)
 {
+  SafeguardContext *context = &result->context;
   const GPtrArray *events = safeguard_history_get_events (context->history);
 
   context->incident_day = find_day (events, context->at.day);
-  for (guint i = 0; i < events->len; i++)
-    if (records_harm (events->pdata[i]))
-      {
-        context->has_harm = TRUE;
-        context->incident_day
-            = MIN (context->incident_day, safeguard_event_peek_moment (events->pdata[i])->day);
-      }
+  for (guint i = events->len; i-- > 0;)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      gboolean is_harm = records_fact (event, "harm");
+
+      if (records_fact (event, "cause")
+          || safeguard_review_group_has ("holds-rapid-review",
+                                         safeguard_event_get_event_type (event)))
+        safeguard_case_notes_set_cause_known (result);
+
+      if (is_harm
+          || safeguard_review_group_has ("accepts-criteria",
+                                         safeguard_event_get_event_type (event)))
+        safeguard_case_notes_open_from (result, event, safeguard_review_group ("never-routine"));
+      if (!is_harm)
+        continue;
+      context->has_harm = TRUE;
+      context->incident_day = MIN (context->incident_day, safeguard_event_peek_moment (event)->day);
+    }
+}
+
+/* Gives the rules the events that others stand for. @review may be NULL. */
+static void
+count_implied (SafeguardResult *result, SafeguardIncident *incident, SafeguardReview *review)
+{
+  SafeguardEvent *referral = safeguard_incident_find_assumed_start (result);
+  g_autoptr (SafeguardEvent) aware
+      = referral != NULL ? safeguard_event_retype (referral, AWARE, NULL) : NULL;
+
+  if (aware != NULL)
+    count_act (result, incident, review, aware);
+  for (const char *const *id = safeguard_review_group ("for-each-death"); *id != NULL; id++)
+    {
+      SafeguardEvent *notice = safeguard_incident_history_find_death_notice (result, *id);
+      const SafeguardTimescaleRule *rule
+          = notice != NULL ? safeguard_timescales_find (incident->reviews->timescales, *id, NULL)
+                           : NULL;
+
+      if (rule != NULL)
+        safeguard_record_append_at (SAFEGUARD_RECORD (incident), rule->met_by[0],
+                                    safeguard_event_peek_moment (notice), NULL);
+    }
 }
 
 static gboolean
@@ -332,6 +386,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
   if (reviews == NULL)
     return FALSE;
+  safeguard_incident_details_read (result);
   if (reviews->procedure != NULL)
     safeguard_imported_read (result, reviews->procedure);
 
@@ -342,22 +397,23 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
   g_autoptr (GPtrArray) votes = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GDateTime) at = safeguard_moment_to_clock (&SAFEGUARD_RULING (result)->at);
 
-  date_incident (&result->context);
+  date_incident (result);
   safeguard_children_fill (result, incident);
   if (!safeguard_incident_history_read (result, incident, error))
     return FALSE;
 
-  g_autoptr (SafeguardRapidReview) rapid
-      = safeguard_rapid_review_is_used (context) ? safeguard_rapid_review_new (result) : NULL;
+  g_autoptr (SafeguardRapidReview) rapid = safeguard_rapid_review_new (result);
+
+  count_implied (result, incident, review);
 
   for (guint i = 0; i < events->len; i++)
     if (is_only_of_rapid_review (reviews, safeguard_event_get_event_type (events->pdata[i])))
       safeguard_rapid_review_count_event (result, review, events->pdata[i]);
     else if (is_act (events->pdata[i])
              && !safeguard_incident_history_is_outdated (result, events->pdata[i])
-             && (rapid == NULL || !safeguard_rapid_review_meets_again (rapid, events->pdata[i])))
+             && !safeguard_rapid_review_is_revision (rapid, events->pdata[i]))
       count_act (result, incident, review, events->pdata[i]);
-  if (rapid != NULL)
+  if (safeguard_rapid_review_is_used (context))
     safeguard_rapid_review_count (rapid, incident, review);
 
   SafeguardRuling *view = assess_votes (result, votes);
@@ -393,16 +449,16 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
         return FALSE;
       safeguard_incident_history_restart (result, &SAFEGUARD_PROCEEDING_RULING (position)->clocks);
       safeguard_review_ruling_apply_facts (position, facts);
+      safeguard_review_accept_gaps (position, facts);
       safeguard_local_events_apply (result, position);
       safeguard_local_dates_follow_plan (position);
       safeguard_result_take_part (result, position);
     }
   safeguard_rapid_review_add_clocks (result);
-  if (rapid != NULL)
-    safeguard_rapid_review_add_meeting (rapid);
+  safeguard_rapid_review_add_meeting (rapid);
   for (guint i = 0; i < votes->len; i++)
     safeguard_result_take_part (result, g_object_ref (votes->pdata[i]));
-  safeguard_imported_remove_breaches (result);
+  safeguard_incident_milestones_remove_breaches (result);
 
   return TRUE;
 }
@@ -605,6 +661,8 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
 
   if (is_open && !has_only_actions && !has_event (context, AWARE))
     safeguard_acts_add_step (result, out, AWARE, NULL);
+  if (safeguard_history_get_events (context->history)->len == 0)
+    safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_INCIDENT_REFERRED, NULL);
   if (is_open || safeguard_case_events_need_review (result)
       || safeguard_incident_history_is_new (result, NULL)
       || safeguard_incident_history_has_later_note (result)
@@ -619,7 +677,11 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
   safeguard_local_events_add_steps (result, out);
   safeguard_rapid_review_add_steps (result, out);
   if (is_open && !has_only_actions)
-    safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_COUNCIL_INVOLVED, NULL);
+    {
+      safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_INCIDENT_DETAILS, NULL);
+      safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_COUNCIL_INVOLVED, NULL);
+    }
+  safeguard_incident_offer_reopening (result, out);
   if (review != NULL && review->progress->risk)
     safeguard_acts_add_step (result, out, "immediate-risk-ended", NULL);
   if (is_open)
@@ -738,7 +800,8 @@ add_types (const SafeguardContext *context, GStrvBuilder *out)
 
   safeguard_case_events_add_types (out);
   g_strv_builder_add (out, SAFEGUARD_EVENT_VOTE);
-  g_strv_builder_add (out, SAFEGUARD_EVENT_COUNCIL_INVOLVED);
+  g_strv_builder_add_many (out, SAFEGUARD_EVENT_COUNCIL_INVOLVED, SAFEGUARD_EVENT_INCIDENT_REFERRED,
+                           SAFEGUARD_EVENT_INCIDENT_DETAILS, SAFEGUARD_EVENT_STEP_REOPENED, NULL);
   g_strv_builder_addv (out, events);
   safeguard_acts_add_types (reviews->procedure, out);
   safeguard_local_events_add_types (out);

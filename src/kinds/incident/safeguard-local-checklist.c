@@ -55,6 +55,7 @@ add_reviewer (const SafeguardIncidentPlan *self)
                      : safeguard_review_step_say (self->changes, "reviewer-independent", "name"),
          .state = is_doubted ? SAFEGUARD_ITEM_STATE_DUE : find_open_state (review),
          .citations = rule,
+         .outlasts_milestones = is_doubted && independent == SAFEGUARD_ANSWER_NO,
          .act = independent == SAFEGUARD_ANSWER_NO ? SAFEGUARD_EVENT_REVIEWER_APPOINTED
                                                    : SAFEGUARD_EVENT_REVIEWER_CHECKED};
 
@@ -139,6 +140,15 @@ add_unpublished_report (const SafeguardIncidentPlan *self)
 }
 
 static void
+postpone_publication (SafeguardChecklistItem *item)
+{
+  SafeguardItemParts parts = *PARTS (item);
+
+  parts.is_postponed = parts.is_minor = TRUE;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
+static void
 add_planned_date (const SafeguardIncidentPlan *self)
 {
   SafeguardReviewRuling *review = self->review;
@@ -161,7 +171,11 @@ add_planned_date (const SafeguardIncidentPlan *self)
 
   /* Publication waits for the planned date, but missing it is not a breach. */
   parts.suggested = parts.due < self->result->context.at.day;
-  if (parts.due > self->result->context.at.day)
+  /* A new plan takes the place of a missed date, which stays overdue. */
+  if (parts.due >= self->result->context.at.day
+      && PARTS (published)->state == SAFEGUARD_ITEM_STATE_OVERDUE)
+    postpone_publication (published);
+  else if (parts.due > self->result->context.at.day)
     parts.state = SAFEGUARD_ITEM_STATE_LATER;
   if (find_open_state (review) != SAFEGUARD_ITEM_STATE_DUE)
     parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
@@ -186,14 +200,22 @@ postpone_closing (const SafeguardIncidentPlan *self)
   safeguard_checklist_item_set_parts (old, &parts);
 }
 
-/* The partners may change their minds after the record has moved on to its action plan. */
+/* The partners may change their minds after the record has moved on to its action plan. They may
+ * also choose a review that has no rapid review before it. */
 static void
 restore_commissioning (const SafeguardIncidentPlan *self)
 {
   SafeguardChecklistItem *old = safeguard_incident_find_item (self, COMMISSIONED);
 
-  if (old == NULL || safeguard_incident_item_is_pending (PARTS (old))
-      || g_hash_table_size (self->rapid->replaced) == 0
+  gboolean is_discretionary
+      = self->phase == SAFEGUARD_ITEM_STATE_NOT_NEEDED
+        || (self->phase == SAFEGUARD_ITEM_STATE_LATER
+            && safeguard_incident_ruling_get_rapid_review (self->incident) == SAFEGUARD_ANSWER_NO);
+
+  if (old == NULL || safeguard_item_parts_is_open (PARTS (old))
+      || (!is_discretionary
+          && (safeguard_incident_item_is_pending (PARTS (old))
+              || g_hash_table_size (self->rapid->replaced) == 0))
       || find_open_state (self->review) != SAFEGUARD_ITEM_STATE_DUE
       || safeguard_review_ruling_has_state (self->review, "commissioned"))
     return;
@@ -201,6 +223,7 @@ restore_commissioning (const SafeguardIncidentPlan *self)
   SafeguardItemParts parts = *PARTS (old);
 
   parts.state = SAFEGUARD_ITEM_STATE_DUE;
+  parts.ended_by = parts.ended_because = NULL;
   safeguard_checklist_item_set_parts (old, &parts);
 }
 

@@ -12,6 +12,9 @@
 #include "safeguard-meeting-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-review-returns-private.h"
+#include "safeguard-incident-milestones-private.h"
+#include "safeguard-review-terms-private.h"
+#include "safeguard-entry-order-private.h"
 
 #define QUORATE_MEETING "quorate-meeting"
 #define PARTNERS_DECISION "partners-decision"
@@ -26,6 +29,37 @@ get_day (SafeguardEvent *event)
 
 /* --- returns */
 
+/* Whether the partners found that the criteria are not met, after they had asked @agency. */
+static gboolean
+was_called_off (const SafeguardRapidReview *review, const SafeguardAgency *agency)
+{
+  SafeguardEvent *decision = safeguard_rapid_review_find (review, "criteria-not-met");
+  SafeguardEvent *request = agency->request != NULL
+                                ? safeguard_history_find (review->result->context.history,
+                                                          safeguard_event_get_id (agency->request))
+                                : NULL;
+
+  if (decision == NULL || request == NULL)
+    return FALSE;
+
+  SafeguardEntry decided = safeguard_result_find_entry (review->result, decision, NULL);
+  SafeguardEntry asked = safeguard_result_find_entry (review->result, request, NULL);
+
+  return safeguard_entry_is_dated_before (&asked, &decided)
+         || safeguard_entry_covers (&decided, &asked);
+}
+
+/* (transfer full) */
+static char *
+make_return_id (const SafeguardAgency *agency)
+{
+  g_autofree char *key = g_strdelimit (g_strdup (agency->key), " ", '-');
+
+  return safeguard_item_make_id (
+      SAFEGUARD_EVENT_INFORMATION_RECEIVED, key,
+      agency->repeated_by != NULL ? safeguard_event_get_id (agency->repeated_by) : NULL);
+}
+
 /* Fills in the state and the dates of a return. */
 static void
 describe_return (const SafeguardRapidReview *review,
@@ -35,7 +69,7 @@ describe_return (const SafeguardRapidReview *review,
                  SafeguardItemParts *parts)
 {
   SafeguardReturnDate date = safeguard_review_get_return_date (ruling, agency);
-  SafeguardDayNumber sent = get_day (safeguard_rapid_review_find (review, "rapid-review-sent"));
+  g_autofree char *id = make_return_id (agency);
 
   parts->due = date.day;
   parts->suggested = date.day != 0 && date.is_suggested;
@@ -43,12 +77,21 @@ describe_return (const SafeguardRapidReview *review,
   parts->state = safeguard_item_parts_find_state (parts, review->result->context.at.day);
   if (parts->suggested && parts->state == SAFEGUARD_ITEM_STATE_OVERDUE)
     parts->state = SAFEGUARD_ITEM_STATE_DUE;
-  /* A request made after the rapid review was sent is still open. */
-  if (parts->done == 0 && phase == SAFEGUARD_ITEM_STATE_NOT_RECORDED
-      && (sent == 0 || agency->asked <= sent || ruling->progress->outcome != NULL))
+  if (parts->done != 0 || safeguard_incident_history_find_reopening (review->result, id) != NULL)
+    return;
+
+  SafeguardEvent *milestone = safeguard_incident_milestones_find_for_return (review, agency);
+
+  if (phase == SAFEGUARD_ITEM_STATE_NOT_NEEDED && was_called_off (review, agency))
     parts->state = phase;
-  else if (parts->done == 0 && phase == SAFEGUARD_ITEM_STATE_NOT_NEEDED)
-    parts->state = phase;
+  else if (milestone != NULL)
+    {
+      parts->state = SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+      parts->ended_by = safeguard_event_get_id (milestone);
+      parts->ended_because = safeguard_incident_milestone_explain (milestone);
+      parts->is_ended_undone
+          = parts->due != 0 && !parts->suggested && parts->due < get_day (milestone);
+    }
 }
 
 SafeguardItemState
@@ -204,8 +247,7 @@ get_return (const SafeguardAgency *agency)
 static void
 add_return (const SafeguardIncidentPlan *self, const SafeguardAgency *agency, SafeguardClock *clock)
 {
-  g_autofree char *key = g_strdelimit (g_strdup (agency->key), " ", '-');
-  g_autofree char *id = safeguard_item_make_id (SAFEGUARD_EVENT_INFORMATION_RECEIVED, key, NULL);
+  g_autofree char *id = make_return_id (agency);
   gboolean is_nil = safeguard_agency_is_nil (agency);
   g_autofree char *name
       = is_nil || agency->n_asked == 0
@@ -305,8 +347,7 @@ add_decision (const SafeguardIncidentPlan *self)
 
   if (safeguard_rapid_review_is_decided (review))
     parts.name = safeguard_review_step_say (self->changes, "partners-decided", "name");
-  if (safeguard_rapid_review_is_decided (review) || self->phase == SAFEGUARD_ITEM_STATE_NOT_NEEDED
-      || self->is_closed)
+  if (safeguard_rapid_review_is_decided (review) || self->phase == SAFEGUARD_ITEM_STATE_NOT_NEEDED)
     parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
   for (const SafeguardRecommendation *one = safeguard_recommendations; one->id != NULL; one++)
     safeguard_incident_item_complete (&parts, safeguard_rapid_review_find (review, one->decision));
@@ -409,12 +450,7 @@ settle_state (const SafeguardIncidentPlan *self, SafeguardItemParts *parts)
                || (parts->state == SAFEGUARD_ITEM_STATE_LATER
                    && !safeguard_review_ruling_is_under_way (self->review))))
     parts->state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
-  else if (self->review->local != NULL && self->review->local->closed_early != 0
-           && parts->state == SAFEGUARD_ITEM_STATE_DUE && (parts->due == 0 || parts->suggested))
-    {
-      parts->state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
-      parts->ended_because = "The review was closed, apart from its actions.";
-    }
+
   move_deadline (self, parts);
 }
 
@@ -429,6 +465,10 @@ safeguard_incident_propose_act (const SafeguardIncidentPlan *self,
       && g_hash_table_contains (self->rapid->replaced, parts.id))
     safeguard_incident_item_complete (&parts, safeguard_rapid_review_find (self->rapid, parts.id));
   settle_state (self, &parts);
+  if (parts.state != SAFEGUARD_ITEM_STATE_DONE && parts.clock != NULL
+      && safeguard_review_group_has ("for-each-death", parts.clock->rule->id))
+    safeguard_incident_item_complete (
+        &parts, safeguard_incident_history_find_death_notice (self->result, parts.clock->rule->id));
   safeguard_incident_add_step (self, parts.id, stage, parts);
 }
 
@@ -468,9 +508,8 @@ add_action (const SafeguardIncidentPlan *self,
                               .citations = action->citations,
                               .clock = clock};
 
-  parts.state = action->agreed == NULL && !action->is_new && self->is_past_first_steps
-                    ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
-                    : safeguard_item_parts_find_state (&parts, today);
+  parts.state = safeguard_item_parts_find_state (&parts, today);
+  parts.outlasts_milestones = action->is_new;
   safeguard_incident_item_complete (&parts, action->done);
   if (action->agreed == NULL)
     {

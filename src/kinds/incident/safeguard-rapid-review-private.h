@@ -84,6 +84,9 @@ typedef struct
   GPtrArray *events;        /* all of them, in the order in which they happened */
   GHashTable *first;        /* from the id of an act or a type to its first event */
   GHashTable *replaced;     /* from the id of an act to its latest event that no longer applies */
+  GHashTable *revisions;    /* the set of events that do a step of the rapid review again */
+  gboolean is_queried;      /* the national panel has responded with anything but agreement */
+  gboolean is_disputed;     /* the national panel disagrees, so it has had the review */
   SafeguardEvent *convened; /* the panel's latest meeting, or NULL */
   GPtrArray *attendance;    /* the events for that meeting */
   SafeguardEvent *recommendation; /* the latest, or NULL */
@@ -103,8 +106,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardRapidReview, safeguard_rapid_review_free
 const char *safeguard_rapid_review_get_type_of (SafeguardReviews *reviews, SafeguardEvent *event);
 /* The first event of the act or type @id, or NULL. */
 SafeguardEvent *safeguard_rapid_review_find (const SafeguardRapidReview *self, const char *id);
-/* Whether @event is a further meeting of the panel, which the rules would report as a repeat. */
-gboolean safeguard_rapid_review_meets_again (const SafeguardRapidReview *self,
+/* Whether @event is a further meeting of the panel or a revised review, which the rules would
+ * report as a repeat. */
+gboolean safeguard_rapid_review_is_revision (const SafeguardRapidReview *self,
                                              SafeguardEvent *event);
 /* How the words or the id of an action are compared. (transfer full) */
 char *safeguard_immediate_action_make_key (const char *text);

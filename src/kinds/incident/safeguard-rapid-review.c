@@ -15,6 +15,7 @@
 #include "safeguard-note-review-private.h"
 #include "safeguard-review-changes-private.h"
 #include "safeguard-review-returns-private.h"
+#include "safeguard-review-terms-private.h"
 
 const char *
 safeguard_rapid_review_get_type_of (SafeguardReviews *reviews, SafeguardEvent *event)
@@ -110,14 +111,50 @@ read_sign_off (SafeguardRapidReview *self, SafeguardEvent *event, gboolean may_b
     self->last_sign_off = event;
 }
 
+static gboolean
+asks_for_more (SafeguardEvent *answer)
+{
+  const char *outcome = safeguard_event_peek_particular (answer, "outcome");
+
+  return outcome != NULL && !g_str_equal (outcome, "agrees");
+}
+
+/* Sending again answers the national panel, even if nobody recorded the first sending. A repeat on
+ * the same day is probably a second entry for the same step, unless the panel met twice. */
+static gboolean
+is_revision (const SafeguardRapidReview *self, SafeguardEvent *event, const char *type)
+{
+  SafeguardEvent *first = safeguard_rapid_review_find (self, type);
+
+  if (!safeguard_review_group_has ("revises-rapid-review", type))
+    return FALSE;
+  if (first == NULL)
+    return self->is_disputed && g_str_equal (type, "rapid-review-sent");
+  if (g_str_equal (type, SAFEGUARD_EVENT_PANEL_CONVENED))
+    return get_day (event) > get_day (first)
+           || safeguard_rapid_review_find (self, SAFEGUARD_EVENT_PANEL_ATTENDED) != NULL;
+
+  return safeguard_rapid_review_find (self, SAFEGUARD_EVENT_PANEL_ANSWERED) != NULL
+         || (get_day (event) > get_day (first)
+             && safeguard_rapid_review_find (self, "rapid-review-sent") != NULL);
+}
+
 static void
 read_event (SafeguardRapidReview *self, SafeguardEvent *event)
 {
   const char *type = safeguard_rapid_review_get_type_of (self->reviews, event);
   gboolean is_whole = strcmp (type, SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF) == 0;
 
-  if (!g_hash_table_contains (self->first, type))
+  if (is_revision (self, event, type))
+    g_hash_table_add (self->revisions, event);
+  else if (!g_hash_table_contains (self->first, type))
     g_hash_table_insert (self->first, (char *)type, event);
+  if (g_str_equal (type, SAFEGUARD_EVENT_PANEL_ANSWERED))
+    {
+      self->is_queried |= asks_for_more (event);
+      self->is_disputed
+          |= g_strcmp0 (safeguard_event_peek_particular (event, "outcome"), "disagrees") == 0;
+    }
   if (strcmp (type, SAFEGUARD_EVENT_PANEL_CONVENED) == 0)
     read_convened (self, event);
   else if (strcmp (type, SAFEGUARD_EVENT_PANEL_ATTENDED) == 0)
@@ -164,6 +201,7 @@ safeguard_rapid_review_new (SafeguardResult *result)
   self->events = safeguard_history_sort_events (result->context.history);
   self->first = g_hash_table_new (safeguard_id_hash, g_str_equal);
   self->replaced = g_hash_table_new (g_str_hash, g_str_equal);
+  self->revisions = g_hash_table_new (NULL, NULL);
   self->attendance = g_ptr_array_new ();
   self->sign_offs = g_hash_table_new (g_str_hash, g_str_equal);
   self->done = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
@@ -186,6 +224,7 @@ safeguard_rapid_review_free (SafeguardRapidReview *self)
   g_ptr_array_unref (self->events);
   g_hash_table_unref (self->first);
   g_hash_table_unref (self->replaced);
+  g_hash_table_unref (self->revisions);
   g_ptr_array_unref (self->attendance);
   g_hash_table_unref (self->sign_offs);
   g_hash_table_unref (self->done);
@@ -199,11 +238,9 @@ safeguard_rapid_review_find (const SafeguardRapidReview *self, const char *id)
 }
 
 gboolean
-safeguard_rapid_review_meets_again (const SafeguardRapidReview *self, SafeguardEvent *event)
+safeguard_rapid_review_is_revision (const SafeguardRapidReview *self, SafeguardEvent *event)
 {
-  return safeguard_rapid_review_find (self, SAFEGUARD_EVENT_PANEL_ATTENDED) != NULL
-         && strcmp (safeguard_event_get_event_type (event), SAFEGUARD_EVENT_PANEL_CONVENED) == 0
-         && event != safeguard_rapid_review_find (self, SAFEGUARD_EVENT_PANEL_CONVENED);
+  return g_hash_table_contains (self->revisions, event);
 }
 
 /* --- immediate actions */

@@ -33,7 +33,7 @@ stages:
     Rapid and local reviews:
       [information-*, returns-complete, facts-gathered, rapid-review-*, review-*, panel-answered, local-review-*, report-*, publication-*]
   incident:
-    What happened: [immediate-*, facts, note, note-reviewed, "*-aware", council-involved]
+    What happened: [referral-received, immediate-*, facts, incident-details, note, note-reviewed, "*-aware", council-involved, step-reopened]
     Notification: [criteria-*, partners-*, vote, notification-sent, secretary-of-state-*]
     Rapid review:
       [information-requested, reminder-sent, information-*, returns-complete, facts-gathered, rapid-review-convened, attended,

@@ -22,9 +22,6 @@ casework:
   steps:
     # Any immediate action that is not listed below. A note starts it again only when someone confirms the note.
     other: {for: [[asked, {not: unchecked}]]}
-    # An unchecked note that may describe something new.
-    worrying-note: {for: [asked]}
-    other-children: {for: [[asked, {not: unchecked}], {asks: worrying-note}]}
     new-concern: &concern {for: [asked], done-by: [immediate-action-determined, immediate-action-done]}
     # A sign that no longer needs its own response. The checklist still shows whether it had one.
     covered-concern: *concern

@@ -2,9 +2,14 @@
 # The steps on the checklist of each kind of record below. These defaults apply to every edition, including pinned
 # ones. Under `record-steps`, a pack can change any key that is here, and can give any step a `who`.
 
-# Wording that concerns and incidents share.
+# Wording that several kinds of record share.
 common:
   due-today: {by: "today, which is the due date"}
+  # An immediate risk that nobody ended, in an incident or a dispute that has moved on.
+  earlier-risk:
+    headline: Check now whether the immediate risk of {day} has ended.
+    short: "Now: check whether the risk has ended"
+    do: If a child is still in danger, call 999. Otherwise, record that the danger has ended.
 
 # `ended-by` lists the events that make a step unnecessary, and `covered-by` the steps that ask for the same thing.
 concern:
@@ -573,6 +578,7 @@ dispute:
     do-unknown: Find out who decides this, and take it to them.
     done: Taken to the people who deal with this subject
     who: those who disagree
+  secretary-of-state: {name: Escalate to the Secretary of State, done: Referred to the Secretary of State, who: the lead safeguarding partners}
   if-at-risk:
     name: Escalate if the child is at risk
     do: If the child is at risk, escalate now. Keep helping the child.
@@ -604,4 +610,5 @@ dispute:
     headline: Find out today whether a child is at risk.
     short: "Today: find out whether a child is at risk"
     why: The person who raised the disagreement was not sure.
+    why-suggested: The words of the challenge may describe harm to a child.
     who: whoever raised the disagreement

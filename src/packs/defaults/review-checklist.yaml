@@ -115,6 +115,7 @@ support-other-children:
 
 # The reason for any of those actions once the review has been sent or closed.
 report-after-review: {why: The earlier review does not cover a new report.}
+reopened-step: {why: "This task was reopened, and is not recorded as done."}
 note-after-action:
   order: 25
   comes-first: before-deadlines
@@ -134,9 +135,12 @@ agreed-action-today:
 agreed-action-later: {headline: "Carry out the agreed action by {day}.", why: *agreed, in-summary: true}
 
 # Notification.
+referral-received: {order: 10, stage: awareness, name: An agency refers the incident, done: Referral received}
 authority-aware:
   {stage: awareness, do: Record when the local authority became aware of the incident., done: Local authority aware}
-partners-aware: {do: Inform the other safeguarding partners., done: Other partners informed}
+partners-aware:
+  {stage: awareness, do: Inform the other safeguarding partners., done: Other partners informed, due-with: notification-sent,
+   in-summary: true, why: The other partners should be informed in the time that is allowed for notifying.}
 case-review-form-submitted: {do: Submit the Case Review Notification form., done: Form submitted}
 teleconference-held:
   {stage: case-review-form, do: Hold the partners' teleconference., done: Teleconference held, in-summary: true,
@@ -145,19 +149,23 @@ referred-to-practice-review-sub-group: {do: Refer the case to the Practice Revie
 criteria-met: {do: Decide whether the incident meets the criteria., done: Criteria found to be met}
 notification-sent:
   {do: Notify the national panel of the serious incident., done: National panel notified,
+   also-overdue: Notifying the national panel is also overdue.,
    why: "The duty applies if a child dies or is seriously harmed, and abuse or neglect is known or suspected."}
 # The wording of that step while it is not known whether the criteria are met.
 notification-undecided:
   headline: "Decide whether the incident meets the criteria. If it does, notify the national panel {by}."
   short: Decide whether to notify the national panel
+  also-overdue: Deciding whether to notify the national panel is also overdue.
 # The answer if they are not.
 review-not-needed: {short: No rapid review is required, why: The incident was found not to meet the criteria.}
 notification-sent-to-ofsted: {do: Notify Ofsted., done: Ofsted notified}
 ofsted-told: {do: Notify Ofsted., done: Ofsted notified}
 secretary-of-state-and-ofsted-notified:
-  {do: Notify Ofsted and the Secretary of State of the death., done: Ofsted and the Secretary of State notified}
+  {do: Notify Ofsted and the Secretary of State of the death., done: Ofsted and the Secretary of State notified,
+   also-overdue: &ofsted-overdue Notifying Ofsted is also overdue.}
 secretary-of-state-and-ofsted-notified-of-care-leaver:
-  {do: Notify Ofsted and the Secretary of State of the death., done: Ofsted and the Secretary of State notified}
+  {do: Notify Ofsted and the Secretary of State of the death., done: Ofsted and the Secretary of State notified,
+   also-overdue: *ofsted-overdue}
 
 # The rapid review.
 information-requested:
@@ -218,13 +226,29 @@ panel-answered:
   {stage: with-the-panel, do: "Record the national panel's response when it arrives, and act on it.",
    done: National panel responded, short: Wait for the national panel's response,
    who: the safeguarding partners, why: The rapid review is with the national panel.}
+# The wording of that step once the response is slow to come.
+panel-chased:
+  do: Ask the national panel for its response, or record the response if it has come.
+  short: Chase the national panel's response
+  why: The rapid review was sent on {day}, and no response is recorded. Chasing it is libsafeguard's advice.
+tell-panel:
+  {order: 110, stage: with-the-panel, name: The national panel is told of the new decision, who: the safeguarding partners,
+   do: "Tell the national panel what you have now decided, and why.", done: National panel told of the decision,
+   short: Tell the national panel the decision, in-summary: true,
+   why: The national panel has not seen this decision on a further review.}
+more-information-sent: {until: [rapid-review-sent]}
+
+# The guidance's reminders.
+reviewer-suitable: {advice-on: [local-review-commissioned]}
+local-review-announced: {advice-on: [local-review-commissioned, review-written]}
+review-method-agreed: {advice-on: [review-written]}
 
 # Further reviews.
 serious-case-review-decided: {do: Decide whether to hold a serious case review., done: Serious case review agreed}
 serious-case-review-completed:
   {stage: serious-case-review, do: Complete the serious case review., done: Serious case review completed}
 learning-review-commissioned:
-  {order: 10, stage: learning-review, do: Begin the learning review., done: Learning review begun, in-summary: true,
+  {order: 10, stage: learning-review, do: Begin the learning review. Be clear about its purpose and focus., done: Learning review begun, in-summary: true,
    why: The partners decided to hold a learning review.}
 learning-review-completed:
   {stage: learning-review, do: Carry out the learning review., done: Learning review completed, in-summary: true}
@@ -243,6 +267,9 @@ family-engaged:
 review-written:
   {order: 200, stage: local-review, do: Make sure the report is written., done: Report written, in-summary: true,
    short: Make sure the report is written, essential: true, on-hold: waits}
+progress-monitored:
+  {order: 205, stage: local-review, do: "Check the review's progress and quality regularly. Put any request to the reviewer in writing.",
+   done: Progress checked, short: Check the review's progress, in-summary: true, on-hold: waits}
 local-review-signed-off:
   {order: 130, stage: publication, do: Get the report signed off., done: Report signed off, on-hold: waits,
    waits-for: [review-written, report-shared-with-family, report-sent-before-publication]}
@@ -253,21 +280,24 @@ report-shared-with-family:
 report-sent-before-publication:
   {order: 150, do: Send the full report to the national panel and the Secretary of State., done: Full report sent,
    on-hold: waits, milestone: true, waits-for: [review-written, local-review-signed-off, report-shared-with-family]}
-report-sent-to-ofsted: {on-hold: waits}
+report-sent-to-ofsted:
+  {on-hold: waits, advice-on: [report-sent-before-publication, publication-planned, local-review-published, improvements-published]}
 # That step, if the report will not be published.
 unpublished-report:
   {name: The unpublished report goes to the Panel and the Secretary of State, who: the safeguarding partners}
 publication-planned:
   {order: 160, stage: publication, do: Publish the local review on the planned date., done: Local review published,
    name: The local review is published on the planned date, waits-for: [report-sent-before-publication], on-hold: waits}
-local-review-published: {order: 170, do: Publish the review., done: Review published, on-hold: waits, milestone: true}
+local-review-published:
+  {order: 170, do: Publish the review., done: Review published, on-hold: waits, milestone: true,
+   also-overdue: "Publication is overdue, so agree a new date."}
 publication-prepared: {on-hold: waits}
 publication-withheld: {order: 180}
 
 # Holds. `{who}` is whoever the review is waiting for.
 hold-explained:
   {name: The reasons for the hold are explained, done: Delay explained, who: the safeguarding partners,
-   do: Tell the national panel and the Secretary of State why the review is delayed., short: Explain the delay,
+   do: Tell the national panel and the Secretary of State why the review is on hold., short: Explain the delay,
    why: They need to know the reasons for any delay., in-summary: true}
 hold-reviewed:
   {name: The hold is reviewed, do: "Ask {who} whether the hold is still needed.", done: Hold reviewed,
@@ -275,12 +305,10 @@ hold-reviewed:
 hold-ended:
   {name: The hold ends, do: "End the hold once you have agreed this with {who}.", done: Hold ended,
    who: the safeguarding partners, short: The review is on hold, why: *on-hold}
-# The wording of a step that waits. It comes first only if it is overdue.
+# The wording of a step that waits. `why` is the summary's notice if the due date for publication has passed.
 step-on-hold:
   do: "Keep this step on hold, and agree when it can go ahead: '{step}'."
-  headline: The review is on hold and has missed a due date. Agree when it can go ahead.
-  short: On hold, and overdue
-  why: A hold does not move any due date.
+  why: Publication was due on {day}, and is overdue.
 # For each cause, `why` is the summary's notice and `do` is its advice about the family.
 several-holds: {why: "The review is on hold for {causes}. Its due dates still apply."}
 hold-for-criminal-proceedings:
@@ -315,15 +343,15 @@ review-closed:
    why: No other step on the checklist is open.}
 # The answer once it is closed. A review that had actions is "finished".
 closed-review: {headline: "The review was closed on {day}."}
-finished-review: {headline: &finished "The review was finished on {day}.", why: Every action is signed off.}
-finished-with-dropped-actions: {headline: *finished, why: Every action is signed off or dropped.}
+finished-review: {headline: &finished "The review was finished on {day}.", why: Every action is finished.}
+finished-with-dropped-actions: {headline: *finished, why: Every action is finished or dropped.}
 
 # The wording for each action in a plan. `name` also starts the instruction.
 complete-action:
   name: Complete action {action}
   done: Action {action} completed
   headline: Complete action {action} {by}.
-  why: &open-actions The review stays open until every action is signed off.
+  why: &open-actions The review stays open until every action is finished.
 undated-action: {headline: "Complete action {action}, or agree a due date for it."}
 moderate-action: {name: "Moderate action {action}", done: "Action {action} moderated", why: *open-actions}
 sign-off-action: {name: "Sign off action {action}", done: "Action {action} signed off", why: *open-actions}

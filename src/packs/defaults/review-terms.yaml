@@ -17,12 +17,51 @@ groups:
   completes-rapid-review: [rapid-review-sent, panel-answered, review-written, local-review-published, imported]
   ends-immediate-actions:
     [rapid-review-sent, panel-answered, review-written, local-review-published, imported, review-closed]
+  # These end the earlier steps that nobody ticked. So does a decision on a further review, once the panel has met.
+  milestones:
+    [rapid-review-sent, panel-answered, local-review-commissioned, learning-review-commissioned, review-written,
+     local-review-published, publication-withheld, review-closed]
+  # The other milestones end only the requests that were for the rapid review.
+  ends-every-request: [local-review-published, publication-withheld, review-closed]
+  # Until one of these facts is confirmed, a note that hints at harm is never routine.
+  cause: [abuse-or-neglect-known-or-suspected]
+  # A note that suggests one of these is never routine, because it may be about another child.
+  never-routine: [goes-missing, unborn-child]
+  # No milestone ends one of these immediate actions if it is for a report that followed the notification.
+  answers-later-report: [joint-response, strategy-discussion, harmed-siblings]
+  # These lead the summary even if the review is closed.
+  leads-after-closure: [tell-panel, decision-reconsidered, more-information-sent]
+  # These show that the partners are holding a rapid review, whatever the facts are.
+  holds-rapid-review: [criteria-met, rapid-review-convened, review-undertaken, rapid-review-sent]
+  # Doing one of these again answers the national panel, and is not a mistake.
+  revises-rapid-review:
+    [facts-gathered, improvements-considered, returns-complete, rapid-review-convened, review-undertaken,
+     rapid-review-signed-off, rapid-review-sent]
   decides-further-review: [local-review-decided, learning-review-decided, no-review-decided]
   # The review is called off if a later decision replaces one of these.
   starts-local-review: [local-review-decided, local-review-commissioned, review-written]
   starts-learning-review: [learning-review-decided, learning-review-commissioned]
   # Their text goes into the rapid review's report.
   findings: [improvements-considered, good-practice-recognised, learning-shared]
+
+  # Steps, by their id or their event. A milestone ends any other step that comes before it.
+  outlasts-milestones:
+    [# Checks and later reports.
+     note-reviewed, note-after-action, find-out, contradicted-decision, new-concern, later-death, further-child, further-death,
+     # Duties to notify, send or publish.
+     notification-sent-to-ofsted, ofsted-told, secretary-of-state-and-ofsted-notified,
+     secretary-of-state-and-ofsted-notified-of-care-leaver, recommendations-sent-to-department, recommendations-sent-to-ofsted,
+     decision-reconsidered, more-information-sent, national-review-discussed, report-sent-before-publication,
+     local-review-published, improvements-published,
+     # Closing early leaves this open.
+     review-closed,
+     # A return has its own rule, which depends on when it was asked for.
+     information-received]
+  # These do not lead up to a later step, so its due date does not bring them forward.
+  beside-the-review: [tell-panel, panel-answered]
+  ends-when-answered: [notification-sent, rapid-review-sent, tell-panel]
+  ends-when-sent: [quorate-meeting, involve-council, report-possible-cause, authority-where-it-happened, child-death-review]
+  ends-only-at-closure: [partners-decision, delay-explained, authority-aware, withholding-explained, actions-completed]
 
   # Facts.
   harm: [child-died, child-seriously-harmed]
@@ -55,3 +94,6 @@ states:
   # Entries with no id then count as another child.
   separate-child: {any: [*harmed, overdose]}
   untreated-overdose: {all: [overdose], none: [seen-at-hospital, child-died]}
+
+# libsafeguard's own advice. The law gives the national panel no timescale.
+months-before-chasing-panel: 3

@@ -33,7 +33,6 @@ known-harm:
 # These are about harm that is known, but may not have been dealt with. They are checked for any danger.
 danger-only:
   - dispute/*/about
-  - dispute/*/challenge
   - dispute/*/wanted
   - dispute/*/response
   - dispute/*/outcome
@@ -43,6 +42,17 @@ danger-only:
   - incident/improvements-considered/what
   - incident/good-practice-recognised/what
   - incident/learning-shared/what
+
+# Harm in these makes a dispute ask whether the child is at risk, in place of the usual check.
+asks-about-risk:
+  - dispute/*/challenge
+
+# So do words that state one of these facts.
+shows-risk: [goes-missing]
+
+# These never change the advice. Plain, present danger gets a warning.
+only-warned-of:
+  - incident/*/account
 
 # These events have their own rules.
 not-read:

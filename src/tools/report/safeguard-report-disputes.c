@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The public tables of where disputes ended and how long they took. Their labels are our own, so
+/* The public tables of the disputes that ended. Their labels are our own, so
  * that no text from a record can be published. */
 #include "safeguard-report-making-private.h"
 
 #include "safeguard-year-area-records-private.h"
+#include "safeguard-dispute-log-private.h"
 
 /* A larger number in a sheet is a typo or a reference. */
 #define MAX_STAGE 12
@@ -26,6 +27,7 @@ typedef struct
   guint by_stage[MAX_STAGE + 1]; /* the first is for an unknown stage */
   guint by_length[G_N_ELEMENTS (lengths)];
   guint n_untimed;
+  GPtrArray *subjects, *decisions; /* one for each dispute that records it */
 } Counts;
 
 static void
@@ -34,6 +36,10 @@ count_dispute (Counts *counts, const SafeguardYearDisputeJudged *judged)
   guint length = 0;
 
   counts->n_ended++;
+  if (judged->subject != NULL)
+    g_ptr_array_add (counts->subjects, (gpointer)judged->subject);
+  if (judged->decision != NULL)
+    g_ptr_array_add (counts->decisions, (gpointer)judged->decision);
   counts->by_stage[judged->step >= 1 && judged->step <= MAX_STAGE ? judged->step : 0]++;
   while (judged->working_days > lengths[length].most)
     length++;
@@ -77,10 +83,65 @@ add_lengths (SafeguardYearlyReport *report, const Counts *counts)
   safeguard_report_add_total (report);
 }
 
+static guint
+count_text (const GPtrArray *texts, const char *text)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < texts->len; i++)
+    n += g_str_equal (texts->pdata[i], text);
+
+  return n;
+}
+
+static int
+compare_texts (gconstpointer one, gconstpointer other)
+{
+  return g_strcmp0 (*(const char *const *)one, *(const char *const *)other);
+}
+
+static void
+add_subjects (SafeguardYearlyReport *report, const Counts *counts)
+{
+  SafeguardListing *listing
+      = safeguard_report_begin_table (report, "disputes_by_subject", "What disputes were about",
+                                      columns, SAFEGUARD_REPORT_CHILDREN);
+  GPtrArray *subjects = counts->subjects;
+
+  g_ptr_array_sort (subjects, compare_texts);
+  for (guint i = 0, n; i < subjects->len; i += n)
+    {
+      const char *name = subjects->pdata[i];
+
+      n = count_text (subjects, name);
+      put_row (listing, safeguard_report_print (report, "%c%s", g_ascii_toupper (*name), name + 1),
+               n);
+    }
+  if (subjects->len < counts->n_ended)
+    put_row (listing, "Subject not recorded", counts->n_ended - subjects->len);
+  safeguard_report_add_total (report);
+}
+
+static void
+add_decisions (SafeguardYearlyReport *report, const Counts *counts)
+{
+  SafeguardListing *listing = safeguard_report_begin_table (
+      report, "disputes_by_decision", "What happened to the decisions that were challenged",
+      columns, SAFEGUARD_REPORT_CHILDREN);
+
+  for (const SafeguardDisputeDecision *one = safeguard_dispute_decisions; one->id != NULL; one++)
+    put_row (listing, one->name, count_text (counts->decisions, one->id));
+  if (counts->decisions->len < counts->n_ended)
+    put_row (listing, "Not recorded", counts->n_ended - counts->decisions->len);
+  safeguard_report_add_total (report);
+}
+
 void
 safeguard_report_add_ended_disputes (const SafeguardReportMaking *self)
 {
-  Counts counts = {0};
+  g_autoptr (GPtrArray) subjects = g_ptr_array_new ();
+  g_autoptr (GPtrArray) decisions = g_ptr_array_new ();
+  Counts counts = {.subjects = subjects, .decisions = decisions};
 
   for (guint i = 0; i < self->records->disputes->len; i++)
     {
@@ -100,4 +161,8 @@ safeguard_report_add_ended_disputes (const SafeguardReportMaking *self)
     add_stages (self->report, &counts);
   if (counts.n_untimed < counts.n_ended)
     add_lengths (self->report, &counts);
+  if (subjects->len > 0)
+    add_subjects (self->report, &counts);
+  if (decisions->len > 0)
+    add_decisions (self->report, &counts);
 }

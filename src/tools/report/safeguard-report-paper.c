@@ -234,7 +234,8 @@ static gboolean
 belongs_in_appendix (const Table *table)
 {
   static const char *const detailed[] = {"activity_by_quarter", "training", "training_later", NULL};
-  static const char *const breakdowns[] = {"disputes_by_stage", "disputes_by_length", NULL};
+  static const char *const breakdowns[] = {"disputes_by_stage", "disputes_by_length",
+                                           "disputes_by_subject", "disputes_by_decision", NULL};
   const SafeguardListing *listing = table->public.listing;
 
   return listing->columns->len > MAX_COLUMNS

@@ -671,6 +671,8 @@ safeguard_public_table_describe (const SafeguardPublicTable *table)
       {"disputes", describe_counts},
       {"disputes_by_stage", describe_ended_disputes},
       {"disputes_by_length", describe_ended_disputes},
+      {"disputes_by_subject", describe_ended_disputes},
+      {"disputes_by_decision", describe_ended_disputes},
       {"audits", describe_audits},
       {"training", describe_training},
       {"training_by_agency", describe_learners},

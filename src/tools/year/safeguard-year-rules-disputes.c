@@ -118,6 +118,8 @@ safeguard_year_judge_dispute (const SafeguardYearAsked *asked,
       .stage = evaluation.stage,
       .note = evaluation.note,
       .step = dispute->step,
+      .subject = safeguard_dispute_name_subject (dispute->about, NULL),
+      .decision = settled != 0 ? safeguard_dispute_read_decision (dispute->outcome) : NULL,
       .is_withdrawn = settled != 0 && dispute->is_withdrawn};
   if (settled == SAFEGUARD_SOME_DAY && out->settling.due != 0)
     out->settling.timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
@@ -152,6 +154,8 @@ safeguard_year_list_disputes (const SafeguardYearAsked *asked)
       {"timing", "Timescale", SAFEGUARD_COLUMN_TEXT},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
       SAFEGUARD_YEAR_PLACE,
+      {"subject", "Subject", SAFEGUARD_COLUMN_TEXT, TRUE},
+      {"decision", "Decision", SAFEGUARD_COLUMN_TEXT, TRUE},
       {NULL},
   };
   SafeguardListing *listing = safeguard_listing_new ("disputes", "Disputes", columns);
@@ -184,6 +188,8 @@ safeguard_year_list_disputes (const SafeguardYearAsked *asked)
       safeguard_listing_put_text (listing, safeguard_year_timing_to_text (judged.settling.timing));
       safeguard_listing_put_text (listing, judged.note);
       safeguard_year_put_place (listing, &dispute->at);
+      safeguard_listing_put_text (listing, judged.subject);
+      safeguard_listing_put_text (listing, judged.decision);
       g_free (judged.stage);
       g_free (judged.note);
     }

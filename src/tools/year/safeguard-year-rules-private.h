@@ -84,6 +84,7 @@ typedef struct
   char *stage, *note;
   int step; /* the number of the stage, or NOT_COUNTED */
   gboolean is_withdrawn;
+  const char *subject, *decision; /* static strings, or NULL if they are not recorded */
 } SafeguardYearDisputeJudged;
 
 /* Returns FALSE if it had not been raised by the date. The caller frees the strings. */

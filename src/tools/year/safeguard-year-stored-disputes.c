@@ -102,6 +102,8 @@ safeguard_year_judge_stored_dispute (const SafeguardYearAsked *asked,
   out->note = make_note (log);
   check_earlier_stages (log, out);
   out->settling.done = log->closed;
+  out->subject = log->subject;
+  out->decision = log->decision;
   out->is_withdrawn = g_strcmp0 (log->outcome, "withdrawn") == 0;
   out->working_days = safeguard_year_count_working_days (
       log->policy, log->began, log->closed != 0 ? log->closed : asked->on);

@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* When a challenge goes to the managers, each side tells its own, and both may record that. */
+#include "safeguard-dispute-log-private.h"
+
+#include "safeguard-acts-private.h"
+#include "safeguard-event-private.h"
+#include "safeguard-proceeding-private.h"
+
+static gboolean
+holds_stage (const SafeguardProcedure *procedure, const char *actor)
+{
+  for (guint i = 0; i < safeguard_procedure_get_n_stages (procedure); i++)
+    {
+      const GArray *holders = safeguard_procedure_get_stage (procedure, i)->holders;
+
+      for (guint j = 0; j < holders->len; j++)
+        if (g_str_equal (g_array_index (holders, SafeguardHolderTerm, j).id, actor))
+          return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* NULL if the event does not say. Those who hold a stage escalate for both sides. */
+static const char *
+find_side (const SafeguardProcedure *procedure, SafeguardEvent *event)
+{
+  const SafeguardActors *actors = safeguard_procedure_peek_actors (procedure);
+  const char *by = safeguard_event_get_by (event);
+  const char *actor = by != NULL ? safeguard_actors_understand (actors, by, NULL) : NULL;
+
+  return actor != NULL
+                 && (safeguard_actors_is_partner (actors, actor) || !holds_stage (procedure, actor))
+             ? actor
+             : NULL;
+}
+
+static gboolean
+is_by_another_side (const SafeguardProcedure *procedure, SafeguardEvent *one, SafeguardEvent *other)
+{
+  const SafeguardActors *actors = safeguard_procedure_peek_actors (procedure);
+  const char *sides[] = {find_side (procedure, one), find_side (procedure, other)};
+  const char *names[] = {safeguard_event_peek_particular (one, SAFEGUARD_FIELD_AGENCY_NAME),
+                         safeguard_event_peek_particular (other, SAFEGUARD_FIELD_AGENCY_NAME)};
+
+  if (sides[0] == NULL || sides[1] == NULL)
+    return FALSE;
+  /* Such as two schools. */
+  if (g_str_equal (sides[0], sides[1]))
+    return names[0] != NULL && names[1] != NULL && g_ascii_strcasecmp (names[0], names[1]) != 0;
+
+  return !safeguard_actors_sits_for (actors, sides[0], (const char *const[]){sides[1], NULL})
+         && !safeguard_actors_sits_for (actors, sides[1], (const char *const[]){sides[0], NULL});
+}
+
+static gboolean
+joins (const SafeguardProcedure *procedure, SafeguardEvent *event, SafeguardEvent *step)
+{
+  const char *to = safeguard_event_peek_particular (event, "to");
+
+  return step != NULL
+         && safeguard_event_peek_moment (step)->day == safeguard_event_peek_moment (event)->day
+         && (to == NULL || g_strcmp0 (to, safeguard_event_peek_particular (step, "to")) == 0)
+         && is_by_another_side (procedure, event, step);
+}
+
+GHashTable *
+safeguard_dispute_find_joint_escalations (SafeguardHistory *history,
+                                          const SafeguardProcedure *procedure)
+{
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (history);
+  GHashTable *joint = g_hash_table_new (NULL, NULL);
+  SafeguardEvent *step = NULL;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      const SafeguardActRule *act
+          = safeguard_acts_find (procedure, safeguard_event_get_event_type (event));
+
+      if (act == NULL)
+        continue;
+      if (act->closes != NULL)
+        step = NULL;
+      else if (act->role == SAFEGUARD_ACT_ESCALATES && joins (procedure, event, step))
+        g_hash_table_add (joint, event);
+      else if (act->role == SAFEGUARD_ACT_ESCALATES)
+        step = event;
+    }
+
+  return joint;
+}

@@ -1,0 +1,263 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-incident-details-private.h"
+
+#include "safeguard-action-plan-private.h"
+#include "safeguard-event-error-private.h"
+#include "safeguard-history-steal-private.h"
+#include "safeguard-text-reading-private.h"
+#include "safeguard-case-parts-private.h"
+#include "safeguard-area-transfer-private.h"
+#include "safeguard-incident-milestones-private.h"
+
+#define AWARE "authority-aware"
+#define KEY "safeguard-incident-details"
+
+const char *const safeguard_child_detail_fields[] = {"sex", "ethnicity", "disability", NULL};
+
+/* --- fields */
+
+static void
+add_label (SafeguardFields *fields, const char *name, const char *title)
+{
+  safeguard_fields_add (fields, name, title, SAFEGUARD_FIELD_TEXT)->is_topic = TRUE;
+}
+
+SafeguardFields *
+safeguard_incident_details_describe (const char *type)
+{
+  gboolean is_referral = g_str_equal (type, SAFEGUARD_EVENT_INCIDENT_REFERRED);
+
+  if (!is_referral && !g_str_equal (type, SAFEGUARD_EVENT_INCIDENT_DETAILS))
+    return NULL;
+
+  SafeguardFields *fields
+      = safeguard_fields_new (type, is_referral ? "An agency refers the incident to the partnership"
+                                                : "Add details of the incident and the child");
+
+  if (is_referral)
+    safeguard_fields_add (fields, "by", "Which agency referred it?", SAFEGUARD_FIELD_TEXT);
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_INCIDENT_DATE, "When did the incident happen?",
+                        SAFEGUARD_FIELD_DATE);
+  add_label (fields, SAFEGUARD_FIELD_INCIDENT_PLACE, "Where did it happen?");
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_INCIDENT_ACCOUNT, "What happened?",
+                        SAFEGUARD_FIELD_TEXT)
+      ->description
+      = g_strdup ("This goes into the papers, and does not change the advice. Record the facts and "
+                  "any danger separately.");
+  safeguard_fields_add_child (fields);
+  add_label (fields, safeguard_child_detail_fields[0], "What is the child's sex?");
+  add_label (fields, safeguard_child_detail_fields[1], "What is the child's ethnicity?");
+  add_label (fields, safeguard_child_detail_fields[2],
+             "Does the child have a disability? Give details");
+
+  return fields;
+}
+
+gboolean
+safeguard_incident_details_check (SafeguardEvent *event, GError **error)
+{
+  SafeguardDayNumber day = 0;
+
+  if (!safeguard_event_read_day (event, SAFEGUARD_FIELD_INCIDENT_DATE, &day, error))
+    return FALSE;
+
+  return day <= safeguard_event_peek_moment (event)->day
+         || safeguard_field_error_with_remedy (
+             error, SAFEGUARD_ERROR_WRONG_VALUE, SAFEGUARD_FIELD_INCIDENT_DATE,
+             "Check both dates. An event is dated today unless you give its date.",
+             "the date of the incident is after the date of the event");
+}
+
+/* --- the details */
+
+static const GPtrArray *
+peek_entries (SafeguardResult *result)
+{
+  return g_object_get_data (G_OBJECT (result), KEY);
+}
+
+static gboolean
+has_details (SafeguardEvent *event)
+{
+  return safeguard_event_is_of_type (event, SAFEGUARD_EVENT_INCIDENT_DETAILS)
+         || safeguard_event_is_of_type (event, SAFEGUARD_EVENT_INCIDENT_REFERRED);
+}
+
+void
+safeguard_incident_details_read (SafeguardResult *result)
+{
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
+  GPtrArray *entries = g_ptr_array_new_with_free_func (g_object_unref);
+
+  for (guint i = 0; i < events->len; i++)
+    if (has_details (events->pdata[i]))
+      g_ptr_array_add (entries, g_object_ref (events->pdata[i]));
+  g_object_set_data_full (G_OBJECT (result), KEY, entries, (GDestroyNotify)g_ptr_array_unref);
+  if (entries->len > 0)
+    g_ptr_array_unref (
+        safeguard_history_steal_type (result->context.history, SAFEGUARD_EVENT_INCIDENT_DETAILS));
+}
+
+gboolean
+safeguard_incident_is_same_child (const char *one, const char *other)
+{
+  g_autofree char *first = g_strstrip (g_utf8_casefold (one, -1));
+  g_autofree char *second = g_strstrip (g_utf8_casefold (other, -1));
+
+  return g_str_equal (first, second);
+}
+
+const char *
+safeguard_incident_details_find (SafeguardResult *result, const char *field, const char *child)
+{
+  const GPtrArray *entries = peek_entries (result);
+
+  for (guint i = entries->len; i-- > 0;)
+    {
+      const char *value = safeguard_event_peek_particular (entries->pdata[i], field);
+      const char *id = safeguard_event_peek_particular (entries->pdata[i], SAFEGUARD_FIELD_CHILD);
+
+      if (value != NULL
+          && (child == NULL || safeguard_incident_is_same_child (id != NULL ? id : "", child)))
+        return value;
+    }
+
+  return NULL;
+}
+
+SafeguardDayNumber
+safeguard_incident_details_get_day (SafeguardResult *result)
+{
+  const GPtrArray *entries = peek_entries (result);
+  SafeguardDayNumber day = 0;
+
+  /* The date was checked when the event was added. */
+  for (guint i = entries->len; day == 0 && i-- > 0;)
+    safeguard_event_read_day (entries->pdata[i], SAFEGUARD_FIELD_INCIDENT_DATE, &day, NULL);
+
+  return day;
+}
+
+GPtrArray *
+safeguard_incident_details_list_children (SafeguardResult *result)
+{
+  const GPtrArray *entries = peek_entries (result);
+  g_autoptr (GHashTable) listed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  GPtrArray *ids = g_ptr_array_new ();
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const char *id = safeguard_event_peek_particular (entries->pdata[i], SAFEGUARD_FIELD_CHILD);
+
+      if (id != NULL && g_hash_table_add (listed, g_strstrip (g_utf8_casefold (id, -1))))
+        g_ptr_array_add (ids, (gpointer)id);
+    }
+
+  return ids;
+}
+
+/* --- the referral */
+
+static SafeguardEvent *
+find_referral (SafeguardResult *result)
+{
+  const GPtrArray *entries = peek_entries (result);
+
+  for (guint i = 0; i < entries->len; i++)
+    if (safeguard_event_is_of_type (entries->pdata[i], SAFEGUARD_EVENT_INCIDENT_REFERRED))
+      return entries->pdata[i];
+
+  return NULL;
+}
+
+SafeguardEvent *
+safeguard_incident_find_assumed_start (SafeguardResult *result)
+{
+  SafeguardReviews *reviews = safeguard_policy_get_reviews (result->context.policy, NULL);
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  SafeguardEvent *referral = find_referral (result);
+
+  for (guint i = 0; referral != NULL && i < events->len; i++)
+    if (g_str_equal (safeguard_rapid_review_get_type_of (reviews, events->pdata[i]), AWARE))
+      return NULL;
+
+  return referral;
+}
+
+void
+safeguard_incident_propose_referral (const SafeguardIncidentPlan *self)
+{
+  SafeguardEvent *referral = find_referral (self->result);
+  SafeguardChecklistItem *aware = safeguard_incident_find_item (self, AWARE);
+  SafeguardItemParts parts
+      = {SAFEGUARD_EVENT_INCIDENT_REFERRED, .act = SAFEGUARD_EVENT_INCIDENT_REFERRED};
+
+  if (referral == NULL)
+    return;
+  safeguard_incident_item_complete (&parts, referral);
+  safeguard_incident_add_step (self, parts.id, SAFEGUARD_NO_STAGE, parts);
+  if (aware == NULL || self->phase != SAFEGUARD_ITEM_STATE_LATER
+      || safeguard_incident_find_assumed_start (self->result) == NULL)
+    return;
+  parts = *safeguard_checklist_item_peek_parts (aware);
+  parts.state = SAFEGUARD_ITEM_STATE_DUE;
+  safeguard_checklist_item_set_parts (aware, &parts);
+}
+
+/* An account describes the harm under review, so it starts no check. But danger is never hidden. */
+static void
+warn_of_danger (const SafeguardIncidentPlan *self)
+{
+  const GPtrArray *entries = peek_entries (self->result);
+
+  for (guint i = 0; i < entries->len; i++)
+    if (safeguard_text_reading_warns_of_danger (entries->pdata[i], SAFEGUARD_FIELD_INCIDENT_ACCOUNT)
+        && !safeguard_incident_milestones_cover (self->result, entries->pdata[i]))
+      {
+        safeguard_summary_add_safety_notice (&self->plan->answer,
+                                             "The account of the incident may describe danger now. "
+                                             "If a child is in danger, call 999.");
+        return;
+      }
+}
+
+/* A referral changes no advice, so one that follows the review must not pass unseen. */
+static void
+warn_of_later_referral (const SafeguardIncidentPlan *self)
+{
+  const GPtrArray *entries = peek_entries (self->result);
+
+  for (guint i = entries->len;
+       safeguard_incident_history_peek_milestones (self->result)->len > 0 && i-- > 0;)
+    if (safeguard_event_is_of_type (entries->pdata[i], SAFEGUARD_EVENT_INCIDENT_REFERRED)
+        && !safeguard_incident_milestones_cover (self->result, entries->pdata[i]))
+      {
+        g_autofree char *day
+            = safeguard_day_number_to_text (safeguard_event_peek_moment (entries->pdata[i])->day);
+        g_autofree char *notice
+            = g_strdup_printf ("The referral of %s came after the rapid review. If it reports new "
+                               "harm, record its facts or start a new record today.",
+                               day);
+
+        safeguard_summary_add_safety_notice (&self->plan->answer, notice);
+        return;
+      }
+}
+
+void
+safeguard_incident_describe_referral (const SafeguardIncidentPlan *self)
+{
+  SafeguardEvent *start = safeguard_incident_find_assumed_start (self->result);
+
+  warn_of_danger (self);
+  warn_of_later_referral (self);
+  if (start == NULL || self->phase != SAFEGUARD_ITEM_STATE_LATER)
+    return;
+
+  g_autofree char *day = safeguard_day_number_to_text (safeguard_event_peek_moment (start)->day);
+
+  g_ptr_array_add (self->plan->answer.notices,
+                   g_strdup_printf ("The time for notifying counts from the referral of %s. If the "
+                                    "council knew earlier, record when it became aware.",
+                                    day));
+}

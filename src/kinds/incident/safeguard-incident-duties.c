@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Says what kind of step each item is: a legal duty, or only a reminder from the guidance. */
+#include "safeguard-incident-plan-private.h"
+
+#include "safeguard-clock-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-review-checklist-private.h"
+#include "safeguard-review-terms-private.h"
+
+#define PARTS(item) safeguard_checklist_item_peek_parts (item)
+
+static gboolean
+is_law (GListModel *citations)
+{
+  return safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_MODEL) == SAFEGUARD_BASIS_LAW;
+}
+
+/* An item's basis is that of its first citation. */
+static void
+cite_step (SafeguardChecklistItem *item, GListModel *own)
+{
+  SafeguardItemParts parts = *PARTS (item);
+  GPtrArray *all = g_ptr_array_new_with_free_func (g_object_unref);
+
+  g_ptr_array_extend (all, (GPtrArray *)safeguard_list_peek_all (own), safeguard_list_copy_object,
+                      NULL);
+  g_ptr_array_extend (all, (GPtrArray *)safeguard_list_peek_all (parts.citations),
+                      safeguard_list_copy_object, NULL);
+
+  g_autoptr (GListModel) citations = safeguard_list_new_take (SAFEGUARD_TYPE_CITATION, all);
+  gboolean has_deadline = parts.clock != NULL && parts.due != 0 && !parts.suggested;
+
+  parts.citations = citations;
+  parts.has_guidance_date
+      = is_law (own) && has_deadline
+        && safeguard_citations_get_basis (parts.clock->rule->citations, SAFEGUARD_BASIS_MODEL)
+               == SAFEGUARD_BASIS_GUIDANCE;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
+/* The first of the @tasks that is open, or otherwise the first that waits. @is_listed gets whether
+ * the checklist has any of them. */
+static SafeguardChecklistItem *
+find_task (const SafeguardIncidentPlan *self, const char **tasks, gboolean *is_listed)
+{
+  SafeguardChecklistItem *waiting = NULL;
+
+  for (const char **id = tasks; *id != NULL; id++)
+    {
+      SafeguardChecklistItem *task = safeguard_incident_find_item (self, *id);
+
+      if (task == NULL)
+        continue;
+      *is_listed = TRUE;
+      if (safeguard_item_parts_is_open (PARTS (task)) && !PARTS (task)->is_postponed)
+        return task;
+      if (waiting == NULL && safeguard_incident_item_is_pending (PARTS (task)))
+        waiting = task;
+    }
+
+  return waiting;
+}
+
+/* A reminder lasts as long as its task. */
+static void
+make_advice (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item, const char **tasks)
+{
+  SafeguardItemParts parts = *PARTS (item);
+  gboolean is_listed = FALSE;
+  SafeguardChecklistItem *task = find_task (self, tasks, &is_listed);
+
+  if (!is_listed || !safeguard_incident_item_is_pending (&parts) || is_law (parts.citations)
+      || safeguard_incident_history_find_reopening (self->result, parts.id) != NULL)
+    return;
+  parts.due = 0;
+  parts.state = task != NULL ? SAFEGUARD_ITEM_STATE_ADVICE : SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+  parts.ended_because = task != NULL ? NULL : "The task that it goes with has ended.";
+  if (task != NULL)
+    {
+      SafeguardItemParts host = *PARTS (task);
+
+      host.group = parts.task = host.group != NULL ? host.group : host.id;
+      safeguard_checklist_item_set_parts (task, &host);
+    }
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
+/* Gives @item the due date of the step @with, as a suggestion. */
+static void
+share_date (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item, const char *with)
+{
+  SafeguardItemParts parts = *PARTS (item);
+  SafeguardChecklistItem *other = safeguard_incident_find_item (self, with);
+
+  if (other == NULL || parts.due != 0 || !safeguard_incident_item_is_pending (&parts)
+      || (self->process != NULL
+          && PARTS (other)->due < safeguard_incident_find_last_resumption (self)))
+    return;
+  parts.due = PARTS (other)->due;
+  parts.suggested = TRUE;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
+/* The headline of a return asks for it to be chased. */
+static void
+chase_only_if_late (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
+{
+  SafeguardItemParts parts = *PARTS (item);
+
+  if (parts.due != 0 && parts.due <= self->result->context.at.day)
+    return;
+  parts.headline = NULL;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
+void
+safeguard_incident_label_duties (const SafeguardIncidentPlan *self)
+{
+  for (guint i = 0; i < self->plan->items->len; i++)
+    {
+      SafeguardChecklistItem *item = self->plan->items->pdata[i];
+      const SafeguardReviewStep *step
+          = safeguard_review_step_find (self->changes, safeguard_incident_item_get_rule (item));
+
+      if (step->citations != NULL)
+        cite_step (item, step->citations);
+      if (step->due_with != NULL)
+        share_date (self, item, step->due_with);
+      if (g_strcmp0 (PARTS (item)->act, SAFEGUARD_EVENT_INFORMATION_RECEIVED) == 0)
+        chase_only_if_late (self, item);
+      if (step->advice_on != NULL)
+        make_advice (self, item, step->advice_on);
+      if (PARTS (item)->state == SAFEGUARD_ITEM_STATE_OVERDUE && PARTS (item)->act != NULL
+          && !PARTS (item)->is_postponed)
+        {
+          SafeguardItemParts parts = *PARTS (item);
+          gboolean is_undecided
+              = g_str_equal (parts.act, "notification-sent")
+                && safeguard_incident_ruling_get_notifiable (self->incident) != SAFEGUARD_ANSWER_YES
+                && !safeguard_incident_has_listed_act (
+                    self, safeguard_review_group ("accepts-criteria"), FALSE);
+
+          parts.overdue_headline = safeguard_review_step_say (
+              self->changes, is_undecided ? "notification-undecided" : parts.act, "also-overdue");
+          safeguard_checklist_item_set_parts (item, &parts);
+        }
+    }
+}

@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The steps that follow once the national panel has the rapid review. */
+#include "safeguard-incident-plan-private.h"
+
+#include "safeguard-acts-private.h"
+#include "safeguard-reckoning-private.h"
+#include "safeguard-review-changes-private.h"
+#include "safeguard-review-checklist-private.h"
+#include "safeguard-review-terms-private.h"
+#include "safeguard-step-done-private.h"
+
+#define SENT "rapid-review-sent"
+#define TELL "tell-panel"
+
+/* The national panel's part in the record, up to some event. */
+typedef struct
+{
+  const SafeguardIncidentPlan *plan;
+  GHashTable *ticks;
+  const char *decision; /* the type of the decision in force, or NULL */
+  const char *known;    /* the one that the panel has */
+  gboolean has_review;
+  gboolean disagrees;
+  SafeguardEvent *untold;  /* a decision that it has not seen, or NULL */
+  SafeguardEvent *awaited; /* the last sending that it has not answered, or NULL */
+  gboolean has_answered;
+} Panel;
+
+/* The decision that an event of @type makes or implies, or NULL. */
+static const char *
+find_decision (const SafeguardProcedure *procedure, const char *type)
+{
+  int position = safeguard_procedure_find_act (procedure, type, NULL);
+  const SafeguardActRule *act = position != SAFEGUARD_NO_ACT
+                                    ? safeguard_procedure_get_act (procedure, (guint)position)
+                                    : NULL;
+
+  if (safeguard_review_group_has ("decides-further-review", type))
+    return type;
+  for (guint i = 0; act != NULL && i < act->implies->len; i++)
+    {
+      const char *implied
+          = safeguard_procedure_get_act (procedure, g_array_index (act->implies, guint, i))->id;
+
+      if (safeguard_review_group_has ("decides-further-review", implied))
+        return implied;
+    }
+
+  return NULL;
+}
+
+/* Adds the step for the decision that the panel has not seen. @done and @because may be NULL. */
+static void
+add_telling (Panel *self, SafeguardEvent *done, const char *because)
+{
+  if (self->untold == NULL)
+    return;
+
+  const char *start = safeguard_event_get_id (self->untold);
+  g_autofree char *id = safeguard_item_make_id (TELL, NULL, start);
+  SafeguardEvent *tick = g_hash_table_lookup (self->ticks, id);
+  SafeguardItemParts parts
+      = {id, .state = because != NULL ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_DUE,
+         .act = SAFEGUARD_EVENT_STEP_DONE, .started_by = start, .ended_because = because};
+
+  safeguard_incident_item_complete (&parts, tick != NULL ? tick : done);
+  safeguard_incident_add_step (self->plan, TELL, SAFEGUARD_NO_STAGE, parts);
+  self->untold = NULL;
+}
+
+static void
+read_decision (Panel *self, SafeguardEvent *event, const char *type, const char *decision)
+{
+  const char *before = self->decision != NULL ? self->decision : self->known;
+  gboolean is_change = before != NULL && !g_str_equal (before, decision);
+
+  if (self->has_review && (is_change || (self->disagrees && g_str_equal (type, decision))))
+    {
+      add_telling (self, NULL, "A later decision replaced this one.");
+      self->untold = event;
+      self->disagrees = FALSE;
+    }
+  self->decision = decision;
+}
+
+static void
+read_event (Panel *self, SafeguardEvent *event)
+{
+  const char *type = safeguard_rapid_review_get_type_of (self->plan->rapid->reviews, event);
+  const char *decision = find_decision (self->plan->process->procedure, type);
+  const SafeguardRecommendation *recommendation = safeguard_event_get_recommendation (event);
+
+  if (decision != NULL)
+    read_decision (self, event, type, decision);
+  else if (recommendation != NULL && !self->has_review
+           && safeguard_review_group_has ("decides-further-review", recommendation->decision))
+    self->known = recommendation->decision;
+  else if (g_str_equal (type, SENT))
+    {
+      add_telling (self, event, NULL);
+      self->has_review = TRUE;
+      self->awaited = event;
+    }
+  else if (g_str_equal (type, SAFEGUARD_EVENT_PANEL_ANSWERED))
+    {
+      self->has_review = self->has_answered = TRUE;
+      self->disagrees
+          = g_strcmp0 (safeguard_event_peek_particular (event, "outcome"), "disagrees") == 0;
+      self->awaited = NULL;
+    }
+}
+
+/* A revised review needs its own response, which @answer gives unless it is NULL. */
+static SafeguardChecklistItem *
+add_further_response (const SafeguardIncidentPlan *self,
+                      SafeguardEvent *sent,
+                      SafeguardEvent *answer)
+{
+  const SafeguardActRule *act
+      = safeguard_acts_find (self->process->procedure, SAFEGUARD_EVENT_PANEL_ANSWERED);
+  g_autofree char *id = safeguard_item_make_id (act->id, NULL, safeguard_event_get_id (sent));
+  SafeguardItemParts parts = {id,
+                              act->name,
+                              .state = SAFEGUARD_ITEM_STATE_DUE,
+                              .act = act->id,
+                              .citations = act->citations,
+                              .started_by = safeguard_event_get_id (sent)};
+
+  safeguard_incident_item_complete (&parts, answer);
+
+  return safeguard_incident_add_step (self, act->id, SAFEGUARD_NO_STAGE, parts);
+}
+
+static void
+suggest_chasing (const SafeguardIncidentPlan *self,
+                 SafeguardChecklistItem *item,
+                 SafeguardEvent *sent)
+{
+  SafeguardLimit wait = {SAFEGUARD_UNIT_MONTHS, safeguard_review_get_months_before_chasing ()};
+  SafeguardDayNumber day = safeguard_event_peek_moment (sent)->day;
+
+  if (item == NULL || self->result->context.at.day <= safeguard_reckon_add_calendar (day, &wait, 1))
+    return;
+
+  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+  g_autofree char *date = safeguard_day_number_to_text (day);
+  g_autofree char *why = safeguard_review_step_fill (self->changes, "panel-chased", "why",
+                                                     (const char *[]){"{day}", date, NULL});
+
+  parts.to_do_label = safeguard_review_step_say (self->changes, "panel-chased", "do");
+  parts.brief = safeguard_review_step_say (self->changes, "panel-chased", "short");
+  parts.why = why;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
+void
+safeguard_incident_propose_panel_steps (const SafeguardIncidentPlan *self)
+{
+  g_autoptr (GHashTable) ticks = safeguard_step_done_index (self->result);
+  Panel panel = {self, ticks};
+
+  for (guint i = 0; i < self->rapid->events->len; i++)
+    {
+      Panel before = panel;
+
+      read_event (&panel, self->rapid->events->pdata[i]);
+      if (before.has_answered && before.awaited != NULL && panel.awaited == NULL)
+        add_further_response (self, before.awaited, self->rapid->events->pdata[i]);
+      /* Sending the revised review twice leaves one response to wait for. */
+      if (before.has_answered && before.awaited != NULL && panel.awaited != NULL)
+        panel.awaited = before.awaited;
+    }
+  add_telling (&panel, NULL, NULL);
+  if (panel.awaited != NULL)
+    suggest_chasing (self,
+                     panel.has_answered
+                         ? add_further_response (self, panel.awaited, NULL)
+                         : safeguard_incident_find_item (self, SAFEGUARD_EVENT_PANEL_ANSWERED),
+                     panel.awaited);
+}
