@@ -57,7 +57,7 @@ class FirstScreenTest(unittest.TestCase):
                 for example in examples:
                     if not WHOLE.search(example.text):
                         self.assert_short(example.text, copy)
-                    elif ' > ' in example.text:
+                    elif ' > ' in example.text or ' --output ' in example.text:
                         # A later example may read the file that this one writes.
                         printed.run(['sh', '-c', example.text], copy)
 
