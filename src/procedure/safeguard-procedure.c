@@ -356,7 +356,10 @@ is_from_model (const SafeguardProcedure *self, GListModel *citations)
 const char *
 safeguard_procedure_label_stage (const SafeguardProcedure *self, const SafeguardStageRule *stage)
 {
-  return is_from_model (self, stage->citations) ? stage->name : stage->id;
+  /* A stage that an overlay changes cites the overlay, but keeps the model's id. */
+  gboolean has_model_id = g_str_has_prefix (stage->id, "model-");
+
+  return has_model_id || is_from_model (self, stage->citations) ? stage->name : stage->id;
 }
 
 void
