@@ -4,6 +4,7 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
+#include "safeguard-node-remedy-private.h"
 #include "safeguard-table-names-private.h"
 
 /* A table of facts has thousands of combinations; the shortest few show an author where it is
@@ -51,6 +52,30 @@ same_cases (const SafeguardTable *self, guint a, guint b)
   return one->len > 0;
 }
 
+/* Whether an overlay wrote the row's condition. It may have changed a row in a lower layer. */
+static gboolean
+is_from_overlay (const Check *self, guint position)
+{
+  const SafeguardNode *when = safeguard_node_get (node_of (self, position), "when");
+
+  return when != NULL
+         && safeguard_node_get (safeguard_document_get_root (when->document), "overlays") != NULL;
+}
+
+/* An overlay's rows may cover every case that was left to an inherited `otherwise`. */
+static gboolean
+is_spare_fallback (const Check *self, guint row)
+{
+  if (g_strcmp0 (safeguard_node_say (node_of (self, row), "when"), "otherwise") != 0
+      || is_from_overlay (self, row))
+    return FALSE;
+  for (guint i = 0; i < self->table->n_rows; i++)
+    if (is_from_overlay (self, i))
+      return TRUE;
+
+  return FALSE;
+}
+
 static void
 check_impossible (Check *self)
 {
@@ -61,6 +86,8 @@ check_impossible (Check *self)
       guint row = g_array_index (impossible, guint, i);
 
       self->dead[row] = TRUE;
+      if (is_spare_fallback (self, row))
+        continue;
       safeguard_node_complain (node_of (self, row), self->log, SAFEGUARD_ERROR_IMPOSSIBLE_ROW, NULL,
                                "the row '%.60s' can never match", self->table->rows[row].id);
     }
@@ -84,6 +111,59 @@ check_contradictions (Check *self)
       }
 }
 
+/* Whether an overlay's rows give the answer of @row in all of its cases. */
+static gboolean
+is_widened (Check *self, guint row)
+{
+  g_autofree gboolean *wider = g_new0 (gboolean, self->table->n_rows);
+
+  for (guint i = 0; i < row; i++)
+    wider[i] = is_from_overlay (self, i) && same_answer (self, row, i);
+
+  return safeguard_table_is_covered (self->table, row, wider, &self->budget);
+}
+
+/* The first row of an overlay that gives another answer in a case of @row; or SAFEGUARD_NO_ROW. */
+static int
+find_overlay_rival (Check *self, guint row)
+{
+  g_autofree gboolean *earlier = g_new0 (gboolean, self->table->n_rows);
+
+  for (guint i = 0; i < row; i++)
+    {
+      if (is_from_overlay (self, i) && !same_answer (self, row, i)
+          && !safeguard_table_are_both_covered (self->table, row, i, earlier, &self->budget))
+        return (int)i;
+      earlier[i] = TRUE;
+    }
+
+  return SAFEGUARD_NO_ROW;
+}
+
+/* If an overlay hides an inherited @row, reports the overlay's row, which is the one to correct.
+ * Returns whether there is nothing more to report. */
+static gboolean
+check_hidden_by_overlay (Check *self, guint row)
+{
+  if (is_from_overlay (self, row))
+    return FALSE;
+
+  int rival = find_overlay_rival (self, row);
+
+  if (rival == SAFEGUARD_NO_ROW)
+    return is_widened (self, row);
+  safeguard_node_complain_full (
+      safeguard_node_get (node_of (self, (guint)rival), "when"), self->log,
+      &(SafeguardComplaint){SAFEGUARD_ERROR_SHADOWED_ROW,
+                            "Narrow your row's condition. If you meant it, switch the other row "
+                            "off with 'off' and your reason.",
+                            .is_warning = TRUE},
+      "the row '%.60s' is never used, because your row '%.60s' takes priority",
+      self->table->rows[row].id, self->table->rows[rival].id);
+
+  return TRUE;
+}
+
 static void
 check_shadowed (Check *self)
 {
@@ -96,6 +176,8 @@ check_shadowed (Check *self)
       if (self->dead[row])
         continue;
       self->dead[row] = TRUE;
+      if (check_hidden_by_overlay (self, row))
+        continue;
       safeguard_node_complain (node_of (self, row), self->log, SAFEGUARD_ERROR_SHADOWED_ROW, NULL,
                                "the row '%.60s' is never used, because %s row always matches too",
                                self->table->rows[row].id,

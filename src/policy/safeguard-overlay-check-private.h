@@ -51,6 +51,14 @@ void safeguard_overlay_check_losses (const SafeguardPack *overlay,
 void safeguard_overlay_check_unused (const SafeguardPack *overlay,
                                      SafeguardPolicy *policy,
                                      SafeguardIssueLog *log);
+/* Reports a review's steps that are due in the wrong order. */
+void safeguard_overlay_check_review_steps (const SafeguardPack *overlay,
+                                           SafeguardPolicy *policy,
+                                           SafeguardIssueLog *log);
+/* Reports a boundary between risk scores that an earlier row overrides. */
+void safeguard_overlay_check_scores (const SafeguardPack *overlay,
+                                     SafeguardPolicy *policy,
+                                     SafeguardIssueLog *log);
 /* Lists the national tasks that each of the overlay's own events can end. */
 void safeguard_overlay_check_endings (const SafeguardPack *overlay,
                                       SafeguardThresholds *thresholds,

@@ -180,11 +180,13 @@ safeguard_overlay_check (SafeguardPack *overlay,
   g_autoptr (SafeguardIssueLog) errors = safeguard_issue_log_new_trial (FALSE);
   g_autoptr (SafeguardPolicy) policy = safeguard_policy_compile (copy_layers (layers), errors);
 
-  if (policy != NULL)
-    safeguard_overlay_check_unused (overlay, policy, log);
+  if (policy == NULL)
+    return;
+  safeguard_overlay_check_unused (overlay, policy, log);
+  safeguard_overlay_check_review_steps (overlay, policy, log);
+  safeguard_overlay_check_scores (overlay, policy, log);
 
-  SafeguardThresholds *thresholds
-      = policy != NULL ? safeguard_policy_get_thresholds (policy, NULL) : NULL;
+  SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (policy, NULL);
 
   if (thresholds != NULL)
     safeguard_overlay_check_endings (overlay, thresholds, log);

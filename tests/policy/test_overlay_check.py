@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The check says when an overlay does more, or less, than it seems to."""
+import pathlib
 import re
 import textwrap
 import unittest
 
 import safeguard
-from overlay_case import DOOR, OverlayCase, record
+from overlay_case import DAY, DOOR, OverlayCase, record
 
 STAGES = '[Practitioners: 1 working day, Managers: 5 working days]'
 # Each has the place of the warning, and a rule that it must name.
@@ -96,7 +97,7 @@ class Losses(OverlayCase):
                  '[{id: ten-up, when: {score: {at-least: 10}}, then: {handling: escalated, to: executive}}]}}}')
         for heading in ({}, {'adopts': ''}):
             self.assertEqual({(issue['code'], issue['source']) for issue in self.check(rules, **heading)},
-                             {('shadowed-row', 'ours.yaml'), ('impossible-row', 'ours.yaml')})
+                             {('shadowed-row', 'ours.yaml')})
 
     def test_a_reason_ends_the_warning(self):
         rules = 'governance: {grades: {good: {name: Good, meets: true}, poor: {name: Poor, meets: false}}}\n'
@@ -148,6 +149,100 @@ class NoEffect(OverlayCase):
         rules = 'timescales: {notify-panel: {limit: 3 working days, starts: authority-aware, met-by: %s}}'
         self.assertEqual(self.codes(rules % 'our-form-sent'), [('no-effect', 'timescales.notify-panel.met-by')])
         self.assertEqual(self.codes(rules % 'notification-sent'), [])
+
+
+class ReviewSteps(OverlayCase):
+    def checklist(self, rules, *events):
+        facts = {'child-seriously-harmed': True, 'in-area': True, 'abuse-or-neglect-known-or-suspected': True}
+        made = record(self.open(rules), 'incident', 'authority-aware', ('facts', facts), 'notification-sent', *events)
+        return {item.act: item for item in made.evaluate(DAY).checklist}
+
+    def test_steps_in_the_wrong_order(self):
+        for step, limit, other in (('rapid-review-meeting', '15 working days', 'rapid-review-sign-off'),
+                                   ('agency-returns', '13 working days', 'rapid-review-meeting'),
+                                   ('rapid-review-sign-off', '11 working days', 'rapid-review-meeting'),
+                                   ('rapid-review-meeting', '1 week', 'agency-returns'),
+                                   ('review-draft', '15 working days', 'review-sign-off')):
+            for form in ('timescales: {%s: %s}', 'timescales: {add: {%s: {limit: %s}}}'):
+                with self.subTest(form % (step, limit)):
+                    warning, = self.check(form % (step, limit))
+                    self.assertEqual((warning['code'], warning['severity']), ('no-effect', 'warning'))
+                    self.assertEqual(warning['at']['path'].rpartition('.')[2], step)
+                    self.assertIn(other, named(warning))
+
+    def test_steps_in_order(self):
+        for limits in ('rapid-review-meeting: 14 working days', 'agency-returns: 2 weeks',
+                       'agency-returns: 5 working days, rapid-review-meeting: 7 working days',
+                       'rapid-review-meeting: 7 working days, agency-returns: {"off": agencies report at the meeting}'):
+            with self.subTest(limits):
+                self.assertEqual(self.check('timescales: {%s}' % limits), [])
+
+    def test_the_holder_of_the_sign_off_has_a_task_until_every_partner_signs(self):
+        rules = 'timescales: {add: {rapid-review-sign-off: {holder: independent-scrutineer}}}'
+        events = ['rapid-review-convened',
+                  *(('partner-signed-off', {'by': partner}) for partner in ('local-authority', 'health', 'police'))]
+        for count, state in ((0, 'later'), (3, 'due'), (4, 'done')):
+            with self.subTest(count):
+                items = self.checklist(rules, *events[:count])
+                task = items['rapid-review-signed-off']
+                self.assertEqual((task.id, task.state, str(task.due)), ('all-partners-signed-off', state, '2026-11-30'))
+                self.assertIn('scrutineer', task.who)
+                self.assertEqual(items['partner-signed-off'].state, state)
+        self.assertNotIn('rapid-review-signed-off', self.checklist(''))
+
+    def test_a_holder_who_gets_the_task(self):
+        items = self.checklist('timescales: {add: {rapid-review-meeting: {holder: independent-scrutineer}}}')
+        self.assertIn('scrutineer', items['rapid-review-convened'].who)
+
+    def test_the_manuals_further_sign_off(self):
+        page = (pathlib.Path(__file__).parents[2] / 'doc/reference/overlays.md').read_text(encoding='utf-8')
+        items = self.checklist(page.partition('### Adding a step')[2].split('```')[1].removeprefix('yaml'))
+        self.assertIn('scrutineer', items['scrutineer-signed-off'].who)
+        self.assertEqual(items['scrutineer-signed-off'].due, items['partner-signed-off'].due)
+
+
+class RiskScores(OverlayCase):
+    ROWS = 'governance: {risks: {rows: {add: [%s]}}}'
+    NEW = '{id: ours, when: {score: {%s}}, then: {handling: escalated, to: %s}}'
+
+    def test_a_boundary_that_an_earlier_row_overrides(self):
+        for row, scores, winner in (('model-high', 'at-least: 8', 'model-low-or-medium'),
+                                    ('model-very-high', 'at-least: 10', 'model-low-or-medium'),
+                                    ('model-high', 'at-least: 12, under: 25', 'model-very-high')):
+            for heading in ({}, {'adopts': ''}):
+                with self.subTest(row=row, scores=scores, **heading):
+                    warning, = self.check(self.ROWS % ('{id: %s, when: {score: {%s}}}' % (row, scores)), **heading)
+                    self.assertEqual((warning['code'], warning['source']), ('no-effect', 'ours.yaml'))
+                    self.assertIn(winner, named(warning))
+
+    def test_a_boundary_that_moves(self):
+        lower = [None, 'executive', 'executive', 'lead-partners-group']
+        for rows, groups in (('{id: model-low-or-medium, when: {score: {under: 8}}}', lower),
+                             (self.NEW % ('at-least: 8, under: 20', 'executive'), lower),
+                             (self.NEW % ('at-least: 15', 'lead-partners-group'),
+                              [None, None, 'lead-partners-group', 'lead-partners-group'])):
+            with self.subTest(rows):
+                self.assertEqual(self.check(self.ROWS % rows), [])
+                door = safeguard.Door(packs=[str(self.write(self.ROWS % rows))])
+                self.assertEqual([door.ask('risk', policy='rutland', on=DAY, score=score)['result']['to']
+                                  for score in (7, 8, 15, 20)], groups)
+
+    def test_a_row_that_hides_another_is_the_one_to_correct(self):
+        rows = self.NEW % ('at-least: 8', 'executive')
+        warning, = self.check(self.ROWS % rows)
+        self.assertEqual((warning['code'], warning['at']['path']),
+                         ('shadowed-row', 'governance.risks.rows[0].when'))
+        self.assertIn('model-very-high', named(warning))
+        self.assertEqual(self.check(self.ROWS % (rows + ', {id: model-very-high, "off": one group is enough}')), [])
+
+
+class StageLabels(OverlayCase):
+    def test_a_changed_stage_keeps_its_label(self):
+        rules = ('escalation: {ladders: {between-practitioners: {stages: {add: ['
+                 '{id: model-practitioners, limit: 1 working day}, {id: model-line-managers, name: Team leaders}]}}}}')
+        shown = safeguard.Door(packs=[str(self.write(rules))]).ask('policy-show', policy='rutland', on=DAY)
+        first = shown['ladders'][0]['stages'][0]
+        self.assertEqual((first['label'], first['leads_to_labels'][0]), ('The practitioners', 'Team leaders'))
 
 
 class Endings(OverlayCase):

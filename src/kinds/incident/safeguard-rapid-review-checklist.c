@@ -18,6 +18,7 @@
 
 #define QUORATE_MEETING "quorate-meeting"
 #define PARTNERS_DECISION "partners-decision"
+#define ALL_PARTNERS_SIGNED_OFF "all-partners-signed-off"
 
 #define SENT "rapid-review-sent"
 
@@ -369,6 +370,23 @@ add_sign_offs (const SafeguardIncidentPlan *self)
               g_hash_table_lookup (review->sign_offs, *partner), FALSE);
 }
 
+/* An area can make someone other than the partners responsible for the sign-off's due date. */
+static void
+add_sign_off_holder (const SafeguardIncidentPlan *self)
+{
+  static const char *const partners[]
+      = {"safeguarding-partners", "delegated-safeguarding-partners", NULL};
+  SafeguardClock *clock
+      = find_clock (self, safeguard_review_step_find (self->changes, ALL_PARTNERS_SIGNED_OFF));
+  const char *holder = clock != NULL ? clock->rule->holder : NULL;
+
+  if (holder != NULL && !g_strv_contains (partners, holder))
+    add_step (self,
+              (SafeguardItemParts){ALL_PARTNERS_SIGNED_OFF,
+                                   .act = SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF},
+              self->rapid->last_sign_off, FALSE);
+}
+
 /* --- the procedure's own steps */
 
 /* These have fuller items than the ones that the procedure gives. */
@@ -481,6 +499,7 @@ safeguard_incident_propose_rapid_review (const SafeguardIncidentPlan *self)
   add_panel (self);
   add_decision (self);
   add_sign_offs (self);
+  add_sign_off_holder (self);
 }
 
 /* --- immediate actions */

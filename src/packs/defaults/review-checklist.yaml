@@ -218,6 +218,10 @@ review-undertaken: {order: 130, do: Complete the rapid review., done: Rapid revi
 partner-signed-off:
   {order: 140, name: "Sign-off by {who}", do: "Get sign-off of the rapid review from {who}.", done: "Signed off by {who}",
    clock: rapid-review-sign-off, in-summary: true, waits-for: *panel-met, until: [rapid-review-signed-off]}
+# Only if the holder of the timescale is not the partners.
+all-partners-signed-off:
+  {order: 141, name: Every partner has signed off the rapid review, do: Make sure that every partner signs off the rapid review.,
+   done: All sign-offs received, clock: rapid-review-sign-off, waits-for: *panel-met, until: [rapid-review-signed-off]}
 rapid-review-sent:
   {order: 150, stage: rapid-review, do: Send the rapid review to the national panel., done: Rapid review sent,
    in-summary: true, essential: true, milestone: true,
