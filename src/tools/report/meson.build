@@ -13,6 +13,7 @@ safeguard_sources += files(
   'safeguard-report-template.c',
   'safeguard-report-records.c',
   'safeguard-report-returns.c',
+  'safeguard-report-rows.c',
   'safeguard-report-written.c',
   'safeguard-report-learning.c',
   'safeguard-report-making.c',

@@ -4,6 +4,7 @@
 
 #include <math.h>
 
+#include "safeguard-report-rows-private.h"
 #include "safeguard-report-stored-private.h"
 #include "safeguard-ledger-private.h"
 
@@ -281,15 +282,23 @@ begin_amounts (SafeguardYearlyReport *report, const char *id, const char *title)
 }
 
 static void
+put_item (
+    SafeguardListing *listing, const char *id, const char *label, gboolean is_known, gint64 pence)
+{
+  safeguard_report_add_row_id (listing, id);
+  put_amount (listing, label, is_known, pence);
+}
+
+static void
 list_reserve (SafeguardYearlyReport *report, const SafeguardReserveYear *reserves)
 {
   SafeguardListing *listing = begin_amounts (report, "reserve", "Reserve");
 
-  put_amount (listing, SAFEGUARD_REPORT_RESERVE_OPENING, TRUE, reserves->opening);
-  put_amount (listing, "Moved from the balance", TRUE, reserves->from_balance);
-  put_amount (listing, "Other money added", TRUE, reserves->new_money);
-  put_amount (listing, "Drawn", TRUE, reserves->drawn);
-  put_amount (listing, SAFEGUARD_REPORT_RESERVE_CLOSING, TRUE, reserves->closing);
+  put_item (listing, "opening", "Held at the start of the year", TRUE, reserves->opening);
+  put_item (listing, "from_balance", "Moved from the balance", TRUE, reserves->from_balance);
+  put_item (listing, "new_money", "Other money added", TRUE, reserves->new_money);
+  put_item (listing, "drawn", "Drawn", TRUE, reserves->drawn);
+  put_item (listing, "closing", "Held in the reserve", TRUE, reserves->closing);
 }
 
 void
@@ -331,18 +340,21 @@ safeguard_report_add_money (const SafeguardReportMaking *self)
                            SAFEGUARD_REPORT_OFFICE);
   if (list_entries (self))
     {
-      put_amount (listing, "Brought forward", has_balance, fund->brought_forward);
-      put_amount (listing, "Contributions paid", has_payments, fund->contributed);
-      put_amount (listing, "Other income", has_income && (is_complete || fund->other_income != 0),
-                  fund->other_income - fund->reserves.drawn);
-      put_amount (listing, "Spending", has_spending, fund->spent);
+      put_item (listing, "brought_forward", "Brought forward", has_balance, fund->brought_forward);
+      put_item (listing, "contributions_paid", "Contributions paid", has_payments,
+                fund->contributed);
+      put_item (listing, "other_income", "Other income",
+                has_income && (is_complete || fund->other_income != 0),
+                fund->other_income - fund->reserves.drawn);
+      put_item (listing, "spending", "Spending", has_spending, fund->spent);
       if (fund->reserves.drawn != 0 || fund->reserves.from_balance != 0)
         {
-          put_amount (listing, SAFEGUARD_REPORT_FROM_RESERVE, TRUE, fund->reserves.drawn);
-          put_amount (listing, "Moved to the reserve", TRUE, fund->reserves.from_balance);
+          put_item (listing, "from_reserve", "Drawn from the reserve", TRUE, fund->reserves.drawn);
+          put_item (listing, "to_reserve", "Moved to the reserve", TRUE,
+                    fund->reserves.from_balance);
         }
-      put_amount (listing, "Carried forward",
-                  (has_balance || fund->is_stored) && has_income && has_spending, fund->balance);
+      put_item (listing, "carried_forward", "Carried forward",
+                (has_balance || fund->is_stored) && has_income && has_spending, fund->balance);
     }
   if (fund->reserves.is_used)
     list_reserve (self->report, &fund->reserves);

@@ -5,6 +5,7 @@
 #include <math.h>
 
 #include "safeguard-ledger-private.h"
+#include "safeguard-report-rows-private.h"
 
 /* Fills an empty cell with the reported number and returns TRUE. Otherwise reports any difference,
  * if @what is given. */
@@ -85,22 +86,32 @@ settle_figures (SafeguardYearlyReport *report, const char *file, const Safeguard
     }
 }
 
-/* Calculates the closing balance in the last row from the others, if all are known. The two rows
- * about the reserve may be absent. */
+/* Calculates the closing balance from the other rows, if all are known. The two rows about the
+ * reserve may be absent. */
 static void
 carry_forward (SafeguardListing *statement)
 {
-  static const int signs[] = {1, 1, 1, -1, 1, -1};
-  guint last = safeguard_listing_get_n_rows (statement) - 1;
+  static const struct
+  {
+    const char *id;
+    int sign;
+  } terms[] = {{"brought_forward", 1}, {"contributions_paid", 1}, {"other_income", 1},
+               {"spending", -1},       {"from_reserve", 1},       {"to_reserve", -1}};
+  const GPtrArray *ids = safeguard_report_peek_row_ids (statement);
   SafeguardListingCell balance = {NULL, TRUE, 0};
 
-  for (guint row = 0; row < MIN (last, G_N_ELEMENTS (signs)); row++)
+  for (guint i = 0; i < G_N_ELEMENTS (terms); i++)
     {
+      guint row = safeguard_report_find_row (ids, terms[i].id);
+
+      if (row == SAFEGUARD_REPORT_NO_ROW)
+        continue;
       balance.has_number &= safeguard_listing_get_cell (statement, row, 1)->has_number;
-      balance.number += signs[row] * safeguard_listing_get_cell (statement, row, 1)->number;
+      balance.number += terms[i].sign * safeguard_listing_get_cell (statement, row, 1)->number;
     }
   if (balance.has_number)
-    *safeguard_listing_get_cell (statement, last, 1) = balance;
+    *safeguard_listing_get_cell (statement, safeguard_report_find_row (ids, "carried_forward"), 1)
+        = balance;
 }
 
 static void
@@ -109,6 +120,8 @@ settle_fund (SafeguardYearlyReport *report, const char *file, const SafeguardNod
   SafeguardListing *listing = safeguard_report_find_table (report, "contributions")->listing;
   SafeguardListing *statement = safeguard_report_find_table (report, "statement")->listing;
   guint n_rows = safeguard_report_count_rows (report, "contributions", NULL);
+  guint opening
+      = safeguard_report_find_row (safeguard_report_peek_row_ids (statement), "brought_forward");
 
   for (guint row = 0; row < n_rows; row++)
     {
@@ -126,9 +139,9 @@ settle_fund (SafeguardYearlyReport *report, const char *file, const SafeguardNod
                                         (total->has_number ? total->number : 0)
                                             + safeguard_listing_get_cell (listing, row, 1)->number};
     }
-  if (safeguard_listing_get_n_rows (statement) > 0
+  if (opening != SAFEGUARD_REPORT_NO_ROW
       && settle_cell (report, file, "Balance brought forward",
-                      safeguard_report_get_text (fund, "carried_forward"), statement, 0, 1))
+                      safeguard_report_get_text (fund, "carried_forward"), statement, opening, 1))
     carry_forward (statement);
 }
 

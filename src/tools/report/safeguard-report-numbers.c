@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "safeguard-report-rows-private.h"
+
 #define ALL "all"
 
 typedef struct
@@ -339,32 +341,39 @@ write_cases (Writer *self)
   end (self);
 }
 
+/* Adds the amount in each of the rows that have @ids. */
+static void
+add_amounts (Writer *self, const char *const *ids)
+{
+  for (; *ids != NULL; ids++)
+    add_cell (self, *ids,
+              safeguard_report_find_row (safeguard_report_peek_row_ids (self->listing), *ids),
+              "amount");
+}
+
 static void
 write_reserve (Writer *self)
 {
-  static const char *const items[] = {"opening", "from_balance", "new_money", "drawn", "closing"};
+  static const char *const ids[]
+      = {"opening", "from_balance", "new_money", "drawn", "closing", NULL};
 
   if (safeguard_report_find_table (self->report, "reserve") == NULL)
     return;
   use (self, "reserve");
   begin (self, "reserve");
-  for (guint row = 0; row < G_N_ELEMENTS (items); row++)
-    add_cell (self, items[row], row, "amount");
+  add_amounts (self, ids);
   end (self);
 }
 
 static void
 write_fund (Writer *self)
 {
-  /* The first rows of the statement. Any about the reserve follow, and the balance is last. */
-  static const char *const items[]
-      = {"brought_forward", "contributions_paid", "other_income", "spending"};
+  static const char *const ids[] = {"brought_forward", "contributions_paid", "other_income",
+                                    "spending",        "carried_forward",    NULL};
 
   begin (self, "fund");
   use (self, "statement");
-  for (guint row = 0; row < G_N_ELEMENTS (items); row++)
-    add_cell (self, items[row], row, "amount");
-  add_cell (self, "carried_forward", MAX (self->n_rows, 1) - 1, "amount");
+  add_amounts (self, ids);
   add_column (self, "spending_by_purpose", "spending", "spent");
   add_rows (self, "contributions", "contributions", "last_year agreed paid");
 

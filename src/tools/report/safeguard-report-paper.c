@@ -15,6 +15,7 @@
 #include "safeguard-report-stored-private.h"
 #include "safeguard-year-subjects-private.h"
 #include "safeguard-join-private.h"
+#include "safeguard-report-rows-private.h"
 
 #define OTHER_AGENCY "another agency"
 
@@ -628,7 +629,8 @@ describe_tables (const SafeguardYearlyReport *report, const GPtrArray *listings)
                           safeguard_listing_get_n_rows (listing)
                               == safeguard_listing_get_n_rows (own->listing),
                           report->n_undated_actions > 0,
-                          report->today <= safeguard_financial_year_end ((gint)report->year)},
+                          report->today <= safeguard_financial_year_end ((gint)report->year),
+                          safeguard_report_peek_row_ids (own->listing)},
                          section};
 
           /* It is printed under "Who we are", which is not a section. */

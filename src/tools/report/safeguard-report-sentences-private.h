@@ -14,6 +14,7 @@ typedef struct
   gboolean has_every_row;       /* no rows were added together or left out */
   gboolean has_undated_actions; /* so its counts of completed and raised actions may be too low */
   gboolean is_mid_year;
+  const GPtrArray *row_ids; /* or NULL */
 } SafeguardPublicTable;
 
 /* The number of rows, without any total. */

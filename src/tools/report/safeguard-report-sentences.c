@@ -6,7 +6,8 @@
 #include <string.h>
 
 #include "safeguard-report-labels-private.h"
-#include "safeguard-report-stored-private.h"
+#include "safeguard-report-making-private.h"
+#include "safeguard-report-rows-private.h"
 
 /* --- reading a table */
 
@@ -631,18 +632,26 @@ describe_spending (Writer *self)
             figure (self, row, "spent"), share (figure (self, row, "spent"), spent));
 }
 
+/* NAN if the table has no row with that id. */
+static double
+amount_of (const Writer *self, const char *id)
+{
+  guint row = safeguard_report_find_row (self->table->row_ids, id);
+
+  return row < self->n_rows ? figure (self, row, "amount") : NAN;
+}
+
 static void
 describe_statement (Writer *self)
 {
-  double opening = figure_of (self, "Brought forward", "amount");
-  double drawn = figure_of (self, SAFEGUARD_REPORT_FROM_RESERVE, "amount");
+  double opening = amount_of (self, "brought_forward");
+  double drawn = amount_of (self, "from_reserve");
 
   if (!SAY (self, "The fund's balance was $ at the start of the year and $ at ~.", opening,
-            figure_of (self, "Carried forward", "amount")))
+            amount_of (self, "carried_forward")))
     SAY (self, "The fund's balance was $ at the start of the year.", opening);
   SAY (self, "Income for the year was $.",
-       figure_of (self, "Contributions paid", "amount")
-           + figure_of (self, "Other income", "amount"));
+       amount_of (self, "contributions_paid") + amount_of (self, "other_income"));
   if (drawn > 0)
     SAY (self, "A further $ was drawn from the reserve.", drawn);
 }
@@ -650,9 +659,8 @@ describe_statement (Writer *self)
 static void
 describe_reserve (Writer *self)
 {
-  SAY (self, "The reserve held $ at the start of the year and $ at ~.",
-       figure_of (self, SAFEGUARD_REPORT_RESERVE_OPENING, "amount"),
-       figure_of (self, SAFEGUARD_REPORT_RESERVE_CLOSING, "amount"));
+  SAY (self, "The reserve held $ at the start of the year and $ at ~.", amount_of (self, "opening"),
+       amount_of (self, "closing"));
 }
 
 GStrv

@@ -6,10 +6,6 @@
 #define SAFEGUARD_REPORT_AUDIT_GRADES "audit_grades"
 #define SAFEGUARD_REPORT_POST_HOLDERS "post_holders"
 
-#define SAFEGUARD_REPORT_RESERVE_OPENING "Held at the start of the year"
-#define SAFEGUARD_REPORT_RESERVE_CLOSING "Held in the reserve"
-#define SAFEGUARD_REPORT_FROM_RESERVE "Drawn from the reserve"
-
 /* Each adds a table to the last section, if the stored records have any rows for it. */
 void safeguard_report_add_arrears (const SafeguardReportMaking *self);
 void safeguard_report_add_grades (const SafeguardReportMaking *self,
