@@ -20,8 +20,11 @@ for kind in Safeguard.Summary, Safeguard.ChecklistItem, Safeguard.NextStep:
 def make_input(field: dict[str, Any]) -> tuple[Gtk.Widget, Callable[[], str]]:
     """A widget for one field of a step's schema, and a function that reads its value."""
     if 'oneOf' in field:
-        choices = Gtk.DropDown.new_from_strings([choice['title'] for choice in field['oneOf']])
-        return choices, lambda: field['oneOf'][choices.props.selected]['enum'][0]
+        # Start with no answer unless there is a default, so that a stray click records nothing.
+        values = ['', *(choice['enum'][0] for choice in field['oneOf'])]
+        choices = Gtk.DropDown.new_from_strings(['Choose one', *(choice['title'] for choice in field['oneOf'])])
+        choices.props.selected = values.index(field.get('default', ''))
+        return choices, lambda: values[choices.props.selected]
     entry = Gtk.Entry(hexpand=True)
     return entry, entry.get_text
 
@@ -30,7 +33,7 @@ def make_input(field: dict[str, Any]) -> tuple[Gtk.Widget, Callable[[], str]]:
 class IncidentWindow(Gtk.Window):
     __gtype_name__ = 'IncidentWindow'
     result = GObject.Property(type=Safeguard.Result)
-    steps, form, problem = (Gtk.Template.Child() for _ in range(3))
+    steps, form, problem, button = (Gtk.Template.Child() for _ in range(4))
 
     def __init__(self, record: Safeguard.AreaRecord) -> None:
         super().__init__()
@@ -45,16 +48,21 @@ class IncidentWindow(Gtk.Window):
         cell.props.child = Gtk.Label(label=item.state.value_nick.replace('-', ' ') + when, xalign=0)
 
     @Gtk.Template.Callback()
+    def show_step(self, _factory: Gtk.ListItemFactory, cell: Gtk.ListItem) -> None:
+        cell.props.child = Gtk.Label(label=cell.props.item.name, xalign=0)
+
+    @Gtk.Template.Callback()
     def show_form(self, *_: object) -> None:
-        """Asks for the fields that the step requires. Its date is left out, which means now."""
+        """Asks for the step's fields. An empty answer means not given. The date is left out, which means now."""
         while self.form.get_first_child():
             self.form.remove_row(0)
         self.readers = {}
         step = self.steps.props.selected_item
-        for row, name in enumerate(name for name in step.schema['required'] if name != 'at') if step else ():
+        self.button.props.sensitive = step is not None
+        for row, name in enumerate(name for name in step.schema['properties'] if name != 'at') if step else ():
             field = step.schema['properties'][name]
             widget, self.readers[name] = make_input(field)
-            self.form.attach(Gtk.Label(label=field['title'], mnemonic_widget=widget), 0, row, 1, 1)
+            self.form.attach(Gtk.Label(label=field['title'], mnemonic_widget=widget, xalign=0), 0, row, 1, 1)
             self.form.attach(widget, 1, row, 1, 1)
 
     @Gtk.Template.Callback()

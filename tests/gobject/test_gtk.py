@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Uses the GTK 4 example through its widgets. It needs a display, such as xvfb-run's."""
+import json
 import pathlib
 import sys
 import time
@@ -43,9 +44,15 @@ class ExampleTest(unittest.TestCase):
         texts = [label.get_text() for label in find(next(find(self.widget('checklist'), Gtk.ListView)), Gtk.Label)]
         return dict(zip(texts[::2], texts[1::2]))
 
-    def record(self, act):
+    def choose(self, act):
         self.window.steps.set_selected([step.act for step in self.window.result.next_steps].index(act))
-        self.widget('record').emit('clicked')
+
+    def record(self, act, *choices):
+        """Each choice is a position in one of the form's lists."""
+        self.choose(act)
+        for widget, choice in zip(find(self.window.form, Gtk.DropDown), choices):
+            widget.set_selected(choice)
+        self.window.button.emit('clicked')
 
     def test_it_shows_the_summary_and_the_checklist(self):
         result = self.window.result
@@ -63,9 +70,31 @@ class ExampleTest(unittest.TestCase):
 
     def test_a_step_with_a_choice_updates_the_summary(self):
         before = self.widget('summary').get_text()
-        self.record('immediate-action-done')
+        self.record('immediate-action-done', 2)
+        self.assertEqual(json.loads(self.window.record.to_json())['events'][-1]['action'], 'strategy-discussion')
         self.assertEqual((self.window.problem.get_text(), self.window.record.revision), ('', 3))
         self.assertNotEqual(self.widget('summary').get_text(), before)
+
+    def test_no_step_is_chosen_at_first_or_after_recording_one(self):
+        for _ in range(2):
+            self.assertEqual((self.window.steps.props.selected_item, self.window.button.props.sensitive), (None, False))
+            self.record('facts', 2)
+
+    def test_a_choice_that_nobody_made_is_not_recorded(self):
+        self.record('immediate-action-done')
+        self.assertEqual(self.window.record.revision, 2)
+        self.assertIn('action', self.window.problem.get_text())
+
+    def test_only_the_facts_that_were_answered_are_recorded(self):
+        self.record('facts', 1)
+        self.assertTrue(self.window.result.summary.is_danger())
+        event = json.loads(self.window.record.to_json())['events'][-1]
+        self.assertEqual([name for name in event if name in ('immediate-danger', 'child-died')], ['immediate-danger'])
+
+    def test_every_step_has_a_form(self):
+        for step in self.window.result.next_steps:
+            self.choose(step.act)
+            self.assertEqual(set(self.window.readers), set(step.schema['properties']) - {'at'})
 
     def test_a_rejected_step_shows_the_error(self):
         self.record('note')
