@@ -6,6 +6,7 @@ Usage: check_linters.py SOURCE-ROOT LANGUAGE CACHE
 The languages are c, python and javascript; shell has check-shell.sh. What older-files.txt lists is left
 out. CACHE is a folder for what a linter keeps from one run to the next.
 """
+import collections
 import os
 import pathlib
 import subprocess
@@ -47,6 +48,17 @@ def new_files(root, older, language):
     return [name for name in names if name not in older]
 
 
+def split_namesakes(names):
+    """mypy rejects two scripts with the same name in one run, so the second goes in another group."""
+    groups, seen = collections.defaultdict(list), collections.Counter()
+    for name in sorted(names):
+        path = pathlib.PurePath(name)
+        module = path.parent.name if path.stem == '__init__' else path.stem
+        groups[seen[module]].append(name)
+        seen[module] += 1
+    return groups.values()
+
+
 def commands(root, language, names, cache):
     """Yields each command, the files that it checks and the folder that it runs in."""
     if language == 'c':
@@ -59,7 +71,8 @@ def commands(root, language, names, cache):
         yield ESLINT, names, root
     else:
         yield FLAKE8, names, root
-        yield MYPY, [name for name in names if not name.startswith('tests/')], root
+        for group in split_namesakes(name for name in names if not name.startswith('tests/')):
+            yield MYPY, group, root
 
 
 def complaints(root, language, names, cache):
