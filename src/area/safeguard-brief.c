@@ -3,6 +3,7 @@
 #include "safeguard-brief-private.h"
 
 #include "safeguard-clock-private.h"
+#include "safeguard-level-ruling-private.h"
 #include "safeguard-plan-private.h"
 
 #define FORMAT_KEY "safeguard-brief"
@@ -22,7 +23,8 @@ safeguard_brief_init (SafeguardBrief *self, SafeguardResult *result)
   const SafeguardPlan *plan = safeguard_result_peek_plan (result);
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
   SafeguardLevelRuling *concern = safeguard_result_get_concern (result);
-  SafeguardLevel *level = concern != NULL ? safeguard_level_ruling_get_level (concern) : NULL;
+  SafeguardLevel *level
+      = concern != NULL ? safeguard_level_ruling_peek_brief_level (concern) : NULL;
   SafeguardDuty *duty = concern != NULL ? safeguard_level_ruling_get_duty (concern) : NULL;
   SafeguardUrgency urgency = safeguard_summary_get_urgency (summary);
 

@@ -1,7 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The event that completes advice that has no event of its own. */
-#include "safeguard-plan-private.h"
 #include "safeguard-step-done-private.h"
+
+#include <string.h>
+
+#include "safeguard-former-text-private.h"
+#include "safeguard-plan-private.h"
+#include "safeguard-policy-private.h"
 
 static gboolean
 takes_step_done (const SafeguardItemParts *item)
@@ -45,21 +50,41 @@ safeguard_step_done_describe (const SafeguardPlan *plan)
   return fields;
 }
 
+/* The id of the item that @event completes, or NULL. A step from an area's old text means the step
+ * that replaced it. (transfer full) */
+static char *
+find_item_id (const SafeguardResult *result, SafeguardEvent *event)
+{
+  const char *id = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_STEP);
+  const SafeguardNode *replaced
+      = safeguard_former_text_find (safeguard_policy_peek_layers (result->context.policy), "steps");
+
+  if (id == NULL || replaced == NULL)
+    return g_strdup (id);
+
+  /* The entry that started the item may follow its rule. */
+  gsize length = strcspn (id, "@");
+  g_autofree char *rule = g_strndup (id, length);
+  const char *current = safeguard_node_say (replaced, rule);
+
+  return g_strconcat (current != NULL ? current : rule, id + length, NULL);
+}
+
 GHashTable *
 safeguard_step_done_index (const SafeguardResult *result)
 {
-  GHashTable *events = g_hash_table_new (g_str_hash, g_str_equal);
+  GHashTable *events = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (guint i = 0; i < result->steps_done->len; i++)
     {
       SafeguardEvent *event = result->steps_done->pdata[i];
-      const char *id = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_STEP);
+      g_autofree char *id = find_item_id (result, event);
       SafeguardEvent *other = id != NULL ? g_hash_table_lookup (events, id) : NULL;
       const SafeguardMoment *latest
           = other != NULL ? safeguard_event_peek_moment (other) : &result->context.at;
 
       if (id != NULL && safeguard_moment_compare (safeguard_event_peek_moment (event), latest) <= 0)
-        g_hash_table_insert (events, (gpointer)id, event);
+        g_hash_table_insert (events, g_steal_pointer (&id), event);
     }
 
   return events;
@@ -72,7 +97,7 @@ warn_of_unused (SafeguardPlan *plan, GHashTable *unused)
 
   for (guint i = events->len; i-- > 0;)
     {
-      const char *id = safeguard_event_peek_particular (events->pdata[i], SAFEGUARD_FIELD_STEP);
+      g_autofree char *id = find_item_id (plan->result, events->pdata[i]);
 
       if (id != NULL && !g_hash_table_contains (unused, id))
         continue;

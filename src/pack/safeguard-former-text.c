@@ -23,7 +23,7 @@ safeguard_former_text_is_highest_level (const SafeguardLayers *layers, const cha
   return level != NULL && level->next == NULL;
 }
 
-/* Whether @node has the id or name of one of @rules, as a key or under `id` or `level`. */
+/* Whether @node has the id or name of one of @rules, as a key or under `id`, `level` or `stage`. */
 static gboolean
 mentions (const SafeguardNode *node, const SafeguardNode *rules)
 {
@@ -31,9 +31,9 @@ mentions (const SafeguardNode *node, const SafeguardNode *rules)
     return FALSE;
   SAFEGUARD_NODE_FOREACH (child, node)
     {
-      gboolean is_reference = g_strcmp0 (child->key, "id") == 0
-                              || g_strcmp0 (child->key, "level") == 0
-                              || g_strcmp0 (node->key, "level-for") == 0;
+      gboolean is_reference
+          = g_strcmp0 (child->key, "id") == 0 || g_strcmp0 (child->key, "level") == 0
+            || g_strcmp0 (child->key, "stage") == 0 || g_strcmp0 (node->key, "level-for") == 0;
       const char *text = is_reference ? child->text : child->key;
       g_autofree char *id = text != NULL ? safeguard_short_make_id (text) : NULL;
 
@@ -65,11 +65,13 @@ builds_on_levels (const SafeguardPack *overlay, const SafeguardNode *former)
 static gboolean
 builds_on_stages (const SafeguardPack *overlay, const SafeguardNode *former)
 {
-  return mentions (safeguard_pack_find (overlay, "timescales"),
-                   safeguard_node_get (former, "timescales"))
-         || mentions (safeguard_pack_find (overlay, "escalation"),
-                      safeguard_node_find_rule_path (
-                          former, "escalation/ladders/between-practitioners/stages"));
+  const SafeguardNode *timescales = safeguard_pack_find (overlay, "timescales");
+  const SafeguardNode *stages
+      = safeguard_node_find_rule_path (former, "escalation/ladders/between-practitioners/stages");
+
+  return mentions (timescales, safeguard_node_get (former, "timescales"))
+         || mentions (timescales, stages)
+         || mentions (safeguard_pack_find (overlay, "escalation"), stages);
 }
 
 static gboolean
@@ -136,6 +138,7 @@ safeguard_former_text_restore (SafeguardLayers *layers)
         {
           restore_section (copy, former, "timescales");
           restore_section (copy, former, "escalation");
+          safeguard_amendment_drop_key (copy, former, "steps");
         }
       safeguard_layers_replace_pack (layers, i, safeguard_amendment_end (copy, kin));
     }

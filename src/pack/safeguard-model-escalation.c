@@ -304,6 +304,46 @@ redirect (Process *process, const SafeguardRule *stage, const char *to)
     }
 }
 
+static void
+add_stage_name (Process *process, const SafeguardNode *stage, const SafeguardNode *added)
+{
+  SafeguardNode *names = (SafeguardNode *)safeguard_node_get (stage, "also");
+
+  if (names == NULL || safeguard_node_equal (safeguard_node_get (stage, "id"), added))
+    return;
+  SAFEGUARD_NODE_FOREACH (name, names)
+    if (safeguard_node_equal (name, added))
+      return;
+  safeguard_amendment_add_text (process->fit->model, names, NULL, added->text);
+}
+
+/* Stored records may name an area's old stage, which then means the model's in the same place.
+ * The stages before @first are still the area's own. Returns FALSE if there are no old stages. */
+static gboolean
+keep_former_ids (Process *process, guint first)
+{
+  g_autofree char *path
+      = g_strconcat ("escalation/ladders/", process->ladder->key, "/stages", NULL);
+  const SafeguardNode *stages = safeguard_former_text_find (process->fit->layers, path);
+  guint position = 0;
+
+  if (stages == NULL)
+    return FALSE;
+  SAFEGUARD_NODE_FOREACH (old, stages)
+    {
+      const SafeguardNode *stage = find_model_stage (process, position);
+      const SafeguardNode *names = safeguard_node_get (old, "also");
+
+      if (position++ < first)
+        continue;
+      add_stage_name (process, stage, safeguard_node_get (old, "id"));
+      for (const SafeguardNode *name = first_of (names); name != NULL; name = next_of (names, name))
+        add_stage_name (process, stage, name);
+    }
+
+  return TRUE;
+}
+
 /* Puts the model's stages from @position on in the place of the area's stage at @position. */
 static void
 add_later_stages (Process *process, guint position)
@@ -316,11 +356,12 @@ add_later_stages (Process *process, guint position)
 
   for (guint i = 0; i < process->own->len; i++)
     redirect (process, &g_array_index (process->own, SafeguardRule, i), id);
+  /* Stored records may say that they were escalated to the placeholder, or to an old stage. */
+  if (!keep_former_ids (process, position))
+    safeguard_amendment_reword (model, (SafeguardNode *)safeguard_node_get (first, "also")->first,
+                                LATER_STAGES);
   while (stages->first != first)
     safeguard_amendment_drop (model, (SafeguardNode *)stages->first);
-  /* Stored records may say that they were escalated to the placeholder. */
-  safeguard_amendment_reword (model, (SafeguardNode *)safeguard_node_get (first, "also")->first,
-                              LATER_STAGES);
 
   SafeguardNode *placeholder = amend_stage (process, later, &local);
   SafeguardNode *ladder = (SafeguardNode *)placeholder->parent->parent;
@@ -337,31 +378,6 @@ add_later_stages (Process *process, guint position)
   safeguard_amendment_drop (local, placeholder);
 }
 
-/* Stored records may name an area's old stage, which then means the model's in the same place. */
-static void
-keep_former_ids (Process *process)
-{
-  g_autofree char *path
-      = g_strconcat ("escalation/ladders/", process->ladder->key, "/stages", NULL);
-  const SafeguardNode *stages = safeguard_former_text_find (process->fit->layers, path);
-  guint position = 0;
-
-  if (stages != NULL)
-    SAFEGUARD_NODE_FOREACH (old, stages)
-      {
-        SafeguardNode *names
-            = (SafeguardNode *)safeguard_node_get (find_model_stage (process, position++), "also");
-        const SafeguardNode *id = safeguard_node_get (old, "id");
-        gboolean is_known = names == NULL;
-
-        if (names != NULL)
-          SAFEGUARD_NODE_FOREACH (name, names)
-            is_known |= safeguard_node_equal (name, id);
-        if (!is_known)
-          safeguard_amendment_add_text (process->fit->model, names, NULL, id->text);
-      }
-}
-
 static void
 fit_process (SafeguardModelFit *self, SafeguardNode *ladder)
 {
@@ -376,7 +392,7 @@ fit_process (SafeguardModelFit *self, SafeguardNode *ladder)
 
   if (own->len == 0)
     {
-      keep_former_ids (&process);
+      keep_former_ids (&process, 0);
       return;
     }
   for (guint i = 0; i < own->len; i++)

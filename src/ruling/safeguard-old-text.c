@@ -40,6 +40,15 @@ cites (const SafeguardNode *node, const char *source)
   return FALSE;
 }
 
+/* Where the model's stages have replaced the old ones, the source is cited only as a link. */
+static gboolean
+only_links_to_stages (const SafeguardPack *pack, const char *section)
+{
+  return g_str_equal (section, "escalation")
+         && safeguard_pack_find (pack, SAFEGUARD_PACK_FORMER ".escalation") != NULL
+         && safeguard_pack_find (pack, "escalation.ladders.between-practitioners.stages") == NULL;
+}
+
 static gboolean
 is_based_on (const SafeguardPack *pack, const char *section, const char *source)
 {
@@ -47,7 +56,7 @@ is_based_on (const SafeguardPack *pack, const char *section, const char *source)
       = safeguard_node_find_rule_path (safeguard_pack_get_root (pack), section);
   const SafeguardNode *main_source = safeguard_pack_find (pack, "status.in-part.open");
 
-  if (cites (rules, source))
+  if (cites (rules, source) && !only_links_to_stages (pack, section))
     return TRUE;
 
   /* The levels of need also depend on the definitions, and on the pack's main document, unless

@@ -122,14 +122,15 @@ safeguard_level_choices_list (SafeguardThresholds *thresholds, gboolean with_mod
              : choices;
 }
 
-/* Whether the area has no levels, or only the model's. */
+/* Whether the area has no levels, or only those that libsafeguard supplies. */
 static gboolean
-has_model_levels (SafeguardThresholds *thresholds)
+has_supplied_levels (SafeguardThresholds *thresholds)
 {
   SafeguardPack *pack = NULL;
 
   return safeguard_layers_get (thresholds->layers, "thresholds.levels", &pack) == NULL
-         || g_str_equal (safeguard_pack_get_area (pack), "model");
+         || g_str_equal (safeguard_pack_get_area (pack), "model")
+         || safeguard_pack_find (pack, SAFEGUARD_PACK_FORMER) != NULL;
 }
 
 /* A level for both need and protection carries the lesser duty. */
@@ -152,32 +153,42 @@ find_former_duty (SafeguardThresholds *thresholds, const SafeguardNode *level, S
   return duties[grade - 1];
 }
 
-/* Finds one of the area's old levels by its id or number. (transfer full) (nullable) */
+/* Finds one of the area's old levels by its id, number or name. (transfer full) (nullable) */
 static SafeguardLevel *
 find_former (SafeguardThresholds *thresholds, const char *text)
 {
   const SafeguardNode *responses = safeguard_former_text_find (thresholds->layers, "judged");
   const SafeguardNode *levels
       = safeguard_former_text_find (thresholds->layers, "thresholds/levels");
-  const SafeguardNode *definitions = safeguard_former_text_find (thresholds->layers, "definitions");
 
   if (responses == NULL)
     return NULL;
+  if (levels == NULL)
+    levels = safeguard_former_text_find (thresholds->layers, "definitions");
+
+  g_autoptr (SafeguardNames) names = safeguard_names_new ();
+  const char *id = NULL;
+
   SAFEGUARD_NODE_FOREACH (response, responses)
     {
-      const SafeguardNode *old
-          = safeguard_node_find_rule (levels != NULL ? levels : definitions, response->key);
-      SafeguardGrade grade = find_grade (safeguard_grade_ids, response->text);
+      const SafeguardNode *old = safeguard_node_find_rule (levels, response->key);
 
-      if (grade != SAFEGUARD_GRADE_NONE
-          && (g_str_equal (text, response->key)
-              || g_strcmp0 (text, safeguard_node_say (old, "number")) == 0))
-        return safeguard_level_choices_restore (
-            thresholds, response->key, safeguard_node_say (old, "name"),
-            find_former_duty (thresholds, old, grade), response->text);
+      safeguard_names_add (names, response->key, safeguard_node_say (old, "name"));
+      if (g_strcmp0 (text, safeguard_node_say (old, "number")) == 0)
+        id = response->key;
     }
+  if (id == NULL && (id = safeguard_names_understand (names, text)) == NULL)
+    return NULL;
 
-  return NULL;
+  const SafeguardNode *level = safeguard_node_find_rule (levels, id);
+  const char *response = safeguard_node_say (responses, id);
+  SafeguardGrade grade = find_grade (safeguard_grade_ids, response);
+
+  return grade != SAFEGUARD_GRADE_NONE
+             ? safeguard_level_choices_restore (thresholds, id, safeguard_node_say (level, "name"),
+                                                find_former_duty (thresholds, level, grade),
+                                                response)
+             : NULL;
 }
 
 static SafeguardLevel *
@@ -226,7 +237,7 @@ safeguard_level_choices_find (SafeguardThresholds *thresholds, const char *text)
 SafeguardLevel *
 safeguard_level_choices_find_stored (SafeguardThresholds *thresholds, const char *text)
 {
-  SafeguardLevel *former = has_model_levels (thresholds) ? find_former (thresholds, text) : NULL;
+  SafeguardLevel *former = has_supplied_levels (thresholds) ? find_former (thresholds, text) : NULL;
 
   return former != NULL ? former : safeguard_level_choices_find (thresholds, text);
 }

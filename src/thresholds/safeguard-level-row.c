@@ -223,17 +223,28 @@ append_criteria (GString *row, gboolean after_colon, const char *criteria)
   append_sentence (row, text);
 }
 
-/* Takes @assessment, which may be NULL. */
+/* @rule, @level and @duty may be NULL. Only an area's own rule requires an early help assessment.
+ */
 static void
-append_assessment (GString *row, gboolean is_certain, char *assessment)
+append_assessment (GString *row,
+                   gboolean is_certain,
+                   SafeguardThresholds *thresholds,
+                   const SafeguardLevelRow *rule,
+                   SafeguardLevel *level,
+                   const char *duty)
 {
-  g_autofree char *taken = assessment;
+  g_autofree char *own = safeguard_thresholds_name_assessment (thresholds, rule, level, NULL);
+  g_autofree char *assessment
+      = safeguard_thresholds_name_assessment (thresholds, rule, level, duty);
 
-  if (taken == NULL)
+  if (assessment == NULL)
     return;
 
-  g_autofree char *text = safeguard_phrase_fill (
-      is_certain ? "level-requires" : "level-would-require", "assessment", taken, (char *)NULL);
+  g_autofree char *text
+      = own == NULL && g_str_equal (duty, SAFEGUARD_DUTY_EARLY_HELP)
+            ? g_strdup (safeguard_phrase ("level-may-assess"))
+            : safeguard_phrase_fill (is_certain ? "level-requires" : "level-would-require",
+                                     "assessment", assessment, (char *)NULL);
 
   g_string_append_c (row, ' ');
   append_sentence (row, text);
@@ -269,6 +280,18 @@ is_below_advice (SafeguardLevelRuling *self)
          && !safeguard_duties_is_statutory (duty);
 }
 
+SafeguardLevel *
+safeguard_level_ruling_peek_brief_level (SafeguardLevelRuling *self)
+{
+  SafeguardLevel *level = safeguard_level_ruling_get_level (self);
+
+  if (level == NULL || safeguard_duties_is_statutory (find_carried_duty (self)))
+    return level;
+
+  return safeguard_duties_is_statutory (match_duty (self)) && place (self).is_unmapped ? NULL
+                                                                                       : level;
+}
+
 /* "At least level 2: Additional Support. Could be level 4: Specialist Support" */
 static void
 append_names (SafeguardLevelRuling *self, const Placing *placing, GString *row)
@@ -298,11 +321,10 @@ describe_reached (SafeguardLevelRuling *self, const Placing *placing, GString *r
 
   append_criteria (row, thresholds->suggested,
                    safeguard_level_get_criteria (rule->level, duty != NULL ? duty : advised));
-  append_assessment (row, TRUE,
-                     is_below_advice (self)
-                         ? safeguard_thresholds_name_assessment (thresholds, NULL, NULL, assessed)
-                         : safeguard_thresholds_name_assessment (thresholds, rule, rule->level,
-                                                                 duty != NULL ? duty : assessed));
+  if (is_below_advice (self))
+    append_assessment (row, TRUE, thresholds, NULL, NULL, assessed);
+  else
+    append_assessment (row, TRUE, thresholds, rule, rule->level, duty != NULL ? duty : assessed);
 }
 
 static void
@@ -311,9 +333,7 @@ describe_possible (SafeguardThresholds *thresholds, const Placing *placing, GStr
   append_criteria (
       row, thresholds->suggested,
       placing->is_brief ? NULL : safeguard_level_get_criteria (placing->could, placing->duty));
-  append_assessment (
-      row, FALSE,
-      safeguard_thresholds_name_assessment (thresholds, NULL, placing->could, placing->duty));
+  append_assessment (row, FALSE, thresholds, NULL, placing->could, placing->duty);
 }
 
 static gboolean
@@ -363,8 +383,7 @@ describe_unnumbered (SafeguardThresholds *thresholds,
       return;
     }
   append_criteria (row, FALSE, placing->is_brief ? NULL : criteria);
-  append_assessment (row, FALSE,
-                     safeguard_thresholds_name_assessment (thresholds, NULL, NULL, duty));
+  append_assessment (row, FALSE, thresholds, NULL, NULL, duty);
 }
 
 /* For an area where none of the included levels is known to match the advice. */
@@ -392,7 +411,7 @@ describe_national (SafeguardLevelRuling *self,
     append_assessment (row,
                        g_strcmp0 (match_duty (self), duty) == 0
                            && strcmp (duty, SAFEGUARD_DUTY_ENQUIRIES) != 0,
-                       safeguard_thresholds_name_assessment (self->thresholds, NULL, NULL, duty));
+                       self->thresholds, NULL, NULL, duty);
   g_string_append_printf (row, " %s", check);
 }
 

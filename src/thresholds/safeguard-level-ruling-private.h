@@ -162,6 +162,9 @@ const SafeguardRoute *safeguard_level_ruling_peek_level_route (SafeguardLevelRul
 /* The words that the row "level" starts with, such as "At least level 2: Additional Support".
  * (transfer full); NULL if it names no numbered level. */
 char *safeguard_level_ruling_name_level (SafeguardLevelRuling *self);
+/* The level for a display that cannot say "at least". It is NULL if the advice is a referral, the
+ * facts reach only a lower level, and the area's level for a referral is not included. */
+SafeguardLevel *safeguard_level_ruling_peek_brief_level (SafeguardLevelRuling *self);
 /* The row "level" as a heading and the @detail under it. (transfer full); either may be NULL. */
 char *safeguard_level_ruling_make_heading (SafeguardLevelRuling *self, char **detail);
 /* "Level 3: Intensive Support". (transfer full) */

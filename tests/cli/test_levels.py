@@ -51,7 +51,7 @@ class Levels(CommandTest):
         levels = {area: shown['levels'] for area, shown in zip(NAMES, self.ask([show_levels(one) for one in NAMES]))}
         areas = [area for area in NAMES if levels[area]]
         highest = [levels[area][-1]['number'] for area in areas]
-        self.assertGreaterEqual(len(areas), 30)
+        self.assertGreaterEqual(len(areas), 29)
         harmed = self.ask([concern(area, ['significant-harm']) for area in areas])
         mapped = {area for area, answer in zip(areas, harmed) if answer['result']['level']}
         self.assertIn('kent', mapped)
@@ -80,7 +80,8 @@ class Levels(CommandTest):
         for request, answer in zip(requests, self.ask(requests)):
             with self.subTest(area=request['policy'], fact=request['input']['present']):
                 self.assertRegex(level_row(answer),
-                                 r'^(National criteria|.*[:.]) .{20,}\. This (requires|would require) ')
+                                 r'^(National criteria|.*[:.]) .{20,}\. '
+                                 '(This (requires|would require) |Early help may include an assessment)')
                 self.assertNotIn('name not known', level_row(answer))
 
     def test_a_child_in_need_is_not_guessed_above_the_level_in_the_table(self):

@@ -264,7 +264,7 @@ class OwnRulesTest(CommandTest):
     def test_renaming_a_stage_leaves_the_others_as_they_were(self):
         for scope in ('model', 'changes'):
             for area, holder, act, edition in (
-                    ('east-sussex', 'those who disagree', 'Work together to resolve the disagreement.', 'sussex-2025'),
+                    ('leeds', 'those who disagree', 'Work together to resolve the disagreement.', 'leeds-2025'),
                     ('rutland', 'the line managers', 'Discuss the concern, and confirm the outcome in writing.',
                      'model-2026-adopted' if scope == 'model' else 'rutland-own-rules')):
                 with self.subTest(area=area, scope=scope):
@@ -292,7 +292,7 @@ class OwnRulesTest(CommandTest):
                                      ['model-child-at-risk', '2026-12-01', basis])
 
     def test_an_adopted_date_for_an_included_stage_says_what_to_do(self):
-        answer = self.dispute([{'type': 'escalated'}], self.adopt({'area': 'east-sussex'})['pack'], area='east-sussex')
+        answer = self.dispute([{'type': 'escalated'}], self.adopt({'area': 'leeds'})['pack'], area='leeds')
         self.assertRegex(answer['summary']['headline'], '^Resolve .* by Fri 4 Dec 2026')
 
     def test_a_renamed_stage_keeps_its_other_timescales(self):

@@ -49,7 +49,6 @@ static const Area areas[] = {
     {"blackpool", {1, 1, 2, 2, 2, 4, 4, 0, 0, 4, 4, 0}, NULL},
     {"bradford", {1, 1, 2, 2, 3, 0, 3, 0, 0, 4, 4, 0}, NULL},
     {"brighton-and-hove", {1, 1, 2, 2, 2, 3, 3, 0, 0, 3, 3, 0}, NULL},
-    {"cheshire-east", {1, 1, 2, 2, 3, 4, 4, 0, 0, 4, 4, 0}, NULL},
     {"coventry", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
     {"croydon", {1, 1, 2, 2, 3, 3, 3, 0, 0, 4, 4, 0}, "section-17"},
     {"derby", {1, 1, 2, 2, 3, 0, 0, 0, 0, 0, 0, 0}, NULL},
@@ -72,7 +71,7 @@ static const Area areas[] = {
     {"sutton", {1, 1, 2, 2, 3, 0, 0, 0, 0, 0, 0, 0}, NULL},
     {"tameside", {0, 0, 2, 2, 2, 0, 0, 0, 0, 4, 4, 0}, NULL},
     {"trafford", {1, 1, 2, 2, 2, 0, 0, 0, 0, 0, 0, 0}, NULL},
-    {"wigan", {1, 1, 2, 2, 3, 0, 0, 0, 0, 0, 0, 0}, NULL},
+    {"wigan", {1, 1, 2, 2, 3, 4, 4, 0, 0, 4, 4, 0}, NULL},
 };
 
 /* The least first. */

@@ -54,6 +54,8 @@ x-former:
     universal-plus: early-help
     additional-needs: targeted-help
     complex-significant: child-protection
+  # A stored tick of the old step completes the national one.
+  steps: {from-an-old-slide-1: about-a-child-1}
   definitions:
     universal:
       name: "Universal (as named in 2015)"

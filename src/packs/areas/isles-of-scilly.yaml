@@ -14,8 +14,8 @@ sources:
     url: https://www.supportincornwall.org.uk/kb5/cornwall/directory/site.page?id=kFKlmieyATU
 status:
   reading: >-
-    libsafeguard's own link to the partnership's threshold tool. It does not cover the current levels of need or the
-    islands' front door
+    only a link to the partnership's threshold tool. It does not cover the current levels of need or the islands'
+    front door
   in-part: {read: 2026-12-01, open: levels}
 
 thresholds:

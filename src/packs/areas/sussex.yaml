@@ -18,8 +18,7 @@ sources:
     url: http://sussexchildprotection.procedures.org.uk/skzq/complaints-and-professional-disagreements/resolution-of-professional-disagreements
 status:
   reading: >-
-    libsafeguard's own summary of the first stage in the July 2022 version, and the next two stages in an older
-    version
+    libsafeguard's own summary of the first stage in the July 2022 version. It does not cover the later stages
   in-part: {read: 2026-12-01, open: procedures}
 
 timescales:
@@ -28,7 +27,7 @@ timescales:
     also: [the-professionals-settle-it-between-them]
     limit: 5 working days
     starts: raised
-    met-by: [resolved, withdrawn, entered-managers, left-professionals]
+    met-by: [resolved, withdrawn, entered-later-stages, left-professionals]
     note: "usually one working week, or less if that is needed to protect the child"
     first-screen:
       headline: Resolve the disagreement {by}
@@ -49,29 +48,55 @@ escalation:
           also: [model-practitioners, stage-1, practitioners]
           do: resolve the disagreement
           holder: parties
-          leads-to: [managers]
+          leads-to: [later-stages]
           clocks: [professionals-agree]
           cite: {document: procedures}
-        - id: managers
-          name: A social care team manager and the other agency's equivalent manager
-          also: [a-team-manager-of-social-care-and-the-equivalent-manager-of-the-other-agency, model-line-managers,
-            stage-2, line-managers, line-manager, team-managers, team-manager, manager, supervisors, safeguarding-leads]
-          do: work together to resolve the disagreement
-          holder: parties
-          leads-to: [service-managers]
-          cite: {document: older-text}
-        - id: service-managers
-          name: "Service manager, detective inspector or head teacher"
-          also: [model-senior-managers, stage-3, senior-managers, senior-manager, senior-management, service-manager,
-            heads-of-service, head-of-service]
-          do: work together to resolve the disagreement
-          holder: parties
-          leads-to: [later-stages]
-          note: without delay
-          cite: {document: older-text}
         - id: later-stages
           name: The later stages
+          also: [managers, service-managers]
           do: follow the local procedure (libsafeguard does not include its later stages)
           holder: parties
           cite: {document: procedures}
       cite: {document: procedures}
+
+# Stages 2 and 3 are from a text that was replaced in July 2022.
+# Stored records may have these ids. The rules apply only if the partnership adopts them or builds on them.
+x-former:
+  escalation:
+    ladders:
+      between-practitioners:
+        name: A disagreement between practitioners or their agencies about a child
+        # `also` includes the model's names for the stages, which stored records may use.
+        stages:
+          - id: professionals
+            name: The professionals who disagree
+            also: [model-practitioners, stage-1, practitioners]
+            do: resolve the disagreement
+            holder: parties
+            leads-to: [managers]
+            clocks: [professionals-agree]
+            cite: {document: procedures}
+          - id: managers
+            name: A social care team manager and the other agency's equivalent manager
+            also: [a-team-manager-of-social-care-and-the-equivalent-manager-of-the-other-agency,
+              model-line-managers, stage-2, line-managers, line-manager, team-managers, team-manager, manager,
+              supervisors, safeguarding-leads]
+            do: work together to resolve the disagreement
+            holder: parties
+            leads-to: [service-managers]
+            cite: {document: older-text}
+          - id: service-managers
+            name: "Service manager, detective inspector or head teacher"
+            also: [model-senior-managers, stage-3, senior-managers, senior-manager, senior-management, service-manager,
+              heads-of-service, head-of-service]
+            do: work together to resolve the disagreement
+            holder: parties
+            leads-to: [later-stages]
+            note: without delay
+            cite: {document: older-text}
+          - id: later-stages
+            name: The later stages
+            do: follow the local procedure (libsafeguard does not include its later stages)
+            holder: parties
+            cite: {document: procedures}
+        cite: {document: procedures}

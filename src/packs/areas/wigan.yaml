@@ -17,7 +17,8 @@ sources:
     url: https://www.wiganlscb.com/Professionals/Thresholds-of-Need-in-Wigan.aspx
 status:
   reading: >-
-    libsafeguard's own summary of levels 1 to 3 on the current page. It does not cover the higher levels
+    libsafeguard's own summary of levels 1 to 3 on the current page. It does not cover the higher levels, which
+    are shown as level 4
   in-part: {read: 2026-12-01, open: levels}
 
 definitions:
@@ -47,8 +48,18 @@ thresholds:
       name: Early Help (Complex Needs)
       duty: early-help
       cite: {document: levels, section: Level 3}
+    # Levels 1 to 3 end at early help, so a child who needs social care is above them.
+    - {number: 4, id: level-4, name: Level 4, cite: {document: levels}}
   table:
     rows:
+      - id: harm
+        when: {any: [likely-significant-harm, significant-harm]}
+        then: {level: 4, statute: section-47}
+        cite: {document: levels}
+      - id: child-in-need
+        when: {any: [significant-welfare-concern, health-or-development-impaired, disabled]}
+        then: {level: 4, statute: section-17}
+        cite: {document: levels}
       - id: several-needs
         when: complex-needs
         then: {level: 3}
@@ -64,7 +75,7 @@ thresholds:
   routes:
     professional: {id: front-door, name: "the Children's First Partnership Hub", cite: {document: levels}}
 
-# Level 4 is from a 2014 page.
+# The name and criteria of level 4 are from a 2014 page.
 # Stored records may have these ids. The rules apply only if the partnership adopts them or builds on them.
 x-former:
   judged:

@@ -77,7 +77,6 @@ thresholds:
         The child needs more than universal services can give. The needs may be unclear, complex or growing. Examples
         are bullying, a child's drug or alcohol use, or a parent who is ill or in prison. Step up if the help is not
         working or there is any sign of harm.
-      assessment: support or an assessment
       cite: *levels
     - number: 3
       id: model-child-in-need
