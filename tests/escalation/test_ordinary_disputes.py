@@ -36,7 +36,8 @@ def stages(*events):
 
 class Sides(unittest.TestCase):
     def test_the_challenger_stays_the_challenger(self):
-        result = make(raised(), event(8, 'escalated', by=COUNCIL), event(9, 'responded', by=COUNCIL)).evaluate('2025-04-09')
+        result = make(raised(), event(8, 'escalated', by=COUNCIL),
+                      event(9, 'responded', by=COUNCIL)).evaluate('2025-04-09')
         self.assertEqual(tasks(result, 'responded'), [])
         self.assertEqual([item.who for item in tasks(result, 'resolved')], ['the school'])
 
@@ -48,7 +49,8 @@ class Sides(unittest.TestCase):
         self.assertEqual(len(stages(raised(), ours, event(8, 'escalated', by='line-managers'))), 3)
 
     def test_any_reply_gives_the_challenger_the_turn(self):
-        result = make(raised(parties=['school', COUNCIL, 'police']), event(8, 'responded', by='police')).evaluate('2025-04-08')
+        result = make(raised(parties=['school', COUNCIL, 'police']),
+                      event(8, 'responded', by='police')).evaluate('2025-04-08')
         self.assertEqual([item.who for item in tasks(result, 'resolved')], ['the school'])
         self.assertEqual([item.who for item in tasks(result, 'responded')], ['the local authority'])
 

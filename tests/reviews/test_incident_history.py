@@ -94,7 +94,8 @@ class ChangedReviews(unittest.TestCase):
         record.add(*event('local-review-decided', 10))
         self.assertEqual(due(record)['publish-local-review'], '2027-05-10')
         states = {item.id: item.state for item in record.evaluate().checklist}
-        self.assertEqual([states['local-review-commissioned'], states['local-review-announced/again']], ['due', 'advice'])
+        self.assertEqual([states['local-review-commissioned'], states['local-review-announced/again']],
+                         ['due', 'advice'])
 
     def test_a_hold_cannot_be_reviewed_before_its_event(self):
         record = make('incident', *self.WRITTEN, self.TRIAL)

@@ -145,7 +145,8 @@ class Notes(unittest.TestCase):
         self.assertEqual(states(found, 'immediate-action-done'), ['done'] * 2)
 
     def test_an_arrest_is_news_only_if_abuse_is_not_recorded(self):
-        note = [('2025-06-02', 'note', {'text': 'Police have arrested the father on suspicion of causing the injuries.'})]
+        note = [('2025-06-02', 'note',
+                 {'text': 'Police have arrested the father on suspicion of causing the injuries.'})]
         accident = [START[0], ('2025-01-20', 'facts', {**HARM, 'abuse_or_neglect_known_or_suspected': False}),
                     ('2025-01-21', 'criteria-not-met')]
         self.assertEqual(open_acts(result(FINISHED + note)), set())
@@ -174,14 +175,16 @@ class Publication(unittest.TestCase):
         self.assertNotEqual(found.next_steps[0].act, 'local-review-published')
 
     def test_it_leads_again_once_the_new_date_has_passed(self):
-        events = LOCAL + HELD + [('2025-09-01', 'hold-ended'), ('2025-09-02', 'publication-planned', {'date': '2026-01-15'})]
+        events = LOCAL + HELD + [('2025-09-01', 'hold-ended'),
+                                 ('2025-09-02', 'publication-planned', {'date': '2026-01-15'})]
         self.assertNotIn(result(events).summary.urgency, ('today', 'now'))
         self.assertEqual(result(events, '2026-01-20').summary.urgency, 'today')
 
     def test_the_improvements_are_published_if_the_report_is_not(self):
         found = result(LOCAL + [('2025-07-01', 'publication-withheld', {'reason': 'It would identify the child.'}),
                                 ('2025-07-02', 'review-closed')])
-        self.assertEqual([(item.state, item.basis) for item in items(found, 'improvements-published')], [('due', 'law')])
+        self.assertEqual([(item.state, item.basis) for item in items(found, 'improvements-published')],
+                         [('due', 'law')])
         self.assertRegex(found.summary.headline, '^Publish')
 
     def test_a_discretionary_review_is_commissioned_with_reasons_and_a_focus(self):
@@ -257,7 +260,8 @@ class Notification(unittest.TestCase):
                       '2025-03-03')
 
     def test_one_form_tells_ofsted_and_starts_a_review_only_if_one_is_needed(self):
-        for facts, has_review in (({'age': 9, 'looked_after': True, 'abuse_or_neglect_known_or_suspected': False}, False),
+        for facts, has_review in (({'age': 9, 'looked_after': True,
+                                    'abuse_or_neglect_known_or_suspected': False}, False),
                                   ({'age': 22, 'care_leaver_under_25': True}, False),
                                   ({'age': 9, 'looked_after': True}, True)):
             with self.subTest(facts):
@@ -269,7 +273,8 @@ class Notification(unittest.TestCase):
             self.assertRegex(result(events, '2025-02-03').summary.headline, '(?i)notif')
 
     def test_the_other_partners_are_told_in_five_working_days(self):
-        self.assertEqual([str(item.due) for item in items(result(START, '2025-01-21'), 'partners-aware')], ['2025-01-27'])
+        self.assertEqual([str(item.due) for item in items(result(START, '2025-01-21'), 'partners-aware')],
+                         ['2025-01-27'])
 
 
 class Details(unittest.TestCase):

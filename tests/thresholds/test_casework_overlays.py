@@ -165,7 +165,8 @@ class Checking(unittest.TestCase):
             self.assertEqual(case.on('2025-06-02').result.status == 'closed', bool(step))
             self.assertEqual(check(**sections), [] if step else ['timescales.letter'])
         self.assertEqual(check(timescales={'letter': letter}, casework={'reasons': {'timescales.letter': 'Law'}}), [])
-        self.assertEqual(check(timescales={'letter': letter | {'starts': 'authority-aware', 'stage': 'rapid-review'}}), [])
+        self.assertEqual(check(timescales={'letter': letter | {'starts': 'authority-aware', 'stage': 'rapid-review'}}),
+                         [])
 
 
 class FamilyHelp(unittest.TestCase):
