@@ -125,12 +125,13 @@ class FirstDaysTest(CommandTest):
             with self.subTest(policy=request['policy'], events=request['input']['events']):
                 days = open_days(answer['clocks'])
                 if summary['basis'] == 'model':
-                    # A partly read process is only a suggestion, so the national advice to talk today still applies.
+                    # A partly read process is only a suggestion, so the national advice to talk today applies at first.
                     is_answered = request['input']['events'][-1:] == [{'type': 'responded', 'at': '2026-12-23'}]
                     if is_answered:
                         self.assertEqual(summary['steps'][0]['who'], 'the agency that raised it')
                     elif result['stage'] is not None:
-                        self.assertEqual(summary['urgency'], 'today')
+                        is_escalated = any(event['type'] == 'escalated' for event in request['input']['events'])
+                        self.assertEqual(summary['urgency'], 'next' if is_escalated else 'today')
                     self.assertNotIn('overdue', [clock['state'] for clock in answer['clocks']])
                     self.assertLessEqual(set(days), {step['due'] for step in summary['steps']})
                 elif days:

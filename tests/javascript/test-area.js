@@ -50,7 +50,7 @@ await test('a checklist item has dates, and JSON.stringify() writes them', () =>
     assertEqual(stored(item), {
         act: item.id, done: null, due: '2026-12-30', id: 'notification-sent', name: item.name, section: item.section,
         state: 'due', subject: null, who: 'the local authority', suggested: false,
-        to_do_label: item.toDoLabel, done_label: item.doneLabel, urgency: 'by', basis: 'guidance', citations: stored(item.citations),
+        to_do_label: item.toDoLabel, done_label: item.doneLabel, urgency: 'by', basis: 'law', citations: stored(item.citations),
         started_by: 'e1', ended_by: null, ended_because: null,
     });
 });

@@ -369,7 +369,7 @@ class ChecklistTest(unittest.TestCase):
             'id': 'notification-sent', 'name': notify.name, 'section': notify.section, 'state': 'due',
             'who': 'the local authority', 'due': datetime.date(2026, 12, 30), 'suggested': False, 'done': None,
             'act': 'notification-sent', 'subject': None, 'to_do_label': notify.to_do_label,
-            'done_label': notify.done_label, 'urgency': 'by', 'basis': 'guidance', 'started_by': aware.ended_by,
+            'done_label': notify.done_label, 'urgency': 'by', 'basis': 'law', 'started_by': aware.ended_by,
             'ended_by': None, 'ended_because': None})
         self.assertEqual([dict(item) for item in pickle.loads(pickle.dumps(result)).checklist],
                          [dict(item) for item in result.checklist])
@@ -378,7 +378,7 @@ class ChecklistTest(unittest.TestCase):
         result = make_incident().evaluate()
         item = next(item for item in result.checklist if item.id == 'notification-sent')
         self.assertEqual((result.status, item.urgency), ('open', 'by'))
-        self.assertIn('Working Together', item.citations[0].document)
+        self.assertIn('Children Act 2004', item.citations[0].document)
         for view in result.due, result.next_steps, result.summary.shown_steps:
             self.assertIn(item.id, [entry.checklist_id for entry in view])
         self.assertIn(item.id, [id for step in result.next_steps for id in step.checklist_ids])

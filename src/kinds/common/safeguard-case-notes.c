@@ -100,8 +100,11 @@ gboolean
 safeguard_case_notes_is_on_open_case (SafeguardResult *result, SafeguardEvent *note)
 {
   SafeguardEvent *opened = g_object_get_data (G_OBJECT (result), OPENED_KEY);
+  SafeguardDayNumber day = safeguard_event_peek_moment (note)->day;
 
-  return opened != NULL
+  /* The notes of the first day report the incident itself. */
+  return opened != NULL && day > result->context.incident_day
+         && day >= safeguard_event_peek_moment (opened)->day
          && safeguard_result_find_entry (result, note, NULL).number
                 > safeguard_result_find_entry (result, opened, NULL).number;
 }

@@ -135,7 +135,7 @@ safeguard_incident_label_duties (const SafeguardIncidentPlan *self)
         {
           SafeguardItemParts parts = *PARTS (item);
           gboolean is_undecided
-              = g_str_equal (parts.act, "notification-sent")
+              = safeguard_review_group_has ("accepts-criteria", parts.act)
                 && safeguard_incident_ruling_get_notifiable (self->incident) != SAFEGUARD_ANSWER_YES
                 && !safeguard_incident_has_listed_act (
                     self, safeguard_review_group ("accepts-criteria"), FALSE);

@@ -139,7 +139,7 @@ referral-received: {order: 10, stage: awareness, name: An agency refers the inci
 authority-aware:
   {stage: awareness, do: Record when the local authority became aware of the incident., done: Local authority aware}
 partners-aware:
-  {stage: awareness, do: Inform the other safeguarding partners., done: Other partners informed, due-with: notification-sent,
+  {stage: awareness, do: Tell the other partners., done: Other partners informed, due-with: notification-sent,
    in-summary: true, why: The other partners should be informed in the time that is allowed for notifying.}
 case-review-form-submitted: {do: Submit the Case Review Notification form., done: Form submitted}
 teleconference-held:
