@@ -16,9 +16,11 @@ function answerBy(functions) {
 // Members of an answer that count pence and have no `pence` in their name. Elsewhere some of these count meetings.
 const AMOUNTS = new Set([
   'before', 'brought_forward', 'budget', 'carried_forward', 'change', 'committed', 'expenditure_total',
-  'expenditure_total_real', 'given_up', 'held', 'income_total', 'income_total_real', 'outstanding', 'paid',
-  'pledged', 'previous', 'promised', 'put_by', 'received', 'released', 'reserves', 'surplus', 'uncommitted',
-  'uplifted',
+  'expenditure_total_real', 'given_up', 'held', 'income_total', 'income_total_real', 'moved_to_reserves',
+  'outstanding', 'paid', 'pledged', 'previous', 'promised', 'put_by', 'received', 'released', 'reserves',
+  'surplus', 'uncommitted', 'uplifted',
+  // A partner's account.
+  'balance', 'credit', 'due_so_far', 'forgiven', 'overdue', 'unpaid', 'unpromised',
   // The columns of a budget's tables.
   'amount_paid', 'amount_promised', 'budgeted', 'contribution', 'cut', 'difference', 'estimate', 'forecast', 'now',
   'so_far', 'spent', 'to_pay', 'was', 'year_before',

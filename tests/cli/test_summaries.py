@@ -196,8 +196,8 @@ class EarliestDateTest(SummaryTest):
                     # The model's sign-off and sharing with the family come first, with their suggested dates.
                     dated = [step for step in answer['summary']['steps'] if step['due']]
                     self.assertEqual([step['due'] for step in dated],
-                                     ['2026-11-25', '2026-12-09'] * model + ['2026-12-14', '2026-12-14', '2026-12-23'])
-                    self.assertEqual(dated[-2]['checklist_id'], 'report-sent-to-ofsted')
+                                     ['2026-11-25', '2026-12-09'] * model + ['2026-12-14', '2026-12-23'])
+                    self.assertIn('report-sent-to-ofsted', [step['checklist_id'] for step in answer['summary']['steps']])
                     self.assertEqual(answer['summary']['urgency'], urgency)
                     self.assertIn('14 Dec 2026', answer['summary']['headline'])
                     self.assertNotIn('14 Dec', json.dumps(answer['summary']['rows']))

@@ -199,7 +199,9 @@ class SchemaTest(unittest.TestCase):
                       *[('attended', {'person': one, 'agency': one}) for one in partners],
                       ('vote', {'decision': 'budget', 'time': '10:30', **dict.fromkeys(partners, 'yes')}))
         left = record.add('left', by='police', at='2026-12-22', time='')
-        self.assertEqual(count_notices(record), 1)
+        result = record.evaluate()
+        self.assertEqual((result.status, result.votes[0].outcome), ('open', 'undetermined'))
+        self.assertIn('each arrival and departure', result.summary.steps[0].do)
         self.assertRaises(ERRORS, record.correct, left, 'Time added', time='25:00')
         record.correct(left, 'Time added', time='11:50')
         result = record.evaluate()

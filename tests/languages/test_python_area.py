@@ -249,7 +249,7 @@ class Checklist(unittest.TestCase):
         result = incident().evaluate()
         item = next(item for item in result.checklist if item.id == 'notification-sent')
         self.assertEqual((result.status, item.urgency), ('open', 'today'))
-        self.assertIn('Working Together', item.citations[0].document)
+        self.assertIn('Children Act 2004', item.citations[0].document)
         for view in result.due, result.next_steps, result.summary.shown_steps:
             self.assertIn(item.id, [entry.checklist_id for entry in view])
 

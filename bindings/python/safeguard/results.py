@@ -105,7 +105,10 @@ class Ruling(v.ShowsSummary):
     summary: v.Attribute[Summary] = v.Attribute(
         'OBJECT', v.objects('Summary'), is_later=True, doc=(
             'The summary of the result, ready to display. It gives the urgency, the steps to take, who to\n'
-            'contact, advice about the family, the reason and any follow-up questions.'))
+            'contact, advice about the family, the reason and any follow-up questions.\n'
+            '\n'
+            "A part of a record's result, such as `Result.concern` gives, has the summary of that whole\n"
+            'result. A vote has its own.'))
 
     undecided: v.Attribute[v.Items[Gap]] = v.Attribute(
         'LIST', v.objects('Gap'), is_later=True, doc=(
@@ -126,7 +129,8 @@ class Result(Ruling, v.FindsTables):
     """The result of evaluating a record: its summary, due dates and next steps.
 
     The details for each kind of record are in its parts, such as `Result.review`. The findings,
-    clocks and questions of the result are those of all its parts.
+    clocks and questions of the result are those of all its parts. Each part has the result's own
+    summary, except for a vote.
 
     A result never changes, and any number of threads can use it at once. Each list is made when you
     first ask for it.
@@ -195,7 +199,8 @@ class Result(Ruling, v.FindsTables):
 
     concern: v.Attribute[Optional[LevelRuling]] = v.Attribute(
         'OBJECT', v.objects('LevelRuling'), is_later=True, doc=(
-            'The level of need and the duties towards the child.\n'
+            'The level of need and the duties towards the child. These describe only the recorded facts. The\n'
+            "table `stages` lists any plan or care that the record's events have begun.\n"
             '\n'
             'It is the details, or None if the record is not a concern.'))
 
@@ -243,8 +248,8 @@ class Result(Ruling, v.FindsTables):
             'It is the time, or None if nothing changes in the next 26 years.'))
 
     def to_brief_json(self) -> str:
-        """Writes the status, level, summary and checklist as one line of JSON. Store it to use
-        `Result.changes_since_json()` later. It may contain personal data, so store it securely.
+        """Writes the status, level, open stages, summary and checklist as one line of JSON. Store it to
+        use `Result.changes_since_json()` later. It may contain personal data, so store it securely.
         """
         return cast('str', self._call('to_brief_json'))
 
