@@ -4,9 +4,24 @@
 
 #include "safeguard-finding-equal-private.h"
 #include "safeguard-finding-private.h"
+#include "safeguard-list-private.h"
 
 /* No more names than this are reported, however long the record is. */
 #define MAX_MATCHED 20
+
+/* Evaluating a record can list the findings before the names in its file are known. */
+static void
+add_late_finding (SafeguardRuling *self, SafeguardFinding *finding)
+{
+  g_autoptr (GListModel) earlier = self->own_findings;
+  GPtrArray *all = g_ptr_array_new_with_free_func (g_object_unref);
+
+  g_ptr_array_extend (all, (GPtrArray *)safeguard_list_peek_all (earlier),
+                      safeguard_list_copy_object, NULL);
+  g_ptr_array_add (all, g_object_ref (finding));
+  self->own_findings = safeguard_list_new_take (SAFEGUARD_TYPE_FINDING, all);
+  g_clear_object (&self->findings);
+}
 
 void
 safeguard_ruling_match_event (SafeguardRuling *self, const char *said, const char *id)
@@ -20,8 +35,11 @@ safeguard_ruling_match_event (SafeguardRuling *self, const char *said, const cha
   g_autoptr (SafeguardFinding) finding = safeguard_finding_new (
       "event-name-matched", NULL, NULL, "said", words, "event", id, (char *)NULL);
 
-  if (!g_ptr_array_find_with_equal_func (self->matched, finding, safeguard_finding_equal, NULL))
-    g_ptr_array_add (self->matched, g_steal_pointer (&finding));
+  if (g_ptr_array_find_with_equal_func (self->matched, finding, safeguard_finding_equal, NULL))
+    return;
+  if (self->own_findings != NULL)
+    add_late_finding (self, finding);
+  g_ptr_array_add (self->matched, g_steal_pointer (&finding));
 }
 
 void

@@ -338,7 +338,7 @@ test_views (void)
   g_assert_cmpstr (safeguard_checklist_item_get_done_label (done), !=,
                    safeguard_checklist_item_get_to_do_label (open));
   g_assert_cmpint (safeguard_checklist_item_get_urgency (open), ==, SAFEGUARD_URGENCY_BY);
-  g_assert_cmpint (safeguard_checklist_item_get_basis (open), ==, SAFEGUARD_BASIS_GUIDANCE);
+  g_assert_cmpint (safeguard_checklist_item_get_basis (open), ==, SAFEGUARD_BASIS_LAW);
   g_assert_cmpuint (g_list_model_get_n_items (safeguard_checklist_item_get_citations (open)), >, 0);
   g_assert_null (safeguard_checklist_item_get_ended_by (open));
   g_assert_cmpstr (safeguard_checklist_item_get_ended_by (done), ==, "e3");

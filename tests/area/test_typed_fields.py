@@ -272,7 +272,11 @@ class NoteTest(unittest.TestCase):
                 for one in record, plain:
                     one.add(first, fields, at='2026-11-02')
                 self.assertEqual(to_do(record), to_do(plain))
-                self.assertEqual(record.evaluate().summary.notices, plain.evaluate().summary.notices)
+                notices = record.evaluate().summary.notices
+                if kind == 'dispute':
+                    self.assertIn('1 Jan 2019', notices[-1])
+                    notices = notices[:-1]
+                self.assertEqual(notices, plain.evaluate().summary.notices)
                 self.assertEqual([row['text'] for row in rows(record, 'notes')], ['Papers were sent.'])
                 self.assertIn(b'Papers were sent.', record.document('record', 'html'))
                 note = record.add('note', text=DANGER)

@@ -58,7 +58,9 @@ def incidents():
                    'authority-aware 02, notification-sent 03, rapid-review-sent 10',
                    'authority-aware 02, immediate-risk 20'):
         yield case(died, events=events)
-        yield case('immediate-danger', events=events)
+        # A simple file gives the latest position, so its danger is entered last.
+        file, (danger, *rest) = case('immediate-danger', events=events)
+        yield file, [*rest, danger]
         yield case(died, 'immediate-danger', events, [KNIFE])
         yield case(notes=['baby died, shaken by father'], events=events)
         yield case(no='child-died child-seriously-harmed', events=events)

@@ -26,6 +26,7 @@ CLAIMS = {
     'national panel has been notified': {'notification-sent'},
     'rapid review has been held': {'review-undertaken'},
     'is with the Panel': {'rapid-review-sent'},
+    'rapid review was sent': {'rapid-review-sent'},
     'was raised': {'raised'},
     'was escalated': {'escalated'},
     'has already been escalated': {'escalated'},
@@ -197,7 +198,9 @@ class EarliestDateTest(SummaryTest):
                     dated = [step for step in answer['summary']['steps'] if step['due']]
                     self.assertEqual([step['due'] for step in dated],
                                      ['2026-11-25', '2026-12-09'] * model + ['2026-12-14', '2026-12-23'])
-                    self.assertIn('report-sent-to-ofsted', [step['checklist_id'] for step in answer['summary']['steps']])
+                    # Sending it to Ofsted is advice, so it is shown once sending the report is next or urgent.
+                    ids = [step['checklist_id'] for step in answer['summary']['steps']]
+                    self.assertEqual('report-sent-to-ofsted' in ids, not model or urgency == 'today')
                     self.assertEqual(answer['summary']['urgency'], urgency)
                     self.assertIn('14 Dec 2026', answer['summary']['headline'])
                     self.assertNotIn('14 Dec', json.dumps(answer['summary']['rows']))
@@ -205,7 +208,8 @@ class EarliestDateTest(SummaryTest):
     def test_a_late_report_delays_publication(self):
         # Seven working days after 16 December, with 25 and 28 December as bank holidays.
         unsent = self.ask('review', listed(WRITTEN), '2026-12-16T10:00')
-        self.assertIn('29 Dec 2026', unsent['summary']['steps'][2]['by'])
+        publish, = (step for step in unsent['summary']['steps'] if step['checklist_id'] == 'local-review-published')
+        self.assertIn('29 Dec 2026', publish['by'])
         sent = listed({**WRITTEN, 'report-sent-before-publication': '2026-12-16'})
         self.assertIn('29 Dec 2026', self.ask('review', sent, '2026-12-24T10:00')['summary']['headline'])
         self.assertNotIn('29 Dec 2026', self.ask('review', sent, '2026-12-30T10:00')['summary']['headline'])
@@ -213,8 +217,9 @@ class EarliestDateTest(SummaryTest):
     def test_an_incident_leads_with_its_earliest_date(self):
         record = {'aware': '2025-03-03', 'notified': '2025-03-04', 'present': [*DIED, 'looked-after']}
         answer = self.ask('incident', record, '2025-03-12T10:00')
-        self.assertEqual(self.due_dates(answer), ['2025-03-10', '2025-03-25'])
-        self.assertIn('10 Mar 2025', answer['summary']['headline'])
+        # The notification reached Ofsted too, so nothing was due on 10 March.
+        self.assertEqual(self.due_dates(answer), ['2025-03-25'])
+        self.assertIn('25 Mar 2025', answer['summary']['headline'])
 
 
 class PastTest(SummaryTest):

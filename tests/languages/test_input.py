@@ -201,7 +201,7 @@ class SchemaTest(unittest.TestCase):
         left = record.add('left', by='police', at='2026-12-22', time='')
         result = record.evaluate()
         self.assertEqual((result.status, result.votes[0].outcome), ('open', 'undetermined'))
-        self.assertIn('each arrival and departure', result.summary.steps[0].do)
+        self.assertIn('each arrival and departure', result.summary.steps[0].act)
         self.assertRaises(ERRORS, record.correct, left, 'Time added', time='25:00')
         record.correct(left, 'Time added', time='11:50')
         result = record.evaluate()
