@@ -9,6 +9,7 @@
 #include "safeguard-unused-events-private.h"
 #include "safeguard-vote-steps-private.h"
 
+/* Both tables go by event id, because a result has its own copy of an event that it has dated. */
 #define QUORUMS_KEY "safeguard-decision-quorums"
 #define UNPLACED_KEY "safeguard-unplaced-business"
 
@@ -238,7 +239,8 @@ static SafeguardQuorate
 find_quorum (const Reader *self, SafeguardEvent *event, SafeguardSpells spells)
 {
   if (self->sitting->run_ends[spells.first] < spells.last)
-    g_hash_table_add (g_object_get_data (G_OBJECT (self->result), UNPLACED_KEY), event);
+    g_hash_table_add (g_object_get_data (G_OBJECT (self->result), UNPLACED_KEY),
+                      (gpointer)safeguard_event_get_id (event));
 
   return safeguard_sitting_get_quorum (self->sitting, spells);
 }
@@ -281,14 +283,15 @@ mark_not_attending (const Reader *self, SafeguardVote *vote, SafeguardSpells spe
 SafeguardQuorate
 safeguard_meeting_get_decision_quorum (SafeguardResult *result, SafeguardEvent *decision)
 {
-  return GPOINTER_TO_UINT (
-      g_hash_table_lookup (g_object_get_data (G_OBJECT (result), QUORUMS_KEY), decision));
+  return GPOINTER_TO_UINT (g_hash_table_lookup (g_object_get_data (G_OBJECT (result), QUORUMS_KEY),
+                                                safeguard_event_get_id (decision)));
 }
 
 gboolean
 safeguard_meeting_needs_time (SafeguardResult *result, SafeguardEvent *event)
 {
-  return g_hash_table_contains (g_object_get_data (G_OBJECT (result), UNPLACED_KEY), event);
+  return g_hash_table_contains (g_object_get_data (G_OBJECT (result), UNPLACED_KEY),
+                                safeguard_event_get_id (event));
 }
 
 gboolean
@@ -307,7 +310,8 @@ add_decision (const Reader *self, SafeguardEvent *event, guint n_before)
 {
   if (self->sitting != NULL)
     g_hash_table_insert (
-        g_object_get_data (G_OBJECT (self->result), QUORUMS_KEY), event,
+        g_object_get_data (G_OBJECT (self->result), QUORUMS_KEY),
+        (gpointer)safeguard_event_get_id (event),
         GUINT_TO_POINTER (find_quorum (self, event, place (self, event, n_before))));
   if (safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_DECISION_CONFIRMED
       && !safeguard_meeting_can_confirm (self->result, event))
@@ -524,9 +528,11 @@ safeguard_meeting_add_votes (SafeguardResult *result, GError **error)
                    .later = later,
                    .awaited = awaited};
 
-  g_object_set_data_full (G_OBJECT (result), QUORUMS_KEY, g_hash_table_new (NULL, NULL),
+  g_object_set_data_full (G_OBJECT (result), QUORUMS_KEY,
+                          g_hash_table_new (g_str_hash, g_str_equal),
                           (GDestroyNotify)g_hash_table_unref);
-  g_object_set_data_full (G_OBJECT (result), UNPLACED_KEY, g_hash_table_new (NULL, NULL),
+  g_object_set_data_full (G_OBJECT (result), UNPLACED_KEY,
+                          g_hash_table_new (g_str_hash, g_str_equal),
                           (GDestroyNotify)g_hash_table_unref);
 
   return read_business (&reader, error);
