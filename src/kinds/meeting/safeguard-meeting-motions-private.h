@@ -8,6 +8,9 @@
 const char *safeguard_vote_get_subject (const SafeguardVote *vote, SafeguardEvent *event);
 /* Whether two votes like this could be about different children. */
 gboolean safeguard_vote_may_be_about_child (const SafeguardVote *vote, SafeguardEvent *event);
+/* Whether @name is that of an incident, or of a review that is not of a document. */
+gboolean safeguard_motion_names_case (const SafeguardVote *vote, const char *name);
+gboolean safeguard_vote_is_on_budget (const SafeguardVote *vote);
 /* Whether a clerk's @text has one of the words that the packs list under `motions.@key`. */
 gboolean safeguard_motion_has_word (const SafeguardVote *vote, const char *key, const char *text);
 

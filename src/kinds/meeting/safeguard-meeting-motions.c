@@ -28,19 +28,25 @@ get_decision (const SafeguardVote *vote)
 }
 
 gboolean
-safeguard_vote_may_be_about_child (const SafeguardVote *vote, SafeguardEvent *event)
+safeguard_motion_names_case (const SafeguardVote *vote, const char *name)
 {
-  const char *subject = safeguard_vote_get_subject (vote, event);
-  const char *name = subject != NULL ? subject : vote->rule->id;
   gboolean is_case_review = safeguard_motion_has_word (vote, "reviews", name)
                             && !safeguard_motion_has_word (vote, "documents", name);
 
-  return is_case_review || safeguard_vote_rule_is_to_notify (vote->rule)
-         || safeguard_motion_has_word (vote, "about-a-child", name);
+  return is_case_review || safeguard_motion_has_word (vote, "about-a-child", name);
 }
 
-static gboolean
-is_budget (const SafeguardVote *vote)
+gboolean
+safeguard_vote_may_be_about_child (const SafeguardVote *vote, SafeguardEvent *event)
+{
+  const char *subject = safeguard_vote_get_subject (vote, event);
+
+  return safeguard_vote_rule_is_to_notify (vote->rule)
+         || safeguard_motion_names_case (vote, subject != NULL ? subject : vote->rule->id);
+}
+
+gboolean
+safeguard_vote_is_on_budget (const SafeguardVote *vote)
 {
   return vote->rule != vote->governance->other_votes
          && safeguard_motion_has_word (vote, "need-no-item", vote->rule->id);
@@ -68,7 +74,8 @@ safeguard_motions_add (GHashTable *motions, SafeguardVote *vote, SafeguardEvent 
 {
   const char *item = safeguard_event_peek_particular (event, "item");
 
-  if ((item == NULL && !is_budget (vote)) || safeguard_vote_may_be_about_child (vote, event))
+  if ((item == NULL && !safeguard_vote_is_on_budget (vote))
+      || safeguard_vote_may_be_about_child (vote, event))
     return NULL;
   if (!g_hash_table_contains (motions, get_decision (vote)))
     g_hash_table_insert (motions, (gpointer)get_decision (vote),

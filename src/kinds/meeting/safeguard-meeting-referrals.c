@@ -5,10 +5,13 @@
 #include "safeguard-meeting-private.h"
 #include "safeguard-name-key-private.h"
 
+#define DIGITS "0123456789"
+
 typedef enum
 {
   UNRELATED,
   MENTIONS,
+  FITS, /* it decides the referral, unless it could be about another one */
   DECIDES,
 } Match;
 
@@ -93,6 +96,42 @@ is_general (const SafeguardVote *vote)
   return vote->rule == vote->governance->other_votes;
 }
 
+/* The last two digits of the first year in @text, as in "2026" or "26/27". Otherwise -1. */
+static int
+find_year (const char *text)
+{
+  while (*(text += strcspn (text, DIGITS)) != '\0')
+    {
+      gsize length = strspn (text, DIGITS);
+
+      text += length;
+      if (length == 4
+          || (length == 2 && (*text == '/' || *text == '-') && g_ascii_isdigit (text[1])))
+        return 10 * g_ascii_digit_value (text[-2]) + g_ascii_digit_value (text[-1]);
+    }
+
+  return -1;
+}
+
+/* Two groups seldom give an item the same name or number. So the item of a later budget vote
+ * matters only if it names a different year or a different budget. */
+static Match
+match_budget_items (const char *later, const char *referred, const char *subject)
+{
+  int year = find_year (referred), later_year = find_year (later);
+
+  if (year >= 0 && later_year >= 0 && year != later_year)
+    return MENTIONS;
+  later += strspn (later, DIGITS " .)/-");
+  referred += strspn (referred, DIGITS " .)/-");
+  if (!mentions (later, subject))
+    return FITS;
+  if (!mentions (referred, subject))
+    return is_unqualified (later, subject) ? FITS : MENTIONS;
+
+  return mentions (later, referred) || mentions (referred, later) ? FITS : MENTIONS;
+}
+
 /* Both votes have rules of their own. */
 static Match
 match_listed_votes (const SafeguardMeetingDecision *later, const SafeguardMeetingDecision *referred)
@@ -108,7 +147,30 @@ match_listed_votes (const SafeguardMeetingDecision *later, const SafeguardMeetin
   gboolean may_be_same = item == NULL || later_item == NULL || mentions (item, later_item)
                          || mentions (later_item, item);
 
-  return may_be_same ? DECIDES : MENTIONS;
+  const SafeguardVote *vote = referred->vote->vote;
+
+  if (may_be_same)
+    return DECIDES;
+
+  return safeguard_vote_is_on_budget (vote) && vote->rule->about != NULL
+             ? match_budget_items (later_item, item, skip_article (vote->rule->about))
+             : MENTIONS;
+}
+
+/* The same words can be used of two children, so that only the item tells them apart. */
+static gboolean
+may_be_about_other_child (const SafeguardMeetingDecision *later,
+                          const SafeguardMeetingDecision *referred)
+{
+  const SafeguardVote *vote = referred->vote->vote;
+  const char *item = get_item (referred), *later_item = get_item (later);
+
+  if (is_same_name (item, later_item) || (item == NULL && later_item == NULL))
+    return FALSE;
+
+  return safeguard_vote_may_be_about_child (vote, referred->event)
+         || (item != NULL
+             && (mentions (item, "child") || safeguard_motion_names_case (vote, item)));
 }
 
 /* @later is in the clerk's own words. */
@@ -129,6 +191,8 @@ match_words (const SafeguardMeetingDecision *later, const SafeguardMeetingDecisi
     return UNRELATED;
   if (safeguard_motion_has_word (vote, "put-off", later->what) && !is_same_name (later->what, own))
     return UNRELATED;
+  if (may_be_about_other_child (later, referred))
+    return MENTIONS;
   if (is_same_subject || is_same_name (later->what, own))
     return DECIDES;
 
@@ -172,6 +236,18 @@ can_decide (const char *body,
   return (is_second_try && is_identified) || safeguard_vote_ruling_goes_to (referred->vote, body);
 }
 
+/* How well @later, from the group @body at @position, answers @referral. */
+static Match
+match_referral (const SafeguardReferral *referral,
+                const SafeguardMeetingDecision *later,
+                const char *body,
+                guint position)
+{
+  return referral->position != position && can_decide (body, later, &referral->decision)
+             ? match (later, &referral->decision)
+             : UNRELATED;
+}
+
 /* @waiting has the referrals that are not settled. One decision is never about two children. */
 static void
 settle (GQueue *waiting,
@@ -180,16 +256,19 @@ settle (GQueue *waiting,
         guint position)
 {
   const char *body = safeguard_result_get_meeting (result)->meeting->body->id;
+  guint n_candidates = 0;
 
+  for (GList *link = waiting->head; link != NULL; link = link->next)
+    n_candidates += match_referral (link->data, later, body, position) >= FITS;
   for (GList *link = waiting->head, *next; link != NULL; link = next)
     {
       SafeguardReferral *one = link->data;
       const SafeguardMeetingDecision *referred = &one->decision;
-      Match found = one->position != position && can_decide (body, later, referred)
-                        ? match (later, referred)
-                        : UNRELATED;
+      Match found = match_referral (one, later, body, position);
 
       next = link->next;
+      if (found == FITS)
+        found = n_candidates == 1 ? DECIDES : MENTIONS;
       if (found == MENTIONS)
         one->mentioned_by = result;
       if (found != DECIDES)
