@@ -382,6 +382,14 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
     }
   else if (referee != NULL && !is_deadlocked && !(is_notifying && follows_law (rule)))
     add_step_for (self, SAFEGUARD_VOTE_STEP_REFER, "Refer it to ", referee, ".", out);
+  /* The name of the general rule says nothing about the motion. */
+  if (rule == self->vote->governance->other_votes && !is_notifying
+      && self->counted == SAFEGUARD_VOTE_OUTCOME_UNDETERMINED)
+    {
+      g_free (out->headline);
+      out->headline = g_strdup (
+          "The outcome is not known, because votes that could change it are not recorded.");
+    }
   if (is_notifying || rule->about == NULL || self->row == SAFEGUARD_NO_ROW)
     return;
   set_headline (self, out);

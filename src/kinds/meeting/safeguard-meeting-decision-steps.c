@@ -10,6 +10,7 @@
 #include "safeguard-vote-steps-private.h"
 #include "safeguard-worded-item-private.h"
 
+#define STEP_MISSING_VOTE "missing-vote"
 #define COVERED "The step for the meeting's quorum covers this decision."
 #define UNAFFECTED "The attendance does not change the outcome."
 
@@ -234,6 +235,60 @@ is_step_done (const Vote *self, const char *rule)
   return g_hash_table_contains (self->done, id);
 }
 
+/* The voters who have no ballot and did not stand aside. (transfer full) */
+static char *
+name_missing_voters (const SafeguardVote *vote)
+{
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+
+  for (char **voter = vote->rule->voters; *voter != NULL; voter++)
+    {
+      gboolean is_recorded = FALSE;
+
+      for (guint i = 0; i < vote->entries->len; i++)
+        {
+          const SafeguardVoterEntry *entry = vote->entries->pdata[i];
+
+          is_recorded |= entry->place == voter - vote->rule->voters
+                         && (entry->ballot != 0 || safeguard_vote_stands_aside (vote, entry));
+        }
+      if (!is_recorded)
+        g_ptr_array_add (ids, *voter);
+    }
+  g_ptr_array_add (ids, NULL);
+
+  return safeguard_governance_list_briefly (vote->governance, (const char *const *)ids->pdata);
+}
+
+/* A vote on notifying has its own step for this. */
+static void
+add_missing_vote (const Vote *self)
+{
+  const SafeguardVote *vote = self->ruling->vote;
+  gboolean is_unknown = self->ruling->counted == SAFEGUARD_VOTE_OUTCOME_UNDETERMINED;
+
+  if (safeguard_vote_rule_is_to_notify (vote->rule)
+      || (!is_unknown && !is_step_done (self, STEP_MISSING_VOTE)))
+    return;
+
+  const char *subject = safeguard_vote_get_subject (vote, self->event);
+  const char *about = vote->rule->about != NULL ? vote->rule->about : "the decision";
+  g_autofree char *line = subject != NULL ? safeguard_actions_make_line (subject) : NULL;
+  g_autofree char *quoted = line != NULL ? g_strdup_printf ("'%s'", line) : NULL;
+  g_autofree char *voters = name_missing_voters (vote);
+  const char *const values[]
+      = {"{subject}", quoted != NULL ? quoted : about, "{voters}", voters, NULL};
+  g_autofree char *to_do
+      = is_unknown ? safeguard_plan_word_step (self->plan, STEP_MISSING_VOTE, "do-voters", values)
+                   : NULL;
+
+  add_to_vote (self, STEP_MISSING_VOTE, NULL,
+               (SafeguardItemParts){.to_do_label = to_do,
+                                    .state = is_unknown ? SAFEGUARD_ITEM_STATE_DUE
+                                                        : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+                                    .ended_because = "The recorded votes decide the outcome."});
+}
+
 /* A sign-off waits only while this meeting's vote could still take effect. */
 static SafeguardItemState
 find_unsigned_state (const Vote *self)
@@ -278,6 +333,7 @@ add_vote (const Vote *self)
 
   add_to_vote (self, SAFEGUARD_EVENT_VOTE, self->event,
                (SafeguardItemParts){.act = SAFEGUARD_EVENT_VOTE});
+  add_missing_vote (self);
   /* Notifying never waits for a quorum. */
   if ((vote->quorate != 0 || self->ruling->outcome != self->ruling->counted)
       && !safeguard_vote_rule_is_to_notify (vote->rule))

@@ -317,6 +317,10 @@ meeting:
   vote:
     {order: 10,
      name: "A vote is held: {decision}", do: Hold the vote., done: "Vote held: {decision}"}
+  missing-vote:
+    {order: 15, who: the business unit, do: Record the missing votes.,
+     do-voters: "Correct the vote on {subject} to say how {voters} voted, or that they were absent.",
+     name: "The missing votes are recorded: {decision}", done: "Missing votes dealt with: {decision}"}
   confirm-decision:
     {order: 20,
      name: "The decision is confirmed: {decision}", done: "Decision confirmed: {decision}", who: the chair}
