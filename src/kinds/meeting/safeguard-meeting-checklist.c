@@ -127,6 +127,32 @@ has_vote_for_chair (SafeguardResult *result)
   return FALSE;
 }
 
+/* Whether the business is minuted, and none of it decided anything. A record with only attendance
+ * and agenda items may have decisions that nobody has typed. */
+static gboolean
+decided_nothing (SafeguardResult *result)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
+
+  for (guint i = 0; i < votes->len; i++)
+    {
+      const SafeguardVoteRuling *one = votes->pdata[i];
+
+      if (!one->vote->is_replaced
+          && (one->counted != SAFEGUARD_VOTE_OUTCOME_REFERRED
+              || safeguard_vote_rule_is_to_notify (one->vote->rule)))
+        return FALSE;
+    }
+  if (safeguard_meeting_events_find (events, SAFEGUARD_MEETING_DECISION) != NULL)
+    return FALSE;
+
+  return votes->len > 0
+         || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_DISCUSSION) != NULL
+         || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_ACTION_REVIEWED) != NULL
+         || safeguard_meeting_events_find (events, SAFEGUARD_MEETING_DECISION_CONFIRMED) != NULL;
+}
+
 static void
 add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, DecisionCounts decisions)
 {
@@ -147,6 +173,9 @@ add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, DecisionCounts 
         = safeguard_decision_get_citations (ruling->meeting->body->quorum, ruling->answer.row);
   if (was_quorate_for_business (plan, ruling, decisions))
     parts.ended_because = "The meeting was quorate for every recorded item and vote.";
+  else if (ruling->answer.answer == SAFEGUARD_QUORATE_NO && ruling->is_whole
+           && decided_nothing (plan->result))
+    parts.ended_because = "The minutes have no decision to confirm.";
   else if (step != NULL
            || count_items (ruling, SAFEGUARD_QUORATE_NO, has_decisions) + decisions.not_quorate > 0)
     parts.state = SAFEGUARD_ITEM_STATE_DUE;
