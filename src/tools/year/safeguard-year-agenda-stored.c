@@ -178,15 +178,42 @@ is_routine (const SafeguardAgenda *self, const SafeguardYearTask *task)
                  || result->kind == &safeguard_kind_risk));
 }
 
-/* The planned meetings since the last one that were neither held nor cancelled. */
+/* The task to record who attended @meeting, or NULL unless it was opened. */
+static const SafeguardYearOwed *
+find_attendance_task (const GArray *tasks, const SafeguardYearMeeting *meeting)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearTask, task, tasks)
+    if (task->stored->result->kind->has_agenda && g_strcmp0 (task->parts->act, "attended") == 0
+        && safeguard_item_parts_is_open (task->parts)
+        && g_strcmp0 (task->stored->group, meeting->group) == 0
+        && safeguard_meeting_read_schedule (task->stored->result).start.day == meeting->day)
+      return &task->owed;
+
+  return NULL;
+}
+
+/* The meetings since the last one that have no attendance and were not cancelled. If a meeting was
+ * opened, only its attendance is missing. */
 static void
-add_unrecorded_meetings (SafeguardAgenda *self, const SafeguardYearRecords *records)
+add_unrecorded_meetings (SafeguardAgenda *self,
+                         const SafeguardYearRecords *records,
+                         const GArray *tasks)
 {
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
     if (meeting->lacks_attendance && !meeting->is_cancelled && meeting->day < self->asked.on
         && (!self->has_met || meeting->day > self->last)
         && g_strcmp0 (meeting->group, self->body) == 0)
       {
+        const SafeguardYearOwed *step = find_attendance_task (tasks, meeting);
+
+        if (step != NULL)
+          {
+            add_row (
+                self, SAFEGUARD_AGENDA_STEPS,
+                (SafeguardAgendaItem){step->ref, step->what, step->owner, step->due, step->at});
+            continue;
+          }
+
         g_autofree char *date = safeguard_year_say_day (meeting->day);
         char *title = g_strdup_printf ("%s (planned for %s)", meeting->group, date);
 
@@ -381,7 +408,7 @@ safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *
                                          row->steps != NULL ? "\n" : "", step->what, ".", NULL));
         }
     }
-  add_unrecorded_meetings (self, records);
+  add_unrecorded_meetings (self, records, tasks);
   for (guint i = 0; i < missed->len; i++)
     add_row (self, SAFEGUARD_AGENDA_MISSED,
              (SafeguardAgendaItem){NULL, keep (self, g_strdup (missed->pdata[i]))});

@@ -141,6 +141,40 @@ settle_name (const char **name,
   return meant != NULL;
 }
 
+/* The name of the one group whose stored meetings have @id as their `body`, or NULL. */
+static const char *
+find_group_by_id (const SafeguardYearRecords *records, const char *id)
+{
+  const char *name = NULL;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
+    if (meeting->body != NULL && g_ascii_strcasecmp (meeting->body, id) == 0)
+      {
+        if (name != NULL && g_strcmp0 (name, meeting->group) != 0)
+          return NULL;
+        name = meeting->group;
+      }
+
+  return name;
+}
+
+static gboolean
+settle_group (SafeguardYearAsked *self, const GPtrArray *groups, GError **error)
+{
+  const char *by_id = find_group_by_id (self->records, self->group);
+  g_autoptr (GError) failure = NULL;
+
+  if (settle_name (&self->group, groups, SAFEGUARD_ERROR_UNKNOWN_BODY, "the records have no group",
+                   &failure))
+    return TRUE;
+  if (by_id != NULL)
+    self->group = by_id;
+  else
+    g_propagate_error (error, g_steal_pointer (&failure));
+
+  return by_id != NULL;
+}
+
 gboolean
 safeguard_year_asked_settle (SafeguardYearAsked *self, GError **error)
 {
@@ -155,9 +189,7 @@ safeguard_year_asked_settle (SafeguardYearAsked *self, GError **error)
       && !settle_name (&self->owner, owners, SAFEGUARD_ERROR_UNKNOWN_ACTOR,
                        "the records have no owner", error))
     return FALSE;
-  if (groups != NULL
-      && !settle_name (&self->group, groups, SAFEGUARD_ERROR_UNKNOWN_BODY,
-                       "the records have no group", error))
+  if (groups != NULL && !settle_group (self, groups, error))
     return FALSE;
   if (self->area == NULL)
     return TRUE;
