@@ -61,6 +61,15 @@ class Dates(unittest.TestCase):
             record.add('decision', what='End the newsletter')
             self.assertEqual(decisions(record, 'outcome'), [(outcome,)])
 
+    def test_a_confirmation_counts_whenever_it_is_typed(self):
+        for now in '2026-12-08T10:20', '2026-12-08T16:30', '2026-12-09T09:00':
+            area = safeguard.Area.open('rutland', now=now)
+            first, later = hold(TWO, day='2026-11-10', area=area), hold(id='M2', area=area)
+            first.add('decision', what='Adopt the plan')
+            later.add('decision-confirmed', meeting='M1')
+            first.update_from(later)
+            self.assertEqual((tasks(first), decisions(first, 'outcome')), ([], [('Confirmed',)]), now)
+
 
 class Quorum(unittest.TestCase):
     def test_it_is_quorate_once_the_quorum_assembles(self):
@@ -91,6 +100,20 @@ class Quorum(unittest.TestCase):
         record.add('left', by='C', time='11:15')
         record.add('item', item='Updates', time='11:30')
         self.assertEqual((tasks(record), record.evaluate().status), ([], 'closed'))
+
+    def test_only_a_decision_needs_confirming(self):
+        lost = dict.fromkeys(AGREED, 'no')
+        for type, fields, is_due in (('item', {'item': 'Updates'}, True),
+                                     ('discussion', {'what': 'The data was noted'}, False),
+                                     ('decision-confirmed', {'meeting': 'M0'}, False),
+                                     ('vote', {'decision': 'approve-budget', **AGREED, 'police': 'absent'}, False),
+                                     ('vote', {'decision': 'commission-local-review', **lost}, True),
+                                     ('vote', {'decision': 'notify-serious-incident', **SPLIT}, True)):
+            record = hold(TWO)
+            record.add(type, **fields)
+            self.assertEqual('quorum' in tasks(record), is_due, fields)
+            record.add('decision', what='Adopt the plan')
+            self.assertIn('quorum', tasks(record))
 
     def test_a_question_about_a_time_keeps_its_answer(self):
         meeting = {'body': 'executive', 'at': f'{DAY}T10:00',
@@ -171,6 +194,20 @@ class Motions(unittest.TestCase):
         record.add('signed-off', at='2026-12-09', by='lead-safeguarding-partners')
         again = record.add('vote', at='2026-12-11', decision='approve-budget', **AGREED)
         self.assertEqual(tasks(record), [f'signed-off/{again}'])
+
+    def test_a_missing_vote_keeps_the_record_open(self):
+        for reply in True, False:
+            record = hold()
+            motion = {'decision': 'Adopt the protocol', 'item': 'Protocol'}
+            vote = record.add('vote', **motion, local_authority='yes', health='yes')
+            self.assertEqual(([task.split('/')[0] for task in tasks(record)], record.evaluate().status),
+                             (['missing-vote'], 'open'))
+            self.assertNotIn('Any other decision', read(record))
+            if reply:
+                record.add('vote', **motion, police='yes')
+            else:
+                record.correct(vote, 'From the notes', police='yes')
+            self.assertEqual((tasks(record), record.evaluate().status), ([], 'closed'))
 
     def test_replies_by_email(self):
         alone = AREA.create('meeting')
@@ -258,6 +295,28 @@ class Referrals(unittest.TestCase):
             later.add('decision', what='Agreed to publish the local review of Child B and a summary')
             self.assertEqual(self.referred(self.split(decision=decision, item=item), later), ['M1'])
 
+    def test_a_budget_vote_ends_it_unless_the_item_is_another_budget(self):
+        for items, other, n_left in ((['Budget 2026-27'], 'Referral from the executive', 0),
+                                     (['4. Budget'], '7. Budget', 0),
+                                     (['Finance'], 'Budget 2026-27', 0),
+                                     (['Finance'], 'Training budget', 1),
+                                     (['Budget 2026-27'], 'Finance 27/28', 1),
+                                     (['Budget 2026-27', 'Budget 2027-28'], 'Referrals', 2),
+                                     (['Budget 2026-27', 'Budget 2027-28'], 'Finance 2027/28', 1)):
+            record, later = hold(), hold(THREE, 'lead-partners-group', 'L1', '2026-12-15')
+            for item in items:
+                record.add('vote', decision='approve-budget', item=item, **SPLIT)
+            later.add('vote', decision='approve-budget', item=other, **AGREED)
+            self.assertEqual(self.referred(record, later), ['M1'] * n_left, (items, other))
+
+    def test_the_same_motion_ends_it_only_for_the_same_child(self):
+        for decision in 'commission-local-review', 'Hold a learning review', 'Publish the report':
+            for item, left in ('Child A', []), ('Child B', ['M1']), ('Referrals', ['M1']), (None, ['M1']):
+                later = hold(THREE, 'lead-partners-group', 'L1', '2026-12-15')
+                later.add('vote', decision=decision, item=item, **AGREED)
+                self.assertEqual(self.referred(self.split(decision=decision, item='Child A'), later), left,
+                                 (decision, item))
+
     def test_an_unticked_step_leaves_the_agenda_once_the_matter_is_settled(self):
         record = self.split(decision='decision', item='Website')
         self.assertIn(('M1',), cells(AREA.year([record]).table('agenda'), 'ref'))
@@ -275,6 +334,22 @@ class Referrals(unittest.TestCase):
             for n_left, item in zip((1, 0), items):
                 later.add('vote', decision=decision, item=item, **AGREED)
                 self.assertEqual(self.referred(record, later), ['M1'] * n_left)
+
+
+class Agendas(unittest.TestCase):
+    def test_a_group_can_be_chosen_by_its_id(self):
+        record = hold(THREE, 'practice-improvement')
+        record.add('action-agreed', action='A1', what='Draft the briefing', owner='health', due='2026-12-20')
+        agenda = AREA.year([record, hold(id='M2')], group='practice-improvement').table('agenda')
+        self.assertEqual(cells(agenda, 'part'), [('Action due',)])
+
+    def test_an_opened_meeting_lacks_only_its_attendance(self):
+        record = hold({})
+        record.add('decision', what='Adopt the plan')
+        plan = AREA.create('meeting', 'M2')
+        plan.add('planned', at=DAY, body='executive', date='2027-01-14')
+        items = AREA.year([record, plan], group='executive').answer['agenda']['items']
+        self.assertEqual((items['steps_due_by_then'], items.get('meetings_missed', [])), (['M1'], []))
 
 
 class Deputies(unittest.TestCase):
