@@ -185,9 +185,9 @@ has_step (SafeguardSummary *summary, SafeguardSummaryStep *wanted)
 }
 
 /* Names what @after has lost, or returns NULL. Social care does not call itself about a case that
- * it holds. */
+ * it holds. If @only_checks, the report is a note that gets a check in place of its steps. */
 static const char *
-find_loss (SafeguardSummary *alone, SafeguardSummary *after, gboolean is_held)
+find_loss (SafeguardSummary *alone, SafeguardSummary *after, gboolean is_held, gboolean only_checks)
 {
   GListModel *steps = safeguard_summary_get_steps (alone);
 
@@ -200,6 +200,8 @@ find_loss (SafeguardSummary *alone, SafeguardSummary *after, gboolean is_held)
   if (safeguard_summary_get_emergency_service (alone) == SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE
       && safeguard_summary_get_emergency_service (after) != SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE)
     return "the ambulance";
+  if (only_checks)
+    return NULL;
   /* In danger, the first step is the call to 999, whose wording depends on the service. */
   for (guint i = safeguard_summary_is_danger (alone) ? 1 : 0; i < g_list_model_get_n_items (steps);
        i++)
@@ -236,6 +238,10 @@ try_history (Trial *self, const char *fact, gboolean is_recent)
   gboolean is_held = g_regex_match_simple (
       "referral-received|strategy-discussion|conference-held|looked-after", script, 0, 0);
 
+  gboolean has_known_harm
+      = !self->is_concern
+        && g_regex_match_simple ("child-(died|seriously-harmed)=yes|notification-sent", script, 0,
+                                 0);
   /* During an enquiry, emergency protection is its outcome and not a new report. */
   gboolean is_outcome
       = strstr (script, "strategy-discussion") != NULL && strstr (fact, "-protection") != NULL;
@@ -246,7 +252,8 @@ try_history (Trial *self, const char *fact, gboolean is_recent)
           = g_strconcat (ways[i][0], ways[i][1], ways[i][2], PICK (self->random, dates), NULL);
       g_autoptr (SafeguardSummary) alone = summarise (self->empty, report);
       g_autoptr (SafeguardSummary) after = summarise (record, report);
-      const char *loss = find_loss (alone, after, is_held);
+      const char *loss
+          = find_loss (alone, after, is_held, has_known_harm && g_str_has_prefix (report, "note"));
 
       if (is_outcome && g_strcmp0 (loss, "the action") == 0)
         continue;

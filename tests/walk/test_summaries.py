@@ -407,12 +407,13 @@ class Summaries(unittest.TestCase):
         acts = [step.act for step in make('partnership', 'opened', report, report).result.summary.steps]
         self.assertCountEqual(acts, set(acts))
 
-    def test_a_later_note_reopens_actions_without_adding_a_child(self):
+    def test_a_later_worry_is_checked_without_adding_a_child(self):
         history = make('incident', 'authority-aware', 'notification-sent', 'rapid-review-sent',
                        ('facts', {'child': 'B', **HARMED[1]}), ('immediate-action-done', {'action': 'other-children'}),
                        ('immediate-action-done', {'action': DISCUSSION})).later(1)
-        for text in ('Mum would like help with bedtime routines.', 'Dad punched her.',
-                     'stepdad has started seeing the twins again. Needs help with speech.'):
+        routine = history.add('note', {'text': 'Mum would like help with bedtime routines.'})
+        self.assertEqual(to_do(routine), to_do(history))
+        for text in ('Dad punched her.', 'Her brother has new bruises.'):
             noted = history.add('note', {'text': text})
             self.assertIn(noted.result.summary.urgency, ('now', 'today'))
             self.assertIn('note', noted.result.summary.why)

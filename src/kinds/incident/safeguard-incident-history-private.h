@@ -48,6 +48,8 @@ GPtrArray *safeguard_incident_history_list_harm (SafeguardResult *result, gboole
 /* Whether a note that nobody has checked came after the harm was recorded, or after a completed
  * action. */
 gboolean safeguard_incident_history_has_later_note (SafeguardResult *result);
+/* Whether a note that nobody has checked suggests a fact. */
+gboolean safeguard_incident_history_has_unchecked_report (SafeguardResult *result);
 /* The set of notes that still have a question to answer. */
 GHashTable *safeguard_incident_history_peek_unchecked (SafeguardResult *result);
 

@@ -851,6 +851,19 @@ safeguard_incident_history_has_later_note (SafeguardResult *result)
   return get_history (result)->has_later_note;
 }
 
+gboolean
+safeguard_incident_history_has_unchecked_report (SafeguardResult *result)
+{
+  const History *self = get_history (result);
+  const SafeguardIncidentReport *report;
+
+  for (guint i = 0; (report = get_report (self, i)) != NULL; i++)
+    if (report->applies && g_hash_table_contains (self->unchecked, report->said->entry.event))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* Leaves only the new actions for @incident to list. */
 static void
 end_old_acts (const History *self, SafeguardIncident *incident, SafeguardMoment at)
@@ -959,8 +972,8 @@ report_note (History *self, const Reading *reading, SafeguardEvent *note)
                           && !safeguard_text_danger_is_account (&self->result->context, note);
 }
 
-/* Returns the time of all the reports that call for @act. An unchecked note counts only if nothing
- * else does, so that it brings back no action that has ended. */
+/* Returns the time of all the reports that call for @act. Once it has been done, an unchecked note
+ * counts only if nothing else does, so that it does not bring the action back. */
 static SafeguardReportTime
 report_act (const History *self, const Reading *reading, const SafeguardIncidentAct *act)
 {
@@ -980,7 +993,9 @@ report_act (const History *self, const Reading *reading, const SafeguardIncident
           gboolean is_guess = is_unchecked (self, report->said);
 
           call_for (self, reading, act->id, report->time, is_guess);
-          safeguard_report_time_add (is_guess ? &guessed : &all, report->time);
+          safeguard_report_time_add (
+              is_guess && g_hash_table_contains (reading->done, act->id) ? &guessed : &all,
+              report->time);
         }
     }
   /* What was done for the first child does not cover one who was reported afterwards. */
