@@ -37,6 +37,13 @@ class AssuranceTest(CommandTest):
                       self.text('may', *ON, 'partnership', 'sign', 'action-plan'))
         self.assert_refused(('may', *ON, 'executive', 'sign', 'actoin-plan'), 'unknown-matter')
 
+    def test_diff_gives_joint_working_only_for_the_right_that_has_it(self):
+        pack = (PACKS / 'made-up-2019.yaml').read_text(encoding='utf-8')
+        joint = pack.replace('made-up', 'joint').replace('act: sign,', 'act: sign, with: partnership,')
+        answer = self.answer('policy', 'diff', self.file('alone.yaml', pack), self.file('joint.yaml', joint))
+        self.assertEqual([(each['rule'], each['term'], each['second']['says']) for each in answer['differences']],
+                         [('sign/action-plan', 'with', 'partnership')])
+
     def test_decisions(self):
         record = self.record({'id': 'd', 'events': [
             {'type': 'sign', 'at': '2019-03-02', 'by': 'executive', 'matter': 'action-plan'}]})

@@ -31,6 +31,19 @@ FOLLOW_UP = OVERLAY % 'Managers: 3 working days' + '''  further-steps:
     check: {name: Check the agreement, covers: between-practitioners, after: resolved, within: 5 working days,
             do: Check that the agreement was kept., who: the managers}
 '''
+SHARING = '''safeguard-pack: 1
+id: ours
+overlays: rutland
+in-force: {from: 2026-04-01}
+escalation:
+  ladders:
+    sharing:
+      name: Disagreements about sharing information
+      covers: [sharing-of-information]
+      when: {party: {at-least: {count: 2, of: [local-authority, health, police]}}}
+      stages:
+        - {id: leads, name: The information leads, holder: parties, final: true}
+'''
 COVENTRY = safeguard.Area.open('coventry', now='2026-11-20')
 
 
@@ -89,6 +102,24 @@ class Advice(unittest.TestCase):
         self.assertEqual(first_step(record), ('outcome/2', 'resolved', 'next'))
         record.add('at-risk')
         self.assertEqual(first_step(record)[2], 'today')
+
+    def test_advice_on_the_first_conversation_ends_when_it_is_late(self):
+        # Raised on Wednesday 4 November, with 2 working days to agree.
+        for day, is_advised in ('2026-11-06', True), ('2026-11-09', False):
+            record = raised(safeguard.Area.open('rutland', now=day))
+            steps = [step.checklist_id for step in record.evaluate().summary.steps]
+            self.assertIn('outcome/1', steps, day)
+            self.assertEqual('about-a-child-1' in steps, is_advised, day)
+
+    def test_a_process_that_covers_the_matter_is_named_before_both_parties_are_known(self):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, 'ours.yaml').write_text(SHARING, encoding='utf-8')
+            area = safeguard.Area.open('rutland', packs=folder, now='2026-11-05')
+        for parties, is_named in (['health'], True), (['health', 'police'], True), (['health', 'school'], False):
+            record = area.create('dispute')
+            record.add('raised', kind='between-practitioners', about='sharing-of-information', parties=parties)
+            codes = [finding.code for finding in not_empty(record.evaluate()).findings]
+            self.assertEqual('ladder-not-for-it' in codes, is_named, parties)
 
     def test_a_challenger_that_is_not_listed_cannot_answer_itself(self):
         record = AREA.create('dispute')

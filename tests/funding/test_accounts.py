@@ -263,6 +263,13 @@ class DueDates(Case):
         self.police('pledged', '2026-05-01', 15_000, replaces=True)
         self.check({2026: 15_000}, ['more-due-than-promised'])
 
+    def test_one_due_amount_dates_a_lower_promise(self):
+        self.police('pledged', '2026-04-01', 20_000)
+        self.police('due', '2026-06-30', 20_000)
+        self.police('pledged', '2026-05-01', 15_000, replaces=True)
+        self.check({2026: 15_000})
+        self.assertEqual(self.row('overdue'), (15_000,))
+
     def test_a_date_that_is_extended_into_april(self):
         self.police('pledged', '2025-04-01', 1_000)
         extension = self.police('due', '2026-04-30')
@@ -397,6 +404,12 @@ class Shares(Case):
         with self.assertRaises(safeguard.Error) as caught:
             self.fund.add('shares-pledged', NOW, year='2027-28')
         self.assertEqual(caught.exception.code, 'unknown-entry')
+
+    def test_the_table_compares_each_share_with_the_year_before(self):
+        rows = self.fund.record.evaluate().find_table('shares').rows
+        self.assertEqual({row['id']: (row['year_before'], row['difference']) for row in rows},
+                         {'local-authority': (120_000_00, 3_600_00), 'health': (60_000_00, 1_800_00),
+                          'police': (20_000_00, 600_00)})
 
     def test_a_share_is_a_debt_only_once_it_is_pledged(self):
         self.fund.add('contributions-agreed', '2026-11-10')

@@ -186,6 +186,16 @@ class Topics(unittest.TestCase):
         topics = self.list_topics(with_overlay(OWN % 'response: early-help'))
         self.assertEqual(topics['home'], {'topic': 'home', 'title': 'Home', 'group': None, 'choices': ['home/cold']})
 
+    def test_an_added_topic_needs_a_new_id(self):
+        added = ('thresholds: {topics: {add: {%s: {name: Ours, '
+                 'indicators: {cold: {says: Cold, response: early-help}}}}}}')
+        topics = self.list_topics(with_overlay(added % 'ours'))
+        self.assertEqual(topics.pop('ours')['choices'], ['ours/cold'])
+        self.assertEqual(topics, self.list_topics(AREA))
+        with self.assertRaises(safeguard.Error) as caught:
+            make(area=with_overlay(added % 'housing'))
+        self.assertEqual(caught.exception.code, 'duplicate-id')
+
     def test_an_addiction_of_unknown_effect_is_referred_for_a_young_child(self):
         for age, response in (4, 'child-in-need'), (5, 'targeted-help'):
             result = make({'age': age}, ['adult-substance-use/effect-unknown']).evaluate()
