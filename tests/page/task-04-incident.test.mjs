@@ -20,6 +20,8 @@ const DANGER = 'Is any child in danger right now';
 const AWARE = 'The local authority becomes aware of the incident';
 const NOTIFIED = 'The Panel is notified';
 const SENT = 'The rapid review is sent to the Panel';
+// The national panel is notified, and the other partners are told, in the same 5 working days.
+const NOTIFY_AND_TELL = ['Mon 4 Jan 2027', 'Mon 4 Jan 2027'];
 
 const buttonOf = (page, name) => page.getByRole('button', {name, exact: true});
 const choose = (page, question, answer) => page.getByRole('group', {name: question}).getByLabel(answer, {exact: true}).check();
@@ -81,7 +83,7 @@ async function dayOne(page, check) {
   await page.getByLabel('When did the council become aware').fill('yesterday');
   await check('incident-first-form');
   await press(page, 'Show what to do');
-  assert.deepEqual(await boldDates(page), ['Mon 4 Jan 2027']);
+  assert.deepEqual(await boldDates(page), NOTIFY_AND_TELL);
   await check('incident-day-one');
 
   await record(page, 'Record: Make sure the child is safe, and hold a strategy discussion with the police and health');
@@ -171,6 +173,38 @@ test('the record continues to a local review and its actions', async () => {
   assert.doesNotMatch(paper, /^Record$/m);
 });
 
+test('a referral goes through a hold for a trial to publication', async () => {
+  const page = await pages.open('#incident/leeds');
+  const take = async (step, fill = async () => {}) => {
+    await page.getByRole('button', {name: new RegExp(`^(Record: )?${step}$`)}).click();
+    await answered(page);
+    await fill();
+    await press(page, 'Add to the record');
+  };
+  await press(page, 'Continue');
+  for (const [question, answer] of [[DANGER, 'No'], ['died?', 'No'], ['seriously harmed?', 'Yes'], ['Is abuse or neglect', 'Yes'],
+    ['happen in this local authority', 'Yes']])
+    await choose(page, question, answer);
+  await press(page, 'Show what to do');
+  await take('An agency refers the incident to the partnership', async () => {
+    await page.getByLabel('When?', {exact: true}).fill('23/12/2026');
+    await page.getByLabel('Where did it happen?').fill('At the bus station');
+  });
+  assert.deepEqual(await boldDates(page), NOTIFY_AND_TELL);
+  assert.match(await wordText(page, 'Save: Serious incident notification'), /At the bus station/);
+  await take(NOTIFIED);
+  await take('The rapid review panel meets');
+  await take('The panel makes its recommendation', () => page.getByLabel('A local child safeguarding practice review').check());
+  for (const step of ['It is decided to hold a local child safeguarding practice review', SENT, 'The local review is commissioned'])
+    await take(step);
+  await take('Put on hold', () => page.getByLabel('Criminal proceedings').check());
+  assert.match(await page.innerText('.sg-answer'), /on hold/);
+  for (const step of ['The hold ends', 'The review report is written', 'The full report goes to the Panel.*',
+    'The local review is published: .*'])
+    await take(step);
+  assert.match(await item(page, 'Review published'), /Done/);
+});
+
 test('danger shows before the form is sent, and the date of awareness can wait', async () => {
   const page = await pages.open('#incident/leeds');
   await press(page, 'Continue');
@@ -195,7 +229,7 @@ test('danger shows before the form is sent, and the date of awareness can wait',
     assert.equal(await page.getByLabel('When?').inputValue(), '');
     await page.getByLabel('When?').fill('23/12/2026');
   });
-  assert.deepEqual(await boldDates(page), ['Mon 4 Jan 2027']);
+  assert.deepEqual(await boldDates(page), NOTIFY_AND_TELL);
   await record(page, `Record: ${NOTIFIED}`, () => page.getByLabel('When?').fill('21/12/2026'));
   assert.match(await page.innerText('#q-at-error'), /Mon 21 Dec 2026.*Wed 23 Dec 2026/);
   await buttonOf(page, 'Add to the record').click();

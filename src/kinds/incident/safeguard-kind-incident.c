@@ -678,6 +678,8 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
   safeguard_rapid_review_add_steps (result, out);
   if (is_open && !has_only_actions)
     {
+      if (!has_event (context, SAFEGUARD_EVENT_INCIDENT_REFERRED) && !has_event (context, AWARE))
+        safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_INCIDENT_REFERRED, NULL);
       safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_INCIDENT_DETAILS, NULL);
       safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_COUNCIL_INVOLVED, NULL);
     }
