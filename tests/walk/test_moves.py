@@ -52,9 +52,10 @@ class Transfer(Case):
             self.assertNotIn('transfer-in-conference', due(moved))
 
     def test_a_keeper_from_before_the_move_is_not_given_an_earlier_report(self):
-        record = make('imported 09-06 stage=child-in-need-plan, facts 11-02 record-keeper=teacher child-protection-plan=yes '
-                      'mental-health-problems-in-the-family=yes, facts 11-04 record-keeper=safeguarding-lead')
-        self.assertEqual(states(KENT.transfer(record, at='2026-11-06'))['take-over'], 'due')
+        record = make('imported 09-06 stage=child-in-need-plan, facts 11-02 record-keeper=teacher '
+                      'child-protection-plan=yes mental-health-problems-in-the-family=yes, '
+                      'facts 11-04 record-keeper=safeguarding-lead')
+        self.assertEqual(KENT.transfer(record, at='2026-11-06').evaluate('2026-11-06').summary.urgency, 'today')
 
     def test_an_assessment_goes_on(self):
         moved = KENT.transfer(make('referral-received 12-02, transferred-out 12-10'))
