@@ -188,7 +188,8 @@ compare_step (const SafeguardReviews *const sides[2], const char *id, SafeguardD
     const char *key, *term;
   } keys[] = {{"clock", "stage-limit"},   {"stage", "timescale-stage"}, {"after", "done-when"},
               {"until", "done-unless"},   {"if-overdue", "clocks"},     {"due-with", "stage-limit"},
-              {"waits-for", "done-when"}, {"if-outcome", "outcome"},    {"on-hold", "owed-when"}};
+              {"waits-for", "done-when"}, {"if-outcome", "outcome"},    {"on-hold", "owed-when"},
+              {"advice-on", "owed-when"}};
   g_autofree char *rule_id = g_strconcat ("checklist/", id, NULL);
   g_autofree char *name = safeguard_differences_words (id);
   g_autoptr (GListModel) first = cite_step (sides[0]->layers, id);

@@ -59,10 +59,10 @@ class PrintedTest(unittest.TestCase):
             yield copy / printed.folder_of(source)
 
     def faults(self, source, examples, date):
-        """An example that redirects its output always runs, because the next one may read the file."""
+        """An example that writes a file always runs, because the next one may read the file."""
         with self.folder_of(source) as folder:
             return [fault(example, folder, date) for example in examples
-                    if date in ENOUGH or not DATED.search(example.text) or ' > ' in example.text]
+                    if date in ENOUGH or not DATED.search(example.text) or re.search(' (>|--output) ', example.text)]
 
     def fault_of_program(self, source, program, date):
         with self.folder_of(source) as folder:

@@ -40,7 +40,8 @@ TOLD = {
         r'|timescale-words|order-of-questions)|timescale\.(applies-to|at-once|at-once-by|first-screen)',
     'the labels and layout of a checklist, which change no due date':
         r'pack\.(record-steps|task-outcomes.*)|review-step\.(do|done|who|headline|short|why|same-as|order|in-summary)'
-        r'|review-step\.(comes-first|milestone|essential|hidden-after|makes-safe|before-family|why-after|whole-plan)',
+        r'|review-step\.(comes-first|milestone|essential|hidden-after|makes-safe|before-family|why-after|whole-plan)'
+        r'|review-step\.also-overdue',
     'how a step of the advice is tracked; its duty is compared, with its urgency and timescales':
         r'duty-step\.(done-by|ended-by|urgency|office-hours|outlasts-closure)',
     'what a form offers and what is shown with a level, which change no response':

@@ -109,7 +109,7 @@ record-steps:
 reviews:
   checklist:
     attended: {clock: rapid-review}
-    facts-gathered: {stage: rapid-review, waits-for: [notification-sent], on-hold: continues}
+    facts-gathered: {stage: rapid-review, waits-for: [notification-sent], on-hold: continues, due-with: attended}
   criteria:
     rows:
       - id: harmed-at-home
