@@ -32,7 +32,8 @@ gboolean safeguard_incident_is_same_child (const char *one, const char *other);
 /* The different ids of the children in the details. (transfer container) */
 GPtrArray *safeguard_incident_details_list_children (SafeguardResult *result);
 
-/* The first referral, if nothing says when the local authority became aware. Otherwise NULL. */
+/* The first referral, or an earlier event that informed the national panel. NULL if there is no
+ * referral, or the record says when the local authority became aware. */
 SafeguardEvent *safeguard_incident_find_assumed_start (SafeguardResult *result);
 void safeguard_incident_propose_referral (const SafeguardIncidentPlan *self);
 void safeguard_incident_describe_referral (const SafeguardIncidentPlan *self);

@@ -170,18 +170,28 @@ find_referral (SafeguardResult *result)
   return NULL;
 }
 
+/* The council knew of the incident by the time that anything went to the national panel, so a later
+ * referral does not start the timescales. */
 SafeguardEvent *
 safeguard_incident_find_assumed_start (SafeguardResult *result)
 {
   SafeguardReviews *reviews = safeguard_policy_get_reviews (result->context.policy, NULL);
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
-  SafeguardEvent *referral = find_referral (result);
+  SafeguardEvent *start = find_referral (result);
 
-  for (guint i = 0; referral != NULL && i < events->len; i++)
-    if (g_str_equal (safeguard_rapid_review_get_type_of (reviews, events->pdata[i]), AWARE))
-      return NULL;
+  for (guint i = 0; start != NULL && i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      const char *type = safeguard_rapid_review_get_type_of (reviews, event);
 
-  return referral;
+      if (g_str_equal (type, AWARE))
+        return NULL;
+      if ((g_str_equal (type, "notification-sent") || g_str_equal (type, "rapid-review-sent"))
+          && safeguard_event_peek_moment (event)->day < safeguard_event_peek_moment (start)->day)
+        start = event;
+    }
+
+  return start;
 }
 
 void
@@ -251,7 +261,8 @@ safeguard_incident_describe_referral (const SafeguardIncidentPlan *self)
 
   warn_of_danger (self);
   warn_of_later_referral (self);
-  if (start == NULL || self->phase != SAFEGUARD_ITEM_STATE_LATER)
+  if (start == NULL || start != find_referral (self->result)
+      || self->phase != SAFEGUARD_ITEM_STATE_LATER)
     return;
 
   g_autofree char *day = safeguard_day_number_to_text (safeguard_event_peek_moment (start)->day);

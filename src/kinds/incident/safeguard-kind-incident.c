@@ -360,9 +360,9 @@ date_incident (SafeguardResult *result)
 static void
 count_implied (SafeguardResult *result, SafeguardIncident *incident, SafeguardReview *review)
 {
-  SafeguardEvent *referral = safeguard_incident_find_assumed_start (result);
+  SafeguardEvent *start = safeguard_incident_find_assumed_start (result);
   g_autoptr (SafeguardEvent) aware
-      = referral != NULL ? safeguard_event_retype (referral, AWARE, NULL) : NULL;
+      = start != NULL ? safeguard_event_retype (start, AWARE, NULL) : NULL;
 
   if (aware != NULL)
     count_act (result, incident, review, aware);
