@@ -3,6 +3,8 @@
 #include "safeguard-review-changes-private.h"
 
 #include "safeguard-clock-private.h"
+#include "safeguard-entry-order-private.h"
+#include "safeguard-area-transfer-private.h"
 #include "safeguard-local-review-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-step-done-private.h"
@@ -177,6 +179,43 @@ postpone_explanation (const SafeguardIncidentPlan *self)
   safeguard_checklist_item_set_parts (item, &parts);
 }
 
+/* The id of the `put-on-hold` that was entered first. It names the hold's steps, so that a late
+ * entry with an earlier date does not rename them. */
+static const char *
+find_start (const SafeguardIncidentPlan *self, const SafeguardProcessHold *hold)
+{
+  SafeguardEvent *first = hold->events->pdata[0];
+
+  for (guint i = 1; i < hold->events->len; i++)
+    {
+      SafeguardEvent *event = hold->events->pdata[i];
+
+      if (safeguard_event_is_of_type (event, SAFEGUARD_EVENT_PUT_ON_HOLD)
+          && safeguard_result_find_entry (self->result, event, NULL).number
+                 < safeguard_result_find_entry (self->result, first, NULL).number)
+        first = event;
+    }
+
+  return safeguard_event_get_id (first);
+}
+
+/* The tick may name any of the hold's events. Returns NULL if there is none. */
+static SafeguardEvent *
+find_explanation (const SafeguardProcessHold *hold, GHashTable *done)
+{
+  SafeguardEvent *tick = NULL;
+
+  for (guint i = 0; tick == NULL && i < hold->events->len; i++)
+    {
+      g_autofree char *id = safeguard_item_make_id (
+          EXPLAINED, hold->waiting_for, safeguard_event_get_id (hold->events->pdata[i]));
+
+      tick = g_hash_table_lookup (done, id);
+    }
+
+  return tick;
+}
+
 void
 safeguard_incident_propose_holds (const SafeguardIncidentPlan *self)
 {
@@ -194,9 +233,8 @@ safeguard_incident_propose_holds (const SafeguardIncidentPlan *self)
   for (guint i = 0; i < holds->len; i++)
     {
       const SafeguardProcessHold *hold = holds->pdata[i];
-      const char *start = safeguard_event_get_id (hold->events->pdata[0]);
-      g_autofree char *id = safeguard_item_make_id (EXPLAINED, hold->waiting_for, start);
-      SafeguardEvent *explained = g_hash_table_lookup (done, id);
+      const char *start = find_start (self, hold);
+      SafeguardEvent *explained = find_explanation (hold, done);
 
       /* A hold that ended before the report was due does not explain why it is late. */
       gboolean is_cause
