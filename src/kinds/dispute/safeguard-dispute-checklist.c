@@ -352,7 +352,7 @@ has_reached (const SafeguardDisputeLog *log, guint level)
 
 /* An event that is entered late can show that a stage with open items was never used. */
 static void
-add_unused_stage (const SafeguardDisputeLog *log,
+add_unused_steps (const SafeguardDisputeLog *log,
                   SafeguardDisputeStage stage,
                   const char *because,
                   SafeguardPlan *plan)
@@ -365,8 +365,6 @@ add_unused_stage (const SafeguardDisputeLog *log,
             ? safeguard_imported_find (log->result)
             : NULL;
 
-  if (stage.number > 1)
-    add_escalation (log, stage.number, NULL, because, plan);
   for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
     add_item (&(Section){log, &stage, name, plan},
               (SafeguardItemParts){.id = steps[i],
@@ -374,6 +372,17 @@ add_unused_stage (const SafeguardDisputeLog *log,
                                    .state = SAFEGUARD_ITEM_STATE_NOT_NEEDED,
                                    .ended_by = get_id (import),
                                    .ended_because = because});
+}
+
+static void
+add_unused_stage (const SafeguardDisputeLog *log,
+                  SafeguardDisputeStage stage,
+                  const char *because,
+                  SafeguardPlan *plan)
+{
+  if (stage.number > 1)
+    add_escalation (log, stage.number, NULL, because, plan);
+  add_unused_steps (log, stage, because, plan);
 }
 
 static gboolean
@@ -446,8 +455,15 @@ add_stages (const SafeguardDisputeLog *log, SafeguardPlan *plan)
       add_unused_stage (log, (SafeguardDisputeStage){level, .level = level},
                         SAFEGUARD_DISPUTE_IS_CLOSED, plan);
     else if (is_ahead (later, level))
-      add_escalation (log, level, NULL, log->outcome != NULL ? SAFEGUARD_DISPUTE_IS_CLOSED : NULL,
-                      plan);
+      {
+        add_escalation (log, level, NULL, log->outcome != NULL ? SAFEGUARD_DISPUTE_IS_CLOSED : NULL,
+                        plan);
+        if (log->n_after_closure > 0)
+          add_unused_steps (log, (SafeguardDisputeStage){level, .level = level},
+                            "This stage has not begun, because the disagreement was closed when it "
+                            "was escalated.",
+                            plan);
+      }
   for (guint i = 0; n_stages == 0 && i < log->n_after_closure; i++)
     add_unused_stage (log, (SafeguardDisputeStage){.level = level + i}, SAFEGUARD_DISPUTE_IS_CLOSED,
                       plan);

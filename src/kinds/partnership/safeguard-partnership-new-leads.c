@@ -42,9 +42,9 @@ is_lead_post (SafeguardGovernance *governance, const char *post)
 }
 
 /* The first term on each date when a lead partner was replaced. A post's first recorded holder may
- * have had it for years. (transfer container) */
+ * have had it for years. @undone gets the changes that never took effect. (transfer container) */
 static GPtrArray *
-list_changes (SafeguardPartnership *partnership, SafeguardDayNumber since)
+list_changes (SafeguardPartnership *partnership, SafeguardDayNumber since, GPtrArray *undone)
 {
   g_autoptr (GHashTable) holders = g_hash_table_new (g_str_hash, g_str_equal);
   GPtrArray *changes = g_ptr_array_new ();
@@ -55,19 +55,21 @@ list_changes (SafeguardPartnership *partnership, SafeguardDayNumber since)
       SafeguardTenure *term = partnership->terms->pdata[i];
       gboolean never_began = term->until != 0 && term->until < term->from;
 
-      if (term->kind != SAFEGUARD_TERM_HOLDS || never_began)
+      if (term->kind != SAFEGUARD_TERM_HOLDS)
         continue;
 
       const char *before = g_hash_table_lookup (holders, term->place);
       gboolean is_new
           = before != NULL && !safeguard_name_matches (before, term->who, SAFEGUARD_NAME_OF_PERSON);
 
-      g_hash_table_insert (holders, term->place, term->who);
+      if (!never_began)
+        g_hash_table_insert (holders, term->place, term->who);
       if (is_new && term->from >= since && term->from != last
           && is_lead_post (partnership->governance, term->place))
         {
-          g_ptr_array_add (changes, term);
-          last = term->from;
+          g_ptr_array_add (never_began ? undone : changes, term);
+          if (!never_began)
+            last = term->from;
         }
     }
 
@@ -87,6 +89,29 @@ find_commitment (SafeguardPolicy *policy, const char *id)
   return NULL;
 }
 
+/* The step is due unless @ended_because is given. */
+static void
+add_step (SafeguardPlan *plan,
+          SafeguardProvision *rule,
+          const SafeguardTenure *term,
+          const char *ended_because)
+{
+  g_autofree char *date = safeguard_day_number_to_iso (term->from);
+  g_autofree char *id = safeguard_item_make_id (STEP, date, NULL);
+  gboolean is_due = ended_because == NULL;
+
+  safeguard_plan_add_worded (
+      plan, STEP, NULL,
+      (SafeguardItemParts){
+          .id = id,
+          .section = "Posts",
+          .state = is_due ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+          .ended_because = ended_because,
+          .stated_urgency = is_due ? SAFEGUARD_URGENCY_NEXT : SAFEGUARD_URGENCY_UNKNOWN,
+          .citations = safeguard_provision_get_citations (rule),
+          .rank_day = plan->result->context.at.day});
+}
+
 void
 safeguard_new_leads_propose (SafeguardPlan *plan,
                              SafeguardPartnership *partnership,
@@ -98,24 +123,23 @@ safeguard_new_leads_propose (SafeguardPlan *plan,
   if (rule == NULL)
     return;
 
-  g_autoptr (GPtrArray) changes = list_changes (partnership, since);
+  g_autoptr (GPtrArray) undone = g_ptr_array_new ();
+  g_autoptr (GPtrArray) changes = list_changes (partnership, since, undone);
+  g_autoptr (GHashTable) days = g_hash_table_new (NULL, NULL);
 
   for (guint i = 0; i < changes->len; i++)
     {
       const SafeguardTenure *term = changes->pdata[i];
-      g_autofree char *date = safeguard_day_number_to_iso (term->from);
-      g_autofree char *id = safeguard_item_make_id (STEP, date, NULL);
-      gboolean is_latest = i + 1 == changes->len;
 
-      safeguard_plan_add_worded (
-          plan, STEP, NULL,
-          (SafeguardItemParts){
-              .id = id,
-              .section = "Posts",
-              .state = is_latest ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
-              .ended_because = is_latest ? NULL : "The update for a later change covers this one.",
-              .stated_urgency = is_latest ? SAFEGUARD_URGENCY_NEXT : SAFEGUARD_URGENCY_UNKNOWN,
-              .citations = safeguard_provision_get_citations (rule),
-              .rank_day = plan->result->context.at.day});
+      g_hash_table_add (days, GINT_TO_POINTER (term->from));
+      add_step (plan, rule, term,
+                i + 1 == changes->len ? NULL : "The update for a later change covers this one.");
+    }
+  for (guint i = 0; i < undone->len; i++)
+    {
+      const SafeguardTenure *term = undone->pdata[i];
+
+      if (g_hash_table_add (days, GINT_TO_POINTER (term->from)))
+        add_step (plan, rule, term, "The appointment did not take effect.");
     }
 }
