@@ -108,6 +108,8 @@ def checklist_and_due_name_the_same_person(history: History) -> Faults:
     for step in history.result.next_steps:
         items = [item for item in history.result.checklist if item.act == step.act and item.state in OPEN]
         if step.clock and len(items) == 1 and items[0].due and items[0].due == step.clock.due and not items[0].subject:
+            if items[0].suggested and step.clock.checklist_id != items[0].id:
+                continue  # The timescale has its own item, and the suggested date matches it by chance.
             if items[0].who != step.clock.holder_name:
                 yield step.act, f'{items[0].who}, but {step.clock.holder_name} in due'
 
@@ -251,6 +253,10 @@ def has_another_form(old: Any, history: History) -> bool:
             return True
         if step in FIRST_HELP and item.id == f'consider-need@{old.started_by}':
             return True
+        # A child who already has a protection plan has a review conference instead.
+        if step == 'initial-conference' and item.id.startswith(('first-review-conference@', 'review-conference@')) \
+                and item.state in OPEN and item.started_by == history.entries[-1].id:
+            return True
     # The doubt about an enquiry came from an answer that now belongs to an earlier episode.
     return step == 'manager-review/grounds' and history.entries[-1].act in ('case-closed', 'no-further-action')
 
@@ -343,6 +349,9 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
                     closed = do_item(closed, item)
         if any(step.act == 'private-fostering-ended' for step in closed.result.next_steps):
             closed = closed.add('private-fostering-ended', {}).add('case-closed', {})
+            for item in closed.result.checklist:  # This closure may need a manager, as the first one did.
+                if item.state in OPEN and item.id.startswith('manager-review'):
+                    closed = do_item(closed, item)
         if not closed.is_closed:
             yield 'still open', closed.text
         for clock in closed.later(100).result.due:

@@ -147,11 +147,19 @@ def a_late_entry_never_lowers_the_response(history: History) -> Faults:
         yield SKIPPED
         return
     one, other = forwards.result.summary, backwards.result.summary
-    # Only a record's first entry asks what is wrong when it reports nothing.
-    is_urgent = one.urgency in ('now', 'today') and not str(one.steps[0].checklist_id).startswith('find-out')
+    # Only a record's first entry asks what is wrong, or asks social care to decide, when it reports nothing.
+    first = forwards.entries[0].id if forwards.entries else None
+    is_empty = any(item.id == f'find-out@{first}' for item in forwards.result.checklist)
+    urgent = [item.id for item in forwards.result.checklist if item.urgency in ('now', 'today')]
+    is_urgent = one.urgency in ('now', 'today') and not str(one.steps[0].checklist_id).startswith('find-out') \
+        and not (is_empty and urgent == [f'decide-response@{first}'])
     if one.danger > other.danger or is_urgent > (other.urgency in ('now', 'today')):
         yield 'urgency', f'"{one.headline}" became "{other.headline}"'
     kept = {(clock.id, clock.due) for clock in duties(backwards)}
+    # The first entry names the keeper, and another agency's record lists social care's duties as what it waits for.
+    if any(entry.fields.get('record-keeper', 'social-worker') != 'social-worker' for entry in backwards.entries):
+        kept |= {(item.id.partition('@')[0], item.due) for item in backwards.result.checklist
+                 if item.state == 'later' and item.due}
     for clock in duties(forwards):
         if not any(name == clock.id and str(due) <= str(clock.due) for name, due in kept):
             yield clock.id, f'is no longer due on {clock.due}'

@@ -4,12 +4,13 @@ import importlib
 import unittest
 from datetime import date
 
-from history import History, Setting
+from history import History, OPEN, Setting
 from invariants import INVARIANTS
 from user import NOT_HELD
 
 CHESHIRE, SALFORD, RUTLAND = Setting('cheshire-west-and-chester'), Setting('salford'), Setting('rutland')
 LIMITS, ADOPTED = Setting('rutland', overlay='limits.yaml'), Setting('rutland', overlay='adopted.yaml')
+STOCKPORT_2019 = Setting('stockport', date(2019, 10, 1))
 REFERRED = 'referred-to-practice-review-sub-group'
 FOUND = {
     'a process can reach its end': [
@@ -34,7 +35,15 @@ FOUND = {
         (RUTLAND, 'incident', 'authority-aware 2026-12-14, rapid-review-sent 2026-12-26, '
          'facts 2026-12-26 child-seriously-harmed=yes, notification-sent 2027-01-04'),
         (RUTLAND, 'incident', 'authority-aware 2026-10-24, facts 2026-10-26 child-died=yes looked-after=yes, '
-         'facts 2026-12-08 child=B child-died=yes, facts 2026-12-20 child=B looked-after=yes')],
+         'facts 2026-12-08 child=B child-died=yes, facts 2026-12-20 child=B looked-after=yes'),
+        (Setting('leeds'), 'concern', 'facts 2026-11-02 record-keeper=teacher child-protection-plan=yes, '
+         'imported 2026-09-06 stage=child-in-need-plan, transferred 2026-11-06 to=kent')],
+    'recording a checklist item completes it': [
+        (STOCKPORT_2019, 'incident', 'notification-sent 2019-12-21, rapid-review-sent 2019-12-22, '
+         'referral-received 2020-01-11')],
+    'a concern closes and a new report opens it': [
+        (Setting('devon'), 'concern', 'facts 2027-02-12 record-keeper=parent privately-fostered=yes, '
+         'facts 2027-02-12 record-keeper=social-worker, facts 2027-02-13 forced-marriage=yes')],
     'a calendar event is cancelled when it ends': [
         (RUTLAND, 'incident', 'authority-aware 2027-02-18, local-review-decided 2027-03-05, '
          'report-sent-before-publication 2027-03-23'),
@@ -42,6 +51,14 @@ FOUND = {
     'repeating an event never clears an overdue duty': [
         (LIMITS, 'dispute', 'raised 2026-10-25, escalated 2026-10-24, decided 2026-11-11')],
     'an item ends for a reason': [
+        (ADOPTED, 'dispute', 'raised 2027-02-21 kind=between-partners, escalated 2027-02-25, '
+         'imported 2027-02-25 stage=model-partners-meet, decided 2027-02-23'),
+        (Setting('leeds'), 'partnership', 'opened 2026-10-12, appointed 2026-10-28 post=police-lead person=Brown, '
+         'appointed 2026-10-29 post=police-lead person=Adams, appointed 2026-10-29 post=police-lead person=Brown'),
+        (SALFORD, 'incident', 'authority-aware 2020-02-15, put-on-hold 2020-02-20 waiting-for=inquest, '
+         'put-on-hold 2020-02-17 waiting-for=inquest'),
+        (SALFORD, 'concern', 'facts 2026-10-04, strategy-discussion 2026-10-05, '
+         'imported 2026-08-06 stage=child-protection-plan'),
         (SALFORD, 'incident', 'authority-aware 2026-12-04, imported 2026-12-10 stage=local-review, '
          'learning-review-decided 2026-12-18'),
         (LIMITS, 'dispute', 'raised 2026-12-30, imported 2027-01-10 stage=partners, escalated 2027-01-10'),
@@ -77,6 +94,22 @@ class FoundTest(unittest.TestCase):
             for setting, kind, text in cases:
                 with self.subTest(text):
                     self.assertEqual(rules[name].faults(make_history(setting, kind, text)), {})
+
+    def test_a_referral_after_the_notification_does_not_start_the_timescales(self):
+        late, aware = (make_history(RUTLAND, 'incident', f'{first}notification-sent 2026-11-03, '
+                                    'referral-received 2026-11-10') for first in ('', 'authority-aware 2026-11-03, '))
+        self.assertEqual([(clock.id, clock.due) for clock in late.result.due],
+                         [(clock.id, clock.due) for clock in aware.result.due])
+        self.assertEqual([item.id for item in late.result.checklist
+                          if item.act == 'notification-sent' and item.state in OPEN], [])
+
+    def test_a_hold_stays_explained_after_an_earlier_entry(self):
+        step = 'hold-explained/inquest@w2'
+        history = make_history(SALFORD, 'incident', 'authority-aware 2026-11-02, '
+                               f'put-on-hold 2026-11-10 waiting-for=inquest, step-done 2026-11-11 step={step}, '
+                               'put-on-hold 2026-11-06 waiting-for=inquest')
+        self.assertEqual([(item.id, item.state) for item in history.result.checklist
+                          if item.id.startswith('hold-explained')], [(step, 'done')])
 
     def test_imports_that_lack_events(self):
         for subject in ('checklist', 'views'):
