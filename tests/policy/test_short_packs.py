@@ -88,12 +88,12 @@ class EveryCouncilTest(unittest.TestCase):
         other = make(area, 'dispute', kind='conference-decision').evaluate()
         self.assertIn('other-route', [item.id for item in other.checklist])
         record = make(area, 'dispute', at='2026-10-01')
-        for _ in range(8):
+        for n_escalations in range(8):
             result = record.evaluate()
             dated = {(item.state, item.suggested, item.basis) for item in result.checklist
                      if item.due and item.state in ('due', 'overdue')}
             self.assertEqual(dated, {('due', True, 'model')})
-            self.assertEqual(result.summary.urgency, 'today')
+            self.assertEqual(result.summary.urgency, 'next' if n_escalations else 'today')
             if 'decided' in {step.act for step in result.next_steps}:
                 return
             record.add('escalated', at='2026-10-01', by='school')
