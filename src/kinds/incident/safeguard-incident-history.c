@@ -14,6 +14,7 @@
 #include "safeguard-note-review-private.h"
 #include "safeguard-stored-note-private.h"
 #include "safeguard-text-danger-private.h"
+#include "safeguard-review-changes-private.h"
 #include "safeguard-review-terms-private.h"
 #include "safeguard-incident-milestones-private.h"
 #include "safeguard-case-notes-private.h"
@@ -1116,6 +1117,16 @@ safeguard_incident_history_has_later_death (SafeguardResult *result, SafeguardEv
   const char *const *types
       = find_news_after_import (self) != 0 ? TYPES (NOTIFIED) : TYPES (NOTIFIED, IMPORTED_REVIEW);
   SafeguardEvent *notified = death.since != 0 ? find_first (self, types) : NULL;
+  SafeguardEvent *answer = find_first (self, TYPES (SAFEGUARD_EVENT_PANEL_ANSWERED));
+
+  /* The panel's answer can stand in for a notification, but not of a death that came after it. */
+  if (answer != NULL && death.since > get_day (answer)
+      && (notified == NULL || get_day (notified) >= death.since)
+      && g_ptr_array_find (self->milestones, answer, NULL))
+    {
+      *told = find_covering (self, TYPES (NOTIFIED), death.changed);
+      return TRUE;
+    }
 
   *told = notified != NULL ? find_covering (self, TYPES (NOTIFIED), death.changed) : NULL;
 
