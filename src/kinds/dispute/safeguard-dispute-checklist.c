@@ -609,13 +609,16 @@ add_other_timescales (const SafeguardDisputeLog *log, SafeguardPlan *plan)
                                        log->outcome != NULL && !is_unmet ? end_at_closure : NULL,
                                        NULL, plan->items);
     }
-  /* A shared limit has its own item only while the dispute is back at an earlier stage. */
-  for (guint i = 0; i + 1 < log->stages->len; i++)
+  /* A shared limit has its own item only while the dispute is at an earlier stage. */
+  for (guint i = 0; i < log->stages->len; i++)
     {
       const SafeguardDisputeStage *stage = &g_array_index (log->stages, SafeguardDisputeStage, i);
       const SafeguardTimescaleRule *rule = stage->clock != NULL ? stage->clock->rule : NULL;
+      gboolean goes_back = i + 1 < log->stages->len && stage[1].number < stage->number;
+      gboolean was_running = i > 0 && rule != NULL && stage->clock->started.day < stage->began
+                             && stage[-1].clock != stage->clock;
 
-      if (rule != NULL && stage[1].number < stage->number && rule->holder == NULL
+      if (rule != NULL && (was_running || (goes_back && rule->holder == NULL))
           && safeguard_dispute_find_item (plan, rule->id) == NULL)
         safeguard_plan_add (
             plan, &(SafeguardItemParts){.id = rule->id,

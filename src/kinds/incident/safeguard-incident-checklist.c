@@ -346,6 +346,18 @@ add_process (SafeguardIncidentPlan *self)
   safeguard_incident_propose_called_off (self);
 }
 
+/* After an early closure the rapid review's timescale is an item of its own, which must not vanish
+ * when it is met. */
+static gboolean
+is_sent_after_closure (const SafeguardIncidentPlan *self, const SafeguardItemParts *item)
+{
+  SafeguardEvent *closure = safeguard_rapid_review_find (self->rapid, CLOSED);
+
+  return self->is_closed && closure != NULL && item->clock != NULL
+         && g_str_equal (item->clock->rule->id, SAFEGUARD_CLOCK_RAPID_REVIEW)
+         && item->clock->dates.met.day > safeguard_event_peek_moment (closure)->day;
+}
+
 /* An act shows only one of its timescales, and a duty can outlast its step. */
 static void
 add_other_duties (const SafeguardIncidentPlan *self)
@@ -362,6 +374,8 @@ add_other_duties (const SafeguardIncidentPlan *self)
       if (item->clock != NULL && !item->clock->rule->before && item->done != 0
           && item->done < item->clock->started.day && item->clock->dates.met.day != item->done
           && item->subject == NULL)
+        continue;
+      if (is_sent_after_closure (self, item))
         continue;
       if (item->clock != NULL
           && (safeguard_incident_item_is_pending (item)

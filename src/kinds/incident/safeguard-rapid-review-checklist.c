@@ -438,6 +438,16 @@ move_deadline (const SafeguardIncidentPlan *self, SafeguardItemParts *parts)
     }
 }
 
+/* Whether @clock is the rapid review's, and is still running although a further review has begun.
+ */
+static gboolean
+is_overtaken (const SafeguardIncidentPlan *self, const SafeguardClock *clock)
+{
+  return g_str_equal (clock->rule->id, SAFEGUARD_CLOCK_RAPID_REVIEW)
+         && safeguard_rapid_review_find (self->rapid, "notification-sent") != NULL
+         && safeguard_review_ruling_is_under_way (self->review);
+}
+
 static void
 settle_state (const SafeguardIncidentPlan *self, SafeguardItemParts *parts)
 {
@@ -461,6 +471,9 @@ settle_state (const SafeguardIncidentPlan *self, SafeguardItemParts *parts)
            && act->enters == rapid_stage && rapid_stage != SAFEGUARD_NO_STAGE
            && self->process->progress->stage > rapid_stage
            && self->phase == SAFEGUARD_ITEM_STATE_LATER)
+    parts->state = SAFEGUARD_ITEM_STATE_DUE;
+  /* Nor does the rapid review wait for a further review that has already begun. */
+  else if (is_unmet && parts->state == SAFEGUARD_ITEM_STATE_LATER && is_overtaken (self, clock))
     parts->state = SAFEGUARD_ITEM_STATE_DUE;
   else if (is_ruled_out && !is_unmet && !is_further_review
            && safeguard_incident_item_is_pending (parts) && (act == NULL || act->enters != 0)
