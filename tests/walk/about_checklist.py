@@ -251,11 +251,19 @@ def has_another_form(old: Any, history: History) -> bool:
         if step in RESPONSES and item.started_by == old.started_by and item.id.startswith(RESPONSES) \
                 and item.state in OPEN and item.urgency in ('now', 'today', old.urgency):
             return True
+        # Social care already has a contact, so it must decide today, and there is nobody else to refer to.
+        if step == 'refer' and item.id == f'contact-decision@{history.entries[-1].id}' and item.urgency == 'today':
+            return True
         if step in FIRST_HELP and item.id == f'consider-need@{old.started_by}':
             return True
         # A child who already has a protection plan has a review conference instead.
         if step == 'initial-conference' and item.id.startswith(('first-review-conference@', 'review-conference@')) \
                 and item.state in OPEN and item.started_by == history.entries[-1].id:
+            return True
+    # A first entry that reports nothing only asks why the record was opened, and an earlier import says why.
+    if step in ('find-out', 'decide-response') and history.entries[-1].act == 'imported':
+        first = history.events[0]
+        if old.started_by == first['id'] and first['type'] == 'facts' and 'yes' not in first.values():
             return True
     # The doubt about an enquiry came from an answer that now belongs to an earlier episode.
     return step == 'manager-review/grounds' and history.entries[-1].act in ('case-closed', 'no-further-action')

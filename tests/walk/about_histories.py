@@ -16,6 +16,14 @@ def a_notifiable_incident_is_notified_or_due(history: History) -> Faults:
     acts = {event['type'] for event in history.events}
     if 'imported' in acts:  # The stage that a notification begins counts as that event.
         acts |= {item.act for item in history.result.checklist if item.state == 'done'}
+    # The national panel's answer shows that it was notified, but a later death needs a new notification.
+    if 'panel-answered' in acts and 'authority-aware' in acts and 'notification-sent' not in acts:
+        after = history.later(1).add('facts', {**NOTIFIABLE, 'child-died': 'yes'})
+        is_news = all(event.get('child-died') != 'yes' for event in history.events)
+        if is_news and not any(item.act == 'notification-sent' and item.state in OPEN
+                               for item in after.result.checklist):
+            yield "a death after the panel's answer", after.text
+        return
     # An import covers the death that came before it, but not another child's.
     if 'imported' in acts and any(event.get('child-died') == 'yes' for event in history.events):
         after = history.later(1).add('facts', {**NOTIFIABLE, 'child': 'Z', 'child-died': 'yes'})

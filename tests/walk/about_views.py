@@ -129,8 +129,8 @@ def nothing_that_is_done_is_still_asked_for(history: History) -> Faults:
         is_latest &= all(other['type'] not in news for other in history.events[history.events.index(event) + 1:])
         is_latest &= all(other['at'] <= event['at'] for other in history.events
                          if (other['type'], event['type']) == ('local-review-decided', 'local-review-published'))
-        # A referral that is still to be made will need its own assessment.
-        is_latest &= event['type'] != 'assessment-completed' or not any(
+        # A referral that is still to be made will need its own decision and assessment.
+        is_latest &= event['type'] not in ('referral-decided', 'assessment-completed') or not any(
             item.id.startswith('refer@') and item.state == 'due' for item in history.result.checklist)
         is_latest &= sum(other['type'] == 'referral-received' for other in history.events) < 2
         # A step that is dated before its timescale started does not meet it, and the summary says so.

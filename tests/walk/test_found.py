@@ -17,6 +17,8 @@ FOUND = {
         (SALFORD, 'incident', f'authority-aware 2026-12-04, notification-sent 2026-12-11, {REFERRED} 2026-12-17'),
         (SALFORD, 'incident', f'{REFERRED} 2026-11-25')],
     'what the headline asks for is a next step': [
+        (SALFORD, 'incident', 'authority-aware 2022-09-04, council-involved 2022-09-04 council=Leeds, '
+         f'local-review-commissioned 2022-09-06, notification-sent 2022-09-08, {REFERRED} 2022-09-09'),
         (CHESHIRE, 'incident', 'authority-aware 2020-01-25, local-review-published 2020-01-29, '
          'report-sent-before-publication 2020-01-30, notification-sent 2020-01-31')],
     'an offered step is not a breach': [
@@ -50,7 +52,21 @@ FOUND = {
         (Setting('norfolk'), 'dispute', 'at-risk 2026-12-07, raised 2026-12-08 kind=conference-decision')],
     'repeating an event never clears an overdue duty': [
         (LIMITS, 'dispute', 'raised 2026-10-25, escalated 2026-10-24, decided 2026-11-11')],
+    'nothing that is done is still asked for': [
+        (CHESHIRE, 'concern', 'facts 2020-01-29 record-keeper=police-officer health-or-development-impaired=yes, '
+         'referral-decided 2020-02-04')],
+    'a notifiable incident is notified or due': [
+        (Setting('kent'), 'incident', 'authority-aware 2027-01-14, facts 2027-01-20 child-seriously-harmed=yes '
+         'in-area=yes abuse-or-neglect-known-or-suspected=yes, panel-answered 2027-02-07 outcome=disagrees'),
+        (RUTLAND, 'incident', 'authority-aware 2027-01-14, panel-answered 2027-02-07 outcome=agrees')],
     'an item ends for a reason': [
+        (CHESHIRE, 'incident', 'authority-aware 2019-12-01, review-closed 2019-12-14, notification-sent 2019-12-17, '
+         'rapid-review-sent 2019-12-20'),
+        (ADOPTED, 'dispute', 'raised 2026-10-10, escalated 2026-10-12, escalated 2026-10-13'),
+        (CHESHIRE, 'concern', 'facts 2027-01-13, imported 2026-11-16 stage=child-in-need-plan'),
+        (SALFORD, 'concern', 'facts 2019-11-01 record-keeper=social-worker, imported 2019-09-16 stage=assessment'),
+        (Setting('manchester'), 'concern', 'facts 2026-10-16 unaccompanied-asylum-seeker=yes, '
+         'contact-received 2026-10-13'),
         (ADOPTED, 'dispute', 'raised 2027-02-21 kind=between-partners, escalated 2027-02-25, '
          'imported 2027-02-25 stage=model-partners-meet, decided 2027-02-23'),
         (Setting('leeds'), 'partnership', 'opened 2026-10-12, appointed 2026-10-28 post=police-lead person=Brown, '
