@@ -55,6 +55,8 @@ FOUND = {
     'nothing that is done is still asked for': [
         (CHESHIRE, 'concern', 'facts 2020-01-29 record-keeper=police-officer health-or-development-impaired=yes, '
          'referral-decided 2020-02-04')],
+    'text has no ids or broken english': [
+        (STOCKPORT_2019, 'incident', 'notification-sent 2019-12-21, referral-received 2020-01-11')],
     'a notifiable incident is notified or due': [
         (Setting('kent'), 'incident', 'authority-aware 2027-01-14, facts 2027-01-20 child-seriously-harmed=yes '
          'in-area=yes abuse-or-neglect-known-or-suspected=yes, panel-answered 2027-02-07 outcome=disagrees'),

@@ -361,9 +361,13 @@ static void
 count_implied (SafeguardResult *result, SafeguardIncident *incident, SafeguardReview *review)
 {
   SafeguardEvent *start = safeguard_incident_find_assumed_start (result);
-  g_autoptr (SafeguardEvent) aware
-      = start != NULL ? safeguard_event_retype (start, AWARE, NULL) : NULL;
+  g_autoptr (SafeguardEvent) aware = NULL;
 
+  if (start != NULL && is_type (start, SAFEGUARD_EVENT_INCIDENT_REFERRED))
+    aware = safeguard_event_retype (start, AWARE, NULL);
+  else if (start != NULL) /* The rules also get the event itself, so this cannot share its id. */
+    aware = safeguard_event_make (
+        &(SafeguardEventParts){.type = AWARE, .when = *safeguard_event_peek_moment (start)}, NULL);
   if (aware != NULL)
     count_act (result, incident, review, aware);
   for (const char *const *id = safeguard_review_group ("for-each-death"); *id != NULL; id++)
