@@ -12,6 +12,7 @@
 #include "safeguard-proceeding-private.h"
 #include "safeguard-recommendations-private.h"
 #include "safeguard-record-private.h"
+#include "safeguard-incident-milestones-private.h"
 
 /* A wider table does not fit on the page. */
 #define MAX_COLUMNS 7
@@ -153,6 +154,17 @@ put_details (SafeguardComposer *self,
   safeguard_listing_put_text (table, details->str);
 }
 
+static void
+name_steps (SafeguardComposer *self, SafeguardField *step)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (self->result)->items;
+
+  step->type = SAFEGUARD_FIELD_CHOICE;
+  for (guint i = 0; i < items->len; i++)
+    safeguard_field_add_choice (step, safeguard_checklist_item_get_id (items->pdata[i]),
+                                safeguard_checklist_item_get_name (items->pdata[i]));
+}
+
 /* (transfer full) */
 static SafeguardFields *
 describe (SafeguardComposer *self, SafeguardEvent *event)
@@ -165,20 +177,21 @@ describe (SafeguardComposer *self, SafeguardEvent *event)
                                 ? safeguard_recommendations_describe (type)
                                 : kind->describe (self->context, type, NULL);
 
+  /* An incident's form takes the id of the task as text, and other records share that form. */
+  if (fields != NULL && kind == &safeguard_kind_incident
+      && g_str_equal (type, SAFEGUARD_EVENT_STEP_REOPENED))
+    {
+      safeguard_fields_unref (fields);
+      fields = safeguard_step_reopened_describe ();
+      name_steps (self, safeguard_fields_find (fields, SAFEGUARD_FIELD_STEP));
+    }
   if (fields != NULL)
     return safeguard_added_fields_describe (kind, self->context->policy, fields);
   fields = safeguard_fields_new (type, spell_id (self, type));
   if (g_str_equal (type, SAFEGUARD_EVENT_STEP_DONE))
-    {
-      const GPtrArray *items = safeguard_result_peek_plan (self->result)->items;
-      SafeguardField *step
-          = safeguard_fields_add (fields, SAFEGUARD_FIELD_STEP,
-                                  safeguard_composer_text (self, "step"), SAFEGUARD_FIELD_CHOICE);
-
-      for (guint i = 0; i < items->len; i++)
-        safeguard_field_add_choice (step, safeguard_checklist_item_get_id (items->pdata[i]),
-                                    safeguard_checklist_item_get_name (items->pdata[i]));
-    }
+    name_steps (self, safeguard_fields_add (fields, SAFEGUARD_FIELD_STEP,
+                                            safeguard_composer_text (self, "step"),
+                                            SAFEGUARD_FIELD_CHOICE));
 
   return fields;
 }

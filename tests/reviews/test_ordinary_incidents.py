@@ -86,6 +86,7 @@ class Milestones(unittest.TestCase):
         self.assertEqual(states(record.evaluate(LATER), task.id), ['due'])
         record.add('immediate-action-done', at='2025-02-12', action=task.subject)
         self.assertEqual(states(record.evaluate(LATER), task.id), ['done'])
+        self.assertNotIn(task.id, paper(record, 'record'))
 
     def test_only_the_panels_answer_ends_the_duty_to_send(self):
         unanswered = result(START + SAFE + NOTIFIED + MET + [('2025-03-10', 'learning-review-commissioned')])

@@ -116,7 +116,8 @@ def documents_give_the_same_due_dates(history: History) -> Faults:
 @invariant('concern', 'incident')
 def nothing_that_is_done_is_still_asked_for(history: History) -> Faults:
     requests = {'notification-sent': 'Notify the national panel', 'rapid-review-sent': '(Send|Hold) the rapid review',
-                'local-review-published': 'Publish the', 'strategy-discussion': '[Hh]old a strategy discussion',
+                'local-review-published': 'Publish the',
+                'strategy-discussion': '(?<!not to )[Hh]old a strategy discussion',
                 'referral-received': "(Tell|Call|Refer.*to) children's social care",
                 'referral-decided': 'Decide what happens next',
                 'assessment-completed': 'Complete the assessment'}

@@ -8,6 +8,7 @@
 #include "safeguard-case-parts-private.h"
 #include "safeguard-area-transfer-private.h"
 #include "safeguard-incident-milestones-private.h"
+#include "safeguard-review-terms-private.h"
 
 #define AWARE "authority-aware"
 #define KEY "safeguard-incident-details"
@@ -186,7 +187,7 @@ safeguard_incident_find_assumed_start (SafeguardResult *result)
 
       if (g_str_equal (type, AWARE))
         return NULL;
-      if ((g_str_equal (type, "notification-sent") || g_str_equal (type, "rapid-review-sent"))
+      if (safeguard_review_group_has ("informs-panel", type)
           && safeguard_event_peek_moment (event)->day < safeguard_event_peek_moment (start)->day)
         start = event;
     }

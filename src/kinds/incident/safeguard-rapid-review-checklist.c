@@ -444,7 +444,8 @@ static gboolean
 is_overtaken (const SafeguardIncidentPlan *self, const SafeguardClock *clock)
 {
   return g_str_equal (clock->rule->id, SAFEGUARD_CLOCK_RAPID_REVIEW)
-         && safeguard_rapid_review_find (self->rapid, "notification-sent") != NULL
+         && safeguard_incident_has_listed_act (self, safeguard_review_group ("informs-panel"),
+                                               FALSE)
          && safeguard_review_ruling_is_under_way (self->review);
 }
 

@@ -8,6 +8,7 @@ groups:
   # An incident can record these even if no timescale counts from them.
   always-allowed: [authority-aware, partners-aware, notification-sent, review-undertaken]
   accepts-criteria: [criteria-met, notification-sent]
+  informs-panel: [notification-sent, rapid-review-sent]
   # A report after the first of these is news.
   decides-criteria: [criteria-not-met, notification-sent, review-undertaken]
   # Later facts can bring back the duties that these end.
