@@ -19,6 +19,14 @@ static SafeguardPattern no_reply = {"(?|"
     "(?<blank>" SILENT " (?:to |on |by |via |(?<=answer |answers |answered |answering ))" DESCRIPTION MESSAGE OTHER_MESSAGES ")|"
     "(?<blank>" TRIED " (?:[\\w'’]+,? ){0,3}(?:but|and) (?:[\\w'’]+ ){1,3}" SILENT ")(?= *(?:[.;!?\\n]|$)))"};
 
+/* A call or a request can also be spoken to a child who is there. So the words must name a way of
+ * getting in touch, or an adult or agency as the one who is silent. */
+static SafeguardPattern at_a_distance = {
+    "text(?:s|ed)?|messag(?:es?|ed)|msgs?|e-?mail\\w*|voicemails?|letters?|written to|whatsapps?|(?:tele)?phone\\w*|mobile|"
+    "correspondence|referrals?|invit\\w*|attempts (?:to|at) (?:contact|reach)|"
+    "(?:mum|mom|mother|dad|father|parents?|carers?|family|landlord|school|gp|surgery|police|housing|agency|worker|social care)"
+    "(?: (?:is|are|was|were|has|have|still))* " SILENT};
+
 /* No list has every goodbye or threat, so anything that someone else has said or written counts. */
 static SafeguardPattern reported_words = {
     "said|says?|saying|told|tells?|telling|texted|messaged|posted|wrote|written|sent|rang|phoned|warned|promised|swore|"
@@ -57,7 +65,7 @@ matches (SafeguardPattern *pattern, const char *text)
 char *
 safeguard_words_blank_no_reply (const char *text)
 {
-  if (!matches (&no_reply, text))
+  if (!matches (&no_reply, text) || !matches (&at_a_distance, text))
     return NULL;
 
   g_autofree char *rest = safeguard_pattern_blank (&everyday_words, text);

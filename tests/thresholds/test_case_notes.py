@@ -94,6 +94,13 @@ class NoReply(unittest.TestCase):
                 self.assertTrue(open_case(text, new_concern=False).evaluate().summary.danger)
                 self.assertTrue(first_concern(text).danger)
 
+    def test_a_call_or_a_request_may_be_spoken_to_the_child(self):
+        for text in ('Ben was hit by a ball and is not responding to my calls.',
+                     'He fell over at break and is unresponsive to requests.',
+                     'He vaped something and is unresponsive to our calls.', 'Tom is unresponsive to verbal requests.'):
+            self.assertTrue(first_concern(text).danger, text)
+        self.assertFalse(first_concern('Dad is still not responding to calls.').danger)
+
     def test_a_goodbye_or_threat_can_be_in_any_words(self):
         for text in ('She left a note for her mum and is not responding to calls.',
                      'She said she wants it all to stop, and is not responding to messages.',
