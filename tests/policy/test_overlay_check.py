@@ -195,7 +195,7 @@ class ReviewSteps(OverlayCase):
         self.assertIn('scrutineer', items['rapid-review-convened'].who)
 
     def test_the_manuals_further_sign_off(self):
-        page = (pathlib.Path(__file__).parents[2] / 'doc/reference/overlays.md').read_text(encoding='utf-8')
+        page = (pathlib.Path(__file__).resolve().parents[2] / 'doc/reference/overlays.md').read_text(encoding='utf-8')
         items = self.checklist(page.partition('### Adding a step')[2].split('```')[1].removeprefix('yaml'))
         self.assertIn('scrutineer', items['scrutineer-signed-off'].who)
         self.assertEqual(items['scrutineer-signed-off'].due, items['partner-signed-off'].due)
