@@ -103,6 +103,7 @@ describe('in Firefox', {skip: !WITH_MODULE}, () => {
     await find('p', /Watford is a district of Hertfordshire/);
     await fill(/What (else )?do you know/, 'She has bruises on both arms.\n');
     await find('.sg-answer', /children.s social care[^]*Hertfordshire|Hertfordshire[^]*children.s social care/);
+    await (await (await find('fieldset', /^Is this a new concern/)).asElement().$('input')).click();
     await finish('concern');
 
     const {name, text} = await save(/^Save record$/, '.json');
