@@ -118,7 +118,9 @@ def checklist_and_due_name_the_same_person(history: History) -> Faults:
 def what_the_headline_asks_for_is_a_next_step(history: History) -> Faults:
     acts = {'[Hh]old (a|the) strategy discussion': ('strategy-discussion', 'immediate-action-done'),
             'Notify the national panel': ('notification-sent',), 'Send the rapid review': ('rapid-review-sent',),
-            '^Escalate': ('escalated',), '^Publish': ('local-review-published',), 'Report the FGM': ('fgm-reported',),
+            '^Escalate': ('escalated',), 'Report the FGM': ('fgm-reported',),
+            # If a report is withheld, only its improvements are published.
+            '^Publish (?!whatever)': ('local-review-published',), '^Publish whatever': ('step-done',),
             'designated officer|LADO': ('designated-officer-informed', 'resolved')}
     offered = {step.act for step in history.result.next_steps}
     for words, wanted in acts.items():

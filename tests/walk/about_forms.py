@@ -43,10 +43,17 @@ def an_offered_step_is_not_a_breach(history: History) -> Faults:
     def breaches(history: History) -> dict[str, str]:
         return {finding.message: finding.code for finding in history.result.findings
                 if finding.severity == 'breach' and finding.code.startswith('act-')}
+    first = history
     for step, after in after_each_step(history):
         for message in sorted(breaches(after).keys() - breaches(history).keys()):
+            # Two duties can be open at once. The second must then be in order once the first is done.
+            if breaches(after)[message] == 'act-out-of-order' and first is not history \
+                    and message not in breaches(first.add(step.act, after.entries[-1].fields)):
+                continue
             if step.answer == 'open':
                 yield f'{step.act}: {breaches(after)[message]}', message
+        if first is history and step.clock:
+            first = after
 
 
 @invariant()

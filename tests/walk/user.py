@@ -250,6 +250,15 @@ def finish(history: History) -> History:
     A child's visits and reviews recur for ever, so for a concern it does only what is urgent.
     """
     tried: set[str] = set()
+    # Danger that was recorded as a fact of an incident ends only with a new answer.
+    for event in history.events:
+        if history.kind == 'incident' and event['type'] == 'facts' and event.get('immediate-danger') == 'yes':
+            history = history.add('facts', {'immediate-danger': 'no',
+                                            **{key: event[key] for key in event.keys() & {'child'}}})
+    # A note that only repeats a sign is checked by answering a question.
+    if history.kind == 'incident' and any((item.id, item.act) == ('note-reviewed', 'facts') and item.state in OPEN
+                                          for item in history.result.checklist):
+        history = history.add('facts', {'happened-again': 'no'})
     for _ in range(70):
         item = next((item for item in history.result.checklist
                      if item.state in OPEN and item.act and item.act != 'facts'
