@@ -235,7 +235,7 @@ describe_child (SafeguardComposer *self, const char *id, GString *text)
         g_string_append_printf (
             text, "%s. ", safeguard_composer_fill (self, "other-child", "id", id, (char *)NULL));
       g_string_append_printf (text, "%s: %s", safeguard_composer_text (self, label), value);
-      separator = "; ";
+      separator = g_str_has_suffix (value, ".") ? " " : "; ";
       is_named = TRUE;
     }
 }

@@ -317,5 +317,51 @@ class Details(unittest.TestCase):
         self.assertNotIn('joint response', paper(noted, 'rapid-review'))
 
 
+class StepsOutOfOrder(unittest.TestCase):
+    ANSWERED = START + SAFE + NOTIFIED + MET + SENT + AGREED
+    LEARNED = START + SAFE + NOTIFIED + SENT + AGREED + [('2025-05-01', 'learning-review-completed')]
+
+    def test_only_a_local_review_has_a_report_to_send(self):
+        planned = [('2025-05-02', 'action-plan-agreed')]
+        for events, has_report in (self.ANSWERED + planned, False), (self.LEARNED, False), (LOCAL + planned, True):
+            found = result(events, '2025-05-06')
+            self.assertEqual('report-sent-before-publication' in open_acts(found), has_report)
+            self.assertEqual('report-sent-before-publication' in [step.act for step in found.next_steps], has_report)
+
+    def test_a_completed_learning_review_keeps_its_actions(self):
+        for decision in 'no-review-decided', 'local-review-decided':
+            events = self.LEARNED + [('2025-05-06', decision)]
+            self.assertEqual(states(result(events), 'actions-completed'), ['due'])
+            self.assertEqual(states(result(events + [('2025-06-02', 'actions-completed')]), 'actions-completed'),
+                             ['done'])
+
+    def test_sending_again_after_a_late_notification_meets_the_timescale(self):
+        events = START + SAFE + SENT + [('2025-02-13', 'notification-sent'), ('2025-02-14', 'rapid-review-sent')]
+        found = result(events)
+        self.assertEqual([str(clock.state) for clock in found.clocks if clock.id == 'rapid-review'], ['met'])
+        self.assertNotIn('act-outside-stage', breaches(found))
+
+    def test_a_notification_while_closed_starts_the_review_once_it_is_reopened(self):
+        events = START + SAFE + [('2025-01-21', 'review-closed')] + NOTIFIED + [('2025-01-23', 'reopened')]
+        found = result(events, '2025-01-24')
+        self.assertEqual([(str(item.state), str(item.due)) for item in items(found, 'rapid-review-sent')],
+                         [('due', '2025-02-12')])
+
+    def test_retracted_facts_are_not_the_first_report(self):
+        later = [('2025-01-22', 'notification-sent'), ('2025-01-23', 'facts', HARM)] + MET
+        record = make(START[:1])
+        record.add('facts', at='2025-01-20', id='wrong', in_area=True)
+        record.retract('wrong', 'Wrong record')
+        for at, name, *fields in later:
+            record.add(name, at=at, **(fields[0] if fields else {}))
+        self.assertEqual(open_acts(record.evaluate(LATER)), open_acts(result(START[:1] + later)))
+
+    def test_a_missed_plan_does_not_put_off_the_draft(self):
+        # The report must be sent 7 working days before Friday 28 March.
+        events = LOCAL + [('2025-03-11', 'publication-planned', {'date': '2025-03-28'})]
+        for on in '2025-03-12', '2025-03-31':
+            self.assertEqual([str(item.due) for item in items(result(events, on), 'review-written')], ['2025-03-19'])
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -48,6 +48,22 @@ safeguard_review_accept_gaps (SafeguardReviewRuling *review, SafeguardIncidentRu
     }
 }
 
+/* Whether @act met a binding timescale on @day. That is never a breach, whatever the stage. */
+static gboolean
+meets_duty (const SafeguardProceedingRuling *process, const char *act, SafeguardDayNumber day)
+{
+  for (guint i = 0; i < process->clocks.clocks->len; i++)
+    {
+      const SafeguardClock *clock = process->clocks.clocks->pdata[i];
+
+      if (!clock->rule->proposed && clock->dates.due.day != 0 && clock->dates.met.day == day
+          && g_strv_contains ((const char *const *)clock->rule->met_by, act))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 void
 safeguard_review_accept_repeats (SafeguardResult *result, SafeguardReviewRuling *review)
 {
@@ -73,22 +89,31 @@ safeguard_review_accept_repeats (SafeguardResult *result, SafeguardReviewRuling 
     {
       const SafeguardRemark *remark = &g_array_index (remarks, SafeguardRemark, i);
       gboolean is_repeat = remark->kind == SAFEGUARD_REMARK_REPEATED;
+      gboolean is_outside = remark->kind == SAFEGUARD_REMARK_OUTSIDE_STAGE;
 
-      if (!is_repeat && remark->kind != SAFEGUARD_REMARK_AFTER_CLOSURE)
+      if (!is_repeat && !is_outside && remark->kind != SAFEGUARD_REMARK_AFTER_CLOSURE)
         continue;
 
       const char *act = safeguard_procedure_get_act (process->procedure, remark->act)->id;
+
+      if (is_outside)
+        {
+          if (meets_duty (process, act, remark->when.day))
+            g_array_remove_index (remarks, i);
+          continue;
+        }
+
       /* Closure does not end the duties to notify, to send the report and to publish it. */
       gboolean was_owed = publication != NULL && publication->dates.due.day != 0
                           && g_str_equal (act, SAFEGUARD_EVENT_REPORT_SENT);
 
+      was_owed |= meets_duty (process, act, remark->when.day);
       for (guint j = 0; j < process->clocks.clocks->len; j++)
         {
           const SafeguardClock *clock = process->clocks.clocks->pdata[j];
 
           was_owed |= !clock->rule->proposed && clock->dates.due.day != 0
-                      && (clock->dates.met.day == remark->when.day
-                          || g_str_equal (clock->rule->id, "notify-panel"))
+                      && g_str_equal (clock->rule->id, "notify-panel")
                       && g_strv_contains ((const char *const *)clock->rule->met_by, act);
         }
       if ((was_owed && !is_repeat)
@@ -189,24 +214,6 @@ add_unmet_duties (const SafeguardIncidentPlan *self, const char *act, const char
     }
 }
 
-/* The report is still listed if the record has reached its action plan, which shares the step. */
-static void
-end_waiting_report (const SafeguardIncidentPlan *self, const char *ended_by)
-{
-  SafeguardChecklistItem *item = safeguard_incident_find_item (self, SAFEGUARD_EVENT_REPORT_SENT);
-
-  if (item == NULL || safeguard_checklist_item_get_state (item) != SAFEGUARD_ITEM_STATE_LATER
-      || safeguard_review_ruling_count (self->review, "local-review-decided") > 0)
-    return;
-
-  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
-
-  parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
-  parts.ended_by = ended_by;
-  parts.ended_because = SAFEGUARD_CALLED_OFF;
-  safeguard_checklist_item_set_parts (item, &parts);
-}
-
 /* The steps of a review that was called off stay on the checklist, as done or not needed. */
 void
 safeguard_incident_propose_called_off (const SafeguardIncidentPlan *self)
@@ -238,7 +245,6 @@ safeguard_incident_propose_called_off (const SafeguardIncidentPlan *self)
     }
   if (local_end == NULL)
     return;
-  end_waiting_report (self, local_end);
   add_called_off (self, SAFEGUARD_EVENT_REVIEWER_CHECKED, NULL,
                   safeguard_review_step_say (self->changes, "reviewer-independent", "name"),
                   local_end);

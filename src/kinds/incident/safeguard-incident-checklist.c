@@ -269,6 +269,40 @@ follows_decision (const SafeguardIncidentPlan *self, const SafeguardActRule *act
   return FALSE;
 }
 
+/* Whether @act has had a due date, although the record has gone past its stage at @position. */
+static gboolean
+was_skipped (const SafeguardIncidentPlan *self, const SafeguardActRule *act, int position)
+{
+  const GPtrArray *clocks = self->process->clocks.clocks;
+  gboolean is_past = position == self->rapid_stage
+                         ? self->phase == SAFEGUARD_ITEM_STATE_NOT_RECORDED
+                         : self->is_closed || position < self->process->progress->stage;
+
+  for (guint i = 0; is_past && i < clocks->len; i++)
+    {
+      const SafeguardClock *clock = clocks->pdata[i];
+
+      if (clock->dates.due.day != 0
+          && g_strv_contains ((const char *const *)clock->rule->met_by, act->id))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Whether a review led to the stage at @position, and was completed before a later decision. */
+static gboolean
+follows_completed_review (const SafeguardIncidentPlan *self, int position)
+{
+  for (const char *const *id = safeguard_review_group ("completes-further-review"); *id != NULL;
+       id++)
+    if (safeguard_incident_find_replaced (self, *id) != NULL
+        && safeguard_acts_find (self->process->procedure, *id)->enters == position)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* The work of a stage is on the checklist even if no timescale or later act requires it. So is the
  * start of a review that the partners have decided on. */
 static void
@@ -293,15 +327,17 @@ add_stage_work (const SafeguardIncidentPlan *self, const SafeguardActRule *act)
 
   const SafeguardStageRule *stage = safeguard_procedure_get_stage (procedure, (guint)position);
   gboolean begins = act->enters == position && stage->when != NULL && is_chosen (self, position);
+  gboolean is_left_over = follows_completed_review (self, position);
 
-  if (position != 0 && !begins && !has_visited (progress, position))
+  if (position != 0 && !begins && !is_left_over && !has_visited (progress, position)
+      && !was_skipped (self, act, position))
     return;
 
   g_autofree char *who = safeguard_stage_rule_name_holders (
       stage, safeguard_procedure_peek_actors (procedure), self->result->context.at.day);
   gboolean is_due
       = begins ? !self->is_closed && progress->stage < position && follows_decision (self, act)
-               : position == progress->stage
+               : position == progress->stage || (is_left_over && !self->is_closed)
                      || (position == 0 && self->phase == SAFEGUARD_ITEM_STATE_LATER);
   SafeguardItemParts parts
       = {act->id,
@@ -346,16 +382,24 @@ add_process (SafeguardIncidentPlan *self)
   safeguard_incident_propose_called_off (self);
 }
 
-/* After an early closure the rapid review's timescale is an item of its own, which must not vanish
- * when it is met. */
+/* An act that is dated before its timescale started does not meet it. The timescale then has its
+ * own item, which stays when a later act meets it. */
 static gboolean
-is_sent_after_closure (const SafeguardIncidentPlan *self, const SafeguardItemParts *item)
+was_done_too_early (const SafeguardIncidentPlan *self, const SafeguardItemParts *item)
 {
-  SafeguardEvent *closure = safeguard_rapid_review_find (self->rapid, CLOSED);
+  const SafeguardClock *clock = item->clock;
 
-  return self->is_closed && closure != NULL && item->clock != NULL
-         && g_str_equal (item->clock->rule->id, SAFEGUARD_CLOCK_RAPID_REVIEW)
-         && item->clock->dates.met.day > safeguard_event_peek_moment (closure)->day;
+  if (clock == NULL || clock->rule->before || item->done == 0 || item->subject != NULL)
+    return FALSE;
+
+  SafeguardEvent *notice
+      = safeguard_incident_history_find_death_notice (self->result, clock->rule->id);
+  SafeguardDayNumber done = item->done;
+
+  if (notice != NULL && safeguard_review_group_has ("for-each-death", clock->rule->id))
+    done = MIN (done, safeguard_event_peek_moment (notice)->day);
+
+  return done < clock->started.day && clock->dates.met.day != done;
 }
 
 /* An act shows only one of its timescales, and a duty can outlast its step. */
@@ -370,14 +414,7 @@ add_other_duties (const SafeguardIncidentPlan *self)
       const SafeguardItemParts *item
           = safeguard_checklist_item_peek_parts (self->plan->items->pdata[i]);
 
-      /* An act that is dated before its timescale started does not meet it. */
-      if (item->clock != NULL && !item->clock->rule->before && item->done != 0
-          && item->done < item->clock->started.day && item->clock->dates.met.day != item->done
-          && item->subject == NULL)
-        continue;
-      if (is_sent_after_closure (self, item))
-        continue;
-      if (item->clock != NULL
+      if (item->clock != NULL && !was_done_too_early (self, item)
           && (safeguard_incident_item_is_pending (item)
               || !safeguard_summary_is_owed (item->clock)))
         g_hash_table_add (listed, item->clock->rule->id);

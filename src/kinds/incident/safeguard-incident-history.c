@@ -2,6 +2,7 @@
 /* Works out which reports of an incident its decisions and actions do not cover. */
 #include "safeguard-incident-history-private.h"
 
+#include "safeguard-acts-private.h"
 #include "safeguard-case-events-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-ids-private.h"
@@ -1280,22 +1281,43 @@ safeguard_incident_history_list_once_needed (SafeguardResult *result)
   return needed;
 }
 
-/* A closure ends nothing once the review has been reopened. Returns those closures and
- * the reopenings. (transfer container) */
+/* Whether @event starts a stage or changes a decision, which it cannot do in a closed review. */
+static gboolean
+moves_review (const History *self, SafeguardEvent *event)
+{
+  const SafeguardActRule *act
+      = self->reviews->procedure != NULL ? safeguard_acts_find (
+            self->reviews->procedure, safeguard_rapid_review_get_type_of (self->reviews, event))
+                                         : NULL;
+
+  return act != NULL && (act->enters > 0 || act->replaces->len > 0);
+}
+
+/* A closure ends nothing once the review has been reopened. Returns those closures and the
+ * reopenings. @has_moved gets whether the review moved on while it was closed.
+ * (transfer container) */
 static GPtrArray *
-remove_reopened (History *self)
+remove_reopened (History *self, gboolean *has_moved)
 {
   GPtrArray *undone = g_ptr_array_new ();
   SafeguardEvent *reopened = NULL;
+  gboolean moves = FALSE;
 
+  *has_moved = FALSE;
   for (guint i = self->events->len; i-- > 0;)
     if (g_str_equal (safeguard_event_get_event_type (self->events->pdata[i]), "reopened"))
-      reopened = self->events->pdata[i];
+      {
+        reopened = self->events->pdata[i];
+        moves = FALSE;
+      }
     else if (reopened != NULL && is_one_of (self, self->events->pdata[i], TYPES (CLOSED)))
       {
         g_ptr_array_add (undone, g_ptr_array_remove_index (self->events, i));
         g_ptr_array_add (undone, reopened);
+        *has_moved |= moves;
       }
+    else if (reopened != NULL)
+      moves |= moves_review (self, self->events->pdata[i]);
 
   return undone;
 }
@@ -1347,7 +1369,8 @@ safeguard_incident_history_read (SafeguardResult *result,
       result->context.history, safeguard_case_events_peek_statements (result), facts->facts);
   self->events = safeguard_history_sort_events (result->context.history);
 
-  g_autoptr (GPtrArray) undone = remove_reopened (self);
+  gboolean has_moved;
+  g_autoptr (GPtrArray) undone = remove_reopened (self, &has_moved);
   SafeguardEvent *import = safeguard_imported_find (result);
 
   if (import != NULL
@@ -1360,8 +1383,9 @@ safeguard_incident_history_read (SafeguardResult *result,
   self->ending = find_first (self, safeguard_review_group ("ends-immediate-actions"));
   g_object_set_qdata_full (G_OBJECT (result), history_quark (), self, free_history);
   find_outdated (self);
-  /* Without the decision that led to it, the closure would look out of order. */
-  for (guint i = 0; self->last_outdated != 0 && i < undone->len; i++)
+  /* Without the decision that led to it, the closure would look out of order. It would also stop
+   * later steps from counting. */
+  for (guint i = 0; (self->last_outdated != 0 || has_moved) && i < undone->len; i++)
     g_hash_table_add (self->outdated, undone->pdata[i]);
   overrule_decisions (self, result);
   find_notifications_to_ofsted (self);

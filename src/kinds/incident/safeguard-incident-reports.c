@@ -20,25 +20,38 @@ safeguard_report_time_add (SafeguardReportTime *self, SafeguardReportTime other)
   self->position = MAX (self->position, other.position);
 }
 
+/* The date of @version's event after any corrections, or 0 if it is no longer on the record. */
+static SafeguardDayNumber
+get_current_day (SafeguardHistory *history, SafeguardEvent *version)
+{
+  SafeguardEvent *event = safeguard_history_find (history, safeguard_event_get_id (version));
+
+  return event != NULL ? safeguard_event_peek_moment (event)->day : 0;
+}
+
 /* Someone who enters or converts an old case may give its steps first and its facts last. Facts
  * that are dated on its first day, and entered on the same day as the steps, still came first. */
 static guint
-find_first_position (const GPtrArray *versions, guint position)
+find_first_position (SafeguardHistory *history, guint position)
 {
+  const GPtrArray *versions = safeguard_history_get_versions (history);
   SafeguardEvent *event = versions->pdata[position];
-  SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
+  SafeguardDayNumber day = get_current_day (history, event);
   gint64 recorded = safeguard_event_peek_recorded (event);
 
   /* The case's first day may be entered after its facts. */
   for (guint i = position; recorded != G_MININT64 && i < versions->len; i++)
     if (is_type (versions->pdata[i], "authority-aware")
-        && safeguard_event_peek_moment (versions->pdata[i])->day < day)
+        && get_current_day (history, versions->pdata[i]) != 0
+        && get_current_day (history, versions->pdata[i]) < day)
       return position;
   for (guint i = 0; i < position; i++)
     {
-      SafeguardDayNumber other = safeguard_event_peek_moment (versions->pdata[i])->day;
+      SafeguardDayNumber other = get_current_day (history, versions->pdata[i]);
       gint64 earlier = safeguard_event_peek_recorded (versions->pdata[i]);
 
+      if (other == 0)
+        continue;
       if (other < day)
         break;
       /* A simple file has no order of entry, and its facts are what was notified. */
@@ -110,11 +123,12 @@ safeguard_incident_reports_new (SafeguardHistory *history,
                         safeguard_vocabulary_get_n_facts (safeguard_facts_get_vocabulary (facts)));
   self->all = g_array_new (FALSE, FALSE, sizeof (SafeguardIncidentReport));
   while (first < versions->len
-         && !safeguard_is_case_event (safeguard_event_get_event_type (versions->pdata[first])))
+         && (!safeguard_is_case_event (safeguard_event_get_event_type (versions->pdata[first]))
+             || get_current_day (history, versions->pdata[first]) == 0))
     first++;
   if (first < versions->len)
     {
-      self->first_position = find_first_position (versions, first);
+      self->first_position = find_first_position (history, first);
       self->is_first_undated = is_undated (versions->pdata[first]);
     }
   g_ptr_array_sort (entries, compare_days);

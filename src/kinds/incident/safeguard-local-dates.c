@@ -144,9 +144,12 @@ keep_within_deadline (const SafeguardIncidentPlan *self, guint position)
 {
   const GPtrArray *items = self->plan->items;
   const SafeguardItemParts *goal = PARTS (items->pdata[position]);
+  gboolean is_missed = goal->due < self->result->context.at.day;
+  /* Missing the date for sending the report does not give the earlier steps more time. */
+  gboolean is_limit
+      = is_missed ? g_str_equal (goal->id, SAFEGUARD_EVENT_REPORT_SENT) : !goal->suggested;
 
-  if (goal->due < self->result->context.at.day || goal->suggested
-      || !safeguard_incident_item_is_pending (goal)
+  if (goal->due == 0 || !is_limit || !safeguard_incident_item_is_pending (goal)
       || !safeguard_review_step_is (self->changes, goal->id, "milestone"))
     return;
 
@@ -158,9 +161,11 @@ keep_within_deadline (const SafeguardIncidentPlan *self, guint position)
        i-- > 0 && safeguard_incident_get_stage (self, items->pdata[i]) >= first_stage;)
     {
       const SafeguardItemParts *step = PARTS (items->pdata[i]);
+      gboolean can_move = safeguard_incident_item_is_pending (step)
+                          && step->state != SAFEGUARD_ITEM_STATE_OVERDUE;
 
       /* An agency keeps the date in the letter that it was sent. */
-      if (step->due > goal->due && step->clock != NULL && safeguard_incident_item_is_pending (step)
+      if (step->due > goal->due && step->clock != NULL && can_move
           && g_strcmp0 (step->act, SAFEGUARD_EVENT_INFORMATION_RECEIVED) != 0
           && !safeguard_review_step_is (self->changes, step->id, "milestone"))
         retime (items->pdata[i], *step, goal->due);

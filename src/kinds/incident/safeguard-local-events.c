@@ -7,6 +7,7 @@
 #include "safeguard-acts-private.h"
 #include "safeguard-recommendations-private.h"
 #include "safeguard-review-changes-private.h"
+#include "safeguard-review-terms-private.h"
 
 typedef struct
 {
@@ -305,6 +306,8 @@ safeguard_local_events_add_steps (SafeguardResult *result, GPtrArray *out)
     remove_step (out, SAFEGUARD_PLAN_EVENT_COMPLETED);
   if (has_actions && safeguard_action_plan_count_unfinished (local->plan) > 0)
     remove_step (out, "review-closed");
+  if (!safeguard_review_ruling_has_state (review, "has-local-review"))
+    remove_step (out, SAFEGUARD_EVENT_REPORT_SENT);
   if (ruling->progress->holds.open->len > 0)
     safeguard_acts_add_step (result, out, SAFEGUARD_EVENT_HOLD_ENDED, NULL);
   if (ruling->progress->outcome != NULL)

@@ -486,12 +486,21 @@ settle_state (const SafeguardIncidentPlan *self, SafeguardItemParts *parts)
   move_deadline (self, parts);
 }
 
+/* The report's step is shared with the action plan's stage, which also follows other reviews. */
+static gboolean
+is_for_absent_report (const SafeguardIncidentPlan *self, const SafeguardItemParts *parts)
+{
+  return g_str_equal (parts->id, SAFEGUARD_EVENT_REPORT_SENT)
+         && safeguard_incident_item_is_pending (parts) && parts->due == 0
+         && !safeguard_review_ruling_has_state (self->review, "has-local-review");
+}
+
 void
 safeguard_incident_propose_act (const SafeguardIncidentPlan *self,
                                 int stage,
                                 SafeguardItemParts parts)
 {
-  if (is_replaced (&parts))
+  if (is_replaced (&parts) || is_for_absent_report (self, &parts))
     return;
   if (parts.state == SAFEGUARD_ITEM_STATE_DONE
       && g_hash_table_contains (self->rapid->replaced, parts.id))

@@ -16,6 +16,9 @@
 #include "safeguard-review-changes-private.h"
 #include "safeguard-review-returns-private.h"
 #include "safeguard-review-terms-private.h"
+#include "safeguard-step-done-private.h"
+
+#define SENT "rapid-review-sent"
 
 const char *
 safeguard_rapid_review_get_type_of (SafeguardReviews *reviews, SafeguardEvent *event)
@@ -126,17 +129,39 @@ is_revision (const SafeguardRapidReview *self, SafeguardEvent *event, const char
 {
   SafeguardEvent *first = safeguard_rapid_review_find (self, type);
 
-  if (!safeguard_review_group_has ("revises-rapid-review", type))
+  if (!safeguard_review_group_has ("revises-rapid-review", type)
+      || (self->awaits_sending && g_str_equal (type, SENT)))
     return FALSE;
   if (first == NULL)
-    return self->is_disputed && g_str_equal (type, "rapid-review-sent");
+    return self->is_disputed && g_str_equal (type, SENT);
   if (g_str_equal (type, SAFEGUARD_EVENT_PANEL_CONVENED))
     return get_day (event) > get_day (first)
            || safeguard_rapid_review_find (self, SAFEGUARD_EVENT_PANEL_ATTENDED) != NULL;
 
   return safeguard_rapid_review_find (self, SAFEGUARD_EVENT_PANEL_ANSWERED) != NULL
-         || (get_day (event) > get_day (first)
-             && safeguard_rapid_review_find (self, "rapid-review-sent") != NULL);
+         || (get_day (event) > get_day (first) && safeguard_rapid_review_find (self, SENT) != NULL);
+}
+
+/* Whether the next sending is needed to meet the timescale, and so is not just a revision. That is
+ * so if the timescale may start at @event, after the national panel had the review. It is also so
+ * if @event reopens the step. */
+static gboolean
+needs_new_sending (const SafeguardRapidReview *self, SafeguardEvent *event, const char *type)
+{
+  SafeguardEvent *sent = safeguard_rapid_review_find (self, SENT);
+
+  if (g_str_equal (type, SAFEGUARD_EVENT_STEP_REOPENED))
+    return sent == NULL
+           && g_strcmp0 (safeguard_event_peek_particular (event, SAFEGUARD_FIELD_STEP), SENT) == 0;
+  if (!safeguard_review_group_has ("starts-rapid-review", type)
+      || safeguard_rapid_review_find (self, type) != NULL)
+    return FALSE;
+  if (sent == NULL)
+    return self->is_disputed;
+
+  return safeguard_moment_compare (safeguard_event_peek_moment (sent),
+                                   safeguard_event_peek_moment (event))
+         < 0;
 }
 
 static void
@@ -145,10 +170,13 @@ read_event (SafeguardRapidReview *self, SafeguardEvent *event)
   const char *type = safeguard_rapid_review_get_type_of (self->reviews, event);
   gboolean is_whole = strcmp (type, SAFEGUARD_EVENT_RAPID_REVIEW_SIGNED_OFF) == 0;
 
+  self->awaits_sending |= needs_new_sending (self, event, type);
   if (is_revision (self, event, type))
     g_hash_table_add (self->revisions, event);
   else if (!g_hash_table_contains (self->first, type))
     g_hash_table_insert (self->first, (char *)type, event);
+  if (g_str_equal (type, SENT))
+    self->awaits_sending = FALSE;
   if (g_str_equal (type, SAFEGUARD_EVENT_PANEL_ANSWERED))
     {
       self->is_queried |= asks_for_more (event);
@@ -477,7 +505,7 @@ safeguard_rapid_review_get_phase (const SafeguardRapidReview *self)
   SafeguardClock *clock = safeguard_review_find_clock (ruling, SAFEGUARD_CLOCK_RAPID_REVIEW);
   int stage = safeguard_procedure_find_stage (ruling->procedure, "rapid-review", NULL);
 
-  if (safeguard_review_ruling_count (review, "rapid-review-sent") > 0)
+  if (safeguard_review_ruling_count (review, SENT) > 0)
     return SAFEGUARD_ITEM_STATE_NOT_RECORDED;
   if (stage == SAFEGUARD_NO_STAGE
       || safeguard_review_ruling_is_not_needed (review,

@@ -13,6 +13,8 @@ groups:
   decides-criteria: [criteria-not-met, notification-sent, review-undertaken]
   # Later facts can bring back the duties that these end.
   ends-duties: [criteria-not-met, review-closed]
+  # The rapid review's timescale counts from one of these, depending on the edition.
+  starts-rapid-review: [authority-aware, partners-aware, notification-sent]
   begins-review: [notification-sent, review-undertaken]
   # `imported` counts only for a stage after the rapid review.
   completes-rapid-review: [rapid-review-sent, panel-answered, review-written, local-review-published, imported]
@@ -42,6 +44,8 @@ groups:
   # The review is called off if a later decision replaces one of these.
   starts-local-review: [local-review-decided, local-review-commissioned, review-written]
   starts-learning-review: [learning-review-decided, learning-review-commissioned]
+  # The actions that follow one of these are still needed after a later decision.
+  completes-further-review: [learning-review-completed]
   # Their text goes into the rapid review's report.
   findings: [improvements-considered, good-practice-recognised, learning-shared]
 
@@ -82,6 +86,7 @@ states:
   criteria-settled: {any: [rapid-review-sent, criteria-not-met]}
   awaits-notification: {all: [criteria-met], none: [notification-sent]}
   commissioned: {any: [local-review-commissioned, review-written]}
+  has-local-review: {any: [local-review-decided, review-written, publication-withheld]}
   awaits-publication: &unpublished {all: [local-review-decided], none: [local-review-published, publication-withheld]}
   must-send-report: &unsent {all: [publication-withheld], none: [local-review-published, report-sent-before-publication]}
   under-way: &under-way {any: [*unpublished, {all: [learning-review-decided], none: [learning-review-completed]}]}

@@ -1,0 +1,36 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Short histories of incidents that once broke an invariant."""
+from history import Setting
+
+KENT, SALFORD, RUTLAND = Setting('kent'), Setting('salford'), Setting('rutland')
+ADOPTED = Setting('rutland', overlay='adopted.yaml')
+FOUND = {
+    'a process can reach its end': [
+        (KENT, 'incident', 'authority-aware 2026-12-28, rapid-review-sent 2027-02-09'),
+        (KENT, 'incident', 'authority-aware 2026-12-28, imported 2026-12-30 stage=with-the-panel, '
+         'notification-sent 2027-01-13, step-reopened 2027-01-25 step=rapid-review'),
+        (KENT, 'incident', 'authority-aware 2027-01-19, facts 2027-01-26 immediate-danger=yes')],
+    'an offered step is not a breach': [
+        (SALFORD, 'incident', 'authority-aware 2020-01-03, notification-sent 2020-01-07, panel-answered 2020-01-11'),
+        (SALFORD, 'incident', 'authority-aware 2022-08-15, partners-aware 2022-09-01, '
+         'learning-review-commissioned 2022-09-06')],
+    'a deadline does not move with the date': [
+        (RUTLAND, 'incident', 'authority-aware 2026-12-06, local-review-commissioned 2027-02-06, '
+         'publication-planned 2027-02-15 date=2027-02-26')],
+    'what the headline asks for is a next step': [
+        (RUTLAND, 'incident', 'authority-aware 2026-11-12, facts 2026-11-12 child-seriously-harmed=yes in-area=yes '
+         'abuse-or-neglect-known-or-suspected=yes, review-closed 2026-11-27, notification-sent 2026-12-01, '
+         'reopened 2026-12-02')],
+    'an item ends for a reason': [
+        (SALFORD, 'incident', 'authority-aware 2022-06-08, imported 2022-06-10 stage=local-review, '
+         'notification-sent 2022-06-16, rapid-review-sent 2022-06-30'),
+        (ADOPTED, 'incident', 'authority-aware 2027-02-20, action-plan-agreed 2027-04-14, '
+         'report-sent-before-publication 2027-04-14, local-review-decided 2027-05-02, '
+         'local-review-published 2027-05-02'),
+        (KENT, 'incident', 'authority-aware 2026-10-02, learning-review-completed 2026-11-30, '
+         'no-review-decided 2026-12-04'),
+        (KENT, 'incident', 'authority-aware 2026-12-04, learning-review-completed 2027-01-17, '
+         'local-review-decided 2027-02-05'),
+        (SALFORD, 'incident', 'facts 2027-01-30 child-died=yes looked-after=yes, notification-sent 2027-02-03, '
+         'authority-aware 2027-02-06, secretary-of-state-and-ofsted-notified 2027-02-22')],
+}
