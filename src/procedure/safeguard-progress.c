@@ -550,8 +550,25 @@ begin (Replay *replay)
     enter (replay, (guint)first);
 }
 
-/* A stage that an area adds is listed last, but comes before any national stage that it leads to.
- */
+/* Puts the stages in order. One that an area adds to a review is listed last, but comes straight
+ * after the first stage if it is a way from there to an earlier one. */
+static int
+rank_stage (const Replay *replay, int stage)
+{
+  const SafeguardProcedure *procedure = replay->procedure;
+
+  if (stage <= 0 || !g_str_has_prefix (safeguard_procedure_get_place (procedure), "reviews/")
+      || !safeguard_stage_rule_leads_to (safeguard_procedure_get_stage (procedure, 0),
+                                         (guint)stage))
+    return 2 * stage;
+  for (guint i = 1; i < (guint)stage; i++)
+    if (safeguard_stage_rule_leads_to (safeguard_procedure_get_stage (procedure, (guint)stage), i))
+      return 1;
+
+  return 2 * stage;
+}
+
+/* A stage that an area adds also comes before any national stage that it leads to. */
 static gboolean
 is_behind (const Replay *replay, guint stage)
 {
@@ -568,7 +585,7 @@ is_behind (const Replay *replay, guint stage)
         return TRUE;
     }
 
-  return (int)stage < replay->progress->stage;
+  return rank_stage (replay, (int)stage) < rank_stage (replay, replay->progress->stage);
 }
 
 /* What belongs to a stage that the matter has left may still be done; it does not go back for it,
@@ -653,8 +670,12 @@ go_back (Replay *replay)
   int furthest = progress->stage;
 
   for (guint i = 0; i < progress->n_acts; i++)
-    if (progress->counts[i] > 0)
-      furthest = MAX (furthest, safeguard_procedure_get_act (replay->procedure, i)->enters);
+    {
+      int stage = safeguard_procedure_get_act (replay->procedure, i)->enters;
+
+      if (progress->counts[i] > 0 && rank_stage (replay, stage) > rank_stage (replay, furthest))
+        furthest = stage;
+    }
   if (furthest != SAFEGUARD_NO_STAGE)
     enter (replay, (guint)furthest);
 }

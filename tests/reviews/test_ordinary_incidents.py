@@ -347,6 +347,19 @@ class StepsOutOfOrder(unittest.TestCase):
         self.assertEqual([(str(item.state), str(item.due)) for item in items(found, 'rapid-review-sent')],
                          [('due', '2025-02-12')])
 
+    def test_calling_off_a_review_does_not_return_to_an_areas_own_first_stage(self):
+        for area, first in (('salford', 'referred-to-practice-review-sub-group'),
+                            ('cheshire-west-and-chester', 'case-review-form-submitted')):
+            record = safeguard.Area.open(area, now='2026-12-31').create('incident')
+            for at, name in [START[0], ('2025-01-21', first), *NOTIFIED, *SENT,
+                             ('2025-03-10', 'local-review-commissioned'), ('2025-03-20', 'no-review-decided')]:
+                record.add(name, at=at)
+            self.assertEqual(record.evaluate(LATER).review.stage, 'with-the-panel')
+
+    def test_a_withheld_report_needs_no_publication(self):
+        found = result(LOCAL + [('2025-07-01', 'publication-withheld', {'reason': 'To protect a sibling.'})])
+        self.assertEqual(states(found, 'local-review-published'), ['not-needed'])
+
     def test_retracted_facts_are_not_the_first_report(self):
         later = [('2025-01-22', 'notification-sent'), ('2025-01-23', 'facts', HARM)] + MET
         record = make(START[:1])

@@ -3,14 +3,24 @@
 from history import Setting
 
 KENT, SALFORD, RUTLAND = Setting('kent'), Setting('salford'), Setting('rutland')
+CHESHIRE, STOCKPORT = Setting('cheshire-west-and-chester'), Setting('stockport')
 ADOPTED = Setting('rutland', overlay='adopted.yaml')
 FOUND = {
+    'steps are in order of time': [
+        (ADOPTED, 'incident', 'authority-aware 2027-01-06, publication-withheld 2027-01-23 reason=Agreed, '
+         'notification-sent 2027-01-24')],
     'a process can reach its end': [
+        (CHESHIRE, 'incident', 'authority-aware 2026-11-06, imported 2026-11-15 stage=publication, '
+         'case-review-form-submitted 2026-11-19, notification-sent 2026-12-18, no-review-decided 2026-12-18'),
         (KENT, 'incident', 'authority-aware 2026-12-28, rapid-review-sent 2027-02-09'),
         (KENT, 'incident', 'authority-aware 2026-12-28, imported 2026-12-30 stage=with-the-panel, '
          'notification-sent 2027-01-13, step-reopened 2027-01-25 step=rapid-review'),
         (KENT, 'incident', 'authority-aware 2027-01-19, facts 2027-01-26 immediate-danger=yes')],
     'an offered step is not a breach': [
+        (RUTLAND, 'incident', 'authority-aware 2026-10-11, review-closed 2026-12-28, no-review-decided 2027-01-04, '
+         'publication-withheld 2027-01-04 reason=Agreed'),
+        (CHESHIRE, 'incident', 'rapid-review-sent 2026-12-03, review-closed 2026-12-04, facts 2026-12-05 '
+         'child-seriously-harmed=yes abuse-or-neglect-known-or-suspected=yes in-area=yes'),
         (SALFORD, 'incident', 'authority-aware 2020-01-03, notification-sent 2020-01-07, panel-answered 2020-01-11'),
         (SALFORD, 'incident', 'authority-aware 2022-08-15, partners-aware 2022-09-01, '
          'learning-review-commissioned 2022-09-06')],
@@ -18,10 +28,16 @@ FOUND = {
         (RUTLAND, 'incident', 'authority-aware 2026-12-06, local-review-commissioned 2027-02-06, '
          'publication-planned 2027-02-15 date=2027-02-26')],
     'what the headline asks for is a next step': [
+        (KENT, 'incident', 'authority-aware 2026-10-14, imported 2026-10-25 stage=learning-review, '
+         'learning-review-completed 2026-10-29, action-agreed 2026-12-11 action=A1 what=Training, '
+         'review-undertaken 2026-12-20, action-completed 2026-12-21 action=A1'),
         (RUTLAND, 'incident', 'authority-aware 2026-11-12, facts 2026-11-12 child-seriously-harmed=yes in-area=yes '
          'abuse-or-neglect-known-or-suspected=yes, review-closed 2026-11-27, notification-sent 2026-12-01, '
          'reopened 2026-12-02')],
     'an item ends for a reason': [
+        (RUTLAND, 'incident', 'authority-aware 2026-10-11, review-closed 2026-12-28, local-review-decided 2026-12-31, '
+         'publication-withheld 2027-01-04 reason=Agreed'),
+        (STOCKPORT, 'incident', 'authority-aware 2027-01-03, rapid-review-sent 2027-01-31, review-closed 2027-02-02'),
         (SALFORD, 'incident', 'authority-aware 2022-06-08, imported 2022-06-10 stage=local-review, '
          'notification-sent 2022-06-16, rapid-review-sent 2022-06-30'),
         (ADOPTED, 'incident', 'authority-aware 2027-02-20, action-plan-agreed 2027-04-14, '

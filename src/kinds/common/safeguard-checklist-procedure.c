@@ -360,6 +360,26 @@ is_milestone (const Walk *walk, guint position)
              && !safeguard_procedure_get_stage (walk->procedure, (guint)act->enters)->optional);
 }
 
+/* A closed review still lists the steps that it needed for the stages that were ahead. */
+static void
+mark_required_at_closure (Walk *walk)
+{
+  const GArray *visits = walk->progress->visits;
+
+  if (!SAFEGUARD_IS_REVIEW_RULING (walk->ruling) || walk->progress->outcome == NULL
+      || visits->len == 0)
+    return;
+  mark_ahead (walk, g_array_index (visits, SafeguardVisit, visits->len - 1).stage);
+  for (guint i = 0; i < walk->progress->n_acts; i++)
+    {
+      const SafeguardActRule *act = safeguard_procedure_get_act (walk->procedure, i);
+
+      if (act->enters != SAFEGUARD_NO_STAGE && is_reached (walk, act))
+        mark_required (walk, act->expects, FALSE);
+    }
+  memset (walk->ahead, 0, safeguard_procedure_get_n_stages (walk->procedure) * sizeof *walk->ahead);
+}
+
 static void
 mark_steps (Walk *walk)
 {
@@ -586,6 +606,7 @@ safeguard_checklist_add_procedure (SafeguardResult *result,
 
   mark_stages (&walk);
   mark_steps (&walk);
+  mark_required_at_closure (&walk);
   for (guint i = 0; i < n_stages; i++)
     add_section (&walk, (int)i);
   add_section (&walk, SAFEGUARD_NO_STAGE);

@@ -70,6 +70,10 @@ safeguard_review_accept_repeats (SafeguardResult *result, SafeguardReviewRuling 
   const SafeguardProceedingRuling *process = SAFEGUARD_PROCEEDING_RULING (review);
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
   const SafeguardClock *publication = safeguard_review_ruling_find_publication (review);
+  const SafeguardTimescaleRule *notification = safeguard_timescales_find (
+      safeguard_procedure_peek_timescales (process->procedure), "notify-panel", NULL);
+  gboolean has_report = (publication != NULL && publication->dates.due.day != 0)
+                        || safeguard_review_ruling_has_state (review, "withheld");
   GArray *remarks = process->progress->remarks;
   gboolean has_outcome = FALSE, disagrees = FALSE, has_improvement = FALSE;
 
@@ -104,18 +108,11 @@ safeguard_review_accept_repeats (SafeguardResult *result, SafeguardReviewRuling 
         }
 
       /* Closure does not end the duties to notify, to send the report and to publish it. */
-      gboolean was_owed = publication != NULL && publication->dates.due.day != 0
-                          && g_str_equal (act, SAFEGUARD_EVENT_REPORT_SENT);
+      gboolean was_owed = (has_report && g_str_equal (act, SAFEGUARD_EVENT_REPORT_SENT))
+                          || meets_duty (process, act, remark->when.day)
+                          || (notification != NULL
+                              && g_strv_contains ((const char *const *)notification->met_by, act));
 
-      was_owed |= meets_duty (process, act, remark->when.day);
-      for (guint j = 0; j < process->clocks.clocks->len; j++)
-        {
-          const SafeguardClock *clock = process->clocks.clocks->pdata[j];
-
-          was_owed |= !clock->rule->proposed && clock->dates.due.day != 0
-                      && g_str_equal (clock->rule->id, "notify-panel")
-                      && g_strv_contains ((const char *const *)clock->rule->met_by, act);
-        }
       if ((was_owed && !is_repeat)
           || (has_outcome && g_str_equal (act, SAFEGUARD_EVENT_PANEL_ANSWERED))
           || (is_repeat && disagrees && safeguard_review_group_has ("decides-further-review", act))

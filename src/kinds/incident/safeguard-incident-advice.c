@@ -630,6 +630,24 @@ has_duty_left (const SafeguardIncidentPlan *self)
   return FALSE;
 }
 
+/* Whether the review's current task comes from a decision that no review is needed. */
+static gboolean
+is_task_to_stop (const SafeguardIncidentPlan *self)
+{
+  const char *task = self->process->progress->task;
+
+  for (const char *const *id = safeguard_review_group ("ends-duties"); task != NULL && *id != NULL;
+       id++)
+    {
+      const SafeguardActRule *act = safeguard_acts_find (self->process->procedure, *id);
+
+      if (act != NULL && act->task == task)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 /* Words the answer for a review that has ended or is not needed. Returns whether it is one. */
 static gboolean
 word_outcome (const SafeguardIncidentPlan *self, SafeguardSummaryParts *says)
@@ -654,7 +672,7 @@ word_outcome (const SafeguardIncidentPlan *self, SafeguardSummaryParts *says)
       take_text (&says->why, g_strdup (safeguard_review_step_say (self->changes, rule, "why")));
       return TRUE;
     }
-  if (self->phase != SAFEGUARD_ITEM_STATE_NOT_NEEDED || progress->task == NULL
+  if (self->phase != SAFEGUARD_ITEM_STATE_NOT_NEEDED || !is_task_to_stop (self)
       || safeguard_review_ruling_is_under_way (self->review))
     return FALSE;
 

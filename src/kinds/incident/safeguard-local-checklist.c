@@ -134,9 +134,27 @@ add_unpublished_report (const SafeguardIncidentPlan *self)
          .name = safeguard_review_step_say (self->changes, "unpublished-report", "name"),
          .state = SAFEGUARD_ITEM_STATE_DUE,
          .who = safeguard_review_step_say (self->changes, "unpublished-report", "who"),
-         .act = REPORT_SENT};
+         .act = REPORT_SENT,
+         .stated_urgency = SAFEGUARD_URGENCY_NEXT};
 
   set_step (self, parts);
+}
+
+static void
+withhold_publication (const SafeguardIncidentPlan *self)
+{
+  SafeguardChecklistItem *item = safeguard_incident_find_item (self, PUBLISHED);
+
+  if (item == NULL || safeguard_incident_item_is_pending (PARTS (item)) || PARTS (item)->done != 0)
+    return;
+
+  SafeguardEvent *withheld = safeguard_rapid_review_find (self->rapid, "publication-withheld");
+  SafeguardItemParts parts = *PARTS (item);
+
+  parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+  parts.ended_by = withheld != NULL ? safeguard_event_get_id (withheld) : NULL;
+  parts.ended_because = "The partners decided not to publish the report.";
+  safeguard_checklist_item_set_parts (item, &parts);
 }
 
 static void
@@ -240,6 +258,8 @@ safeguard_incident_propose_local_review (const SafeguardIncidentPlan *self)
       add_reviewer (self);
       date_sending (self);
     }
+  if (safeguard_review_ruling_has_state (review, "withheld"))
+    withhold_publication (self);
   if (safeguard_review_ruling_must_send_report (review))
     add_unpublished_report (self);
   if (local != NULL && local->planned != 0)

@@ -293,7 +293,7 @@ publication-planned:
   {order: 160, stage: publication, do: Publish the local review on the planned date., done: Local review published,
    name: The local review is published on the planned date, waits-for: [report-sent-before-publication], on-hold: waits}
 local-review-published:
-  {order: 170, do: Publish the review., done: Review published, on-hold: waits, milestone: true,
+  {order: 170, stage: publication, do: Publish the review., done: Review published, on-hold: waits, milestone: true,
    also-overdue: "Publication is overdue, so agree a new date."}
 publication-prepared: {on-hold: waits}
 publication-withheld: {order: 180}

@@ -88,6 +88,7 @@ states:
   commissioned: {any: [local-review-commissioned, review-written]}
   has-local-review: {any: [local-review-decided, review-written, publication-withheld]}
   awaits-publication: &unpublished {all: [local-review-decided], none: [local-review-published, publication-withheld]}
+  withheld: {all: [publication-withheld], none: [local-review-published]}
   must-send-report: &unsent {all: [publication-withheld], none: [local-review-published, report-sent-before-publication]}
   under-way: &under-way {any: [*unpublished, {all: [learning-review-decided], none: [learning-review-completed]}]}
   # The national panel can still ask for a local review that the partners decided against.
