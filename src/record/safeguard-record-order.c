@@ -25,50 +25,30 @@ compare_instants (gconstpointer a, gconstpointer b)
 {
   const Place *first = a, *second = b;
 
-  if (first->instant != second->instant)
-    return first->instant < second->instant ? -1 : 1;
+  if (first->day != second->day || first->instant == second->instant)
+    return compare_days (a, b);
 
-  return first->position < second->position ? -1 : first->position > second->position;
+  return first->instant < second->instant ? -1 : 1;
 }
 
-/* Sorts those of one day whose time is known; the others keep the place in which they were
- * appended, for nothing tells them apart. A place is looked at before it is overwritten. */
-static void
-order_day (const GPtrArray *events, GArray *places, guint from, guint to, GArray *timed)
-{
-  guint next = 0;
-
-  g_array_set_size (timed, 0);
-  for (guint i = from; i < to; i++)
-    {
-      const Place *place = &g_array_index (places, Place, i);
-
-      if (safeguard_event_peek_moment (events->pdata[place->position])->has_time)
-        g_array_append_vals (timed, place, 1);
-    }
-  g_array_sort (timed, compare_instants);
-  for (guint i = from; i < to && timed->len > 0; i++)
-    {
-      Place *place = &g_array_index (places, Place, i);
-
-      if (safeguard_event_peek_moment (events->pdata[place->position])->has_time)
-        *place = g_array_index (timed, Place, next++);
-    }
-}
-
+/* An event with no time follows everything of its day that was appended before it. So a further
+ * event never changes the order of the others. @places is in order of days. */
 static void
 order_days (const GPtrArray *events, GArray *places)
 {
-  g_autoptr (GArray) timed = g_array_new (FALSE, FALSE, sizeof (Place));
-  guint from = 0;
+  Place latest = {0};
 
-  for (guint i = 1; i <= places->len; i++)
-    if (i == places->len
-        || g_array_index (places, Place, i).day != g_array_index (places, Place, from).day)
-      {
-        order_day (events, places, from, i, timed);
-        from = i;
-      }
+  for (guint i = 0; i < places->len; i++)
+    {
+      Place *place = &g_array_index (places, Place, i);
+
+      if (place->day != latest.day)
+        latest = (Place){place->day, .instant = G_MININT64};
+      if (!safeguard_event_peek_moment (events->pdata[place->position])->has_time)
+        place->instant = latest.instant;
+      latest.instant = MAX (latest.instant, place->instant);
+    }
+  g_array_sort (places, compare_instants);
 }
 
 static gboolean

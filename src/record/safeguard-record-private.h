@@ -51,8 +51,8 @@ guint safeguard_record_get_n_events (SafeguardRecord *self);
 gboolean safeguard_record_has_id (SafeguardRecord *self, const char *id);
 /* Borrowed. */
 SafeguardEvent *safeguard_record_peek_event (SafeguardRecord *self, guint position);
-/* The events' indexes, sorted by date and then by any time. An event with no time keeps its place
- * within its day. (transfer full) */
+/* The events' indexes, sorted by date and then by any time. An event with no time follows those of
+ * its day that were appended before it. (transfer full) */
 guint *safeguard_record_order (SafeguardRecord *self);
 /* The same for any array of events. */
 guint *safeguard_events_order (const GPtrArray *events);

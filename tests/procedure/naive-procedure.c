@@ -68,37 +68,27 @@ holds (const World *world, const NaiveCondition *condition)
     }
 }
 
-/* Whether @a happened before @b: by day, and by time where both have one. Days without a time stay
- * where they were appended, which the caller sees to. */
+/* Each event goes at the end of its day, or before the first that is known to be later. */
 static void
 order_events (const NaiveEvent *events, int n, int *out)
 {
   int length = 0;
 
   for (int day = 0; day < 100; day++)
-    {
-      int first = length, timed[1000], n_timed = 0, next = 0;
+    for (int i = 0, first = length; i < n; i++)
+      {
+        int place = first;
 
-      for (int i = 0; i < n; i++)
-        if (events[i].day == day)
-          {
-            out[length++] = i;
-            if (events[i].minute != NAIVE_NONE)
-              timed[n_timed++] = i;
-          }
-      for (int i = 0; i < n_timed; i++)
-        for (int j = i + 1; j < n_timed; j++)
-          if (events[timed[j]].minute < events[timed[i]].minute
-              || (events[timed[j]].minute == events[timed[i]].minute && timed[j] < timed[i]))
-            {
-              int swap = timed[i];
-              timed[i] = timed[j];
-              timed[j] = swap;
-            }
-      for (int i = first; i < length; i++)
-        if (events[out[i]].minute != NAIVE_NONE)
-          out[i] = timed[next++];
-    }
+        if (events[i].day != day)
+          continue;
+        while (place < length
+               && (events[i].minute == NAIVE_NONE || events[out[place]].minute == NAIVE_NONE
+                   || events[out[place]].minute <= events[i].minute))
+          place++;
+        for (int j = length++; j > place; j--)
+          out[j] = out[j - 1];
+        out[place] = i;
+      }
 }
 
 static void
