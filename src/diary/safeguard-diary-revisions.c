@@ -69,7 +69,9 @@ find_lengths (SafeguardResult *result)
                || safeguard_event_is_of_type (event, SAFEGUARD_EVENT_REPORT_SENT)
                || g_hash_table_contains (endings, safeguard_event_get_id (event)))
         g_array_append_val (lengths, i);
-      if (!is_late && at->day <= result->context.at.day)
+      /* An event with no time says nothing about the order within its day. */
+      if (!is_late && at->day <= result->context.at.day
+          && (latest == NULL || at->has_time || at->day > latest->day))
         latest = at;
     }
   g_array_append_vals (lengths, corrected->data, corrected->len);
@@ -135,12 +137,14 @@ safeguard_revisions_unref (gpointer self)
   g_atomic_rc_box_release_full (self, clear_revisions);
 }
 
-/* A revision that the rules reject gave no calendar file, so it has nothing to cancel. */
+/* A revision that the rules reject gave no calendar file, so it has nothing to cancel. @replaced
+ * has the events that are assumed never to have been in one, unless a revision has them open. */
 static void
 add_revision (const SafeguardRevisions *self,
               SafeguardArea *area,
               guint length,
               GHashTable *events,
+              GHashTable *replaced,
               GPtrArray *out)
 {
   g_autoptr (SafeguardAreaRecord) record
@@ -159,11 +163,16 @@ add_revision (const SafeguardRevisions *self,
   GPtrArray *ended = g_ptr_array_new_with_free_func (g_object_unref);
 
   safeguard_diary_list_entries (self->record, SAFEGUARD_RULING (result), entries, ended);
+
+  guint n_open = entries->len;
+
   g_ptr_array_extend_and_steal (entries, ended);
   for (guint i = 0; i < entries->len; i++)
     {
       SafeguardDiaryEntry *entry = entries->pdata[i];
 
+      if ((i >= n_open || area != self->area) && g_hash_table_contains (replaced, entry))
+        continue;
       entry->area = self->uid_area;
       if (area == self->area)
         {
@@ -180,6 +189,7 @@ void
 safeguard_revisions_list_entries (const SafeguardRevisions *self, GPtrArray *out)
 {
   g_autoptr (GHashTable) events = safeguard_diary_entry_new_set ();
+  g_autoptr (GHashTable) replaced = safeguard_diary_entry_new_set ();
   guint n_events = 0;
 
   for (guint i = 0; i < self->open->len; i++)
@@ -187,12 +197,16 @@ safeguard_revisions_list_entries (const SafeguardRevisions *self, GPtrArray *out
         && !((const SafeguardDiaryEntry *)self->open->pdata[i])->has_no_event)
       g_hash_table_add (events, self->open->pdata[i]);
   for (guint i = 0; i < self->ended->len; i++)
-    g_hash_table_add (events, self->ended->pdata[i]);
+    {
+      SafeguardDiaryEntry *entry = self->ended->pdata[i];
+
+      g_hash_table_add (entry->is_replaced ? replaced : events, entry);
+    }
   for (guint i = self->lengths->len; i-- > 0 && n_events < MAX_REPLAYED_EVENTS;)
     {
       guint length = g_array_index (self->lengths, guint, i);
 
-      add_revision (self, self->area, length, events, out);
+      add_revision (self, self->area, length, events, replaced, out);
       n_events += length;
     }
 
@@ -202,5 +216,5 @@ safeguard_revisions_list_entries (const SafeguardRevisions *self, GPtrArray *out
                              : NULL;
 
   if (model != NULL)
-    add_revision (self, model, self->stored->len, events, out);
+    add_revision (self, model, self->stored->len, events, replaced, out);
 }
