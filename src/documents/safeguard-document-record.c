@@ -4,6 +4,7 @@
 
 #include "safeguard-actions-private.h"
 #include "safeguard-added-fields-private.h"
+#include "safeguard-escalation-private.h"
 #include "safeguard-free-text-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-listing-table-private.h"
@@ -73,6 +74,24 @@ spell_id (SafeguardComposer *self, const char *id)
       self, safeguard_composer_take (self, g_strdelimit (g_strdup (id), "-", ' ')));
 }
 
+/* An escalation may name a stage of the process that the dispute followed at the time. */
+static const char *
+name_other_stage (SafeguardComposer *self, const char *id)
+{
+  SafeguardEscalation *escalation = safeguard_policy_get_escalation (self->context->policy, NULL);
+
+  for (guint i = 0; escalation != NULL && i < escalation->ladders->len; i++)
+    {
+      const SafeguardLadder *ladder = escalation->ladders->pdata[i];
+      int stage = safeguard_procedure_find_stage (ladder->procedure, id, NULL);
+
+      if (stage != SAFEGUARD_NO_STAGE)
+        return safeguard_procedure_get_stage (ladder->procedure, (guint)stage)->name;
+    }
+
+  return id;
+}
+
 /* @field is NULL if the rules no longer have it. */
 static const char *
 format_value (SafeguardComposer *self, const SafeguardField *field, const char *text)
@@ -88,6 +107,8 @@ format_value (SafeguardComposer *self, const SafeguardField *field, const char *
   if (field->choices != NULL
       && g_ptr_array_find_with_equal_func (field->choices, text, g_str_equal, &place))
     return field->choice_titles->pdata[place];
+  if (self->result->kind == &safeguard_kind_dispute && g_str_equal (field->name, "to"))
+    return name_other_stage (self, text);
   if (field->type == SAFEGUARD_FIELD_DATE
       && safeguard_field_read_date (field->name, text, &moment, NULL))
     return safeguard_composer_date (self, moment.day);
