@@ -572,7 +572,12 @@ safeguard_dispute_find_senior_stage (SafeguardProceedingRuling *self)
   if (n_stages > 1 && safeguard_procedure_get_stage (self->procedure, 1)->final)
     return 1;
 
-  return usual < n_stages ? usual : SAFEGUARD_NO_STAGE;
+  /* An optional stage, such as mediation, is not a level of management. */
+  for (int i = 1; i < n_stages; i++)
+    if (!safeguard_procedure_get_stage (self->procedure, (guint)i)->optional && --usual == 0)
+      return i;
+
+  return SAFEGUARD_NO_STAGE;
 }
 
 char *

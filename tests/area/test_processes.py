@@ -141,6 +141,17 @@ class ProcessTest(unittest.TestCase):
             self.assertEqual(caught.exception.code, code)
 
 
+class SkippedSteps(unittest.TestCase):
+    def test_a_step_that_waits_for_a_skipped_one_comes_before_an_optional_step(self):
+        record = process('review-of-practice', 'non-compliance-escalated', area='salford', on='2022-07-18')
+        self.assertEqual(list(to_do(record)), ['actions-fed-on'])
+
+    def test_a_stage_that_only_needs_its_own_step_is_listed_from_the_start(self):
+        record = process('action-plan', area='stockport', on='2020-02-04')
+        states = {item.id: item.state for item in record.evaluate().checklist}
+        self.assertEqual([states[id] for id in ('actions-completed', 'action-plan-signed-off')], ['later', 'later'])
+
+
 class RiskTest(unittest.TestCase):
     def test_escalation(self):
         leads = 'lead-partners-group'

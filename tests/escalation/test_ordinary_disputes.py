@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A dispute stays right when both sides make entries, and nobody tidies the record."""
 import unittest
+from pathlib import Path
 
 import safeguard
 
 AREA = safeguard.Area.open('kent', now='2026-12-31')
+OVERLAYS = Path(__file__).resolve().parent.parent / 'walk'
 COUNCIL = 'local-authority'
 LATER = '2025-12-01'
 WORRY = 'The baby is three months old and has an unexplained fracture.'
@@ -125,6 +127,29 @@ class Dates(unittest.TestCase):
         for name, fields in (('escalated', {}), ('resolved', {}), ('responded', {}), ('note', {'text': 'Chased.'})):
             notices = make(raised(), event(1, name, **fields)).evaluate('2025-04-08').summary.notices
             self.assertEqual(sum('1 Apr' in str(notice) for notice in notices), 1, name)
+
+    def test_an_earlier_closure_explains_the_steps_that_it_replaces(self):
+        result = make(raised(), event(10, 'escalated'), event(9, 'decided')).evaluate(LATER)
+        self.assertEqual([(item.state, item.ended_by) for item in result.checklist if item.id == 'outcome/2'],
+                         [('not-needed', 'e3')])
+
+    def test_a_response_with_a_time_does_not_reorder_the_escalations(self):
+        events = raised(), event(8, 'escalated', time='16:00'), event(8, 'resolved')
+        for extra in (), (event(8, 'responded', time='12:00'),):
+            self.assertEqual(make(*events, *extra).evaluate(LATER).status, 'closed')
+
+
+class OwnStages(unittest.TestCase):
+    def test_the_first_form_takes_a_risk_to_the_senior_managers(self):
+        for overlay in 'adopted.yaml', 'limits.yaml':  # The second has mediation as its third stage.
+            area = safeguard.Area.open('rutland', now='2026-10-20', packs=[str(OVERLAYS / overlay)])
+            record = area.create('dispute')
+            record.add('raised')
+            record.add('at-risk')
+            step = record.evaluate().next_steps[0]
+            self.assertEqual((step.act, step.schema['properties']['to']['default']), ('escalated', 'service-managers'))
+            record.add('escalated', to='service-managers')
+            self.assertEqual(tasks(record.evaluate(), 'escalate-for-risk'), [])
 
 
 if __name__ == '__main__':

@@ -190,6 +190,7 @@ class History:
         """What is open and when it is due, without the wording.
 
         A concern's ended items show what was advised as the entries were made, so its met timescales stand in.
+        Replaced steps also show what was advised, before an entry with an earlier date was made.
         A risk's ids come from the event that was entered first.
         """
         summary = self.result.summary
@@ -199,4 +200,4 @@ class History:
                 | {('met', clock.id, str(clock.due), str(clock.state)) for clock in self.result.clocks
                    if self.kind == 'concern' and clock.state in ('met', 'met-late')}
                 | {('checklist', str(item.act), str(item.state), str(item.due)) for item in self.result.checklist
-                   if self.kind != 'concern' or item.state in OPEN})
+                   if item.state in OPEN or (self.kind != 'concern' and item.section != 'Replaced steps')})

@@ -100,6 +100,8 @@ def do_item(history: History, item: Any) -> History:
     name = next((name for name in SUBJECT_FIELDS if name in schema['properties']), None)
     if item.act == 'step-done':
         fields['step'] = item.id
+    elif item.subject and item.act == 'escalated':  # The subject is where it goes, not who sends it.
+        fields['to'] = item.subject
     elif item.subject and history.kind == 'concern' and name != 'action':
         fields['strand'] = item.subject
     elif item.subject and name:

@@ -12,6 +12,7 @@ safeguard_sources += files(
   'safeguard-imported.c',
   'safeguard-record-milestones.c',
   'safeguard-note-review.c',
+  'safeguard-replaced-items.c',
   'safeguard-separate-posts.c',
   'safeguard-statements.c',
   'safeguard-stored-note.c',

@@ -107,6 +107,23 @@ has_fallen_away (const Walk *walk, const SafeguardStageRule *stage)
   return has_any;
 }
 
+/* The condition of a process's stage, unless it asks for the act that leads there. Every record is
+ * expected to reach such a stage. */
+static const SafeguardDecisionTable *
+get_condition (const Walk *walk, guint position)
+{
+  const SafeguardStageRule *stage = safeguard_procedure_get_stage (walk->procedure, position);
+
+  if (stage->when == NULL || stage->optional || !SAFEGUARD_IS_WORKSTREAM_RULING (walk->ruling))
+    return stage->when;
+  for (guint act = 0; act < walk->progress->n_acts; act++)
+    if (safeguard_procedure_get_act (walk->procedure, act)->enters == (int)position
+        && safeguard_table_uses (stage->when, act))
+      return NULL;
+
+  return stage->when;
+}
+
 static void
 mark_ahead (Walk *walk, guint position)
 {
@@ -119,7 +136,7 @@ mark_ahead (Walk *walk, guint position)
       const SafeguardStageRule *stage = safeguard_procedure_get_stage (walk->procedure, to);
 
       if (!walk->ahead[to] && (!stage->optional || stage->when != NULL)
-          && !is_ruled_out (walk, stage->when) && !has_fallen_away (walk, stage))
+          && !is_ruled_out (walk, get_condition (walk, to)) && !has_fallen_away (walk, stage))
         mark_ahead (walk, to);
     }
 }
@@ -282,7 +299,7 @@ mark_choices (Walk *walk)
 {
   for (guint i = 0; i < safeguard_procedure_get_n_stages (walk->procedure); i++)
     {
-      const SafeguardDecisionTable *when = safeguard_procedure_get_stage (walk->procedure, i)->when;
+      const SafeguardDecisionTable *when = get_condition (walk, i);
 
       for (guint act = 0; when != NULL && act < walk->progress->n_acts; act++)
         walk->steps[act].is_choice |= safeguard_table_uses (when, act);
@@ -322,9 +339,7 @@ is_ending (const Walk *walk, const SafeguardActRule *act)
 static gboolean
 is_skipped (const Walk *walk, int stage)
 {
-  const GArray *visits = walk->progress->visits;
-
-  return stage != SAFEGUARD_NO_STAGE && visits->len > 0 && !is_on_route (walk, (guint)stage)
+  return stage != SAFEGUARD_NO_STAGE && !is_on_route (walk, (guint)stage)
          && !safeguard_procedure_get_stage (walk->procedure, (guint)stage)->optional
          && (walk->progress->outcome != NULL || stage < walk->progress->stage);
 }

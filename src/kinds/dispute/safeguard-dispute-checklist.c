@@ -350,21 +350,19 @@ has_reached (const SafeguardDisputeLog *log, guint level)
   return FALSE;
 }
 
-/* An event that is entered late can show that a stage with open items was never used. */
 static void
-add_unused_steps (const SafeguardDisputeLog *log,
-                  SafeguardDisputeStage stage,
-                  const char *because,
-                  SafeguardPlan *plan)
+add_skipped_stage (const SafeguardDisputeLog *log, guint number, SafeguardPlan *plan)
 {
   static const char *const steps[] = {"response", "outcome"};
-  g_autofree char *name
-      = stage.number > 0 ? name_section (log, stage.number) : g_strdup ("Escalation");
-  SafeguardEvent *import
-      = log->stages->len > 0 && stage.number < safeguard_dispute_log_get_last (log)->number
-            ? safeguard_imported_find (log->result)
-            : NULL;
+  static const char because[] = "The disagreement went to a later stage.";
+  SafeguardDisputeStage stage = {number, .level = number};
+  g_autofree char *name = name_section (log, number);
+  SafeguardEvent *import = number < safeguard_dispute_log_get_last (log)->number
+                               ? safeguard_imported_find (log->result)
+                               : NULL;
 
+  if (number > 1)
+    add_escalation (log, number, NULL, because, plan);
   for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
     add_item (&(Section){log, &stage, name, plan},
               (SafeguardItemParts){.id = steps[i],
@@ -372,17 +370,6 @@ add_unused_steps (const SafeguardDisputeLog *log,
                                    .state = SAFEGUARD_ITEM_STATE_NOT_NEEDED,
                                    .ended_by = get_id (import),
                                    .ended_because = because});
-}
-
-static void
-add_unused_stage (const SafeguardDisputeLog *log,
-                  SafeguardDisputeStage stage,
-                  const char *because,
-                  SafeguardPlan *plan)
-{
-  if (stage.number > 1)
-    add_escalation (log, stage.number, NULL, because, plan);
-  add_unused_steps (log, stage, because, plan);
 }
 
 static gboolean
@@ -393,35 +380,6 @@ is_ahead (const GArray *later, guint number)
       return TRUE;
 
   return FALSE;
-}
-
-static guint
-find_position (const SafeguardDisputeLog *log, SafeguardEvent *event)
-{
-  SafeguardHistory *history = log->result->context.history;
-  guint position = 0;
-
-  g_ptr_array_find ((GPtrArray *)safeguard_history_get_events (history),
-                    safeguard_history_find (history, get_id (event)), &position);
-
-  return position;
-}
-
-/* If a late entry began the return to a stage, the event that began @next used to name its items.
- */
-static void
-add_replaced_return (const SafeguardDisputeLog *log,
-                     const SafeguardDisputeStage *stage,
-                     const SafeguardDisputeStage *next,
-                     SafeguardPlan *plan)
-{
-  if (stage->is_return && !stage->is_reopened && next->level > stage->level
-      && stage->began_by != NULL && next->began_by != NULL
-      && find_position (log, next->began_by) < find_position (log, stage->began_by))
-    add_unused_stage (log,
-                      (SafeguardDisputeStage){
-                          .level = stage->level, .is_return = TRUE, .began_by = next->began_by},
-                      "The disagreement went to a later stage.", plan);
 }
 
 /* The stages so far, with any that were skipped, and then those that lie ahead. */
@@ -443,36 +401,14 @@ add_stages (const SafeguardDisputeLog *log, SafeguardPlan *plan)
         else if (log->outcome == NULL && is_ahead (later, level))
           add_escalation (log, level, NULL, NULL, plan);
         else
-          add_unused_stage (log, (SafeguardDisputeStage){level, .level = level},
-                            "The disagreement went to a later stage.", plan);
+          add_skipped_stage (log, level, plan);
       level = MAX (level, stage->level + 1);
       add_stage (log, i, plan);
-      if (i + 1 < log->stages->len)
-        add_replaced_return (log, stage, &stage[1], plan);
     }
   for (; level <= n_stages; level++)
-    if (log->outcome != NULL && log->n_after_closure > 0)
-      add_unused_stage (log, (SafeguardDisputeStage){level, .level = level},
-                        SAFEGUARD_DISPUTE_IS_CLOSED, plan);
-    else if (is_ahead (later, level))
-      {
-        add_escalation (log, level, NULL, log->outcome != NULL ? SAFEGUARD_DISPUTE_IS_CLOSED : NULL,
-                        plan);
-        if (log->n_after_closure > 0)
-          add_unused_steps (log, (SafeguardDisputeStage){level, .level = level},
-                            "This stage has not begun, because the disagreement was closed when it "
-                            "was escalated.",
-                            plan);
-      }
-  for (guint i = 0; n_stages == 0 && i < log->n_after_closure; i++)
-    add_unused_stage (log, (SafeguardDisputeStage){.level = level + i}, SAFEGUARD_DISPUTE_IS_CLOSED,
+    if (is_ahead (later, level))
+      add_escalation (log, level, NULL, log->outcome != NULL ? SAFEGUARD_DISPUTE_IS_CLOSED : NULL,
                       plan);
-  for (guint i = 0; i < log->unused_reopenings->len; i++)
-    add_unused_stage (log,
-                      (SafeguardDisputeStage){.is_return = TRUE,
-                                              .is_reopened = TRUE,
-                                              .began_by = log->unused_reopenings->pdata[i]},
-                      "There was nothing to reopen.", plan);
 }
 
 /* The last event that asked for the advice again, or NULL. For an allegation, any reopening does.
@@ -590,6 +526,19 @@ end_at_closure (SafeguardItemParts *parts, GPtrArray *out, gpointer unused)
   return TRUE;
 }
 
+/* A timescale that counts from the start of the dispute came first, even on the same day. */
+static gboolean
+started_before (const SafeguardDisputeLog *log, const SafeguardDisputeStage *stage)
+{
+  const SafeguardProceedingRuling *ruling = get_ruling (log);
+  const char *starts = safeguard_clock_get_starts (stage->clock);
+  const SafeguardActRule *act
+      = starts != NULL ? safeguard_acts_find (ruling->procedure, starts) : NULL;
+
+  return stage->clock->started.day < stage->began
+         || (act != NULL && act->role == SAFEGUARD_ACT_BEGINS && !stage->is_first);
+}
+
 /* Such as an area's own timescale for acknowledging a challenge. */
 static void
 add_other_timescales (const SafeguardDisputeLog *log, SafeguardPlan *plan)
@@ -615,8 +564,8 @@ add_other_timescales (const SafeguardDisputeLog *log, SafeguardPlan *plan)
       const SafeguardDisputeStage *stage = &g_array_index (log->stages, SafeguardDisputeStage, i);
       const SafeguardTimescaleRule *rule = stage->clock != NULL ? stage->clock->rule : NULL;
       gboolean goes_back = i + 1 < log->stages->len && stage[1].number < stage->number;
-      gboolean was_running = i > 0 && rule != NULL && stage->clock->started.day < stage->began
-                             && stage[-1].clock != stage->clock;
+      gboolean was_running
+          = i > 0 && rule != NULL && stage[-1].clock != stage->clock && started_before (log, stage);
 
       if (rule != NULL && (was_running || (goes_back && rule->holder == NULL))
           && safeguard_dispute_find_item (plan, rule->id) == NULL)
@@ -626,6 +575,7 @@ add_other_timescales (const SafeguardDisputeLog *log, SafeguardPlan *plan)
                                         .section = "Other timescales",
                                         .citations = rule->citations,
                                         .state = SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+                                        .ended_by = get_id (stage->began_by),
                                         .ended_because = "The stage's outcome has this date."});
     }
 }

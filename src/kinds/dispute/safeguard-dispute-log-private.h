@@ -71,12 +71,10 @@ typedef struct
   GHashTable *unnamed; /* the names that give only a type of agency, such as "the school" */
   const char *id, *area;
   SafeguardPolicy *policy;
-  GArray *stages;        /* of SafeguardDisputeStage, in order */
-  GArray *later;         /* of SafeguardLaterStage: where an escalation could lead, in order */
-  guint n_after_closure; /* later steps that did not reopen the dispute */
+  GArray *stages; /* of SafeguardDisputeStage, in order */
+  GArray *later;  /* of SafeguardLaterStage: where an escalation could lead, in order */
   SafeguardEvent *reopened_by;     /* the last event that reopened it; or NULL */
   SafeguardEvent *raised_again_by; /* the last "raised" that did so; or NULL */
-  GPtrArray *unused_reopenings;    /* the "reopened" events that had no effect */
   SafeguardDayNumber on, began, closed;
   const char *outcome; /* NULL while the dispute is open */
   const char *about;   /* as it was typed; or NULL */

@@ -561,19 +561,12 @@ read_event (Reader *self, SafeguardEvent *event)
       return;
     }
   follow (self, event, act);
-  if (act->role == SAFEGUARD_ACT_REOPENS && log->stages->len == n_before)
-    g_ptr_array_add (log->unused_reopenings, event);
   self->n_raised += act->role == SAFEGUARD_ACT_BEGINS;
 
   SafeguardDisputeStage *stage = get_last (log);
 
   if (stage == NULL || stage->ending != NULL)
-    {
-      log->n_after_closure += (log->outcome != NULL || stage != NULL)
-                              && (act->role == SAFEGUARD_ACT_ESCALATES
-                                  || (act->enters != SAFEGUARD_NO_STAGE && !closes));
-      return;
-    }
+    return;
   if (act->role == SAFEGUARD_ACT_BEGINS && find_actor (self, event) != NULL)
     self->raised_by = find_actor (self, event);
   if (act->role == SAFEGUARD_ACT_BEGINS || act->role == SAFEGUARD_ACT_ESCALATES
@@ -696,7 +689,6 @@ safeguard_dispute_log_new (SafeguardResult *result)
   self->unnamed = g_hash_table_new (NULL, NULL);
   self->stages = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeStage));
   self->later = g_array_new (FALSE, FALSE, sizeof (SafeguardLaterStage));
-  self->unused_reopenings = g_ptr_array_new ();
   self->id = result->context.id;
   self->area = safeguard_area_get_id (result->context.area);
   self->policy = result->context.policy;
@@ -742,7 +734,6 @@ safeguard_dispute_log_free (SafeguardDisputeLog *self)
 {
   g_array_unref (self->stages);
   g_array_unref (self->later);
-  g_ptr_array_unref (self->unused_reopenings);
   g_string_chunk_free (self->texts);
   g_hash_table_unref (self->unnamed);
   g_object_unref (self->result);

@@ -16,8 +16,10 @@
 #include "safeguard-list-private.h"
 #include "safeguard-note-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-replaced-items-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-simple-file-private.h"
+#include "safeguard-stage-private.h"
 #include "safeguard-summary-rows-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-text-reading-private.h"
@@ -632,6 +634,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   safeguard_dispute_ask_about_old_risk (log, plan);
   safeguard_dispute_warn_of_early_entry (log, plan);
   safeguard_text_danger_propose (context, plan, IMMEDIATE_RISK_ENDED);
+  safeguard_replaced_items_propose (plan);
 }
 
 /* --- steps */
@@ -667,6 +670,33 @@ add_escalation (SafeguardResult *result,
   safeguard_result_add_step (result, out, fields, step);
   if (ruling->progress->at_risk && to == safeguard_dispute_find_senior_stage (ruling))
     g_ptr_array_insert (out, 0, g_ptr_array_steal_index (out, out->len - 1));
+}
+
+/* A child who is at risk does not wait for the stages, even if the area's process has no shortcut.
+ */
+static void
+add_senior_escalation (SafeguardResult *result, SafeguardProceedingRuling *ruling, GPtrArray *out)
+{
+  const SafeguardProgress *progress = ruling->progress;
+  int senior = safeguard_dispute_find_senior_stage (ruling);
+
+  if (!progress->at_risk || progress->outcome != NULL || senior <= progress->stage)
+    return;
+
+  const SafeguardStageRule *stage
+      = safeguard_procedure_get_stage (ruling->procedure, (guint)senior);
+
+  if (out->len > 0 && g_strcmp0 (safeguard_next_step_get_to (out->pdata[0]), stage->id) == 0)
+    return;
+
+  SafeguardDayNumber today = result->context.at.day;
+  const char *gap = NULL;
+  g_autofree const char **holders = safeguard_stage_rule_list_holders (stage, today, &gap);
+  g_autoptr (SafeguardNextStep) step = safeguard_next_step_new (
+      ruling->procedure, safeguard_acts_find (ruling->procedure, "escalated"), stage, holders,
+      today, SAFEGUARD_STEP_ANSWER_OPEN);
+
+  add_escalation (result, ruling, step, out);
 }
 
 static gboolean
@@ -711,6 +741,8 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
       else
         safeguard_acts_add_step (result, out, type, step);
     }
+  if (ruling != NULL)
+    add_senior_escalation (result, ruling, out);
   if (needs_raising (context))
     safeguard_acts_add_step (result, out, RAISED, NULL);
   if (ruling != NULL && ruling->progress->outcome != NULL

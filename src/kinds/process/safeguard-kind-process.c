@@ -11,6 +11,7 @@
 #include "safeguard-process-opening-private.h"
 #include "safeguard-process-restarts-private.h"
 #include "safeguard-process-rounds-private.h"
+#include "safeguard-replaced-items-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-unused-acts-private.h"
 #include "safeguard-unused-events-private.h"
@@ -535,6 +536,53 @@ find_next_act (SafeguardProceedingRuling *ruling)
   return waiting;
 }
 
+/* NULL if @act is not on the checklist. */
+static const SafeguardItemParts *
+find_item (const SafeguardPlan *plan, const SafeguardActRule *act)
+{
+  for (guint i = 0; i < plan->items->len; i++)
+    if (g_str_equal (safeguard_checklist_item_get_id (plan->items->pdata[i]), act->id))
+      return safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+  return NULL;
+}
+
+/* Whether the process has moved on without one of @acts. */
+static gboolean
+has_passed_over (const SafeguardPlan *plan, const SafeguardProcedure *procedure, const GArray *acts)
+{
+  for (guint i = 0; i < acts->len; i++)
+    {
+      const SafeguardItemParts *item = find_item (
+          plan, safeguard_procedure_get_act (procedure, g_array_index (acts, guint, i)));
+
+      if (item != NULL
+          && (item->state == SAFEGUARD_ITEM_STATE_NOT_RECORDED
+              || item->state == SAFEGUARD_ITEM_STATE_NOT_NEEDED))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* The first step that would wait for ever, or NULL. */
+static const SafeguardActRule *
+find_stranded_act (const SafeguardPlan *plan, const SafeguardProceedingRuling *ruling)
+{
+  for (guint i = 0; i < ruling->progress->n_acts; i++)
+    {
+      const SafeguardActRule *act = safeguard_procedure_get_act (ruling->procedure, i);
+      const SafeguardItemParts *item = find_item (plan, act);
+
+      if (item != NULL && item->state == SAFEGUARD_ITEM_STATE_LATER
+          && (has_passed_over (plan, ruling->procedure, act->after)
+              || has_passed_over (plan, ruling->procedure, act->expects)))
+        return act;
+    }
+
+  return NULL;
+}
+
 /* An open process always has a step, even if its pack requires none of the possible ones. */
 static void
 ensure_open_item (SafeguardPlan *plan, SafeguardProceedingRuling *ruling)
@@ -545,6 +593,13 @@ ensure_open_item (SafeguardPlan *plan, SafeguardProceedingRuling *ruling)
 
   const SafeguardActRule *act = find_next_act (ruling);
 
+  /* A step that the checklist asks for comes before an optional one. */
+  if (act == NULL || find_item (plan, act) == NULL)
+    {
+      const SafeguardActRule *stranded = find_stranded_act (plan, ruling);
+
+      act = stranded != NULL ? stranded : act;
+    }
   if (act == NULL)
     return;
   for (guint i = plan->items->len; i-- > 0;)
@@ -685,6 +740,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   safeguard_imported_end_stages (plan, peek_ruling (result));
   propose_danger (context, plan);
   safeguard_text_danger_propose (context, plan, RISK_ENDED);
+  safeguard_replaced_items_propose (plan);
 }
 
 static void

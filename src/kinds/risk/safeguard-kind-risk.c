@@ -4,6 +4,7 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-acts-private.h"
 #include "safeguard-listing-private.h"
+#include "safeguard-replaced-items-private.h"
 #include "safeguard-risk-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-unused-events-private.h"
@@ -541,6 +542,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
 
   without_notes.notes = NULL;
   safeguard_text_danger_propose (&without_notes, plan, types[NO_DANGER].id);
+  safeguard_replaced_items_propose (plan);
 }
 
 static void
