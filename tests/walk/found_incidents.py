@@ -9,6 +9,8 @@ FOUND = {
     'steps are in order of time': [
         (ADOPTED, 'incident', 'authority-aware 2027-01-06, publication-withheld 2027-01-23 reason=Agreed, '
          'notification-sent 2027-01-24')],
+    'nothing that is done is still asked for': [
+        (KENT, 'incident', 'authority-aware 2027-02-13 time=12:00, notification-sent 2027-02-13 time=09:15')],
     'a process can reach its end': [
         (CHESHIRE, 'incident', 'authority-aware 2026-11-06, imported 2026-11-15 stage=publication, '
          'case-review-form-submitted 2026-11-19, notification-sent 2026-12-18, no-review-decided 2026-12-18'),
@@ -35,6 +37,8 @@ FOUND = {
          'abuse-or-neglect-known-or-suspected=yes, review-closed 2026-11-27, notification-sent 2026-12-01, '
          'reopened 2026-12-02')],
     'an item ends for a reason': [
+        (KENT, 'incident', 'authority-aware 2027-02-13 time=12:00, notification-sent 2027-02-13 time=09:15, '
+         'notification-sent 2027-02-13 time=16:00'),
         (RUTLAND, 'incident', 'authority-aware 2026-10-11, review-closed 2026-12-28, local-review-decided 2026-12-31, '
          'publication-withheld 2027-01-04 reason=Agreed'),
         (STOCKPORT, 'incident', 'authority-aware 2027-01-03, rapid-review-sent 2027-01-31, review-closed 2027-02-02'),

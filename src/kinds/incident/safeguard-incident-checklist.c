@@ -388,18 +388,17 @@ static gboolean
 was_done_too_early (const SafeguardIncidentPlan *self, const SafeguardItemParts *item)
 {
   const SafeguardClock *clock = item->clock;
+  SafeguardMoment none = SAFEGUARD_MOMENT_NONE, first, last;
 
   if (clock == NULL || clock->rule->before || item->done == 0 || item->subject != NULL)
     return FALSE;
+  if (clock->circumstances == NULL
+      || safeguard_circumstances_find_met (clock->circumstances, clock->rule, &none, &first, &last)
+             == 0)
+    first = safeguard_moment_from_day (item->done);
 
-  SafeguardEvent *notice
-      = safeguard_incident_history_find_death_notice (self->result, clock->rule->id);
-  SafeguardDayNumber done = item->done;
-
-  if (notice != NULL && safeguard_review_group_has ("for-each-death", clock->rule->id))
-    done = MIN (done, safeguard_event_peek_moment (notice)->day);
-
-  return done < clock->started.day && clock->dates.met.day != done;
+  return safeguard_moment_compare (&first, &clock->started) < 0
+         && safeguard_moment_compare (&first, &clock->dates.met) != 0;
 }
 
 /* An act shows only one of its timescales, and a duty can outlast its step. */

@@ -479,19 +479,20 @@ has_event (const SafeguardContext *context, const char *type)
   return FALSE;
 }
 
-/* The date of the first event of @type, or 0. */
-static SafeguardDayNumber
-find_first_date (const SafeguardContext *context, const char *type)
+/* When the first event of @type happened, or NULL. */
+static const SafeguardMoment *
+find_first_time (const SafeguardContext *context, const char *type)
 {
   const GPtrArray *events = safeguard_history_get_events (context->history);
-  SafeguardDayNumber first = 0;
+  const SafeguardMoment *first = NULL;
 
   for (guint i = 0; i < events->len; i++)
     {
-      SafeguardDayNumber date = safeguard_event_peek_moment (events->pdata[i])->day;
+      const SafeguardMoment *time = safeguard_event_peek_moment (events->pdata[i]);
 
-      if (is_type (events->pdata[i], type) && (first == 0 || date < first))
-        first = date;
+      if (is_type (events->pdata[i], type)
+          && (first == NULL || safeguard_moment_compare (time, first) < 0))
+        first = time;
     }
 
   return first;
@@ -515,9 +516,10 @@ warn_of_impossible_dates (SafeguardResult *result, SafeguardSummaryParts *parts)
 
   for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
     {
-      SafeguardDayNumber second = find_first_date (context, pairs[i].second);
+      const SafeguardMoment *first = find_first_time (context, pairs[i].first);
+      const SafeguardMoment *second = find_first_time (context, pairs[i].second);
 
-      if (second != 0 && second < find_first_date (context, pairs[i].first))
+      if (first != NULL && second != NULL && safeguard_moment_compare (second, first) < 0)
         safeguard_summary_add_notice (
             parts,
             import != NULL && is_type (import, pairs[i].second)
