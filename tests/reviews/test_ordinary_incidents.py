@@ -360,6 +360,16 @@ class StepsOutOfOrder(unittest.TestCase):
         found = result(LOCAL + [('2025-07-01', 'publication-withheld', {'reason': 'To protect a sibling.'})])
         self.assertEqual(states(found, 'local-review-published'), ['not-needed'])
 
+    def test_a_duty_to_notify_ofsted_ends_with_a_reason(self):
+        died = [START[0], ('2025-01-20', 'facts', {'child_died': True, 'looked_after': True})]
+        for more, state in ([], 'due'), ([('2025-01-21', 'facts', {'looked_after': False})], 'not-needed'):
+            self.assertEqual(states(result(died + more, '2025-01-22'), 'secretary-of-state-and-ofsted-notified'),
+                             [state])
+
+    def test_a_record_that_starts_with_its_closure_still_needs_the_review(self):
+        found = result([('2025-01-21', 'review-closed')] + NOTIFIED, '2025-01-23')
+        self.assertIn('rapid-review-sent', open_acts(found))
+
     def test_retracted_facts_are_not_the_first_report(self):
         later = [('2025-01-22', 'notification-sent'), ('2025-01-23', 'facts', HARM)] + MET
         record = make(START[:1])

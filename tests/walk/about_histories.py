@@ -100,6 +100,10 @@ def a_more_serious_fact_never_lowers_the_urgency(history: History) -> Faults:
         is_question = history.result.summary.headline.startswith('Find out')
         # A new fact also settles a doubtful decision, and the duties get their due dates back.
         is_question |= any(step.checklist_id == 'contradicted-decision' for step in history.result.summary.steps[:1])
+        # If the notification is then overdue, the death is not recent, so its joint response is checked today.
+        is_question |= bool(after) and rank(after) >= 2 and any(
+            step.checklist_id == 'contradicted-decision' for step in history.result.summary.steps) and any(
+            clock.id == 'notify-panel' and clock.overdue for clock in after.result.due)
         if after and (rank(after) < rank(history) and not is_question or 'immediate' in fact
                       and not after.result.summary.danger):
             yield fact, f'"{history.result.summary.headline}" became "{after.result.summary.headline}"'

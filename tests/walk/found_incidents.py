@@ -36,7 +36,18 @@ FOUND = {
         (RUTLAND, 'incident', 'authority-aware 2026-11-12, facts 2026-11-12 child-seriously-harmed=yes in-area=yes '
          'abuse-or-neglect-known-or-suspected=yes, review-closed 2026-11-27, notification-sent 2026-12-01, '
          'reopened 2026-12-02')],
+    'a more serious fact never lowers the urgency': [
+        (KENT, 'incident', 'authority-aware 2027-01-27, facts 2027-01-27 abuse-or-neglect-known-or-suspected=yes '
+         'in-area=yes child-died=yes, criteria-not-met 2027-02-10')],
     'an item ends for a reason': [
+        (CHESHIRE, 'incident', 'authority-aware 2026-11-16, notification-sent 2026-11-26, '
+         'rapid-review-sent 2026-11-23'),
+        (STOCKPORT, 'incident', 'authority-aware 2020-02-03, notification-sent 2020-02-10, '
+         'rapid-review-sent 2020-02-08'),
+        (SALFORD, 'incident', 'authority-aware 2027-01-08, learning-review-commissioned 2027-02-01, '
+         'action-plan-agreed 2027-01-31'),
+        (KENT, 'incident', 'authority-aware 2027-01-31, facts 2027-02-01 child-died=yes looked-after=yes, '
+         'facts 2027-02-06 looked-after=no'),
         (KENT, 'incident', 'authority-aware 2027-02-13 time=12:00, notification-sent 2027-02-13 time=09:15, '
          'notification-sent 2027-02-13 time=16:00'),
         (RUTLAND, 'incident', 'authority-aware 2026-10-11, review-closed 2026-12-28, local-review-decided 2026-12-31, '

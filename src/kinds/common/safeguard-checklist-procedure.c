@@ -149,6 +149,14 @@ mark_stages (Walk *walk)
 
   for (guint i = 0; i < progress->visits->len; i++)
     walk->visited[g_array_index (progress->visits, SafeguardVisit, i).stage] = TRUE;
+  /* A review's stage also counts if it began out of order, or after closure. */
+  for (guint i = 0; SAFEGUARD_IS_REVIEW_RULING (walk->ruling) && i < progress->n_acts; i++)
+    {
+      int stage = safeguard_procedure_get_act (walk->procedure, i)->enters;
+
+      if (progress->counts[i] > 0 && stage != SAFEGUARD_NO_STAGE)
+        walk->visited[stage] = TRUE;
+    }
   if (current == SAFEGUARD_NO_STAGE && progress->outcome == NULL)
     current
         = safeguard_progress_find_next_stage (progress, walk->procedure, &walk->ruling->parties);
@@ -477,7 +485,7 @@ is_behind (const Walk *walk, const SafeguardActRule *act)
   const GArray *visits = walk->progress->visits;
   int section = find_section (walk, act);
 
-  return section != SAFEGUARD_NO_STAGE && walk->visited[section]
+  return section != SAFEGUARD_NO_STAGE && walk->visited[section] && visits->len > 0
          && g_array_index (visits, SafeguardVisit, visits->len - 1).stage != (guint)section;
 }
 

@@ -148,9 +148,16 @@ safeguard_incident_end_item (const SafeguardIncidentPlan *self, const char *id, 
 
 /* --- the procedure */
 
+/* A stage also counts if it began out of order, or after closure. */
 static gboolean
-has_visited (const SafeguardProgress *progress, int stage)
+has_begun (const SafeguardIncidentPlan *self, int stage)
 {
+  const SafeguardProgress *progress = self->process->progress;
+
+  for (guint i = 0; i < progress->n_acts; i++)
+    if (progress->counts[i] > 0
+        && safeguard_procedure_get_act (self->process->procedure, i)->enters == stage)
+      return TRUE;
   for (guint i = 0; i < progress->visits->len; i++)
     if ((int)g_array_index (progress->visits, SafeguardVisit, i).stage == stage)
       return TRUE;
@@ -329,7 +336,7 @@ add_stage_work (const SafeguardIncidentPlan *self, const SafeguardActRule *act)
   gboolean begins = act->enters == position && stage->when != NULL && is_chosen (self, position);
   gboolean is_left_over = follows_completed_review (self, position);
 
-  if (position != 0 && !begins && !is_left_over && !has_visited (progress, position)
+  if (position != 0 && !begins && !is_left_over && !has_begun (self, position)
       && !was_skipped (self, act, position))
     return;
 
@@ -427,6 +434,36 @@ add_other_duties (const SafeguardIncidentPlan *self)
           && safeguard_incident_find_item (self, clock->rule->id) == NULL)
         safeguard_checklist_add_clock (self->result, clock, NULL, word_as_act, (gpointer)self,
                                        self->plan->items);
+    }
+}
+
+/* A duty to report a death stays on the checklist if later facts rule it out. */
+static void
+add_ended_duties (const SafeguardIncidentPlan *self)
+{
+  const SafeguardReviews *reviews = self->rapid->reviews;
+
+  for (guint i = 0; i < reviews->criteria->len; i++)
+    {
+      const SafeguardCriterion *criterion = reviews->criteria->pdata[i];
+      const SafeguardTimescaleRule *rule
+          = !criterion->rapid_review && criterion->clocks != NULL && criterion->clocks[0] != NULL
+                ? safeguard_timescales_find (reviews->timescales, criterion->clocks[0], NULL)
+                : NULL;
+      const SafeguardActRule *act
+          = rule != NULL && rule->met_by[0] != NULL
+                ? safeguard_acts_find (self->process->procedure, rule->met_by[0])
+                : NULL;
+
+      if (act == NULL || self->incident->states[i] == SAFEGUARD_ROW_STATE_YES
+          || safeguard_incident_find_item (self, act->id) != NULL
+          || !safeguard_incident_history_once_met (self->result, criterion))
+        continue;
+      safeguard_incident_add_step (
+          self, act->id, 0,
+          (SafeguardItemParts){act->id, act->name, .state = SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+                               .act = act->id, .citations = act->citations,
+                               .ended_because = "The recorded facts no longer call for this."});
     }
 }
 
@@ -626,7 +663,10 @@ safeguard_incident_fill_plan (SafeguardPlan *plan)
     add_process (&self);
   add_other_duties (&self);
   if (self.process != NULL)
-    safeguard_incident_fit_local_dates (&self);
+    {
+      add_ended_duties (&self);
+      safeguard_incident_fit_local_dates (&self);
+    }
   safeguard_incident_propose_further_deaths (&self);
   for (guint i = 0; i < plan->items->len; i++)
     finish_item (&self, plan->items->pdata[i]);

@@ -37,6 +37,9 @@ gboolean safeguard_incident_history_has_later_death (SafeguardResult *result,
 gboolean safeguard_incident_history_is_reviewed (SafeguardResult *result);
 /* Whether any entry reported the fact @id, even if a later one denied it. */
 gboolean safeguard_incident_history_once_had (SafeguardResult *result, const char *id);
+/* Whether each fact that @criterion needs has been reported, even if a later entry denied it. */
+gboolean safeguard_incident_history_once_met (SafeguardResult *result,
+                                              const SafeguardCriterion *criterion);
 /* Whether a death was reported after the notification, and the facts do not show one now. */
 gboolean safeguard_incident_history_had_later_death (SafeguardResult *result);
 /* For each immediate action, whether the facts called for it after any entry. (transfer full) */

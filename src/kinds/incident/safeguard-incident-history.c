@@ -1181,6 +1181,21 @@ safeguard_incident_history_once_had (SafeguardResult *result, const char *id)
 }
 
 gboolean
+safeguard_incident_history_once_met (SafeguardResult *result, const SafeguardCriterion *criterion)
+{
+  const History *self = get_history (result);
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (self->reviews->vocabulary);
+  g_autofree SafeguardMatch *match = g_malloc0 (safeguard_table_get_match_size (criterion->table));
+  const SafeguardIncidentReport *report;
+
+  for (guint i = 0; (report = get_report (self, i)) != NULL; i++)
+    safeguard_facts_set_flag (facts, (guint)report->said->fact, TRUE, NULL);
+  safeguard_table_match (criterion->table, facts, match);
+
+  return safeguard_match_get_state (match, 0) == SAFEGUARD_ROW_STATE_YES;
+}
+
+gboolean
 safeguard_incident_history_had_later_death (SafeguardResult *result)
 {
   const History *self = get_history (result);
