@@ -14,18 +14,22 @@
 #define DESCRIPTION "(?:(?!(?:and|or|but|when|since|so|after|anything|please)\\b)[\\w'’]+ ){0,4}"
 #define OTHER_MESSAGES "(?:(?:,| or| and)(?: to| by)? " MESSAGE "){0,3}"
 #define TRIED "(?:texted|messaged|e-?mailed|written to|left (?:\\w+ ){1,2}(?:messages?|voicemails?))"
+#define ADULT "(?<!at |in |after |from |near )(?:(?:step-?|grand)?(?:mum|mom|mother|dad|father|parents?)|gran|nan|grandma|carers?|family|" \
+              "landlord|school|gp|surgery|police|housing|agency|worker|social care|health visitor|camhs)"
+#define IS "(?:(?:'|’)(?:s|re))?(?: (?:is|are|was|were|has|have|still|now))* "
+/* In "I texted mum but he is not responding", "he" is somebody else. */
+#define SAME_PERSON "(?!.{0,20}\\b(?:(?:mum|mom|mother),? (?:but|and) he|(?:dad|father),? (?:but|and) she)\\b)"
 
 static SafeguardPattern no_reply = {"(?|"
-    "(?<blank>" SILENT " (?:to |on |by |via |(?<=answer |answers |answered |answering ))" DESCRIPTION MESSAGE OTHER_MESSAGES ")|"
-    "(?<blank>" TRIED " (?:[\\w'’]+,? ){0,3}(?:but|and) (?:[\\w'’]+ ){1,3}" SILENT ")(?= *(?:[.;!?\\n]|$)))"};
+    "(?:" ADULT IS ")?(?<blank>" SILENT " (?:to |on |by |via |(?<=answer |answers |answered |answering ))" DESCRIPTION MESSAGE OTHER_MESSAGES ")|"
+    "(?<blank>" TRIED SAME_PERSON " (?:[\\w'’]+,? ){0,3}(?:but|and)(?: (?:(?:the|his|her|their) )?" ADULT "| s?he| they)?" IS SILENT ")"
+    "(?= *(?:[.;!?\\n]|$)))"};
 
-/* A call or a request can also be spoken to a child who is there. So the words must name a way of
+/* A call or a request can also be spoken to a child who is there. So each phrase must name a way of
  * getting in touch, or an adult or agency as the one who is silent. */
 static SafeguardPattern at_a_distance = {
     "text(?:s|ed)?|messag(?:es?|ed)|msgs?|e-?mail\\w*|voicemails?|letters?|written to|whatsapps?|(?:tele)?phone\\w*|mobile|"
-    "correspondence|referrals?|invit\\w*|attempts (?:to|at) (?:contact|reach)|"
-    "(?:mum|mom|mother|dad|father|parents?|carers?|family|landlord|school|gp|surgery|police|housing|agency|worker|social care)"
-    "(?: (?:is|are|was|were|has|have|still))* " SILENT};
+    "correspondence|referrals?|invit\\w*|attempts (?:to|at) (?:contact|reach)|" ADULT IS SILENT};
 
 /* No list has every goodbye or threat, so anything that someone else has said or written counts. */
 static SafeguardPattern reported_words = {
@@ -62,10 +66,26 @@ matches (SafeguardPattern *pattern, const char *text)
   return g_match_info_matches (match);
 }
 
+static gboolean
+is_about_messages (const char *text)
+{
+  gboolean is_found = FALSE;
+
+  SAFEGUARD_MATCH_FOREACH (match, &no_reply, text)
+    {
+      g_autofree char *phrase = g_match_info_fetch (match, 0);
+
+      if (!matches (&at_a_distance, phrase))
+        return FALSE;
+      is_found = TRUE;
+    }
+  return is_found;
+}
+
 char *
 safeguard_words_blank_no_reply (const char *text)
 {
-  if (!matches (&no_reply, text) || !matches (&at_a_distance, text))
+  if (!is_about_messages (text))
     return NULL;
 
   g_autofree char *rest = safeguard_pattern_blank (&everyday_words, text);

@@ -101,6 +101,21 @@ class NoReply(unittest.TestCase):
             self.assertTrue(first_concern(text).danger, text)
         self.assertFalse(first_concern('Dad is still not responding to calls.').danger)
 
+    def test_a_message_to_someone_else_does_not_explain_a_silent_child(self):
+        for text in ('Ben was hit by a ball and is not responding to my calls. I phoned mum.',
+                     'He vaped something and is unresponsive to our calls. Mum is not answering her phone.',
+                     'He dropped his phone, fell over and is unresponsive to requests.',
+                     'Tom fell off the climbing frame at school not responding to calls.',
+                     'Ben was hit by a ball. I have texted mum but Ben is not responding.',
+                     'Ben was hit by a ball. I have texted mum but he is not responding.'):
+            with self.subTest(text):
+                self.assertTrue(first_concern(text).danger)
+        for text in ("Mum's not responding to calls.", 'Stepdad is not responding to calls.',
+                     'CAMHS are not responding to requests.', 'I have texted mum but she is not responding.',
+                     'Emailed twice but the school is still not responding.'):
+            with self.subTest(text):
+                self.assertFalse(first_concern(text).danger)
+
     def test_a_goodbye_or_threat_can_be_in_any_words(self):
         for text in ('She left a note for her mum and is not responding to calls.',
                      'She said she wants it all to stop, and is not responding to messages.',
