@@ -189,6 +189,14 @@ is_protection (SafeguardDuty *duty)
   return duty != NULL && strcmp (safeguard_duty_get_id (duty), SAFEGUARD_DUTY_PROTECTION) == 0;
 }
 
+/* In a stored record, the task of calling 999 outlasts another person's judgement. */
+static gboolean
+is_open_emergency (SafeguardConcern *concern, const Decision *one)
+{
+  return is_protection (one->duty) && concern->history != NULL
+         && !concern->history->is_answered (one->judgement, concern->history->data);
+}
+
 static void
 take (SafeguardLevelRuling *self, SafeguardConcern *concern, const Decision *one, GSList **staying)
 {
@@ -236,7 +244,7 @@ safeguard_level_ruling_take_judgements (SafeguardLevelRuling *self,
           && is_highest_level (one->judgement, self->thresholds)
           && strcmp (safeguard_duty_get_id (one->duty), SAFEGUARD_DUTY_POSSIBLE_HARM) == 0)
         one->duty = safeguard_duties_find (self->thresholds->duties, SAFEGUARD_DUTY_CHILD_IN_NEED);
-      if (!is_replaced (later, one))
+      if (!is_replaced (later, one) || is_open_emergency (concern, one))
         take (self, concern, one, staying);
       if (!has_duty_too)
         remember (later, one);

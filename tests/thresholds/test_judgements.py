@@ -73,6 +73,8 @@ class JudgementsTest(unittest.TestCase):
                 ([signs, judge('section-47', signs=['abuse']), judge('early-help', 11, signs=['neglect'])],
                  'refer-now'),
                 ([danger], 'emergency'),
+                ([judge('immediate-protection', by='nurse'), judge('section-17', 11)], 'emergency'),
+                ([judge('immediate-protection', by='nurse'), judge('section-47', 11, 'nurse')], 'refer-now'),
                 ([danger, {'at': '2026-12-10', 'immediate-danger': False}], 'refer-now')):
             self.assertEqual(summarise(NEED, *events).action, action, events)
 
