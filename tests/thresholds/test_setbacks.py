@@ -212,6 +212,13 @@ class CareDeadlines(unittest.TestCase):
         self.assertEqual([case.tasks[name].state for name in ('placement-plan', 'care-plan')], ['due', 'due'])
         self.assertEqual(case.add('placement-made').on('2025-04-02').tasks['placement-plan'].state, 'overdue')
 
+    def test_another_placement_replaces_a_placement_plan_only_if_it_is_in_time(self):
+        for day, expected in (('2025-03-10', [('2025-03-17', 'due')]),
+                              ('2025-03-11', [('2025-03-10', 'overdue'), ('2025-03-18', 'due')])):
+            case = placed_live().on(day).add('placement-made')
+            self.assertEqual([(str(item.due), item.state) for item in case.result.checklist
+                              if item.id.startswith('placement-plan') and item.state != 'not-needed'], expected)
+
     def test_leaving_care_is_assessed_three_months_after_turning_16(self):
         case = placed_live(date_of_birth='2009-09-10')
         self.assertNotIn('leaving-care-assessment', case.on('2025-09-09').tasks)
