@@ -51,6 +51,14 @@ class Transfer(Case):
             moved.add('initial-conference-held')
             self.assertNotIn('transfer-in-conference', due(moved))
 
+    def test_a_plan_made_on_the_day_of_the_move_still_needs_the_new_councils_conference(self):
+        record = make('initial-conference-held 12-01, transferred-out 12-01, strategy-discussion 12-01')
+        self.assertEqual(due(record)['conference-elsewhere'], '2026-12-22')
+        moved = KENT.transfer(make('child-protection-plan-began 12-01'), at='2026-12-01')
+        self.assertEqual(states(moved)['transfer-in-conference'], 'due')
+        moved.add('initial-conference-held', at='2026-12-01')
+        self.assertEqual(states(moved)['transfer-in-conference'], 'done')
+
     def test_a_keeper_from_before_the_move_is_not_given_an_earlier_report(self):
         record = make('imported 09-06 stage=child-in-need-plan, facts 11-02 record-keeper=teacher '
                       'child-protection-plan=yes mental-health-problems-in-the-family=yes, '

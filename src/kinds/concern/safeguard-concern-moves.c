@@ -190,8 +190,8 @@ join_departure (const SafeguardNode *rule, GPtrArray *entries, guint place)
     }
 }
 
-/* A departure can be entered after its transfer. This puts it first, and returns the transfer's new
- * place. */
+/* A departure can be entered after its transfer. This moves it back to its own date, and returns
+ * the transfer's new place. */
 static guint
 gather_departures (const SafeguardNode *rule, GPtrArray *entries, guint place)
 {
@@ -200,10 +200,16 @@ gather_departures (const SafeguardNode *rule, GPtrArray *entries, guint place)
   for (guint i = place + 1; i < entries->len; i++)
     {
       const SafeguardCaseEntry *entry = entries->pdata[i];
+      guint own_place = place;
 
-      if (entry->at.day < day
-          && safeguard_casework_list_has (safeguard_node_get (rule, "departures"), entry->type))
-        g_ptr_array_insert (entries, (int)place++, g_ptr_array_steal_index (entries, i));
+      if (entry->at.day >= day
+          || !safeguard_casework_list_has (safeguard_node_get (rule, "departures"), entry->type))
+        continue;
+      while (own_place > 0
+             && ((SafeguardCaseEntry *)entries->pdata[own_place - 1])->at.day > entry->at.day)
+        own_place--;
+      g_ptr_array_insert (entries, (int)own_place, g_ptr_array_steal_index (entries, i));
+      place++;
     }
   return place;
 }
