@@ -58,10 +58,8 @@ void safeguard_link_index_add (GHashTable *index, const char *key, gpointer valu
 SafeguardAreaRecord *safeguard_area_record_copy (SafeguardAreaRecord *self, guint n_events);
 const GPtrArray *safeguard_linked_record_get_events (SafeguardLinkedRecord *self);
 const GPtrArray *safeguard_linked_record_get_entries (SafeguardLinkedRecord *self);
-/* These return NULL if there is none. */
+/* Returns NULL if there is none. */
 SafeguardLinkedEntry *safeguard_linked_record_find (SafeguardLinkedRecord *self, const char *id);
-SafeguardLinkedEntry *safeguard_linked_record_find_origin (SafeguardLinkedRecord *self,
-                                                           const char *origin);
 /* The entries that may be the same as @entry, which is in another record. The latest is first.
  * Only their content can confirm those that have another origin. (transfer container) */
 GPtrArray *safeguard_linked_record_list_copies (SafeguardLinkedRecord *self,

@@ -239,12 +239,6 @@ safeguard_linked_record_find (SafeguardLinkedRecord *self, const char *id)
   return id != NULL ? g_hash_table_lookup (update_indexes (self)->by_id, id) : NULL;
 }
 
-SafeguardLinkedEntry *
-safeguard_linked_record_find_origin (SafeguardLinkedRecord *self, const char *origin)
-{
-  return g_hash_table_lookup (update_indexes (self)->by_origin, origin);
-}
-
 gboolean
 safeguard_linked_entry_shares_origin (const SafeguardLinkedEntry *self,
                                       const SafeguardLinkedEntry *other)
@@ -332,7 +326,8 @@ safeguard_linked_record_list_about (SafeguardLinkedRecord *self,
 char *
 safeguard_linked_record_make_id (SafeguardLinkedRecord *self, const SafeguardLinkedEntry *entry)
 {
-  const SafeguardLinkedEntry *last = safeguard_linked_record_find_origin (self, entry->origin);
+  const SafeguardLinkedEntry *last
+      = g_hash_table_lookup (update_indexes (self)->by_origin, entry->origin);
   guint counter = last != NULL && last->is_copy
                       ? (guint)g_ascii_strtoull (strrchr (last->id, '.') + 1, NULL, 10) + 1
                       : 0;
