@@ -6,17 +6,14 @@ import collections
 import itertools
 import re
 from dataclasses import replace
-from typing import Any
 
 import safeguard
 from history import CASES, History, KINDS, OPEN
 from invariants import Faults, SKIPPED, duties, invariant, without_numbers
+from late_entries import RESPONSES, has_another_form
 from user import RECURRING, do_item, finish
 
-RESPONSES = ('refer', 'weigh-harm', 'call-social-care', 'update-social-worker', 'strategy-discussion', 'decide-on-harm',
-             'check-note')
 MOVES = ('handover-', 'conference-elsewhere', 'take-over')
-FIRST_HELP = ('begin-early-help', 'decide-response', 'ask-about-help')
 STARTED_BY_TIME = ('find-child', 'assessment/overrun', 'manager-review/delay', 'confirm-legal-basis')
 OUTLAST_CLOSURE = ('follow-up-declined', 'act-on-worse-review',
                    'chase-service', 'find-other-help', 'plan-leaving-hospital', 'child-abroad',
@@ -25,7 +22,8 @@ OUTLAST_CLOSURE = ('follow-up-declined', 'act-on-worse-review',
                    'lado-informed', 'chase-referral', 'ask-housing', 'safe-bed', 'find-carer', 'refer-to-marac',
                    'accommodate-unaccompanied-child', 'national-referral-mechanism', 'prevent-referral',
                    'refer-eating-disorder', 'tell-adult-social-care', 'plan-discharge', 'still-missing',
-                   'ask-about-channel', 'report-private-fostering')
+                   'ask-about-channel', 'report-private-fostering', 'report-online-abuse', 'missing-from-school',
+                   'return-home-interview')
 
 
 @invariant(*(kind for kind in KINDS if kind != 'concern'))
@@ -242,35 +240,6 @@ def a_precaution_leaves_the_headline_to_urgent_work(history: History) -> Faults:
             yield without_numbers(ids[0]), f'comes before {item.id}'
 
 
-def has_another_form(old: Any, history: History) -> bool:
-    """An earlier entry can start the same work sooner, or change which response a report needs."""
-    step = old.id.partition('@')[0]
-    was_open = {item.id for item in replace(history, entries=history.entries[:-1]).result.checklist
-                if item.state in OPEN}
-    for item in history.result.checklist:
-        if item.id.partition('@')[0] == step and (item.state in OPEN or item.id not in was_open):
-            return True
-        if step in RESPONSES and item.started_by == old.started_by and item.id.startswith(RESPONSES) \
-                and item.state in OPEN and item.urgency in ('now', 'today', old.urgency):
-            return True
-        # Social care already has a contact, so it must decide today, and there is nobody else to refer to.
-        if step == 'refer' and item.id == f'contact-decision@{history.entries[-1].id}' and item.urgency == 'today':
-            return True
-        if step in FIRST_HELP and item.id == f'consider-need@{old.started_by}':
-            return True
-        # A child who already has a protection plan has a review conference instead.
-        if step == 'initial-conference' and item.id.startswith(('first-review-conference@', 'review-conference@')) \
-                and item.state in OPEN and item.started_by == history.entries[-1].id:
-            return True
-    # A first entry that reports nothing only asks why the record was opened, and an earlier import says why.
-    if step in ('find-out', 'decide-response') and history.entries[-1].act == 'imported':
-        first = history.events[0]
-        if old.started_by == first['id'] and first['type'] == 'facts' and 'yes' not in first.values():
-            return True
-    # The doubt about an enquiry came from an answer that now belongs to an earlier episode.
-    return step == 'manager-review/grounds' and history.entries[-1].act in ('case-closed', 'no-further-action')
-
-
 @invariant()
 def an_item_ends_for_a_reason(history: History) -> Faults:
     # Like a correction, naming the kind of a dispute that was never raised replaces the process that was assumed.
@@ -283,6 +252,10 @@ def an_item_ends_for_a_reason(history: History) -> Faults:
     # An entry with an earlier date can change the stage that later entries were made in, and so their tasks.
     is_backdated = history.kind == 'concern' and any(event['at'][:10] > history.events[-1]['at'][:10]
                                                      for event in history.events)
+    # So can a strategy discussion that is entered after the same day's conference, because it is read first.
+    is_backdated |= history.entries[-1].act == 'strategy-discussion' and any(
+        (event['type'], event['at'][:10]) == ('initial-conference-held', history.events[-1]['at'][:10])
+        for event in history.events)
     for old in replace(history, entries=history.entries[:-1]).result.checklist:
         new = after.get(old.id)
         # The new council's copy does not have the previous council's side of the move, or a move that was undone.
@@ -292,7 +265,11 @@ def an_item_ends_for_a_reason(history: History) -> Faults:
                 or any(item.started_by == old.started_by and item.urgency in ('now', old.urgency)
                        for item in after.values())):
             continue
-        if old.id == 'find-out' and len(history.events) == 1:  # The record was empty.
+        if old.id == 'find-out' and all(event['type'] == 'step-done' for event in history.events[:-1]):  # It was empty.
+            continue
+        # Like a correction, a date of birth can show that a child who was said to be unborn is no baby.
+        if old.id.startswith('plan-for-baby') and \
+                history.entries[-1].fields.get('date-of-birth', '9999') < str(history.today):
             continue
         # A conference comes before the plan of the same date, so the plan's tasks are named after it.
         if new is None and history.entries[-1].act == 'initial-conference-held':
@@ -328,32 +305,36 @@ def a_concern_closes_and_a_new_report_opens_it(history: History) -> Faults:
                 'section-47-enquiry', 'child-protection-plan', 'looked-after', 'child-death-known',
                 'emergency-protection-order-made', 'emergency-protection-order-extended', 'authority-aware',
                 'private-fostering-begins', 'care-order-made', 'local-review-decided', 'local-review-published',
-                'interim-care-order', 'final-care-order'}
+                'interim-care-order', 'final-care-order', 'child-died', 'notification-sent', 'rapid-review-sent'}
     closed = history.later(1).add('case-closed', {})
     if history.result.summary.danger:
         if not closed.result.summary.danger or closed.is_closed:
             yield 'closure hides danger', closed.text
         return
-    if outlasts & {event.get('stage', event.get('legal-status', event['type'])) for event in history.events}:
+    reopened = {event.get('step') for event in history.events if event['type'] == 'step-reopened'}
+    # A reopened strategy discussion starts an enquiry when it is held.
+    work = {item.act for item in closed.result.checklist if item.state in OPEN and item.id in reopened}
+    work |= {'child-died' for event in history.events if event.get('child-died') == 'yes'}
+    if outlasts & (work | {event.get('stage', event.get('legal-status', event['type'])) for event in history.events}):
         kept = {clock.id for clock in closed.result.due}
         for clock in history.later(1).result.due:
             if clock.due and clock.id not in kept and re.search('looked-after|review-conference|core-group|lado|fgm',
                                                                 clock.id):
                 yield clock.id, 'is hidden by closure'
     else:
-        reopened = {event.get('step') for event in history.events if event['type'] == 'step-reopened'}
         for item in closed.result.checklist:
             if item.state in OPEN and item.id in reopened:  # Doing it can make a new report, such as a note.
                 closed = do_item(closed, item).add('case-closed', {})
         # Harm must be passed on, and a manager must agree to leave it. Urgent help and reports outlast closure.
         if any(item.state in OPEN and item.id.startswith(RESPONSES) for item in closed.result.checklist):
-            if any(item.state in OPEN and item.act == 'referral-sent' for item in closed.result.checklist):
+            if any(item.state in OPEN and (item.act == 'referral-sent' or item.id.startswith('update-social-worker'))
+                   for item in closed.result.checklist):
                 closed = closed.add('referral-sent', {})  # An earlier referral does not include a later report.
             closed = closed.add('referral-received', {}).add('case-closed', {})
         for item in closed.result.checklist:  # A challenge that succeeds would open the case again.
             if item.state in OPEN and item.id.startswith('challenge-result'):
                 closed = closed.add('step-done', {'step': item.id})
-        for _ in range(2):  # Telling the police of a missing child starts the task of finding them.
+        for _ in range(3):  # A missing child is reported, then found, and then interviewed.
             for item in closed.result.checklist:
                 if item.state in OPEN and (item.id.startswith(OUTLAST_CLOSURE) or item.act == 'action-completed'):
                     closed = do_item(closed, item)

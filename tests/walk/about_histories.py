@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 from dataclasses import replace
 
-from history import CASES, Entry, History, MovingArea, OPEN, area_of
+from history import CASES, Entry, History, Json, MovingArea, OPEN, area_of
 from invariants import (Faults, REPORTS, SIGN_EVENTS, SKIPPED, after_each_step, differences, duties, invariant,
                         is_forecast, is_national, is_valid, without_numbers)
 from user import NOTIFIABLE, fill
@@ -53,7 +53,7 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
     facts = {key: value for event in history.events if event['type'] == 'facts' for key, value in event.items()}
     endings = ('case-closed', 'no-further-action', 'conference-not-required', 'ceased-to-be-looked-after',
                'placement-made', 'transferred-out', 'conference-held-elsewhere', 'taken-over-elsewhere',
-               'child-death-known')
+               'child-death-known', 'return-home-interview-declined')
     implied = ('referral-decision',)  # Any later step shows that this was done.
     owed = [clock for clock in duties(history) if is_national(clock) and clock.id not in implied]
     if not owed:
@@ -118,21 +118,26 @@ def new_harm_needs_action_today(history: History) -> Faults:
         yield without_numbers(after.result.summary.headline), str(after.result.summary.urgency)
 
 
-def has_departure_after_transfer(history: History) -> bool:
-    """Entered before the transfer, such a departure would be the previous council's account of the same move."""
+def depends_on_who_entered_it(history: History) -> bool:
+    """Some entries mean something else on the other side of a transfer.
+
+    Each council has its own levels. A departure that is entered first is the previous council's account of the move.
+    """
     types = [event['type'] for event in sorted(history.events, key=lambda event: event['at'][:10])]
-    return 'transferred' in types and 'transferred-out' in types[types.index('transferred'):]
+    return 'transferred' in types and ('transferred-out' in types[types.index('transferred'):]
+                                       or any('level' in event for event in history.events))
 
 
 @invariant(share=0.5)
 def entry_order_does_not_matter(history: History) -> Faults:
     """Days are entered latest first. Events on one day keep their order.
 
-    A decision covers only the reports that were entered before it, so a late report rightly asks for more.
+    A decision covers only the reports that were entered before it, so a late report rightly asks for more. So
+    does a task that is reopened.
     """
     reports = [event for event in history.events
                if event['type'] in (*REPORTS, 'taken-into-police-protection')
-               or history.kind == 'concern' and event['type'] in SIGN_EVENTS]
+               or history.kind == 'concern' and event['type'] in (*SIGN_EVENTS, 'step-reopened')]
     # The entry that completes a pattern is a report too.
     patterns = {item.started_by for item in history.result.checklist if item.id.startswith('review-pattern')}
     reports += [event for event in history.events if event['id'] in patterns and event not in reports]
@@ -144,27 +149,40 @@ def entry_order_does_not_matter(history: History) -> Faults:
                                                             reverse=reverse))
                            for reverse in (False, True))
     # An event can need an earlier one to exist.
-    if is_valid(forwards) and is_valid(backwards) and not has_departure_after_transfer(history):
+    if is_valid(forwards) and is_valid(backwards) and not depends_on_who_entered_it(history):
         yield from differences(forwards, backwards)
     else:
         yield SKIPPED
 
 
+def find_late_keeper(history: History) -> list[Json]:
+    """The entry that first names the keeper, if any work is dated before it.
+
+    Entered first, it says whose record this is. Entered after that work, it is another agency's form in social
+    care's record. Those are different records, so it must come first in both orders.
+    """
+    named = [event for event in history.events if 'record-keeper' in event][:1]
+    return [keeper for keeper in named
+            if any(event['type'] not in REPORTS and event['at'][:10] < keeper['at'][:10] for event in history.events)]
+
+
 @invariant(*CASES, share=0.5)
 def a_late_entry_never_lowers_the_response(history: History) -> Faults:
     """This covers the late reports that the last invariant leaves out."""
-    forwards, backwards = (history.retyped(sorted(history.events, key=lambda event: event['at'][:10], reverse=reverse))
+    first = find_late_keeper(history)
+    others = [event for event in history.events if event not in first]
+    forwards, backwards = (history.retyped(first + sorted(others, key=lambda event: event['at'][:10], reverse=reverse))
                            for reverse in (False, True))
-    if not (is_valid(forwards) and is_valid(backwards)) or has_departure_after_transfer(history):
+    if not (is_valid(forwards) and is_valid(backwards)) or depends_on_who_entered_it(history):
         yield SKIPPED
         return
     one, other = forwards.result.summary, backwards.result.summary
     # Only a record's first entry asks what is wrong, or asks social care to decide, when it reports nothing.
-    first = forwards.entries[0].id if forwards.entries else None
-    is_empty = any(item.id == f'find-out@{first}' for item in forwards.result.checklist)
+    start = forwards.entries[0].id if forwards.entries else None
+    is_empty = any(item.id == f'find-out@{start}' for item in forwards.result.checklist)
     urgent = [item.id for item in forwards.result.checklist if item.urgency in ('now', 'today')]
     is_urgent = one.urgency in ('now', 'today') and not str(one.steps[0].checklist_id).startswith('find-out') \
-        and not (is_empty and urgent == [f'decide-response@{first}'])
+        and not (is_empty and urgent == [f'decide-response@{start}'])
     if one.danger > other.danger or is_urgent > (other.urgency in ('now', 'today')):
         yield 'urgency', f'"{one.headline}" became "{other.headline}"'
     kept = {(clock.id, clock.due) for clock in duties(backwards)}

@@ -113,17 +113,26 @@ def documents_give_the_same_due_dates(history: History) -> Faults:
             yield clock.id, f'the document does not have {clock.due}'
 
 
+def has_news_since_sending(history: History, news: tuple[str, ...]) -> bool:
+    events = history.events
+    sent = [index for index, event in enumerate(events) if event['type'] == 'referral-sent']
+    return bool(sent) and any(index > sent[-1] or event['at'] > events[sent[-1]]['at']
+                              for index, event in enumerate(events)
+                              if event['type'] in news and event['type'] != 'referral-received')
+
+
 @invariant('concern', 'incident')
 def nothing_that_is_done_is_still_asked_for(history: History) -> Faults:
     requests = {'notification-sent': 'Notify the national panel', 'rapid-review-sent': '(Send|Hold) the rapid review',
                 'local-review-published': 'Publish the',
                 'strategy-discussion': '(?<!not to )[Hh]old a strategy discussion',
-                'referral-received': "(Tell|Call|Refer.*to) children's social care",
+                'referral-received': "(Tell|Call|Refer.*to) children's social care(?! about)",
                 'referral-decided': 'Decide what happens next',
                 'assessment-completed': 'Complete the assessment'}
     summary = history.result.summary
     news = ('facts', 'note', 'observed', 'note-reviewed', 'judgement', 'significant-harm-suspected',
-            'referral-received', 'taken-into-police-protection', *SIGN_EVENTS) if history.kind == 'concern' else ()
+            'referral-received', 'taken-into-police-protection', 'step-reopened',
+            *SIGN_EVENTS) if history.kind == 'concern' else ()
     for event in history.events:
         is_latest = all(other is event or other['at'] < event['at'][:10]
                         for other in history.events if other['type'] in news)
@@ -134,6 +143,8 @@ def nothing_that_is_done_is_still_asked_for(history: History) -> Faults:
         is_latest &= event['type'] not in ('referral-decided', 'assessment-completed') or not any(
             item.id.startswith('refer@') and item.state == 'due' for item in history.result.checklist)
         is_latest &= sum(other['type'] == 'referral-received' for other in history.events) < 2
+        # Social care can acknowledge a referral without knowing of a report that was made after it was sent.
+        is_latest &= event['type'] != 'referral-received' or not has_news_since_sending(history, news)
         # A step that is dated before its timescale started does not meet it, and the summary says so.
         is_latest &= not any('Check both dates' in notice for notice in summary.notices)
         # A meeting that names some reports does not answer the others.

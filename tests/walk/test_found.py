@@ -4,7 +4,7 @@ import importlib
 import unittest
 from datetime import date
 
-from history import History, OPEN, Setting
+from history import HERE, History, OPEN, Setting
 from invariants import INVARIANTS
 from user import NOT_HELD
 
@@ -105,10 +105,11 @@ def make_history(setting, kind, text):
 
 class FoundTest(unittest.TestCase):
     def test_each_history(self):
-        for subject in ('checklist', 'forms', 'histories', 'views'):
+        for subject in ('checklist', 'forms', 'histories', 'meetings', 'views'):
             importlib.import_module(f'about_{subject}')
         rules = {rule.name: rule for rule in INVARIANTS}
-        for name, cases in FOUND.items():
+        subjects = [importlib.import_module(path.stem).FOUND for path in sorted(HERE.glob('found_*.py'))]
+        for name, cases in (pair for found in (FOUND, *subjects) for pair in found.items()):
             for setting, kind, text in cases:
                 with self.subTest(text):
                     self.assertEqual(rules[name].faults(make_history(setting, kind, text)), {})
