@@ -6,6 +6,7 @@
 #include "safeguard-added-fields-private.h"
 #include "safeguard-escalation-private.h"
 #include "safeguard-free-text-private.h"
+#include "safeguard-governance-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-pack-fields-private.h"
@@ -119,6 +120,17 @@ format_value (SafeguardComposer *self, const SafeguardField *field, const char *
   return text;
 }
 
+/* Any event can say who acted, even if its form has no list of agencies. */
+static const char *
+name_actor (SafeguardComposer *self, const SafeguardField *field, const char *by)
+{
+  const char *name = format_value (self, field, by);
+  SafeguardGovernance *governance
+      = field == NULL ? safeguard_policy_get_governance (self->context->policy, NULL) : NULL;
+
+  return governance != NULL ? safeguard_actors_name (governance->actors, by) : name;
+}
+
 static void
 append_label (GString *details, const char *label)
 {
@@ -155,7 +167,7 @@ put_details (SafeguardComposer *self,
   if (by != NULL)
     {
       append_label (details, safeguard_composer_text (self, "by"));
-      g_string_append (details, format_value (self, safeguard_fields_find (fields, "by"), by));
+      g_string_append (details, name_actor (self, safeguard_fields_find (fields, "by"), by));
     }
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
     {

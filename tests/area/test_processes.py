@@ -185,6 +185,10 @@ class RiskTest(unittest.TestCase):
 
 
 class LeftOverEvents(unittest.TestCase):
+    def test_the_document_names_who_acted(self):
+        page = make('process', ('immediate-risk-ended', {'by': 'local-authority'})).document('record', 'html').decode()
+        self.assertIn('By: the local authority', page)
+
     def test_they_have_a_schema_but_cannot_be_added_again(self):
         for change in (lambda record: record.correct('e1', 'Wrong process', process='remedies'),
                        lambda record: record.retract('e1', 'Mistake')):

@@ -128,6 +128,10 @@ class Dates(unittest.TestCase):
             notices = make(raised(), event(1, name, **fields)).evaluate('2025-04-08').summary.notices
             self.assertEqual(sum('1 Apr' in str(notice) for notice in notices), 1, name)
 
+    def test_a_closed_dispute_offers_reopening_instead_of_raising(self):
+        acts = {step.act for step in make(event(9, 'decided')).evaluate('2025-04-09').next_steps}
+        self.assertEqual(acts & {'raised', 'reopened'}, {'reopened'})
+
     def test_an_earlier_closure_explains_the_steps_that_it_replaces(self):
         result = make(raised(), event(10, 'escalated'), event(9, 'decided')).evaluate(LATER)
         self.assertEqual([(item.state, item.ended_by) for item in result.checklist if item.id == 'outcome/2'],

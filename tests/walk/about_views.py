@@ -109,6 +109,10 @@ def documents_give_the_same_due_dates(history: History) -> Faults:
         return
     for clock in duties(history):
         text = history.documents.get(names.get(clock.id, 'escalation'))
+        # Keeping a child safe is always for today, so no view gives a suggested date that has passed.
+        if text and any(item.id == clock.checklist_id == 'at-risk' and item.suggested
+                        for item in history.result.checklist) and 'agree today' in text:
+            continue
         if text and f'{clock.due.day} {clock.due:%B %Y}' not in text and short_date(clock.due) not in text:
             yield clock.id, f'the document does not have {clock.due}'
 

@@ -27,6 +27,8 @@ FOUND = {
          'escalated 2027-02-12')],
     'a calendar event is cancelled when it ends': [
         (ADOPTED, 'dispute', 'raised 2026-11-04, escalated 2026-11-04, escalated 2026-11-06')],
+    'documents give the same due dates': [
+        (STOCKPORT, 'dispute', 'at-risk 2026-10-15')],
     'recording a checklist item completes it': [
         (LIMITS, 'dispute', 'raised 2026-10-15, at-risk 2026-10-19')],
     'text has no ids or broken english': [

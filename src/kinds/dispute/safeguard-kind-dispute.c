@@ -743,7 +743,8 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
     }
   if (ruling != NULL)
     add_senior_escalation (result, ruling, out);
-  if (needs_raising (context))
+  /* After a closure, "raised" would have no effect or would start the dispute again. */
+  if (needs_raising (context) && (ruling == NULL || ruling->progress->outcome == NULL))
     safeguard_acts_add_step (result, out, RAISED, NULL);
   if (ruling != NULL && ruling->progress->outcome != NULL
       && safeguard_acts_find (ruling->procedure, SAFEGUARD_EVENT_REOPENED)->role
