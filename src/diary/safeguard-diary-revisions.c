@@ -4,6 +4,7 @@
 
 #include "safeguard-area-transfer-private.h"
 #include "safeguard-area-record-private.h"
+#include "safeguard-case-events-private.h"
 #include "safeguard-incident-review-private.h"
 #include "safeguard-layers-region-private.h"
 #include "safeguard-plan-private.h"
@@ -46,7 +47,8 @@ find_endings (SafeguardResult *result)
 
 /* A correction, a retraction or an event that is entered out of order can change which event
  * started an item, and so its id. A new due date can merge two calendar events. Naming a dispute's
- * kind, or sending a report before publication, changes which timescale applies. */
+ * kind, or sending a report before publication, changes which timescale applies. An incident's
+ * facts can rule out a duty, which then has no date. */
 static GArray *
 find_lengths (SafeguardResult *result)
 {
@@ -54,12 +56,19 @@ find_lengths (SafeguardResult *result)
   GArray *lengths = g_array_new (FALSE, FALSE, sizeof (guint));
   g_autoptr (GArray) corrected = g_array_new (FALSE, FALSE, sizeof (guint));
   const SafeguardMoment *latest = NULL;
+  SafeguardIncidentRuling *incident = g_str_equal (result->kind->name, "incident")
+                                          ? safeguard_result_get_incident (result)
+                                          : NULL;
+  /* The first facts matter only if they leave nothing to notify. */
+  gboolean counts_facts = incident != NULL && safeguard_incident_ruling_rules_out (incident, NULL);
 
   for (guint i = 0; i < result->stored->len; i++)
     {
       SafeguardEvent *event = result->stored->pdata[i];
       const SafeguardMoment *at = safeguard_event_peek_moment (event);
       gboolean is_late = latest != NULL && safeguard_moment_compare (at, latest) < 0;
+      gboolean has_facts
+          = incident != NULL && safeguard_is_case_event (safeguard_event_get_event_type (event));
 
       if (safeguard_event_peek_particular (event, SAFEGUARD_FIELD_CORRECTS) != NULL)
         g_array_append_val (corrected, i);
@@ -69,6 +78,10 @@ find_lengths (SafeguardResult *result)
                || safeguard_event_is_of_type (event, SAFEGUARD_EVENT_REPORT_SENT)
                || g_hash_table_contains (endings, safeguard_event_get_id (event)))
         g_array_append_val (lengths, i);
+      else if (has_facts && counts_facts
+               && !safeguard_event_is_of_type (event, SAFEGUARD_EVENT_NOTE))
+        g_array_append_val (lengths, i);
+      counts_facts |= has_facts;
       /* An event with no time says nothing about the order within its day. */
       if (!is_late && at->day <= result->context.at.day
           && (latest == NULL || at->has_time || at->day > latest->day))

@@ -370,6 +370,13 @@ class StepsOutOfOrder(unittest.TestCase):
         found = result([('2025-01-21', 'review-closed')] + NOTIFIED, '2025-01-23')
         self.assertIn('rapid-review-sent', open_acts(found))
 
+    def test_a_later_death_is_news_even_if_no_harm_was_recorded(self):
+        first = [('2025-01-20', 'facts', {'abuse_or_neglect_known_or_suspected': True})]
+        died = NOTIFIED + [('2025-02-03', 'facts', {'child_died': True})]
+        self.assertEqual(states(result(START[:1] + first + died, '2025-02-03'), 'later-death'), ['due'])
+        # With no earlier facts, these are the incident itself.
+        self.assertNotIn('notification-sent', open_acts(result(START[:1] + died, '2025-02-03')))
+
     def test_retracted_facts_are_not_the_first_report(self):
         later = [('2025-01-22', 'notification-sent'), ('2025-01-23', 'facts', HARM)] + MET
         record = make(START[:1])

@@ -40,14 +40,14 @@ def a_choice_that_a_form_offers_is_accepted(history: History) -> Faults:
 
 @invariant('incident', 'dispute', share=0.15)
 def an_offered_step_is_not_a_breach(history: History) -> Faults:
-    """A late step can rightly show that another was out of order, so only its own breaches count.
+    """A late step can rightly show that another was out of order or after closure, so only its own breaches count.
 
     In the same way, naming a dispute's kind can show that an earlier entry is not part of that process.
     """
     def breaches(history: History) -> dict[str, str]:
         return {finding.message: finding.code for finding in history.result.findings
                 if finding.severity == 'breach' and finding.code.startswith('act-')
-                and (finding.code not in ('act-out-of-order', 'act-not-provided')
+                and (finding.code not in ('act-out-of-order', 'act-after-closure', 'act-not-provided')
                      or finding.arguments['act-id'] == step.act)}
     first = history
     for step, after in after_each_step(history):

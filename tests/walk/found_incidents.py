@@ -39,7 +39,14 @@ FOUND = {
     'a more serious fact never lowers the urgency': [
         (KENT, 'incident', 'authority-aware 2027-01-27, facts 2027-01-27 abuse-or-neglect-known-or-suspected=yes '
          'in-area=yes child-died=yes, criteria-not-met 2027-02-10')],
+    'a calendar event is cancelled when it ends': [
+        (KENT, 'incident', 'authority-aware 2026-01-25, facts 2026-01-29 in-area=no outside-england=no'),
+        (KENT, 'incident', 'authority-aware 2027-01-31, facts 2027-02-01 child-died=yes looked-after=yes, '
+         'facts 2027-02-06 looked-after=no')],
     'an item ends for a reason': [
+        (SALFORD, 'incident', 'authority-aware 2027-02-02, facts 2027-02-02 child-seriously-harmed=yes, '
+         'notification-sent 2027-02-04, facts 2027-03-22 child=C child-died=yes, '
+         'facts 2027-04-09 child-seriously-harmed=no'),
         (CHESHIRE, 'incident', 'authority-aware 2026-11-16, notification-sent 2026-11-26, '
          'rapid-review-sent 2026-11-23'),
         (STOCKPORT, 'incident', 'authority-aware 2020-02-03, notification-sent 2020-02-10, '

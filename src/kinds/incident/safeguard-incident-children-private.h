@@ -38,6 +38,9 @@ SafeguardListing *safeguard_children_list (SafeguardResult *result);
 gboolean safeguard_incident_history_is_further_child (SafeguardResult *result,
                                                       const SafeguardChild *child,
                                                       SafeguardEvent **told);
+/* Whether @child was first reported after a notification that followed other facts or notes. */
+gboolean safeguard_incident_history_is_named_late (SafeguardResult *result,
+                                                   const SafeguardChild *child);
 /* Adds the immediate step @rule, with @name in place of "{name}" in its wording. */
 void safeguard_incident_add_named_step (const SafeguardIncidentPlan *self,
                                         const char *rule,

@@ -55,19 +55,29 @@ static void
 add_further_children (const SafeguardIncidentPlan *self)
 {
   const SafeguardChild *child;
-  SafeguardEvent *told;
 
   for (guint i = 0; (child = safeguard_children_peek (self->result, i)) != NULL; i++)
     {
-      if (!safeguard_incident_history_is_further_child (self->result, child, &told))
+      SafeguardEvent *told = NULL;
+      gboolean is_further
+          = safeguard_incident_history_is_further_child (self->result, child, &told);
+
+      /* The first child was a further one while an earlier entry appeared to describe another. */
+      if (!is_further && (i > 0 || !safeguard_incident_history_is_named_late (self->result, child)))
         continue;
 
       g_autofree char *id = safeguard_item_make_id ("further-child", child->id, NULL);
       SafeguardItemParts parts = {id, .state = SAFEGUARD_ITEM_STATE_DUE, .act = "notification-sent",
                                   .urgency = SAFEGUARD_URGENCY_TODAY};
 
-      if (safeguard_incident_ruling_get_notifiable (self->incident->children->pdata[i])
-          == SAFEGUARD_ANSWER_NO)
+      if (!is_further)
+        {
+          parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+          parts.ended_because = "The record has no earlier child, so the notification is taken to "
+                                "be about this one.";
+        }
+      else if (safeguard_incident_ruling_get_notifiable (self->incident->children->pdata[i])
+               == SAFEGUARD_ANSWER_NO)
         {
           parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
           parts.ended_because = "This child's facts do not meet the criteria.";

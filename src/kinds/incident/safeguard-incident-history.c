@@ -1110,6 +1110,21 @@ follow_protection (History *self)
     }
 }
 
+/* Whether the record had any facts or notes when @event was entered, and they are not dated later.
+ */
+static gboolean
+follows_any_report (const History *self, SafeguardEvent *event)
+{
+  for (guint i = 0; i < self->events->len; i++)
+    if (safeguard_is_case_event (safeguard_event_get_event_type (self->events->pdata[i]))
+        && covers (self, event,
+                   get_entry_time (
+                       safeguard_result_find_entry (self->result, self->events->pdata[i], NULL))))
+      return TRUE;
+
+  return FALSE;
+}
+
 gboolean
 safeguard_incident_history_has_later_death (SafeguardResult *result, SafeguardEvent **told)
 {
@@ -1133,7 +1148,19 @@ safeguard_incident_history_has_later_death (SafeguardResult *result, SafeguardEv
 
   return notified != NULL && !covers (self, notified, death.changed)
          && (is_death_news (self) || safeguard_incident_ruling_count_children (self->facts) > 1
-             || (notified == safeguard_imported_find (result) && death.since > get_day (notified)));
+             || (death.since > get_day (notified)
+                 && (notified == safeguard_imported_find (result)
+                     || follows_any_report (self, notified))));
+}
+
+gboolean
+safeguard_incident_history_is_named_late (SafeguardResult *result, const SafeguardChild *child)
+{
+  const History *self = get_history (result);
+  SafeguardEvent *notified = find_first (self, TYPES (NOTIFIED));
+
+  return notified != NULL && child->id != NULL && follows_any_report (self, notified)
+         && !covers (self, notified, get_child_time (self, child));
 }
 
 gboolean
