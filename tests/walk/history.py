@@ -179,7 +179,8 @@ class History:
         return moved
 
     def retyped(self, events: list[Json]) -> History:
-        """A new record with these events, entered today."""
+        """A new record with these events, entered today. Midnight means only a date, unless `time` says so too."""
+        events = [{**event, 'time': '00:00'} if 'T00:00:00' in event['at'] else event for event in events]
         hidden = ('id', 'type', 'recorded', 'corrects', 'correction-reason', 'suggested', 'reader')
         return replace(self, entries=tuple(
             Entry(event['id'], event['type'], {key: value for key, value in event.items() if key not in hidden},
