@@ -19,6 +19,8 @@ FOUND = {
          'notification-sent 2027-01-13, step-reopened 2027-01-25 step=rapid-review'),
         (KENT, 'incident', 'authority-aware 2027-01-19, facts 2027-01-26 immediate-danger=yes')],
     'an offered step is not a breach': [
+        (STOCKPORT, 'incident', 'authority-aware 2020-01-26, facts 2020-04-16 child-died=yes looked-after=yes, '
+         'action-plan-signed-off 2020-04-28'),
         (RUTLAND, 'incident', 'authority-aware 2026-10-11, review-closed 2026-12-28, no-review-decided 2027-01-04, '
          'publication-withheld 2027-01-04 reason=Agreed'),
         (CHESHIRE, 'incident', 'rapid-review-sent 2026-12-03, review-closed 2026-12-04, facts 2026-12-05 '
@@ -43,7 +45,16 @@ FOUND = {
         (KENT, 'incident', 'authority-aware 2026-01-25, facts 2026-01-29 in-area=no outside-england=no'),
         (KENT, 'incident', 'authority-aware 2027-01-31, facts 2027-02-01 child-died=yes looked-after=yes, '
          'facts 2027-02-06 looked-after=no')],
+    'a late entry never lowers the response': [
+        (KENT, 'incident', 'authority-aware 2027-01-20, facts 2027-02-14, notification-sent 2027-02-16, '
+         'facts 2027-02-18 child-died=yes, rapid-review-sent 2027-02-18')],
     'an item ends for a reason': [
+        (ADOPTED, 'incident', 'authority-aware 2026-12-26, rapid-review-signed-off 2027-01-09, '
+         'notification-sent 2027-02-01, rapid-review-sent 2027-02-01'),
+        (STOCKPORT, 'incident', 'authority-aware 2026-11-03, notification-sent 2026-11-20, '
+         'actions-completed 2026-12-06'),
+        (KENT, 'incident', 'authority-aware 2027-01-15, no-review-decided 2027-01-26, rapid-review-sent 2027-01-31, '
+         'local-review-decided 2027-02-13, local-review-published 2027-02-11'),
         (SALFORD, 'incident', 'authority-aware 2027-02-02, facts 2027-02-02 child-seriously-harmed=yes, '
          'notification-sent 2027-02-04, facts 2027-03-22 child=C child-died=yes, '
          'facts 2027-04-09 child-seriously-harmed=no'),

@@ -383,24 +383,30 @@ is_milestone (const Walk *walk, guint position)
              && !safeguard_procedure_get_stage (walk->procedure, (guint)act->enters)->optional);
 }
 
-/* A closed review still lists the steps that it needed for the stages that were ahead. */
+/* A review still lists the steps that it needed for stages that it has since skipped, or will not
+ * reach because it is closed. */
 static void
-mark_required_at_closure (Walk *walk)
+mark_once_required (const Walk *walk)
 {
   const GArray *visits = walk->progress->visits;
 
-  if (!SAFEGUARD_IS_REVIEW_RULING (walk->ruling) || walk->progress->outcome == NULL
-      || visits->len == 0)
+  if (!SAFEGUARD_IS_REVIEW_RULING (walk->ruling))
     return;
-  mark_ahead (walk, g_array_index (visits, SafeguardVisit, visits->len - 1).stage);
+
+  g_autofree gboolean *ahead
+      = g_new0 (gboolean, safeguard_procedure_get_n_stages (walk->procedure) + 1);
+  Walk earlier = *walk;
+
+  earlier.ahead = ahead;
+  for (guint i = 0; i < visits->len; i++)
+    mark_ahead (&earlier, g_array_index (visits, SafeguardVisit, i).stage);
   for (guint i = 0; i < walk->progress->n_acts; i++)
     {
       const SafeguardActRule *act = safeguard_procedure_get_act (walk->procedure, i);
 
-      if (act->enters != SAFEGUARD_NO_STAGE && is_reached (walk, act))
-        mark_required (walk, act->expects, FALSE);
+      if (act->enters != SAFEGUARD_NO_STAGE && is_reached (&earlier, act))
+        mark_required (&earlier, act->expects, FALSE);
     }
-  memset (walk->ahead, 0, safeguard_procedure_get_n_stages (walk->procedure) * sizeof *walk->ahead);
 }
 
 static void
@@ -629,7 +635,7 @@ safeguard_checklist_add_procedure (SafeguardResult *result,
 
   mark_stages (&walk);
   mark_steps (&walk);
-  mark_required_at_closure (&walk);
+  mark_once_required (&walk);
   for (guint i = 0; i < n_stages; i++)
     add_section (&walk, (int)i);
   add_section (&walk, SAFEGUARD_NO_STAGE);

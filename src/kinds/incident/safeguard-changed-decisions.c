@@ -64,14 +64,32 @@ meets_duty (const SafeguardProceedingRuling *process, const char *act, Safeguard
   return FALSE;
 }
 
+static gboolean
+can_meet (const SafeguardProceedingRuling *process, const char *act, const char *timescale)
+{
+  const SafeguardTimescaleRule *rule = safeguard_timescales_find (
+      safeguard_procedure_peek_timescales (process->procedure), timescale, NULL);
+
+  return rule != NULL && g_strv_contains ((const char *const *)rule->met_by, act);
+}
+
+/* Whether @act notifies the national panel of the incident, or Ofsted of a death. */
+static gboolean
+is_notification (const SafeguardProceedingRuling *process, const char *act)
+{
+  for (const char *const *id = safeguard_review_group ("for-each-death"); *id != NULL; id++)
+    if (can_meet (process, act, *id))
+      return TRUE;
+
+  return can_meet (process, act, "notify-panel");
+}
+
 void
 safeguard_review_accept_repeats (SafeguardResult *result, SafeguardReviewRuling *review)
 {
   const SafeguardProceedingRuling *process = SAFEGUARD_PROCEEDING_RULING (review);
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
   const SafeguardClock *publication = safeguard_review_ruling_find_publication (review);
-  const SafeguardTimescaleRule *notification = safeguard_timescales_find (
-      safeguard_procedure_peek_timescales (process->procedure), "notify-panel", NULL);
   gboolean has_report = (publication != NULL && publication->dates.due.day != 0)
                         || safeguard_review_ruling_has_state (review, "withheld");
   GArray *remarks = process->progress->remarks;
@@ -110,8 +128,7 @@ safeguard_review_accept_repeats (SafeguardResult *result, SafeguardReviewRuling 
       /* Closure does not end the duties to notify, to send the report and to publish it. */
       gboolean was_owed = (has_report && g_str_equal (act, SAFEGUARD_EVENT_REPORT_SENT))
                           || meets_duty (process, act, remark->when.day)
-                          || (notification != NULL
-                              && g_strv_contains ((const char *const *)notification->met_by, act));
+                          || is_notification (process, act);
 
       if ((was_owed && !is_repeat)
           || (has_outcome && g_str_equal (act, SAFEGUARD_EVENT_PANEL_ANSWERED))

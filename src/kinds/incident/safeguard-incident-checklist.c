@@ -397,7 +397,10 @@ was_done_too_early (const SafeguardIncidentPlan *self, const SafeguardItemParts 
   const SafeguardClock *clock = item->clock;
   SafeguardMoment none = SAFEGUARD_MOMENT_NONE, first, last;
 
-  if (clock == NULL || clock->rule->before || item->done == 0 || item->subject != NULL)
+  /* Each return or action has its own timescale, but the partners' sign-offs share one. */
+  if (item->subject != NULL && g_strcmp0 (item->act, SAFEGUARD_EVENT_PARTNER_SIGNED_OFF) != 0)
+    return FALSE;
+  if (clock == NULL || clock->rule->before || item->done == 0)
     return FALSE;
   if (clock->circumstances == NULL
       || safeguard_circumstances_find_met (clock->circumstances, clock->rule, &none, &first, &last)

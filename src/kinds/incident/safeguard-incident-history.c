@@ -785,6 +785,13 @@ find_end (const History *self)
   return NULL;
 }
 
+/* Whether the report at @time was the first to be entered, and no other is dated earlier. */
+static gboolean
+is_first_report (const History *self, SafeguardReportTime time)
+{
+  return time.position <= self->reports->first_position && !self->reports->has_earlier_report;
+}
+
 /* Before any decision, the facts of the first day are the incident itself. */
 static gboolean
 is_new (const History *self, SafeguardReportTime time)
@@ -809,8 +816,7 @@ outlasts_milestones (const History *self, const SafeguardIncidentAct *act, Safeg
 
   if (self->milestones->len == 0)
     return is_new (self, time);
-  if (notified != NULL && time.at.day > get_day (notified)
-      && time.position > self->reports->first_position
+  if (notified != NULL && time.at.day > get_day (notified) && !is_first_report (self, time)
       && safeguard_review_group_has ("answers-later-report", act->id))
     return TRUE;
   own.progress = self->milestones->pdata[0];
@@ -950,7 +956,7 @@ call_for (const History *self,
           SafeguardReportTime time,
           gboolean is_unconfirmed)
 {
-  if (time.position <= self->reports->first_position && reading->aware != NULL
+  if (is_first_report (self, time) && reading->aware != NULL
       && get_day (reading->aware) <= time.at.day)
     time.at = safeguard_moment_from_day (get_day (reading->aware));
   safeguard_protective_steps_add_report (self->protection, step, time,

@@ -35,6 +35,7 @@ typedef struct
   SafeguardFactReports *facts; /* for each fact in the vocabulary, from the reports that apply */
   guint first_position;        /* of the first facts or note */
   gboolean is_first_undated;
+  gboolean has_earlier_report; /* one that was entered later has an earlier date */
 } SafeguardIncidentReports;
 
 SafeguardIncidentReports *safeguard_incident_reports_new (SafeguardHistory *history,

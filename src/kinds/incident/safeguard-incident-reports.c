@@ -131,6 +131,14 @@ safeguard_incident_reports_new (SafeguardHistory *history,
       self->first_position = find_first_position (history, first);
       self->is_first_undated = is_undated (versions->pdata[first]);
     }
+  for (guint i = first + 1; !self->is_first_undated && i < versions->len; i++)
+    if (safeguard_is_case_event (safeguard_event_get_event_type (versions->pdata[i])))
+      {
+        SafeguardDayNumber day = get_current_day (history, versions->pdata[i]);
+
+        self->has_earlier_report
+            |= day != 0 && day < get_current_day (history, versions->pdata[first]);
+      }
   g_ptr_array_sort (entries, compare_days);
   for (guint i = 0; i < entries->len; i++)
     {

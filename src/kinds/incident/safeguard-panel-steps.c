@@ -3,6 +3,7 @@
 #include "safeguard-incident-plan-private.h"
 
 #include "safeguard-acts-private.h"
+#include "safeguard-entry-order-private.h"
 #include "safeguard-reckoning-private.h"
 #include "safeguard-review-changes-private.h"
 #include "safeguard-review-checklist-private.h"
@@ -80,6 +81,12 @@ read_decision (Panel *self, SafeguardEvent *event, const char *type, const char 
       self->untold = event;
       self->disagrees = FALSE;
     }
+  /* The first entry names the step, so that a late entry with an earlier date does not rename it.
+   */
+  else if (self->untold != NULL
+           && safeguard_result_find_entry (self->plan->result, event, NULL).number
+                  < safeguard_result_find_entry (self->plan->result, self->untold, NULL).number)
+    self->untold = event;
   self->decision = decision;
 }
 
