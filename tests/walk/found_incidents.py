@@ -49,6 +49,8 @@ FOUND = {
         (KENT, 'incident', 'authority-aware 2027-01-20, facts 2027-02-14, notification-sent 2027-02-16, '
          'facts 2027-02-18 child-died=yes, rapid-review-sent 2027-02-18')],
     'an item ends for a reason': [
+        (KENT, 'incident', 'authority-aware 2026-10-01, imported 2026-10-15 stage=with-the-panel, '
+         'facts 2026-11-10 child-died=yes, facts 2026-12-02 child-died=no'),
         (ADOPTED, 'incident', 'authority-aware 2026-12-26, rapid-review-signed-off 2027-01-09, '
          'notification-sent 2027-02-01, rapid-review-sent 2027-02-01'),
         (STOCKPORT, 'incident', 'authority-aware 2026-11-03, notification-sent 2026-11-20, '

@@ -1232,7 +1232,8 @@ gboolean
 safeguard_incident_history_had_later_death (SafeguardResult *result)
 {
   const History *self = get_history (result);
-  SafeguardEvent *notified = find_first (self, TYPES (NOTIFIED));
+  SafeguardEvent *notified
+      = find_first (self, TYPES (NOTIFIED, IMPORTED_REVIEW, SAFEGUARD_EVENT_PANEL_ANSWERED));
 
   return notified != NULL && get_reports (self, DIED).since == 0
          && was_reported_after (self, DIED, notified);
