@@ -342,6 +342,37 @@ list_current (SafeguardProceedingRuling *self, SafeguardRecord *record)
   return current;
 }
 
+static gboolean
+was_entered (const SafeguardProgress *progress, guint first_visit, guint stage)
+{
+  for (guint i = first_visit; i < progress->visits->len; i++)
+    if (g_array_index (progress->visits, SafeguardVisit, i).stage == stage)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* A dispute that was escalated before it was formally raised has already left its first stage. */
+static void
+leave_first_stage (SafeguardProceedingRuling *self, SafeguardRecord *chronology)
+{
+  const GArray *visits = self->progress->visits;
+
+  if (visits->len == 0 || was_entered (self->progress, 0, 0))
+    return;
+
+  SafeguardEvent *first = g_array_index (visits, SafeguardVisit, 0).event;
+  int act = safeguard_procedure_understand_act (self->procedure,
+                                                safeguard_event_get_event_type (first), NULL);
+  SafeguardMoment raised;
+
+  if (safeguard_procedure_get_act (self->procedure, (guint)act)->role == SAFEGUARD_ACT_ESCALATES
+      && safeguard_record_find_first (
+          chronology, safeguard_procedure_get_act (self->procedure, 0)->id, &raised))
+    append_derived (chronology, "left", safeguard_procedure_get_stage (self->procedure, 0)->id,
+                    raised);
+}
+
 /* What has happened, and for each stage that the matter came to "entered-" and "left-" it, so that
  * a limit can be counted from the start of a stage or from its end. */
 static SafeguardRecord *
@@ -361,6 +392,8 @@ make_chronology (SafeguardProceedingRuling *self, SafeguardRecord *entered, guin
   if (self->returns->complete.day != 0)
     safeguard_record_append_at (chronology, SAFEGUARD_EVENT_RETURNS_COMPLETE,
                                 &self->returns->complete, NULL);
+  if (first_visit == 0)
+    leave_first_stage (self, chronology);
   for (guint i = first_visit; i < visits->len; i++)
     {
       const SafeguardVisit *visit = &g_array_index (visits, SafeguardVisit, i);
@@ -371,16 +404,6 @@ make_chronology (SafeguardProceedingRuling *self, SafeguardRecord *entered, guin
     }
 
   return chronology;
-}
-
-static gboolean
-was_entered (const SafeguardProgress *progress, guint first_visit, guint stage)
-{
-  for (guint i = first_visit; i < progress->visits->len; i++)
-    if (g_array_index (progress->visits, SafeguardVisit, i).stage == stage)
-      return TRUE;
-
-  return FALSE;
 }
 
 /* A reopened dispute does not go through the earlier stages again. The timescale for a child at

@@ -144,6 +144,15 @@ class Dates(unittest.TestCase):
 
 
 class OwnStages(unittest.TestCase):
+    def test_the_first_stage_is_not_overdue_if_it_was_left_before_the_dispute_was_raised(self):
+        area = safeguard.Area.open('rutland', now='2026-10-19', packs=[str(OVERLAYS / 'adopted.yaml')])
+        record = area.create('dispute')
+        record.add('escalated', at='2026-10-13')
+        record.add('raised', at='2026-10-14')
+        self.assertEqual([(clock.id, clock.overdue) for clock in record.evaluate().due],
+                         [('between-practitioners-team-managers', False),
+                          ('between-practitioners-service-managers', False)])
+
     def test_the_first_form_takes_a_risk_to_the_senior_managers(self):
         for overlay in 'adopted.yaml', 'limits.yaml':  # The second has mediation as its third stage.
             area = safeguard.Area.open('rutland', now='2026-10-20', packs=[str(OVERLAYS / overlay)])
