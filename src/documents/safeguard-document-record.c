@@ -6,7 +6,9 @@
 #include "safeguard-added-fields-private.h"
 #include "safeguard-escalation-private.h"
 #include "safeguard-free-text-private.h"
+#include "safeguard-fund-ruling-private.h"
 #include "safeguard-governance-private.h"
+#include "safeguard-kind-fund-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-pack-fields-private.h"
@@ -108,6 +110,9 @@ format_value (SafeguardComposer *self, const SafeguardField *field, const char *
   if (field->choices != NULL
       && g_ptr_array_find_with_equal_func (field->choices, text, g_str_equal, &place))
     return field->choice_titles->pdata[place];
+  /* The step is no longer on the checklist. */
+  if (g_str_equal (field->name, SAFEGUARD_FIELD_STEP) && field->type == SAFEGUARD_FIELD_CHOICE)
+    return spell_id (self, safeguard_composer_take (self, g_strndup (text, strcspn (text, "@"))));
   if (self->result->kind == &safeguard_kind_dispute && g_str_equal (field->name, "to"))
     return name_other_stage (self, text);
   if (field->type == SAFEGUARD_FIELD_DATE
@@ -209,7 +214,12 @@ describe (SafeguardComposer *self, SafeguardEvent *event)
                             : safeguard_recommendations_include (kind, self->context, type)
                                 ? safeguard_recommendations_describe (type)
                                 : kind->describe (self->context, type, NULL);
+  SafeguardFundRuling *statement = safeguard_result_get_fund (self->result);
+  SafeguardFundType entry;
 
+  /* A statement can use the rules of another date, if those of its own have no fund. */
+  if (fields == NULL && statement != NULL && safeguard_fund_type_find (type, &entry, NULL))
+    fields = safeguard_fund_fields_new (statement->funding, entry, self->context->at.day);
   /* An incident's form takes the id of the task as text, and other records share that form. */
   if (fields != NULL && kind == &safeguard_kind_incident
       && g_str_equal (type, SAFEGUARD_EVENT_STEP_REOPENED))

@@ -32,6 +32,8 @@ FOUND = {
     'recording a checklist item completes it': [
         (LIMITS, 'dispute', 'raised 2026-10-15, at-risk 2026-10-19')],
     'text has no ids or broken english': [
+        (KENT, 'dispute', 'step-done 2026-11-12 step=between-the-partners-1'),
+        (SALFORD, 'fund', 'received 2022-06-08 from=local-authority pence=3876330'),
         (Setting('leeds'), 'dispute', 'escalated 2026-12-11 to=model-delegated-partners, '
          'raised 2026-12-28 kind=conference-decision')],
 }
