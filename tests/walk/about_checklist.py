@@ -13,7 +13,7 @@ from invariants import Faults, SKIPPED, duties, invariant, without_numbers
 from late_entries import RESPONSES, has_another_form
 from user import RECURRING, do_item, finish
 
-MOVES = ('handover-', 'conference-elsewhere', 'take-over')
+MOVES = ('handover-', 'conference-elsewhere', 'take-over', 'share-enquiry')
 STARTED_BY_TIME = ('find-child', 'assessment/overrun', 'manager-review/delay', 'confirm-legal-basis')
 OUTLAST_CLOSURE = ('follow-up-declined', 'act-on-worse-review',
                    'chase-service', 'find-other-help', 'plan-leaving-hospital', 'child-abroad',
@@ -202,7 +202,10 @@ def a_step_for_today_is_shown_before_later_steps(history: History) -> Faults:
     items = {item.id: item for item in history.result.checklist}
     shown = {step.checklist_id for step in summary.shown_steps}
     later = None
-    for step in summary.steps:
+    # The check on every child in the household includes the brothers and sisters.
+    covered = ('check-siblings', 'consider-other-children') if any(
+        id.startswith('check-household@') for id in shown) else ()
+    for step in (step for step in summary.steps if not step.checklist_id.startswith(covered)):
         if says_today(step.by) and (later or step.checklist_id not in shown):
             yield without_numbers(step.checklist_id), f'"{step.by}" is hidden, or comes after {later}'
         elif not says_today(step.by) and items[step.checklist_id].urgency not in ('now', 'today'):
@@ -264,6 +267,10 @@ def an_item_ends_for_a_reason(history: History) -> Faults:
                 old.id.startswith(MOVES) or old.urgency == 'next'
                 or any(item.started_by == old.started_by and item.urgency in ('now', old.urgency)
                        for item in after.values())):
+            continue
+        # A second transfer on one date replaces the first, and so does its conference.
+        if old.id.startswith('transfer-in-conference') and history.entries[-1].act == 'transferred' and any(
+                (event['id'], event['at']) == (old.started_by, history.events[-1]['at']) for event in history.events):
             continue
         if old.id == 'find-out' and all(event['type'] == 'step-done' for event in history.events[:-1]):  # It was empty.
             continue

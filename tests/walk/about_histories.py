@@ -173,7 +173,10 @@ def a_late_entry_never_lowers_the_response(history: History) -> Faults:
     others = [event for event in history.events if event not in first]
     forwards, backwards = (history.retyped(first + sorted(others, key=lambda event: event['at'][:10], reverse=reverse))
                            for reverse in (False, True))
-    if not (is_valid(forwards) and is_valid(backwards)) or depends_on_who_entered_it(history):
+    # An id with no event in it means the task of the first event to be entered, so it changes with the order.
+    reopens_first = history.kind == 'concern' and any(
+        event['type'] == 'step-reopened' and '@' not in event.get('step', '@') for event in history.events)
+    if not (is_valid(forwards) and is_valid(backwards)) or depends_on_who_entered_it(history) or reopens_first:
         yield SKIPPED
         return
     one, other = forwards.result.summary, backwards.result.summary
@@ -183,6 +186,9 @@ def a_late_entry_never_lowers_the_response(history: History) -> Faults:
     urgent = [item.id for item in forwards.result.checklist if item.urgency in ('now', 'today')]
     is_urgent = one.urgency in ('now', 'today') and not str(one.steps[0].checklist_id).startswith('find-out') \
         and not (is_empty and urgent == [f'decide-response@{start}'])
+    # Consent that is recorded before a report is not a refusal of the help that the report leads to.
+    consent = {event['id'] for event in history.events if event.get('consent') == 'refused'}
+    is_urgent &= not urgent or not set(urgent) <= {f'follow-up-declined-help@{id}' for id in consent}
     if one.danger > other.danger or is_urgent > (other.urgency in ('now', 'today')):
         yield 'urgency', f'"{one.headline}" became "{other.headline}"'
     kept = {(clock.id, clock.due) for clock in duties(backwards)}

@@ -183,8 +183,9 @@ class History:
         events = [{**event, 'time': '00:00'} if 'T00:00:00' in event['at'] else event for event in events]
         hidden = ('id', 'type', 'recorded', 'corrects', 'correction-reason', 'suggested', 'reader')
         return replace(self, entries=tuple(
-            Entry(event['id'], event['type'], {key: value for key, value in event.items() if key not in hidden},
-                  self.today)
+            Entry(event['id'], event['type'],
+                  {key: value for key, value in event.items()
+                   if key not in hidden or (key == 'suggested' and 'reader' not in event)}, self.today)
             for event in events))
 
     def position(self) -> set[tuple[str, ...]]:

@@ -15,13 +15,18 @@ RESPONSES = ('refer', 'weigh-harm', 'call-social-care', 'update-social-worker', 
 # These find help for a child who has none.
 FIRST_HELP = ('find-out', 'second-opinion', 'tell-lead', 'begin-early-help', 'decide-response', 'ask-about-help',
               'offer-help-again', 'refer-if-declined', 'agree-help', 'refer-young-carer', 'refer-unborn-baby',
-              'report-private-fostering')
+              'report-private-fostering', 'follow-up-declined-help')
 EMERGENCY_PROTECTION = ('taken-into-police-protection', 'in-police-protection', 'emergency-protection-order-made',
                         'emergency-protection-order')
+# Each of these follows other work, but only while that work's stage lasts.
+ROUTINE = ('early-help-visit', 'early-help-review', 'need-plan-visit', 'need-plan-review', 'plan-visit',
+           'later-core-group', 'review-conference', 'decide-next-step', 'review-health-assessment',
+           'looked-after-visit', 'looked-after-second-review', 'looked-after-later-review', 'take-over')
 # One task of each stage, which shows that the child is in it.
 PROTECTION = ('first-review-conference', 'review-conference', 'looked-after-first-review')
 PLANS = ('need-plan-review', *PROTECTION)
-SOCIAL_CARE = ('referral-decision', 'assessment', 'section-47-enquiry', 'private-fostering-visit', *PLANS)
+SOCIAL_CARE = ('referral-decision', 'assessment', 'section-47-enquiry', 'private-fostering-visit',
+               'private-fostering-visit-in-the-first-year', *PLANS)
 ANY_HELP = ('early-help-review', 'contact-decision', *SOCIAL_CARE)
 # The stages in which a step is not needed.
 NOT_NEEDED_IN = {**dict.fromkeys(FIRST_HELP, ANY_HELP),
@@ -48,7 +53,7 @@ def has_another_form(old: Any, history: History) -> bool:
     if stages.intersection(NOT_NEEDED_IN.get(step, ())):
         return True
     # The stage can change which response a report needs.
-    if step in (*RESPONSES, 'keep-child-with-you', 'make-safe') and any(
+    if step in (*RESPONSES, 'keep-child-with-you', 'make-safe', 'note-reviewed') and any(
             item.started_by == old.started_by and item.id.startswith(RESPONSES)
             and item.urgency in ('now', 'today', old.urgency) for item in tasks):
         return True
@@ -59,6 +64,8 @@ def has_another_form(old: Any, history: History) -> bool:
                                and item.started_by == late.id for item in tasks)
         if is_for_stage or is_only_a_need or (is_being_decided and step != 'see-child'):
             return True
+    if step in ROUTINE and any(step_of(item) in ANY_HELP and item.ended_by == late.id for item in items):
+        return True
     # If the help had ended, a need gets its own response.
     if step == 'consider-need':
         return any(item.started_by == old.started_by and item.id not in before for item in items)
