@@ -112,6 +112,7 @@ class NoReply(unittest.TestCase):
                 self.assertTrue(first_concern(text).danger)
         for text in ("Mum's not responding to calls.", 'Stepdad is not responding to calls.',
                      'CAMHS are not responding to requests.', 'I have texted mum but she is not responding.',
+                     'Once again mum is not responding to my calls.', 'I texted mum but she has been unresponsive.',
                      'Emailed twice but the school is still not responding.'):
             with self.subTest(text):
                 self.assertFalse(first_concern(text).danger)

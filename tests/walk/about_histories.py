@@ -118,14 +118,16 @@ def new_harm_needs_action_today(history: History) -> Faults:
         yield without_numbers(after.result.summary.headline), str(after.result.summary.urgency)
 
 
-def depends_on_who_entered_it(history: History) -> bool:
-    """Some entries mean something else on the other side of a transfer.
-
-    Each council has its own levels. A departure that is entered first is the previous council's account of the move.
-    """
+def has_departure_after_transfer(history: History) -> bool:
+    """Entered before the transfer, such a departure would be the previous council's account of the same move."""
     types = [event['type'] for event in sorted(history.events, key=lambda event: event['at'][:10])]
-    return 'transferred' in types and ('transferred-out' in types[types.index('transferred'):]
-                                       or any('level' in event for event in history.events))
+    return 'transferred' in types and 'transferred-out' in types[types.index('transferred'):]
+
+
+def has_level_and_transfer(history: History) -> bool:
+    """Each council has its own levels, so a level means something else on the other side of a transfer."""
+    return any(event['type'] == 'transferred' for event in history.events) \
+        and any('level' in event for event in history.events)
 
 
 @invariant(share=0.5)
@@ -149,7 +151,8 @@ def entry_order_does_not_matter(history: History) -> Faults:
                                                             reverse=reverse))
                            for reverse in (False, True))
     # An event can need an earlier one to exist.
-    if is_valid(forwards) and is_valid(backwards) and not depends_on_who_entered_it(history):
+    if is_valid(forwards) and is_valid(backwards) and not has_departure_after_transfer(history) \
+            and not has_level_and_transfer(history):
         yield from differences(forwards, backwards)
     else:
         yield SKIPPED
@@ -176,10 +179,13 @@ def a_late_entry_never_lowers_the_response(history: History) -> Faults:
     # An id with no event in it means the task of the first event to be entered, so it changes with the order.
     reopens_first = history.kind == 'concern' and any(
         event['type'] == 'step-reopened' and '@' not in event.get('step', '@') for event in history.events)
-    if not (is_valid(forwards) and is_valid(backwards)) or depends_on_who_entered_it(history) or reopens_first:
+    if not (is_valid(forwards) and is_valid(backwards)) or has_departure_after_transfer(history) or reopens_first:
         yield SKIPPED
         return
     one, other = forwards.result.summary, backwards.result.summary
+    if has_level_and_transfer(history) and one.danger <= other.danger:
+        yield SKIPPED
+        return
     # Only a record's first entry asks what is wrong, or asks social care to decide, when it reports nothing.
     start = forwards.entries[0].id if forwards.entries else None
     is_empty = any(item.id == f'find-out@{start}' for item in forwards.result.checklist)

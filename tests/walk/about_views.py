@@ -130,7 +130,8 @@ def nothing_that_is_done_is_still_asked_for(history: History) -> Faults:
     requests = {'notification-sent': 'Notify the national panel', 'rapid-review-sent': '(Send|Hold) the rapid review',
                 'local-review-published': 'Publish the',
                 'strategy-discussion': '(?<!not to )[Hh]old a strategy discussion',
-                'referral-received': "(Tell|Call|Refer.*to) children's social care(?! about)",
+                'referral-received': "(Tell|Call|Refer.*to) children's social care"
+                                     '(?! about (any other children|the move abroad))',
                 'referral-decided': 'Decide what happens next',
                 'assessment-completed': 'Complete the assessment'}
     summary = history.result.summary
