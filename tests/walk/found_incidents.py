@@ -19,6 +19,8 @@ FOUND = {
          'notification-sent 2027-01-13, step-reopened 2027-01-25 step=rapid-review'),
         (KENT, 'incident', 'authority-aware 2027-01-19, facts 2027-01-26 immediate-danger=yes')],
     'an offered step is not a breach': [
+        (STOCKPORT, 'incident', 'authority-aware 2019-12-01, imported 2019-12-10 stage=learning-and-actions, '
+         'partners-aware 2020-01-02'),
         (STOCKPORT, 'incident', 'authority-aware 2020-01-26, facts 2020-04-16 child-died=yes looked-after=yes, '
          'action-plan-signed-off 2020-04-28'),
         (RUTLAND, 'incident', 'authority-aware 2026-10-11, review-closed 2026-12-28, no-review-decided 2027-01-04, '
@@ -32,6 +34,8 @@ FOUND = {
         (RUTLAND, 'incident', 'authority-aware 2026-12-06, local-review-commissioned 2027-02-06, '
          'publication-planned 2027-02-15 date=2027-02-26')],
     'what the headline asks for is a next step': [
+        (STOCKPORT, 'incident', 'authority-aware 2019-12-01, imported 2019-12-10 stage=learning-and-actions, '
+         'partners-aware 2020-01-02'),
         (KENT, 'incident', 'authority-aware 2026-10-14, imported 2026-10-25 stage=learning-review, '
          'learning-review-completed 2026-10-29, action-agreed 2026-12-11 action=A1 what=Training, '
          'review-undertaken 2026-12-20, action-completed 2026-12-21 action=A1'),

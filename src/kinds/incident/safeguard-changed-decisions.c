@@ -4,6 +4,7 @@
 
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-imported-private.h"
 #include "safeguard-local-review-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-timescales-private.h"
@@ -27,12 +28,15 @@ safeguard_review_index_replaced (SafeguardReviewRuling *review)
 }
 
 void
-safeguard_review_accept_gaps (SafeguardReviewRuling *review, SafeguardIncidentRuling *incident)
+safeguard_review_accept_gaps (SafeguardResult *result,
+                              SafeguardReviewRuling *review,
+                              SafeguardIncidentRuling *incident)
 {
   const SafeguardProceedingRuling *process = SAFEGUARD_PROCEEDING_RULING (review);
   GArray *remarks = process->progress->remarks;
 
   if (safeguard_review_ruling_count (review, SAFEGUARD_EVENT_PANEL_ANSWERED) == 0
+      && !safeguard_imported_is_after (result, process->procedure, "rapid-review")
       && !safeguard_review_ruling_is_not_needed (review, incident))
     return;
   for (guint i = remarks->len; i-- > 0;)

@@ -453,7 +453,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
         return FALSE;
       safeguard_incident_history_restart (result, &SAFEGUARD_PROCEEDING_RULING (position)->clocks);
       safeguard_review_ruling_apply_facts (position, facts);
-      safeguard_review_accept_gaps (position, facts);
+      safeguard_review_accept_gaps (result, position, facts);
       safeguard_local_events_apply (result, position);
       safeguard_local_dates_follow_plan (position);
       safeguard_result_take_part (result, position);

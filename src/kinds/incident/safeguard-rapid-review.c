@@ -515,10 +515,14 @@ safeguard_rapid_review_get_phase (const SafeguardRapidReview *self)
     return SAFEGUARD_ITEM_STATE_NOT_NEEDED;
   if (safeguard_rapid_review_is_ahead (ruling, stage))
     return SAFEGUARD_ITEM_STATE_LATER;
+
+  /* Some editions count the timescale from when the partners became aware. */
+  gboolean is_started = safeguard_review_ruling_count (review, "notification-sent") > 0
+                        || (clock != NULL && clock->dates.due.day != 0
+                            && clock->state != SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE);
+
   if (ruling->progress->outcome != NULL || ruling->progress->stage > stage)
-    return safeguard_review_ruling_count (review, "notification-sent") > 0
-               ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
-               : SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+    return is_started ? SAFEGUARD_ITEM_STATE_NOT_RECORDED : SAFEGUARD_ITEM_STATE_NOT_NEEDED;
 
   return ruling->progress->stage == stage ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_LATER;
 }

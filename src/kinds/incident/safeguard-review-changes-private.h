@@ -27,8 +27,9 @@ GHashTable *safeguard_review_index_replaced (SafeguardReviewRuling *review);
 /* For evaluate(): a repeated event that adds something new is not reported as a mistake. */
 void safeguard_review_accept_repeats (SafeguardResult *result, SafeguardReviewRuling *review);
 /* For evaluate(): a missing notification puts no step out of order if the national panel has
- * responded, or the facts do not call for one. */
-void safeguard_review_accept_gaps (SafeguardReviewRuling *review,
+ * responded, the record was imported at a later stage, or the facts do not call for one. */
+void safeguard_review_accept_gaps (SafeguardResult *result,
+                                   SafeguardReviewRuling *review,
                                    SafeguardIncidentRuling *incident);
 /* The latest event of @act that was replaced, or NULL. */
 SafeguardEvent *safeguard_incident_find_replaced (const SafeguardIncidentPlan *self,
