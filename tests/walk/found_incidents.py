@@ -11,6 +11,10 @@ FOUND = {
          'notification-sent 2027-01-24')],
     'nothing that is done is still asked for': [
         (KENT, 'incident', 'authority-aware 2027-02-13 time=12:00, notification-sent 2027-02-13 time=09:15')],
+    'entry order does not matter': [
+        (KENT, 'incident', 'authority-aware 2026-10-04, rapid-review-sent 2026-10-30, no-review-decided 2026-11-30, '
+         'local-review-decided 2026-12-04, local-review-published 2026-12-06, '
+         'step-done 2026-12-17 step=tell-panel@w4')],
     'a process can reach its end': [
         (CHESHIRE, 'incident', 'authority-aware 2026-11-06, imported 2026-11-15 stage=publication, '
          'case-review-form-submitted 2026-11-19, notification-sent 2026-12-18, no-review-decided 2026-12-18'),

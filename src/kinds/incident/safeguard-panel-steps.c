@@ -23,6 +23,7 @@ typedef struct
   gboolean has_review;
   gboolean disagrees;
   SafeguardEvent *untold;  /* a decision that it has not seen, or NULL */
+  SafeguardEvent *tick;    /* says that it was told of that decision, or NULL */
   SafeguardEvent *awaited; /* the last sending that it has not answered, or NULL */
   gboolean has_answered;
 } Panel;
@@ -59,14 +60,13 @@ add_telling (Panel *self, SafeguardEvent *done, const char *because)
 
   const char *start = safeguard_event_get_id (self->untold);
   g_autofree char *id = safeguard_item_make_id (TELL, NULL, start);
-  SafeguardEvent *tick = g_hash_table_lookup (self->ticks, id);
   SafeguardItemParts parts
       = {id, .state = because != NULL ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_DUE,
          .act = SAFEGUARD_EVENT_STEP_DONE, .started_by = start, .ended_because = because};
 
-  safeguard_incident_item_complete (&parts, tick != NULL ? tick : done);
+  safeguard_incident_item_complete (&parts, self->tick != NULL ? self->tick : done);
   safeguard_incident_add_step (self->plan, TELL, SAFEGUARD_NO_STAGE, parts);
-  self->untold = NULL;
+  self->untold = self->tick = NULL;
 }
 
 static void
@@ -88,6 +88,13 @@ read_decision (Panel *self, SafeguardEvent *event, const char *type, const char 
                   < safeguard_result_find_entry (self->plan->result, self->untold, NULL).number)
     self->untold = event;
   self->decision = decision;
+  if (self->untold == NULL || self->tick != NULL)
+    return;
+
+  /* The tick may name any event that makes or implies the decision. */
+  g_autofree char *id = safeguard_item_make_id (TELL, NULL, safeguard_event_get_id (event));
+
+  self->tick = g_hash_table_lookup (self->ticks, id);
 }
 
 static void
