@@ -187,6 +187,46 @@ mark_asked (const SafeguardScreen *screen, SafeguardSummaryParts *out)
     asked->urgency = screen->urgency;
 }
 
+static gboolean
+has_step (const SafeguardSummaryParts *out, const char *rule)
+{
+  for (guint i = 0; i < out->steps->len; i++)
+    if (g_strcmp0 (((SafeguardSummaryStep *)out->steps->pdata[i])->rule, rule) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Advice that is about one child's action must not hide the urgent actions for another child. */
+static void
+add_acts_for_other_children (SafeguardIncidentRuling *self,
+                             const SafeguardScreen *screen,
+                             SafeguardSummaryParts *out)
+{
+  const GPtrArray *acts = self->reviews->acts;
+  const SafeguardIncidentAct *shown
+      = screen->fits[0] != NULL ? find_act (self, screen->fits[0]) : NULL;
+
+  if (shown == NULL || screen->urgency == SAFEGUARD_URGENCY_NOW)
+    return;
+  for (guint i = 0; i < safeguard_incident_ruling_count_children (self); i++)
+    {
+      const SafeguardFacts *facts = safeguard_incident_ruling_peek_child (self, i)->facts;
+
+      for (guint j = 0; !safeguard_incident_act_holds (shown, facts) && j < acts->len; j++)
+        {
+          const SafeguardIncidentAct *act = acts->pdata[j];
+
+          if (!is_urgent (self, j) || !safeguard_incident_act_holds (act, facts)
+              || find_act (self, act->id) == NULL || has_step (out, act->id))
+            continue;
+          add_act (self, act->id, out);
+          out->urgency = SAFEGUARD_SUMMARY_STEP (out->steps->pdata[out->steps->len - 1])->urgency
+              = SAFEGUARD_URGENCY_NOW;
+        }
+    }
+}
+
 /* A headline that gives a due date must give the earliest one. */
 static void
 lead_with_earliest (SafeguardIncidentRuling *self,
@@ -252,6 +292,7 @@ summarise_facts (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   if (screen != NULL)
     {
       mark_asked (screen, out);
+      add_acts_for_other_children (self, screen, out);
       safeguard_summary_sort_steps (out);
       lead_with_earliest (self, screen, out);
       return;
