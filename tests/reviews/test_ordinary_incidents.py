@@ -377,6 +377,34 @@ class StepsOutOfOrder(unittest.TestCase):
         # With no earlier facts, these are the incident itself.
         self.assertNotIn('notification-sent', open_acts(result(START[:1] + died, '2025-02-03')))
 
+    def test_a_death_elsewhere_does_not_hide_the_response_to_a_death_here(self):
+        deaths = [('2025-01-20', 'facts', {'child': child, 'child_died': True, 'in_area': here})
+                  for child, here in (('A', False), ('B', True))]
+        found = result(START[:1] + deaths, '2025-01-20')
+        self.assertEqual([item.urgency for item in items(found, 'immediate-action-done/joint-response')], ['now'])
+        self.assertEqual(states(found, 'immediate-action-done/authority-where-it-happened'), ['due'])
+        self.assertEqual(found.summary.urgency, 'now')
+
+    def test_only_a_no_rules_out_telling_ofsted(self):
+        died = START[:1] + [('2025-01-20', 'facts', {'child_died': True, 'looked_after': True})]
+        for answer, state in ('no', 'not-needed'), ('unknown', 'not-recorded'):
+            found = result(died + [('2025-01-21', 'facts', {'looked_after': answer})], '2025-01-21')
+            self.assertEqual(states(found, 'secretary-of-state-and-ofsted-notified'), [state])
+
+    def test_two_childrens_facts_do_not_add_up_to_a_death_in_care(self):
+        children = [('2025-01-20', 'facts', {'child': child, 'child_died': died, 'looked_after': not died})
+                    for child, died in (('A', True), ('B', False))]
+        found = result(START[:1] + children, '2025-01-20')
+        self.assertIn('immediate-action-done', open_acts(found))
+        self.assertEqual(states(found, 'secretary-of-state-and-ofsted-notified'), [])
+
+    def test_a_revision_is_no_breach_after_an_event_that_starts_no_timescale(self):
+        later = [('2025-02-12', 'partners-aware'), ('2025-03-04', 'panel-answered', {'outcome': 'disagrees'}),
+                 ('2025-03-06', 'rapid-review-sent')]
+        found = result(START + SAFE + NOTIFIED + MET + SENT + later, '2025-03-06')
+        self.assertEqual(states(found, 'rapid-review-sent')[0], 'done')
+        self.assertEqual([finding.code for finding in found.findings if finding.severity == 'breach'], [])
+
     def test_retracted_facts_are_not_the_first_report(self):
         later = [('2025-01-22', 'notification-sent'), ('2025-01-23', 'facts', HARM)] + MET
         record = make(START[:1])

@@ -462,11 +462,19 @@ add_ended_duties (const SafeguardIncidentPlan *self)
           || safeguard_incident_find_item (self, act->id) != NULL
           || !safeguard_incident_history_once_met (self->result, criterion))
         continue;
+
+      gboolean is_ruled_out = self->incident->states[i] == SAFEGUARD_ROW_STATE_NO;
+
       safeguard_incident_add_step (
           self, act->id, 0,
-          (SafeguardItemParts){act->id, act->name, .state = SAFEGUARD_ITEM_STATE_NOT_NEEDED,
-                               .act = act->id, .citations = act->citations,
-                               .ended_because = "The recorded facts no longer call for this."});
+          (SafeguardItemParts){
+              act->id, act->name,
+              .state
+              = is_ruled_out ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_NOT_RECORDED,
+              .act = act->id, .citations = act->citations,
+              .ended_because
+              = is_ruled_out ? "The recorded facts no longer call for this."
+                             : "The record no longer shows whether this is needed, so find out."});
     }
 }
 

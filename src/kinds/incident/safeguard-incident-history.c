@@ -1213,19 +1213,39 @@ safeguard_incident_history_once_had (SafeguardResult *result, const char *id)
   return was_reported_after (get_history (result), id, NULL);
 }
 
+static gboolean
+were_once_met (const History *self,
+               const SafeguardStatements *statements,
+               const SafeguardCriterion *criterion)
+{
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (self->reviews->vocabulary);
+  g_autofree SafeguardMatch *match = g_malloc0 (safeguard_table_get_match_size (criterion->table));
+  g_autoptr (GPtrArray) entries = safeguard_statements_list (statements);
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const SafeguardFactEntry *said = entries->pdata[i];
+
+      if (said->says <= SAFEGUARD_SAYS_WITHDRAWN)
+        safeguard_facts_set_flag (facts, (guint)said->fact, TRUE, NULL);
+    }
+  safeguard_table_match (criterion->table, facts, match);
+
+  return safeguard_match_get_state (match, 0) == SAFEGUARD_ROW_STATE_YES;
+}
+
 gboolean
 safeguard_incident_history_once_met (SafeguardResult *result, const SafeguardCriterion *criterion)
 {
   const History *self = get_history (result);
-  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (self->reviews->vocabulary);
-  g_autofree SafeguardMatch *match = g_malloc0 (safeguard_table_get_match_size (criterion->table));
-  const SafeguardIncidentReport *report;
+  const SafeguardChild *child;
+  guint n = 0;
 
-  for (guint i = 0; (report = get_report (self, i)) != NULL; i++)
-    safeguard_facts_set_flag (facts, (guint)report->said->fact, TRUE, NULL);
-  safeguard_table_match (criterion->table, facts, match);
+  for (; (child = safeguard_children_peek (result, n)) != NULL; n++)
+    if (were_once_met (self, child->statements, criterion))
+      return TRUE;
 
-  return safeguard_match_get_state (match, 0) == SAFEGUARD_ROW_STATE_YES;
+  return n == 0 && were_once_met (self, safeguard_case_events_peek_statements (result), criterion);
 }
 
 gboolean

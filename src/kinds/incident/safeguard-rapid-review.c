@@ -142,6 +142,19 @@ is_revision (const SafeguardRapidReview *self, SafeguardEvent *event, const char
          || (get_day (event) > get_day (first) && safeguard_rapid_review_find (self, SENT) != NULL);
 }
 
+static gboolean
+starts_timescale (const SafeguardRapidReview *self, const char *type)
+{
+  for (const SafeguardTimescaleRule *rule
+       = safeguard_timescales_find (self->reviews->timescales, SAFEGUARD_CLOCK_RAPID_REVIEW, NULL);
+       rule != NULL; rule = rule->national)
+    if (rule->start.events != NULL
+        && g_strv_contains ((const char *const *)rule->start.events, type))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* Whether the next sending is needed to meet the timescale, and so is not just a revision. That is
  * so if the timescale may start at @event, after the national panel had the review. It is also so
  * if @event reopens the step. */
@@ -153,8 +166,7 @@ needs_new_sending (const SafeguardRapidReview *self, SafeguardEvent *event, cons
   if (g_str_equal (type, SAFEGUARD_EVENT_STEP_REOPENED))
     return sent == NULL
            && g_strcmp0 (safeguard_event_peek_particular (event, SAFEGUARD_FIELD_STEP), SENT) == 0;
-  if (!safeguard_review_group_has ("starts-rapid-review", type)
-      || safeguard_rapid_review_find (self, type) != NULL)
+  if (!starts_timescale (self, type) || safeguard_rapid_review_find (self, type) != NULL)
     return FALSE;
   if (sent == NULL)
     return self->is_disputed;

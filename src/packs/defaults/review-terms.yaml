@@ -13,8 +13,6 @@ groups:
   decides-criteria: [criteria-not-met, notification-sent, review-undertaken]
   # Later facts can bring back the duties that these end.
   ends-duties: [criteria-not-met, review-closed]
-  # The rapid review's timescale counts from one of these, depending on the edition.
-  starts-rapid-review: [authority-aware, partners-aware, notification-sent]
   begins-review: [notification-sent, review-undertaken]
   # `imported` counts only for a stage after the rapid review.
   completes-rapid-review: [rapid-review-sent, panel-answered, review-written, local-review-published, imported]
