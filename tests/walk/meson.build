@@ -6,7 +6,7 @@ if has_node and get_option('introspection')
   foreach kind : ['concern', 'incident', 'dispute', 'meeting', 'fund', 'audit', 'partnership', 'risk', 'process']
     test('walk-' + kind, python,
       args: [files('walk.py'), '--kind', kind, '--walks', '2', '--shrink', '1', '--seed', '1 2 3 4 5 6 7 8 9 10'.split()],
-      depends: [language_programs, records_needs, safeguard_cli], env: walk_env,
+      depends: [language_programs, records_needs, safeguard_cli, python_docs], env: walk_env,
       suite: ['languages', 'walk', subjects_of.get('walk-' + kind, [])], timeout: 300)
   endforeach
 endif
