@@ -14,11 +14,12 @@
 #define DESCRIPTION "(?:(?!(?:and|or|but|when|since|so|after|anything|please)\\b)[\\w'’]+ ){0,4}"
 #define OTHER_MESSAGES "(?:(?:,| or| and)(?: to| by)? " MESSAGE "){0,3}"
 #define TRIED "(?:texted|messaged|e-?mailed|written to|left (?:\\w+ ){1,2}(?:messages?|voicemails?))"
-#define ADULT "(?<!\\bat |\\bin |\\bafter |\\bfrom |\\bnear )(?:(?:step-?|grand)?(?:mum|mom|mother|dad|father|parents?)|" \
+#define ADULT "(?<!\\bat |\\bin |\\bafter |\\bfrom |\\bnear |\\bwith )(?:(?:step-?|grand)?(?:mum|mom|mother|dad|father|parents?)|" \
               "gran|nan|grandma|aunt|uncle|carers?|family|teacher|landlord|school|gp|surgery|police|housing|agency|worker|social care|health visitor|camhs)"
-#define IS "(?:(?:'|’)(?:s|re))?(?: (?:is|are|was|were|has|have|been|still|now|just|currently))* "
+#define IS "(?:(?:'|’)(?:s|re))?(?: (?:is|are|was|were|has|have|still|now))* "
 /* In "I texted mum but he is not responding", "he" is somebody else. */
-#define SAME_PERSON "(?!.{0,20}\\b(?:(?:mum|mom|mother),? (?:but|and) he|(?:dad|father),? (?:but|and) she)\\b)"
+#define SAME_PERSON "(?!.{0,20}\\b(?:(?:mum|mom|mother|gran|nan|grandma|aunt),? (?:but|and) he|" \
+                    "(?:dad|father|uncle),? (?:but|and) she)\\b)"
 
 static SafeguardPattern no_reply = {"(?|"
     "(?:" ADULT IS ")?(?<blank>" SILENT " (?:to |on |by |via |(?<=answer |answers |answered |answering ))" DESCRIPTION MESSAGE OTHER_MESSAGES ")|"

@@ -107,12 +107,15 @@ class NoReply(unittest.TestCase):
                      'He dropped his phone, fell over and is unresponsive to requests.',
                      'Tom fell off the climbing frame at school not responding to calls.',
                      'Ben was hit by a ball. I have texted mum but Ben is not responding.',
+                     'Ben was hit by a ball. I texted aunt but he is not responding.',
+                     'Amy vaped something. I texted mum but she has been unresponsive.',
+                     'Tom fell off the climbing frame with teacher not responding to calls.',
                      'Ben was hit by a ball. I have texted mum but he is not responding.'):
             with self.subTest(text):
                 self.assertTrue(first_concern(text).danger)
         for text in ("Mum's not responding to calls.", 'Stepdad is not responding to calls.',
                      'CAMHS are not responding to requests.', 'I have texted mum but she is not responding.',
-                     'Once again mum is not responding to my calls.', 'I texted mum but she has been unresponsive.',
+                     'Once again mum is not responding to my calls.',
                      'Emailed twice but the school is still not responding.'):
             with self.subTest(text):
                 self.assertFalse(first_concern(text).danger)
