@@ -13,6 +13,7 @@ typedef struct
   const char *post; /* its name */
   const SafeguardChecklistTest *test;
   SafeguardRowState state;
+  gboolean has_ended; /* the appointment */
 } Outcome;
 
 /* A checklist applies to the posts that it lists, or otherwise to the post with its own id. */
@@ -113,7 +114,7 @@ find_appointment (const GPtrArray *events, const SafeguardTenure *term)
   return NULL;
 }
 
-/* An Outcome for each test of each person who is now in post. (transfer full) */
+/* An Outcome for each test of each appointment that has begun. (transfer full) */
 static GArray *
 list_outcomes (SafeguardResult *result, SafeguardPartnership *partnership)
 {
@@ -124,13 +125,13 @@ list_outcomes (SafeguardResult *result, SafeguardPartnership *partnership)
     {
       const SafeguardTenure *term = partnership->terms->pdata[i];
 
-      if (term->kind != SAFEGUARD_TERM_HOLDS
-          || !safeguard_term_covers (term, result->context.at.day))
+      if (term->kind != SAFEGUARD_TERM_HOLDS || term->from > result->context.at.day)
         continue;
 
       Outcome outcome
           = {find_appointment (safeguard_history_get_events (result->context.history), term),
-             safeguard_post_get_name (partnership->governance, term->place)};
+             safeguard_post_get_name (partnership->governance, term->place),
+             .has_ended = !safeguard_term_covers (term, result->context.at.day)};
 
       for (guint j = 0; outcome.appointed != NULL && j < checklists->len; j++)
         if (applies_to (checklists->pdata[j], term->place))
@@ -159,16 +160,18 @@ safeguard_post_tests_propose (SafeguardPlan *plan, SafeguardPartnership *partner
           = g_strdup_printf ("The person does not meet the requirement '%s'", one->test->ask);
 
       last = one->appointed;
-      safeguard_plan_add_worded (plan, "review-appointment",
-                                 (const char *[]){"{post}", one->post, NULL},
-                                 (SafeguardItemParts){.id = id,
-                                                      .section = "Posts",
-                                                      .state = SAFEGUARD_ITEM_STATE_DUE,
-                                                      .citations = one->test->citations,
-                                                      .started_by = started_by,
-                                                      .why = why,
-                                                      .stated_urgency = SAFEGUARD_URGENCY_NEXT,
-                                                      .rank_day = plan->result->context.at.day});
+      safeguard_plan_add_worded (
+          plan, "review-appointment", (const char *[]){"{post}", one->post, NULL},
+          (SafeguardItemParts){
+              .id = id,
+              .section = "Posts",
+              .state = one->has_ended ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_DUE,
+              .ended_because = one->has_ended ? "That appointment has ended." : NULL,
+              .citations = one->test->citations,
+              .started_by = started_by,
+              .why = why,
+              .stated_urgency = SAFEGUARD_URGENCY_NEXT,
+              .rank_day = plan->result->context.at.day});
     }
 }
 
@@ -184,6 +187,9 @@ safeguard_post_tests_add_table (SafeguardResult *result,
                                                    {NULL}};
   g_autoptr (GArray) outcomes = list_outcomes (result, partnership);
 
+  for (guint i = outcomes->len; i-- > 0;)
+    if (g_array_index (outcomes, Outcome, i).has_ended)
+      g_array_remove_index (outcomes, i);
   if (outcomes->len == 0)
     return;
 
