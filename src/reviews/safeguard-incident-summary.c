@@ -197,18 +197,14 @@ has_step (const SafeguardSummaryParts *out, const char *rule)
   return FALSE;
 }
 
-/* Advice that is about one child's action must not hide the urgent actions for another child. */
-static void
-add_acts_for_other_children (SafeguardIncidentRuling *self,
-                             const SafeguardScreen *screen,
-                             SafeguardSummaryParts *out)
+/* Whether a child who does not need @shown needs an urgent action that is not among @parts. */
+static gboolean
+leaves_out_child (SafeguardIncidentRuling *self,
+                  const SafeguardIncidentAct *shown,
+                  const SafeguardSummaryParts *parts)
 {
   const GPtrArray *acts = self->reviews->acts;
-  const SafeguardIncidentAct *shown
-      = screen->fits[0] != NULL ? find_act (self, screen->fits[0]) : NULL;
 
-  if (shown == NULL || screen->urgency == SAFEGUARD_URGENCY_NOW)
-    return;
   for (guint i = 0; i < safeguard_incident_ruling_count_children (self); i++)
     {
       const SafeguardFacts *facts = safeguard_incident_ruling_peek_child (self, i)->facts;
@@ -216,15 +212,47 @@ add_acts_for_other_children (SafeguardIncidentRuling *self,
       for (guint j = 0; !safeguard_incident_act_holds (shown, facts) && j < acts->len; j++)
         {
           const SafeguardIncidentAct *act = acts->pdata[j];
+          gboolean is_needed
+              = safeguard_incident_act_holds (act, facts) && find_act (self, act->id) != NULL;
 
-          if (!is_urgent (self, j) || !safeguard_incident_act_holds (act, facts)
-              || find_act (self, act->id) == NULL || has_step (out, act->id))
-            continue;
-          add_act (self, act->id, out);
-          out->urgency = SAFEGUARD_SUMMARY_STEP (out->steps->pdata[out->steps->len - 1])->urgency
-              = SAFEGUARD_URGENCY_NOW;
+          if (is_needed && is_urgent (self, j) && !has_step (parts, act->id))
+            return TRUE;
         }
     }
+
+  return FALSE;
+}
+
+/* Advice about one child's action must not hide an urgent action for another child. If it would,
+ * the next advice that fits is shown, with that action added. */
+static const SafeguardScreen *
+show_screen (SafeguardIncidentRuling *self,
+             const SafeguardScreenSubject *subject,
+             SafeguardSummaryParts *out)
+{
+  if (safeguard_incident_ruling_count_children (self) < 2)
+    return safeguard_screens_show (self->reviews->screens, subject, out);
+
+  g_autoptr (GPtrArray) screens = g_ptr_array_new ();
+  SafeguardSummaryParts trial;
+
+  g_ptr_array_extend (screens, self->reviews->screens, NULL, NULL);
+  safeguard_summary_parts_init (&trial);
+
+  const SafeguardScreen *screen = safeguard_screens_show (screens, subject, &trial);
+  gboolean can_wait
+      = screen != NULL && screen->urgency != SAFEGUARD_URGENCY_NOW && screen->fits[0] != NULL;
+  const SafeguardIncidentAct *act = can_wait ? find_act (self, screen->fits[0]) : NULL;
+  gboolean gives_way = act != NULL && leaves_out_child (self, act, &trial);
+
+  safeguard_summary_parts_clear (&trial);
+  if (gives_way)
+    g_ptr_array_remove (screens, (gpointer)screen);
+  screen = safeguard_screens_show (screens, subject, out);
+  if (gives_way && screen != NULL && !has_step (out, act->id))
+    add_act (self, act->id, out);
+
+  return screen;
 }
 
 /* A headline that gives a due date must give the earliest one. */
@@ -284,7 +312,7 @@ summarise_facts (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   if (danger != SAFEGUARD_TRUTH_ABSENT && has_immediate_action (self))
     safeguard_summary_add_danger_reminder (out);
 
-  const SafeguardScreen *screen = safeguard_screens_show (self->reviews->screens, &subject, out);
+  const SafeguardScreen *screen = show_screen (self, &subject, out);
 
   /* Advice with a due date gets its rule from that timescale. */
   if (screen != NULL && screen->clock == NULL && g_list_model_get_n_items (screen->citations) > 0)
@@ -292,7 +320,6 @@ summarise_facts (SafeguardRuling *ruling, SafeguardSummaryParts *out)
   if (screen != NULL)
     {
       mark_asked (screen, out);
-      add_acts_for_other_children (self, screen, out);
       safeguard_summary_sort_steps (out);
       lead_with_earliest (self, screen, out);
       return;

@@ -383,7 +383,8 @@ class StepsOutOfOrder(unittest.TestCase):
         found = result(START[:1] + deaths, '2025-01-20')
         self.assertEqual([item.urgency for item in items(found, 'immediate-action-done/joint-response')], ['now'])
         self.assertEqual(states(found, 'immediate-action-done/authority-where-it-happened'), ['due'])
-        self.assertEqual(found.summary.urgency, 'now')
+        self.assertEqual((found.summary.urgency, found.summary.steps[0].checklist_id),
+                         ('now', 'immediate-action-done/joint-response'))
 
     def test_only_a_no_rules_out_telling_ofsted(self):
         died = START[:1] + [('2025-01-20', 'facts', {'child_died': True, 'looked_after': True})]
@@ -404,6 +405,14 @@ class StepsOutOfOrder(unittest.TestCase):
         found = result(START + SAFE + NOTIFIED + MET + SENT + later, '2025-03-06')
         self.assertEqual(states(found, 'rapid-review-sent')[0], 'done')
         self.assertEqual([finding.code for finding in found.findings if finding.severity == 'breach'], [])
+
+    def test_an_import_before_the_rapid_review_does_not_stand_for_the_notification(self):
+        record = safeguard.Area.open('cheshire-west-and-chester', now='2020-03-02').create('incident')
+        record.add('authority-aware', at='2020-01-20')
+        record.add('facts', at='2020-01-20', **HARM)
+        record.add('imported', at='2020-01-21', stage='case-review-form')
+        record.add('rapid-review-sent', at='2020-02-05')
+        self.assertIn('act-out-of-order', [finding.code for finding in record.evaluate().findings])
 
     def test_retracted_facts_are_not_the_first_report(self):
         later = [('2025-01-22', 'notification-sent'), ('2025-01-23', 'facts', HARM)] + MET

@@ -227,8 +227,12 @@ safeguard_imported_is_after (SafeguardResult *result,
                              const char *stage)
 {
   int position = safeguard_procedure_find_stage (procedure, stage, NULL);
+  int imported = (int)find_latest (result).stage;
 
-  return position != SAFEGUARD_NO_STAGE && (int)find_latest (result).stage > position;
+  /* An area's own stages are listed after the national ones, whatever their order. */
+  return position != SAFEGUARD_NO_STAGE && imported > position
+         && !safeguard_stage_rule_leads_to (
+             safeguard_procedure_get_stage (procedure, (guint)imported), (guint)position);
 }
 
 /* An import stands for an event whose details and earlier steps are missing. That is not a breach.

@@ -22,9 +22,10 @@ typedef struct
   const char *known;    /* the one that the panel has */
   gboolean has_review;
   gboolean disagrees;
-  SafeguardEvent *untold;  /* a decision that it has not seen, or NULL */
-  SafeguardEvent *tick;    /* says that it was told of that decision, or NULL */
-  SafeguardEvent *awaited; /* the last sending that it has not answered, or NULL */
+  SafeguardEvent *untold;   /* a decision that it has not seen, or NULL */
+  SafeguardEvent *named_by; /* the first entry of that decision */
+  SafeguardEvent *tick;     /* says that it was told of that decision, or NULL */
+  SafeguardEvent *awaited;  /* the last sending that it has not answered, or NULL */
   gboolean has_answered;
 } Panel;
 
@@ -59,7 +60,8 @@ add_telling (Panel *self, SafeguardEvent *done, const char *because)
     return;
 
   const char *start = safeguard_event_get_id (self->untold);
-  g_autofree char *id = safeguard_item_make_id (TELL, NULL, start);
+  g_autofree char *id
+      = safeguard_item_make_id (TELL, NULL, safeguard_event_get_id (self->named_by));
   SafeguardItemParts parts
       = {id, .state = because != NULL ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_DUE,
          .act = SAFEGUARD_EVENT_STEP_DONE, .started_by = start, .ended_because = because};
@@ -78,15 +80,15 @@ read_decision (Panel *self, SafeguardEvent *event, const char *type, const char 
   if (self->has_review && (is_change || (self->disagrees && g_str_equal (type, decision))))
     {
       add_telling (self, NULL, "A later decision replaced this one.");
-      self->untold = event;
+      self->untold = self->named_by = event;
       self->disagrees = FALSE;
     }
   /* The first entry names the step, so that a late entry with an earlier date does not rename it.
    */
   else if (self->untold != NULL
            && safeguard_result_find_entry (self->plan->result, event, NULL).number
-                  < safeguard_result_find_entry (self->plan->result, self->untold, NULL).number)
-    self->untold = event;
+                  < safeguard_result_find_entry (self->plan->result, self->named_by, NULL).number)
+    self->named_by = event;
   self->decision = decision;
   if (self->untold == NULL || self->tick != NULL)
     return;
