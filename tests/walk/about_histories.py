@@ -59,6 +59,7 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
     if not owed:
         yield SKIPPED
         return
+    reopened = {event.get('step') for event in history.events if event['type'] == 'step-reopened'}
     news = [history.add('referral-received', {})] if history.kind == 'concern' else []
     for after in news + [after for _, after in after_each_step(history)]:
         act = after.entries[-1].act
@@ -66,6 +67,9 @@ def a_national_duty_never_silently_disappears(history: History) -> Faults:
         explained = {item.id for item in after.result.checklist
                      if item.ended_by == after.entries[-1].id
                      and (item.ended_because and can_end or item.state == 'done')}
+        # A decision that names a reopened task ends it again.
+        explained |= {item.id for item in after.result.checklist if item.id in reopened and item.ended_because
+                      and item.ended_by == after.entries[-1].id and 'covers' in after.entries[-1].fields}
         # A report that is withheld must still be sent, but has no date to count back from.
         explained |= {item.id for item in after.result.checklist
                       if item.state == 'due' and after.entries[-1].act == 'publication-withheld'}
@@ -179,11 +183,11 @@ def a_late_entry_never_lowers_the_response(history: History) -> Faults:
     # An id with no event in it means the task of the first event to be entered, so it changes with the order.
     reopens_first = history.kind == 'concern' and any(
         event['type'] == 'step-reopened' and '@' not in event.get('step', '@') for event in history.events)
-    if not (is_valid(forwards) and is_valid(backwards)) or has_departure_after_transfer(history) or reopens_first:
+    if not (is_valid(forwards) and is_valid(backwards)) or has_departure_after_transfer(history):
         yield SKIPPED
         return
     one, other = forwards.result.summary, backwards.result.summary
-    if has_level_and_transfer(history) and one.danger <= other.danger:
+    if (has_level_and_transfer(history) or reopens_first) and one.danger <= other.danger:
         yield SKIPPED
         return
     # Only a record's first entry asks what is wrong, or asks social care to decide, when it reports nothing.

@@ -18,10 +18,6 @@ FIRST_HELP = ('find-out', 'second-opinion', 'tell-lead', 'begin-early-help', 'de
               'report-private-fostering', 'follow-up-declined-help')
 EMERGENCY_PROTECTION = ('taken-into-police-protection', 'in-police-protection', 'emergency-protection-order-made',
                         'emergency-protection-order')
-# Each of these follows other work, but only while that work's stage lasts.
-ROUTINE = ('early-help-visit', 'early-help-review', 'need-plan-visit', 'need-plan-review', 'plan-visit',
-           'later-core-group', 'review-conference', 'decide-next-step', 'review-health-assessment',
-           'looked-after-visit', 'looked-after-second-review', 'looked-after-later-review', 'take-over')
 # One task of each stage, which shows that the child is in it.
 PROTECTION = ('first-review-conference', 'review-conference', 'looked-after-first-review')
 PLANS = ('need-plan-review', *PROTECTION)
@@ -34,6 +30,14 @@ NOT_NEEDED_IN = {**dict.fromkeys(FIRST_HELP, ANY_HELP),
                  'enquiries-in-protection': ('section-47-enquiry',), 'see-in-enquiry': ('section-47-enquiry',),
                  'manager-review/grounds': ('section-47-enquiry',), 'early-help-visit': SOCIAL_CARE,
                  **dict.fromkeys(('placement-plan', 'reviewing-officer', 'care-plan'), ('looked-after-first-review',))}
+# Each of these steps follows other work, but only while that work's stage lasts.
+LASTS_WITH = {**dict.fromkeys(('early-help-visit', 'early-help-review'), ('early-help-review',)),
+              **dict.fromkeys(('need-plan-visit', 'need-plan-review'), ('need-plan-review',)),
+              **dict.fromkeys(('plan-visit', 'later-core-group', 'review-conference'),
+                              ('first-review-conference', 'review-conference')),
+              **dict.fromkeys(('review-health-assessment', 'looked-after-visit', 'looked-after-second-review',
+                               'looked-after-later-review'), ('looked-after-first-review',)),
+              'decide-next-step': ('assessment', *PLANS), 'take-over': ANY_HELP}
 
 
 def step_of(item: Any) -> str:
@@ -64,7 +68,7 @@ def has_another_form(old: Any, history: History) -> bool:
                                and item.started_by == late.id for item in tasks)
         if is_for_stage or is_only_a_need or (is_being_decided and step != 'see-child'):
             return True
-    if step in ROUTINE and any(step_of(item) in ANY_HELP and item.ended_by == late.id for item in items):
+    if any(step_of(item) in LASTS_WITH.get(step, ()) and item.ended_by == late.id for item in items):
         return True
     # If the help had ended, a need gets its own response.
     if step == 'consider-need':

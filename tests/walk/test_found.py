@@ -29,6 +29,9 @@ FOUND = {
          f'abuse-or-neglect-known-or-suspected=yes, action-plan-agreed 2022-08-27, {REFERRED} 2022-09-24, '
          'local-review-decided 2022-10-16')],
     'entry order does not matter': [
+        (RUTLAND, 'incident', 'authority-aware 2026-12-15, local-review-decided 2027-01-02, '
+         'rapid-review-sent 2027-01-24, no-review-decided 2027-02-21, panel-answered 2027-03-03, '
+         'no-review-decided 2027-03-17'),
         (RUTLAND, 'incident', 'authority-aware 2026-12-31, imported 2027-01-10 stage=with-the-panel')],
     'saving and loading changes nothing': [
         (Setting('stockport'), 'incident', 'authority-aware 2026-12-01, notification-sent 2026-12-02, '
@@ -62,6 +65,9 @@ FOUND = {
          'in-area=yes abuse-or-neglect-known-or-suspected=yes, panel-answered 2027-02-07 outcome=disagrees'),
         (RUTLAND, 'incident', 'authority-aware 2027-01-14, panel-answered 2027-02-07 outcome=agrees')],
     'an item ends for a reason': [
+        (RUTLAND, 'partnership', 'opened 2026-12-06, '
+         'appointed 2026-12-20 post=partnership-chair person=Brown agreed-by-the-leads=no, '
+         'appointed 2027-01-02 post=partnership-chair person=Brown'),
         (CHESHIRE, 'incident', 'authority-aware 2019-12-01, review-closed 2019-12-14, notification-sent 2019-12-17, '
          'rapid-review-sent 2019-12-20'),
         (ADOPTED, 'dispute', 'raised 2026-10-10, escalated 2026-10-12, escalated 2026-10-13'),
