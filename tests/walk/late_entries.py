@@ -73,14 +73,14 @@ def has_another_form(old: Any, history: History) -> bool:
     # If the help had ended, a need gets its own response.
     if step == 'consider-need':
         return any(item.started_by == old.started_by and item.id not in before for item in items)
-    # No manager need review a decision against a strategy discussion that was held after all.
+    # No manager need review a decision if its report had been answered, or if a plan keeps the case open.
     if step == 'manager-review':
-        return any(step_of(item) == 'strategy-discussion' and (item.state, item.ended_by) == ('done', late.id)
-                   for item in items)
+        return any(step_of(item) in RESPONSES and item.ended_by == late.id for item in items) \
+            or any(step_of(item) in PLANS and item.started_by == late.id for item in tasks)
     # The entry answered a report, so there is nothing for a later entry to hand to social care.
     hands_over = starter.get('type') in ('referral-received', 'contact-received') or 'record-keeper' in starter
-    if step in ('see-child', 'decide-response') and hands_over and any(
-            step_of(item) in ('refer', *FIRST_HELP) and item.ended_by == late.id for item in items):
+    if step in ('see-child', 'decide-response', 'decide-on-harm', 'check-note', 'make-safe') and hands_over and any(
+            step_of(item) in (*RESPONSES, *FIRST_HELP) and item.ended_by == late.id for item in items):
         return True
     # Emergency protection during an enquiry is that enquiry's outcome, and not a new report to discuss.
     said = {starter.get('type'), *(name for name, answer in starter.items() if answer == 'yes')}
