@@ -8,6 +8,7 @@ FOUND = {
         (RUTLAND, 'concern', 'facts 2026-12-31 young-carer=yes, imported 2026-11-06 stage=child-in-need-plan'),
         (RUTLAND, 'concern', 'taken-into-police-protection 2027-02-26, strategy-discussion 2027-02-22'),
         (KENT, 'concern', 'facts 2026-12-25 self-harm=yes, referral-received 2026-12-29, referral-decided 2026-12-28'),
+        (RUTLAND, 'concern', 'private-fostering-notified 2026-10-23, private-fostering-visited 2026-10-21'),
         (RUTLAND, 'concern', 'referral-received 2027-01-02, became-looked-after 2026-12-30'),
         (RUTLAND, 'concern', 'strategy-discussion 2027-01-22, initial-conference-held 2027-01-20'),
         (RUTLAND, 'concern', 'facts 2027-02-06 nobody-to-care=yes, imported 2026-12-17 stage=child-in-need-plan'),

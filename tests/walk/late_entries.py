@@ -29,14 +29,17 @@ NOT_NEEDED_IN = {**dict.fromkeys(FIRST_HELP, ANY_HELP),
                  'initial-conference': PROTECTION, 'assessment': PLANS, 'assessment/prepare': ('assessment', *PLANS),
                  'enquiries-in-protection': ('section-47-enquiry',), 'see-in-enquiry': ('section-47-enquiry',),
                  'manager-review/grounds': ('section-47-enquiry',), 'early-help-visit': SOCIAL_CARE,
+                 'decide-next-step': SOCIAL_CARE,
+                 'private-fostering-visit': ('private-fostering-visit-in-the-first-year',),
                  **dict.fromkeys(('placement-plan', 'reviewing-officer', 'care-plan'), ('looked-after-first-review',))}
 # Each of these steps follows other work, but only while that work's stage lasts.
 LASTS_WITH = {**dict.fromkeys(('early-help-visit', 'early-help-review'), ('early-help-review',)),
               **dict.fromkeys(('need-plan-visit', 'need-plan-review'), ('need-plan-review',)),
-              **dict.fromkeys(('plan-visit', 'later-core-group', 'review-conference'),
+              **dict.fromkeys(('plan-visit', 'later-core-group', 'review-conference', 'conference-elsewhere'),
                               ('first-review-conference', 'review-conference')),
               **dict.fromkeys(('review-health-assessment', 'looked-after-visit', 'looked-after-second-review',
-                               'looked-after-later-review'), ('looked-after-first-review',)),
+                               'looked-after-later-review'), ('looked-after-first-review', 'looked-after-second-review')),
+              'assessment/prepare': ('see-in-enquiry',),
               'decide-next-step': ('assessment', *PLANS), 'take-over': ANY_HELP}
 
 
