@@ -38,7 +38,8 @@ LASTS_WITH = {**dict.fromkeys(('early-help-visit', 'early-help-review'), ('early
               **dict.fromkeys(('plan-visit', 'later-core-group', 'review-conference', 'conference-elsewhere'),
                               ('first-review-conference', 'review-conference')),
               **dict.fromkeys(('review-health-assessment', 'looked-after-visit', 'looked-after-second-review',
-                               'looked-after-later-review'), ('looked-after-first-review', 'looked-after-second-review')),
+                               'looked-after-later-review'),
+                              ('looked-after-first-review', 'looked-after-second-review')),
               'assessment/prepare': ('see-in-enquiry',),
               'decide-next-step': ('assessment', *PLANS), 'take-over': ANY_HELP}
 
