@@ -39,8 +39,11 @@ reviews:
   checklist:
     panel-answered: {in-summary: true}
     withholding-explained: {order: 100}
-    ofsted-told: {name: Ofsted is informed, after: [authority-aware]}
-    notification-sent-to-ofsted: {name: Ofsted gets the form, after: [authority-aware]}
+    ofsted-told: {name: Ofsted is informed, after: [criteria-not-met]}
+    notification-sent-to-ofsted: {name: Ofsted gets the form, after: [criteria-not-met]}
+    secretary-of-state-and-ofsted-notified: {name: Any death in care is notified, after: [review-written]}
+    secretary-of-state-and-ofsted-notified-of-care-leaver: {name: Any other death is notified, after: [review-written]}
+    more-information-sent: {name: The panel gets more information, after: [panel-answered]}
     report-endorsed: {name: The report is endorsed, after: [review-written]}
 '''
 FIELDS = ask_checklists.FIELDS | {
@@ -148,7 +151,7 @@ def notifiable(history):
 
 def is_accepted(history):
     try:
-        return not says('not counted')(history)
+        return bool(evaluate(history).checklist)
     except safeguard.Error:
         return False
 
@@ -235,7 +238,7 @@ class Events(Rules):
                     'learning-review-commissioned | learning-review-completed | publication-withheld',
             'unlisted': 'review-undertaken'})
         self.vary(state('partners-decision'), f'{SENT}; *',
-                  {'not-needed': 'review-written | local-review-published', 'due': 'nothing'})
+                  {'not-needed': 'review-written | review-closed; local-review-published', 'due': 'nothing'})
 
     def test_repeated_harm_is_a_new_report_after_the_review(self):
         """ends-immediate-actions, describes-incident"""
@@ -269,7 +272,7 @@ class Events(Rules):
     def test_a_missing_child_or_a_pregnancy_is_always_checked(self):
         """never-routine"""
         self.vary(state('note-reviewed'), f'{SENT}; note text="*"', {
-            'due': 'The return home interview was held after he went missing. | Mum is pregnant.',
+            'due': 'Strategy meeting held about him going missing. | Mum is pregnant.',
             'not-needed': 'The meeting was held.'})
 
     def test_no_milestone_answers_a_report_that_followed_the_notification(self):
@@ -282,7 +285,7 @@ class Events(Rules):
     def test_a_reply_to_the_panel_leads_after_closure(self):
         """leads-after-closure"""
         self.vary(lambda history: 'was closed' in brief(history)['summary']['headline'],
-                  f'{SENT}; no-review-decided; *; review-closed', {
+                  f'in overlay, {SENT}; no-review-decided, wait 30; *; review-closed', {
                       False: 'learning-review-decided | panel-answered outcome=disagrees | '
                              'panel-answered outcome=more-information',
                       True: 'panel-answered outcome=agrees'})
@@ -328,9 +331,11 @@ class Steps(Rules):
         for step, history, expected in (
                 ('notification-sent', f'{HARMED}, wait 30; review-closed', 'overdue'),
                 ('rapid-review-sent', f'{SAFE}, wait 30; local-review-commissioned', 'overdue'),
-                ('notification-sent-to-ofsted', f'in overlay, {SENT}; review-closed', 'due'),
+                ('notification-sent-to-ofsted', f'in overlay, {UNHARMED}; criteria-not-met; review-closed', 'due'),
                 ('ofsted-told', f'in 2015, {HARMED}, wait 30; review-closed', 'overdue'),
                 (OFSTED, f'{EXPECTED_DEATH} looked-after, wait 30; review-closed', 'overdue'),
+                (OFSTED, f'in overlay, {WRITTEN}; review-closed', 'due'),
+                (f'{OFSTED}-of-care-leaver', f'in overlay, {WRITTEN}; review-closed', 'due'),
                 ('recommendations-sent-to-department', f'in stockport, {MET}; {ANSWERED}', 'due'),
                 ('recommendations-sent-to-ofsted', f'in stockport, {MET}; {ANSWERED}', 'due'),
                 ('decision-reconsidered', f'{SENT}; panel-answered outcome=disagrees; review-closed', 'due'),
@@ -345,19 +350,30 @@ class Steps(Rules):
 
     def test_no_step_is_listed_twice(self):
         """has-own-items"""
-        history = (f'{MET}; information-requested due=2026-06-12; returns-complete; rapid-review-signed-off; '
+        history = (f'{MET}; returns-complete; information-requested due=2026-06-12; rapid-review-signed-off; '
                    'immediate-action-determined action=Visit due=2026-06-12')
         for step in 'returns-complete', 'rapid-review-convened':
             self.expect(state(step), history, 'done')
         for step in 'rapid-review-signed-off', 'agency-return', 'immediate-action':
             self.expect(state(step), history, 'unlisted')
+        self.expect(state('agency-return'), f'in 2020, {SAFE}; information-requested due=2020-06-12', 'unlisted')
 
     def test_the_date_for_publishing_hurries_only_the_steps_that_lead_to_it(self):
         """beside-the-review"""
         history = f'in overlay, {SENT}; no-review-decided; local-review-decided'
         self.expect(urgency('local-review-commissioned'), history, 'by')
-        for step in 'tell-panel', 'panel-answered', 'local-review-announced':
+        for step in 'tell-panel', 'panel-answered':
             self.expect(urgency(step), history, 'next')
+        self.expect(urgency('local-review-announced'), WRITTEN, 'next')
+
+    def test_publishing_never_comes_before_the_work_on_the_report(self):
+        """publishes, before-publishing"""
+        self.vary(first, f'{WRITTEN}; publication-planned date=2027-02-01; *', {
+            'local-review-signed-off': 'nothing', 'report-shared-with-family': 'local-review-signed-off'})
+        self.expect(first, f'in 2020, {COMMISSIONED}; publication-withheld', REPORT_SENT)
+        late = f'{REPORT_SENT}; publication-planned date=*, wait 200'
+        self.vary(first, f'{WRITTEN}; {late}', {'local-review-signed-off': '2027-04-01'})
+        self.vary(first, f'in overlay, {COMMISSIONED}; {late}', {'review-written': '2026-07-01'})
 
     def test_only_publication_or_closure_passes_over_ofsted(self):
         """ends-when-published, publishes-or-closes"""
@@ -381,7 +397,7 @@ class Steps(Rules):
                 ('delay-explained', f'{COMMISSIONED}, wait 200; review-written'),
                 (AWARE, f'{HARM}; rapid-review-convened; no-review-decided'),
                 ('withholding-explained', f'in overlay, {WRITTEN}; publication-withheld'),
-                ('actions-completed', f'{WRITTEN}; action-plan-agreed; publication-withheld')):
+                ('actions-completed', f'{DECIDED}; publication-withheld')):
             self.vary(state(step), f'{history}; *', {'due': 'nothing', 'not-recorded': 'review-closed'})
 
     def test_an_open_risk_blocks_an_agreed_date(self):
@@ -391,14 +407,15 @@ class Steps(Rules):
 
     def test_urgent_work_prevents_closing_without_a_review(self):
         """prevents-closing"""
-        self.vary(state('review-closed'), f'{UNHARMED}, *', {
-            'later': 'immediate-risk | facts immediate-danger | note text="She is being neglected." | '
-                     'nothing; facts goes-missing | facts overdose | immediate-action-determined action=Visit | '
+        self.vary(state('review-closed'), f'{UNHARMED}; criteria-not-met; *', {
+            'later': 'immediate-risk | facts immediate-danger | facts goes-missing | '
+                     'immediate-action-determined action=Visit | '
                      'panel-answered outcome=disagrees | panel-answered outcome=more-information | '
                      'panel-answered outcome=national-review',
             'due': 'nothing | council-involved'})
+        self.expect(state('review-closed'), f'{UNHARMED} overdose; criteria-not-met', 'later')
         ticks = 'step-done step=ofsted-told', 'step-done step=notification-sent-to-ofsted'
-        self.vary(state('review-closed'), f'in overlay, {UNHARMED}; *',
+        self.vary(state('review-closed'), f'in overlay, {UNHARMED}; criteria-not-met; *',
                   {'later': ' | '.join(ticks), 'due': ', '.join(ticks)})
 
     def test_the_summary_names_the_entry_that_closing_waits_for(self):
@@ -456,6 +473,8 @@ class States(Rules):
         """has-local-review"""
         self.vary(offers(REPORT_SENT), f'{SENT}; *; action-plan-agreed',
                   {True: 'local-review-decided | review-written | publication-withheld', False: 'no-review-decided'})
+        self.expect(state(REPORT_SENT), f'in 2020, {COMMISSIONED}', 'later')
+        self.expect(member('section', REPORT_SENT), f'{SENT}; publication-withheld', 'Learning and actions')
 
     def test_a_chosen_review_is_not_closed_as_if_there_were_none(self):
         """has-further-review"""
@@ -491,7 +510,7 @@ class Checklist(Rules):
                 ('information-requested', SAFE), ('information-received', f'{SAFE}; information-requested'),
                 ('rapid-review-convened', SAFE), ('quorate-meeting', f'{MET}, attended'), ('recommendation-made', MET),
                 ('partners-decision', f'{MET}; recommendation-made'), ('partners-decision', SENT),
-                ('partner-signed-off', MET), ('rapid-review-sent', MET),
+                ('partner-signed-off', MET), ('rapid-review-sent', 'in 2020, notification-sent'),
                 ('tell-panel', f'{DECIDED}; no-review-decided'),
                 ('learning-review-commissioned', f'{SENT}; learning-review-decided'),
                 ('learning-review-completed', f'{SENT}; learning-review-commissioned'),
@@ -541,6 +560,7 @@ class Checklist(Rules):
         late = f'{MET}; recommendation-made, wait 30'
         for step, expected in ('partners-decision', True), ('rapid-review-sent', True), ('partner-signed-off', False):
             self.expect(shown(step), late, expected)
+        self.expect(shown('rapid-review-sent'), f'in 2020, {HARM}; notification-sent', True)
         self.expect(urgency('review-written'), f'in 2020, {COMMISSIONED}, wait 200', 'today')
 
     def test_a_deadline_hurries_the_steps_that_lead_to_it(self):
