@@ -195,10 +195,9 @@ make_step (SafeguardProceedingRuling *self, SafeguardClock *clock)
   gboolean is_suggested = safeguard_clock_is_open_suggestion (clock);
   g_autofree char *act = g_strconcat (safeguard_clock_get_name (clock), ".", NULL);
   g_autofree char *day = safeguard_clock_name_due (due);
-  g_autofree char *by = !is_suggested ? safeguard_summary_say_by (due)
-                        : due->state == SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED
-                            ? g_strdup_printf ("the suggested date, %s, has passed", day)
-                            : g_strdup_printf ("suggested by %s", day);
+  g_autofree char *by = is_suggested && due->state != SAFEGUARD_CLOCK_STATE_PAST_SUGGESTED
+                            ? g_strdup_printf ("suggested by %s", day)
+                            : safeguard_summary_say_by (due);
 
   SafeguardSummaryStep *step
       = safeguard_summary_step_new (act, NULL, by, is_suggested ? 0 : due->dates.due.day, NULL);

@@ -579,6 +579,12 @@ class Checklist(Rules):
             self.vary(state(step), f'in stockport, {history}; *', {'due': 'nothing', 'not-needed': 'action-agreed'})
 
 
+class Wording(unittest.TestCase):
+    def test_a_step_after_its_suggested_date_says_when_to_act(self):
+        summary = evaluate(f'{WRITTEN}; {REPORT_SENT}, wait 202; publication-planned date=2026-12-30').summary
+        self.assertIn('Do this as soon as you can', summary.headline)
+
+
 class Protection(Rules):
     def test_an_action_answers_a_new_concern(self):
         """done-by"""
