@@ -54,7 +54,7 @@ stages:
     Business: [item, interest-declared, discussion, decision, decision-confirmed, vote, signed-off]
   fund:
     Setting the budget: [budget*, contributions-*, uplift-agreed, price-index, cut-notified]
-    Income: [undertaken, pledged, shares-pledged, due, contribution-requested, received, in-kind, lapsed, waived]
+    Income: [undertaken, pledged, shares-pledged, due, contribution-requested, received, income-reversed, in-kind, lapsed, waived]
     Business cases: [case-submitted, tested, decided, signed, case-refused]
     Spending: [spent, committed, paid, released, reserved, reservation-*, review-started, review-ended]
     Reserves and the end of the year: [reserve-*, entry, corrected, period-locked, carried-forward]
