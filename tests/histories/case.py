@@ -11,6 +11,7 @@ A history is a list of moves. Most are an event and its fields, such as `facts n
     retract ID           retracts one
     move COUNCIL         transfers the record
     stored-by-1.4        makes the decisions so far look as version 1.4 stored them
+    saved-in-a-file      removes the times at which the entries so far were recorded
 """
 import copy
 import functools
@@ -111,6 +112,8 @@ class Case:
         text = self.record.to_json()
         if name == 'stored-by-1.4':
             text = re.sub(r',"approval-offered":[^,}]+', '', text)
+        elif name == 'saved-in-a-file':
+            text = re.sub(r',"recorded":[^,}]+', '', text)
         self.record = self.record.area.load(text)
         if name in ('tick', 'reopen'):
             for step in steps:
@@ -119,7 +122,7 @@ class Case:
             getattr(self.record, name)(words[0], 'Entered wrongly', parse_fields(words[1:]))
         elif name == 'move':
             self.record = open_area(words[0], self.packs).transfer(self.record)
-        elif name not in ('wait', 'stored-by-1.4'):
+        elif name not in ('wait', 'stored-by-1.4', 'saved-in-a-file'):
             fields = parse_fields(words)
             # An earlier release may not have this field.
             if 'covers' in fields and 'covers' not in describe(name)['properties']:

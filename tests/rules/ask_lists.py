@@ -97,6 +97,10 @@ def added_fields():
     return grouped((event, ['rejected' if (event, 'error') in issues else 'accepted']) for event in events)
 
 
+def required_fields():
+    return grouped((event, schema['required']) for event, schema in ask_forms('concern')['schemas'].items())
+
+
 def usual_events():
     yield line('usual', [start['type'] for start in ask_forms('concern')['starts'] if start['usual']])
 
@@ -195,6 +199,7 @@ def text_fields():
 def sections():
     return [Section('groups in forms', {'form-groups'}, form_groups),
             Section('the ways in which a task can turn out', {'task-outcomes'}, outcomes),
+            Section("what each of a concern's forms requires", {'required', 'offered'}, required_fields),
             Section('the events that a form offers first', {'usual-events'}, usual_events),
             Section('fields that an overlay cannot add', {'library-fields', 'fixed-events'}, added_fields),
             Section('who counts as an approver', {'not-approvers'}, approvers),

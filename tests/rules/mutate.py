@@ -21,8 +21,11 @@ from datetime import date, timedelta
 from pathlib import Path
 from typing import NamedTuple
 
+import ask_lists
 import snapshot
 import test_defaults
+import test_incident_rules
+import test_list_rules
 import test_sources
 import yaml
 from ask_thresholds import seen
@@ -124,6 +127,9 @@ def check_loading(library, editions):
     for kind, event in (('process', {'type': 'opened', 'process': 'training'}), ('concern', seen('missing/overnight')),
                         ('incident', {'type': 'facts', 'overdose': 'yes'})):
         library.record(ADOPTED, kind, [event], brief=True)
+    # The library checks all the default casework rules only if an overlay adds to them.
+    if any(severity == 'error' for _, severity in ask_lists.check('1.7', {'terms': {'ours': ['paused']}})):
+        raise ValueError(REJECTED)
 
 
 def module_fails(module):
@@ -139,11 +145,13 @@ def list_tests(library, words):
         return max((index for index, word in enumerate(words) if word in about), default=-1)
 
     if is_default(words[0]):
-        yield 'test_defaults.py', functools.partial(module_fails, test_defaults)
         sections = [(name, section) for name, listed in snapshot.SECTIONS.items() for section in listed()]
-        for name, section in sorted(sections, key=lambda pair: -closeness(pair[1].about)):
-            if closeness(section.about) >= 0:
-                yield f'{name} ({section.title})', functools.partial(snapshot.section_differs, name, section)
+        tests = [(closeness(section.about), f'{name} ({section.title})',
+                  functools.partial(snapshot.section_differs, name, section)) for name, section in sections]
+        # These are quick, so only the questions about the same part of the file come before them.
+        tests += [(0.5, f'{module.__name__}.py', functools.partial(module_fails, module))
+                  for module in (test_defaults, test_list_rules, test_incident_rules)]
+        yield from ((name, fails) for rank, name, fails in sorted(tests, key=lambda test: -test[0]) if rank >= 0)
     else:
         for name in sorted(snapshot.FILES, key=lambda name: -closeness(snapshot.FILES[name][1].split())):
             yield name, functools.partial(snapshot.differs, library, name)
@@ -157,21 +165,23 @@ def run_tests(words, only, reached):
     library = Library()
     check_loading(library, () if is_default(words[0]) else EDITIONS)
     for name, fails in list_tests(library, words):
-        reached.put(name)
+        reached.send(name)
         if only in (None, name) and fails():
             return
-    reached.put(None)
+    reached.send(None)
 
 
 def find_failure(words, only=None):
     """The name of the first test that fails, REJECTED or None. The library keeps its packs, so this forks."""
     context = multiprocessing.get_context('fork')
-    reached, last = context.SimpleQueue(), REJECTED
-    process = context.Process(target=run_tests, args=(words, only, reached))
+    (reader, writer), last = context.Pipe(duplex=False), REJECTED
+    process = context.Process(target=run_tests, args=(words, only, writer))
     process.start()
+    writer.close()
+    with reader, contextlib.suppress(EOFError):  # The process has ended.
+        while True:
+            last = reader.recv()
     process.join()
-    while not reached.empty():
-        last = reached.get()
     return last
 
 

@@ -16,6 +16,7 @@ import ask_dates
 import ask_escalation
 import ask_funding
 import ask_governance
+import ask_histories
 import ask_lists
 import ask_reviews
 import ask_thresholds
@@ -39,8 +40,8 @@ FILES = {
     'dates-editions': (ask_dates.editions, 'in-force builds-on'),
 }
 # The questions about src/packs/defaults are in sections, so that mutate.py can ask only those about one rule.
-SECTIONS = {'defaults-cases': ask_cases.sections, 'defaults-incidents': ask_checklists.sections,
-            'defaults-lists': ask_lists.sections}
+SECTIONS = {'defaults-cases': ask_cases.sections, 'defaults-histories': ask_histories.sections,
+            'defaults-incidents': ask_checklists.sections, 'defaults-lists': ask_lists.sections}
 
 
 def path_of(name):

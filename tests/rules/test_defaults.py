@@ -4,7 +4,7 @@ import json
 import unittest
 
 import ask_checklists
-from ask_cases import COUNCIL, SCHOOL, Case
+from ask_cases import COUNCIL, SCHOOL, Case, describe
 
 PLAN = f'{COUNCIL} age=14; child-protection-plan-began; core-group-held; child-seen'
 APPROVED = 'approved-by=team_manager reason=Agreed'
@@ -79,6 +79,46 @@ class Cases(unittest.TestCase):
         for days, expected in (10, ['private-fostering']), (30, []):
             stages = json.loads(case.then(f'wait {days}').result.to_brief_json())['stages']
             self.assertEqual([stage['id'] for stage in stages], expected)
+
+    def test_a_move_that_completes_a_closure_keeps_the_warning_about_the_family(self):
+        case = play(f'{COUNCIL} sexual-abuse; private-fostering-notified; strategy-discussion enquiry=no; child-seen',
+                    f'case-closed {APPROVED}')
+        for move, expected in ('transferred-out', True), ('private-fostering-ended', False):
+            self.assertEqual(case.then(move).view.family == 'not-first', expected)
+
+    def test_legal_advice_is_not_as_urgent_as_a_missed_review(self):
+        case = play('initial-conference-held; wait 2; child-protection-plan-ended; initial-conference-held',
+                    'core-group-held; wait 100; child-seen')
+        steps = json.loads(case.result.to_brief_json())['summary']['steps']
+        self.assertEqual([step['urgency'] for step in steps if '/legal@' in step['checklist_id']], ['next'])
+
+    def test_other_help_is_for_today_only_after_a_mental_health_service_refuses(self):
+        for service, expected in ('mental-health', 'today'), ('housing', 'next'):
+            case = play(COUNCIL, f'onward-referral-sent service={service}',
+                        f'onward-referral-decided service={service} taken-on=no')
+            self.assertEqual(urgency_of(case, 'find-other-help'), [expected])
+
+    def test_a_placement_check_is_for_today_after_its_suggested_date(self):
+        """Temporary approval lasts 16 weeks, and a placement with a parent is confirmed within 10 working days."""
+        for step, placement, days in (('temporary-approval', 'temporary-carer', 111),
+                                      ('confirm-placement', 'parent-before-assessment; tick assess-parent', 14)):
+            case = play(f'facts reporter=social-worker; became-looked-after placement-type={placement}')
+            self.assertEqual([urgency_of(case.then(f'wait {days + more}'), step) for more in (-1, 1)],
+                             [['next'], ['today']])
+
+    def test_a_repeated_event_starts_no_second_task(self):
+        for step, moves in (('young-carers-assessment', 'young-carer-known'),
+                            ('enquiries-in-protection', 'taken-into-police-protection; police-protection-ended'),
+                            ('early-help-visit', 'contact-received; early-help-began')):
+            self.assertEqual(len(urgency_of(play(COUNCIL, moves, 'wait 1', moves), step)), 1, step)
+
+    def test_a_marked_change_in_mental_health_is_followed_up_today(self):
+        case = play(SCHOOL, 'observed indicators=mental-health/marked-change')
+        self.assertEqual(urgency_of(case, 'act-on-indicator/mental-health-marked-change'), ['today'])
+
+    def test_the_form_for_a_strategy_discussion_asks_for_the_time(self):
+        for event, expected in ('strategy-discussion', True), ('core-group-held', False):
+            self.assertEqual('time' in describe(event)['properties'], expected)
 
 
 class Incidents(unittest.TestCase):
