@@ -46,6 +46,13 @@ class ShortHeadlines(unittest.TestCase):
             self.assertIn('send the rapid review for R1', text)
             self.assertNotRegex(text, r'(2026|verdue): (send|complete)')
 
+    def test_the_year_says_to_notify_only_if_the_criteria_are_met(self):
+        undecided = ['authority-aware', ('facts', {'child-seriously-harmed': True})]
+        for events, expected in ((NOTIFIABLE, 'notify'), (undecided, 'decide whether to notify'),
+                                 ([*undecided, 'criteria-met'], 'notify')):
+            text = ' '.join(str(AREA.year([make('incident', events)], '2026-11-10')).split())
+            self.assertIn(f'incident: {expected} the national panel for R1', text)
+
 
 if __name__ == '__main__':
     unittest.main()
