@@ -5,6 +5,7 @@
 
 #include "safeguard-moment-private.h"
 #include "safeguard-history-private.h"
+#include "safeguard-procedure-private.h"
 
 /* What was said at each stage of a dispute, and who needs to act next. The rules decide the stages;
  * this only sorts the record's events into them. */
