@@ -48,6 +48,9 @@ class NodeTest(unittest.TestCase):
         found = subprocess.check_output(['node', HERE / 'older-checks.mjs', WEB / 'inline.mjs'], text=True)
         self.assertEqual(found, (HERE.parent / 'area' / 'older-checks.txt').read_text(encoding='utf-8'))
 
+    def test_encodings(self):
+        subprocess.run(['node', HERE / 'encodings.mjs', WEB / 'index.mjs'], check=True)
+
     def test_a_damaged_download_is_rejected(self):
         whole = (WEB / 'inline.mjs').read_text(encoding='utf-8')
         middle = len(whole) // 2

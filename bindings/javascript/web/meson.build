@@ -15,6 +15,8 @@ executable('safeguard-web', 'module.c', glib_start,
   include_directories: root_inc,
   dependencies: public_deps + private_deps,
   link_args: [
+    # From .ci/web/dependencies, in place of the C library's.
+    '-lsmall-iconv',
     '-sEXPORT_ES6=1', '-sENVIRONMENT=web,worker', '-sWASM_BIGINT=1',
     '-sALLOW_MEMORY_GROWTH=1', '-sMAXIMUM_MEMORY=4GB', '-sSTACK_SIZE=4MB',
     # GLib calls functions through pointers of other shapes.
