@@ -195,7 +195,8 @@ test('a referral goes through a hold for a trial to publication', async () => {
   await take(NOTIFIED);
   await take('The rapid review panel meets');
   await take('The panel makes its recommendation', () => page.getByLabel('A local child safeguarding practice review').check());
-  for (const step of ['It is decided to hold a local child safeguarding practice review', SENT, 'The local review is commissioned'])
+  // The task to decide has a button for each outcome, whose label ends with the task's name.
+  for (const step of ['It is decided to hold a local child safeguarding practice review: .*', SENT, 'The local review is commissioned'])
     await take(step);
   await take('Put on hold', () => page.getByLabel('Criminal proceedings').check());
   assert.match(await page.innerText('.sg-answer'), /on hold/);

@@ -145,7 +145,7 @@ test('files that have no records are told', async () => {
   let page = await opened([await pages.file('minutes.pdf', 'x')]);
   assert.match(await page.innerText('#files-error'), /“minutes.pdf” is not a supported type of file./);
   page = await opened([await pages.file('notes.csv', '\n\n')]);
-  assert.match(await page.innerText('#errors'), /No records were found/);
+  assert.match(await page.innerText('#errors'), /“notes.csv” could not be read: the file is empty/);
 });
 
 test('axe finds nothing in an answer', async () => {
