@@ -86,6 +86,12 @@ class Cases(unittest.TestCase):
         for move, expected in ('transferred-out', True), ('private-fostering-ended', False):
             self.assertEqual(case.then(move).view.family == 'not-first', expected)
 
+    def test_a_closure_that_had_to_wait_ends_no_task_that_needs_an_approved_one(self):
+        for step, fact in ('plan-discharge', 'in-mental-health-unit'), ('open-incident', 'child-seriously-harmed'):
+            case = play(f'{COUNCIL} {fact}; private-fostering-notified; case-closed; private-fostering-ended')
+            self.assertIn(step, case.view.steps)
+            self.assertNotIn(step, case.then(f'case-closed {APPROVED}').view.steps)
+
     def test_legal_advice_is_not_as_urgent_as_a_missed_review(self):
         case = play('initial-conference-held; wait 2; child-protection-plan-ended; initial-conference-held',
                     'core-group-held; wait 100; child-seen')
