@@ -4,7 +4,7 @@ foreach name : ['activity', 'agreement', 'coverage', 'comparisons', 'expected', 
     args: [files('test_' + name + '.py')],
     depends: safeguard_cli,
     env: cli_env,
-    suite: name in ['agreement', 'periods'] ? ['caseload', 'many-questions', 'extended'] : 'caseload',
+    suite: name in ['agreement', 'periods'] ? ['caseload', 'many-questions', 'extended', 'sweeps'] : 'caseload',
     timeout: 300,
   )
 endforeach

@@ -18,7 +18,7 @@ foreach name : ['adoption', 'answers', 'areas_held', 'as_printed', 'assurance', 
     args: [files('test_' + name + '.py')],
     depends: safeguard_cli,
     env: cli_env,
-    suite: ['cli', name in many_questions ? ['many-questions', 'extended'] : [], name in sweeps ? 'extended' : [],
+    suite: ['cli', name in many_questions ? 'many-questions' : [], name in many_questions + sweeps ? ['extended', 'sweeps'] : [],
       subjects_of.get('cli-' + name, [])],
     timeout: 300,
     # The longest begin first, so that none runs alone at the end.
@@ -38,7 +38,7 @@ if host_machine.system() == 'linux' and get_option('b_sanitize') == 'none'
     failing_env.prepend('LD_LIBRARY_PATH', meson.project_build_root() / 'src')
   endif
   test('cli-failed_writes', python, args: [files('test_failed_writes.py')], depends: [safeguard_cli, libsafeguard, failing_disk],
-    env: failing_env, suite: ['cli', 'extended'], timeout: 300)
+    env: failing_env, suite: ['cli', 'extended', 'sweeps'], timeout: 300)
 endif
 
 # This compares the command with the Python package, which loads the shared library.

@@ -16,5 +16,5 @@ endif
 foreach name, sources : condition_tests
   test('condition-' + name,
     executable('test-' + name, ['test-' + name + '.c'] + sources, dependencies: internal_dep),
-    suite: ['unit', 'condition'], protocol: 'tap', args: fixed_seed, timeout: 180)
+    suite: ['unit', 'condition', name in ['analysis-properties', 'explain-properties'] ? 'repetitive' : []], protocol: 'tap', args: fixed_seed, timeout: 180)
 endforeach

@@ -7,7 +7,7 @@ door_env = environment({
 foreach name : ['door', 'fund', 'half', 'questions', 'questions-random', 'recorded']
   test(name == 'door' ? name : 'door-' + name,
     executable('test-door-' + name, 'test-' + name + '.c', dependencies: [safeguard_dep, json_dep]),
-    env: door_env, suite: ['unit', 'door', name in ['half', 'recorded'] ? 'repetitive' : [], subjects_of.get('door-' + name, [])],
+    env: door_env, suite: ['unit', 'door', name in ['door', 'fund'] ? [] : 'repetitive', subjects_of.get('door-' + name, [])],
     protocol: 'tap', args: fixed_seed, timeout: 120)
 endforeach
 foreach name : ['danger', 'headline']
@@ -43,7 +43,7 @@ test('door-plain',
   executable('test-door-plain', 'test-plain.c', dependencies: safeguard_dep.partial_dependency(includes: true, links: true, link_args: true, sources: false)),
   env: {'XDG_DATA_HOME': meson.current_source_dir() / 'installed'}, suite: ['unit', 'door'])
 test('door-schemas', python, args: [files('test_schemas.py'), meson.project_source_root(), safeguard_cli],
-  env: {'PYTHONDONTWRITEBYTECODE': '1'}, suite: ['door', 'many-questions', 'extended'], timeout: 120)
+  env: {'PYTHONDONTWRITEBYTECODE': '1'}, suite: ['door', 'many-questions', 'extended', 'sweeps'], timeout: 120)
 test('door-form', python, args: [files('test_form.py'), safeguard_cli],
   env: {'PYTHONDONTWRITEBYTECODE': '1'}, suite: ['door', 'many-questions'], timeout: 120)
 test('door-concern-form', python, args: [files('test_concern_form.py'), safeguard_cli],

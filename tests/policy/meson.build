@@ -14,5 +14,5 @@ endforeach
 foreach name : ['releases', 'suppression']
   test('policy-' + name,
     executable('test-' + name, 'test-' + name + '.c', dependencies: internal_dep),
-    env: policy_env, suite: ['unit', 'policy'], protocol: 'tap', args: fixed_seed, timeout: 120)
+    env: policy_env, suite: ['unit', 'policy', name == 'releases' ? 'repetitive' : []], protocol: 'tap', args: fixed_seed, timeout: 120)
 endforeach

@@ -26,8 +26,8 @@ echo "{\\"name\\": \\"$1\\", \\"result\\": \\"$result\\"}" >$folder/testlog.json
 echo "output of $1"
 [ $result = OK ]
 '''
-STEPS = {'.ci/run': ['test', 'test-all', 'packages', 'sanitizers'],
-         '.ci/release-check': ['test-web', 'packages', 'sanitizers']}
+STEPS = {'.ci/run': ['test', 'test-all', 'sanitizers'],
+         '.ci/release-check': ['test-web', 'test', 'packages', 'sanitizers']}
 
 
 class CiTest(unittest.TestCase):
@@ -72,7 +72,7 @@ class CiTest(unittest.TestCase):
 
     def test_the_release_check_leaves_nothing_out(self):
         self.call('.ci/release-check')
-        self.assertEqual(sorted(self.calls()[1:]), ['packages', 'sanitizers', 'test-web'])
+        self.assertEqual(sorted(self.calls()[1:]), ['packages', 'sanitizers', 'test --suite sweeps', 'test-web'])
 
     def test_steps_that_run_side_by_side_have_nothing_left_to_install(self):
         source = (ROOT / 'run').read_text()

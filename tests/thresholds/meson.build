@@ -15,7 +15,7 @@ foreach name : ['concern-record', 'endings', 'episodes', 'new-reports']
     executable('test-' + name, 'test-' + name + '.c', name == 'concern-record' ? [] : 'history-fixture.c',
       include_directories: test_inc, dependencies: [safeguard_dep, json_dep]),
     env: {'G_TEST_SRCDIR': meson.current_source_dir()},
-    suite: ['unit', 'thresholds'], protocol: 'tap', timeout: 120)
+    suite: ['unit', 'thresholds', name == 'new-reports' ? 'repetitive' : []], protocol: 'tap', timeout: 120)
 endforeach
 
 foreach name : ['advice-items', 'case-duties', 'case-notes', 'case-properties', 'case-summaries', 'casework', 'casework-overlays',

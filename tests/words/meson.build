@@ -9,11 +9,11 @@ notes_env = environment({
 })
 test('words-notes',
   executable('test-notes', 'test-notes.c', include_directories: test_inc, dependencies: internal_dep),
-  env: notes_env, suite: ['unit', 'words'], protocol: 'tap')
+  env: notes_env, suite: ['unit', 'words', 'repetitive'], protocol: 'tap')
 test('words-open-cases',
   executable('test-open-cases', 'test-open-cases.c', include_directories: test_inc, dependencies: internal_dep),
   env: notes_env, suite: ['unit', 'words'], protocol: 'tap')
 if meson.can_run_host_binaries()
-  test('words-learned', python, args: [points_script, 'check', learn_inputs], suite: ['unit', 'words', 'extended'],
+  test('words-learned', python, args: [points_script, 'check', learn_inputs], suite: ['unit', 'words', 'extended', 'sweeps'],
     timeout: 300)
 endif

@@ -24,7 +24,7 @@ formats_env = cli_env
 formats_env.set('READS_XLS', freexl_dep.found().to_string())
 test('year-formats', python, args: files('test_formats.py'), depends: safeguard_cli, env: formats_env, suite: 'year', timeout: 120)
 test('year-layouts', python, args: files('layouts/test_layouts.py'), depends: safeguard_cli, env: formats_env,
-  suite: ['year', 'extended'], timeout: 600)
+  suite: ['year', 'extended', 'sweeps'], timeout: 600)
 test('year-nothing-lost', python, args: files('test_nothing_lost.py'), depends: safeguard_cli, env: cli_env, suite: 'year')
 test('year-money', python, args: files('test_money.py'), depends: safeguard_cli, env: cli_env,
   suite: 'year', timeout: 120)
