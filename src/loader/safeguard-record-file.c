@@ -18,16 +18,17 @@ safeguard_record_file_decode (const char *name, GBytes *bytes, GError **error)
 {
   gsize length;
   const char *text = g_bytes_get_data (bytes, &length);
-  char *converted = NULL;
+  g_autofree char *converted = NULL;
 
   if (length == 0)
     return g_bytes_new_static ("", 0);
   if (!safeguard_encoding_decode (name, &text, &length, &converted, error))
     return NULL;
 
-  g_autoptr (GBytes) whole = converted != NULL
-                                 ? g_bytes_new_with_free_func (text, length, g_free, converted)
-                                 : g_bytes_ref (bytes);
+  g_autoptr (GBytes) whole
+      = converted != NULL
+            ? g_bytes_new_with_free_func (text, length, g_free, g_steal_pointer (&converted))
+            : g_bytes_ref (bytes);
   gsize mark = safeguard_encoding_measure_mark (text, length);
 
   return g_bytes_new_from_bytes (whole, mark, length - mark);
