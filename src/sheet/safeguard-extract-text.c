@@ -111,12 +111,12 @@ decode_plain (const char *name, GBytes *bytes)
   gsize length;
   const char *data = g_bytes_get_data (bytes, &length), *read = data != NULL ? data : "";
   gsize n = length;
-  char *decoded;
+  g_autofree char *decoded = NULL;
 
   if (!safeguard_encoding_decode (name, &read, &n, &decoded, NULL))
     return g_bytes_ref (bytes);
 
-  return decoded != NULL ? g_bytes_new_take (decoded, n) : g_bytes_ref (bytes);
+  return decoded != NULL ? g_bytes_new_take (g_steal_pointer (&decoded), n) : g_bytes_ref (bytes);
 }
 
 GBytes *
