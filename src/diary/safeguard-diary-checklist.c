@@ -83,6 +83,7 @@ set_item (SafeguardDiaryEntry *entry,
   entry->basis = item->basis;
   entry->item_due = item->due;
   entry->is_suggested = item->suggested != FALSE;
+  entry->assumes_start = item->assumes_start != FALSE;
   if (item->done != entry->done.day)
     entry->done = item->done != 0 ? safeguard_moment_from_day (item->done) : SAFEGUARD_MOMENT_NONE;
 }

@@ -43,6 +43,7 @@ struct _SafeguardDiaryEntry
   guint is_protective : 1;
   guint is_private : 1;
   guint is_suggested : 1;
+  guint assumes_start : 1;
   guint is_replaced : 1; /* an earlier entry whose duty is still due, under another UID */
   char *words, *owner;   /* GRefStrings for a list; or NULL to use the clock's */
   SafeguardCalendarDetails *calendar; /* NULL if a calendar needs only the clock */

@@ -104,6 +104,9 @@ find_state (SafeguardDiaryEntry *entry, GDateTime *at)
     return SAFEGUARD_DUE_NO_DATE;
   if (safeguard_clock_get_kind (entry->clock) == SAFEGUARD_TIMESCALE_KIND_EXPIRY)
     return SAFEGUARD_DUE_EXPIRES;
+  /* A duty is not optional just because nobody has recorded when it started. */
+  if (entry->assumes_start && !safeguard_diary_entry_is_proposed (entry))
+    return SAFEGUARD_DUE_LATER;
 
   return is_suggested (entry) ? SAFEGUARD_DUE_SUGGESTED : SAFEGUARD_DUE_LATER;
 }

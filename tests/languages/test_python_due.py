@@ -70,6 +70,13 @@ class DueTest(unittest.TestCase):
                          ['overdue', 'concern', 'luton', 14, False])
         self.assertEqual(due.to_pandas()['due'].min(), datetime.datetime(2026, 11, 23))
 
+    def test_notifying_the_panel_is_due_without_a_date_of_awareness(self):
+        incident = self.area.create('incident', 'r-1')
+        incident.add('facts', child_died=True, abuse_or_neglect_known_or_suspected=True, in_area=True)
+        row, = [row for row in self.area.list_due([incident]) if row['checklist_id'] == 'notification-sent']
+        # The council has 5 working days, so this is the date if it became aware today.
+        self.assertEqual((row['state'], row['due'], row['suggested']), ('due', datetime.date(2026, 12, 14), True))
+
     def test_records_and_the_time_of_an_area(self):
         self.assertCountEqual(self.area.list_due([self.concern, self.dispute]), safeguard.list_due(self.folder, DAY))
 
