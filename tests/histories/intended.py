@@ -41,3 +41,12 @@ def silent_adult_is_no_emergency(loss):
     is_no_reply = re.fullmatch(r'note text=(GP_not_responding|Mum_has_been_unresponsive_to_calls)\.',
                                loss.case.moves[-1])
     return is_no_reply is not None and loss.what in ('call-999', 'check-note', 'danger')
+
+
+@intended
+def care_answers_that_days_referral(loss):
+    """Care is the decision on a referral of the same day, even if it is entered first, unless it was earlier."""
+    ending = ending_of(loss)
+    return (loss.what == 'referral-decision' and ending.get('type') == 'became-looked-after'
+            and any(event.id == loss.task.started_by and event['at'][:10] == ending['at'][:10]
+                    for event in loss.case.record.current_events))

@@ -98,6 +98,44 @@ class CareOnTheDayOfReferral(unittest.TestCase):
         for order in itertools.permutations(day):
             self.assertLessEqual({'initial-conference', 'assessment'}, start.then(*order).view.steps, order)
 
+    def test_the_way_into_care_can_be_entered_backwards_without_times(self):
+        start = play(f'{WORKER} age=4 abuse; became-looked-after at=2025-03-03')
+        for between in ('', 'contact-received', 'referral-decided', 'assessment-started', 'child-seen',
+                        'section-47-enquiry-started', 'taken-into-police-protection', 'emergency-protection-order-made',
+                        'became-looked-after at=2025-03-03', 'placement-made at=2025-03-03',
+                        'looked-after-child-visited at=2025-03-03',
+                        'initial-health-assessment-completed at=2025-03-03'):
+            case = start.then(between, 'referral-received; strategy-discussion')
+            self.assertLessEqual({'initial-conference', 'assessment', 'care-plan'}, case.view.steps, between)
+
+    def test_a_referral_ends_nothing_that_was_entered_after_care(self):
+        start = play(f'{WORKER} age=4 abuse; became-looked-after at=2025-03-03')
+        for between, step in (('facts homeless', 'consider-need'), ('care-order-made', 'care-plan'),
+                              ('taken-into-police-protection; police-protection-ended', 'confirm-legal-basis'),
+                              ('looked-after-review-held', 'looked-after-second-review'),
+                              ('child-death-known', 'notify-looked-after-death'), ('transferred-out', 'handover-out')):
+            self.assertIn(step, start.then(between, 'referral-received').view.steps, between)
+
+    def test_a_referral_after_a_new_report_needs_its_own_decision(self):
+        case = play(f'{WORKER} age=4; became-looked-after at=2025-03-03; facts suicidal; referral-received')
+        self.assertIn('referral-decision', case.view.steps)
+
+    def test_a_referral_does_not_put_a_child_back_in_care(self):
+        case = play(f'{WORKER} age=4; became-looked-after at=2025-03-03; ceased-to-be-looked-after; referral-received')
+        self.assertNotIn('care-plan', case.view.steps)
+
+    def test_a_report_with_an_earlier_time_does_not_lose_the_conference(self):
+        case = play(f'{WORKER} age=4; wait 1; became-looked-after at=2025-03-03T14:00; facts abuse at=2025-03-03T09:30',
+                    'referral-received at=2025-03-03T10:00; strategy-discussion at=2025-03-03T11:00')
+        self.assertLessEqual({'initial-conference', 'assessment'}, case.view.steps)
+        self.assertNotIn('strategy-discussion', case.view.steps)
+
+    def test_a_morning_meeting_does_not_answer_police_protection_in_the_afternoon(self):
+        case = play(f'{WORKER} age=4; wait 1; became-looked-after at=2025-03-03T14:00',
+                    'taken-into-police-protection at=2025-03-03T16:00; referral-received at=2025-03-03T18:00',
+                    'strategy-discussion at=2025-03-03T10:00')
+        self.assertIn('strategy-discussion', case.view.steps)
+
 
 class PreBirthAssessment(unittest.TestCase):
     def state(self, facts, later=''):

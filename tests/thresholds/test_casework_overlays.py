@@ -126,7 +126,8 @@ class Checking(unittest.TestCase):
 
     def test_a_new_ending_needs_a_reason(self):
         for name in ('steps.assessment.ended-by', 'steps.assessment.done-by', 'steps.describe-concern.done-by',
-                     'stages.need-plan.closes', 'steps.assessment.replaced-by', 'events.case-closed.blocked-by'):
+                     'stages.need-plan.closes', 'steps.assessment.replaced-by', 'events.case-closed.blocked-by',
+                     'events.became-looked-after.waits-past'):
             part, rule, key = name.split('.')
             rules = {part: {rule: {key: {'add': ['paused']}}}}
             self.assertEqual([path.split('[')[0] for path in check(casework=rules)], ['casework.' + name])
