@@ -85,6 +85,11 @@ append_due (GString *text, const SafeguardDiaryEntry *entry)
   if (later != NULL)
     g_string_append_printf (text, "Plan for it to end on %s. The court may extend it until %s.\n",
                             day, later);
+  else if (entry->assumes_start && is_suggested_date (entry))
+    g_string_append_printf (
+        text,
+        "Suggested date: %s. No start date is recorded, so the real due date may be earlier.\n",
+        day);
   else if (is_suggested_date (entry))
     g_string_append_printf (text, "Suggested date: %s. This is not a deadline.\n", day);
   else if (is_on_no_set_day (entry))

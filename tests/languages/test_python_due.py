@@ -76,6 +76,11 @@ class DueTest(unittest.TestCase):
         row, = [row for row in self.area.list_due([incident]) if row['checklist_id'] == 'notification-sent']
         # The council has 5 working days, so this is the date if it became aware today.
         self.assertEqual((row['state'], row['due'], row['suggested']), ('due', datetime.date(2026, 12, 14), True))
+        self.save(incident, 'r-1.json')
+        calendar = subprocess.check_output(
+            [os.environ['SAFEGUARD'], 'diary', self.folder / 'r-1.json', '--at', DAY, '--ics'], text=True)
+        event, = [event for event in calendar.replace('\n ', '').split('BEGIN:VEVENT') if 'DATE:20261214' in event]
+        self.assertNotIn('not a deadline', event)
 
     def test_records_and_the_time_of_an_area(self):
         self.assertCountEqual(self.area.list_due([self.concern, self.dispute]), safeguard.list_due(self.folder, DAY))
