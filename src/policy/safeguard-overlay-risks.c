@@ -224,8 +224,7 @@ static const struct
     {SAFEGUARD_CASEWORK_STAGES, "quiet", "drops the national rule"},
     {SAFEGUARD_CASEWORK_STAGES, "closes", "closes the national stage"},
     {SAFEGUARD_CASEWORK_EVENTS, "blocked-by", "blocks the national event"},
-    {SAFEGUARD_CASEWORK_EVENTS, "waits-past",
-     "lets later entries count as coming before the national event"},
+    {SAFEGUARD_CASEWORK_EVENTS, "waits-past", "changes the order of the national event"},
 };
 
 /* Whether @item only repeats an event that completes the national @step by default. */

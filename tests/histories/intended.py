@@ -45,8 +45,13 @@ def silent_adult_is_no_emergency(loss):
 
 @intended
 def care_answers_that_days_referral(loss):
-    """Care is the decision on a referral of the same day, even if it is entered first, unless it was earlier."""
-    ending = ending_of(loss)
-    return (loss.what == 'referral-decision' and ending.get('type') == 'became-looked-after'
-            and any(event.id == loss.task.started_by and event['at'][:10] == ending['at'][:10]
-                    for event in loss.case.record.current_events))
+    """Care with no time decides a referral of the same day if only the first steps of care lie between them."""
+    if loss.what != 'referral-decision' or ending_of(loss).get('type') != 'became-looked-after':
+        return False
+    care = ending_of(loss)
+    first_steps = ('contact-received', 'child-seen', 'taken-into-police-protection', 'emergency-protection-order-made',
+                   'referral-decided', 'assessment-started', 'placement-made', 'looked-after-child-visited',
+                   'initial-health-assessment-completed')
+    day = [event.id for event in loss.case.record.current_events if event['at'][:10] == care['at'][:10]
+           and event['type'] not in first_steps]
+    return care['at'][11:16] in ('', '00:00') and (care['id'], loss.task.started_by) in zip(day, day[1:])

@@ -130,6 +130,11 @@ class CareOnTheDayOfReferral(unittest.TestCase):
         self.assertLessEqual({'initial-conference', 'assessment'}, case.view.steps)
         self.assertNotIn('strategy-discussion', case.view.steps)
 
+    def test_a_later_strategy_discussion_does_not_lose_the_assessment(self):
+        case = play(f'{WORKER} age=4 abuse; wait 1; became-looked-after at=2025-03-03T14:00',
+                    'strategy-discussion at=2025-03-03T16:00; referral-received at=2025-03-03T10:00')
+        self.assertIn('assessment', case.view.steps)
+
     def test_a_morning_meeting_does_not_answer_police_protection_in_the_afternoon(self):
         case = play(f'{WORKER} age=4; wait 1; became-looked-after at=2025-03-03T14:00',
                     'taken-into-police-protection at=2025-03-03T16:00; referral-received at=2025-03-03T18:00',
