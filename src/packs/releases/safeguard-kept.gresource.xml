@@ -10,5 +10,6 @@
     <file alias="2026.12.31">2026.12.31.zip</file>
     <file alias="2027.01.01">2027.01.01.zip</file>
     <file alias="2027.01.02">2027.01.02.zip</file>
+    <file alias="2027.01.03">2027.01.03.zip</file>
   </gresource>
 </gresources>
