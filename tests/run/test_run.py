@@ -258,14 +258,15 @@ class RunTest(unittest.TestCase):
         self.call('./run build')
         self.assertIn('has the commit nonsense', self.call('./run compare --with nonsense', status=1))
         self.assertIn('--with COMMIT', self.call('./run compare main', status=1))
-        git = 'if [ "$1" = archive ]; then tar -c meson.build; else echo 12345678; fi'
+        git = 'if [ "$1" = archive ]; then tar -c meson.build .ci; else echo 12345678; fi'
         write(self.clone.with_name('bin'), {'ninja': '', 'meson': '', 'git': git}, script=True)
         script = """import os, pathlib, sys
 os.makedirs('build-release/records', exist_ok=True)
 print('ran', pathlib.Path(os.environ['LD_LIBRARY_PATH']).parts[-3], *map(os.path.basename, sys.argv))"""
         write(self.clone, {f'tests/{name}.py': script
-                           for name in ('histories/compare', 'compare/capture', 'compare/replay')})
-        replays = ['12345678 replay.py save records answers fund', 'a clone replay.py check records answers fund']
+                           for name in ('histories/compare', 'compare/capture', 'compare/replay', 'compare/commands')})
+        replays = ['12345678 replay.py save records answers fund', 'a clone replay.py check records answers fund',
+                   'a clone commands.py safeguard safeguard records fund']
         for arguments, expected in (
                 ('7', ['12345678 compare.py record histories.jsonl 7 3000',
                        'a clone compare.py check histories.jsonl']),
