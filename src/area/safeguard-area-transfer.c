@@ -26,7 +26,7 @@ SafeguardFields *
 safeguard_transfer_describe (void)
 {
   SafeguardFields *fields
-      = safeguard_fields_new (SAFEGUARD_EVENT_TRANSFERRED, "Transferred to another council");
+      = safeguard_fields_for (SAFEGUARD_EVENT_TRANSFERRED, "Transferred to another council");
 
   safeguard_fields_add (fields, "from", "Previous council", SAFEGUARD_FIELD_ANY);
   safeguard_fields_add (fields, "to", "New council", SAFEGUARD_FIELD_ANY);

@@ -475,7 +475,7 @@ safeguard_erasure_apply (SafeguardAreaRecord *record,
 {
   const GPtrArray *stored = SAFEGUARD_RECORD (record)->events;
   g_autoptr (GHashTable) originals = index_originals (stored);
-  g_autoptr (SafeguardFields) fields = safeguard_fields_new (SAFEGUARD_EVENT_ERASED, NULL);
+  g_autoptr (SafeguardFields) fields = safeguard_fields_for (SAFEGUARD_EVENT_ERASED, NULL);
   Erasing self
       = {record, change, originals, .target = g_hash_table_lookup (originals, change->corrects)};
   const char *earlier

@@ -29,7 +29,7 @@ safeguard_plain_notes_include (const SafeguardKind *kind,
 SafeguardFields *
 safeguard_plain_notes_describe (void)
 {
-  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_NOTE, "Add a note");
+  SafeguardFields *fields = safeguard_fields_for (SAFEGUARD_EVENT_NOTE, "Add a note");
 
   safeguard_fields_add (fields, "text", "Note", SAFEGUARD_FIELD_TEXT)->is_required = TRUE;
   safeguard_fields_add (fields, "by", "Who wrote it?", SAFEGUARD_FIELD_TEXT);

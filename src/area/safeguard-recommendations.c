@@ -108,7 +108,7 @@ add_text (SafeguardFields *fields, const char *name, const char *title)
 static SafeguardFields *
 describe_response (SafeguardFieldType type)
 {
-  SafeguardFields *fields = safeguard_fields_new (ANSWERED, "A recommendation gets a response");
+  SafeguardFields *fields = safeguard_fields_for (ANSWERED, "A recommendation gets a response");
 
   safeguard_fields_add (fields, REFERENCE, "Which recommendation?", type)->is_required = TRUE;
   add_text (fields, "response", "What is the response?")->is_required = TRUE;
@@ -128,7 +128,7 @@ safeguard_recommendations_describe (const char *type)
   if (g_str_equal (type, ANSWERED))
     return describe_response (SAFEGUARD_FIELD_TEXT);
 
-  SafeguardFields *fields = safeguard_fields_new (RECEIVED, "A report makes a recommendation");
+  SafeguardFields *fields = safeguard_fields_for (RECEIVED, "A report makes a recommendation");
   SafeguardField *reference = add_text (fields, REFERENCE, "Reference");
 
   reference->description = g_strdup ("A short reference, such as R1. Do not use anyone's name.");

@@ -17,7 +17,7 @@ takes_step_done (const SafeguardItemParts *item)
 SafeguardFields *
 safeguard_step_done_describe (const SafeguardPlan *plan)
 {
-  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_STEP_DONE, "Step done");
+  SafeguardFields *fields = safeguard_fields_for (SAFEGUARD_EVENT_STEP_DONE, "Step done");
   SafeguardField *step
       = safeguard_fields_add (fields, SAFEGUARD_FIELD_STEP, "Which step was done?",
                               plan != NULL ? SAFEGUARD_FIELD_CHOICE : SAFEGUARD_FIELD_TEXT);

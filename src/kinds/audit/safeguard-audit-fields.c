@@ -111,7 +111,7 @@ SafeguardFields *
 safeguard_audit_fields_new (const SafeguardAuditScheme *scheme, SafeguardAuditEventType type)
 {
   SafeguardFields *fields
-      = safeguard_fields_new (safeguard_audit_event_types[type], wording[type].title);
+      = safeguard_fields_for (safeguard_audit_event_types[type], wording[type].title);
   const char *agencies = safeguard_audit_get_agency_field (type);
 
   if (scheme == NULL)

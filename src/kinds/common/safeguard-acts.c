@@ -90,7 +90,7 @@ add_to (SafeguardFields *fields, const SafeguardProcedure *procedure)
 SafeguardFields *
 safeguard_acts_describe (const SafeguardProcedure *procedure, const SafeguardActRule *act)
 {
-  SafeguardFields *fields = safeguard_fields_new (act->id, act->name);
+  SafeguardFields *fields = safeguard_fields_for (act->id, act->name);
 
   add_by (fields, procedure, act);
   if (act->role == SAFEGUARD_ACT_ESCALATES)

@@ -22,7 +22,7 @@ safeguard_is_case_event (const char *type)
 SafeguardFields *
 safeguard_note_event_describe (gboolean in_concern)
 {
-  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_NOTE, "Add a note");
+  SafeguardFields *fields = safeguard_fields_for (SAFEGUARD_EVENT_NOTE, "Add a note");
 
   safeguard_fields_add (fields, SAFEGUARD_FIELD_NOTE_TEXT, "What have you seen or been told?",
                         SAFEGUARD_FIELD_TEXT)

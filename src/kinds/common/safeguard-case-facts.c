@@ -120,7 +120,7 @@ safeguard_fields_add_facts (SafeguardFields *fields, SafeguardPolicy *policy)
 SafeguardFields *
 safeguard_facts_event_make_fields (SafeguardPolicy *policy)
 {
-  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_FACTS, TITLE);
+  SafeguardFields *fields = safeguard_fields_for (SAFEGUARD_EVENT_FACTS, TITLE);
 
   fields->unknown_field = SAFEGUARD_ERROR_UNKNOWN_FACT;
   safeguard_fields_add_facts (fields, policy);
@@ -151,7 +151,7 @@ safeguard_facts_event_describe_step (SafeguardResult *result)
   const SafeguardVocabulary *vocabulary = safeguard_policy_peek_vocabulary (result->context.policy);
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
   g_autoptr (GListModel) questions = safeguard_ruling_get_questions (SAFEGUARD_RULING (result));
-  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_FACTS, TITLE);
+  SafeguardFields *fields = safeguard_fields_for (SAFEGUARD_EVENT_FACTS, TITLE);
   int fact = safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_DANGER);
 
   if (fact != SAFEGUARD_NO_FACT && safeguard_text_danger_is_unchecked (&result->context))

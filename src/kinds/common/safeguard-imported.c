@@ -79,7 +79,7 @@ SafeguardFields *
 safeguard_imported_describe (const SafeguardProcedure *procedure)
 {
   SafeguardFields *fields
-      = safeguard_fields_new (SAFEGUARD_EVENT_IMPORTED, "Imported without its earlier history");
+      = safeguard_fields_for (SAFEGUARD_EVENT_IMPORTED, "Imported without its earlier history");
   SafeguardField *field = safeguard_fields_add (fields, "stage", "Which stage began on that date?",
                                                 SAFEGUARD_FIELD_TEXT);
 

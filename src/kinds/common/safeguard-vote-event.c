@@ -51,7 +51,7 @@ name_voter (const SafeguardActors *actors, const char *id)
 static SafeguardFields *
 make_fields (SafeguardGovernance *governance, gboolean asks_item)
 {
-  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_VOTE, "A vote is taken");
+  SafeguardFields *fields = safeguard_fields_for (SAFEGUARD_EVENT_VOTE, "A vote is taken");
   SafeguardField *decision
       = safeguard_fields_add (fields, "decision", "What was the vote on?", SAFEGUARD_FIELD_CHOICE);
   const SafeguardActors *actors = governance->actors;

@@ -17,7 +17,7 @@ SafeguardFields *
 safeguard_observed_describe (SafeguardThresholds *thresholds)
 {
   g_autoptr (GPtrArray) all = safeguard_topics_list (thresholds);
-  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_OBSERVED, TITLE);
+  SafeguardFields *fields = safeguard_fields_for (SAFEGUARD_EVENT_OBSERVED, TITLE);
   SafeguardField *rows
       = safeguard_fields_add (fields, INDICATORS, "What have you seen?", SAFEGUARD_FIELD_CHOICES);
   SafeguardField *topics = safeguard_fields_add (fields, TOPICS, "What are you concerned about?",

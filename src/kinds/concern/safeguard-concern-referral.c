@@ -6,7 +6,7 @@ SafeguardFields *
 safeguard_referral_details_describe (void)
 {
   SafeguardFields *fields
-      = safeguard_fields_new (SAFEGUARD_EVENT_REFERRAL_DETAILS, "Record consent and strengths");
+      = safeguard_fields_for (SAFEGUARD_EVENT_REFERRAL_DETAILS, "Record consent and strengths");
   SafeguardField *consent = safeguard_fields_add (
       fields, "consent", "Has the family agreed to you asking for help?", SAFEGUARD_FIELD_CHOICE);
 

@@ -91,7 +91,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 static SafeguardFields *
 offer_people (const SafeguardFields *general, SafeguardMeeting *meeting)
 {
-  SafeguardFields *fields = safeguard_fields_new (general->type, general->title);
+  SafeguardFields *fields = safeguard_fields_for (general->type, general->title);
   SafeguardField *by = safeguard_fields_add (
       fields, "by", safeguard_fields_find (general, "by")->title, SAFEGUARD_FIELD_CHOICE);
   g_auto (GStrv) people = safeguard_meeting_get_people (meeting);

@@ -52,7 +52,7 @@ add_body (SafeguardFields *fields, SafeguardGovernance *governance, const char *
 static SafeguardFields *
 describe_opened (SafeguardGovernance *governance)
 {
-  SafeguardFields *fields = safeguard_fields_new ("opened", "The meeting starts");
+  SafeguardFields *fields = safeguard_fields_for ("opened", "The meeting starts");
 
   add_body (fields, governance, "Which group met?");
   safeguard_fields_add (fields, SAFEGUARD_FIELD_NOBODY_ATTENDED, "Nobody attended",
@@ -68,7 +68,7 @@ describe_opened (SafeguardGovernance *governance)
 static SafeguardFields *
 describe_plan (SafeguardGovernance *governance, const char *type)
 {
-  SafeguardFields *fields = safeguard_fields_new (type, "The meeting is planned or rearranged");
+  SafeguardFields *fields = safeguard_fields_for (type, "The meeting is planned or rearranged");
 
   add_body (fields, governance, "Which group will meet?");
   safeguard_fields_add (fields, "date", "When will it meet?", SAFEGUARD_FIELD_DATE)->is_required
@@ -83,7 +83,7 @@ describe_plan (SafeguardGovernance *governance, const char *type)
 static SafeguardFields *
 describe_cancellation (const char *type)
 {
-  SafeguardFields *fields = safeguard_fields_new (type, "The meeting is cancelled");
+  SafeguardFields *fields = safeguard_fields_for (type, "The meeting is cancelled");
 
   add_text (fields, "reason", "Reason");
 
@@ -93,7 +93,7 @@ describe_cancellation (const char *type)
 static SafeguardFields *
 describe_discussion (const char *type)
 {
-  SafeguardFields *fields = safeguard_fields_new (type, "Something is discussed");
+  SafeguardFields *fields = safeguard_fields_for (type, "Something is discussed");
 
   add_text (fields, "what", "What was said?")->is_required = TRUE;
   add_text (fields, "item", "Under which agenda item?");
@@ -104,7 +104,7 @@ describe_discussion (const char *type)
 static SafeguardFields *
 describe_interest (SafeguardGovernance *governance, const char *type)
 {
-  SafeguardFields *fields = safeguard_fields_new (type, "Someone declares an interest");
+  SafeguardFields *fields = safeguard_fields_for (type, "Someone declares an interest");
 
   add_text (fields, "person", "Who declared it?")->is_asked = TRUE;
   add_actors (add_open_choice (fields, "agency", "Which agency do they represent?"),
@@ -119,7 +119,7 @@ describe_interest (SafeguardGovernance *governance, const char *type)
 static SafeguardFields *
 describe_matter_arising (const char *type, const char *title)
 {
-  SafeguardFields *fields = safeguard_fields_new (type, title);
+  SafeguardFields *fields = safeguard_fields_for (type, title);
 
   add_text (fields, "meeting", "Reference of the earlier meeting")->is_required = TRUE;
 
@@ -170,7 +170,7 @@ static SafeguardFields *
 describe_attended (SafeguardGovernance *governance, const char *body)
 {
   static const char *const presences[] = {"A member", "A substitute", "An observer", "An adviser"};
-  SafeguardFields *fields = safeguard_fields_new ("attended", "Someone attends");
+  SafeguardFields *fields = safeguard_fields_for ("attended", "Someone attends");
   SafeguardField *person
       = safeguard_fields_add (fields, "person", "Who attended?", SAFEGUARD_FIELD_TEXT);
 
@@ -231,7 +231,7 @@ describe_movement (const char *type)
 {
   gboolean arrives = strcmp (type, "arrived") == 0;
   SafeguardFields *fields
-      = safeguard_fields_new (type, arrives ? "Someone arrives late" : "Someone leaves early");
+      = safeguard_fields_for (type, arrives ? "Someone arrives late" : "Someone leaves early");
   SafeguardField *by = safeguard_fields_add (fields, "by", arrives ? "Who arrived?" : "Who left?",
                                              SAFEGUARD_FIELD_TEXT);
 
@@ -245,7 +245,7 @@ describe_movement (const char *type)
 static SafeguardFields *
 describe_item (void)
 {
-  SafeguardFields *fields = safeguard_fields_new ("item", "An agenda item starts");
+  SafeguardFields *fields = safeguard_fields_for ("item", "An agenda item starts");
 
   safeguard_fields_add (fields, "item", "Which item?", SAFEGUARD_FIELD_TEXT)->is_required = TRUE;
 
@@ -255,7 +255,7 @@ describe_item (void)
 static SafeguardFields *
 describe_apologies (SafeguardGovernance *governance, const char *body)
 {
-  SafeguardFields *fields = safeguard_fields_new ("apologies", "Someone sends apologies");
+  SafeguardFields *fields = safeguard_fields_for ("apologies", "Someone sends apologies");
 
   safeguard_fields_add (fields, "person", "Who sent apologies?", SAFEGUARD_FIELD_TEXT)->is_asked
       = TRUE;
@@ -279,7 +279,7 @@ describe_apologies (SafeguardGovernance *governance, const char *body)
 static SafeguardFields *
 describe_decision (void)
 {
-  SafeguardFields *fields = safeguard_fields_new ("decision", "A decision is made without a vote");
+  SafeguardFields *fields = safeguard_fields_for ("decision", "A decision is made without a vote");
 
   safeguard_fields_add (fields, "what", "What was decided?", SAFEGUARD_FIELD_TEXT)->is_required
       = TRUE;
@@ -291,7 +291,7 @@ describe_decision (void)
 static SafeguardFields *
 describe_sign_off (SafeguardGovernance *governance)
 {
-  SafeguardFields *fields = safeguard_fields_new ("signed-off", "A decision is signed off");
+  SafeguardFields *fields = safeguard_fields_for ("signed-off", "A decision is signed off");
   SafeguardField *by = add_open_choice (fields, "by", "Who signed it off?");
   SafeguardField *vote = safeguard_fields_add (fields, "vote", "Which vote?", SAFEGUARD_FIELD_TEXT);
 

@@ -157,7 +157,7 @@ describe (const SafeguardContext *context, const char *id, GError **error)
     }
 
   SafeguardGovernance *governance = safeguard_policy_get_governance (context->policy, error);
-  g_autoptr (SafeguardFields) fields = safeguard_fields_new (id, types[type].title);
+  g_autoptr (SafeguardFields) fields = safeguard_fields_for (id, types[type].title);
   const SafeguardField *choice = NULL;
 
   if (governance == NULL)

@@ -24,7 +24,7 @@ safeguard_duties_describe_new_date (const SafeguardContext *context, GError **er
     return NULL;
 
   g_autoptr (GPtrArray) duties = safeguard_policy_list_duties (policy);
-  SafeguardFields *fields = safeguard_fields_new (SAFEGUARD_EVENT_REDATED, "A date moved");
+  SafeguardFields *fields = safeguard_fields_for (SAFEGUARD_EVENT_REDATED, "A date moved");
   SafeguardField *step = safeguard_new_date_add_fields (fields, FALSE);
 
   for (guint i = 0; i < duties->len; i++)

@@ -53,7 +53,7 @@ safeguard_pack_events_describe (const SafeguardContext *context, const char *typ
   if (typed == NULL)
     return NULL;
 
-  SafeguardFields *fields = safeguard_fields_new (typed->id, typed->name);
+  SafeguardFields *fields = safeguard_fields_for (typed->id, typed->name);
 
   safeguard_fields_add_typed (fields, typed);
 
