@@ -4,11 +4,11 @@
 
 #include <string.h>
 
-#include "safeguard-cli-append-private.h"
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-json-private.h"
 #include "safeguard-file-private.h"
 #include "safeguard-fund-text-private.h"
+#include "safeguard-held-file-private.h"
 
 /* A date has 8 digits. Anything longer could be an NHS number or a telephone number. */
 #define MAX_DIGITS_SHOWN 8
@@ -333,7 +333,7 @@ change_file (JsonObject *self, SafeguardCommand *command, GError **error)
   gboolean exists = g_file_test (path, G_FILE_TEST_IS_REGULAR);
   g_autoptr (GBytes) found = exists ? NULL : read_record (path, error);
   g_autoptr (SafeguardHeldFile) file
-      = exists || found != NULL ? safeguard_held_file_new (path, error) : NULL;
+      = exists || found != NULL ? safeguard_held_file_new (path, TRUE, error) : NULL;
   g_autoptr (GBytes) before = file != NULL ? read_record (path, error) : NULL;
 
   if (before == NULL)

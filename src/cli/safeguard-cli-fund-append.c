@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-cli-append-private.h"
+#include "safeguard-held-file-private.h"
 #include "safeguard-cli-fund-private.h"
 
 #include "safeguard-fund-append-private.h"
@@ -81,7 +81,7 @@ safeguard_cli_append_answer (SafeguardCommand *command,
 
   g_autoptr (GError) error = NULL;
   g_autofree char *name = g_filename_display_name (path);
-  g_autoptr (SafeguardHeldFile) file = safeguard_held_file_new (path, &error);
+  g_autoptr (SafeguardHeldFile) file = safeguard_held_file_new (path, FALSE, &error);
   g_autoptr (JsonNode) answer = NULL;
 
   if (file != NULL)

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "safeguard-cli-append-private.h"
+#include "safeguard-held-file-private.h"
 
 /* Asks about anything that is unclear in a business unit's files, and saves the answers beside
  * them. */
@@ -45,7 +45,7 @@ find_mapping (SafeguardResponse *response)
 static gboolean
 append_line (const char *path, const char *line, GError **error)
 {
-  g_autoptr (SafeguardHeldFile) file = safeguard_held_file_new (path, error);
+  g_autoptr (SafeguardHeldFile) file = safeguard_held_file_new (path, FALSE, error);
   g_autoptr (GBytes) before = file != NULL ? safeguard_held_file_read (file, error) : NULL;
   gsize length = 0;
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-cli-append-private.h"
+/* Holds a file on Windows, where a new file always gets its folder's permissions. */
+#include "safeguard-held-file-private.h"
 
 #include <string.h>
 #include <windows.h>
@@ -63,7 +64,7 @@ tag_of (GFile *file)
 }
 
 SafeguardHeldFile *
-safeguard_held_file_new (const char *path, GError **error)
+safeguard_held_file_new (const char *path, gboolean is_private, GError **error)
 {
   g_autoptr (SafeguardHeldFile) self = g_new0 (SafeguardHeldFile, 1);
   DWORD why;
@@ -118,15 +119,21 @@ safeguard_held_file_read (SafeguardHeldFile *self, GError **error)
 }
 
 gboolean
+safeguard_held_file_has_changed (const SafeguardHeldFile *self)
+{
+  g_autofree char *now = tag_of (self->file);
+
+  return g_strcmp0 (now, self->before) != 0;
+}
+
+gboolean
 safeguard_held_file_replace (SafeguardHeldFile *self, GBytes *content, GError **error)
 {
   const SafeguardOutput output = {.path = self->path, .content = content, .force = TRUE};
-  g_autofree char *now = tag_of (self->file);
 
-  if (g_strcmp0 (now, self->before) != 0)
-    return safeguard_output_fail (self->path,
-                                  "another program changed it while this command was running",
-                                  "Run the command again.", error);
+  if (safeguard_held_file_has_changed (self))
+    return safeguard_output_fail (self->path, "another program changed it at the same time",
+                                  "Try again.", error);
   if (!safeguard_output_write (&output, error))
     return FALSE;
   self->made = FALSE;
