@@ -67,6 +67,9 @@ const char *safeguard_checklist_item_get_who (SafeguardChecklistItem *self);
 SAFEGUARD_AVAILABLE_IN_1_3
 GDate *safeguard_checklist_item_dup_due (SafeguardChecklistItem *self) G_GNUC_WARN_UNUSED_RESULT;
 
+SAFEGUARD_AVAILABLE_IN_1_9
+const char *safeguard_checklist_item_get_due_text (SafeguardChecklistItem *self);
+
 SAFEGUARD_AVAILABLE_IN_1_3
 gboolean safeguard_checklist_item_is_suggested (SafeguardChecklistItem *self);
 

@@ -152,6 +152,8 @@ G_BEGIN_DECLS
  * @SAFEGUARD_ERROR_ROW_WITHOUT_RULE: no rule of a mapping fits a row of an extract
  * @SAFEGUARD_ERROR_UNFIT_RULING: a ruling was given for an act that it does not bear
  * @SAFEGUARD_ERROR_STOPPED: whoever watched the reading of files wanted no more of it
+ * @SAFEGUARD_ERROR_SAVE_CONFLICT: saving a record would lose or undo something in the file.
+ *   Since: 1.9
  *
  * Everything that the library may complain of. The value's nick is the stable
  * code that messages, the command line and the JSON door show
@@ -283,6 +285,7 @@ typedef enum
   SAFEGUARD_ERROR_ROW_WITHOUT_RULE = 522,
   SAFEGUARD_ERROR_UNFIT_RULING = 523,
   SAFEGUARD_ERROR_STOPPED = 524,
+  SAFEGUARD_ERROR_SAVE_CONFLICT = 525,
 } SafeguardError;
 
 #define SAFEGUARD_TYPE_ERROR (safeguard_error_get_type ())
@@ -292,5 +295,11 @@ GType safeguard_error_get_type (void) G_GNUC_CONST;
 
 SAFEGUARD_AVAILABLE_IN_1_0
 GQuark safeguard_error_quark (void);
+
+SAFEGUARD_AVAILABLE_IN_1_9
+char *safeguard_error_dup_field (const GError *error) G_GNUC_WARN_UNUSED_RESULT;
+
+SAFEGUARD_AVAILABLE_IN_1_9
+char *safeguard_error_dup_danger (const GError *error) G_GNUC_WARN_UNUSED_RESULT;
 
 G_END_DECLS

@@ -40,6 +40,9 @@ GListModel *safeguard_fund_import_get_events (SafeguardFundImport *self) G_GNUC_
 SAFEGUARD_AVAILABLE_IN_1_0
 GListModel *safeguard_fund_import_get_issues (SafeguardFundImport *self) G_GNUC_WARN_UNUSED_RESULT;
 
+SAFEGUARD_AVAILABLE_IN_1_9
+GListModel *safeguard_fund_import_get_warnings (SafeguardFundImport *self);
+
 SAFEGUARD_AVAILABLE_IN_1_0
 guint safeguard_fund_import_get_n_repeated (SafeguardFundImport *self);
 

@@ -93,6 +93,23 @@ extern "C"
   SAFEGUARD_PLAIN int32_t safeguard_plain_write_file (
       const char *path, const void *data, int64_t size, const char *const *inputs, int32_t flags);
 
+  /* Saves the text of a stored @record to @path, by the rules of safeguard_area_record_save(). The
+   * path is in the encoding of the file system, which is UTF-8 on Windows.
+   *
+   * @earlier_revision is the record's revision when it was last loaded or saved, or -1 if it is
+   * new.
+   * @earlier is its text at that time, and needs no events. It may be NULL if no "x-" member has
+   * been set since. @now is the current time in ISO 8601, or NULL for the real time.
+   *
+   * Returns {"revision": NUMBER}, or {"error": {...}} with "danger" if the record reports any. Else
+   * as safeguard_plain_answer(). Since 1.9. */
+  SAFEGUARD_PLAIN char *safeguard_plain_save_record (int64_t door,
+                                                     const char *path,
+                                                     const char *record,
+                                                     const char *earlier,
+                                                     int64_t earlier_revision,
+                                                     const char *now);
+
   /* Frees an answer. NULL is nothing. */
   SAFEGUARD_PLAIN void safeguard_plain_free (char *answer);
 

@@ -75,6 +75,9 @@ gboolean safeguard_table_is_detail_column (SafeguardTable *self, guint column);
 SAFEGUARD_AVAILABLE_IN_1_3
 const char *safeguard_table_get_text (SafeguardTable *self, guint row, guint column);
 
+SAFEGUARD_AVAILABLE_IN_1_9
+const char *safeguard_table_get_value (SafeguardTable *self, guint row, const char *column);
+
 SAFEGUARD_AVAILABLE_IN_1_3
 gboolean safeguard_table_has_number (SafeguardTable *self, guint row, guint column);
 

@@ -20,11 +20,9 @@
  * ```c
  * const char *id
  *     = safeguard_area_record_add (record, SAFEGUARD_INCIDENT_EVENT_AUTHORITY_AWARE, NULL, &error);
- * GVariantDict fields;
  *
- * g_variant_dict_init (&fields, NULL);
- * g_variant_dict_insert_value (&fields, "at", g_variant_new_string ("2026-12-21"));
- * safeguard_area_record_correct (record, id, "Wrong date", g_variant_dict_end (&fields), &error);
+ * safeguard_area_record_correct (record, id, "Wrong date", SAFEGUARD_FIELDS ("at", "2026-12-21"),
+ *                                &error);
  * ```
  *
  * Any number of threads can use a record at once.
@@ -89,6 +87,7 @@ safeguard_area_record_finalize (GObject *object)
     self->kind->free_state (self->state);
   g_clear_pointer (&self->history, safeguard_history_free);
   g_clear_pointer (&self->extras, safeguard_document_unref);
+  g_clear_pointer (&self->earlier.extras, safeguard_document_unref);
   g_strfreev (self->overlays);
   g_clear_object (&self->area);
   g_free (self->id);
@@ -206,6 +205,17 @@ safeguard_area_record_set_id (SafeguardAreaRecord *self, const char *id, GError 
   self->id = g_strdup (id);
 
   return TRUE;
+}
+
+void
+safeguard_area_record_set_earlier (SafeguardAreaRecord *self,
+                                   guint revision,
+                                   SafeguardDocument *extras)
+{
+  g_clear_pointer (&self->earlier.extras, safeguard_document_unref);
+  self->earlier.is_known = TRUE;
+  self->earlier.revision = revision;
+  self->earlier.extras = extras != NULL ? safeguard_document_ref (extras) : NULL;
 }
 
 SafeguardHistory *

@@ -33,3 +33,9 @@ gboolean safeguard_stored_events_are_equal (SafeguardEvent *one, SafeguardEvent 
  * Copies that have diverged use one id for different entries. Returns whether @copy had any text
  * that was erased. */
 gboolean safeguard_erasure_apply_to_copy (SafeguardAreaRecord *record, SafeguardAreaRecord *copy);
+/* Whether @record starts with the entries of @copy, once its later erasures are applied to them.
+ * Only the first @n_shared entries can have been erased, because an erased entry no longer shows
+ * whether it was the same as the one in @copy. */
+gboolean safeguard_area_record_continues (SafeguardAreaRecord *record,
+                                          SafeguardAreaRecord *copy,
+                                          guint n_shared);

@@ -632,3 +632,57 @@ safeguard_erasure_apply_to_copy (SafeguardAreaRecord *record, SafeguardAreaRecor
 
   return TRUE;
 }
+
+/* The entries of @copy that the erasures after its end in @stored have rewritten. They are matched
+ * by position, so this also works for entries with no `recorded`. (transfer container) */
+static GHashTable *
+find_erased_since (const GPtrArray *stored, SafeguardAreaRecord *copy)
+{
+  const GPtrArray *own = SAFEGUARD_RECORD (copy)->events;
+  g_autoptr (GHashTable) originals = index_originals (own);
+  GHashTable *erased = g_hash_table_new (NULL, NULL);
+
+  for (guint i = own->len; i < stored->len; i++)
+    {
+      SafeguardEvent *erasure = stored->pdata[i];
+      const char *id = safeguard_event_is_erasure (erasure) ? get_text (erasure, ERASES) : NULL;
+      Erasing self
+          = {copy, NULL, originals, id != NULL ? g_hash_table_lookup (originals, id) : NULL};
+
+      for (guint j = 0; id != NULL && j < own->len; j++)
+        if (g_strcmp0 (get_text (stored->pdata[j], ERASURE), safeguard_event_get_id (erasure)) == 0
+            || (self.target != NULL
+                && (get_original (&self, own->pdata[j]) == self.target
+                    || is_derived (&self, own->pdata[j]))))
+          g_hash_table_add (erased, own->pdata[j]);
+    }
+
+  return erased;
+}
+
+gboolean
+safeguard_area_record_continues (SafeguardAreaRecord *record,
+                                 SafeguardAreaRecord *copy,
+                                 guint n_shared)
+{
+  const GPtrArray *stored = SAFEGUARD_RECORD (record)->events;
+  const GPtrArray *own = SAFEGUARD_RECORD (copy)->events;
+
+  if (own->len > stored->len)
+    return FALSE;
+
+  g_autoptr (GHashTable) erased = find_erased_since (stored, copy);
+
+  for (guint i = 0; i < own->len; i++)
+    {
+      SafeguardEvent *newer = stored->pdata[i], *older = own->pdata[i];
+
+      if (!safeguard_stored_events_are_equal (newer, older)
+          && !(i < n_shared && g_hash_table_contains (erased, older)
+               && g_str_equal (safeguard_event_get_id (newer), safeguard_event_get_id (older))
+               && safeguard_event_peek_recorded (newer) == safeguard_event_peek_recorded (older)))
+        return FALSE;
+    }
+
+  return TRUE;
+}

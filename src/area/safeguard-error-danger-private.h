@@ -14,6 +14,8 @@ void safeguard_error_add_event_danger (GError **error,
                                        const char *type,
                                        GVariant *fields,
                                        const SafeguardDocument *read);
+/* For a record that could not be saved. */
+void safeguard_error_add_unsaved_danger (GError **error, SafeguardAreaRecord *record);
 /* For the text of a record, which may be damaged. */
 void safeguard_error_add_record_danger (GError **error, SafeguardArea *area, const char *text);
 /* The test that it makes. */

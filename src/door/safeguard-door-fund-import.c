@@ -6,7 +6,7 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-finding-private.h"
-#include "safeguard-kind-fund-private.h"
+#include "safeguard-fund-extract-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-mapped-private.h"
 #include "safeguard-stored-input-private.h"
@@ -72,7 +72,7 @@ write_import (const SafeguardRequest *request,
 {
   g_autoptr (GListModel) events = safeguard_fund_import_get_events (import);
   g_autoptr (GListModel) issues = safeguard_fund_import_get_issues (import);
-  g_autoptr (GListModel) warnings = safeguard_fund_import_list_warnings (import);
+  GListModel *warnings = safeguard_fund_import_get_warnings (import);
   guint n_events = g_list_model_get_n_items (events), n_issues = g_list_model_get_n_items (issues);
 
   safeguard_door_begin_answer (builder);
@@ -87,51 +87,13 @@ write_import (const SafeguardRequest *request,
   safeguard_json_end_object (builder);
 }
 
-/* The first day of the extract by whose rules it can be judged. A row of an earlier one, such as a
- * slip of the year, is refused by itself; where there is no such day, the extract is as a whole. */
-static SafeguardDayNumber
-find_first_day (SafeguardRequest *request,
-                const SafeguardFundEntries *entries,
-                SafeguardMappedExtract *extract)
+static gboolean
+lacks_rules (SafeguardDayNumber day, gpointer request)
 {
-  SafeguardDayNumber day = safeguard_mapped_extract_get_first_day (extract, 0), last = day;
-  SafeguardDayNumber begun = safeguard_fund_entries_get_first_day (entries, request);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardPolicy) policy = safeguard_request_get_policy (request, NULL, day, &error);
 
-  while (day != 0 && (begun == 0 || day < begun))
-    {
-      g_autoptr (GError) error = NULL;
-      g_autoptr (SafeguardPolicy) policy
-          = safeguard_request_get_policy (request, NULL, day, &error);
-
-      if (!g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NO_EDITION))
-        break;
-      last = day;
-      day = safeguard_mapped_extract_get_first_day (extract, day + 1);
-    }
-  if (day == 0 && begun == 0)
-    return last;
-  safeguard_mapped_extract_refuse_before (extract, day != 0 ? day : begun);
-
-  return day != 0 ? day : last;
-}
-
-/* Adds the rows to @record, with the checks that any other event gets. */
-static SafeguardFundImport *
-import_to_record (SafeguardAreaRecord *record,
-                  SafeguardMappedExtract *extract,
-                  GDateTime *recorded,
-                  GError **error)
-{
-  SafeguardMoment now = safeguard_area_get_now (record->area);
-  g_autoptr (SafeguardPolicy) policy = safeguard_area_get_policy (record->area, now.day, error);
-  const SafeguardContext context
-      = {record->area, record->id, policy, now, safeguard_area_record_peek_history (record)};
-  g_autoptr (SafeguardFund) fund
-      = policy != NULL ? safeguard_fund_post (&context, NULL, NULL, error) : NULL;
-
-  return fund != NULL ? safeguard_fund_take_extract (fund, SAFEGUARD_RECORD (record), extract,
-                                                     recorded, error)
-                      : NULL;
+  return g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NO_EDITION);
 }
 
 /* Keeps any fraction of a second, which orders entries. It has no day if it is not given. */
@@ -175,12 +137,13 @@ import (SafeguardRequest *request,
     return NULL;
 
   SafeguardAreaRecord *record = safeguard_fund_entries_peek_record (entries);
-  SafeguardDayNumber day = find_first_day (request, entries, extract);
+  SafeguardDayNumber day = safeguard_fund_extract_find_first_day (
+      extract, safeguard_fund_entries_get_first_day (entries, request), lacks_rules, request);
 
   if (record != NULL)
     {
       *changed = now.day != 0 ? g_object_ref (record) : NULL;
-      return import_to_record (record, extract, recorded, error);
+      return safeguard_fund_record_take_extract (record, extract, recorded, error);
     }
   /* Where no row has a day, nothing is judged, and what the rows lack is all there is to say. */
   if (day == 0)

@@ -42,6 +42,9 @@ struct _SafeguardTable
   GObject parent_instance;
 
   SafeguardListing *listing;
+
+  GMutex lock;
+  GStringChunk *values; /* the numbers and dates that have been asked for as text; or NULL */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardTable, safeguard_table, G_TYPE_OBJECT)
@@ -52,6 +55,8 @@ safeguard_table_finalize (GObject *object)
   SafeguardTable *self = SAFEGUARD_TABLE (object);
 
   g_clear_pointer (&self->listing, safeguard_listing_free);
+  g_clear_pointer (&self->values, g_string_chunk_free);
+  g_mutex_clear (&self->lock);
 
   G_OBJECT_CLASS (safeguard_table_parent_class)->finalize (object);
 }
@@ -65,6 +70,7 @@ safeguard_table_class_init (SafeguardTableClass *klass)
 static void
 safeguard_table_init (SafeguardTable *self)
 {
+  g_mutex_init (&self->lock);
 }
 
 SafeguardTable *
@@ -305,6 +311,59 @@ safeguard_table_get_text (SafeguardTable *self, guint row, guint column)
   g_return_val_if_fail (has_cell (self, row, column), NULL);
 
   return safeguard_listing_read_cell (self->listing, row, column).text;
+}
+
+static char *
+write_number (double number, SafeguardColumnType type)
+{
+  char text[G_ASCII_DTOSTR_BUF_SIZE];
+
+  if (type == SAFEGUARD_COLUMN_DAY)
+    return safeguard_day_number_to_iso ((SafeguardDayNumber)number);
+  if (type == SAFEGUARD_COLUMN_COUNT || type == SAFEGUARD_COLUMN_PENCE)
+    return g_strdup_printf ("%" G_GINT64_FORMAT, (gint64)llround (number));
+
+  return g_strdup (g_ascii_formatd (text, sizeof text, "%.15g", number));
+}
+
+/**
+ * safeguard_table_get_value:
+ * @self: a table
+ * @row: a row, from 0
+ * @column: the id of a column, such as "due"
+ *
+ * Gets any cell as text that a program can read. A date is like "2025-12-31", and a number has no
+ * symbol or commas. Money is in pence, and yes and no are "1" and "0". To show a cell to people,
+ * use [method@Table.format_cell].
+ *
+ * Returns: (transfer none) (nullable): the value, which is "" for an empty cell, or %NULL if the
+ *   table has no such column
+ *
+ * Since: 1.9
+ */
+const char *
+safeguard_table_get_value (SafeguardTable *self, guint row, const char *column)
+{
+  g_return_val_if_fail (has_cell (self, row, 0), NULL);
+  g_return_val_if_fail (column != NULL, NULL);
+
+  int found = safeguard_table_find_column (self, column);
+
+  if (found < 0)
+    return NULL;
+
+  SafeguardListingCell cell = safeguard_listing_read_cell (self->listing, row, (guint)found);
+
+  if (!cell.has_number)
+    return cell.text != NULL ? cell.text : "";
+
+  g_autofree char *text = write_number (cell.number, get_column (self, (guint)found)->type);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) held = g_mutex_locker_new (&self->lock);
+
+  if (self->values == NULL)
+    self->values = g_string_chunk_new (256);
+
+  return g_string_chunk_insert_const (self->values, text);
 }
 
 static gboolean
