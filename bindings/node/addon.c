@@ -221,6 +221,33 @@ answer_later (napi_env env, napi_callback_info info)
   return promise;
 }
 
+/* saveRecord (door, path, record, earlier, earlierRevision, now): the answer, or the error, as
+ * JSON. */
+static napi_value
+save_record (napi_env env, napi_callback_info info)
+{
+  size_t n = 6;
+  napi_value arguments[6] = {NULL};
+  int64_t revision = -1;
+
+  napi_get_cb_info (env, info, &n, arguments, NULL, NULL);
+  napi_get_value_int64 (env, arguments[4], &revision);
+
+  char *path = take_text (env, arguments[1]), *record = take_text (env, arguments[2]);
+  char *earlier = take_text (env, arguments[3]), *now = take_text (env, arguments[5]);
+  char *text = safeguard_plain_save_record (take_door (env, arguments[0]), path, record, earlier,
+                                            revision, now);
+  napi_value value = give_text (env, text != NULL ? text : safeguard_plain_last_error ());
+
+  safeguard_plain_free (text);
+  free (path);
+  free (record);
+  free (earlier);
+  free (now);
+
+  return value;
+}
+
 static napi_value
 close_door (napi_env env, napi_callback_info info)
 {
@@ -249,7 +276,7 @@ NAPI_MODULE_INIT ()
     napi_callback function;
   } functions[] = {
       {"open", open_door},   {"answer", answer},   {"answerLater", answer_later},
-      {"close", close_door}, {"version", version},
+      {"close", close_door}, {"version", version}, {"saveRecord", save_record},
   };
 
   for (size_t i = 0; i < sizeof functions / sizeof *functions; i++)

@@ -301,8 +301,21 @@ function answerFiles(number, verb, files, options) {
 }
 
 /**
+ * @param {number} number
+ * @param {string} path
+ * @param {string} record
+ * @param {{revision: number, text: string | null}} earlier
+ * @param {string | null} now
+ */
+function saveRecord(number, path, record, earlier, now) {
+  if (!addon.saveRecord)
+    refuse('file-unwritable', 'a browser cannot save to a path. Store the text from toJson() instead');
+  readAnswer(addon.saveRecord(number, checkText(path), record, earlier.text, earlier.revision, now));
+}
+
+/**
  * Opens the packs of an area. Returns a function that answers a request, with any record beside it.
- * Its method `answerFiles` answers a request that reads files.
+ * Its method `answerFiles` answers a request that reads files, and `saveRecord` saves a record.
  * @param {string | readonly string[] | undefined} packs
  * @param {string} [version]
  */
@@ -320,6 +333,7 @@ function openForRecords(packs, version) {
     return addon.answer(number, request, [data, sizes, stopped]);
   };
   answer.answerFiles = answerFiles.bind(null, number);
+  answer.saveRecord = saveRecord.bind(null, number);
   forgotten.register(answer, number);
   return answer;
 }

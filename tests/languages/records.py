@@ -19,7 +19,10 @@ else:
 
 
 def describe(item):
-    return {**item, 'state': str(item.state), 'urgency': str(item.urgency), 'basis': str(item.basis),
+    assert item.due_text == (item.due and str(item.due))
+    # JSON has a date under one name.
+    members = {name: value for name, value in dict(item).items() if name != 'due_text'}
+    return {**members, 'state': str(item.state), 'urgency': str(item.urgency), 'basis': str(item.basis),
             'citations': len(item.citations)}
 
 

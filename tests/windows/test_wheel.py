@@ -21,6 +21,26 @@ from test_pages import BLOCK  # noqa: E402
 
 # What follows it on the page takes introspection.
 LINUX_ALONE = '\n## GObject Introspection\n'
+SAVING = """
+import pathlib, safeguard, threading
+area, path = safeguard.Area.open('leeds'), pathlib.Path('T\\u0177 M\\u00f4n.json')
+record = area.create('concern', 'c-1')
+record.save(path)
+stale = area.load(path)
+
+def add_notes():
+    for i in range(5):
+        record.add('note', text='Phoned the school office.')
+        record.save(path)
+
+threads = [threading.Thread(target=add_notes) for i in range(4)]
+[thread.start() for thread in threads]
+[thread.join() for thread in threads]
+try:
+    stale.save(path)
+except safeguard.Error as error:
+    print(area.load(path).revision, error.code)
+"""
 
 
 def on_windows(path):
@@ -59,6 +79,9 @@ class WheelTest(unittest.TestCase):
         files = shutil.copytree(ROOT / 'examples' / 'files', self.folder / 'examples')
         (files / 'page.py').write_text(''.join(blocks), encoding='utf-8')
         self.assertRegex(self.python('page.py', folder=files), '(?s)' + re.escape(printed).replace(r'\.\.\.', '.*'))
+
+    def test_saving_from_several_threads(self):
+        self.assertEqual(self.python('-c', SAVING).split(), ['20', 'save-conflict'])
 
     def test_conformance(self):
         said = self.python(on_windows(ROOT / 'tests' / 'languages' / 'serve.py'), *map(on_windows, doors.PACKS),

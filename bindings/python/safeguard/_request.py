@@ -66,16 +66,15 @@ def encode(text: str) -> bytes:
         raise refusal('not-utf8', 'the text contains an unpaired surrogate, which is not valid in UTF-8') from None
 
 
-def _read_text(path: Path) -> str:
+def decode(content: bytes, name: str) -> str:
     """As the editors of Windows save it too."""
-    content = read_file(path)
     is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     for encoding in ('utf-16',) if is_wide else ('utf-8-sig', 'cp1252'):
         try:
             return content.decode(encoding)
         except UnicodeDecodeError:
             continue
-    raise refusal('not-utf8', 'the file is not UTF-8, UTF-16 or Windows-1252 text', source=name_of(path))
+    raise refusal('not-utf8', 'the file is not UTF-8, UTF-16 or Windows-1252 text', source=name)
 
 
 def _plain(value: Any) -> Any:
@@ -132,7 +131,7 @@ class Written:
         file = request.get('input')
         if isinstance(file, os.PathLike):
             others = {key: value for key, value in request.items() if key != 'input'}
-            request = {'input-text': _read_text(file), 'input-name': name_of(file), **others}
+            request = {'input-text': decode(read_file(file), name_of(file)), 'input-name': name_of(file), **others}
         self.text = self._write(request, '', ())
 
     def _refuse(self, code: str, message: str, path: str) -> str:
