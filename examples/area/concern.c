@@ -10,33 +10,26 @@ run (GError **error)
   g_autoptr (SafeguardAreaRecord) record = NULL;
   g_autoptr (SafeguardResult) result = NULL;
   const char *note;
-  GVariantDict fields;
 
   if (!(area = safeguard_area_open ("stockport", error))
       || !(record = safeguard_area_create (area, SAFEGUARD_KIND_CONCERN, NULL, error)))
     return FALSE;
 
-  g_variant_dict_init (&fields, NULL);
-  g_variant_dict_insert_value (&fields, "text",
-                               g_variant_new_string ("bruise on baby, mum says he fell"));
   note = safeguard_area_record_add (record, SAFEGUARD_CONCERN_EVENT_NOTE,
-                                    g_variant_dict_end (&fields), error);
+                                    SAFEGUARD_FIELDS ("text", "bruise on baby, mum says he fell"),
+                                    error);
   if (note == NULL)
     return FALSE;
 
-  g_variant_dict_init (&fields, NULL);
-  g_variant_dict_insert_value (&fields, "note", g_variant_new_string (note));
-  g_variant_dict_insert_value (&fields, "unexplained-injury", g_variant_new_string ("confirmed"));
-  g_variant_dict_insert_value (&fields, "domestic-abuse", g_variant_new_string ("rejected"));
   if (!safeguard_area_record_add (record, SAFEGUARD_CONCERN_EVENT_NOTE_REVIEWED,
-                                  g_variant_dict_end (&fields), error))
+                                  SAFEGUARD_FIELDS ("note", note, "unexplained-injury", "confirmed",
+                                                    "domestic-abuse", "rejected"),
+                                  error))
     return FALSE;
 
-  g_variant_dict_init (&fields, NULL);
-  g_variant_dict_insert_value (&fields, "significant-harm", g_variant_new_boolean (TRUE));
-  g_variant_dict_insert_value (&fields, "immediate-danger", g_variant_new_boolean (FALSE));
-  if (!safeguard_area_record_add (record, SAFEGUARD_CONCERN_EVENT_FACTS,
-                                  g_variant_dict_end (&fields), error))
+  if (!safeguard_area_record_add (
+          record, SAFEGUARD_CONCERN_EVENT_FACTS,
+          SAFEGUARD_FIELDS ("significant-harm", "yes", "immediate-danger", "no"), error))
     return FALSE;
 
   if (!(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))

@@ -19,25 +19,20 @@ run (GError **error)
   g_autoptr (SafeguardAreaRecord) record = NULL;
   g_autoptr (SafeguardResult) result = NULL;
   g_autofree char *last_week = days_ago (7);
-  const char *parties[] = {"school", "local-authority", NULL};
-  GVariantDict fields;
 
   if (!(area = safeguard_area_open ("leeds", error))
       || !(record = safeguard_area_create (area, SAFEGUARD_KIND_DISPUTE, NULL, error)))
     return FALSE;
 
-  g_variant_dict_init (&fields, NULL);
-  g_variant_dict_insert_value (&fields, "at", g_variant_new_string (last_week));
-  g_variant_dict_insert_value (&fields, "by", g_variant_new_string ("school"));
-  g_variant_dict_insert_value (&fields, "parties", g_variant_new_strv (parties, -1));
+  /* A name that is repeated gives a list. */
   if (!safeguard_area_record_add (record, SAFEGUARD_DISPUTE_EVENT_RAISED,
-                                  g_variant_dict_end (&fields), error))
+                                  SAFEGUARD_FIELDS ("at", last_week, "by", "school", "parties",
+                                                    "school", "parties", "local-authority"),
+                                  error))
     return FALSE;
 
-  g_variant_dict_init (&fields, NULL);
-  g_variant_dict_insert_value (&fields, "by", g_variant_new_string ("school"));
   if (!safeguard_area_record_add (record, SAFEGUARD_DISPUTE_EVENT_ESCALATED,
-                                  g_variant_dict_end (&fields), error))
+                                  SAFEGUARD_FIELDS ("by", "school"), error))
     return FALSE;
 
   if (!(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))
@@ -52,7 +47,7 @@ run (GError **error)
            safeguard_proceeding_ruling_get_stage (SAFEGUARD_PROCEEDING_RULING (dispute)), text);
   for (guint i = 0; i < g_list_model_get_n_items (steps); i++)
     {
-      g_autoptr (SafeguardNextStep) step = g_list_model_get_item (steps, i);
+      g_autoptr (SafeguardNextStep) step = (SafeguardNextStep *)g_list_model_get_item (steps, i);
 
       g_print ("%s\n", safeguard_next_step_get_name (step));
     }

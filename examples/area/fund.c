@@ -8,7 +8,7 @@ print_lines (GListModel *lines)
 {
   for (guint i = 0; i < g_list_model_get_n_items (lines); i++)
     {
-      g_autoptr (SafeguardFundLine) line = g_list_model_get_item (lines, i);
+      g_autoptr (SafeguardFundLine) line = (SafeguardFundLine *)g_list_model_get_item (lines, i);
 
       g_print ("%-40s%12.2f\n", safeguard_fund_line_get_name (line),
                (double)safeguard_fund_line_get_pence (line) / 100);
@@ -24,8 +24,7 @@ run (GError **error)
   g_autoptr (SafeguardAreaRecord) record = NULL;
   g_autoptr (SafeguardResult) result = NULL;
   const char *partners[] = {"local-authority", "health", "police"};
-  const gint64 pence[] = {12000000, 6000000, 2000000};
-  GVariantDict fields;
+  const char *pence[] = {"12000000", "6000000", "2000000"};
 
   if (!(catalogue = safeguard_catalogue_new_installed (packs, NULL, error))
       || !(area = safeguard_area_open_full ("leeds", catalogue, NULL, error))
@@ -33,20 +32,14 @@ run (GError **error)
     return FALSE;
 
   for (gsize i = 0; i < G_N_ELEMENTS (partners); i++)
-    {
-      g_variant_dict_init (&fields, NULL);
-      g_variant_dict_insert_value (&fields, "from", g_variant_new_string (partners[i]));
-      g_variant_dict_insert_value (&fields, "pence", g_variant_new_int64 (pence[i]));
-      if (!safeguard_area_record_add (record, SAFEGUARD_FUND_EVENT_RECEIVED,
-                                      g_variant_dict_end (&fields), error))
-        return FALSE;
-    }
+    if (!safeguard_area_record_add (record, SAFEGUARD_FUND_EVENT_RECEIVED,
+                                    SAFEGUARD_FIELDS ("from", partners[i], "pence", pence[i]),
+                                    error))
+      return FALSE;
 
-  g_variant_dict_init (&fields, NULL);
-  g_variant_dict_insert_value (&fields, "heading", g_variant_new_string ("partnership-work"));
-  g_variant_dict_insert_value (&fields, "pence", g_variant_new_int64 (4500000));
-  if (!safeguard_area_record_add (record, SAFEGUARD_FUND_EVENT_SPENT, g_variant_dict_end (&fields),
-                                  error))
+  if (!safeguard_area_record_add (
+          record, SAFEGUARD_FUND_EVENT_SPENT,
+          SAFEGUARD_FIELDS ("heading", "partnership-work", "pence", "4500000"), error))
     return FALSE;
 
   if (!(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))

@@ -21,33 +21,26 @@ run (GError **error)
   g_autofree char *mistyped = days_ago (30);
   g_autofree char *yesterday = days_ago (1);
   const char *aware;
-  GVariantDict fields;
 
   if (!(area = safeguard_area_open ("leeds", error))
       || !(record = safeguard_area_create (area, SAFEGUARD_KIND_INCIDENT, "r-1", error)))
     return FALSE;
 
-  g_variant_dict_init (&fields, NULL);
-  g_variant_dict_insert_value (&fields, "at", g_variant_new_string (mistyped));
-  g_variant_dict_insert_value (&fields, "by", g_variant_new_string ("local-authority"));
   aware = safeguard_area_record_add (record, SAFEGUARD_INCIDENT_EVENT_AUTHORITY_AWARE,
-                                     g_variant_dict_end (&fields), error);
+                                     SAFEGUARD_FIELDS ("at", mistyped, "by", "local-authority"),
+                                     error);
   if (aware == NULL)
     return FALSE;
 
-  g_variant_dict_init (&fields, NULL);
-  g_variant_dict_insert_value (&fields, "child-seriously-harmed", g_variant_new_boolean (TRUE));
-  g_variant_dict_insert_value (&fields, "in-area", g_variant_new_boolean (TRUE));
-  g_variant_dict_insert_value (&fields, "abuse-or-neglect-known-or-suspected",
-                               g_variant_new_boolean (TRUE));
   if (!safeguard_area_record_add (record, SAFEGUARD_INCIDENT_EVENT_FACTS,
-                                  g_variant_dict_end (&fields), error))
+                                  SAFEGUARD_FIELDS ("child-seriously-harmed", "yes", "in-area",
+                                                    "yes", "abuse-or-neglect-known-or-suspected",
+                                                    "yes"),
+                                  error))
     return FALSE;
 
-  g_variant_dict_init (&fields, NULL);
-  g_variant_dict_insert_value (&fields, "at", g_variant_new_string (yesterday));
   if (!safeguard_area_record_correct (record, aware, "Wrong date entered",
-                                      g_variant_dict_end (&fields), error))
+                                      SAFEGUARD_FIELDS ("at", yesterday), error))
     return FALSE;
 
   g_autofree char *stored = safeguard_area_record_to_json (record);
@@ -60,7 +53,7 @@ run (GError **error)
 
   for (guint i = 0; i < g_list_model_get_n_items (due); i++)
     {
-      g_autoptr (SafeguardClock) clock = g_list_model_get_item (due, i);
+      g_autoptr (SafeguardClock) clock = (SafeguardClock *)g_list_model_get_item (due, i);
       const char *date = safeguard_clock_get_due_text (clock);
 
       g_print ("%s %s %s\n", safeguard_clock_get_name (clock), date != NULL ? date : "undated",

@@ -43,5 +43,5 @@ def make_records() -> pathlib.Path:
 
     folder = pathlib.Path(tempfile.mkdtemp())
     for record in (concern, incident, dispute, meeting, fund):
-        (folder / f'{record.id}.json').write_text(record.to_json(), encoding='utf-8')
+        record.save(folder / f'{record.id}.json')
     return folder

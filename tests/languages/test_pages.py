@@ -116,6 +116,18 @@ class PagesTest(unittest.TestCase):
                               check=False)
         self.assertRegex(done.stdout, expected, done.stderr)
 
+    @unittest.skipUnless('c.md' in os.environ.get('SAFEGUARD_PAGES', '').split() and shutil.which('c++'),
+                         'C++ is not installed')
+    def test_c_programs_as_cpp(self):
+        compiler = 'c++ -x c++ -std=c++11 -Wall -Wextra -Werror $(pkg-config --cflags safeguard-1)'
+        with tempfile.TemporaryDirectory() as name:
+            folder = shutil.copytree(ROOT / 'examples' / 'area', pathlib.Path(name, 'area'))
+            checked = run(f'{compiler} -fsyntax-only *.c', folder)
+            self.assertEqual(checked.returncode, 0, checked.stderr)
+            write_files(read_page('c.md'), folder)
+            done = run(f'{compiler} incident.c $(pkg-config --libs safeguard-1) && ./a.out', folder)
+        self.assertIn('Notification of a serious incident: 2026-12-30\n', done.stdout, done.stderr)
+
     @unittest.skipUnless(CLOCK, 'faketime is not installed')
     def test_each_page_in_a_year(self):
         def run_then(commands, folder):
