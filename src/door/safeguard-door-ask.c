@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-request-types-private.h"
+#include "safeguard-door-ask-private.h"
 
 #include <string.h>
 
+#include "safeguard-due-list-private.h"
 #include "safeguard-fund-text-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-job-private.h"
 #include "safeguard-json-summary-private.h"
+#include "safeguard-phrase-private.h"
 #include "safeguard-request-inputs-private.h"
-
-/* The one route through the library: a request and its files go in, and a response comes out. */
+#include "safeguard-request-types-private.h"
 
 static gpointer
 make_response (SafeguardWriteItem write, gpointer item, GError **error)
@@ -71,32 +72,74 @@ load_record (SafeguardInput *input, gsize *n_loaded, GError **error)
   return NULL;
 }
 
-static void
-clear_record (gpointer record)
+/* The inputs of a request that evaluates records. */
+typedef struct
 {
-  g_bytes_unref (((SafeguardBeside *)record)->bytes);
+  GArray *files;    /* of SafeguardBeside */
+  GPtrArray *texts; /* the names and paths of those that were found in folders */
+  SafeguardFound found;
+  gboolean has_folder;
+} Records;
+
+static void
+records_clear (Records *self)
+{
+  for (guint i = 0; i < self->files->len; i++)
+    g_bytes_unref (g_array_index (self->files, SafeguardBeside, i).bytes);
+  g_array_unref (self->files);
+  g_ptr_array_unref (self->texts);
+  safeguard_found_clear (&self->found);
 }
 
-/* Returns the inputs that could be read, as SafeguardBeside, because they may name danger.
- * @first_failure is set if any could not. (transfer full) */
-static GArray *
-load_records (SafeguardInput *const *inputs, GError **first_failure)
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Records, records_clear)
+
+/* The files are left unread, so that only one is in memory at a time. */
+static void
+add_folder (Records *self, const char *folder)
 {
-  GArray *records = g_array_new (FALSE, FALSE, sizeof (SafeguardBeside));
+  GPtrArray *paths = safeguard_folder_find_records (folder, &self->found);
+
+  for (guint i = 0; i < paths->len; i++)
+    {
+      char *name = g_filename_display_name (paths->pdata[i]);
+      SafeguardBeside file
+          = {.name = name, .path = paths->pdata[i], .bytes = g_bytes_new_static ("", 0)};
+
+      g_ptr_array_add (self->texts, name);
+      g_array_append_val (self->files, file);
+    }
+  g_ptr_array_extend_and_steal (self->texts, paths);
+  self->has_folder = TRUE;
+}
+
+/* Keeps the inputs that could be read, because they may name danger. @first_failure is set if any
+ * could not. */
+static Records
+load_records (SafeguardInput *const *inputs, gboolean reads_folders, GError **first_failure)
+{
+  Records self = {.files = g_array_new (FALSE, FALSE, sizeof (SafeguardBeside)),
+                  .texts = g_ptr_array_new_with_free_func (g_free)};
   gsize n_loaded = 0;
 
-  g_array_set_clear_func (records, clear_record);
-  for (; *inputs != NULL; inputs++)
+  for (SafeguardInput *const *input = inputs; *input != NULL; input++)
     {
-      SafeguardBeside record
-          = {safeguard_input_get_source (*inputs), safeguard_input_get_path (*inputs),
-             load_record (*inputs, &n_loaded, *first_failure == NULL ? first_failure : NULL)};
+      SafeguardBeside file = {.name = safeguard_input_get_source (*input),
+                              .path = safeguard_input_get_path (*input)};
 
-      if (record.bytes != NULL)
-        g_array_append_val (records, record);
+      if (reads_folders && file.path != NULL && g_file_test (file.path, G_FILE_TEST_IS_DIR))
+        add_folder (&self, file.path);
+      else
+        file.bytes = load_record (*input, &n_loaded, *first_failure == NULL ? first_failure : NULL);
+      if (file.bytes != NULL)
+        g_array_append_val (self.files, file);
     }
+  if (self.has_folder && self.files->len == 0 && *first_failure == NULL)
+    safeguard_error_set_with_remedy (
+        first_failure, SAFEGUARD_ERROR_WRONG_VALUE,
+        &(SafeguardPlace){.source = safeguard_input_get_source (*inputs)},
+        "Give a folder that contains records, or name the files.", "the folder has no records");
 
-  return records;
+  return self;
 }
 
 typedef struct
@@ -116,51 +159,126 @@ write_rejection (gpointer item, SafeguardJson *json)
                                 self->aside, json);
 }
 
-/* The types that read no files take the inputs as their records. @document is NULL if @request is
- * malformed. */
+/* The work stops, and reports its progress, only while the thread has a current cancellable. */
 static SafeguardResponse *
-ask_about_records (SafeguardDoor *self,
-                   const char *request,
-                   SafeguardDocument *document,
-                   SafeguardInput *const *given,
-                   SafeguardMonitor *monitor,
-                   GError **error)
+answer_watched (SafeguardDoor *self,
+                const char *request,
+                const SafeguardAside *aside,
+                const SafeguardMonitor *monitor)
 {
   static const SafeguardAnswerFormat format = {make_response, g_object_unref};
+  GCancellable *given
+      = monitor->cancellable != NULL ? monitor->cancellable : g_cancellable_get_current ();
+  g_autoptr (GCancellable) cancellable
+      = given != NULL ? g_object_ref (given) : g_cancellable_new ();
+
+  g_cancellable_push_current (cancellable);
+
+  SafeguardResponse *response = safeguard_door_answer_as (self, request, aside, &format, NULL);
+
+  g_cancellable_pop_current (cancellable);
+
+  return response;
+}
+
+/* The types that read no files take the inputs as their records. @document is NULL if @request is
+ * malformed. A request that is rejected sets @refusal, and may still get a response. */
+static SafeguardResponse *
+answer_records (SafeguardDoor *self,
+                const char *request,
+                SafeguardDocument *document,
+                SafeguardInput *const *given,
+                SafeguardMonitor *monitor,
+                SafeguardDueList **due_list,
+                GError **refusal)
+{
   const SafeguardRequestType *type = find_type (document);
-  g_autoptr (GError) refusal = NULL;
+  gboolean is_diary = type != NULL && type->answer == safeguard_door_diary;
   g_autoptr (GPtrArray) inputs = safeguard_monitor_begin (monitor, given, NULL);
-  g_autoptr (GArray) records = load_records ((SafeguardInput *const *)inputs->pdata, &refusal);
-  g_autoptr (SafeguardResponse) response = NULL;
-  const SafeguardAside aside = {.beside = records->len > 0 ? (gpointer)records->data : NULL,
-                                .n_beside = records->len,
-                                .progress = monitor->progress != NULL ? report_records : NULL,
-                                .progress_data = monitor,
-                                .request = document,
-                                .refusal = &refusal};
+  g_auto (Records) records
+      = load_records ((SafeguardInput *const *)inputs->pdata, is_diary, refusal);
+  const SafeguardAside aside
+      = {.beside = records.files->len > 0 ? (gpointer)records.files->data : NULL,
+         .n_beside = records.files->len,
+         .progress = monitor->progress != NULL ? report_records : NULL,
+         .progress_data = monitor,
+         .request = document,
+         .refusal = refusal,
+         .found = records.has_folder ? &records.found : NULL,
+         .due_list = due_list};
 
   if (g_cancellable_is_cancelled (monitor->cancellable))
     return NULL;
   /* A mistake in the request comes first, because the type decides how an input is read. */
   if (type == NULL)
-    g_clear_error (&refusal);
-  if (refusal == NULL
+    g_clear_error (refusal);
+  if (*refusal == NULL
       && (type == NULL
           || safeguard_request_check_inputs (type, safeguard_document_get_root (document),
-                                             records->len, &refusal)))
-    response = safeguard_door_answer_as (self, request, &aside, &format, NULL);
-  /* Packs, and the cases that compare them, are not about a child who needs help now. */
-  else if (type == NULL || !g_str_has_prefix (type->name, "policy-"))
-    response = make_response (write_rejection, &(Rejected){self, request, &aside}, NULL);
+                                             aside.n_beside, refusal)))
+    return answer_watched (self, request, &aside, monitor);
 
+  /* Packs, and the cases that compare them, are not about a child who needs help now. */
+  return type == NULL || !g_str_has_prefix (type->name, "policy-")
+             ? make_response (write_rejection, &(Rejected){self, request, &aside}, NULL)
+             : NULL;
+}
+
+static gboolean
+reports_danger (SafeguardResponse *response)
+{
   SafeguardSummary *summary = response != NULL ? safeguard_response_get_summary (response) : NULL;
 
+  return summary != NULL && safeguard_summary_is_danger (summary);
+}
+
+static SafeguardResponse *
+ask_about_records (SafeguardDoor *self,
+                   const char *request,
+                   SafeguardDocument *document,
+                   SafeguardInput *const *inputs,
+                   SafeguardMonitor *monitor,
+                   GError **error)
+{
+  g_autoptr (GError) refusal = NULL;
+  g_autoptr (SafeguardDueList) list = NULL;
+  g_autoptr (SafeguardResponse) response
+      = answer_records (self, request, document, inputs, monitor, &list, &refusal);
+
+  if (refusal == NULL && response != NULL && list != NULL)
+    safeguard_response_add_common_table (response, safeguard_due_list_to_listing (list));
   /* A program may only log an error, so danger is never reported as one. */
-  if (refusal == NULL || (summary != NULL && safeguard_summary_is_danger (summary)))
+  if (refusal == NULL || reports_danger (response))
     return g_steal_pointer (&response);
   g_propagate_error (error, g_steal_pointer (&refusal));
 
   return NULL;
+}
+
+SafeguardDueList *
+safeguard_door_list_due (SafeguardDoor *self,
+                         const char *request,
+                         SafeguardInput *const *inputs,
+                         SafeguardMonitor *monitor,
+                         GError **error)
+{
+  g_autoptr (GError) refusal = NULL;
+  g_autoptr (SafeguardDueList) list = NULL;
+  g_autoptr (SafeguardDocument) document = safeguard_document_read_request (request, NULL);
+  g_autoptr (SafeguardResponse) response
+      = answer_records (self, request, document, inputs, monitor, &list, &refusal);
+
+  if (refusal != NULL)
+    {
+      g_clear_object (&list);
+      /* A line break in the name of a file must not look like the end of the advice. */
+      g_strdelimit (refusal->message, "\r\n", ' ');
+      if (reports_danger (response))
+        g_prefix_error (&refusal, "%s\n", safeguard_phrase ("danger-named"));
+      g_propagate_error (error, g_steal_pointer (&refusal));
+    }
+
+  return safeguard_monitor_end (monitor, g_steal_pointer (&list), error);
 }
 
 static SafeguardResponse *
@@ -202,7 +320,8 @@ ask (SafeguardDoor *self,
  * Answers a request of any type. Types such as `caseload`, `year` and `report` read @inputs as
  * their files. For the types that evaluate records, @inputs take the place of `input` or `inputs`
  * in the request. A request is rejected if it would not read one of @inputs, or if an input takes
- * the place of a key that the request also has.
+ * the place of a key that the request also has. For `diary`, an input can be a local folder, and
+ * the response has the table `due`.
  *
  * A rejected request still gets a response if immediate danger is named in the request, or in any
  * input that could be read. Its summary says to call 999, and its JSON has `error` and `danger`.

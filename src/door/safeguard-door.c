@@ -460,6 +460,8 @@ answer_by (SafeguardDoor *self,
   read->headline = aside->headline;
   read->first_screen = aside->first_screen;
   read->at_is_default = aside->at_is_default;
+  read->found = aside->found;
+  read->due_list = aside->due_list;
   if (asking.good)
     answer = format->make (write_answer, &asking, error);
   if (aside->id != NULL)

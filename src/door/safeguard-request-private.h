@@ -4,6 +4,7 @@
 #include "safeguard-catalogue-private.h"
 #include "safeguard-door-danger-private.h"
 #include "safeguard-discretion-private.h"
+#include "safeguard-folder-private.h"
 #include "safeguard-lines-private.h"
 #include "safeguard-ruling-private.h"
 
@@ -78,6 +79,8 @@ typedef struct
   GPtrArray *note_events;           /* of SafeguardNoteEvent, for `taken`; or NULL */
   GPtrArray *copies;                /* nodes and strings that replace the request's own; or NULL */
   SafeguardNewest *newest;          /* for comparing with its result; borrowed; or NULL */
+  const SafeguardFound *found;      /* see SafeguardAside */
+  SafeguardDueList **due_list;      /* see SafeguardAside */
 } SafeguardRequest;
 
 /* Answers one request type by writing a JSON value to @builder. On failure it returns FALSE, and
@@ -270,6 +273,10 @@ typedef struct
   /* If the input is a stored record, this gets a SafeguardTable for its checklist and then for each
    * of its tables. May be NULL. */
   GPtrArray *tables;
+  /* If the attachments came from folders, this takes the place of the request's "found". */
+  const SafeguardFound *found;
+  /* For a diary, this gets the list. May be NULL. (transfer full) */
+  SafeguardDueList **due_list;
 } SafeguardAside;
 
 /* The form of an answer: text, or a tree for a caller who would otherwise parse that text. */
