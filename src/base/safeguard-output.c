@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "safeguard-error-private.h"
+#include "safeguard-file-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-seal-private.h"
 
@@ -148,8 +149,7 @@ is_unchanged_output (const SafeguardOutput *self, GBytes *old)
 static gboolean
 is_public_output (const char *path)
 {
-  g_autoptr (GMappedFile) file = g_mapped_file_new (path, FALSE, NULL);
-  g_autoptr (GBytes) old = file != NULL ? g_mapped_file_get_bytes (file) : NULL;
+  g_autoptr (GBytes) old = safeguard_file_peek (path, SAFEGUARD_FILE_MAX_OUTPUT_BYTES);
   SafeguardSeal seal = old != NULL ? safeguard_seal_verify (old) : SAFEGUARD_SEAL_NONE;
 
   return seal != get_format (seal);
@@ -164,8 +164,7 @@ find_reason_to_keep (const SafeguardOutput *self, const Target *target)
   if (target->state.st_size == 0)
     return NULL;
 
-  g_autoptr (GMappedFile) file = g_mapped_file_new (self->path, FALSE, NULL);
-  g_autoptr (GBytes) old = file != NULL ? g_mapped_file_get_bytes (file) : NULL;
+  g_autoptr (GBytes) old = safeguard_file_peek (self->path, SAFEGUARD_FILE_MAX_OUTPUT_BYTES);
 
   if (old == NULL)
     return "the file already exists and cannot be read";

@@ -8,6 +8,7 @@
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-response-private.h"
 #include "safeguard-cli-save-private.h"
+#include "safeguard-file-private.h"
 
 /* The yearly report: what it still lacks, and its Word draft, page, workbook and tables. */
 
@@ -274,11 +275,10 @@ static gboolean
 is_our_table (const char *path, const char *own)
 {
   gsize n = strcspn (own, ",");
-  g_autoptr (GMappedFile) old
-      = g_file_test (path, G_FILE_TEST_IS_REGULAR) ? g_mapped_file_new (path, FALSE, NULL) : NULL;
+  g_autoptr (GBytes) old = safeguard_file_peek (path, n);
 
-  return old != NULL && g_mapped_file_get_length (old) >= n
-         && memcmp (g_mapped_file_get_contents (old), own, n) == 0;
+  return old != NULL && g_bytes_get_size (old) == n
+         && memcmp (g_bytes_get_data (old, NULL), own, n) == 0;
 }
 
 /* An empty table has no file, so its file from an earlier draft is removed. */

@@ -160,16 +160,6 @@ safeguard_cli_files_add_picture (SafeguardCliFiles *self, const char *svg, GErro
 
 /* --- the digests of unsealed files */
 
-/* Returns NULL unless @path is a regular file that can be read. This does not count as an input. */
-static GBytes *
-map_file (const char *path)
-{
-  g_autoptr (GMappedFile) file
-      = g_file_test (path, G_FILE_TEST_IS_REGULAR) ? g_mapped_file_new (path, FALSE, NULL) : NULL;
-
-  return file != NULL ? g_mapped_file_get_bytes (file) : NULL;
-}
-
 static char *
 make_digest_line (const File *file, GBytes *content)
 {
@@ -190,7 +180,7 @@ is_listed (GBytes *old, gconstpointer data)
 static char *
 read_digests (const char *path)
 {
-  g_autoptr (GBytes) bytes = map_file (path);
+  g_autoptr (GBytes) bytes = safeguard_file_peek (path, SAFEGUARD_FILE_MAX_OUTPUT_BYTES);
 
   return bytes != NULL && safeguard_seal_verify (bytes) == SAFEGUARD_SEAL_TEXT
              ? g_strndup (g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes))
@@ -213,7 +203,7 @@ add_digests (SafeguardCliFiles *self)
       if (file->name == NULL)
         continue;
 
-      g_autoptr (GBytes) old = map_file (file->path);
+      g_autoptr (GBytes) old = safeguard_file_peek (file->path, SAFEGUARD_FILE_MAX_OUTPUT_BYTES);
       g_autofree char *before = old != NULL ? make_digest_line (file, old) : NULL;
       g_autofree char *after
           = file->content != NULL ? make_digest_line (file, file->content) : NULL;

@@ -82,20 +82,18 @@ safeguard_office_files_new_for_inputs (SafeguardInput *const *inputs, GError **e
   return files;
 }
 
-/* Most files beside the records are never looked into. So they are
- * mapped, and count towards no limit. One that cannot be opened is empty. */
+/* Most files beside the records are never looked into, so they do not count towards the total size.
+ * One that cannot be opened is empty. */
 static GBytes *
-map_file (const char *path)
+read_beside (const char *path)
 {
-  g_autoptr (GMappedFile) file = NULL;
+  GBytes *bytes = path != NULL ? safeguard_file_peek (path, SAFEGUARD_OFFICE_MAX_BYTES + 1) : NULL;
 
-  if (path != NULL && g_file_test (path, G_FILE_TEST_IS_REGULAR))
-    {
-      file = g_mapped_file_new (path, FALSE, NULL);
-      safeguard_file_note_input (path);
-    }
+  if (bytes == NULL)
+    return g_bytes_new (NULL, 0);
+  safeguard_file_note_input (path);
 
-  return file != NULL ? g_mapped_file_get_bytes (file) : g_bytes_new (NULL, 0);
+  return bytes;
 }
 
 /* @n_bytes counts what has been read from disk so far. */
@@ -134,7 +132,7 @@ safeguard_office_files_load (GPtrArray *files, SafeguardMonitor *monitor, GError
       if (file->bytes == NULL
           && (file->role == SAFEGUARD_OFFICE_FILE_BESIDE
               || file->role == SAFEGUARD_OFFICE_FILE_MISNAMED))
-        file->bytes = map_file (file->path);
+        file->bytes = read_beside (file->path);
       else if (file->bytes == NULL && file->role == SAFEGUARD_OFFICE_FILE_RECORDS
                && !read_file (file, &n_bytes, error))
         return FALSE;

@@ -2,6 +2,7 @@
 /* Finds a business unit's files in the files and folders that someone has named. */
 #include "safeguard-office-files-private.h"
 
+#include "safeguard-file-private.h"
 #include "safeguard-folder-private.h"
 #include "safeguard-office-beside-private.h"
 #include "safeguard-office-formats-private.h"
@@ -108,11 +109,9 @@ add_word_file (Search *self, const char *path, const char *name, const char *fou
 static gboolean
 is_own_page (const char *path)
 {
-  g_autoptr (GMappedFile) file
-      = (g_str_has_suffix (path, ".html") || g_str_has_suffix (path, ".svg")) && is_readable (path)
-            ? g_mapped_file_new (path, FALSE, NULL)
-            : NULL;
-  g_autoptr (GBytes) bytes = file != NULL ? g_mapped_file_get_bytes (file) : NULL;
+  g_autoptr (GBytes) bytes = g_str_has_suffix (path, ".html") || g_str_has_suffix (path, ".svg")
+                                 ? safeguard_file_peek (path, SAFEGUARD_OFFICE_MAX_BYTES)
+                                 : NULL;
 
   return bytes != NULL && safeguard_seal_verify (bytes) != SAFEGUARD_SEAL_NONE;
 }
