@@ -46,13 +46,13 @@ safeguard_list_omissions_describe_spare (const GPtrArray *copies, guint n_other_
 {
   g_autofree char *names = safeguard_list_omissions_name (copies);
   g_autofree char *others
-      = safeguard_headline_count (n_other_files, "other file has", "other files have");
+      = safeguard_headline_count (n_other_files, "other file was", "other files were");
   GString *text = g_string_new (NULL);
 
   if (copies->len > 0)
     g_string_printf (text, "Not used, because another copy has all the same entries: %s.", names);
   if (n_other_files > 0)
-    g_string_append_printf (text, "%s%s no stored records.", text->len > 0 ? " " : "", others);
+    g_string_append_printf (text, "%s%s not read.", text->len > 0 ? " " : "", others);
 
   return g_string_free (text, text->len == 0);
 }

@@ -2,7 +2,7 @@
 /* The pieces of any file are inside it, in order, and do not overlap. */
 #include "fuzz.h"
 
-#include "safeguard-record-file-private.h"
+#include "safeguard-file-content-private.h"
 
 int
 LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)

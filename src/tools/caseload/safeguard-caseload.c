@@ -116,7 +116,8 @@ is_xml (GBytes *start)
 static gboolean
 read_lists (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **error)
 {
-  if (safeguard_record_file_inspect (name, bytes) != SAFEGUARD_FILE_OTHER)
+  if (safeguard_found_is_misnamed (rows->found, name)
+      || safeguard_record_file_inspect (name, bytes) != SAFEGUARD_FILE_OTHER)
     return safeguard_case_rows_add_record_file (
         rows, name, bytes, safeguard_found_is_misnamed (rows->found, name), error);
 
