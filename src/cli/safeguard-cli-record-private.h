@@ -5,7 +5,9 @@
 
 /* Whether `show` was given --events. */
 gboolean safeguard_cli_wants_events (void);
-/* Whether the command is `show`, with a folder or several files. */
+/* The --owner that `show` was given, or NULL. */
+const char *safeguard_cli_get_list_owner (void);
+/* Whether the command is `show`, with a folder, several files or --owner. */
 gboolean safeguard_command_shows_many (const SafeguardCommand *command);
 /* Lists what is due in them, as text or as CSV. Returns the exit status. */
 int safeguard_command_show_many (SafeguardCommand *command, gboolean as_csv);
