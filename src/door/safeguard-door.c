@@ -412,18 +412,20 @@ write_refusal (gpointer item, SafeguardJson *refusal)
   const Asking *self = item;
   const SafeguardRequest *read = &self->read;
 
-  safeguard_refusal_begin (refusal, self->catalogue, self->error);
   if (read->danger.is_named
       && (g_strcmp0 (read->verb, "search") == 0 || g_strcmp0 (read->verb, "record-add") == 0))
     {
+      safeguard_refusal_begin (refusal, self->catalogue, self->error);
       safeguard_json_set_name (refusal, "danger");
       safeguard_danger_write (&read->danger, refusal);
     }
   /* Cases by which policies are compared are of any year, and nobody waits for the police. */
   else if ((read->verb == NULL || !g_str_has_prefix (read->verb, "policy-"))
            && !g_error_matches (self->error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_STOPPED))
-    safeguard_refusal_add_danger (read->door, self->text, strlen (self->text), self->aside,
-                                  refusal);
+    safeguard_refusal_begin_with_danger (read->door, self->catalogue, self->error, self->text,
+                                         strlen (self->text), self->aside, refusal);
+  else
+    safeguard_refusal_begin (refusal, self->catalogue, self->error);
   /* Of an area that was read in part what is refused as unknown may not have been read. */
   if (read->in_part != NULL)
     safeguard_edition_write_in_part (

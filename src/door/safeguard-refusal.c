@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-danger-limit-private.h"
 #include "safeguard-input-danger-private.h"
 #include "safeguard-scraps-private.h"
 
@@ -43,23 +44,58 @@ safeguard_refusal_begin (SafeguardJson *answer, SafeguardCatalogue *catalogue, c
   safeguard_door_write_error (catalogue, error, answer);
 }
 
+static void
+search_end (const SafeguardDangerSearch *search, const char *name, GBytes *bytes)
+{
+  g_autoptr (GBytes) decoded = safeguard_record_file_decode (name, bytes, NULL);
+  SafeguardSlice text = safeguard_slice_from_bytes (decoded != NULL ? decoded : bytes);
+  gsize start = safeguard_danger_find_search_start (text.start, text.length);
+  g_autoptr (GBytes) end = g_bytes_new_static (text.start + start, text.length - start);
+
+  /* A position in part of the text would mislead. */
+  if (safeguard_danger_search_file (search, &(SafeguardBeside){.name = name, .bytes = end}))
+    search->found->line = search->found->column = 0;
+}
+
 void
-safeguard_refusal_add_danger (SafeguardDoor *door,
-                              const char *request,
-                              gsize length,
-                              const SafeguardAside *aside,
-                              SafeguardJson *answer)
+safeguard_refusal_begin_with_danger (SafeguardDoor *door,
+                                     SafeguardCatalogue *catalogue,
+                                     const GError *error,
+                                     const char *request,
+                                     gsize length,
+                                     const SafeguardAside *aside,
+                                     SafeguardJson *answer)
 {
   g_auto (SafeguardDanger) danger = {0};
   const SafeguardDangerSearch search = {door, aside->request, &danger};
+  g_autoptr (GBytes) text = g_bytes_new_static (request, length);
+  g_autoptr (GError) shown = g_error_copy (error);
+  gboolean is_limited = FALSE;
 
+  /* The request itself comes last. */
+  for (guint i = 0; !danger.is_named && i <= aside->n_beside; i++)
+    {
+      const SafeguardBeside file = i < aside->n_beside
+                                       ? aside->beside[i]
+                                       : (SafeguardBeside){.name = "request", .bytes = text};
+
+      if (safeguard_danger_search_is_limited (error, g_bytes_get_size (file.bytes)))
+        {
+          search_end (&search, file.name, file.bytes);
+          is_limited = TRUE;
+        }
+      else if (i < aside->n_beside)
+        safeguard_danger_search_file (&search, &file);
+      else
+        safeguard_danger_search_request (&search, request, length);
+    }
+  if (is_limited)
+    safeguard_error_add_unchecked (&shown);
+  safeguard_refusal_begin (answer, catalogue, shown);
   if (aside->id != NULL && *aside->id != NULL)
     safeguard_json_add_text (answer, "id", *aside->id);
-  for (guint i = 0; !danger.is_named && i < aside->n_beside; i++)
-    safeguard_danger_search_file (&search, &aside->beside[i]);
-  if (!danger.is_named && !safeguard_danger_search_request (&search, request, length))
+  if (!danger.is_named)
     return;
-
   safeguard_json_set_name (answer, "danger");
   safeguard_danger_write (&danger, answer);
 }
@@ -91,8 +127,7 @@ safeguard_door_write_refusal (SafeguardDoor *self,
   read.request = document;
   if (aside->id != NULL)
     *aside->id = safeguard_refusal_find_id (aside->beside[0].bytes);
-  safeguard_refusal_begin (answer, catalogue, error);
-  safeguard_refusal_add_danger (self, request, length, &read, answer);
+  safeguard_refusal_begin_with_danger (self, catalogue, error, request, length, &read, answer);
 }
 
 char *

@@ -324,13 +324,16 @@ void safeguard_door_add_version (SafeguardCatalogue *catalogue, SafeguardJson *b
 /* `{"error":{...}` */
 void
 safeguard_refusal_begin (SafeguardJson *answer, SafeguardCatalogue *catalogue, const GError *error);
-/* Adds `,"id":"..."` for a case in a batch, and `,"danger":{...}` if any input reports it. @aside
- * has the parsed request, which is NULL if parsing failed. */
-void safeguard_refusal_add_danger (SafeguardDoor *door,
-                                   const char *request,
-                                   gsize length,
-                                   const SafeguardAside *aside,
-                                   SafeguardJson *answer);
+/* The same, with `,"id":"..."` for a case in a batch, and `,"danger":{...}` if any input reports
+ * it.
+ * @aside has the parsed request, which is NULL if parsing failed. */
+void safeguard_refusal_begin_with_danger (SafeguardDoor *door,
+                                          SafeguardCatalogue *catalogue,
+                                          const GError *error,
+                                          const char *request,
+                                          gsize length,
+                                          const SafeguardAside *aside,
+                                          SafeguardJson *answer);
 /* The "id" of the case in a text, also in one that is broken; NULL if there is none. (transfer
  * full)
  */

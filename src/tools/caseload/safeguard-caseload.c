@@ -116,10 +116,10 @@ is_xml (GBytes *start)
 static gboolean
 read_lists (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **error)
 {
-  if (safeguard_found_is_misnamed (rows->found, name)
-      || safeguard_record_file_inspect (name, bytes) != SAFEGUARD_FILE_OTHER)
-    return safeguard_case_rows_add_record_file (
-        rows, name, bytes, safeguard_found_is_misnamed (rows->found, name), error);
+  gboolean is_misnamed = safeguard_found_is_misnamed (rows->found, name);
+
+  if (is_misnamed || safeguard_record_file_inspect (name, bytes) != SAFEGUARD_FILE_OTHER)
+    return safeguard_case_rows_add_record_file (rows, name, bytes, is_misnamed, error);
 
   return (safeguard_workbook_may_be (bytes)
               ? safeguard_case_rows_read_workbook
