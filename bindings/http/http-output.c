@@ -109,51 +109,85 @@ add_cell (GString *csv, HttpJson value)
   g_string_append_c (csv, '"');
 }
 
-/* Adds a row for each item of the answer's @list. The column "list" has that name. */
-static void
-add_rows (GString *out,
-          const HttpCall *call,
-          const char *list,
-          const char *const *columns,
-          gboolean is_csv)
+/* An item of one of the answer's lists. */
+typedef struct
 {
-  g_autofree char *name = g_strconcat ("\"", list, "\"", NULL);
-  HttpJson items = http_json_get (call->answer, list);
-  guint n = g_strv_length ((char **)columns);
-  g_autofree HttpJson *values = g_new (HttpJson, n);
+  const char *list;
+  HttpJson item;
+  guint64 position; /* in the library's list of what is due. Other items come last */
+} Row;
 
-  for (HttpJson item = {0}; http_json_next (items, NULL, &item);)
+static int
+compare_rows (gconstpointer a, gconstpointer b)
+{
+  const Row *one = a, *other = b;
+
+  return (one->position > other->position) - (one->position < other->position);
+}
+
+/* (transfer full) */
+static GArray *
+list_rows (const HttpCall *call, const char *const *lists)
+{
+  GArray *rows = g_array_new (FALSE, FALSE, sizeof (Row));
+
+  for (; *lists != NULL; lists++)
     {
-      memset (values, 0, n * sizeof *values);
-      for (HttpJson key = {0}, value = {0}; http_json_next (item, &key, &value);)
-        for (guint i = 0; *value.start != 'n' && i < n; i++)
-          if (http_json_is (key, columns[i]))
-            values[i] = value;
-      if (!is_csv)
-        g_string_append (out, out->str[out->len - 1] == '[' ? "{" : ",{");
-      for (const char *const *column = columns; *column != NULL; column++)
-        {
-          HttpJson value = g_str_equal (*column, "list") ? (HttpJson){name, strlen (name)}
-                                                         : values[column - columns];
+      HttpJson items = http_json_get (call->answer, *lists);
 
-          /* An alarm or a warning has a message instead of a name. */
-          if (value.start == NULL && g_str_equal (*column, "name"))
-            value = http_json_get (item, "message");
-          if (is_csv)
-            add_cell (g_string_append (out, column > columns ? "," : ""), value);
-          else
-            http_json_add (out, *column, value);
+      for (HttpJson item = {0}; http_json_next (items, NULL, &item);)
+        {
+          const char *number = http_json_get (item, "row").start;
+          Row row
+              = {*lists, item, number != NULL ? g_ascii_strtoull (number, NULL, 10) : G_MAXUINT64};
+
+          g_array_append_val (rows, row);
         }
-      g_string_append (out, is_csv ? "\r\n" : "}");
     }
+  g_array_sort (rows, compare_rows);
+
+  return rows;
+}
+
+/* The column "list" has the name of the list that the row came from. */
+static void
+add_row (GString *out, const Row *row, const char *const *columns, gboolean is_csv)
+{
+  g_autofree char *name = g_strconcat ("\"", row->list, "\"", NULL);
+  guint n = g_strv_length ((char **)columns);
+  g_autofree HttpJson *values = g_new0 (HttpJson, n);
+
+  for (HttpJson key = {0}, value = {0}; http_json_next (row->item, &key, &value);)
+    for (guint i = 0; *value.start != 'n' && i < n; i++)
+      if (http_json_is (key, columns[i]))
+        values[i] = value;
+  if (!is_csv)
+    g_string_append (out, out->str[out->len - 1] == '[' ? "{" : ",{");
+  for (const char *const *column = columns; *column != NULL; column++)
+    {
+      HttpJson value = g_str_equal (*column, "list") ? (HttpJson){name, strlen (name)}
+                                                     : values[column - columns];
+
+      /* An alarm or a warning has a message instead of a name. */
+      if (value.start == NULL && g_str_equal (*column, "name"))
+        value = http_json_get (row->item, "message");
+      if (is_csv)
+        add_cell (g_string_append (out, column > columns ? "," : ""), value);
+      else
+        http_json_add (out, *column, value);
+    }
+  g_string_append (out, is_csv ? "\r\n" : "}");
 }
 
 static GString *
 begin_with_summary (const HttpCall *call)
 {
   GString *json = g_string_new ("{");
+  HttpJson incomplete = http_json_get (call->answer, "incomplete");
 
   http_json_add (json, "summary", http_json_get (call->answer, "summary"));
+  if (incomplete.start != NULL)
+    http_json_add (json, "incomplete", incomplete);
 
   return json;
 }
@@ -166,6 +200,7 @@ write_lists (const HttpCall *call,
              HttpReply *reply)
 {
   g_autofree char *headings = g_strjoinv (",", (char **)columns);
+  g_autoptr (GArray) rows = list_rows (call, lists);
   /* Excel needs the mark to recognise UTF-8. */
   GString *out = is_csv ? g_string_new (BYTE_ORDER_MARK) : begin_with_summary (call);
 
@@ -173,8 +208,8 @@ write_lists (const HttpCall *call,
     g_string_append_printf (out, "%s\r\n", headings);
   else
     g_string_append (out, ",\"rows\":[");
-  for (; *lists != NULL; lists++)
-    add_rows (out, call, *lists, columns, is_csv);
+  for (guint i = 0; i < rows->len; i++)
+    add_row (out, &g_array_index (rows, Row, i), columns, is_csv);
   if (is_csv)
     set_file (call, CSV, g_string_free_to_bytes (out), reply);
   else
