@@ -260,6 +260,26 @@ close_door (napi_env env, napi_callback_info info)
   return NULL;
 }
 
+/* findRecords (path): the files that a list would read, as JSON. */
+static napi_value
+find_records (napi_env env, napi_callback_info info)
+{
+  size_t n = 1;
+  napi_value argument = NULL;
+
+  napi_get_cb_info (env, info, &n, &argument, NULL, NULL);
+
+  char *path = take_text (env, argument);
+  const char *paths[] = {path};
+  char *text = safeguard_plain_find_files ("diary", paths, paths, 1);
+  napi_value value = give_text (env, text);
+
+  safeguard_plain_free (text);
+  free (path);
+
+  return value;
+}
+
 static napi_value
 version (napi_env env, napi_callback_info info)
 {
@@ -275,8 +295,9 @@ NAPI_MODULE_INIT ()
     const char *name;
     napi_callback function;
   } functions[] = {
-      {"open", open_door},   {"answer", answer},   {"answerLater", answer_later},
-      {"close", close_door}, {"version", version}, {"saveRecord", save_record},
+      {"open", open_door},           {"answer", answer},   {"answerLater", answer_later},
+      {"close", close_door},         {"version", version}, {"saveRecord", save_record},
+      {"findRecords", find_records},
   };
 
   for (size_t i = 0; i < sizeof functions / sizeof *functions; i++)

@@ -8,4 +8,6 @@ export function answerLater(door: number, request: string, files?: Files): Promi
 export const saveRecord: undefined |
   ((door: number, path: string, record: string, earlier: string | null, earlierRevision: number, now: string | null) => string);
 export function close(door: number): void;
+/** A browser has no folders, so it lacks this. */
+export const findRecords: undefined | ((path: string) => string);
 export function version(): string;

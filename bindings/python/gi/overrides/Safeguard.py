@@ -44,7 +44,7 @@ import keyword
 
 from gi import docstring
 from gi.module import get_introspection_module
-from gi.overrides import safeguard_area, safeguard_enums
+from gi.overrides import safeguard_area, safeguard_due, safeguard_enums
 from gi.overrides import safeguard_frames as frames
 from gi.overrides import safeguard_shown as shown
 from gi.overrides import safeguard_values as values
@@ -406,6 +406,7 @@ def _adapt_namespace():
 
 _adapt_namespace()
 safeguard_area.adapt()
+safeguard_due.adapt()
 _raw.Report.read = staticmethod(values.with_one_path(_raw.Report.read))
 
 

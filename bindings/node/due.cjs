@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node */
+/* global globalThis */
+'use strict';
+// Everything that is due in a set of records.
+const {checkOptions, refuse, typeOf} = require('./door.cjs');
+
+/** @typedef {{name: string, data: Uint8Array}} File */
+/** @typedef {{files: File[], misnamed: string[], others: number}} Found */
+
+/** @type {(path: string, isAlone: boolean) => Found} */
+let readPath = () => refuse('wrong-type', 'a browser cannot read a path. Give records, or files with a name and data', 'records');
+
+/** @param {typeof readPath} read */
+function readPathsWith(read) {
+  readPath = read;
+}
+
+class DueList {
+  #csv;
+
+  /** @param {any} answer */
+  constructor(answer) {
+    this.rows = Object.freeze(answer.tables[0].rows);
+    this.summary = answer.summary;
+    this.incomplete = answer.incomplete;
+    this.nRecords = answer.n_records;
+    this.#csv = answer.csv;
+    Object.freeze(this);
+  }
+
+  toCsv() {
+    return this.#csv;
+  }
+
+  [Symbol.iterator]() {
+    return this.rows[Symbol.iterator]();
+  }
+}
+
+/**
+ * @param {any} item
+ * @param {number} index
+ * @param {unknown[]} all
+ * @returns {Found}
+ */
+function readItem(item, index, all) {
+  if (typeof item === 'string')
+    return readPath(item, all.length === 1);
+  if (typeof item?.toJson !== 'function' && !(item?.data instanceof Uint8Array))
+    refuse('wrong-type', `expected a folder, a file or a record, but found ${typeOf(item)}`, 'records');
+  const file = item.data ? item
+    : {name: `${item.kind}-${index + 1}.json`, data: new (/** @type {any} */ (globalThis)).TextEncoder().encode(item.toJson())};
+  return {files: [file], misnamed: [], others: 0};
+}
+
+/**
+ * @param {(verb: string, files: File[], options: object) => any} answerFiles
+ * @param {string} now
+ * @param {any} records
+ * @param {any} at or an object with `at`
+ */
+function listDue(answerFiles, now, records, at) {
+  if (['Object', 'Map'].includes(typeOf(at)) && !at.toJSON)
+    ({at} = checkOptions(at, ['at']));
+  const items = typeof records === 'object' && records !== null && Symbol.iterator in records ? [...records] : [records];
+  const found = items.map(readItem);
+  const files = found.flatMap(one => one.files);
+  if (items.length > 0 && files.length === 0)
+    refuse('wrong-value', 'the folder has no records. Give a folder that contains records, or name the files', 'records');
+  const inputs = files.length === 0 ? {inputs: []}
+    : {found: {'misnamed': found.flatMap(one => one.misnamed), 'other-files': found.reduce((n, one) => n + one.others, 0)}};
+  return new DueList(answerFiles('diary', files,
+    {...inputs, 'model': true, 'today': now, 'at': at ?? now, 'with-tables': true, 'with-csv': true, 'without-entries': true}));
+}
+
+module.exports = {listDue, readPathsWith};

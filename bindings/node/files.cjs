@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+/* eslint-env node */
+/* global Buffer */
+'use strict';
+// Reads the files of a list. The library chooses them. A browser does not load this file.
+const fs = require('node:fs');
+const addon = require('./safeguard.node');
+const {checkText, refuse} = require('./door.cjs');
+
+// The library stops reading a file at these sizes. One that it only names needs less.
+const MAX_BYTES = 832 * 1024 * 1024;
+const MAX_NAMED_BYTES = 8 * 1024 * 1024;
+
+/**
+ * The library escapes each byte of a path, because a path need not be UTF-8.
+ * @param {string} escaped
+ */
+function unescapePath(escaped) {
+  return Buffer.from(escaped.replace(/%(..)/g, (_, digits) => String.fromCharCode(parseInt(digits, 16))), 'latin1');
+}
+
+/**
+ * Returns null unless it is a regular file that can be read.
+ * @param {Uint8Array} path
+ * @param {number} most
+ */
+function readFile(path, most) {
+  let file;
+  try {
+    const about = fs.statSync(path);
+    if (!about.isFile())
+      return null;
+    const data = new Uint8Array(Math.min(about.size, most));
+    file = fs.openSync(path, 'r');
+    return data.subarray(0, fs.readSync(file, data, 0, data.length, 0));
+  } catch {
+    return null;
+  } finally {
+    if (file !== undefined)
+      fs.closeSync(file);
+  }
+}
+
+/**
+ * A file that cannot be read is sent empty, so that the list names it. If it is all that was given, that is an error.
+ * @param {string} path
+ * @param {boolean} isAlone
+ */
+function readPath(path, isAlone) {
+  const answer = JSON.parse(addon.findRecords(checkText(path)));
+  /** @type {Set<string>} */
+  const misnamed = new Set(answer.found.misnamed);
+  const files = answer.files.map((/** @type {{name: string, path: string, position: number | null}} */ file) => {
+    const data = readFile(unescapePath(file.path), misnamed.has(file.name) ? MAX_NAMED_BYTES : MAX_BYTES);
+    if (data === null && isAlone && file.position !== null)
+      refuse('file-unreadable', `${path} cannot be read. Check its name and folder`, 'records');
+    return {name: file.name, data: data ?? new Uint8Array()};
+  });
+  return {files, misnamed: [...misnamed], others: answer.found['other-files']};
+}
+
+module.exports = {readPath};
