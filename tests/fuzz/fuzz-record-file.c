@@ -12,7 +12,9 @@ LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
   g_autoptr (GArray) pieces = text != NULL ? safeguard_record_file_split (text) : NULL;
   SafeguardFileContent content = safeguard_record_file_inspect ("a.json", bytes);
 
+  safeguard_record_file_inspect ("a.jsonl", bytes);
   safeguard_record_file_inspect ("a.txt", bytes);
+  safeguard_file_is_archive ("a", bytes);
   if (pieces == NULL)
     return 0;
   g_assert_cmpint (content, !=, SAFEGUARD_FILE_OTHER);

@@ -250,6 +250,20 @@ test('the year and the report', async () => {
   assert.throws(() => area.year(record), {code: 'wrong-type'});
 });
 
+test('the list of what is due', async () => {
+  const area = await opened, record = await incident();
+  const due = area.listDue(record);
+  // Five working days after Tuesday 1 December.
+  const row = [...due].find(one => one.checklist_id === 'notification-sent' && one.state === 'overdue');
+  assert.deepEqual([row.record, row.due, row.days_late, due.nRecords, due.incomplete], ['r-1', '2026-12-08', 14, 1, false]);
+  assert.equal(due.toCsv().trim().split('\n').length, due.rows.length + 1);
+  assert.ok(area.listDue([record], {at: '2026-12-02'}).rows.every(one => one.state !== 'overdue'));
+  assert.ok(area.listDue([record, {name: 'a.json', data: new Uint8Array([123])}, '/nonexistent/b.json']).incomplete);
+  assert.equal(area.listDue([]).nRecords, 0);
+  assert.throws(() => area.listDue('/nonexistent/b.json'), {code: 'file-unreadable'});
+  assert.throws(() => area.listDue([7]), {code: 'wrong-type'});
+});
+
 test('erasing changes the record, but not its own members or an earlier result', async () => {
   const record = await incident();
   const own = {tags: [], team: null};

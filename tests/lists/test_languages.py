@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The tracker guide's programs, the command and HTTP list one folder. They must give the same rows in the same order."""
+import csv
+import io
+import json
+import os
+import subprocess
+import sys
+import unittest
+from datetime import datetime
+
+from server import Server
+from support import FolderTest, action, late_concern, late_incident, make, meeting, run
+from test_pages import CLOCK, read_page, write_files
+from test_pages import run as run_page
+
+NOW = '2026-12-08T10:00'
+GJS = ("sed -e \"s|^import .*|import Safeguard from 'gi://Safeguard?version=1';|\" -e 's/await Area/Safeguard.Area/' "
+       '-e s/console.log/print/ due.mjs > gjs.mjs && "$GJS" -m gjs.mjs')
+PROGRAMS = {
+    'import safeguard': f'"{sys.executable}" due.py',
+    'PyGObject': f'"{sys.executable}" due_gi.py',
+    'GJS': GJS,
+    'Node.js': 'mkdir node_modules && ln -s "$SAFEGUARD_NODE" node_modules/libsafeguard && "$NODE" due.mjs'}
+
+
+@unittest.skipUnless(CLOCK, 'faketime is not installed')
+class EveryLanguage(FolderTest):
+    def test_they_agree(self):
+        records = [make('concern', 'D1', ('facts', {'immediate-danger': 'yes'})), late_concern(), late_incident(),
+                   meeting('M1', action('A1'), action('A2', due='2026-12-08'))]
+        texts = [*(record.to_json() for record in records), late_concern('C2').to_json()[:-9]]
+        top = self.write({**{f'records/{n}/{n}.json': text for n, text in enumerate(texts)},
+                          'records/logo.png': b'\x89PNG\r\n'})
+        write_files(read_page('tracker.md'), top)
+        built = run_page('cc due.c -o due $(pkg-config --cflags --libs safeguard-1)', top)
+        self.assertEqual(built.returncode, 0, built.stderr)
+
+        def output_of(command):
+            done = run_page(command, top, LD_PRELOAD=str(CLOCK), FAKETIME=f'@{datetime.fromisoformat(NOW)}',
+                            TZ='Europe/London', NO_FAKE_STAT='1', DONT_FAKE_MONOTONIC='1')
+            self.assertEqual(done.returncode, 0, done.stderr)
+            return done.stdout.splitlines()
+
+        expected = output_of('./due')
+        self.assertEqual(expected[-1], 'More may be due.')
+        for language, command in PROGRAMS.items():
+            with self.subTest(language):
+                self.assertEqual(output_of(command), expected)
+
+        done = subprocess.run([os.environ['SAFEGUARD'], 'show', 'records', '--at', NOW, '--csv'], cwd=top,
+                              capture_output=True, text=True, check=False)
+        rows = list(csv.reader(io.StringIO(done.stdout)))[1:]
+        self.assertEqual(([f'{row[1]}: {row[3]}' for row in rows], done.returncode), (expected[1:-1], 1))
+        self.assertLessEqual({'danger', 'unreadable', 'overdue', 'today', 'due', 'no-date'}, {row[0] for row in rows})
+        self.assertTrue(json.loads(run('show', top / 'records', '--at', NOW, '--json').stdout)['incomplete'])
+
+        with Server() as server:
+            answer = server.ask('/v1/due/rows', {'now': NOW, 'records': texts}).json
+        self.assertEqual([(row['record'], row['checklist_id'] or '') for row in answer['rows']],
+                         [(row[1], row[10]) for row in rows])
+        self.assertTrue(answer['incomplete'])
+
+
+if __name__ == '__main__':
+    unittest.main()
