@@ -202,6 +202,24 @@ class NewMembers(unittest.TestCase):
         self.assertEqual(self.attendance('housing', {}), (2, 2))
         self.assertEqual(self.attendance('housing', {}, attends=['12']), (1, 2))
 
+    def test_a_member_needs_no_agency(self):
+        members = [('Healthwatch Rutland', 'Healthwatch Rutland'), ('the police', 'Leicestershire Police'),
+                   ('Diocese of Peterborough', 'Diocese of Peterborough'), ('a school', 'Elm Academy')]
+        unit = AREA.create('partnership')
+        for _, name in members:
+            unit.add('organisation-joined', at='2026-09-01', organisation=name)
+        self.assertEqual(cells(unit.evaluate().table('posts').rows, 'post', 'person'), members)
+
+    def test_a_member_with_no_agency_changes_no_quorum(self):
+        name = 'Healthwatch Rutland'
+        unit = AREA.create('partnership')
+        unit.add('organisation-joined', at='2026-09-01', organisation=name)
+        meetings = [hold(THREE, id='july', day='2026-07-08'), hold({**TWO, 'D': name}, id='october', day='2026-10-08')]
+        answer = year(unit, *meetings)
+        self.assertIn((name, 1, 1), cells(answer.table('attendance'), 'agency', 'present', 'expected'))
+        self.assertEqual(cells(answer.table('meetings'), 'quorate'),
+                         cells(year(*meetings).table('meetings'), 'quorate'))
+
     def test_one_trust_can_join_after_another(self):
         old, new = 'Leicestershire Partnership NHS Trust', 'North West Anglia NHS Foundation Trust'
         unit = AREA.create('partnership')

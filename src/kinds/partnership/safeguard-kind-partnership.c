@@ -164,7 +164,9 @@ describe (const SafeguardContext *context, const char *id, GError **error)
     return NULL;
   if (type == ORGANISATION_JOINED)
     {
-      require (fields, "agency", "Which agency does it act as?", SAFEGUARD_FIELD_TEXT);
+      safeguard_fields_add (fields, "agency", "Which agency does it act as?", SAFEGUARD_FIELD_TEXT)
+          ->description
+          = g_strdup ("Leave this out if the name shows it, or if none fits.");
       require (fields, "organisation", "What is it called?", SAFEGUARD_FIELD_TEXT);
       safeguard_fields_add (fields, "succeeds", "Which organisation does it replace?",
                             SAFEGUARD_FIELD_TEXT);
@@ -232,8 +234,9 @@ check (const SafeguardContext *context,
       = type == ORGANISATION_JOINED ? safeguard_event_peek_particular (event, field) : NULL;
 
   if (role != NULL && !safeguard_actors_check_name (governance->actors, role, NULL))
-    return safeguard_field_error (error, SAFEGUARD_ERROR_UNKNOWN_ACTOR, field, NULL,
-                                  "this area's rules do not have this agency");
+    return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_ACTOR, field,
+                                              "Correct it, or leave it out if no agency fits.",
+                                              "this area's rules do not have this agency");
 
   return safeguard_stray_names_check (governance->actors, event, field, error)
          && read_until (event, &until, error) && safeguard_new_date_check (event, error);
@@ -401,16 +404,17 @@ static gboolean
 join (SafeguardPartnership *self, SafeguardEvent *event, GError **error)
 {
   const char *name = safeguard_event_require_text (event, "organisation", error);
-  const char *agency = name != NULL ? safeguard_event_require_text (event, "agency", error) : NULL;
+  const char *agency = safeguard_event_peek_particular (event, "agency");
   const char *earlier = safeguard_event_peek_particular (event, "succeeds");
   const char *when = safeguard_event_get_when_text (event);
 
   SAFEGUARD_RECORD (self)->accepts_any_name = TRUE;
 
-  return agency != NULL
-         && (earlier != NULL
-                 ? safeguard_partnership_succeed (self, earlier, name, when, error)
-                 : safeguard_partnership_add_organisation (self, name, agency, when, NULL, error));
+  /* With no agency, it acts as the one that its name shows, or otherwise as itself. */
+  return name != NULL
+         && (earlier != NULL ? safeguard_partnership_succeed (self, earlier, name, when, error)
+                             : safeguard_partnership_add_organisation (
+                                 self, name, agency != NULL ? agency : name, when, NULL, error));
 }
 
 /* Assurance covers the financial year of the evaluation. */
