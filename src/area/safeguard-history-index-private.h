@@ -21,3 +21,13 @@ gboolean safeguard_history_is_recommended (SafeguardHistory *self,
 const GPtrArray *safeguard_history_get_slots (SafeguardHistory *self);
 /* The slot of @event, or of the event that it corrects. Otherwise, the number of slots. */
 guint safeguard_history_find_slot (SafeguardHistory *self, SafeguardEvent *event);
+
+typedef struct
+{
+  SafeguardEvent *event; /* its last version */
+  guint n_versions;      /* how many of safeguard_history_get_versions() were stored before */
+} SafeguardRetraction;
+
+/* In the order in which they were stored. NULL after the last. */
+const SafeguardRetraction *safeguard_history_get_retraction (SafeguardHistory *self,
+                                                             guint position);

@@ -13,7 +13,7 @@ typedef struct
 {
   int contributor;
   gint year;
-  int pays_for; /* the police, if this is their commissioner or a mayor; otherwise -1 */
+  int pays_for; /* the partner whose commissioner, mayor or post this is; otherwise -1 */
 
   /* The totals of the events. */
   gint64 pledged;
@@ -28,7 +28,7 @@ typedef struct
   gint64 expected;    /* @received + @unpaid: the contribution for the year */
   gint64 credit;      /* above the promise, with no debt to pay */
   gint64 sent_ahead;  /* above the promise, and paying for a later year */
-  gint64 from_others; /* paid by a commissioner or mayor. It is negative in their own account */
+  gint64 from_others; /* from those that pay for it. It is negative in their own accounts */
   gint64 movable;     /* only while the money is being allocated */
 
   /* For checking later events. */
@@ -97,8 +97,9 @@ gint64 safeguard_accounts_get_unpaid (const GArray *accounts, int contributor);
 gint64 safeguard_promise_get_forgivable (const SafeguardPromise *self);
 /* Whether @name is that of our own police and crime commissioner, mayor or their office. */
 gboolean safeguard_funding_pays_for_police (const SafeguardFunding *self, const char *name);
-/* -1 if the police are not a contributor. */
-int safeguard_funding_find_police (const SafeguardFunding *self);
+/* The partner whose promise @name pays, as its commissioner, its mayor or a post that a pack lists.
+ * Returns -1 if there is none, or if that partner is not a contributor. */
+int safeguard_funding_find_paid_for (const SafeguardFunding *self, const char *name);
 
 /* --- events. A book calls these. */
 

@@ -56,9 +56,9 @@ safeguard_contribution_is_recorded (const SafeguardContribution *self)
   return self->promised > 0 || self->paid > 0 || self->notice != NULL;
 }
 
-/* Whether a commissioner or mayor paid for @year, and @contributor is that payer or the police. */
+/* Whether a commissioner, mayor or post paid for @year, and @contributor is it or its partner. */
 static gboolean
-has_commissioner_paid (const SafeguardBook *book, int contributor, gint year)
+has_other_paid (const SafeguardBook *book, int contributor, gint year)
 {
   for (guint i = 0; i < book->accounts->len; i++)
     {
@@ -82,7 +82,7 @@ safeguard_contributions_are_awaited (const SafeguardBook *book, gint year)
   for (guint i = 0; i < book->funding->contributors->len; i++)
     {
       gboolean has_left = all[i].notice != NULL && all[i].notice->pence == 0;
-      gboolean has_paid = all[i].paid > 0 || has_commissioner_paid (book, (int)i, year);
+      gboolean has_paid = all[i].paid > 0 || has_other_paid (book, (int)i, year);
 
       if (before[i].amount > 0 && all[i].promised == 0 && !has_paid && !has_left
           && !safeguard_book_has_promise (book, (int)i, year))

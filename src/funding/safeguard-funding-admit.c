@@ -336,7 +336,7 @@ add_contributor (SafeguardFunding *self, const char *said, const char *id, GList
   SafeguardContributor contributor = {.id = (char *)id, .name = name, .citations = citations};
   int group = safeguard_funding_find_heading (self, CONTRIBUTIONS, NULL);
 
-  g_string_append (heading_id, "-contribution");
+  g_string_append (heading_id, SAFEGUARD_PAYER_HEADING_SUFFIX);
   contributor.heading = settle_id (self, heading_id, SAFEGUARD_ACCOUNT_INCOME);
   if (contributor.heading < 0)
     {

@@ -57,6 +57,8 @@ void safeguard_fund_free_state (gpointer state);
 SafeguardFields *safeguard_fund_get_kept_fields (const SafeguardContext *context,
                                                  SafeguardFundType type,
                                                  GError **error);
+/* The rules that those fields came from. Call it only after that function. */
+const SafeguardFunding *safeguard_fund_peek_described (const SafeguardContext *context);
 gboolean safeguard_fund_check_change (const SafeguardContext *context,
                                       SafeguardEvent *event,
                                       SafeguardEvent *replaced,
@@ -72,12 +74,22 @@ void safeguard_fund_propose (const SafeguardContext *context,
 void safeguard_fund_propose_cases (SafeguardPlan *plan);
 /* This year or the next, if a partner has an agreed share for it and no promise. Otherwise 0. */
 gint safeguard_fund_find_unpledged_year (SafeguardFundRuling *statement);
-/* The kind's complete(). It writes the amounts of "shares-pledged". */
+/* Writes the amounts of "shares-pledged". */
 gboolean safeguard_fund_complete_shares (const SafeguardContext *context,
-                                         const SafeguardFields *fields,
                                          const SafeguardNode *given,
                                          SafeguardJson *json,
                                          GError **error);
+
+/* Writes the payer of a receipt that has only the heading of a payer that the record added. */
+void safeguard_fund_complete_payer (const SafeguardContext *context,
+                                    const SafeguardNode *given,
+                                    SafeguardJson *json);
+/* Adds a warning for the entries whose stored id now means another payer. @rules are the policy's,
+ * and @fund has the events of @history. */
+void safeguard_fund_query_moved_payers (SafeguardFundRuling *statement,
+                                        SafeguardHistory *history,
+                                        SafeguardFunding *rules,
+                                        const SafeguardFund *fund);
 
 gboolean safeguard_fund_convert (SafeguardAreaRecord *record, const char *text, GError **error);
 

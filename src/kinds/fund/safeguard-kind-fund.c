@@ -29,6 +29,22 @@ describe (const SafeguardContext *context, const char *name, GError **error)
 }
 
 static gboolean
+complete (const SafeguardContext *context,
+          const SafeguardFields *fields,
+          const SafeguardNode *given,
+          SafeguardJson *json,
+          GError **error)
+{
+  const SafeguardField *from = safeguard_fields_find (fields, "from");
+
+  if (from != NULL && from->is_inferred)
+    safeguard_fund_complete_payer (context, given, json);
+
+  return !g_str_equal (fields->type, safeguard_fund_type_text (SAFEGUARD_FUND_SHARES_PLEDGED))
+         || safeguard_fund_complete_shares (context, given, json, error);
+}
+
+static gboolean
 evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
 {
   gint year = safeguard_day_number_get_financial_year (context->at.day);
@@ -47,9 +63,12 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
                     "result uses the rules in force when %s.",
                     choice < SAFEGUARD_FUND_N_POLICIES ? "the fund began" : "they were recorded"));
   safeguard_unused_events_check_fund (result, fund);
-  safeguard_result_take_part (
-      result, safeguard_fund_ruling_new (safeguard_policy_get_funding (policy, NULL), fund, year,
-                                         context->at));
+
+  SafeguardFunding *rules = safeguard_policy_get_funding (policy, NULL);
+  SafeguardFundRuling *statement = safeguard_fund_ruling_new (rules, fund, year, context->at);
+
+  safeguard_fund_query_moved_payers (statement, context->history, rules, fund);
+  safeguard_result_take_part (result, statement);
   safeguard_fund_warn_strays (result);
 
   return TRUE;
@@ -203,7 +222,7 @@ const SafeguardKind safeguard_kind_fund = {
     .planned_type = "due",
     .add_types = add_types,
     .describe = describe,
-    .complete = safeguard_fund_complete_shares,
+    .complete = complete,
     .check = safeguard_fund_check_change,
     .free_state = safeguard_fund_free_state,
     .evaluate = evaluate,
