@@ -340,7 +340,8 @@ interface Events extends
   Record<'referral-received', Record<'account' | 'by' | 'child' | 'disability' | 'ethnicity' | 'place' | 'reason' |
     'sex', 'text'> & Record<'in-need', 'any'> & Record<'incident-date', 'date'>>,
   Record<'released', Record<'commitment' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
-    'source', 'any'> & Record<'pence', 'integer'>>,
+    'source', 'any'> & Record<'none-paid', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> &
+    Record<'pence', 'integer'>>,
   Record<'reminder-sent', Record<'agencies', 'list'> & Record<'by' | 'reason', 'text'> & Record<'to', 'any'>>,
   Record<'reopened', Record<'agency-name' | 'by' | 'challenge' | 'reason' | 'wanted', 'text'>>,
   Record<'report-decided', Record<'approved-by' | 'by' | 'outcome' | 'reason', 'text'> & Record<'covers', 'list'> &

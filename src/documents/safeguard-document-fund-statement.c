@@ -182,6 +182,15 @@ add_summary (SafeguardComposer *self, const SafeguardOutlook *outlook)
       }
 }
 
+/* Says how much may be counted twice, if anything. */
+static void
+add_doubt (SafeguardComposer *self, const char *id, gint64 pence)
+{
+  if (pence > 0)
+    safeguard_paper_add_bullet (
+        self->paper, safeguard_composer_fill (self, id, "amount", format_amount (self, pence)));
+}
+
 static void
 add_forecast_notes (SafeguardComposer *self, const SafeguardOutlook *outlook)
 {
@@ -203,18 +212,8 @@ add_forecast_notes (SafeguardComposer *self, const SafeguardOutlook *outlook)
     }
   add_bullets (self, outlook->findings[SAFEGUARD_OUTLOOK_EXCEEDED]);
   add_bullets (self, outlook->findings[SAFEGUARD_OUTLOOK_HEADINGS]);
-  for (guint i = 0; i < outlook->statement->queries->len; i++)
-    {
-      SafeguardFinding *finding
-          = g_array_index (outlook->statement->queries, SafeguardFundQuery, i).finding;
-
-      if (g_str_equal (safeguard_finding_get_code (finding), "payment-matches-commitment"))
-        {
-          safeguard_paper_add_bullet (self->paper,
-                                      safeguard_composer_text (self, "commitment-prompt"));
-          break;
-        }
-    }
+  add_doubt (self, "commitment-prompt", outlook->statement->maybe_paid);
+  add_doubt (self, "changed-rows-prompt", outlook->statement->maybe_replaced);
 }
 
 /* States the variance in the last row of @table. */

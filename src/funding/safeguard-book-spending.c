@@ -348,6 +348,8 @@ take_release (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 
   if (found == NULL)
     return FALSE;
+  if (act->is_none_paid)
+    return TRUE;
   if (pence > rest || pence == 0)
     {
       g_autofree char *amount = safeguard_pence_to_text (pence);

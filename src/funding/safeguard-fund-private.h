@@ -119,6 +119,8 @@ typedef struct
   gboolean generated;
   gboolean is_payer_inferred; /* @contributor comes from the heading of a receipt */
   SafeguardFundAnswer replaces, from_balance;
+  gboolean is_none_paid; /* a release of nothing: no payment so far was for the commitment */
+  char **may_replace;    /* the ids of imported rows that this may be a new version of; or NULL */
   guint note_hash, source_hash; /* for finding duplicates; 0 if there is none */
   gboolean note_has_number;
   GArray *shares;   /* of SafeguardPledgedShare; or NULL */

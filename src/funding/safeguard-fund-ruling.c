@@ -133,6 +133,7 @@ safeguard_fund_ruling_new (SafeguardFunding *funding,
   const SafeguardBook *source = is_whole ? fund->book : self->book;
 
   safeguard_book_close_accounts (self->book, source, at.day);
+  safeguard_fund_ruling_query_changed_rows (self, source);
   safeguard_fund_ruling_query_duplicates (self, source);
   safeguard_fund_ruling_query_commitments (self, source);
   safeguard_fund_ruling_query_returns (self, source);

@@ -83,7 +83,7 @@ read_minus (const SafeguardMappedColumns *columns,
   return TRUE;
 }
 
-/* Either the debit or the credit has an amount. The other is empty or zero. */
+/* Either the debit or the credit has an amount, which may be zero. The other is empty or zero. */
 static gboolean
 read_sides (const SafeguardMappedColumns *columns,
             const SafeguardExtractRow *row,
@@ -95,16 +95,21 @@ read_sides (const SafeguardMappedColumns *columns,
   if (!read_side (columns, row, columns->mapping->credit, SAFEGUARD_MONEY_IN, &credit, error)
       || !read_side (columns, row, columns->mapping->debit, SAFEGUARD_MONEY_OUT, &debit, error))
     return FALSE;
-  if ((credit.pence == 0) == (debit.pence == 0))
+
+  gboolean is_blank
+      = *safeguard_mapped_columns_get (columns, row, columns->mapping->credit) == '\0'
+        && *safeguard_mapped_columns_get (columns, row, columns->mapping->debit) == '\0';
+
+  if (is_blank || (credit.pence != 0 && debit.pence != 0))
     return safeguard_mapped_columns_refuse (
         columns, row, SAFEGUARD_ERROR_NOT_PENCE, -1,
-        credit.pence == 0 ? "Enter the amount in the debit or credit column, or add a rule to the "
-                            "mapping to leave the row out."
-                          : "Keep the amount in only one column, or split it into two rows. Then "
-                            "import the extract again.",
+        is_blank ? "Enter the amount in the debit or credit column, or add a rule to the "
+                   "mapping to leave the row out."
+                 : "Keep the amount in only one column, or split it into two rows. Then "
+                   "import the extract again.",
         error,
-        credit.pence == 0 ? "the row has no amount in the debit or credit column"
-                          : "the row has an amount in both the debit and credit columns");
+        is_blank ? "the row has no amount in the debit or credit column"
+                 : "the row has an amount in both the debit and credit columns");
   out->written = credit.pence - debit.pence;
 
   return credit.pence != 0 ? read_minus (columns, row, &credit, TRUE, out, error)
@@ -149,9 +154,7 @@ read_single (const SafeguardMappedColumns *columns,
   if (!read_pounds (columns, row, mapping->amount, &pounds, error))
     return FALSE;
   if (pounds.pence == 0)
-    return safeguard_mapped_columns_refuse (
-        columns, row, SAFEGUARD_ERROR_OUT_OF_RANGE, mapping->amount,
-        "Add a rule to the mapping to leave the row out.", error, "the amount is zero");
+    return TRUE;
   out->written = pounds.money == SAFEGUARD_MONEY_OUT ? -ABS (pounds.pence) : pounds.pence;
   if (!read_direction (columns, row, &pounds.money, error))
     return FALSE;

@@ -3,7 +3,7 @@
  * both a row and a rule may name people. */
 #include "safeguard-mapped-private.h"
 
-#include "safeguard-finding-private.h"
+#include "safeguard-queries-private.h"
 
 #define MAX_LINES 10
 
@@ -39,9 +39,35 @@ report (const char *code, const Lines *lines, guint rule, GPtrArray *findings)
                                                     number, (char *)NULL));
 }
 
+/* A row of £0.00 is not stored, so only the import can say what it may replace. */
+static void
+report_zeros (const SafeguardMappedExtract *self,
+              const SafeguardChangedRows *changed,
+              const SafeguardBook *book,
+              GPtrArray *findings)
+{
+  for (guint i = 0; i < self->rows->len; i++)
+    {
+      const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
+      const GPtrArray *acts = row->pence == 0 ? safeguard_changed_rows_find (changed, row) : NULL;
+
+      for (guint j = 0; acts != NULL && j < acts->len; j++)
+        {
+          const SafeguardFundAct *act = acts->pdata[j];
+          g_autofree char *line = g_strdup_printf ("line %u", row->row->line);
+          g_autofree char *earlier = safeguard_book_describe_row (book, act);
+
+          g_ptr_array_add (findings, safeguard_finding_new ("import-zero-may-replace", NULL, NULL,
+                                                            "lines", line, "earlier", earlier,
+                                                            "replaced", act->id, (char *)NULL));
+        }
+    }
+}
+
 void
 safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
                                        const SafeguardImported *imported,
+                                       const SafeguardChangedRows *changed,
                                        SafeguardFund *fund,
                                        GPtrArray *findings)
 {
@@ -57,7 +83,9 @@ safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
       guint position;
 
       has_money_in |= row->pence > 0 && row->money == SAFEGUARD_MONEY_IN;
-      if (is_known && safeguard_imported_was_removed (imported, row, fund))
+      /* An older extract still has the rows that were retracted because they changed. */
+      if (is_known && safeguard_imported_was_removed (imported, row, fund)
+          && !safeguard_changed_rows_is_linked (changed, safeguard_imported_get_id (imported, row)))
         add_line (&removed, row);
       if (is_known || row->issue != NULL)
         continue;
@@ -71,4 +99,6 @@ safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
   if (!has_money_in && self->columns.mapping->amount >= 0 && self->columns.direction < 0)
     report ("import-has-no-money-in", &reversals, 0, findings);
   report ("import-row-retracted", &removed, 0, findings);
+  if (fund != NULL)
+    report_zeros (self, changed, fund->book, findings);
 }

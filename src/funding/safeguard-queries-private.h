@@ -15,11 +15,22 @@ void safeguard_fund_ruling_query_duplicates (SafeguardFundRuling *self,
 void safeguard_fund_ruling_query_returns (SafeguardFundRuling *self, const SafeguardBook *source);
 void safeguard_fund_ruling_query_commitments (SafeguardFundRuling *self,
                                               const SafeguardBook *source);
+void safeguard_fund_ruling_query_changed_rows (SafeguardFundRuling *self,
+                                               const SafeguardBook *source);
 
-/* Adds a finding for each open commitment that a payment may have paid. Payments before @first_act
- * of the book are not reported. */
-void
+/* Adds a finding for each open commitment that a payment at or after @first_act of the book may
+ * have paid. Returns the most that may be counted twice. */
+gint64
 safeguard_book_match_commitments (const SafeguardBook *self, guint first_act, GPtrArray *findings);
+/* Adds a finding for each row that one at or after @first_act may replace. */
+void
+safeguard_book_match_changed_rows (const SafeguardBook *self, guint first_act, GPtrArray *findings);
+/* A table from each id to its act, for the imported rows that still count. (transfer full) */
+GHashTable *safeguard_book_index_rows (const SafeguardBook *self);
+/* The amount of an imported row, after any corrections. It is positive for a refund too. */
+gint64 safeguard_book_get_row_amount (const SafeguardBook *self, const SafeguardFundAct *act);
+/* Such as "£4,600 under 'Reviews' on Tue 19 May 2026". (transfer full) */
+char *safeguard_book_describe_row (const SafeguardBook *self, const SafeguardFundAct *act);
 
 /* Takes @finding. */
 static inline SafeguardFundQuery *

@@ -182,8 +182,6 @@ static const struct
     {"50.00 EUR", 0},
     {"50.00 CR DR", 0},
     {"fifty", 0},
-    {"0.00", 0},
-    {"-", 0},
     {"DR", 0},
     {"1 23", 0},
     {"\"1,234 567\"", 0},
@@ -214,6 +212,22 @@ test_amounts (void)
       g_assert_cmpint (safeguard_fund_get_held (fund), ==, amounts[i].pence);
       g_assert_cmpint (issue == NULL, ==, amounts[i].pence != 0);
     }
+}
+
+/* A spreadsheet's accounting format writes zero as a dash. */
+static void
+test_zero (void)
+{
+  g_autoptr (SafeguardPolicy) policy = NULL;
+  g_autoptr (SafeguardFund) fund = new_fund (&policy);
+  g_autoptr (SafeguardFundImport) import
+      = import_text (fund, BY_AMOUNT EITHER_WAY,
+                     "Date,Text,Amount\n05/04/2017,x,0.00\n05/04/2017,y,-\n06/04/2017,z,5\n", -1);
+  g_autoptr (SafeguardIssue) issue = issue_of (import, 0);
+
+  g_assert_null (issue);
+  g_assert_cmpuint (safeguard_fund_import_get_n_left_out (import), ==, 2);
+  g_assert_cmpint (safeguard_fund_get_held (fund), ==, 500);
 }
 
 /* --- days */
@@ -867,6 +881,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/funding/import/rows", test_rows);
   g_test_add_func ("/funding/import/amounts", test_amounts);
+  g_test_add_func ("/funding/import/zero", test_zero);
   g_test_add_func ("/funding/import/days", test_days);
   g_test_add_func ("/funding/import/quotation-marks", test_quotation_marks);
   g_test_add_func ("/funding/import/spelt-anew", test_spelt_anew);

@@ -83,6 +83,7 @@ class Python(unittest.TestCase):
 
     def test_a_match_inside_a_word(self):
         for details, n in ('NSPCC fee', 1), ('PCCs', 1), ('Kent PCC', 0), ('PCC42', 0), ('NSPCC & PCC', 0):
+            self.setUp()
             done = self.take(('2026-06-01', 5, details, -80))
             self.assertEqual((len(done.added), len(done.warnings)), (1, n), details)
             self.assertNotIn(details, ''.join(done.warnings))
