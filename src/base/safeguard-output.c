@@ -146,10 +146,13 @@ is_unchanged_output (const SafeguardOutput *self, GBytes *old)
          || (self->recognise != NULL && self->recognise (old, self->data));
 }
 
+/* An existing file is read to see whether it is our own output, which is never longer than this. */
+#define MAX_OLD_BYTES (1024 * 1024 * 1024)
+
 static gboolean
 is_public_output (const char *path)
 {
-  g_autoptr (GBytes) old = safeguard_file_peek (path, SAFEGUARD_FILE_MAX_OUTPUT_BYTES);
+  g_autoptr (GBytes) old = safeguard_file_peek (path, MAX_OLD_BYTES);
   SafeguardSeal seal = old != NULL ? safeguard_seal_verify (old) : SAFEGUARD_SEAL_NONE;
 
   return seal != get_format (seal);
@@ -164,7 +167,7 @@ find_reason_to_keep (const SafeguardOutput *self, const Target *target)
   if (target->state.st_size == 0)
     return NULL;
 
-  g_autoptr (GBytes) old = safeguard_file_peek (self->path, SAFEGUARD_FILE_MAX_OUTPUT_BYTES);
+  g_autoptr (GBytes) old = safeguard_file_peek (self->path, MAX_OLD_BYTES);
 
   if (old == NULL)
     return "the file already exists and cannot be read";

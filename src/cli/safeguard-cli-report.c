@@ -8,7 +8,6 @@
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-response-private.h"
 #include "safeguard-cli-save-private.h"
-#include "safeguard-file-private.h"
 
 /* The yearly report: what it still lacks, and its Word draft, page, workbook and tables. */
 
@@ -275,9 +274,9 @@ static gboolean
 is_our_table (const char *path, const char *own)
 {
   gsize n = strcspn (own, ",");
-  g_autoptr (GBytes) old = safeguard_file_peek (path, n);
+  g_autoptr (GBytes) old = safeguard_cli_peek_file (path);
 
-  return old != NULL && g_bytes_get_size (old) == n
+  return old != NULL && g_bytes_get_size (old) >= n
          && memcmp (g_bytes_get_data (old, NULL), own, n) == 0;
 }
 

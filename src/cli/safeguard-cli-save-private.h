@@ -59,3 +59,6 @@ gboolean safeguard_cli_save_text (const SafeguardCommand *command,
                                   GError **error);
 /* Reports that the workbook for @path could not be made, and what to do. Returns FALSE. */
 gboolean safeguard_cli_explain_no_workbook (const char *path, const GError *cause, GError **error);
+
+/* Returns NULL unless @path is a regular file that can be read. This does not count as an input. */
+GBytes *safeguard_cli_peek_file (const char *path);

@@ -160,6 +160,18 @@ safeguard_cli_files_add_picture (SafeguardCliFiles *self, const char *svg, GErro
 
 /* --- the digests of unsealed files */
 
+GBytes *
+safeguard_cli_peek_file (const char *path)
+{
+  char *data;
+  gsize size;
+
+  return g_file_test (path, G_FILE_TEST_IS_REGULAR)
+                 && g_file_get_contents (path, &data, &size, NULL)
+             ? g_bytes_new_take (data, size)
+             : NULL;
+}
+
 static char *
 make_digest_line (const File *file, GBytes *content)
 {
@@ -180,7 +192,7 @@ is_listed (GBytes *old, gconstpointer data)
 static char *
 read_digests (const char *path)
 {
-  g_autoptr (GBytes) bytes = safeguard_file_peek (path, SAFEGUARD_FILE_MAX_OUTPUT_BYTES);
+  g_autoptr (GBytes) bytes = safeguard_cli_peek_file (path);
 
   return bytes != NULL && safeguard_seal_verify (bytes) == SAFEGUARD_SEAL_TEXT
              ? g_strndup (g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes))
@@ -203,7 +215,7 @@ add_digests (SafeguardCliFiles *self)
       if (file->name == NULL)
         continue;
 
-      g_autoptr (GBytes) old = safeguard_file_peek (file->path, SAFEGUARD_FILE_MAX_OUTPUT_BYTES);
+      g_autoptr (GBytes) old = safeguard_cli_peek_file (file->path);
       g_autofree char *before = old != NULL ? make_digest_line (file, old) : NULL;
       g_autofree char *after
           = file->content != NULL ? make_digest_line (file, file->content) : NULL;

@@ -99,7 +99,7 @@ class DiaryTest(CommandTest):
         overdue = [entry for entry in answer['entries'] if entry['overdue']]
         self.assertLessEqual(len(lines), 25)
         self.assertTrue(lines[0].startswith(f'{len(overdue)} overdue, '), lines[0])
-        self.assertIn(f'  and {len(overdue) - 7} more', lines)
+        self.assertIn(f'  and {len(overdue) - 7} more (see --explain)', lines)
         self.assertIn('1 year and 2 months late', lines[1])
         self.assertEqual(answer['outside'], 0)
         whole = self.text('duties', *window, '--explain')

@@ -2,7 +2,6 @@
 /* The list of what is due, as a vendor's C program uses it. */
 #include <glib/gstdio.h>
 #include <safeguard/safeguard.h>
-#include <string.h>
 
 #define RECORD(id, event)                                                                          \
   "{\"safeguard-record\":1,\"kind\":\"concern\",\"id\":\"" id "\",\"area\":\"kent\",\"events\":"   \
@@ -134,7 +133,10 @@ test_errors (Fixture *self, gconstpointer unused)
   g_assert_null (safeguard_due_list_read ((SafeguardInput *[]){self->inputs[0], missing, NULL},
                                           self->now, NULL, NULL, &error));
   g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_FILE_UNREADABLE);
-  g_assert_nonnull (strstr (error->message, "999"));
+
+  g_autofree char *danger = safeguard_error_dup_danger (error);
+
+  g_assert_nonnull (danger);
 }
 
 static void
