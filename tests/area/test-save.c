@@ -5,8 +5,11 @@
 #include <safeguard/safeguard-plain.h>
 #include <safeguard/safeguard.h>
 #include <signal.h>
+#include <stdio.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/resource.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #define FILE_NAME "c-1.json"
@@ -140,6 +143,35 @@ test_other_writer (void)
   /* Erasing my own e2 must not erase theirs. */
   erase (mine, "e2", NULL);
   assert_conflict (mine);
+}
+
+/* What another writer puts in the file just before the next lock is taken, or NULL. */
+static const char *written_first;
+
+/* Takes the place of the C library's function. */
+__attribute__ ((visibility ("default"))) int
+flock (int file, int operation)
+{
+  if (written_first != NULL)
+    g_assert_cmpint (dprintf (file, "%s", g_steal_pointer (&written_first)), >, 0);
+
+  return (int)syscall (SYS_flock, file, operation);
+}
+
+static void
+test_two_writers_create_a_file (void)
+{
+  g_autoptr (SafeguardAreaRecord) theirs = start ();
+  g_autoptr (SafeguardAreaRecord) mine = safeguard_area_create (leeds, "concern", "c-1", NULL);
+  g_autofree char *saved = read_file ();
+
+  g_unlink (FILE_NAME);
+  written_first = saved;
+  g_assert_false (safeguard_area_record_save (mine, FILE_NAME, NULL));
+
+  g_autofree char *after = read_file ();
+
+  g_assert_cmpstr (after, ==, saved);
 }
 
 static void
@@ -447,6 +479,7 @@ main (int argc, char **argv)
   g_assert_cmpint (g_chdir (folder), ==, 0);
   g_test_add_func ("/save/permissions-and-links", test_permissions_and_links);
   g_test_add_func ("/save/other-writer", test_other_writer);
+  g_test_add_func ("/save/two-writers-create", test_two_writers_create_a_file);
   g_test_add_func ("/save/erasures", test_erasures);
   g_test_add_func ("/save/erasures-with-no-time", test_erasing_an_entry_with_no_time_of_recording);
   g_test_add_func ("/save/erasure-and-correction", test_erasure_and_another_writers_correction);
