@@ -181,8 +181,7 @@ check_file (SafeguardAreaRecord *self, const char *path, GError **error)
   if (old->kind != self->kind || !g_str_equal (old->id, self->id)
       || !g_str_equal (safeguard_area_get_id (old->area), safeguard_area_get_id (self->area)))
     return report_conflict (path, "the file has a different record", elsewhere, error);
-  if (!safeguard_area_record_continues (
-          self, old, self->earlier.is_known ? self->earlier.revision : G_MAXUINT))
+  if (!safeguard_area_record_continues (self, old, self->earlier.revision))
     return report_conflict (path, "the file has entries that this copy does not have", NULL, error);
 
   return keeps_extras (self, old)

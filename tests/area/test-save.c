@@ -175,6 +175,17 @@ test_two_writers_create_a_file (void)
 }
 
 static void
+test_erasure_in_a_new_record (void)
+{
+  g_autoptr (SafeguardAreaRecord) theirs = start ();
+  g_autoptr (SafeguardAreaRecord) mine = safeguard_area_create (leeds, "concern", "c-1", NULL);
+
+  add_note (mine, "My note.");
+  erase (mine, "e1", NULL);
+  assert_conflict (mine);
+}
+
+static void
 test_erasures (void)
 {
   static const char *const ways[][2] = {{"only", NULL}, {"only", "by"}, {"only-replaced", "yes"}};
@@ -480,6 +491,7 @@ main (int argc, char **argv)
   g_test_add_func ("/save/permissions-and-links", test_permissions_and_links);
   g_test_add_func ("/save/other-writer", test_other_writer);
   g_test_add_func ("/save/two-writers-create", test_two_writers_create_a_file);
+  g_test_add_func ("/save/erasure-in-new-record", test_erasure_in_a_new_record);
   g_test_add_func ("/save/erasures", test_erasures);
   g_test_add_func ("/save/erasures-with-no-time", test_erasing_an_entry_with_no_time_of_recording);
   g_test_add_func ("/save/erasure-and-correction", test_erasure_and_another_writers_correction);
