@@ -553,10 +553,12 @@ match_entries (const GPtrArray *stored, const GPtrArray *copy)
   return matches;
 }
 
-/* Whether @stored has erased the same fields of the same entry. */
-static gboolean
-has_erasure (const GPtrArray *stored, SafeguardEvent *erasure)
+/* How many times @stored has erased the same fields of the same entry. */
+static guint
+count_erasures (const GPtrArray *stored, SafeguardEvent *erasure)
 {
+  guint n = 0;
+
   for (guint i = 0; i < stored->len; i++)
     if (safeguard_event_is_erasure (stored->pdata[i])
         && g_strcmp0 (get_text (stored->pdata[i], ERASES), get_text (erasure, ERASES)) == 0
@@ -565,7 +567,32 @@ has_erasure (const GPtrArray *stored, SafeguardEvent *erasure)
         && safeguard_node_equal (
             safeguard_node_get (safeguard_event_peek_payload (stored->pdata[i], NULL), ONLY),
             safeguard_node_get (safeguard_event_peek_payload (erasure, NULL), ONLY)))
-      return TRUE;
+      n++;
+
+  return n;
+}
+
+/* Whether this copy lacks @erasure, which is in @other. After a correction, the same erasure can
+ * remove more text, so a repeat counts if it has changed a version of the target. */
+static gboolean
+lacks_erasure (const Erasing *self,
+               const GPtrArray *other,
+               SafeguardEvent *erasure,
+               GHashTable *matches)
+{
+  const GPtrArray *own = SAFEGUARD_RECORD (self->record)->events;
+  guint n_own = count_erasures (own, erasure);
+
+  if (n_own == 0 || n_own >= count_erasures (other, erasure))
+    return n_own == 0;
+  for (guint i = 0; i < own->len; i++)
+    {
+      SafeguardEvent *same = g_hash_table_lookup (matches, safeguard_event_get_id (own->pdata[i]));
+
+      if (same != NULL && get_original (self, own->pdata[i]) == self->target
+          && !safeguard_stored_events_are_equal (same, own->pdata[i]))
+        return TRUE;
+    }
 
   return FALSE;
 }
@@ -611,11 +638,13 @@ safeguard_erasure_apply_to_copy (SafeguardAreaRecord *record, SafeguardAreaRecor
       SafeguardEvent *target = id != NULL && g_hash_table_contains (matches, id)
                                    ? g_hash_table_lookup (originals, id)
                                    : NULL;
+      const Erasing self = {copy, NULL, originals, target};
 
-      if (target == NULL || get_text (target, ERASURE) != NULL || has_erasure (own, erasure))
+      if (target == NULL || get_text (target, ERASURE) != NULL
+          || !lacks_erasure (&self, stored, erasure, matches))
         continue;
       has_text = TRUE;
-      find_rewritten (&(Erasing){copy, NULL, originals, target}, matches, rewritten);
+      find_rewritten (&self, matches, rewritten);
     }
   if (!has_text)
     return FALSE;

@@ -129,6 +129,26 @@ class Copies(FolderTest):
         self.assertNotIn('Quillon', json.dumps(due.answer))
         self.assertIn('old.json', due.answer['warnings'][0]['message'])
 
+    def test_a_repeated_erasure_applies_to_the_other_copy(self):
+        def count_warnings(old):
+            due = AREA.list_due(self.write({'old.json': old, 'new.json': record}))
+            self.assertFalse(due.incomplete)
+            self.assertNotIn('Quillon', json.dumps(due.answer))
+            return sum('old.json' in warning['message'] for warning in due.answer['warnings'])
+
+        record = meeting('M1')
+        entry = record.add(*action('A1', what='Visit Zed'))
+        record.correct(entry, 'Wrong name', what='Visit Quillon')
+        record.erase(entry, 'A name', only_replaced=True)
+        before = record.to_json()
+        record.correct(entry, 'No names', what='Visit the school')
+        old = record.to_json()
+        record.erase(entry, 'A name', only_replaced=True)
+        self.assertEqual([count_warnings(copy) for copy in (before, old, record.to_json())], [1, 1, 0])
+        clean = record.to_json()
+        record.erase(entry, 'To be sure', only_replaced=True)
+        self.assertEqual(count_warnings(clean), 0)
+
     def test_an_erasure_spares_another_entry_with_the_same_id(self):
         mine = late_concern()
         yours = safeguard.Area.open('kent', now=f'{TODAY}T10:30').load(mine.to_json())
