@@ -197,6 +197,8 @@ class Posts(Case):
                                     (cheshire, 'Detective Superintendent of Cheshire Police', 'police'),
                                     (cheshire, 'Lead member', 'local-authority'),
                                     ('salford', 'Chief Executive of Salford City Council', 'local-authority'),
+                                    ('salford', 'Territorial Commander', 'police'),
+                                    ('stockport', 'Chair of the CCG', 'health'),
                                     ('rutland', 'Chief Executive of the integrated care board', 'health'),
                                     ('rutland', 'Chief Constable', 'police')):
             with self.subTest(name):
