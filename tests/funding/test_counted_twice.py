@@ -190,6 +190,20 @@ class ChangedRows(Case):
             self.assertEqual(self.take(FIRST, RECODED, LAST).added, [])
             self.assertEqual(self.links(), [])
 
+    def test_both_rows_are_right_in_a_locked_period(self):
+        for code, pounds in (4300, 4_600), (4100, -70), (4900, 310), (9200, -500):
+            _, done = self.change(('2026-05-19', 'J22', code, pounds), ('2026-05-20', 'J24', code, pounds))
+            self.fund.add('period-locked', NOW, period='2026-27-q1')
+            spent = self.spent()
+            for fields in {'note': 'Checked'}, {'at': '2026-05-21'}, {'at': NOW}:
+                with self.assertRaises(safeguard.Error) as caught:
+                    self.record.correct(*done.added, 'Both are right', may_replace='', **fields)
+                self.assertEqual(caught.exception.code, 'period-locked')
+            self.assertEqual(len(self.links()), 1)
+            self.record.correct(*done.added, 'Both are right', may_replace='', recorded_by='Finance')
+            self.record = AREA.load(self.record.to_json())
+            self.assertEqual((self.links(), self.spent()), ([], spent))
+
     def test_what_counts_as_a_change(self):
         for new, is_linked in ((('2026-05-26', 'J99', 4100, 4_600), True), (('2026-05-12', 'J22', 4300, 4_600), True),
                                (('2026-05-27', 'J22', 4300, 4_600), False), (('2026-05-19', 'J22', 4300, 460), True),
