@@ -4,6 +4,9 @@
 
 #include "safeguard-file-private.h"
 #include "safeguard-office-formats-private.h"
+#include "safeguard-workbook-private.h"
+
+#define START_BYTES 1024
 
 static void
 file_free (gpointer data)
@@ -83,17 +86,22 @@ safeguard_office_files_new_for_inputs (SafeguardInput *const *inputs, GError **e
 }
 
 /* Most files beside the records are never looked into, so they do not count towards the total size.
- * One that cannot be opened is empty. */
+ * One that cannot be opened is empty. Only Word's own format is read, so the start of any other
+ * document is enough. */
 static GBytes *
 read_beside (const char *path)
 {
-  GBytes *bytes = path != NULL ? safeguard_file_peek (path, SAFEGUARD_OFFICE_MAX_BYTES + 1) : NULL;
+  g_autoptr (GBytes) start = path != NULL ? safeguard_file_peek (path, START_BYTES) : NULL;
 
-  if (bytes == NULL)
+  if (start == NULL)
     return g_bytes_new (NULL, 0);
   safeguard_file_note_input (path);
+  if (safeguard_office_is_document (path) && !safeguard_workbook_may_be (start))
+    return g_steal_pointer (&start);
 
-  return bytes;
+  GBytes *bytes = safeguard_file_peek (path, SAFEGUARD_OFFICE_MAX_BYTES + 1);
+
+  return bytes != NULL ? bytes : g_bytes_new (NULL, 0);
 }
 
 /* @n_bytes counts what has been read from disk so far. */
