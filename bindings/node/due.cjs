@@ -39,19 +39,27 @@ class DueList {
 }
 
 /**
+ * @param {string} name
+ * @param {string} text
+ * @returns {Found}
+ */
+function fromText(name, text) {
+  return {files: [{name, data: new (/** @type {any} */ (globalThis)).TextEncoder().encode(text)}], misnamed: [], others: 0};
+}
+
+/**
  * @param {any} item
  * @param {number} index
  * @param {unknown[]} all
  * @returns {Found}
  */
 function readItem(item, index, all) {
+  // Text must not be taken for a path, because an error would quote it.
   if (typeof item === 'string')
-    return readPath(item, all.length === 1);
+    return /^\s*(\{|\[\s*[{\]])/.test(item) ? fromText(`record-${index + 1}.json`, item) : readPath(item, all.length === 1);
   if (typeof item?.toJson !== 'function' && !(item?.data instanceof Uint8Array))
     refuse('wrong-type', `expected a folder, a file or a record, but found ${typeOf(item)}`, 'records');
-  const file = item.data ? item
-    : {name: `${item.kind}-${index + 1}.json`, data: new (/** @type {any} */ (globalThis)).TextEncoder().encode(item.toJson())};
-  return {files: [file], misnamed: [], others: 0};
+  return item.data ? {files: [item], misnamed: [], others: 0} : fromText(`${item.kind}-${index + 1}.json`, item.toJson());
 }
 
 /**

@@ -35,7 +35,7 @@ await test('a row has its task', () => {
 await test('a folder, files and records give the same rows', () => {
     const rows = JSON.stringify([...area.listDue([late, danger])]);
     assertEqual(JSON.parse(rows)[0].state, 'danger');
-    for (const given of [folder, [`${folder}/C1.json`, danger]])
+    for (const given of [folder, [`${folder}/C1.json`, danger], [late.to_json(), danger.to_json()]])
         assertEqual(JSON.stringify([...area.listDue(given)]), rows);
     assertEqual(area.listDue(folder, {at: '2026-07-02'}).summary.danger, false);
 });

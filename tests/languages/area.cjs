@@ -259,6 +259,7 @@ test('the list of what is due', async () => {
   assert.equal(due.toCsv().trim().split('\n').length, due.rows.length + 1);
   assert.ok(area.listDue([record], {at: '2026-12-02'}).rows.every(one => one.state !== 'overdue'));
   assert.ok(area.listDue([record, {name: 'a.json', data: new Uint8Array([123])}, '/nonexistent/b.json']).incomplete);
+  assert.deepEqual(area.listDue(record.toJson()).rows, due.rows);
   assert.equal(area.listDue([]).nRecords, 0);
   assert.throws(() => area.listDue('/nonexistent/b.json'), {code: 'file-unreadable'});
   assert.throws(() => area.listDue([7]), {code: 'wrong-type'});

@@ -43,7 +43,8 @@ class DueListTest(unittest.TestCase):
     def test_a_folder_files_and_records_give_the_same_rows(self):
         rows = [dict(row) for row in AREA.list_due([LATE, DANGER])]
         self.assertEqual(rows[0]['state'], 'danger')
-        for given in self.folder, str(self.folder), sorted(self.folder.iterdir()), [LATE, self.folder / 'D1.json']:
+        for given in self.folder, str(self.folder), sorted(self.folder.iterdir()), [LATE, self.folder / 'D1.json'], \
+                [LATE.to_json(), DANGER.to_json()]:
             self.assertEqual([dict(row) for row in AREA.list_due(given)], rows)
 
     def test_a_folder_is_read_with_the_packs_of_the_area(self):
