@@ -19,7 +19,8 @@ void safeguard_error_add_unsaved_danger (GError **error, SafeguardAreaRecord *re
 /* For the text of a record, which may be damaged. */
 void safeguard_error_add_record_danger (GError **error, SafeguardArea *area, const char *text);
 /* The test that it makes. */
-gboolean safeguard_record_text_has_danger (SafeguardArea *area, const char *text);
+gboolean
+safeguard_record_text_has_danger (SafeguardArea *area, const char *text, gboolean is_too_large);
 /* Evaluates a stored record in its own area. The answer is neither yes nor no if @root, which may
  * be NULL, cannot be evaluated. If @now has no day, it uses the time of the last event. */
 SafeguardAnswer safeguard_stored_record_has_danger (const SafeguardNode *root,

@@ -15,6 +15,9 @@ typedef struct
 /* Each returns whether it found danger. */
 gboolean safeguard_danger_search_node (const SafeguardDangerSearch *self,
                                        const SafeguardNode *node);
+/* For a file for which safeguard_danger_search_is_limited() is true. */
+gboolean safeguard_danger_search_too_large (const SafeguardDangerSearch *self,
+                                            const SafeguardBeside *file);
 gboolean safeguard_danger_search_file (const SafeguardDangerSearch *self,
                                        const SafeguardBeside *file);
 gboolean

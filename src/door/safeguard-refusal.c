@@ -44,19 +44,6 @@ safeguard_refusal_begin (SafeguardJson *answer, SafeguardCatalogue *catalogue, c
   safeguard_door_write_error (catalogue, error, answer);
 }
 
-static void
-search_end (const SafeguardDangerSearch *search, const char *name, GBytes *bytes)
-{
-  g_autoptr (GBytes) decoded = safeguard_record_file_decode (name, bytes, NULL);
-  SafeguardSlice text = safeguard_slice_from_bytes (decoded != NULL ? decoded : bytes);
-  gsize start = safeguard_danger_find_search_start (text.start, text.length);
-  g_autoptr (GBytes) end = g_bytes_new_static (text.start + start, text.length - start);
-
-  /* A position in part of the text would mislead. */
-  if (safeguard_danger_search_file (search, &(SafeguardBeside){.name = name, .bytes = end}))
-    search->found->line = search->found->column = 0;
-}
-
 void
 safeguard_refusal_begin_with_danger (SafeguardDoor *door,
                                      SafeguardCatalogue *catalogue,
@@ -81,7 +68,7 @@ safeguard_refusal_begin_with_danger (SafeguardDoor *door,
 
       if (safeguard_danger_search_is_limited (error, g_bytes_get_size (file.bytes)))
         {
-          search_end (&search, file.name, file.bytes);
+          safeguard_danger_search_too_large (&search, &file);
           is_limited = TRUE;
         }
       else if (i < aside->n_beside)

@@ -20,7 +20,7 @@ gsize
 safeguard_danger_find_search_start (const char *text, gsize length)
 {
   gsize start = length - MIN (length, MAX_SEARCHED_BYTES);
-  /* The words of a note are read only if the text starts as JSON does. */
+  /* Half a sentence could mean something else. */
   const char *entry = memchr (text + start, '{', length - start);
 
   return entry != NULL ? (gsize)(entry - text) : start;
@@ -36,7 +36,7 @@ safeguard_error_add_unchecked (GError **error)
                           .path = safeguard_issue_get_path (issue)};
   g_autofree char *message
       = g_strconcat (safeguard_issue_get_message (issue),
-                     ". Apart from its end, the text was not checked for danger", NULL);
+                     ". Apart from the latest, its notes were not checked for danger", NULL);
   g_autoptr (SafeguardIssue) longer = safeguard_issue_new_advised (
       safeguard_issue_get_code (issue), &place, message, safeguard_issue_get_remedy (issue));
 

@@ -55,3 +55,10 @@ gboolean safeguard_danger_read (const SafeguardVocabulary *words,
                                 gsize length,
                                 const SafeguardDocument *document,
                                 SafeguardDanger *out);
+/* The same for UTF-8 text that was rejected as too large. Facts and events are found anywhere in
+ * it, but only the notes at its end are read. */
+gboolean safeguard_danger_read_too_large (const SafeguardVocabulary *words,
+                                          const char *name,
+                                          const char *text,
+                                          gsize length,
+                                          SafeguardDanger *out);

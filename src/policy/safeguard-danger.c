@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-danger-limit-private.h"
 #include "safeguard-document-json-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-encoding-private.h"
@@ -427,18 +428,18 @@ is_key_of_stored_brief (const SafeguardScraps *scraps)
   return safeguard_scraps_next (&next) && g_str_equal (next.scrap, "safeguard-brief");
 }
 
-/* @reads_strings: the text is JSON whose strings have not been searched. */
+/* In JSON whose strings have not been searched, they are read from @strings on. It may be NULL. */
 static gboolean
 read_scraps (const SafeguardVocabulary *words,
              const char *name,
              const char *text,
              gsize length,
-             gboolean reads_strings,
+             const char *strings,
              SafeguardDanger *out)
 {
   SafeguardScraps scraps;
   const char *danger = NULL; /* the end of a key for danger that has no answer yet */
-  const char *brief_end = NULL, *string_end = text;
+  const char *brief_end = NULL, *string_end = strings;
   const char *advice_end = NULL; /* the end of a brief that the caller keeps in a record */
   gboolean is_denied = FALSE, found = FALSE;
 
@@ -460,7 +461,7 @@ read_scraps (const SafeguardVocabulary *words,
       if ((brief_end != NULL && scraps.place < brief_end)
           || (advice_end != NULL && scraps.place < advice_end))
         is_named = is_named && scraps.is_key;
-      else if (reads_strings && !is_denied && danger == NULL && scraps.place >= string_end
+      else if (strings != NULL && !is_denied && danger == NULL && scraps.place >= string_end
                && string_describes_danger (words, &scraps, &string_end))
         {
           found = TRUE;
@@ -513,9 +514,10 @@ read_text (const SafeguardVocabulary *words,
   if (document != NULL && read_root (words, safeguard_document_get_root (document), out))
     return TRUE;
 
+  gboolean has_unread_strings = document == NULL && safeguard_json_is_likely (whole, whole_length);
+
   return is_broken (document, whole, whole_length)
-         && read_scraps (words, name, whole, whole_length,
-                         document == NULL && safeguard_json_is_likely (whole, whole_length), out);
+         && read_scraps (words, name, whole, whole_length, has_unread_strings ? whole : NULL, out);
 }
 
 /* Searches a record that a request gives as a string. */
@@ -548,4 +550,15 @@ safeguard_danger_read (const SafeguardVocabulary *words,
 {
   return (document != NULL && read_input_text (words, safeguard_document_get_root (document), out))
          || read_text (words, name, text, length, document, out);
+}
+
+gboolean
+safeguard_danger_read_too_large (const SafeguardVocabulary *words,
+                                 const char *name,
+                                 const char *text,
+                                 gsize length,
+                                 SafeguardDanger *out)
+{
+  return read_scraps (words, name, text, length,
+                      text + safeguard_danger_find_search_start (text, length), out);
 }
