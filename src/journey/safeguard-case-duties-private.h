@@ -106,6 +106,11 @@ SafeguardDayNumber safeguard_case_rules_find_due (const SafeguardCaseRules *self
                                                   SafeguardDayNumber day);
 /* The number of days or months in the limit. */
 gint32 safeguard_case_rules_get_count (const SafeguardCaseRules *self, SafeguardCaseLimit limit);
+/* The limit that safeguard_case_rules_find_due() uses. If an overlay's is in another unit, either
+ * can end first, so @other gets it. Otherwise its unit is NONE. */
+SafeguardLimit safeguard_case_rules_get_limit (const SafeguardCaseRules *self,
+                                               SafeguardCaseLimit limit,
+                                               SafeguardLimit *other);
 
 /* Adds @n months. If the resulting month is too short, it uses that month's last day. */
 SafeguardDayNumber safeguard_case_add_months (SafeguardDayNumber day, guint n);

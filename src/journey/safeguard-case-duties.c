@@ -222,6 +222,19 @@ safeguard_case_rules_get_count (const SafeguardCaseRules *self, SafeguardCaseLim
                                                 : stated->count);
 }
 
+SafeguardLimit
+safeguard_case_rules_get_limit (const SafeguardCaseRules *self,
+                                SafeguardCaseLimit limit,
+                                SafeguardLimit *other)
+{
+  SafeguardUnit unit = self->limits[limit].unit;
+
+  *other = self->overlays[limit].unit != unit ? self->overlays[limit]
+                                              : (SafeguardLimit){SAFEGUARD_UNIT_NONE, 0};
+
+  return (SafeguardLimit){unit, (guint)safeguard_case_rules_get_count (self, limit)};
+}
+
 SafeguardDayNumber
 safeguard_case_add_months (SafeguardDayNumber day, guint n)
 {

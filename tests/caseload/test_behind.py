@@ -6,6 +6,7 @@ import io
 import json
 import os
 import pathlib
+import re
 import subprocess
 import tempfile
 import unittest
@@ -153,6 +154,44 @@ class BehindTest(unittest.TestCase):
         self.assertIn('does not count any child', self.ask(name, '--list', 'plans reviewed'))
         for unclear in ('plans', 'weather', ''):
             self.assertIn('plans-reviewed-in-time', self.ask(name, '--list', unclear, status=2))
+
+    def overlay(self, timescales, began='2020-01-01'):
+        return self.file('ours.yaml', 'safeguard-pack: 1\nid: ours\noverlays: stockport\ntitle: Ours\n'
+                         f'in-force: {{from: {began}}}\ntimescales: {timescales}\n')
+
+    def test_a_name_has_the_limit_that_was_counted(self):
+        # The two assessments took 15 and 35 working days.
+        name = self.file('own.csv', CASES + 'A,2023-09-11,2023-09-11,2023-10-02\nB,2023-09-11,2023-09-11,2023-10-30\n')
+        for days, in_time in (45, 2), (30, 1):
+            options = (name, '--year', '2023-24', '--policy', 'stockport',
+                       '--packs', self.overlay(f'{{assessment: {days} working days}}'))
+            label = f'Assessments within {days} working days'
+            measure = json.loads(self.ask(*options, '--json'))['measures'][0]
+            self.assertEqual((measure['id'], measure['name'], measure['numerator']),
+                             ('assessments-in-45-days', label, in_time))
+            for view in ['--measures', '--csv'], ['--list', 'assessments'], ['--trend', '--json']:
+                self.assertEqual(set(re.findall(r'Assessments within \d+ working days', self.ask(*options, *view))),
+                                 {label}, view)
+            self.assertEqual('cannot be compared' in self.ask(*options, '--measures'), days != 45)
+            book = self.workbook(*options)
+            self.assertEqual(book['Measures']['A2'].value, label)
+            self.assertIn(f'Assessments in {days} days', book.sheetnames)
+
+    def test_a_name_has_both_limits_if_their_units_differ(self):
+        packs = self.overlay('{initial-conference: 2 weeks}')
+        measures = json.loads(self.ask(CENSUS, '--policy', 'stockport', '--packs', packs, '--json'))['measures']
+        self.assertEqual({measure['id']: measure['name'] for measure in measures}['conferences-in-15-days'],
+                         'Initial conferences within both 15 working days and 2 weeks')
+
+    def test_periods_with_different_limits_share_a_sheet(self):
+        name = self.file('own.csv', CASES + 'A,2022-09-12,2022-09-12,2022-10-03\nB,2023-09-11,2023-09-11,2023-10-30\n')
+        book = self.workbook(name, '--policy', 'stockport', '--period', '2022-23', '--period', '2023-24',
+                             '--packs', self.overlay('{assessment: 30 working days}', began='2023-04-01'))
+        links = {cell.value: cell.hyperlink.location.split("'")[1] for row in book['Measures'].rows for cell in row
+                 if cell.hyperlink and cell.value.startswith('Assessments')}
+        self.assertEqual(links, {'Assessments within 45 working days': 'Assessments in time',
+                                 'Assessments within 30 working days': 'Assessments in time'})
+        self.assertIn('Assessments in time', book.sheetnames)
 
     def test_nobodys_work_is_replaced(self):
         path = self.folder / 'ours.xlsx'

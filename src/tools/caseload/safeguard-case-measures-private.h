@@ -70,7 +70,7 @@ safeguard_tally_count (SafeguardTally *self, SafeguardMeasureKind kind, gboolean
 typedef struct
 {
   const char *id;      /* "assessments-in-45-days"; a reading's id is relative to its measure */
-  const char *name;    /* for display */
+  const char *name;    /* without any time limit. Show safeguard_caseload_get_measure_name() */
   const char *of;      /* what is counted, in words */
   const char *without; /* what is left out, as in "5 more are overdue"; or NULL */
   gboolean is_reading; /* of the nearest measure above it */

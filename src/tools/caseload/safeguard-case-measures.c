@@ -5,12 +5,12 @@
 
 const SafeguardMeasureEntry safeguard_measure_entries[SAFEGUARD_MEASURE_N] = {
     [SAFEGUARD_MEASURE_ASSESSMENTS_IN_TIME]
-    = {"assessments-in-45-days", "Assessments within 45 working days",
-       "assessments completed in the year", "overdue", FALSE, TRUE},
+    = {"assessments-in-45-days", "Assessments", "assessments completed in the year", "overdue",
+       FALSE, TRUE},
     [SAFEGUARD_MEASURE_ASSESSMENTS_FROM_REFERRAL]
     = {"from-referral", "counted from the referral date", NULL, NULL, TRUE, FALSE},
     [SAFEGUARD_MEASURE_CONFERENCES_IN_TIME]
-    = {"conferences-in-15-days", "Initial conferences within 15 working days",
+    = {"conferences-in-15-days", "Initial conferences",
        "initial child protection conferences held in the year", "overdue", FALSE, TRUE},
     [SAFEGUARD_MEASURE_CONFERENCES_FROM_NEXT_WORKING_DAY]
     = {"counted-from-next-working-day",

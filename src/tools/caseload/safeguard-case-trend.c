@@ -191,7 +191,7 @@ get_series (Builder *self, SafeguardMeasureKind kind, guint group)
   if (*series == NULL)
     {
       *series = make_series (self->trend, safeguard_measure_entries[kind].id,
-                             safeguard_measure_entries[kind].name, kind);
+                             safeguard_caseload_get_measure_name (self->trend->whole, kind), kind);
       (*series)->group = self->trend->whole->groups->pdata[group];
     }
 

@@ -157,7 +157,7 @@ safeguard_caseload_list_definitions (const SafeguardCaseload *self)
   for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
     if (all->denominators[kind] > 0)
       add_definition (sentences, safeguard_measure_entries[kind].id,
-                      safeguard_measure_entries[kind].name);
+                      safeguard_caseload_get_measure_name (self, kind));
   for (guint kind = 0; kind < SAFEGUARD_ACTIVITY_N; kind++)
     if (safeguard_activity_cover (self->rows, kind, &self->year) != SAFEGUARD_COVERED_NOT)
       add_definition (sentences, safeguard_activity_get_id (kind),

@@ -225,7 +225,7 @@ safeguard_caseload_make_counted_table (SafeguardCaseload *self,
   };
   const SafeguardTally *all = &g_array_index (self->tallies, SafeguardTally, 0);
   SafeguardMeasureScope scope = safeguard_caseload_find_scope (self, kind);
-  const char *name = safeguard_measure_entries[kind].name;
+  const char *name = safeguard_caseload_get_measure_name (self, kind);
   GArray *counted = safeguard_caseload_find_counted (self, kind);
   Rows *rows = rows_new (self, NULL, counted);
   gboolean has_limit

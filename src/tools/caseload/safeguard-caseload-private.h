@@ -17,6 +17,7 @@ struct _SafeguardCaseload
   SafeguardCaseload *reader; /* the caseload that owns the rows' data, or NULL for this one */
   SafeguardCaseRows *rows;
   SafeguardCaseRules *rules;
+  char *timed_names[SAFEGUARD_MEASURE_N]; /* NULL for a measure whose name has no time limit */
   SafeguardCaseYear year;
   gboolean year_is_guessed;     /* from the latest date in the files */
   SafeguardDayNumber last_told; /* that date */
@@ -34,6 +35,7 @@ struct _SafeguardCaseload
 
 /* @year is a financial year. @published is of SafeguardPublished, and may be NULL. */
 SafeguardMeasure *safeguard_measure_new (SafeguardMeasureKind kind,
+                                         const char *name,
                                          const char *group,
                                          gint year,
                                          const SafeguardTally *tally,
@@ -119,3 +121,18 @@ guint safeguard_caseload_count_days_late (const SafeguardCaseload *self,
 
 /* Adds the members of safeguard_caseload_to_json() to an object. */
 void safeguard_caseload_write_totals (SafeguardCaseload *self, SafeguardJson *builder);
+
+/* --- safeguard-measure-names.c */
+
+/* Call it once, when the caseload has its rules. */
+void safeguard_caseload_name_measures (SafeguardCaseload *self);
+/* Such as "Assessments within 45 working days". */
+const char *safeguard_caseload_get_measure_name (const SafeguardCaseload *self,
+                                                 SafeguardMeasureKind kind);
+/* Such as "Assessments in 45 days". @periods are the caseloads that share the sheet. (transfer
+ * full) */
+char *safeguard_measure_name_sheet (SafeguardMeasureKind kind, const GPtrArray *periods);
+/* The name of the Department for Education's own figure. (transfer full) */
+char *safeguard_measure_name_published (SafeguardMeasureKind kind);
+/* Adds a sentence for each measure whose time limit differs from the published figures'. */
+void safeguard_caseload_describe_other_limits (const SafeguardCaseload *self, GPtrArray *sentences);

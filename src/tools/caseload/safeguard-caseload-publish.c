@@ -515,7 +515,8 @@ write_measures (const Publication *self, GHashTable *named, SafeguardJson *build
 
       safeguard_json_begin_object (builder);
       safeguard_json_add_text (builder, "id", safeguard_measure_entries[row->kind].id);
-      safeguard_json_add_text (builder, "name", safeguard_measure_entries[row->kind].name);
+      safeguard_json_add_text (builder, "name",
+                               safeguard_caseload_get_measure_name (self->caseload, row->kind));
       if (row->group != NULL)
         safeguard_json_add_text (builder, "group", row->group);
       write_number (builder, "numerator", row->numerator);

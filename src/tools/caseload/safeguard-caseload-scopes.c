@@ -46,16 +46,18 @@ safeguard_caseload_describe_scopes (const SafeguardCaseload *self)
 
       GString *sentence = g_string_new (reason);
 
-      g_string_append_printf (sentence, ": %s", safeguard_measure_entries[kind].name);
+      g_string_append_printf (sentence, ": %s", safeguard_caseload_get_measure_name (self, kind));
       for (guint other = kind + 1; other < SAFEGUARD_MEASURE_N; other++)
         if (g_strcmp0 (reasons[other], reason) == 0)
           {
-            g_string_append_printf (sentence, "; %s", safeguard_measure_entries[other].name);
+            g_string_append_printf (sentence, "; %s",
+                                    safeguard_caseload_get_measure_name (self, other));
             g_clear_pointer (&reasons[other], g_free);
           }
       g_string_append_c (sentence, '.');
       g_ptr_array_add (sentences, g_string_free (sentence, FALSE));
     }
+  safeguard_caseload_describe_other_limits (self, sentences);
 
   return sentences;
 }
@@ -100,7 +102,7 @@ safeguard_caseload_list_scopes (const SafeguardCaseload *self)
       SafeguardMeasureScope scope = safeguard_caseload_find_scope (self, kind);
 
       safeguard_listing_put_text (table, safeguard_measure_entries[kind].id);
-      safeguard_listing_put_text (table, safeguard_measure_entries[kind].name);
+      safeguard_listing_put_text (table, safeguard_caseload_get_measure_name (self, kind));
       safeguard_listing_put_text (table, safeguard_scope_status_get_id (scope.status));
       safeguard_listing_put_day (table, scope.dates.from);
       safeguard_listing_put_day (table, scope.dates.to);
@@ -133,7 +135,7 @@ safeguard_caseload_write_not_known (const SafeguardCaseload *self, SafeguardJson
         continue;
       safeguard_json_begin_object (builder);
       safeguard_json_add_text (builder, "id", safeguard_measure_entries[kind].id);
-      safeguard_json_add_text (builder, "name", safeguard_measure_entries[kind].name);
+      safeguard_json_add_text (builder, "name", safeguard_caseload_get_measure_name (self, kind));
       safeguard_json_add_text (builder, "reason", scope.reason);
       safeguard_json_add_boolean (builder, "expected", scope.is_expected);
       safeguard_json_end_object (builder);

@@ -177,10 +177,11 @@ add_measure_notes (SafeguardListing *notes, const SafeguardCaseload *self)
       guint n = all->left_out[kind];
 
       if (n > 0 && !entry->is_reading && all->denominators[kind] > 0)
-        safeguard_caseload_add_note (notes, "left-out",
-                                     g_strdup_printf ("%s: this leaves out %u more that %s %s.",
-                                                      entry->name, n, n == 1 ? "is" : "are",
-                                                      entry->without));
+        safeguard_caseload_add_note (
+            notes, "left-out",
+            g_strdup_printf ("%s: this leaves out %u more that %s %s.",
+                             safeguard_caseload_get_measure_name (self, kind), n,
+                             n == 1 ? "is" : "are", entry->without));
     }
 }
 

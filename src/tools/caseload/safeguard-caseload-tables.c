@@ -113,10 +113,12 @@ static const SafeguardListingColumn status_column
     = {"status", "Status", SAFEGUARD_COLUMN_TEXT, TRUE};
 
 static void
-put_measure (SafeguardListing *table, const SafeguardPublishedMeasure *measure)
+put_measure (SafeguardListing *table,
+             const SafeguardCaseload *self,
+             const SafeguardPublishedMeasure *measure)
 {
   safeguard_listing_put_text (table, safeguard_measure_entries[measure->kind].id);
-  safeguard_listing_put_text (table, safeguard_measure_entries[measure->kind].name);
+  safeguard_listing_put_text (table, safeguard_caseload_get_measure_name (self, measure->kind));
   safeguard_listing_put_text (table, measure->group);
   put_figure (table, (double)measure->numerator);
   put_figure (table, (double)measure->denominator);
@@ -185,7 +187,7 @@ make_published_measures (SafeguardCaseload *self, guint threshold)
     {
       const SafeguardPublishedMeasure *row = &g_array_index (rows, SafeguardPublishedMeasure, i);
 
-      put_measure (table, row);
+      put_measure (table, self, row);
       put_comparisons (table, row);
       safeguard_listing_put_text (
           table,
@@ -205,7 +207,7 @@ add_measure (SafeguardListing *table,
   const SafeguardTally *tally = &g_array_index (self->tallies, SafeguardTally, group);
   const SafeguardMeasureEntry *entry = &safeguard_measure_entries[kind];
 
-  put_measure (table,
+  put_measure (table, self,
                &(SafeguardPublishedMeasure){kind, self->groups->pdata[group],
                                             tally->numerators[kind], tally->denominators[kind]});
   put_percent (table, tally, kind);

@@ -76,20 +76,6 @@ put_share (Writer *self, double numerator, double denominator)
 
 /* --- figures */
 
-/* "Assessments in 45 days": the names of measures are too long for a sheet. (transfer full) */
-static char *
-name_sheet (SafeguardMeasureKind kind)
-{
-  GString *name = g_string_new (safeguard_measure_entries[kind].id);
-
-  g_strdelimit (name->str, "-", ' ');
-  g_string_replace (name, "re referrals", "re-referrals", 1);
-  g_string_replace (name, "31 march", "31 March", 1);
-  name->str[0] = g_ascii_toupper (name->str[0]);
-
-  return g_string_free (name, FALSE);
-}
-
 static gboolean
 is_counted (const SafeguardTally *tally, guint kind)
 {
@@ -140,7 +126,7 @@ static void
 write_measure (Writer *self, guint kind, guint group)
 {
   const SafeguardTally *tally = tally_at (self->caseload, group);
-  g_autofree char *sheet = name_sheet ((SafeguardMeasureKind)kind);
+  g_autofree char *sheet = safeguard_measure_name_sheet (kind, self->periods);
   guint n_figures = 0;
 
   while (safeguard_caseload_get_nth_comparison (self->caseload, n_figures) != NULL)
@@ -149,7 +135,8 @@ write_measure (Writer *self, guint kind, guint group)
   guint n_shown = group == 0 ? n_figures : 0;
 
   begin_row (self);
-  safeguard_workbook_put_link (self->book, safeguard_measure_entries[kind].name, sheet);
+  safeguard_workbook_put_link (self->book,
+                               safeguard_caseload_get_measure_name (self->caseload, kind), sheet);
   safeguard_workbook_put_text (
       self->book, group > 0 ? g_ptr_array_index (self->caseload->groups, group) : "All");
   put_number (self, TRUE, tally->numerators[kind]);
@@ -324,7 +311,8 @@ write_published_rows (Writer *self, guint threshold)
       double numerator = (double)row->numerator, denominator = (double)row->denominator;
 
       begin_row (self);
-      safeguard_workbook_put_text (self->book, safeguard_measure_entries[row->kind].name);
+      safeguard_workbook_put_text (self->book,
+                                   safeguard_caseload_get_measure_name (self->caseload, row->kind));
       safeguard_workbook_put_text (self->book, row->group != NULL ? row->group : "All");
       put_count (self, numerator, SAFEGUARD_SHOWN_PLAIN);
       put_count (self, denominator, SAFEGUARD_SHOWN_PLAIN);
@@ -421,7 +409,7 @@ write_counted (Writer *self, SafeguardMeasureKind kind, SafeguardCaseCounting *c
                                                {"Days late", 12},
                                                {rows->by != NULL ? "Group" : NULL, 18},
                                                {NULL, 0}};
-  g_autofree char *name = name_sheet (kind);
+  g_autofree char *name = safeguard_measure_name_sheet (kind, self->periods);
 
   if (safeguard_care_get_headings (kind) != NULL)
     begin_care_sheet (self, name, safeguard_care_get_headings (kind));
@@ -580,7 +568,7 @@ write_scope_notes (Writer *self)
 
       if (is_counted (tally_at (self->caseload, 0), kind) && scope.status != SAFEGUARD_SCOPE_KNOWN)
         write_line (self, "%s: this cannot be compared with last year, because %s.",
-                    safeguard_measure_entries[kind].name, scope.reason);
+                    safeguard_caseload_get_measure_name (self->caseload, kind), scope.reason);
     }
 }
 

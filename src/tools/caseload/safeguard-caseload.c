@@ -65,6 +65,8 @@ safeguard_caseload_finalize (GObject *object)
   g_clear_object (&self->reader);
   g_free (self->kept_back);
   g_clear_pointer (&self->rules, safeguard_case_rules_free);
+  for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
+    g_free (self->timed_names[kind]);
   g_free (self->edition);
   g_free (self->authority);
   g_clear_pointer (&self->duties, g_array_unref);
@@ -446,6 +448,8 @@ find_rules (SafeguardCaseload *self,
         "the rules in force on %s do not have all the timescales that a caseload needs", date);
   else if (cause != NULL)
     g_propagate_error (error, g_steal_pointer (&cause));
+  else
+    safeguard_caseload_name_measures (self);
 
   return self->rules != NULL;
 }
@@ -1057,6 +1061,7 @@ safeguard_caseload_get_measures (SafeguardCaseload *self)
         if (!safeguard_measure_entries[j].is_reading && tally->denominators[j] > 0)
           g_ptr_array_add (measures,
                            safeguard_measure_new ((SafeguardMeasureKind)j,
+                                                  safeguard_caseload_get_measure_name (self, j),
                                                   g_ptr_array_index (self->groups, i), year, tally,
                                                   i == 0 ? self->published : NULL));
       }

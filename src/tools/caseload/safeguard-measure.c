@@ -38,6 +38,7 @@ struct _SafeguardMeasure
   GObject parent_instance;
 
   const SafeguardMeasureEntry *entry;
+  char *name;
   char *group;
   char *year;
   guint numerator, denominator, left_out;
@@ -53,6 +54,7 @@ safeguard_measure_finalize (GObject *object)
 {
   SafeguardMeasure *self = SAFEGUARD_MEASURE (object);
 
+  g_free (self->name);
   g_free (self->group);
   g_free (self->year);
   g_clear_object (&self->readings);
@@ -79,14 +81,15 @@ static GListModel *
 list_figures (SafeguardMeasureKind kind, const GPtrArray *published)
 {
   GPtrArray *figures = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autofree char *name = published != NULL ? safeguard_measure_name_published (kind) : NULL;
 
   for (guint i = 0; published != NULL && i < published->len; i++)
     {
       const SafeguardPublished *one = g_ptr_array_index (published, i);
 
       if (one->tally.denominators[kind] > 0)
-        g_ptr_array_add (figures,
-                         safeguard_measure_new (kind, one->name, one->year, &one->tally, NULL));
+        g_ptr_array_add (
+            figures, safeguard_measure_new (kind, name, one->name, one->year, &one->tally, NULL));
     }
 
   return safeguard_list_new_take (SAFEGUARD_TYPE_MEASURE, figures);
@@ -94,6 +97,7 @@ list_figures (SafeguardMeasureKind kind, const GPtrArray *published)
 
 SafeguardMeasure *
 safeguard_measure_new (SafeguardMeasureKind kind,
+                       const char *name,
                        const char *group,
                        gint year,
                        const SafeguardTally *tally,
@@ -103,6 +107,7 @@ safeguard_measure_new (SafeguardMeasureKind kind,
   GPtrArray *readings = g_ptr_array_new_with_free_func (g_object_unref);
 
   self->entry = &safeguard_measure_entries[kind];
+  self->name = g_strdup (name);
   self->group = g_strdup (group);
   self->year = safeguard_financial_year_to_text (year);
   self->numerator = tally->numerators[kind];
@@ -111,8 +116,9 @@ safeguard_measure_new (SafeguardMeasureKind kind,
   for (guint i = kind + 1; !self->entry->is_reading && i < SAFEGUARD_MEASURE_N
                            && safeguard_measure_entries[i].is_reading;
        i++)
-    g_ptr_array_add (readings,
-                     safeguard_measure_new ((SafeguardMeasureKind)i, group, year, tally, NULL));
+    g_ptr_array_add (readings, safeguard_measure_new ((SafeguardMeasureKind)i,
+                                                      safeguard_measure_entries[i].name, group,
+                                                      year, tally, NULL));
   self->readings = safeguard_list_new_take (SAFEGUARD_TYPE_MEASURE, readings);
   self->figures = list_figures (kind, published);
 
@@ -171,8 +177,8 @@ safeguard_measure_get_id (SafeguardMeasure *self)
  * safeguard_measure_get_name:
  * @self: a measure
  *
- * Gets the measure's display name. For an alternative reading, the name describes the counting
- * method.
+ * Gets the measure's display name, with the time limit that it was counted to, if it has one. For
+ * an alternative reading, the name describes the counting method.
  *
  * Returns: (transfer none): the name
  *
@@ -183,7 +189,7 @@ safeguard_measure_get_name (SafeguardMeasure *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_MEASURE (self), NULL);
 
-  return self->entry->name;
+  return self->name != NULL ? self->name : self->entry->name;
 }
 
 /**
