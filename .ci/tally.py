@@ -2,12 +2,13 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Counts what Meson's own test logs say, in one closing line.
 
-Usage: tally.py TESTLOG.JSON...
+Usage: tally.py [--slowest] TESTLOG.JSON...
 
 What is counted is the Meson test: one program, however many cases it runs
 inside. A program that ran no case at all counts as skipped only when it said
 so itself. What a failed one printed is told again at the end, where it is
 looked for. Exits 1 when anything failed, or when nothing passed.
+With --slowest, the ten slowest tests are listed just above the closing line.
 """
 import json
 import os
@@ -37,9 +38,18 @@ def last_words(test, most=40):
     return [f'  {line}' for line in lines[-most:]]
 
 
-def main(paths):
+def print_slowest(tests, most=10):
+    slowest = sorted((test for test in tests if 'duration' in test), key=lambda test: -test['duration'])[:most]
+    if slowest:
+        print('The slowest tests:')
+        for test in slowest:
+            print(f'{test["duration"]:7.1f} s  {test["name"].rpartition(" / ")[2]}')
+
+
+def main(arguments):
+    tests = list(results(path for path in arguments if path != '--slowest'))
     passed = failed = skipped = 0
-    for test in results(paths):
+    for test in tests:
         name, result = test['name'], test['result']
         if result in PASSED:
             passed += 1
@@ -49,6 +59,8 @@ def main(paths):
         else:
             failed += 1
             print(f'{result.lower()}: {name}', *last_words(test), sep='\n')
+    if '--slowest' in arguments:
+        print_slowest(tests)
     print(f'{passed} passed, {failed} failed, {skipped} skipped')
     return 1 if failed or not passed else 0
 

@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """CI and the release check run every step, report any failure, and end with the tally. ./run is a stand-in."""
+import json
 import os
 import pathlib
 import re
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 
@@ -45,6 +47,16 @@ class CiTest(unittest.TestCase):
 
     def calls(self):
         return (self.clone / 'calls.txt').read_text().splitlines()
+
+    def test_the_slowest_tests_come_before_the_tally(self):
+        log = self.clone / 'testlog.json'
+        log.write_text(''.join(json.dumps({'name': f'libsafeguard:unit / t{n}', 'result': 'OK', 'duration': n}) + '\n'
+                               for n in (3, 12, 1, 9, 100, 5, 7, 2, 11, 4, 8, 6)))
+        _heading, *rows, last = subprocess.check_output([sys.executable, ROOT / '.ci/tally.py', '--slowest', log],
+                                                        text=True).splitlines()
+        self.assertEqual([row.split() for row in rows],
+                         [[f'{n}.0', 's', f't{n}'] for n in (100, 12, 11, 9, 8, 7, 6, 5, 4, 3)])
+        self.assertEqual(last, '12 passed, 0 failed, 0 skipped')
 
     def test_the_tally_counts_every_step(self):
         for script, steps in STEPS.items():

@@ -158,7 +158,7 @@ class RunTest(unittest.TestCase):
     def test_a_package_installed_later_adds_its_test(self):
         self.call('./run build')
         self.assertIn('2 passed, 0 failed', self.call('./run test-all'))
-        self.assertIn('1 passed, 0 failed', self.call('./run test'))
+        self.assertRegex(self.call('./run test'), r'slowest tests:\n +[\d.]+ s .*\n1 passed, 0 failed.*\n$')
 
     def test_the_short_suite_installs_no_server_or_browser(self):
         self.call('./run test')
