@@ -5,7 +5,7 @@ Usage: check_links.py SOURCE-ROOT
 
 Links lead to files and headings of the tree, not to what is built of them. A function or a type goes by
 its C name, `safeguard_door_answer()` or `SafeguardDoor`; doc/pages.py makes links of those in the manual.
-CONTRIBUTING.md may name private ones.
+CONTRIBUTING.md and ARCHITECTURE.md may name private ones.
 Every page under doc/ is listed in doc/README.md and in doc/meson.build.
 """
 import re
@@ -17,6 +17,7 @@ _FENCED = re.compile(r'^```.*?^```$', re.M | re.S)
 _LINK = re.compile(r'\]\((?P<target>[^)\s#]*)(?:#(?P<anchor>[^)\s]*))?\)')
 _REFERENCE = re.compile(r'\[\w+@[\w.:]+\]')
 _NAME = re.compile(r'`(safeguard_\w+)\(\)`|`(Safeguard[A-Z]\w*)`')
+_FOR_MAINTAINERS = ('ARCHITECTURE.md', 'CONTRIBUTING.md')
 
 
 def anchors_of(text):
@@ -66,7 +67,7 @@ def main(argument):
                        for folder in ('include', 'src'))
     pages = [*sorted(root.glob('*.md')), *house.files(root, '.md')]
     complaints = [f'{path.relative_to(root)}: {complaint}' for path in pages
-                  for complaint in about_page(path, public + private if path.name == 'CONTRIBUTING.md' else public)]
+                  for complaint in about_page(path, public + private if path.name in _FOR_MAINTAINERS else public)]
     house.finish([*complaints, *about_lists(root)], len(pages), 'pages')
 
 

@@ -7,6 +7,7 @@ import textwrap
 import unittest
 import xml.etree.ElementTree as ElementTree
 
+import check_code_names
 import check_codes
 import check_constants
 import check_enums
@@ -190,6 +191,40 @@ class Enums(unittest.TestCase):
                 ({name}, {name}, {name: 'in-kind'}, 0), (set(), {name}, {name: 'in-kind'}, 0), ({name}, set(), {}, 1),
                 ({name}, {name}, {}, 1), ({name}, {name}, {name: 'received'}, 1)):
             self.assertEqual(len(list(check_constants.compare(released, declared, introspected))), n_problems)
+
+
+class CodeNames(unittest.TestCase):
+    def setUp(self):
+        root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for name, text in (('area/safeguard-plan.c', 'struct _SafeguardPlan\n{\n};\nvoid\nsafeguard_plan_add (void)\n'),
+                           ('diary/safeguard-task.c', '/* safeguard_plan_rank() and SafeguardTask have gone. */\n')):
+            (root / 'src' / name).parent.mkdir(parents=True)
+            (root / 'src' / name).write_text(text)
+        self.sources = check_code_names.Sources(root)
+
+    def check(self, line):
+        return list(check_code_names.check_line(line, self.sources))
+
+    def test_names_that_exist(self):
+        for line in ('`SafeguardPlan` in `safeguard-plan.c`, `src/area` and `src/kinds/NAME`',
+                     '| Add it | `safeguard_plan_add()` | `src/area/safeguard-plan.c` |',
+                     '| 6 | `area` | records | `SafeguardPlan` | `safeguard-plan.c` |'):
+            self.assertEqual(self.check(line), [], line)
+
+    def test_a_stale_name_is_reported_with_what_to_use(self):
+        for line, use in (('`src/area/safeguard-plans.c`', 'src/area/safeguard-plan.c'),
+                          ('`safeguard-tasks.c`', 'safeguard-task.c'),
+                          ('`safeguard_plan_rank()`', 'safeguard_plan_add'),
+                          ('`SafeguardTask`', 'SafeguardPlan'),
+                          ('| Add it | `safeguard_plan_add()` | `src/diary/safeguard-task.c` |', 'safeguard-plan.c'),
+                          ('| 6 | `area` | records | `SafeguardPlan` | `safeguard-task.c` |', 'not in src/area')):
+            [problem] = self.check(line)
+            self.assertTrue(problem.endswith(use), problem)
+
+    def test_each_module_has_its_tier(self):
+        row = '| 7 | `tools/year` | the year | `SafeguardYear` | `safeguard-year.c` |'
+        for tiers, n_problems in ({'year': 7}, 0), ({'year': 6}, 1), ({'year': 7, 'door': 8}, 1), ({}, 1):
+            self.assertEqual(len(list(check_code_names.check_tiers(row, tiers))), n_problems, tiers)
 
 
 class Links(unittest.TestCase):
