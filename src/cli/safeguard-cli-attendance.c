@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "safeguard-cli-first-private.h"
+#include "safeguard-cli-stored-private.h"
 
 static char *
 per_cent (JsonObject *object, const char *name)
@@ -135,6 +136,10 @@ print_attendance (SafeguardCommand *command, JsonObject *answer, SafeguardPage *
 static int
 run_attendance (SafeguardCommand *command)
 {
+  if (safeguard_command_reject_stored (
+          command, "For attendance at stored meetings, run 'safeguard year FOLDER --area AREA "
+                   "--attendance'. For one record, run 'safeguard show FILE --tables'."))
+    return SAFEGUARD_EXIT_REFUSED;
   command->picture_is_public = TRUE;
 
   return safeguard_command_ask_record (command, print_attendance);

@@ -80,6 +80,8 @@ void safeguard_cli_fit_schemas (JsonObject *described, JsonObject *answer);
 /* The part of @field that has the choices, under "oneOf". (transfer none) */
 JsonObject *safeguard_cli_get_choices (JsonObject *field);
 const char *safeguard_cli_get_choice_id (JsonObject *choice);
+/* Whether the field is an amount, which is stored in pence. */
+gboolean safeguard_cli_takes_pounds (const char *field);
 /* Asks how @task turned out, and chooses that outcome. Returns FALSE if the user stops. */
 gboolean safeguard_cli_ask_for_outcome (JsonObject *answer, JsonObject *task);
 /* Asks for the fields that complete @task, and saves them. Returns NULL if the user stops. */

@@ -74,6 +74,21 @@ nearest_option (GArray *entries, const char *name)
   return g_strdup (safeguard_nearest (name, (const char *const *)names->pdata));
 }
 
+/* What to do instead of using --@name, which only other commands have. */
+static const char *
+advise_other_option (const SafeguardCliVerb *verb, const char *name)
+{
+  if (!g_str_equal (name, "on") && !g_str_equal (name, "at"))
+    return "Remove the option.";
+  if (g_str_equal (verb->name, "add") || g_str_equal (verb->name, "correct"))
+    return "To say when the event happened, give the field at=DATE.";
+  if (has_option (verb, "at"))
+    return "To choose the date, use --at.";
+
+  return has_option (verb, "on") ? "To choose the date of the rules, use --on."
+                                 : "Remove the option.";
+}
+
 /* Says what is wrong with a command line that the parser refused with @error. */
 static int
 refuse_options (SafeguardCommand *self,
@@ -94,10 +109,8 @@ refuse_options (SafeguardCommand *self,
 
   for (guint i = 0; verbs[i] != NULL; i++)
     if (has_option (verbs[i], name))
-      return safeguard_command_misuse (self,
-                                       "this command does not take --%s\n"
-                                       "Remove the option.",
-                                       name);
+      return safeguard_command_misuse (self, "this command does not take --%s\n%s", name,
+                                       advise_other_option (self->verb, name));
 
   g_autofree char *nearest = nearest_option (entries, name);
   if (nearest != NULL)

@@ -181,20 +181,32 @@ const SafeguardCliVerb safeguard_cli_fund_import = {
     .ask = "fund-import",
     .arguments = "FILE",
     .summary = "turn a bank's or finance system's extract into fund events",
-    .details = "FILE is the extract, in CSV. The mapping says what each column contains and\n"
-               "which kind of event each row is. The events are printed on standard output, one\n"
-               "per line, ready to append to the fund.\n\n"
-               "Rejected rows are reported on standard error with their line numbers, and the\n"
-               "exit status is 1. The other rows are still imported.\n\n"
-               "With --fund, rows that are already in the fund are skipped. --append does the\n"
-               "same, and also adds the new events to that file (all of them or none). --at is\n"
-               "saved as the time when the events were recorded.\n\n"
-               "The fund can be a stored record, which names its own area. A record takes an\n"
-               "extract only if no row is rejected. With --append and without --json, you can\n"
-               "give several extracts.\n\n"
-               "Examples:\n"
-               "  safeguard fund import --policy stockport --mapping examples/fund/bank.yaml \\\n"
-               "    examples/fund/april.csv >>fund.jsonl",
+    .details
+    = "FILE is the extract, in CSV. The mapping says what each column contains and\n"
+      "which kind of event each row is. The events are printed on standard output, one\n"
+      "per line, ready to append to the fund. A small mapping, in YAML:\n"
+      "  safeguard-mapping: 1\n"
+      "  source: ledger\n"
+      "  columns: {date: Posting date, reference: Journal, code: Account code, amount: Amount}\n"
+      "  identity: [date, reference, code]\n"
+      "  date-format: DD/MM/YYYY\n"
+      "  money-in: negative\n"
+      "  rules:\n"
+      "    - {when: {code: 9100}, then: {type: received, from: police}}\n"
+      "    - {when: {code: 1000}, then: {type: spent, heading: staffing}}\n"
+      "Under 'columns', give your own headings. The amount and the columns under\n"
+      "'identity' identify a row. The first rule that matches a row applies.\n\n"
+      "Rejected rows are reported on standard error with their line numbers, and the\n"
+      "exit status is 1. The other rows are still imported.\n\n"
+      "With --fund, rows that are already in the fund are skipped. --append does the\n"
+      "same, and also adds the new events to that file (all of them or none). --at is\n"
+      "saved as the time when the events were recorded.\n\n"
+      "The fund can be a stored record, which names its own area. A record takes an\n"
+      "extract only if no row is rejected. With --append and without --json, you can\n"
+      "give several extracts.\n\n"
+      "Examples:\n"
+      "  safeguard fund import --policy stockport --mapping examples/fund/bank.yaml \\\n"
+      "    examples/fund/april.csv >>fund.jsonl",
     .options = {safeguard_cli_policy_options, safeguard_cli_on_options, safeguard_cli_at_options,
                 safeguard_cli_packs_options, safeguard_cli_json_options, option_entries,
                 safeguard_cli_fund_options, safeguard_cli_fund_force_options},

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-fund-private.h"
+#include "safeguard-cli-stored-private.h"
 
 static struct
 {
@@ -117,6 +118,11 @@ run (SafeguardCommand *command)
     return safeguard_command_misuse (command, "FILE or --policy is missing\n"
                                               "Give a file with the total, or use --policy AREA "
                                               "for the amounts in that area's documents.");
+  if (safeguard_command_reject_stored (
+          command, "To divide a total between the partners in a stored fund, run 'safeguard fund "
+                   "budget FILE --total POUNDS'. For what each has paid, run 'safeguard show FILE "
+                   "--tables'."))
+    return SAFEGUARD_EXIT_REFUSED;
   if (against != NULL && year == NULL)
     return safeguard_command_misuse (
         command, "--against needs --year\n"

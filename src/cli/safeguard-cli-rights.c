@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-private.h"
+#include "safeguard-cli-stored-private.h"
 
 /* The commands `may` and `decisions`. */
 
@@ -128,6 +129,11 @@ print_decisions (SafeguardCommand *command, JsonObject *answer, SafeguardPage *p
 static int
 run_decisions (SafeguardCommand *command)
 {
+  if (safeguard_command_reject_stored (
+          command, "For the decisions in stored meetings, run 'safeguard year FOLDER --area AREA "
+                   "--decisions'. For one record, run 'safeguard show FILE --tables'."))
+    return SAFEGUARD_EXIT_REFUSED;
+
   return safeguard_command_ask_record (command, print_decisions);
 }
 

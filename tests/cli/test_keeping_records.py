@@ -241,7 +241,7 @@ class Numbers(RecordTest):
         self.new('fund', 'pledged from=police pence=£2,000', 'contribution-requested from=police')
         last_lines = [self.text('add', 'r.json', self.number_of('received')[0], 'pence=£1,000').splitlines()[-1]
                       for _ in range(2)]
-        self.assertEqual(last_lines[0], 'Added e3. The task is still open.')
+        self.assertRegex(last_lines[0], r"^Added e3\. The task is still open\. Stored as 'received'\.")
         self.assertRegex(last_lines[1], '^Added e4: ')
 
     def test_every_note_to_review_is_offered(self):

@@ -191,7 +191,7 @@ class Levels(CommandTest):
         shown = self.text('assess', '--policy', HULL, '--at', '2026-12-24T10:00', '-',
                           given=b'{"present": ["additional-need"]}').splitlines()
         self.assertLessEqual(len(shown), 25)
-        self.assertRegex([line for line in shown if line.startswith(('  ? ', '    '))][-1], r'\?$')
+        self.assertRegex([line for line in shown if line.startswith(('  ? ', '    '))][-1], r'\[[a-z-]+\]$')
 
     def test_policy_show_prints_the_criteria(self):
         for area, words in (('kent', 'Needs are complex or multiple'), ('leeds', 'Services for every child'),

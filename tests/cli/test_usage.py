@@ -100,7 +100,7 @@ class UsageTest(CommandTest):
             self.assertIn(f'  {member} ', groups[heading])
             for line in groups[heading].splitlines():
                 self.assertLessEqual(len(line), 100)
-                name = re.match(r'  ([a-z-]+(?: [a-z]+)?)', line)[1]
+            for name in re.findall(r'^  ([a-z-]+(?: [a-z]+)?)', groups[heading], re.M):
                 self.assertIn(f'**{name}**', sections[heading])
 
     def test_help_of_each_verb_has_options_and_examples(self):
@@ -122,8 +122,9 @@ class UsageTest(CommandTest):
         for verb, takes in TAKES.items():
             for option in set().union(*TAKES.values()) - takes:
                 with self.subTest(verb=verb, option=option):
+                    fix = 'To choose' if option in ('--at', '--on') and takes & {'--at', '--on'} else 'Remove'
                     self.assert_misused((*verb.split(), option, 'x'),
-                                        f'safeguard {verb}: this command does not take {option} Remove', 'Usage:')
+                                        f'safeguard {verb}: this command does not take {option} {fix}', 'Usage:')
 
     def test_help_of_the_policy_verbs(self):
         for arguments in (('policy', '--help'), ('policy', '-h'), ('help', 'policy')):

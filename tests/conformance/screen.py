@@ -26,5 +26,7 @@ def draw(answer):
     lines += [f'  {label:<15} {text}' for label, text in rows(summary) if text]
     # An answer to a note goes on with its suggestions.
     if summary['questions'] and 'suggested' not in answer:
-        lines += ['', 'What could change this answer', *(f'  ? {question["ask"]}' for question in summary['questions'])]
+        lines += ['', 'What could change this answer']
+        lines += [f'  ? {question["ask"]}' + (f' [{question["fact"]}]' if question['fact'] else '')
+                  for question in summary['questions']]
     return '\n'.join(lines)

@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-cli-help-private.h"
+
+#define HEADING(text)
+#define SUBJECT(title, names, guide)
+#define COMMAND(name) extern const SafeguardCliVerb safeguard_cli_##name;
+#include "safeguard-cli-commands.def"
+#undef COMMAND
+#undef SUBJECT
+#undef HEADING
+
+/* A command, or the heading above some commands. Only a subject has @names and @guide. */
+typedef struct
+{
+  const SafeguardCliVerb *verb;
+  const char *title, *names, *guide;
+} Entry;
+
+static const Entry entries[] = {
+#define HEADING(text) {NULL, text},
+#define SUBJECT(title, names, guide) {NULL, title, names, guide},
+#define COMMAND(name) {&safeguard_cli_##name},
+#include "safeguard-cli-commands.def"
+#undef COMMAND
+#undef SUBJECT
+#undef HEADING
+};
+
+static void
+print_verb (FILE *stream, const SafeguardCliVerb *verb)
+{
+  g_autofree char *line = g_strdup_printf ("%s %s", verb->name, verb->arguments);
+
+  fprintf (stream, "  %-30s  %s\n", line, verb->summary);
+}
+
+/* Prints the heading at @position and its commands. */
+static void
+print_section (FILE *stream, guint position)
+{
+  fprintf (stream, "%s:\n", entries[position].title);
+  if (entries[position].guide != NULL)
+    fprintf (stream, "%s  Other commands:\n", entries[position].guide);
+  for (guint i = position + 1; i < G_N_ELEMENTS (entries) && entries[i].verb != NULL; i++)
+    print_verb (stream, entries[i].verb);
+}
+
+static void
+print_main_verbs (FILE *stream)
+{
+  static const SafeguardCliVerb *const main_verbs[]
+      = {&safeguard_cli_new,     &safeguard_cli_add,      &safeguard_cli_correct,
+         &safeguard_cli_show,    &safeguard_cli_document, &safeguard_cli_assess,
+         &safeguard_cli_due,     &safeguard_cli_search,   &safeguard_cli_year,
+         &safeguard_cli_caseload};
+
+  fputc ('\n', stream);
+  for (guint i = 0; i < G_N_ELEMENTS (main_verbs); i++)
+    print_verb (stream, main_verbs[i]);
+  fputs ("\nRun safeguard help --all for the other commands, or help thresholds, governance, "
+         "reviews,\nescalation or fund for one subject.\n",
+         stream);
+}
+
+static void
+print_all_verbs (FILE *stream)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
+    if (entries[i].verb == NULL)
+      {
+        fputc ('\n', stream);
+        print_section (stream, i);
+      }
+  fputs ("\nFILE is usually JSON or YAML. Use - for standard input.\n\n"
+         "Exit status:\n"
+         "  0  The command gave an answer, whatever the answer says.\n"
+         "  1  The input was rejected, or the answer could not be written.\n"
+         "  2  The command line was not understood.\n\n",
+         stream);
+}
+
+int
+safeguard_cli_print_usage (FILE *stream, gboolean lists_all)
+{
+  fputs ("Usage: safeguard COMMAND [OPTIONS] [FILE]\n\n"
+         "Applies published child safeguarding arrangements to a case. Each answer gives its "
+         "reasons,\n"
+         "its sources and what is not known. It does not replace a professional's judgement.\n",
+         stream);
+  if (lists_all)
+    print_all_verbs (stream);
+  else
+    print_main_verbs (stream);
+  fputs ("Run safeguard help COMMAND for options and examples, or safeguard --version for the "
+         "version.\n\n"
+         "Examples:\n"
+         "  safeguard new incident r1.json --area leeds\n"
+         "  safeguard add r1.json authority-aware at=yesterday\n"
+         "  safeguard due 'rapid review' today\n",
+         stream);
+
+  return stream == stdout ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_MISUSED;
+}
+
+int
+safeguard_cli_print_family (const char *word)
+{
+  g_autofree char *start = g_strconcat (word, " ", NULL);
+
+  printf ("Usage: safeguard %s COMMAND [OPTIONS]\n\n", word);
+  for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
+    if (entries[i].verb != NULL && g_str_has_prefix (entries[i].verb->name, start))
+      print_verb (stdout, entries[i].verb);
+  printf ("\nRun safeguard help %s COMMAND for options and examples.\n", word);
+
+  return SAFEGUARD_EXIT_ANSWERED;
+}
+
+static gboolean
+is_called (const Entry *subject, const char *name)
+{
+  g_auto (GStrv) names = g_strsplit (subject->names, " ", -1);
+
+  return g_strv_contains ((const char *const *)names, name);
+}
+
+gboolean
+safeguard_cli_print_subject (char **words, guint n_words)
+{
+  g_autoptr (GString) name = g_string_new (words[0]);
+
+  for (guint i = 1; i < n_words; i++)
+    g_string_append_printf (name, " %s", words[i]);
+  g_strdelimit (g_string_ascii_down (name)->str, " ", '-');
+  for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
+    if (entries[i].names != NULL && is_called (&entries[i], name->str))
+      {
+        print_section (stdout, i);
+        puts ("\nRun safeguard add FILE --list for the events that you can add next.\n"
+              "Run safeguard help COMMAND for options and examples.");
+        return TRUE;
+      }
+
+  return FALSE;
+}
