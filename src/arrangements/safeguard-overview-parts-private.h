@@ -24,7 +24,8 @@ typedef struct
   SafeguardLayers *layers;
   SafeguardGovernance *governance; /* or NULL */
   SafeguardTimescales *timescales;
-  GHashTable *shown; /* the ids of the timescales that have a line */
+  GHashTable *shown;          /* the ids of the timescales that have a line */
+  gboolean has_own_timescale; /* in the current section */
 } SafeguardOverviewMaker;
 
 /* The item at @position in a list of SafeguardPolicyItem, or NULL after the last. */
@@ -47,10 +48,13 @@ void safeguard_overview_add_sentence (SafeguardOverviewMaker *self,
 
 void safeguard_overview_add_levels (SafeguardOverviewMaker *self);
 void safeguard_overview_add_groups (SafeguardOverviewMaker *self);
+void safeguard_overview_add_risks (SafeguardOverviewMaker *self);
 void safeguard_overview_add_fund (SafeguardOverviewMaker *self);
 
 /* --- safeguard-overview-timescales.c */
 
+/* Ends a section. If it has any of the area's own timescales, says that they run in a @kind. */
+void safeguard_overview_name_record (SafeguardOverviewMaker *self, const char *kind);
 void safeguard_overview_add_meetings (SafeguardOverviewMaker *self,
                                       const SafeguardPolicyItemParts *group);
 void safeguard_overview_add_reviews (SafeguardOverviewMaker *self);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The overview's lines about the levels of need, the groups and the fund. */
+/* The overview's lines about the levels of need, the groups, risks and the fund. */
 #include "safeguard-overview-parts-private.h"
 
 #include <string.h>
@@ -7,6 +7,7 @@
 #include "safeguard-division-private.h"
 #include "safeguard-governance-private.h"
 #include "safeguard-join-private.h"
+#include "safeguard-risk-ranges-private.h"
 
 typedef SafeguardOverviewMaker Maker;
 typedef SafeguardPolicyItemParts Item;
@@ -185,6 +186,34 @@ safeguard_overview_add_groups (Maker *self)
     for (guint i = 0; (item = safeguard_overview_get_item (self->rules->bodies, i)) != NULL; i++)
       if ((item->basis == SAFEGUARD_BASIS_MODEL) == is_suggested)
         add_group (self, item);
+  safeguard_overview_name_record (self, "partnership");
+}
+
+/* --- risks */
+
+void
+safeguard_overview_add_risks (Maker *self)
+{
+  const SafeguardAssuranceRules *rules
+      = self->governance != NULL ? safeguard_governance_peek_assurance (self->governance) : NULL;
+
+  if (rules == NULL || rules->risks.table == NULL)
+    return;
+
+  g_autoptr (GArray) ranges = safeguard_risk_ranges_list (rules);
+
+  safeguard_overview_begin_section (self, "risks", "Risks");
+  for (guint i = 0; i < ranges->len; i++)
+    {
+      const SafeguardRiskRange *range = &g_array_index (ranges, SafeguardRiskRange, i);
+      g_autofree char *scores = safeguard_risk_range_say_scores (range);
+      g_autofree char *label = g_strconcat ("A score of ", scores, NULL);
+      g_autofree char *handling = safeguard_risk_range_say_handling (range, rules);
+
+      safeguard_overview_begin_rule (self, range->row->id, label);
+      safeguard_overview_add_sentence (self, safeguard_citations_find_whose (range->row->citations),
+                                       "the risk %s", handling);
+    }
 }
 
 /* --- the fund */

@@ -7,6 +7,7 @@
 #include "safeguard-procedure-private.h"
 #include "safeguard-stage-event-private.h"
 #include "safeguard-timescale-source-private.h"
+#include "safeguard-timescale-records-private.h"
 
 typedef SafeguardOverviewMaker Maker;
 typedef SafeguardPolicyItemParts Item;
@@ -28,6 +29,23 @@ static SafeguardWhose
 find_whose (const Rule *rule)
 {
   return safeguard_citations_find_whose (safeguard_timescale_rule_get_source (rule)->citations);
+}
+
+static void
+mark_shown (Maker *self, const Rule *rule)
+{
+  g_hash_table_add (self->shown, rule->id);
+  self->has_own_timescale |= find_whose (rule) == SAFEGUARD_WHOSE_OWN;
+}
+
+void
+safeguard_overview_name_record (Maker *self, const char *kind)
+{
+  if (!self->has_own_timescale)
+    return;
+  safeguard_overview_begin_rule (self, "record", "Record");
+  safeguard_overview_add_sentence (self, SAFEGUARD_WHOSE_NONE,
+                                   "these timescales run in a record of the kind '%s'", kind);
 }
 
 /* --- one timescale in words. @stages are those of its escalation process, or NULL */
@@ -151,7 +169,7 @@ add_time (Maker *self, const Rule *rule, const char *prefix, GListModel *stages)
 {
   g_autofree char *time = describe (self, rule, stages);
 
-  g_hash_table_add (self->shown, rule->id);
+  mark_shown (self, rule);
   safeguard_overview_add_sentence (self, find_whose (rule), "%s%s", prefix, time);
   if (rule->national != NULL)
     add_time (self, rule->national, "this also applies: ", stages);
@@ -179,7 +197,7 @@ safeguard_overview_add_meetings (Maker *self, const Item *group)
       gboolean has_interval = rule->repeats.kind == SAFEGUARD_REPEATS_EVERY;
       g_autofree char *time = has_interval ? describe_interval (rule) : describe (self, rule, NULL);
 
-      g_hash_table_add (self->shown, rule->id);
+      mark_shown (self, rule);
       if (rule->limit.unit != SAFEGUARD_UNIT_NONE)
         safeguard_overview_add_sentence (self, find_whose (rule), "meets %s%s",
                                          has_interval ? "every " : "", time);
@@ -257,6 +275,7 @@ safeguard_overview_add_reviews (Maker *self)
       for (guint j = 0; j < steps->len; j++)
         add_timescale (self, g_array_index (steps, Step, j).rule, NULL);
     }
+  safeguard_overview_name_record (self, "incident");
 }
 
 static void
@@ -279,7 +298,7 @@ add_stage_limit (Maker *self, const Rule *rule, GListModel *stages)
 
   g_autofree char *start = name_start (self, rule, stages);
 
-  g_hash_table_add (self->shown, rule->id);
+  mark_shown (self, rule);
   safeguard_overview_add_sentence (self, find_whose (rule), "%sthe same day that %s", prefix->str,
                                    start);
 }
@@ -321,6 +340,7 @@ add_process (Maker *self, const Item *process)
     for (guint j = 0;
          (rule = get_rule (self, safeguard_overview_get_item (process->stages, i), j)) != NULL; j++)
       add_timescale (self, rule, process->stages);
+  safeguard_overview_name_record (self, "dispute");
 }
 
 void
@@ -344,6 +364,7 @@ safeguard_overview_add_duties (Maker *self)
   for (guint i = 0; (item = safeguard_overview_get_item (self->rules->duties, i)) != NULL; i++)
     if (get_rule (self, item, 0) != NULL)
       add_timescale (self, get_rule (self, item, 0), NULL);
+  safeguard_overview_name_record (self, "partnership");
   if (begins == NULL)
     return;
 
@@ -357,12 +378,27 @@ safeguard_overview_add_duties (Maker *self)
 void
 safeguard_overview_add_other_timescales (Maker *self)
 {
+  g_auto (SafeguardTimescaleRecords) records
+      = safeguard_timescale_records_make (self->rules->policy);
+
   safeguard_overview_begin_section (self, "timescales", "Other timescales");
   for (guint i = 0; i < safeguard_timescales_get_n (self->timescales); i++)
     {
       const Rule *rule = safeguard_timescales_peek_nth (self->timescales, i);
 
-      if (safeguard_pack_is_overlay (rule->pack) && find_whose (rule) == SAFEGUARD_WHOSE_OWN)
-        add_timescale (self, rule, NULL);
+      if (!safeguard_pack_is_overlay (rule->pack) || find_whose (rule) != SAFEGUARD_WHOSE_OWN
+          || g_hash_table_contains (self->shown, rule->id))
+        continue;
+
+      const char *kind = safeguard_timescale_records_find_kind (&records, rule->id);
+
+      add_timescale (self, rule, NULL);
+      if (kind == NULL)
+        safeguard_overview_add_sentence (self, SAFEGUARD_WHOSE_OWN,
+                                         "it is not on any record's checklist");
+      else
+        safeguard_overview_add_sentence (
+            self, SAFEGUARD_WHOSE_OWN, "it runs in a record of the kind '%s'%s", kind,
+            g_str_equal (kind, "concern") ? ", which is a child's case" : "");
     }
 }

@@ -103,6 +103,7 @@ safeguard_overview_begin_section (SafeguardOverviewMaker *self, const char *id, 
 
   g_array_set_clear_func (section.lines, clear_line);
   g_array_append_val (self->out->sections, section);
+  self->has_own_timescale = FALSE;
 }
 
 void
@@ -192,6 +193,7 @@ safeguard_overview_new (SafeguardArrangements *arrangements)
   g_array_set_clear_func (self->sections, clear_section);
   safeguard_overview_add_levels (&maker);
   safeguard_overview_add_groups (&maker);
+  safeguard_overview_add_risks (&maker);
   safeguard_overview_add_reviews (&maker);
   safeguard_overview_add_escalation (&maker);
   safeguard_overview_add_fund (&maker);
@@ -285,8 +287,8 @@ safeguard_overview_add_to_paper (const SafeguardOverview *self, SafeguardPaper *
  * safeguard_arrangements_to_text:
  * @self: the arrangements
  *
- * Describes the levels, groups, reviews, escalation, fund and recurring duties in about two pages.
- * Each line says whose rule it is. The wording is for people, and may change.
+ * Describes the levels, groups, risks, reviews, escalation, fund and recurring duties in about two
+ * pages. Each line says whose rule it is. The wording is for people, and may change.
  *
  * Returns: (transfer full): the text, with one rule per line
  *

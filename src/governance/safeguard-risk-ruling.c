@@ -9,6 +9,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-stance-private.h"
 #include "safeguard-whole-number-private.h"
+#include "safeguard-risk-ranges-private.h"
 
 /**
  * SafeguardRiskRuling:
@@ -265,38 +266,14 @@ find_row (const SafeguardAssuranceRules *rules, gint64 score)
   return row >= 0 ? g_ptr_array_index (rules->risks.rows, (guint)row) : NULL;
 }
 
-/* @last is -1 if there is no upper limit. */
-static void
-append_range (GString *text,
-              const SafeguardAssuranceRules *rules,
-              const SafeguardRiskRow *row,
-              gint64 first,
-              gint64 last)
-{
-  g_string_append_printf (text, "%s%" G_GINT64_FORMAT,
-                          text->len == 0 ? "a risk scored " : ", and one scored ", first);
-  if (last < 0)
-    g_string_append (text, " or more");
-  else if (last > first)
-    g_string_append_printf (text, " to %" G_GINT64_FORMAT, last);
-  if (row->escalated)
-    g_string_append_printf (text, " is escalated to %s",
-                            safeguard_assurance_rules_body_name (rules, row->to));
-  else
-    g_string_append (text, " stays with its group");
-}
-
-/* "a risk scored 0 to 11 stays with its group, and one scored 12 or more goes to the executive".
- * NULL if no score is decided. */
-static char *
-describe_ranges (const SafeguardAssuranceRules *rules)
+GArray *
+safeguard_risk_ranges_list (const SafeguardAssuranceRules *rules)
 {
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (FALSE);
   g_autoptr (GArray) rows = safeguard_layers_collect (rules->layers, "governance.risks.rows", log);
   g_autoptr (GArray) scores = g_array_new (FALSE, FALSE, sizeof (gint64));
-  GString *text = g_string_new (NULL);
-  const SafeguardRiskRow *row = find_row (rules, 0);
-  gint64 first = 0;
+  GArray *ranges = g_array_new (FALSE, FALSE, sizeof (SafeguardRiskRange));
+  SafeguardRiskRange range = {find_row (rules, 0), 0, -1};
 
   for (guint i = 0; i < rows->len; i++)
     add_boundaries (g_array_index (rows, SafeguardRule, i).node, scores);
@@ -306,15 +283,54 @@ describe_ranges (const SafeguardAssuranceRules *rules)
       gint64 score = g_array_index (scores, gint64, i);
       const SafeguardRiskRow *next = find_row (rules, score);
 
-      if (next == row)
+      if (next == range.row)
         continue;
-      if (row != NULL)
-        append_range (text, rules, row, first, score - 1);
-      row = next;
-      first = score;
+      range.last = score - 1;
+      if (range.row != NULL)
+        g_array_append_val (ranges, range);
+      range = (SafeguardRiskRange){next, score, -1};
     }
-  if (row != NULL)
-    append_range (text, rules, row, first, -1);
+  if (range.row != NULL)
+    g_array_append_val (ranges, range);
+
+  return ranges;
+}
+
+char *
+safeguard_risk_range_say_scores (const SafeguardRiskRange *self)
+{
+  if (self->last > self->first)
+    return g_strdup_printf ("%" G_GINT64_FORMAT " to %" G_GINT64_FORMAT, self->first, self->last);
+
+  return g_strdup_printf ("%" G_GINT64_FORMAT "%s", self->first, self->last < 0 ? " or more" : "");
+}
+
+char *
+safeguard_risk_range_say_handling (const SafeguardRiskRange *self,
+                                   const SafeguardAssuranceRules *rules)
+{
+  return self->row->escalated ? g_strdup_printf (
+             "is escalated to %s", safeguard_assurance_rules_body_name (rules, self->row->to))
+                              : g_strdup ("stays with its group");
+}
+
+/* "a risk scored 0 to 11 stays with its group, and one scored 12 or more goes to the executive".
+ * NULL if no score is decided. */
+static char *
+describe_ranges (const SafeguardAssuranceRules *rules)
+{
+  g_autoptr (GArray) ranges = safeguard_risk_ranges_list (rules);
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < ranges->len; i++)
+    {
+      const SafeguardRiskRange *range = &g_array_index (ranges, SafeguardRiskRange, i);
+      g_autofree char *scores = safeguard_risk_range_say_scores (range);
+      g_autofree char *handling = safeguard_risk_range_say_handling (range, rules);
+
+      g_string_append_printf (text, "%s scored %s %s", i == 0 ? "a risk" : ", and one", scores,
+                              handling);
+    }
 
   return g_string_free (text, text->len == 0);
 }

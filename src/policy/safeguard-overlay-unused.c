@@ -4,14 +4,12 @@
 
 #include "safeguard-additions-private.h"
 #include "safeguard-duties-ruling-private.h"
-#include "safeguard-overlay-risks-private.h"
 #include "safeguard-policy-processes-private.h"
 #include "safeguard-procedure-private.h"
-#include "safeguard-record-names-private.h"
+#include "safeguard-reporter-private.h"
 #include "safeguard-stage-event-private.h"
+#include "safeguard-timescale-records-private.h"
 
-#define ADD_STAGE                                                                                  \
-  "Add the stage of the review or process that it belongs to, such as 'stage: rapid-review'."
 #define ENTER_DUE_DATE "Give each contribution's date in the fund's record, with the event 'due'."
 #define ENTER_EXTRA                                                                                \
   "If a partner makes up an overspend, record the extra promise and payment in the fund."
@@ -20,8 +18,7 @@ typedef struct
 {
   SafeguardPolicy *policy;
   const SafeguardLayers *layers;
-  GPtrArray *procedures;
-  GPtrArray *duties; /* the timescales on the partnership's own checklist */
+  const SafeguardTimescaleRecords *records;
   SafeguardIssueLog *log;
 } Check;
 
@@ -80,121 +77,22 @@ check_process (Check *self, const SafeguardNode *written, const char *id)
 static gboolean
 is_in_a_stage (Check *self, const char *id)
 {
-  for (guint i = 0; i < self->procedures->len; i++)
-    for (guint j = 0; j < safeguard_procedure_get_n_stages (self->procedures->pdata[i]); j++)
-      {
-        const GArray *clocks
-            = safeguard_procedure_get_stage (self->procedures->pdata[i], j)->clocks;
-
-        for (guint k = 0; k < clocks->len; k++)
-          if (g_str_equal (g_array_index (clocks, const char *, k), id))
-            return TRUE;
-      }
-
-  return FALSE;
+  return safeguard_timescale_records_find_procedure (self->records, id) != NULL;
 }
 
-static gboolean
-names_timescale (const SafeguardNode *node, const char *id, gboolean is_clock)
+/* An overlay may invent a starting event, but its author may have had another record in mind. */
+static void
+check_own_start (Check *self, const SafeguardNode *written, const SafeguardTimescaleRule *rule)
 {
-  static const char *const keys[] = {"clock", "clocks", "meets", NULL};
+  const char *event = safeguard_timescale_records_find_own_start (self->records, rule);
 
-  if (node->kind == SAFEGUARD_NODE_SCALAR)
-    return is_clock && g_str_equal (node->text, id);
-  SAFEGUARD_NODE_FOREACH (child, node)
-    if (names_timescale (child, id,
-                         child->key != NULL ? g_strv_contains (keys, child->key) : is_clock))
-      return TRUE;
-
-  return FALSE;
-}
-
-/* Whether a level, a group, the fund or a step of a case has the timescale @id. */
-static gboolean
-is_named (Check *self, const char *id)
-{
-  for (guint i = 0; i < safeguard_layers_get_n_packs (self->layers); i++)
-    {
-      const SafeguardPack *pack = safeguard_layers_get_pack (self->layers, i);
-
-      if (safeguard_node_get (safeguard_pack_find (pack, "casework.steps"), id) != NULL
-          || names_timescale (safeguard_pack_get_root (pack), id, FALSE))
-        return TRUE;
-    }
-
-  return FALSE;
-}
-
-static gboolean
-is_process_event (Check *self, const char *event)
-{
-  for (guint i = 0; i < self->procedures->len; i++)
-    if (safeguard_procedure_find_act (self->procedures->pdata[i], event, NULL) != SAFEGUARD_NO_ACT)
-      return TRUE;
-
-  return safeguard_stage_event_parse (event).stage != NULL;
-}
-
-static gboolean
-is_event_of (const char *kind, const char *event)
-{
-  g_auto (GStrv) events = safeguard_record_names_list_events (kind);
-
-  return g_strv_contains ((const char *const *)events, event);
-}
-
-/* Whether the business unit records @event, in something other than a process. */
-static gboolean
-is_office_event (Check *self, const char *event)
-{
-  static const char *const kinds[] = {"meeting", "fund", "audit", "risk", "partnership"};
-  g_autofree char *path = g_strconcat ("governance.events.", event, NULL);
-
-  if (safeguard_layers_get (self->layers, path, NULL) != NULL
-      || safeguard_event_type_belongs_elsewhere (event))
-    return TRUE;
-  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
-    if (is_event_of (kinds[i], event))
-      return !is_event_of ("concern", event);
-
-  return FALSE;
-}
-
-static gboolean
-is_case_event (Check *self, const char *event)
-{
-  SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (self->policy, NULL);
-
-  return thresholds != NULL
-         && safeguard_casework_rules_has_case_event (
-             safeguard_thresholds_peek_casework (thresholds), event);
-}
-
-/* Why no checklist has @rule, as a remedy; or NULL if one does. Any timescale that starts from an
- * event of no other record is a step in a child's case. */
-static const char *
-find_why_unlisted (Check *self, const SafeguardTimescaleRule *rule)
-{
-  const char *why = NULL;
-
-  if (rule->kind != SAFEGUARD_TIMESCALE_KIND_DUTY || rule->national != NULL
-      || is_in_a_stage (self, rule->id) || g_ptr_array_find (self->duties, rule, NULL)
-      || is_named (self, rule->id))
-    return NULL;
-  if (rule->start.kind == SAFEGUARD_START_NOT_STATED)
-    return "Give the event that it 'starts' from.";
-  if (rule->start.kind == SAFEGUARD_START_DUE_OF)
-    return is_in_a_stage (self, rule->start.due_of) ? ADD_STAGE : NULL;
-  for (char **event = rule->start.events; *event != NULL; event++)
-    if (is_process_event (self, *event) && !is_case_event (self, *event))
-      why = ADD_STAGE;
-    else if (is_office_event (self, *event) && !is_case_event (self, *event))
-      why = "This event cannot start a timescale. Give the date in the record instead, or start "
-            "from the event that meets one of the partnership's regular duties.";
-    else
-      return NULL;
-
-  return why;
+  if (event != NULL)
+    warn (self, written, "timescales", rule->id,
+          g_strdup_printf ("the timescale '%.60s' runs only in a child's case, once the event "
+                           "'%.60s' is added to that case",
+                           rule->id, event),
+          "No other rule uses that event, so check its name. For work after a meeting, add an "
+          "action with a due date to the meeting's record instead.");
 }
 
 /* The national timescale runs as well as the overlay's, and waits for its own events. */
@@ -252,9 +150,9 @@ has_unknown_start (Check *self, const SafeguardTimescaleRule *rule)
   if (rule->start.kind != SAFEGUARD_START_EVENT || !is_in_a_stage (self, rule->id)
       || safeguard_stage_event_parse (rule->start.events[0]).stage != NULL)
     return FALSE;
-  for (guint i = 0; i < self->procedures->len; i++)
+  for (guint i = 0; i < self->records->procedures->len; i++)
     {
-      const SafeguardProcedure *procedure = self->procedures->pdata[i];
+      const SafeguardProcedure *procedure = self->records->procedures->pdata[i];
       int act = safeguard_procedure_find_act (procedure, rule->start.events[0], NULL);
 
       if (act != SAFEGUARD_NO_ACT
@@ -280,7 +178,7 @@ sets_contribution_date (Check *self, const SafeguardTimescaleRule *rule)
   g_autofree char *words = g_strjoin (" ", rule->id, rule->name, rule->met_by[0], NULL);
 
   for (guint i = 0; i < G_N_ELEMENTS (payments); i++)
-    if (g_ptr_array_find (self->duties, rule, NULL)
+    if (g_ptr_array_find (self->records->duties, rule, NULL)
         && g_str_match_string (payments[i], words, FALSE))
       return TRUE;
 
@@ -294,12 +192,13 @@ check_timescale (Check *self, const SafeguardNode *written, const char *id)
   const SafeguardTimescaleRule *rule
       = safeguard_timescales_find (safeguard_policy_peek_timescales (self->policy), id, NULL);
   const char *why = rule != NULL && written->kind != SAFEGUARD_NODE_SCALAR
-                        ? find_why_unlisted (self, rule)
+                        ? safeguard_timescale_records_find_remedy (self->records, rule)
                         : NULL;
 
   /* The short form can only name an existing timescale, whose stage may have been replaced. */
   if (rule == NULL
-      || (written->kind == SAFEGUARD_NODE_SCALAR && find_why_unlisted (self, rule) != NULL))
+      || (written->kind == SAFEGUARD_NODE_SCALAR
+          && safeguard_timescale_records_find_remedy (self->records, rule) != NULL))
     why = "It belongs to a stage that this area does not use. Change that stage's limit in your "
           "own list of stages instead.";
   if (rule != NULL && sets_contribution_date (self, rule))
@@ -317,12 +216,14 @@ check_timescale (Check *self, const SafeguardNode *written, const char *id)
           g_strdup_printf (
               "the timescale '%.60s' is not on the checklist of the record that starts it", id),
           why);
+  else
+    check_own_start (self, written, rule);
   if (rule != NULL)
     check_hidden_duties (self, written, rule);
   if (rule == NULL || rule->national == NULL)
     return;
   /* In a child's case, either timescale's event completes the step. */
-  if (is_in_a_stage (self, id) || g_ptr_array_find (self->duties, rule, NULL))
+  if (is_in_a_stage (self, id) || g_ptr_array_find (self->records->duties, rule, NULL))
     check_own_events (self, written, "met-by", rule, rule->met_by, rule->national->met_by);
   check_own_events (self, written, "falls-away-with", rule, rule->falls_away,
                     rule->national->falls_away);
@@ -347,6 +248,64 @@ check_duty (Check *self, const SafeguardNode *written, const char *id)
       self, written, "thresholds.duties", id,
       g_strdup_printf ("the duty '%.60s' is not on any checklist if any national duty applies", id),
       "Add a step under 'casework.steps' instead, or widen the 'when' of a national duty.");
+}
+
+/* --- conditions in a child's case */
+
+/* Our values for the fact, and any that a pack adds. Ends in NULL. (transfer container) */
+static GPtrArray *
+list_reporters (Check *self)
+{
+  const SafeguardNode *own
+      = safeguard_layers_get (self->layers, "facts." SAFEGUARD_FACT_REPORTER ".values", NULL);
+  GPtrArray *values = g_ptr_array_new ();
+  const char *value, *title;
+
+  for (guint i = 0; (value = safeguard_reporter_get_nth (i, &title)) != NULL; i++)
+    g_ptr_array_add (values, (char *)value);
+  if (own != NULL)
+    SAFEGUARD_NODE_FOREACH (child, own)
+      if (child->text != NULL
+          && !g_ptr_array_find_with_equal_func (values, child->text, g_str_equal, NULL))
+        g_ptr_array_add (values, (char *)child->text);
+  g_ptr_array_add (values, NULL);
+
+  return values;
+}
+
+static void
+check_reporter (Check *self, const SafeguardNode *node)
+{
+  g_autoptr (GPtrArray) values = list_reporters (self);
+
+  if (g_strv_contains ((const char *const *)values->pdata, node->text))
+    return;
+
+  g_autofree char *list = g_strjoinv (", ", (char **)values->pdata);
+  g_autofree char *remedy
+      = safeguard_reporter_is_known (node->text)
+            ? g_strdup_printf ("Use '%s'.", safeguard_reporter_understand (node->text))
+            : g_strdup_printf ("Use one of these: %s.", list);
+
+  warn (self, node, "casework", node->key,
+        g_strdup_printf ("'%.60s' is not a value of '%s', so no entry matches it", node->text,
+                         node->key),
+        remedy);
+}
+
+/* The rules accept any value for these fields, so that released overlays still load. */
+static void
+check_reporters (Check *self, const SafeguardNode *node)
+{
+  static const char *const keys[] = {SAFEGUARD_FACT_REPORTER, "record-keeper", NULL};
+
+  if (node == NULL)
+    return;
+  SAFEGUARD_NODE_FOREACH (child, node)
+    if (child->kind != SAFEGUARD_NODE_SCALAR)
+      check_reporters (self, child);
+    else if (child->key != NULL && g_strv_contains (keys, child->key))
+      check_reporter (self, child);
 }
 
 /* --- the fund */
@@ -401,12 +360,12 @@ safeguard_overlay_check_unused (const SafeguardPack *overlay,
                                 SafeguardPolicy *policy,
                                 SafeguardIssueLog *log)
 {
-  g_autoptr (GPtrArray) procedures = safeguard_policy_list_procedures (policy);
-  g_autoptr (GPtrArray) duties = safeguard_policy_list_duties (policy);
-  Check self = {policy, safeguard_policy_peek_layers (policy), procedures, duties, log};
+  g_auto (SafeguardTimescaleRecords) records = safeguard_timescale_records_make (policy);
+  Check self = {policy, safeguard_policy_peek_layers (policy), &records, log};
 
   check_each (&self, safeguard_pack_find (overlay, "escalation.ladders"), check_process);
   check_each (&self, safeguard_pack_find (overlay, "thresholds.duties"), check_duty);
   check_each (&self, safeguard_pack_find (overlay, "timescales"), check_timescale);
   check_each (&self, safeguard_pack_find (overlay, "funding"), check_clause);
+  check_reporters (&self, safeguard_pack_find (overlay, "casework"));
 }

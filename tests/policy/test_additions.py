@@ -197,7 +197,7 @@ class Manual(OverlayCase):
         pages = ''.join((doc / name).read_text(encoding='utf-8') for name in ('model.md', 'reference/overlays.md'))
         examples = [block for block in re.findall(r'```yaml\n(.*?)```', pages, re.S)
                     if re.search('add:|reasons:|respond within', block)]
-        self.assertEqual(len(examples), 6)
+        self.assertEqual(len(examples), 7)
         for example in examples:
             self.assertEqual(self.check(example), [], example)
 

@@ -128,12 +128,12 @@ class NoEffect(OverlayCase):
 
     def test_a_duty_on_no_checklist(self):
         starts = ('notification-sent', 'raised', 'return-requested', 'appointed', 'not-stated',
-                  '{due-of: rapid-review}')
+                  '{due-of: rapid-review}', 'signposted')
         duty = 'timescales: {tell: {name: Tell the lead member, limit: 2 working days, met-by: told, %s}}'
         for start in starts:
             self.assertEqual(self.codes(duty % f'starts: {start}'), [('no-effect', 'timescales.tell')], start)
         for rest in ('starts: notification-sent, stage: rapid-review', 'starts: raised, stage: model-practitioners',
-                     'starts: executive-met', 'starts: signposted'):
+                     'starts: executive-met'):
             self.assertEqual(self.codes(duty % rest), [], rest)
 
     def test_a_duty_that_the_national_ones_hide(self):

@@ -30,7 +30,7 @@ class Starter(OverlayCase):
     def test_it_covers_every_subject_and_adopts_nothing(self):
         overview = safeguard.Door(self.path).ask('policy-show', policy='rutland', on=DAY, model=True)['overview']
         self.assertEqual([{line['origin'] for line in section['lines']} & {'own', 'adopted'}
-                          for section in overview['sections']], [{'own'}] * 7)
+                          for section in overview['sections'] if section['id'] != 'risks'], [{'own'}] * 7)
 
     def test_its_duties_count_from_its_own_date(self):
         for opened, due in ('2026-04-01', '2028-09-01'), (DAY, '2028-09-01'), ('2028-12-01', '2030-12-01'):
