@@ -223,7 +223,7 @@ summarise_notifying (SafeguardVoteRuling *self,
           out, "outcome",
           self->outcome == self->counted ? outcome : "These votes are enough to notify.");
       safeguard_summary_add_to_rule (
-          out, "Whatever the vote, the local authority must notify if the criteria are met.");
+          out, "Whatever the vote, the council must notify if the criteria are met.");
     }
   safeguard_summary_add_to_rule (out, limit);
 }

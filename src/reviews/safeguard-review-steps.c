@@ -10,6 +10,7 @@
 #include "safeguard-stage-private.h"
 #include "safeguard-summary-rows-private.h"
 #include "safeguard-summary-step-private.h"
+#include "safeguard-duty-source-private.h"
 
 #include <string.h>
 
@@ -241,7 +242,9 @@ tell_rule (SafeguardProceedingRuling *self,
   g_autofree char *says = binding != NULL ? g_strdup (safeguard_clock_get_limit (binding)) : NULL;
   guint n_suggested = 0;
 
-  safeguard_summary_set_rule (out, layers, citations, says, NULL);
+  if (binding == NULL
+      || !safeguard_summary_set_duty_source (out, layers, binding->rule->id, citations, NULL))
+    safeguard_summary_set_rule (out, layers, citations, says, NULL);
   for (guint i = 0; i < steps->len; i++)
     n_suggested += safeguard_clock_is_open_suggestion (g_ptr_array_index (steps, i)) ? 1 : 0;
   if (steps->len == 0)

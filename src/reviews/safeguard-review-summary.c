@@ -94,6 +94,26 @@ advise_hold (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
                                 SAFEGUARD_TELL_FAMILY_NOT_FIRST);
 }
 
+/* A duty that is left over from an earlier stage has its own source, and not this stage's. */
+static void
+cite_earlier_duty (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
+{
+  SafeguardClock *clock = safeguard_proceeding_ruling_find_soonest (self);
+
+  for (int i = 0; clock != NULL && i < self->progress->stage; i++)
+    {
+      const GArray *ids = safeguard_procedure_get_stage (self->procedure, (guint)i)->clocks;
+
+      for (guint j = 0; j < ids->len; j++)
+        if (g_str_equal (g_array_index (ids, const char *, j), clock->rule->id))
+          {
+            g_free (out->why);
+            out->why = safeguard_summary_cite (clock->rule->name, clock->rule->citations);
+            return;
+          }
+    }
+}
+
 static void
 summarise_stage (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
@@ -115,14 +135,18 @@ summarise_stage (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 
   safeguard_proceeding_ruling_tell_stage (self, NULL, out);
   identify_stage_step (self, out);
-  if (self->progress->holds.open->len > 0
-      && self->progress->stage
-             > safeguard_procedure_find_stage (self->procedure, RAPID_REVIEW, NULL)
+
+  gboolean is_past_rapid_review = self->progress->stage > safeguard_procedure_find_stage (
+                                      self->procedure, RAPID_REVIEW, NULL);
+
+  if (self->progress->holds.open->len > 0 && is_past_rapid_review
       && safeguard_review_ruling_is_under_way (SAFEGUARD_REVIEW_RULING (self)))
     {
       advise_hold (self, out);
       return;
     }
+  if (is_past_rapid_review)
+    cite_earlier_duty (self, out);
   if (is_left_to_send (self))
     advise_sending (self, out);
 

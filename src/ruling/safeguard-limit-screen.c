@@ -7,6 +7,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-short-headline-private.h"
 #include "safeguard-summary-step-private.h"
+#include "safeguard-duty-source-private.h"
 
 #include <string.h>
 
@@ -344,10 +345,12 @@ say_why (const SafeguardLimitScreen *self,
       = safeguard_node_as_text (safeguard_timescale_rule_find_screen (rule, "why"), NULL);
   g_autofree char *counted = said == NULL && clock != NULL ? count (self, clock) : NULL;
 
-  return safeguard_summary_cite (said != NULL      ? said
-                                 : counted != NULL ? counted
-                                                   : rule->name,
-                                 rule->citations);
+  return safeguard_summary_cite (
+      said != NULL      ? said
+      : counted != NULL ? counted
+                        : rule->name,
+      counted != NULL ? safeguard_duty_source_cite_date (self->layers, rule->id, rule->citations)
+                      : rule->citations);
 }
 
 void

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-facts-private.h"
 #include "safeguard-layers-private.h"
 #include "safeguard-summary-private.h"
 #include "safeguard-timescales-private.h"
@@ -42,7 +43,8 @@ typedef struct
   gboolean (*holds) (gpointer ruling, const char *rule);
   /* Adds a rule's step, if the rule is met. */
   void (*add_rule) (gpointer ruling, const char *rule, SafeguardSummaryParts *out);
-  gboolean steps_only; /* the headline and the reason are not wanted */
+  const SafeguardFacts *facts; /* for `if-known`; or NULL */
+  gboolean steps_only;         /* the headline and the reason are not wanted */
 } SafeguardScreenSubject;
 
 /* The SafeguardScreens of @room, such as "reviews", from the highest layer down. (transfer full) */

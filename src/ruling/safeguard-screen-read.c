@@ -63,6 +63,18 @@ read_clock (const Reader *self, const SafeguardNode *node)
 }
 
 static void
+check_wordings (const Reader *self, const SafeguardNode *wordings)
+{
+  if (safeguard_node_is_list (wordings, self->log))
+    SAFEGUARD_NODE_FOREACH (wording, wordings)
+      if (safeguard_node_check_keys (wording, safeguard_pack_known_wording_keys, self->log))
+        {
+          safeguard_node_require_text (wording, "do", self->log);
+          g_strfreev (read_fits (self, safeguard_node_require (wording, "facts", self->log)));
+        }
+}
+
+static void
 read_step (const Reader *self, const SafeguardNode *node, SafeguardScreenStep *out)
 {
   static const char *const texts[] = {"who", "by", "provided", NULL};
@@ -74,6 +86,7 @@ read_step (const Reader *self, const SafeguardNode *node, SafeguardScreenStep *o
   safeguard_node_check_texts (node, texts, self->log);
   out->fits = read_fits (self, safeguard_node_get (node, "fits"));
   out->clock = read_clock (self, node);
+  check_wordings (self, safeguard_node_get (node, "if-known"));
   safeguard_node_as_boolean (safeguard_node_get (node, "if-open"), self->log, &out->if_open);
   safeguard_node_as_boolean (safeguard_node_get (node, "contact"), self->log, &out->contacts);
 }

@@ -65,6 +65,40 @@ forecast_clock (const SafeguardScreenSubject *subject, const char *id)
                                : NULL;
 }
 
+static gboolean
+has_fact (const SafeguardFacts *facts, const char *id)
+{
+  int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (facts), id);
+
+  return fact != SAFEGUARD_NO_FACT
+         && safeguard_vocabulary_get_fact (safeguard_facts_get_vocabulary (facts), (guint)fact)
+                    ->type
+                == SAFEGUARD_FACT_FLAG
+         && safeguard_facts_get_flag (facts, (guint)fact) == SAFEGUARD_TRUTH_PRESENT;
+}
+
+/* A step must not ask for a fact that is already recorded. */
+static const char *
+choose_wording (const SafeguardScreenSubject *subject, const SafeguardScreenStep *step)
+{
+  const SafeguardNode *wordings = safeguard_node_get (step->said, "if-known");
+
+  if (wordings != NULL && subject->facts != NULL)
+    SAFEGUARD_NODE_FOREACH (wording, wordings)
+      {
+        g_autofree const char **ids
+            = safeguard_node_as_texts (safeguard_node_get (wording, "facts"), NULL);
+        const char **id = ids;
+
+        while (*id != NULL && has_fact (subject->facts, *id))
+          id++;
+        if (*id == NULL)
+          return safeguard_node_say (wording, "do");
+      }
+
+  return safeguard_node_say (step->said, "do");
+}
+
 static void
 add_dated_step (const SafeguardScreenSubject *subject,
                 const SafeguardScreenStep *step,
@@ -78,7 +112,7 @@ add_dated_step (const SafeguardScreenSubject *subject,
   if (day == 0)
     return;
   safeguard_summary_rest_on (out, subject->layers, clock);
-  safeguard_summary_add_step (out, safeguard_node_say (step->said, "do"),
+  safeguard_summary_add_step (out, choose_wording (subject, step),
                               safeguard_node_say (step->said, "who"), by, day);
   g_set_object (&SAFEGUARD_SUMMARY_STEP (out->steps->pdata[out->steps->len - 1])->clock, clock);
 }

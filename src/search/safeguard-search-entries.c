@@ -28,6 +28,7 @@ is_left_out (const char *key)
 {
   static const char *const keys[] = {"calendar",
                                      "carries-over",
+                                     "duty-sources",
                                      "earlier-editions",
                                      "event-names",
                                      "first-screen",

@@ -33,7 +33,7 @@ class ShortHeadlines(unittest.TestCase):
                 ('concern', REFERRAL[:1], START, 'By Tue 3 Nov 2026: decide on the referral'),
                 ('concern', REFERRAL, START, 'See the child, alone if possible'),
                 ('dispute', [('raised', {'parties': ['school', 'police']}), 'escalated'], START,
-                 'By Thu 5 Nov 2026 (suggested): agree'),
+                 'By Thu 5 Nov 2026 (suggested): agree a solution'),
                 ('risk', ACTION, START, 'By Fri 20 Nov 2026: complete action A1'),
                 ('risk', ACTION, '2026-11-23', 'Overdue: complete action A1'),
                 ('meeting', [('opened', {'body': 'executive'}), *ATTENDED], START, 'The executive was quorate')):

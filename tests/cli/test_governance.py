@@ -164,7 +164,7 @@ class WhoMayTest(CommandTest):
     def test_a_vote_that_is_not_known_is_asked_for(self):
         vote = {'decision': 'notify-serious-incident', 'at': '2019-10-01', 'votes': {'health': 'no'}}
         shown = self.text('vote', *CHESHIRE, '-', given=json.dumps(vote).encode())
-        self.assertIn('? How did the local authority vote?', shown)
+        self.assertIn('? How did the council vote?', shown)
         self.assertNotIn('did health', shown)
 
     def test_a_vote_changes_no_duty(self):
@@ -172,7 +172,7 @@ class WhoMayTest(CommandTest):
             given = {'decision': 'notify-serious-incident', 'at': '2019-10-01',
                      'votes': {'local-authority': ballot, 'police': ballot, 'health': ballot}}
             said = ' '.join(self.text('vote', *CHESHIRE, '-', given=json.dumps(given).encode()).split())
-            self.assertIn('Whatever the vote, the local authority must notify', said)
+            self.assertIn('Whatever the vote, the council must notify', said)
             self.assertIn('5 working days', said)
             self.assertIn('vote-duty-stands', [finding['code'] for finding in self.answer(
                 'vote', *CHESHIRE, '-', given=json.dumps(given).encode())['findings']])

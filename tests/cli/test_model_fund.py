@@ -364,7 +364,7 @@ class Expired(CommandTest):
     def test_duties_are_dated_as_the_national_ones(self):
         def dates(*area):
             answer = self.answer('duties', *area, '--at', '2026-12-24')
-            self.assertEqual(answer['basis'], 'guidance')
+            self.assertEqual(answer['basis'], 'law')
             return [entry['due'] for entry in answer['entries'] if not entry['assumed']]
 
         for area in ('stockport', 'salford', 'cheshire-west-and-chester'):

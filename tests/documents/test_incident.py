@@ -29,7 +29,7 @@ class IncidentDocuments(DocumentTest):
         found = list_rows(document)
         self.assertEqual(found['The Child Safeguarding Practice Review Panel'], ['18 December 2026', '[Not recorded]'])
         self.assertEqual(found['Has the child been seriously harmed?'], ['Yes'])
-        self.assertEqual(found['Was the child looked after by a local authority?'], ['[Not known]'])
+        self.assertEqual(found['Was the child looked after by a council?'], ['[Not known]'])
         self.assertIn('[Not known]', prompts(document))
         # Five working days from the vote would be the 21st, which is too late.
         self.assertNotIn('21 Dec', all_text(document))

@@ -33,7 +33,7 @@ TOLD = {
         r'|pack\.documents|sunset\.what|vote\.about|duty(-told)?\.(agreement|by|do|family|headline|short|steps|who|why)'
         r'|incident-act\.(anywhere|by|do|who)|further-step\.(do|who)|field\.(follow-up|once-for-each)\.do'
         r'|(first-screen|first-screen-step|screen-step|timescale-screen|timescale-words)\..+'
-        r'|duty-step\.(?!counts-from).+'
+        r'|duty-step\.(?!counts-from).+|known-wording\..+'
         r'|pack\.partnership|level\.(assessment|contact)|thresholds\.unnumbered-levels'
         r'|sign-advice\.(family|steps)|sign-prompt\.(do|headline)|act\.(to-)?do|stage\.do|decides\.by|fund-tie\.says'
         r'|(pack|reviews|thresholds|escalation|governance)\.(names|steps|families|first-screens|event-names'
@@ -48,7 +48,7 @@ TOLD = {
         r'indicator-topic\.(part|asks)|indicator\.step|thresholds\.levels-note',
     'where it stands, and who has read that':
         r'.+\.(cite|verified|checked)|(citation|source|section|paragraph|left-out|status|in-part|endorsed)\..+'
-        r'|pack\.(sources|status|reasons)|thresholds\.summary-of',
+        r'|pack\.(sources|status|reasons|duty-sources)|duty-source\..+|thresholds\.summary-of',
     'by what a rule is known, found or grouped': r'.+\.(id|also|group)|harm\.(social-care|family)|actor\.council',
     'which edition answers, and on which days; not what it decides':
         r'pack\.(safeguard-pack|needs-library|area|in-force|published|replaced|overlays|beside|earlier-editions)'

@@ -79,7 +79,7 @@ async function dayOne(page, check) {
   await choose(page, 'died?', 'No');
   await choose(page, 'seriously harmed?', 'Yes');
   await choose(page, 'Is abuse or neglect', 'Yes');
-  await choose(page, 'happen in this local authority', 'Yes');
+  await choose(page, 'happen in this council', 'Yes');
   await page.getByLabel('When did the council become aware').fill('yesterday');
   await check('incident-first-form');
   await press(page, 'Show what to do');
@@ -183,7 +183,7 @@ test('a referral goes through a hold for a trial to publication', async () => {
   };
   await press(page, 'Continue');
   for (const [question, answer] of [[DANGER, 'No'], ['died?', 'No'], ['seriously harmed?', 'Yes'], ['Is abuse or neglect', 'Yes'],
-    ['happen in this local authority', 'Yes']])
+    ['happen in this council', 'Yes']])
     await choose(page, question, answer);
   await press(page, 'Show what to do');
   await take('An agency refers the incident to the partnership', async () => {
@@ -223,7 +223,7 @@ test('danger shows before the form is sent, and the date of awareness can wait',
   assert.equal(await page.locator('.sg-999--now').count(), 0);
   await record(page, 'Answer these questions', async () => {
     await choose(page, 'Is abuse or neglect', 'Yes');
-    await choose(page, 'happen in this local authority', 'Yes');
+    await choose(page, 'happen in this council', 'Yes');
   });
   assert.match(await item(page, 'Notify the national panel'), /Suggested date: Tue 5 Jan 2027/);
   await record(page, `Record: ${AWARE}`, async () => {
