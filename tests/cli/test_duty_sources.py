@@ -34,7 +34,8 @@ class DutySources(CommandTest):
         self.assertEqual(summary['basis'], 'law')
         self.assertRegex(summary['rule'], r'16G\(7\).*only guidance.*paragraph 109')
         items = self.show('2026-06-01', *PINNED)[1]
-        self.assertEqual([items[name]['basis'] for name in ('yearly-report', 'independent-scrutiny')], ['guidance', 'model'])
+        self.assertEqual([items[name]['basis'] for name in ('yearly-report', 'independent-scrutiny')],
+                         ['guidance', 'model'])
         for duty in 'yearly-report', 'yearly-report-copies', 'subgroup-reports':
             self.text('add', 'r.json', 'duty-done', f'duty={duty}', 'at=2026-06-01')
         self.assertRegex(self.show('2026-06-01')[0]['rule'], r'^Law: .*16G\(3\).*only a suggestion')

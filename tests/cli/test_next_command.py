@@ -81,7 +81,8 @@ class NextCommand(CommandTest):
         (self.folder / 'meetings').mkdir()
         self.start('meeting', 'opened body=executive', 'attended person=P1 agency=police', name='meetings/m.json')
         self.start('fund', 'received from=police pence=£100')
-        for command, name in ('attendance', 'meetings/m.json'), ('decisions', 'meetings/m.json'), ('fund shares', 'r.json'):
+        for command, name in (('attendance', 'meetings/m.json'), ('decisions', 'meetings/m.json'),
+                              ('fund shares', 'r.json')):
             values = {'FILE': name, 'FOLDER': 'meetings', 'AREA': 'leeds', 'POUNDS': '£300'}
             advised = re.findall(r"'safeguard (.*?)'", self.error(*command.split(), name))
             self.assertEqual(len(advised), 2)
@@ -92,9 +93,11 @@ class NextCommand(CommandTest):
     def test_the_mapping_in_the_help_imports_a_ledger(self):
         mapping = re.search(r'^  safeguard-mapping: 1\n(  .*\n)+', self.text('help', 'fund', 'import'), re.M)[0]
         self.start('fund')
-        self.file('ledger.csv', 'Posting date,Journal,Account code,Amount\n01/05/2026,J1,9100,-200\n02/05/2026,J2,1000,50\n')
+        self.file('ledger.csv',
+                  'Posting date,Journal,Account code,Amount\n01/05/2026,J1,9100,-200\n02/05/2026,J2,1000,50\n')
         self.answer('fund', 'import', '--mapping', self.file('m.yaml', mapping), '--append', 'r.json', 'ledger.csv')
-        self.assertEqual([(event['type'], event['pence']) for event in self.events()], [('received', 20000), ('spent', 5000)])
+        self.assertEqual([(event['type'], event['pence']) for event in self.events()],
+                         [('received', 20000), ('spent', 5000)])
 
     def test_the_task_to_decide_asks_only_for_what_is_missing(self):
         topics = 'abuse', 'serious', 'where it happened', 'normally lives'

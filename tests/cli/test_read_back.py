@@ -28,7 +28,8 @@ class ReadBack(CommandTest):
     def read(self, rules, section):
         answer = self.answer('policy', 'show', 'rutland', '--model', '--on', '2026-06-01',
                              '--packs', self.file('ours.yaml', HEAD + rules))
-        return {line['id']: line for each in answer['overview']['sections'] if each['id'] == section for line in each['lines']}
+        return {line['id']: line for each in answer['overview']['sections'] if each['id'] == section
+                for line in each['lines']}
 
     def test_a_start_that_nothing_else_uses_is_reported(self):
         minutes = timescales(minutes='meeting-held')
@@ -51,7 +52,7 @@ class ReadBack(CommandTest):
 
     def test_each_own_timescale_has_its_kind_of_record(self):
         rules = (timescales(minutes='meeting-held', receipt='pledged')
-                 + '    audit: {name: Audit, repeats: {every: 2 years}, starts: arrangements-in-force, met-by: audited}\n'
+                 + '    audit: {name: Audit, repeats: {every: 2 years}, starts: arrangements-in-force, met-by: did}\n'
                  + '  agency-returns: 5 working days\n'
                  + 'escalation: {ladders: {between-practitioners: [Workers: 2 days, Managers: no limit]}}\n')
         for section, line, expected in (('timescales', 'minutes', "'concern'"), ('timescales', 'receipt', 'not on any'),
@@ -73,9 +74,9 @@ class ReadBack(CommandTest):
         rules = re.search(r'## The risk threshold.*?```yaml\n(.*?)```', MANUAL.read_text('utf-8'), re.S)[1]
         self.assertEqual(self.warnings(rules), [])
         for text, expected in ((rules, [('own', '0 to 14'), ('own', '15 or more')]),
-                               ('', [('suggested', '0 to 11'), ('suggested', '12 to 19'), ('suggested', '20 or more')])):
-            self.assertEqual([(line['origin'], line['label'].partition(' of ')[2]) for line in self.read(text, 'risks').values()],
-                             expected)
+                               ('', [('suggested', scores) for scores in ('0 to 11', '12 to 19', '20 or more')])):
+            lines = self.read(text, 'risks').values()
+            self.assertEqual([(line['origin'], line['label'].partition(' of ')[2]) for line in lines], expected)
 
 
 if __name__ == '__main__':
