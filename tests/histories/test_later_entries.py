@@ -45,5 +45,38 @@ class LaterNo(unittest.TestCase):
                 self.assertIn(task, before.view.steps - before.then(f'facts {sign}=no').view.steps)
 
 
+def on_one_day(earlier, moves):
+    """The case after the earlier moves, and then some that have the next day's date but no time."""
+    return play(WORKER, earlier, 'wait 1', *(f'{move} at=2025-03-04' for move in moves.split(';')))
+
+
+class EarlierDecision(unittest.TestCase):
+    def test_it_does_not_close_a_later_referral(self):
+        for report in ('facts domestic-abuse', 'observed indicators=basic-care/not-fed', 'note text=Police_called.'):
+            with self.subTest(report):
+                case = on_one_day('facts neglect', f'no-further-action {APPROVED}; {report}; referral-received')
+                self.assertLessEqual({'referral-decision', 'assessment'}, case.view.steps)
+
+    def test_a_day_that_is_entered_newest_first_is_put_right(self):
+        for earlier, moves in (
+                ('', 'referral-decided; facts neglect; referral-received'),
+                ('facts neglect', 'referral-decided; referral-received; facts domestic-abuse'),
+                ('facts neglect', 'referral-decided; facts age=7; referral-received'),
+                ('facts neglect', 'referral-decided; note new-concern=no text=Called_school.; referral-received')):
+            with self.subTest(moves):
+                self.assertEqual(on_one_day(earlier, moves).view.steps & {'referral-decision', 'assessment'},
+                                 {'assessment'})
+
+    def test_a_later_time_shows_that_it_is_about_the_new_referral(self):
+        case = play(WORKER, 'facts neglect; wait 2; referral-decided at=2025-03-04T15:00',
+                    'facts domestic-abuse at=2025-03-04T09:00; referral-received at=2025-03-04T10:00')
+        self.assertEqual(case.view.steps & {'referral-decision', 'assessment'}, {'assessment'})
+
+    def test_a_note_does_not_part_a_conference_from_its_outcome(self):
+        case = on_one_day('facts neglect; referral-received; strategy-discussion',
+                          'no-child-protection-plan; note text=The_minutes_were_sent.; initial-conference-held')
+        self.assertEqual(case.view.steps & {'core-group', 'assessment'}, {'assessment'})
+
+
 if __name__ == '__main__':
     unittest.main()
