@@ -78,5 +78,26 @@ class EarlierDecision(unittest.TestCase):
         self.assertEqual(case.view.steps & {'core-group', 'assessment'}, {'assessment'})
 
 
+class CareBeforeReferral(unittest.TestCase):
+    CARE = 'facts neglect; taken-into-police-protection; became-looked-after'
+
+    def assessments(self, *moves):
+        return [task.due for task in play(WORKER, *moves).view.tasks if task.step == 'assessment']
+
+    def test_the_referral_starts_one_assessment(self):
+        # 45 working days after 4 March 2025, with three bank holidays.
+        self.assertEqual(self.assessments(self.CARE, 'wait 1; referral-received'), ['2025-05-09'])
+        self.assertEqual(self.assessments(self.CARE, 'wait 1; referral-received; wait 7; referral-received'),
+                         ['2025-05-09'])
+        self.assertEqual(len(self.assessments(self.CARE, 'wait 30; referral-received')), 1)
+
+    def test_it_starts_none_for_a_child_who_is_settled_or_was_assessed(self):
+        for moves in (f'{self.CARE}; wait 33', f'{self.CARE}; wait 5; assessment-completed',
+                      f'{self.CARE}; wait 20; looked-after-review-held', 'imported stage=looked-after at=2025-03-03',
+                      'child-in-need-plan-began; wait 9; became-looked-after'):
+            with self.subTest(moves):
+                self.assertEqual(self.assessments(moves, 'wait 1; referral-received'), [])
+
+
 if __name__ == '__main__':
     unittest.main()
