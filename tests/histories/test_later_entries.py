@@ -99,5 +99,25 @@ class CareBeforeReferral(unittest.TestCase):
                 self.assertEqual(self.assessments(moves, 'wait 1; referral-received'), [])
 
 
+class MedicalAssessment(unittest.TestCase):
+    MEETING = 'referral-received; strategy-discussion'
+
+    def test_a_meeting_leaves_the_task_for_the_worst_injuries_and_illness(self):
+        # With no keeper, social care learns of the report only from the referral.
+        for keeper, indicator in itertools.product((WORKER, 'facts age=7'), (
+                'injuries/looks-inflicted', 'injuries/worse', 'discipline/worse', 'sexual-abuse/worse',
+                'domestic-abuse/child-hurt', 'health-care/vital-care-withheld', 'health-care/worse',
+                'development/failing-to-thrive', 'development/worse', 'own-substance-use/dangerous-use')):
+            with self.subTest(keeper=keeper, indicator=indicator):
+                self.assertIn('medical-assessment',
+                              play(keeper, f'observed indicators={indicator}', self.MEETING).view.steps)
+
+    def test_other_serious_signs_do_not_start_it(self):
+        for indicator in ('online/worse', 'supervision/worse', 'warmth/worse', 'adult-mental-health/crisis'):
+            with self.subTest(indicator):
+                steps = play(WORKER, f'observed indicators={indicator}', self.MEETING).view.steps
+                self.assertEqual(steps & {'medical-assessment', 'assessment'}, {'assessment'})
+
+
 if __name__ == '__main__':
     unittest.main()
