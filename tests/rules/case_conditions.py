@@ -21,7 +21,7 @@ VALUES = {'approved-by': 'team_manager', 'reason': 'Agreed', 'by': 'teacher', 'c
           'not-held': 'child-seen'}
 # The library's own words: those about the entry, those about the report, and those that earlier moves bring about.
 ENTRY_WORDS = {'named': 'covers=REPORT', 'by-social-care': 'by=social_worker', 'by-family': 'by=parent',
-               'consent-refused': 'referral-details consent=refused',
+               'consent-refused': 'referral-details consent=refused', 'not-repeated': 'happened-again=no',
                'approver-ignored': 'approved-by=TBC reason=Agreed',
                'keeper-changed': 'record-keeper=teacher', 'revised': 'significant-harm=no likely-significant-harm=no'}
 REPORT_WORDS = {'from-note': NOTE, 'unchecked': NOTE, 'emergency': 'facts immediate-danger',

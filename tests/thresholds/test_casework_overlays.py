@@ -155,7 +155,7 @@ class Checking(unittest.TestCase):
         for part, name, key, value in chance.sample(lists, 48):
             rules.setdefault(part, {}).setdefault(name, {})[key] = chance.sample(value, len(value) - 1)
             paths.append(f'casework.{part}.{name}.{key}')
-        self.assertCountEqual(check(casework=rules, **{'needs-library': '1.6'}), paths)
+        self.assertCountEqual(check(casework=rules, **{'needs-library': '1.9'}), paths)
 
     def test_a_timescale_has_a_warning_if_it_reopens_a_case(self):
         letter = {'name': 'Letter', 'limit': '5 days', 'starts': 'referral-received', 'met-by': 'letter-posted'}

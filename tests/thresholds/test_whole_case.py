@@ -299,7 +299,8 @@ class LaterEvents(unittest.TestCase):
         record = make(self.CONFERENCE + 'became-looked-after 11-11,child-death-known 11-12')
         self.assertEqual({key for key, item in items(record).items() if item.state in OPEN},
                          {'child-death-response', 'child-death-notified', 'review-after-death@e6',
-                          'check-siblings@e6', 'decide-on-harm@e6', 'notify-looked-after-death@e6'})
+                          'check-siblings@e6', 'decide-on-harm@e6', 'notify-looked-after-death@e6',
+                          'open-incident@e6'})
         self.assertEqual(items(record)['core-group'].ended_by, 'e6')
         record.retract('e6', 'Wrong record')
         self.assertIn(items(record)['core-group'].state, OPEN)
