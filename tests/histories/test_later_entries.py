@@ -119,5 +119,29 @@ class MedicalAssessment(unittest.TestCase):
                 self.assertEqual(steps & {'medical-assessment', 'assessment'}, {'assessment'})
 
 
+class PassedToEarlyHelp(unittest.TestCase):
+    PASSED = 'facts young-carer; referral-received; early-help-began'
+
+    def names_the_entry(self, case):
+        return any('no-further-action' in notice for notice in case.result.summary.notices)
+
+    def test_the_summary_names_the_entry_that_ends_the_assessment(self):
+        case = play(WORKER, self.PASSED, 'wait 70')
+        self.assertIn('assessment', case.view.steps)
+        self.assertTrue(self.names_the_entry(case))
+        case = case.then('no-further-action')
+        self.assertEqual(case.view.steps & {'assessment', 'early-help-review'}, {'early-help-review'})
+        self.assertFalse(self.names_the_entry(case))
+
+    def test_it_does_not_if_an_assessment_is_wanted(self):
+        for moves in ('early-help-began; wait 30; referral-received; referral-decided',
+                      f'{self.PASSED}; assessment-started', f'{self.PASSED}; wait 30; referral-received',
+                      f'{self.PASSED}; strategy-discussion'):
+            with self.subTest(moves):
+                case = play(WORKER, moves)
+                self.assertIn('assessment', case.view.steps)
+                self.assertFalse(self.names_the_entry(case))
+
+
 if __name__ == '__main__':
     unittest.main()

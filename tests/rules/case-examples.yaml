@@ -25,6 +25,7 @@ steps:
 notices:
   history: [COUNCIL; referral-received; no-further-action; wait 30; referral-received]
   early-help-on-plan: [COUNCIL; child-protection-plan-began; early-help-began]
+  assessment-beside-early-help: [COUNCIL; referral-received; early-help-began]
   harm-ruled-out: [SCHOOL neglect; facts significant-harm=no likely-significant-harm=no; case-closed]
   earlier-plan: [COUNCIL; child-protection-plan-began; wait 30; initial-conference-held plan=no]
   after-decision: [SCHOOL neglect; referral-sent; no-further-action]
