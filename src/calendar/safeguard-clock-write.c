@@ -134,6 +134,8 @@ write_clock (SafeguardClock *clock,
   write_limit (rule, builder);
   safeguard_json_add_text (builder, "starts", rule->starts_text);
   safeguard_json_add_text (builder, "started", safeguard_clock_get_started_text (clock));
+  if (clock->assumed[0] != NULL && !rule->assumed)
+    safeguard_json_add_texts (builder, "assumed", (const char *const *)clock->assumed);
   safeguard_json_add_text (builder, "due", safeguard_clock_get_due_text (clock));
   write_range (&clock->dates.due, builder);
   safeguard_clock_write_holiday_end (clock, builder);

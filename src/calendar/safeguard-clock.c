@@ -640,7 +640,8 @@ safeguard_clock_is_binding (SafeguardClock *self)
  * Gets the events whose date was assumed, because they are not on the record:
  * each is taken to happen on the due day of the clock that it meets. Of a partnership's
  * own duty, "arrangements-in-force" is among them if the due day only follows from a
- * first day that no source gives; nobody is late by it.
+ * first day that no source gives; nobody is late by it. In an incident's result, the date
+ * of awareness is among them if it was worked out from other entries. That clock can be overdue.
  *
  * Returns: (transfer none) (array zero-terminated=1): the ids of the events;
  *   empty if nothing was assumed
