@@ -227,5 +227,36 @@ class Papers(unittest.TestCase):
             self.assertNotRegex(text, 'Done on|action is done')
 
 
+class Extension(unittest.TestCase):
+    """The review is due on 12 February, 15 working days after the notification."""
+
+    def extended(self, by, on, later=()):
+        agreed = {'step': 'rapid-review-sent', 'due': '2025-03-14', 'by': by, 'reason': 'The police need more time.'}
+        return result(BEGUN + MET + [('2025-02-06', 'redated', agreed), *later], on)
+
+    def test_the_review_stays_overdue_but_is_not_urgent(self):
+        for by in ('panel', 'the national panel', 'National Child Safeguarding Practice Review Panel'):
+            for on, state in ('2025-02-12', 'due'), ('2025-03-13', 'overdue'):
+                with self.subTest(by=by, on=on):
+                    found = self.extended(by, on)
+                    [item] = items(found, 'rapid-review-sent')
+                    self.assertEqual((item.state, str(item.due), found.summary.urgency), (state, '2025-02-12', 'next'))
+
+    def test_its_headline_gives_the_agreed_date(self):
+        found = self.extended('panel', '2025-03-03', [('2025-02-20', 'rapid-review-signed-off')])
+        self.assertEqual(lead(found).id, 'rapid-review-sent')
+        self.assertIn('14 Mar', found.summary.headline)
+
+    def test_it_is_urgent_on_that_date_or_after_a_new_risk(self):
+        risk = [('2025-02-20', 'immediate-risk'), ('2025-02-21', 'immediate-risk-ended')]
+        for found in self.extended('panel', '2025-03-14'), self.extended('panel', '2025-03-03', risk):
+            self.assertEqual(items(found, 'rapid-review-sent')[0].urgency, 'today')
+
+    def test_a_local_panel_does_not_count(self):
+        for by in ('rapid review panel', 'Kent panel', 'Kent Child Safeguarding Practice Review Panel', 'police'):
+            with self.subTest(by):
+                self.assertEqual(self.extended(by, '2025-03-03').summary.urgency, 'today')
+
+
 if __name__ == '__main__':
     unittest.main()
