@@ -258,5 +258,14 @@ class Extension(unittest.TestCase):
                 self.assertEqual(self.extended(by, '2025-03-03').summary.urgency, 'today')
 
 
+class LocalReviewWithoutNotification(unittest.TestCase):
+    def test_the_advice_cites_the_duty_to_notify(self):
+        found = result([START[0], ('2025-01-20', 'facts', {**HARM, 'child_seriously_harmed': False}),
+                        ('2025-01-22', 'criteria-not-met'), ('2025-02-05', 'local-review-decided')], '2025-02-06')
+        [advice] = items(found, 'review-focus-agreed')
+        self.assertEqual(advice.state, 'advice')
+        self.assertTrue(any('paragraph 337' in citation.to_text() for citation in advice.citations))
+
+
 if __name__ == '__main__':
     unittest.main()
