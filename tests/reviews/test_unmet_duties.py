@@ -267,5 +267,19 @@ class LocalReviewWithoutNotification(unittest.TestCase):
         self.assertTrue(any('paragraph 337' in citation.to_text() for citation in advice.citations))
 
 
+class MissingDates(unittest.TestCase):
+    def test_after_the_panels_answer_the_headline_asks_for_the_date(self):
+        for events, act in ((START + SAFE + MET + SENT + AGREED, 'notification-sent'),
+                            (START[1:] + SAFE + MET + SENT + AGREED, 'notification-sent'),
+                            (BEGUN + MET + AGREED, 'rapid-review-sent')):
+            with self.subTest(act):
+                found = result(events)
+                self.assertEqual((lead(found).act, lead(found).state), (act, 'overdue'))
+                self.assertRegex(found.summary.headline, '^Record the date')
+
+    def test_an_earlier_letter_leaves_the_review_to_send(self):
+        self.assertRegex(result(BEGUN + AGREED).summary.headline, '^Send')
+
+
 if __name__ == '__main__':
     unittest.main()
