@@ -281,5 +281,25 @@ class MissingDates(unittest.TestCase):
         self.assertRegex(result(BEGUN + AGREED).summary.headline, '^Send')
 
 
+class RepeatedActions(unittest.TestCase):
+    def table(self, events):
+        return paper(make(events), 'rapid-review').partition('Action</th>')[2].partition('</table>')[0]
+
+    def test_the_report_keeps_each_time_that_an_action_was_done(self):
+        died = START + done('2025-01-20', 'other-children', outcome='FIRST') + NOTIFIED + [
+            ('2025-01-28', 'facts', {'child_died': True})]
+        self.assertRegex(self.table(died), '(?s)20 January 2025: FIRST.*Not recorded as done')
+        self.assertRegex(self.table(died + done('2025-01-28', 'other-children', outcome='SECOND')),
+                         '(?s)20 January 2025: FIRST.*28 January 2025: SECOND')
+
+    def test_an_action_that_is_agreed_twice_has_each_outcome_once(self):
+        events = list(BEGUN)
+        for day, outcome in ('2025-01-23', 'FIRST'), ('2025-01-30', 'SECOND'):
+            events += [(day, 'immediate-action-determined', {'action': 'Visit the cousins'}),
+                       *done(day, 'Visit the cousins', outcome=outcome)]
+        table = self.table(events)
+        self.assertEqual([table.count(words) for words in ('Visit the cousins', 'FIRST', 'SECOND')], [2, 1, 1])
+
+
 if __name__ == '__main__':
     unittest.main()

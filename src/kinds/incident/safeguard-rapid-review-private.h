@@ -136,6 +136,10 @@ SafeguardMeeting *safeguard_rapid_review_read_meeting (SafeguardPolicy *policy,
 
 /* (transfer full): of SafeguardImmediateAction */
 GPtrArray *safeguard_rapid_review_list_actions (const SafeguardRapidReview *self);
+/* From each of @actions that was ever done to the events that say so, earliest first. New harm can
+ * call for an action again. (transfer full) */
+GHashTable *safeguard_rapid_review_index_completions (const SafeguardRapidReview *self,
+                                                      const GPtrArray *actions);
 /* The state of a step of the rapid review that has no event: later, due, not recorded or not
  * needed. */
 SafeguardItemState safeguard_rapid_review_get_phase (const SafeguardRapidReview *self);
