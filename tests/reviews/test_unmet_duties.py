@@ -301,5 +301,15 @@ class RepeatedActions(unittest.TestCase):
         self.assertEqual([table.count(words) for words in ('Visit the cousins', 'FIRST', 'SECOND')], [2, 1, 1])
 
 
+class SignOff(unittest.TestCase):
+    def test_the_summary_names_the_board_that_signed(self):
+        for board, is_named in ('NHS Sussex ICB', True), ('NHS Kent and Medway ICB', True), ('ICB', False):
+            signed = [('2025-02-06', 'partner-signed-off', {'by': by})
+                      for by in ('Kent County Council', 'Kent Police', board)]
+            [row] = [line for line in str(result(BEGUN + MET + signed, '2025-02-07').summary).splitlines()
+                     if 'Every partner' in line]
+            self.assertEqual(board in row, is_named, row)
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -13,3 +13,6 @@ const char *safeguard_signers_find_partner (const SafeguardActors *actors, Safeg
 gboolean safeguard_signers_is_stray (SafeguardReviews *reviews,
                                      const GPtrArray *events,
                                      SafeguardEvent *event);
+/* The name, as typed, of the board that signed for health. NULL if none is named. @sign_offs has
+ * each partner's event, by its id. */
+const char *safeguard_signers_find_board (SafeguardReviews *reviews, GHashTable *sign_offs);
