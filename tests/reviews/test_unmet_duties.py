@@ -311,5 +311,11 @@ class SignOff(unittest.TestCase):
             self.assertEqual(board in row, is_named, row)
 
 
+class Pause(unittest.TestCase):
+    def test_its_notice_names_the_event_for_an_agreed_date(self):
+        notices = result(BEGUN + [('2025-01-28', 'paused')], '2025-01-29').summary.notices
+        self.assertEqual(['redated' in notice for notice in notices if 'pause' in notice], [True])
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -110,7 +110,7 @@ explain (const char *name, const char *date, guint n, const char *because)
 }
 
 static void
-add_findings (SafeguardResult *result, SafeguardSummaryParts *parts)
+add_findings (SafeguardResult *result, gboolean takes_new_date, SafeguardSummaryParts *parts)
 {
   g_autoptr (GListModel) all = safeguard_ruling_get_findings (SAFEGUARD_RULING (result));
 
@@ -118,8 +118,11 @@ add_findings (SafeguardResult *result, SafeguardSummaryParts *parts)
     for (guint i = 0; i < g_list_model_get_n_items (all); i++)
       if (g_str_equal (safeguard_finding_get_code (safeguard_list_peek (all, i)), *code))
         {
-          safeguard_summary_add_notice (
-              parts, safeguard_finding_get_message (safeguard_list_peek (all, i)));
+          g_autofree char *notice = g_strconcat (
+              safeguard_finding_get_message (safeguard_list_peek (all, i)),
+              takes_new_date ? " If a later date has been agreed, record 'redated'." : NULL, NULL);
+
+          safeguard_summary_add_notice (parts, notice);
           break;
         }
 }
@@ -194,5 +197,6 @@ safeguard_unused_acts_summarise (SafeguardResult *result,
       && ruling->progress->counts[redated] > 0)
     safeguard_summary_add_notice (parts, "The event 'redated' has no effect on due dates.");
   if (ruling->progress->pauses->len > 0)
-    add_findings (result, parts);
+    add_findings (result, result->kind != &safeguard_kind_process && redated != SAFEGUARD_NO_ACT,
+                  parts);
 }
