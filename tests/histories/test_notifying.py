@@ -52,6 +52,7 @@ class Notifying(unittest.TestCase):
         for moves in (f'{COUNCIL}; {HARM}; {REFERRAL}; criteria-not-met; wait 40; facts non-accidental-injury',
                       f'{COUNCIL}; {HARM}; {REFERRAL}; tick open-incident; wait 60; {NEGLECT}',
                       f'{COUNCIL}; {NEGLECT}; {HARM}; tick open-incident; wait 60; facts non-accidental-injury',
+                      f'{COUNCIL}; {NEGLECT}; {HARM}; tick open-incident; wait 60; observed indicators=injuries/worse',
                       f'{OPEN_ABUSE}; notification-sent; wait 90; {HARM}',
                       f'{OPEN_ABUSE}; notification-sent; wait 90; {DEATH}',
                       f'{OPEN_ACCIDENT}; note id=n text=Dad_hit_him_with_a_belt.; note-reviewed note=n abuse=confirmed',

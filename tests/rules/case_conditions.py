@@ -136,6 +136,8 @@ class Planner:
         match key:
             case 'any' | 'all':
                 return getattr(self, key)(value, path, varies)
+            case 'observed':
+                return entry(f'observed indicators={value}')
             case 'has-sign':
                 return [Attempt(report=(f'observed indicators={value}' if '/' in value else f'facts {value}',))]
             case 'none' | 'not':
