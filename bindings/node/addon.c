@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stdlib.h>
 
-/* The plain C door for Node.js: texts in, texts out. What they mean is index.cjs's affair. */
+/* A Node.js addon that passes JSON strings, which index.cjs interprets, to and from the library. */
 
 typedef struct
 {
@@ -20,10 +20,10 @@ typedef struct
   size_t n_files;
   const volatile uint8_t *stopped; /* not 0 once nobody waits for the answer any longer */
   char *answer;
-  char *error; /* where there is no answer; the library keeps it for its own thread alone */
+  char *error; /* if there is no answer; a copy, because the library's is per thread */
 } Question;
 
-/* A new text for free(); NULL if the value is no string or memory is short. */
+/* Free the result with free(). Returns NULL if the value is not a string, or memory runs out. */
 static char *
 take_text (napi_env env, napi_value value)
 {
@@ -154,7 +154,7 @@ answer (napi_env env, napi_callback_info info)
   return value;
 }
 
-/* On a thread of Node's pool: nothing of JavaScript is touched here. */
+/* Runs in Node's thread pool, so it must not touch any JavaScript value. */
 static void
 ask (napi_env env, void *data)
 {
@@ -199,7 +199,7 @@ tell (napi_env env, napi_status status, void *data)
   free (question);
 }
 
-/* answerLater (door, request, files): a promise of the same. */
+/* answerLater (door, request, files): a promise of what answer() returns. */
 static napi_value
 answer_later (napi_env env, napi_callback_info info)
 {

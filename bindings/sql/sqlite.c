@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* An SQLite extension that offers the JSON interface and due dates as SQL functions. */
 #include <json-glib/json-glib.h>
 #include <safeguard/safeguard.h>
 #include <sqlite3ext.h>
@@ -7,13 +8,13 @@
 
 SQLITE_EXTENSION_INIT1
 
-/* The JSON door as functions of SQLite. They know the packs that come with the library, and what
- * they are given: no clock, no environment and nobody's folder, so that the same arguments give the
- * same answer in an index, a generated column and next year. */
+/* The functions use only their arguments and the packs that come with the library. They read no
+ * clock, environment variable or user's folder, so the same arguments give the same answer in an
+ * index, in a generated column and next year. */
 
 #define DETERMINISTIC (SQLITE_UTF8 | SQLITE_DETERMINISTIC | SQLITE_INNOCUOUS)
 
-/* The text as the error of the call; the statement ends. */
+/* Makes the call fail with this error, which ends the statement. */
 static void
 refuse (sqlite3_context *context, const char *code, const char *message)
 {
@@ -51,7 +52,7 @@ find_error (const char *answer)
   return g_string_free (text, FALSE);
 }
 
-/* SQL's null is "not known", and so is what follows from it. */
+/* In SQL, null means "not known", so a null argument gives a null result. */
 static gboolean
 has_null (int n, sqlite3_value **values)
 {
@@ -62,7 +63,7 @@ has_null (int n, sqlite3_value **values)
   return FALSE;
 }
 
-/* A text of SQL may go on after a NUL; the library would not see the rest. */
+/* An SQL string can continue after a NUL, but the library would not see the rest. */
 static const char *
 take_text (sqlite3_context *context, sqlite3_value *value)
 {
@@ -131,9 +132,9 @@ add_value (sqlite3_context *context, sqlite3_value *value, JsonBuilder *builder)
   return TRUE;
 }
 
-/* One verb with an argument for each key, and the member of the answer that is the result; null if
- * it lacks that. What stands in for an area answers: a query over many rows is not to end, and no
- * deadline of the law to be lost, because one document ran out. */
+/* Sends a request of type @verb, with one argument for each key. The result is the answer's member
+ * at @path, or null if there is none. If the area's arrangements have expired, the fallback rules
+ * answer. One expired document must not end a query over many rows, or hide a legal deadline. */
 static void
 answer_verb (sqlite3_context *context,
              const char *verb,
@@ -180,7 +181,8 @@ answer_verb (sqlite3_context *context,
 
 static const char *const due_keys[] = {"policy", "clock", "from", NULL};
 
-/* safeguard_due (policy, clock, from): a day, or with a time; null if nothing follows yet. */
+/* safeguard_due (policy, clock, from): the due date, which may have a time; null if there is none
+ * yet. */
 static void
 answer_due (sqlite3_context *context, int n, sqlite3_value **values)
 {
@@ -190,7 +192,8 @@ answer_due (sqlite3_context *context, int n, sqlite3_value **values)
     answer_verb (context, "due", due_keys, values, path);
 }
 
-/* safeguard_due_notice (policy, clock, from): what stood in for the area; null if nothing did. */
+/* safeguard_due_notice (policy, clock, from): says which rules were used instead of the area's own;
+ * null if its own were used. */
 static void
 answer_due_notice (sqlite3_context *context, int n, sqlite3_value **values)
 {
@@ -211,7 +214,7 @@ answer_working_days (sqlite3_context *context, int n, sqlite3_value **values)
     answer_verb (context, "working-days", keys, values, path);
 }
 
-/* The name is what SQLite makes of the file's, safeguard.so. */
+/* SQLite derives this function's name from the file name, safeguard.so. */
 G_MODULE_EXPORT int
 sqlite3_safeguard_init (sqlite3 *database, char **message, const sqlite3_api_routines *api);
 

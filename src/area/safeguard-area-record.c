@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The SafeguardAreaRecord object: its properties, its ids and its current events. */
 #include "safeguard-area-import-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Makes a checksum of a note's text, which shows whether a correction has changed it. */
 #include "safeguard-note-checksum-private.h"
 
 #define CHECKSUM_LENGTH 16

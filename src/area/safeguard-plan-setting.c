@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adapts a checklist to a place outside England, or to a date in the past. */
+
 /* The packs give advice for England today. This suits a checklist to another place or date, before
  * any view is drawn from it. */
 #include "safeguard-plan-private.h"

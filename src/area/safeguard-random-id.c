@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Makes random UUIDs that do not repeat in a forked process. */
 #include "safeguard-random-id-private.h"
 
 #ifdef __linux__

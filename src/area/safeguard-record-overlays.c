@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Notes which overlays a record was kept under, and warns if one is not loaded. */
+
 /* A record names the overlays that it was kept under, because work can disappear without them. */
 #include "safeguard-record-overlays-private.h"
 

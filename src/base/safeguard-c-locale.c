@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Switches one thread to the C locale, so that numbers are printed with a decimal point. */
 #define _GNU_SOURCE
 #include "safeguard-c-locale-private.h"
 

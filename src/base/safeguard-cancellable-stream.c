@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* An input stream that passes one GCancellable to every read of another stream. */
 #include "safeguard-cancellable-stream-private.h"
 
 G_DECLARE_FINAL_TYPE (SafeguardCancellableStream,

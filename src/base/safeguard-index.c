@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A hash table from ids to their positions in a list. */
 #include "safeguard-index-private.h"
 #include "safeguard-ids-private.h"
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The SafeguardInput object, which lets readers treat a path, file, stream or bytes alike. */
 #include "safeguard-input-private.h"
 
 #include <glib/gstdio.h>

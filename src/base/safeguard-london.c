@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gives London's time zone and its offset from UTC, whatever the system's own zone is. */
 #include "safeguard-london-private.h"
 
 #include <string.h>
@@ -11,11 +12,11 @@
  * zone's file ends with this rule unless the law changes. */
 #define SINCE_1996 "GMT0BST,M3.5.0/1,M10.5.0"
 #define START_OF_1996 G_GINT64_CONSTANT (820454400)
-/* GLib applies the line up to this year's end. */
+/* GLib applies that rule until the end of 2999. */
 #define START_OF_2999 G_GINT64_CONSTANT (32472144000)
 
-/* g_time_zone_new() falls back to UTC in silence; the identifier form does not. Where no history is
- * installed, as on Windows, the rule is all there is. */
+/* g_time_zone_new() silently falls back to UTC, but g_time_zone_new_identifier() does not. If the
+ * zone's history is not installed, as on Windows, only the current rule is used. */
 GTimeZone *
 safeguard_london (void)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reports the progress of reading files, and stops the work when it is cancelled. */
 #include "safeguard-monitor-private.h"
 
 #include "safeguard-error-private.h"

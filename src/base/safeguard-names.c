@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Matches everyday names to ids, and suggests the nearest ids for a name that is not known. */
 #include "safeguard-names-private.h"
 
 #include <string.h>
@@ -197,7 +198,7 @@ safeguard_names_add (SafeguardNames *self, const char *id, const char *said)
 
 /* --- words */
 
-/* Words that tell no two things apart. The list is in alphabetical order. */
+/* Words that are too common to distinguish names. The list is in alphabetical order. */
 static gboolean
 is_small (const char *word)
 {
@@ -212,7 +213,7 @@ is_small (const char *word)
   return FALSE;
 }
 
-/* "reviews" as "review"; "process", "s" and "his" as they are */
+/* Changes "reviews" to "review", but leaves "process", "s" and "his" alone. */
 static void
 make_singular (char *word)
 {
@@ -307,7 +308,8 @@ initials_of (GPtrArray *words)
   return g_string_free (text, FALSE);
 }
 
-/* "icpc" of "initial child protection conference" */
+/* Whether @words is the initials of @others, as "icpc" is of "initial child protection
+ * conference". */
 static gboolean
 are_initials (GPtrArray *words, GPtrArray *others)
 {

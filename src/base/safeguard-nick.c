@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gets the short name of an enumeration's value, such as "breach". */
 #include "safeguard-nick-private.h"
 
 #include <safeguard/safeguard.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adds a digest to the end of an output file, and checks it later. */
 #include "safeguard-seal-private.h"
 
 #include <string.h>

@@ -3,10 +3,10 @@
 
 #include <glib.h>
 
-/* What users, packs and files say, within what people read: it stays in its line, and turns and
- * colours nothing around it. */
+/* Makes text from users, packs and files safe to display. It cannot start a new line, or change the
+ * direction or colour of the text around it. */
 
-/* The letter that is shown for @letter; 0: none is. */
+/* The character to show in place of @letter, or 0 to leave it out. */
 gunichar safeguard_shown_letter (gunichar letter);
 /* (transfer full): valid UTF-8 */
 char *safeguard_shown_text (const char *text);

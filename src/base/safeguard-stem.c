@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Removes plural and verb endings from an English word, so that its forms match. */
 #include "safeguard-stem-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Formats a string as printf() does, and stores it in a GStringChunk. */
 #include "safeguard-texts-private.h"
 
 const char *

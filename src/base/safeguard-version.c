@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gives the version of the library at run time. */
 #include <safeguard/safeguard-version.h>
 
 #include "safeguard-library-version.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads whole numbers in any form that JSON allows, and writes them as digits. */
 #include "safeguard-whole-number-private.h"
 
 #include <errno.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Makes a clock for a due date that people agreed themselves, such as that of an action. */
 #include "safeguard-agreed-date-private.h"
 
 #include "safeguard-clock-private.h"

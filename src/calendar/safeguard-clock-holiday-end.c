@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds how long an order may run if its last day is a public holiday. */
 #include "safeguard-clock-holiday-end-private.h"
 
 #include "safeguard-json-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out what each column in a table of bank holidays contains, from its headings. */
 #include "safeguard-holiday-columns-private.h"
 
 #include "safeguard-holiday-day-private.h"

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Recognises the column headings and keys in a list of bank holidays. */
 #include "safeguard-holiday-heading-private.h"
 
-/* The earlier word is the better one. */
+/* For each heading, an earlier word is a better match. */
 static const char *const words[SAFEGUARD_HOLIDAY_N_HEADINGS][12] = {
     [SAFEGUARD_HOLIDAY_HEADING_DATE] = {"date", "holiday date", "start date", "start", "day", NULL},
     [SAFEGUARD_HOLIDAY_HEADING_FROM]

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-/* A calendar file (RFC 5545), of which an event's day and name are read. */
+/* Reads bank holidays from the dates and names of the events in a calendar file (RFC 5545). */
 
 /* A longer event is someone's leave, not a bank holiday. */
 #define MAX_DAYS 7
@@ -105,7 +105,8 @@ read_day (const char *value, SafeguardDayNumber *out)
   return safeguard_holiday_day_read (iso, 0, out, &month_first);
 }
 
-/* Whether a day begins here at this moment: "20200508", "20200508T000000", "20200507T230000Z" */
+/* Whether @value is the start of @day in London, as in "20200508", "20200508T000000" or
+ * "20200507T230000Z". */
 static gboolean
 is_midnight (const char *value, SafeguardDayNumber day)
 {
@@ -388,7 +389,7 @@ end_event (Reading *self)
   event->left_out = event->left_out || self->takes_back;
 }
 
-/* One property, its continuation lines put together: NAME;PARAMETER="...":VALUE */
+/* Reads one property, whose continuation lines have been joined: NAME;PARAMETER="...":VALUE */
 static void
 take_line (Reading *self, const char *line)
 {
@@ -442,7 +443,7 @@ read_lines (Reading *self, const char *text)
       gsize n = strcspn (c, "\r\n");
 
       number++;
-      /* A line that begins with a blank goes on with the one before. */
+      /* A line that starts with a space or a tab continues the previous one. */
       if (*c != ' ' && *c != '\t')
         {
           take_line (self, line->str);

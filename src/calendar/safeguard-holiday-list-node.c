@@ -7,9 +7,9 @@
 
 #include <string.h>
 
-/* In JSON and YAML: a list of {date, name, published}; or {holidays: [...]}; or the government's
- * own file, {"england-and-wales": {"events": [{"title", "date", ...}]}, "scotland": ...}; or a
- * pack, whose calendar has one-offs and moves. */
+/* Reads bank holidays from JSON or YAML. It accepts a list of {date, name, published}; a map
+ * {holidays: [...]}; the government's own file, {"england-and-wales": {"events": [{"title", "date",
+ * ...}]}, "scotland": ...}; or a pack whose calendar has one-offs and moves. */
 
 /* The government's file, in either of its languages. */
 static const char *const our_divisions[] = {"england-and-wales", "cymru-a-lloegr"};

@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-/* A table (CSV) as a person or a spreadsheet saves it: separated in any of the usual ways, its
- * columns in any order, with or without their names, and with titles between its rows. */
+/* Reads bank holidays from a table. It can have any usual separator, columns in any order, with or
+ * without headings, and titles between its rows. */
 
 typedef struct
 {
@@ -465,7 +465,7 @@ take_row (Reading *self, const SafeguardExtractRow *row, GError **error)
          && take_days (self, row, cells, error);
 }
 
-/* How many rows have a day among several cells, if the text is separated like this. */
+/* Scores a separator by the rows that have a date. A row counts double if it has several cells. */
 static guint
 count_days (const SafeguardExtract *extract, gpointer data)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads a user's list of bank holidays in any format, and keeps those for England and Wales. */
 #include "safeguard-holiday-list-private.h"
 
 #include "safeguard-encoding-private.h"
@@ -48,7 +49,7 @@ safeguard_holiday_list_free (SafeguardHolidayList *self)
 static const struct
 {
   const char *word;
-  const char *nation; /* NULL: England and Wales are in it */
+  const char *nation; /* NULL if the word covers England or Wales */
 } nations[] = {
     {"england", NULL},
     {"wales", NULL},
@@ -246,7 +247,7 @@ read_document (const char *source, const char *text, gsize length, GError **erro
   return g_steal_pointer (&list);
 }
 
-/* YAML has keys or items from its first line on, and a table has not. */
+/* Unlike a table, YAML has a key or a list item on its first line. */
 static gboolean
 looks_like_yaml (const char *text)
 {

@@ -14,9 +14,10 @@ struct _SafeguardPlanner
 SafeguardPlanner *safeguard_planner_new (void);
 SafeguardPlanner *safeguard_planner_dup (const SafeguardPlanner *self);
 
-/* year-begins: 1 April
- * meetings: {executive-meeting: [2020-05-12, 2020-07-14], mid-year-review: 2020-10-06}
- * What @map has takes the place of what was said before, a meeting's days as a whole. */
+/* Reads a map such as:
+ *   year-begins: 1 April
+ *   meetings: {executive-meeting: [2020-05-12, 2020-07-14], mid-year-review: 2020-10-06}
+ * Its values replace any earlier ones. A meeting's dates replace all its earlier dates. */
 void safeguard_planner_read (SafeguardPlanner *self,
                              const SafeguardNode *map,
                              SafeguardTimescales *timescales,

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads a partnership's planned meetings and the start of its year, and dates duties by them. */
 #include "safeguard-planner-private.h"
 
 #include "safeguard-compare-private.h"
@@ -114,7 +115,7 @@ safeguard_planner_apply (const SafeguardPlanner *self, SafeguardTimescaleRule *r
     return;
   rule->repeats.begins_month = self->month;
   rule->repeats.begins_day = self->day;
-  /* The periods are those of the year that the partnership gave, and not counted from the start. */
+  /* The periods now follow the partnership's own year, so their start is no longer assumed. */
   if (rule->repeats.every.unit != SAFEGUARD_UNIT_WEEKS)
     rule->assumed = FALSE;
   safeguard_timescale_rule_retell (rule);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reports a timescale that may allow more time than the same duty in a lower layer. */
 #include "safeguard-timescales-private.h"
 
 #include "safeguard-name-words-private.h"

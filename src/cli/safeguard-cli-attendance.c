@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The `attendance` command: who attended, and who can still reach their minimum. */
 #include <string.h>
 
 #include "safeguard-cli-first-private.h"

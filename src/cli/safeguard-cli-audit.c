@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* safeguard audit */
+/* The `audit` command: the missing returns and grades in a section 11 or 175 audit. */
 #include "safeguard-cli-note-private.h"
 #include "safeguard-cli-record-tables-private.h"
 #include "safeguard-cli-stored-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gives the command the current date and time, and resolves options such as `--on yesterday`. */
 #include "safeguard-cli-day-private.h"
 
 #include <string.h>

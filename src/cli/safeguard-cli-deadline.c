@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Helps the commands that show due dates: looks up a finding, and makes --at default to now. */
 #include "safeguard-cli-deadline-private.h"
 
 #include "safeguard-cli-day-private.h"

@@ -4,10 +4,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Libraries that the command loads at their first call: joining them at every start took a sixth
- * of the time of an answer that needs none. Each function here stands in for the one of its name,
- * so the linker finds no use for the library; one that is missing here has it linked as ever.
- * meson.build defines DELAYED_NAME, the name of its file, for each library that can be delayed. */
+/* Loads some libraries only when the command first calls them. Loading them at every start took a
+ * sixth of the time of an answer that needs none. Each function here replaces the library's
+ * function of the same name, so the linker drops the library. If a function is missing here, its
+ * library is linked as usual. For each library that can be delayed, meson.build defines
+ * DELAYED_NAME as its file name. */
 
 /* As the dynamic loader ends a program whose library is missing. */
 #define EXIT_NOT_INSTALLED 127

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Fits text output into the summary's 25 lines, by shortening and cutting it. */
 #include "safeguard-cli-first-private.h"
 
 guint

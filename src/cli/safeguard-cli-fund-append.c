@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* Events written into the file of a fund, rather than to standard output. */
+/* Writes new events into a fund's file for --append, instead of to standard output. */
 
 /* The events that the answer says to append, as JSON strings ending in NULL. (transfer full) */
 static char **

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-/* The extract of a bank or a finance system. */
+/* The `fund import` command: turns a bank's or finance system's extract into fund events. */
 
 static struct
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The `fund shares` command: how much each contributor pays, with the calculation. */
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-fund-private.h"
 #include "safeguard-cli-stored-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Rewords the library's errors to name the command or option that helps. */
 #include "safeguard-cli-hints-private.h"
 
 char *

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Opens a file or standard input for the command, and looks ahead without consuming it. */
 #include "safeguard-cli-input-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The `journey` command: the status of a child's case, its chronology and any delays. */
 #include <string.h>
 
 #include "safeguard-cli-caseload-private.h"

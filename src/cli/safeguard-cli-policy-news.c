@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The `policy news` command: what changed in the packs, with the main changes first. */
 #include <string.h>
 
 #include "safeguard-cli-day-private.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* policy list --to-check */
+/* Prints the source documents that need checking, for `policy list --to-check`. */
 #include "safeguard-cli-first-private.h"
 #include "safeguard-cli-private.h"
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Shows a line on standard error while a slow command is working. */
 #include "safeguard-cli-progress-private.h"
 
 #include <stdio.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The `search` command: lists the rules that match some words, each with its source. */
 #include <string.h>
 
 #include "safeguard-cli-first-private.h"

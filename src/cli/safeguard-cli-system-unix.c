@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The parts of the command that are specific to Unix: locale, signals and standard streams. */
 #define _DEFAULT_SOURCE
 
 #include "safeguard-cli-system-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The parts of the command that are specific to Windows: console, arguments and streams. */
 #include "safeguard-cli-system-private.h"
 
 #include <fcntl.h>

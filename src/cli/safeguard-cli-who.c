@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The `who` command: a group's members, powers and duties, or who decides a matter. */
 #include "safeguard-cli-first-private.h"
 
 #include <string.h>

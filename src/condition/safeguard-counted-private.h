@@ -36,7 +36,7 @@ SafeguardTerm *safeguard_term_restrict (const SafeguardPartition *partition,
 SafeguardTerm *safeguard_term_get_nearest (const SafeguardPartition *partition,
                                            const SafeguardTerm *self,
                                            const guint64 *domains);
-/* How many more literals have to be brought to at least that state: G_MAXUINT if the term never
+/* How many more literals must reach at least the state @least. Returns G_MAXUINT if the term never
  * holds. */
 guint safeguard_term_count_missing (const SafeguardTerm *self,
                                     const guint64 *domains,

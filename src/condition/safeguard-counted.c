@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Builds and evaluates terms of the form "at least N of these", without listing each case. */
 #include "safeguard-counted-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gives the heading that a form shows for a group of facts. */
 #include "safeguard-fact-group-private.h"
 
 #include <string.h>

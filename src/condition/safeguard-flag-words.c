@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads answers such as "Y", "ticked" or "not known" as present, absent or unknown. */
 #include "safeguard-flag-words-private.h"
 
 #include "safeguard-node-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Applies the setting that switches off the reading of text for harm and danger. */
 #include "safeguard-reading-switch-private.h"
 
 gboolean

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The SafeguardSuggestion object: a fact that a note mentions, for a person to check. */
 #include "safeguard-suggestion-private.h"
 
 G_DEFINE_ENUM_TYPE (SafeguardMention,

@@ -17,10 +17,11 @@ void safeguard_way_sort (GArray *way);
 guint safeguard_way_hash (gconstpointer way);
 gboolean safeguard_way_equal (gconstpointer a, gconstpointer b);
 
-/* In @found each fact stands for any of those that @alike says it could change places with, and may
- * be there several times. Every way that this stands for, in order; those that differ in the cells
- * of one fact are told as one. @complete: FALSE if they are too many and only the first are given.
- * Those of @found may be among them, and are changed when they are told as one. (transfer full) */
+/* In @found, each fact represents any fact that @alike says is interchangeable with it, and may
+ * appear several times. Returns all the ways that they represent, in order. Ways that differ only
+ * in one fact's cells are merged. @complete is set to FALSE if there are too many, and only the
+ * first are returned. The result may share ways with @found, and merging changes them. (transfer
+ * full) */
 GPtrArray *safeguard_ways_write_out (const GPtrArray *found,
                                      const guint *alike,
                                      guint n_facts,

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Expands, sorts and merges the sets of changes to facts that would give another answer. */
 #include "safeguard-ways-private.h"
 
 #include "safeguard-explain-private.h"
@@ -77,8 +78,8 @@ typedef struct
 typedef struct
 {
   guint32 fact;
-  guint wanted; /* the first with a fact like this */
-  guint before; /* facts like this */
+  guint wanted; /* the first Wanted whose fact is interchangeable with it */
+  guint before; /* how many earlier facts are interchangeable with it */
 } Candidate;
 
 typedef struct
@@ -88,7 +89,7 @@ typedef struct
   GArray *way;        /* the way so far */
   guint length;
   GPtrArray *ways;
-  guint most; /* of them all */
+  guint most; /* the limit on the length of @ways */
 } Writer;
 
 static void
@@ -157,7 +158,7 @@ write_candidate (Writer *writer, guint at)
   return count;
 }
 
-/* Every way to go on with candidates from @from on, in order. */
+/* Adds every way that completes the current one with candidates from @from onwards, in order. */
 static void
 write_from (Writer *writer, guint from)
 {
@@ -177,7 +178,7 @@ write_from (Writer *writer, guint from)
     }
 }
 
-/* For each fact whether others are like it. (transfer full) */
+/* For each fact, whether others are interchangeable with it. (transfer full) */
 static gboolean *
 list_shared (const guint *alike, guint n_facts)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adds totals to a table of counts, and suppresses its small numbers. */
 #include "safeguard-count-table-private.h"
 
 #include "safeguard-disclosure-model-private.h"

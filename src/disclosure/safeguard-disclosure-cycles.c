@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Protects small counts in sums that form a graph, such as a table's rows and columns. */
+
 /* If each count is subtracted in at most one sum and added in at most one, the sums are the nodes
  * of a graph and the counts are its edges. A count can then change only as part of a cycle. This
  * file hides the cheapest cycle through each secret count.

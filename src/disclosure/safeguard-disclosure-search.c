@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* For sums of any shape. The search moves a secret count by one, and then moves other counts by one
- * until every sum holds again. It hides all the counts that it moved. */
+/* Protects small counts in sums of any shape. The search moves a secret count by one, and then
+ * moves other counts by one until every sum holds again. It hides all the counts that it moved. */
 #include "safeguard-disclosure-model-private.h"
 
 /* After this many moves for one count, every count that sums connect it to is hidden. */

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Collects counts and the sums between them, and chooses a method to suppress small numbers. */
+
 /* A hidden count is safe if it could have another value: that is, if the hidden counts can change
  * together so that every sum still holds. Zeros are published, so no hidden count can go below 1.
  * The shape of the sums decides how such a change is found.

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Sets up a document for a result, and fills in its wording, dates and amounts. */
 #include "safeguard-composer-private.h"
 
 #include <string.h>

@@ -3,12 +3,13 @@
 #include "safeguard-request-keys-private.h"
 #include "safeguard-whole-number-private.h"
 
-/* Who was at the meetings of a body over a period. */
+/* Reads and evaluates the attendance at a board's or group's meetings over a period. */
 
 /* The event's own keys. The attendees are its payload. */
 static const char *const event_keys[] = {"at", "held", "recorded", NULL};
 
-/* {"at", "held", "present": [..]} as an event; a day alone is a meeting that is planned. */
+/* Reads {"at", "held", "present": [...]} as an event. The caller handles planned meetings, which
+ * are just dates. */
 static SafeguardEvent *
 read_meeting (SafeguardRequest *request, const SafeguardNode *node, GError **error)
 {
@@ -79,7 +80,7 @@ add_meetings (SafeguardRequest *request,
   return TRUE;
 }
 
-/* A number is a minimum in per cent, a word a class. */
+/* A number is the member's minimum attendance, as a percentage. A word is their class. */
 static gboolean
 add_class (SafeguardRequest *request,
            const SafeguardNode *node,

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads the events of a child's journey from a request, and evaluates them as a concern. */
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-input-danger-private.h"
 #include "safeguard-journey-view-private.h"

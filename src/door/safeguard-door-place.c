@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes an answer's "place", which says which council or nation a place name was taken as. */
 #include "safeguard-door-place-private.h"
 
 void

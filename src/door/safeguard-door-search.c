@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The request type "search", which also checks whether the query describes harm to a child. */
 #include "safeguard-request-private.h"
 
 #include <string.h>

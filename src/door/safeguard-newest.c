@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Compares advice from pinned packs with the newest packs' advice about the same child. */
 #include "safeguard-newest-private.h"
 
 #include "safeguard-phrase-private.h"

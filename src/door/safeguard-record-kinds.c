@@ -15,8 +15,9 @@
 #include "safeguard-request-record-private.h"
 #include "safeguard-stored-input-private.h"
 
-/* Every kind of record, once. A new kind is one entry and the function that judges it. A RECORD
- * line in safeguard-request-types.def gives it a request type. */
+/* Lists the kinds of record in the JSON interface, and evaluates a record of any kind. A new kind
+ * needs one entry and a function that evaluates it. A RECORD line in safeguard-request-types.def
+ * gives it a request type. */
 
 /* --- the day of a record */
 
@@ -253,7 +254,8 @@ safeguard_record_kind_add_names (GPtrArray *names, SafeguardTakenBy taken)
       g_ptr_array_add (names, (gpointer)kinds[i].name);
 }
 
-/* Facts, as a concern has them; a meeting has people under that key. */
+/* Whether the record lists facts, as a concern does. A meeting also has "present", but for
+ * people. */
 static gboolean
 has_facts (const SafeguardNode *record)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The SafeguardReport object, which gives the yearly report by sending the request "report". */
 #include "safeguard-job-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-london-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Turns a request's notes into events, and its relative dates into full dates. */
 #include "safeguard-request-note-private.h"
 
 #include <string.h>

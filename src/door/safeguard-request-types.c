@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Builds the table of request types from safeguard-request-types.def, and looks them up. */
 #include "safeguard-request-types-private.h"
 
 #include "safeguard-index-private.h"

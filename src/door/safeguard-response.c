@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The SafeguardResponse object, which makes an answer's JSON, tables and documents on demand. */
 #include "safeguard-response-private.h"
 
 #include <string.h>

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Restarts a stage's timescales when a disagreement returns to that stage. */
+
 /* A disagreement that returns to a stage gets the stage's whole timescale again. The first clock is
  * kept, because it shows whether the first stay ended in time. */
 #include "safeguard-dispute-steps-private.h"

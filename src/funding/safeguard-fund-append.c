@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adds events to the text of a saved fund, keeping its encoding and layout. */
 #include "safeguard-fund-append-private.h"
 
 #include "safeguard-document-json-private.h"

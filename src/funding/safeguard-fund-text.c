@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Parses a saved fund a part at a time, and reports any incomplete lines. */
 #include "safeguard-fund-text-private.h"
 
 #include "safeguard-document-private.h"

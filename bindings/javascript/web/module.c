@@ -4,7 +4,7 @@
 #include <safeguard/safeguard-plain.h>
 #include <spawn.h>
 
-/* What a page needs beside the functions of safeguard-plain.h. */
+/* The functions that the WebAssembly build needs, besides those in safeguard-plain.h. */
 
 EM_JS (int, tell_watcher, (double read, double all), { return Module.watch (read, all); });
 
@@ -14,7 +14,7 @@ watch (int64_t read, int64_t all, void *user)
   return tell_watcher ((double)read, (double)all);
 }
 
-/* Watched by JavaScript, which no pointer can call. */
+/* Reports progress to Module.watch, because JavaScript cannot pass a C function pointer. */
 char *safeguard_web_answer_files (
     int64_t door, const char *request, const void *data, const int64_t *sizes, int32_t n_files);
 
@@ -25,7 +25,7 @@ safeguard_web_answer_files (
   return safeguard_plain_answer_files (door, request, data, sizes, n_files, watch, NULL);
 }
 
-/* GLib names it, and a page starts no program. */
+/* GLib needs this symbol in order to link, but a web page never starts a program. */
 int
 posix_spawnp (pid_t *pid,
               const char *file,
