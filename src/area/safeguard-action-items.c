@@ -246,7 +246,11 @@ safeguard_actions_propose (SafeguardPlan *plan,
   gboolean is_review = actions->procedure != NULL;
   GHashTable *changes = safeguard_review_steps_peek (
       is_review ? safeguard_procedure_peek_layers (actions->procedure) : NULL);
-  Actions self = {plan, is_review, actions->is_closed, changes, index};
+  Actions self = {.plan = plan,
+                  .is_review = is_review,
+                  .is_closed = actions->is_closed,
+                  .changes = changes,
+                  .events = index};
 
   warn_of_danger (plan, actions, events);
   for (guint i = 0, n_dated = 0; i < actions->actions->len; i++)

@@ -70,16 +70,16 @@ safeguard_brief_init (SafeguardBrief *self, SafeguardResult *result)
     {
       const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
       SafeguardBriefItem item
-          = {parts->id,
-             parts->name,
-             safeguard_enum_get_id (SAFEGUARD_TYPE_ITEM_STATE, (int)parts->state),
-             safeguard_enum_get_id (SAFEGUARD_TYPE_URGENCY, (int)parts->urgency),
-             get_due (parts),
-             parts->suggested,
-             FALSE,
-             parts->section,
-             parts->subject,
-             parts->who};
+          = {.id = parts->id,
+             .name = parts->name,
+             .state = safeguard_enum_get_id (SAFEGUARD_TYPE_ITEM_STATE, (int)parts->state),
+             .urgency = safeguard_enum_get_id (SAFEGUARD_TYPE_URGENCY, (int)parts->urgency),
+             .due = get_due (parts),
+             .suggested = parts->suggested,
+             .ignores_due = FALSE,
+             .section = parts->section,
+             .subject = parts->subject,
+             .who = parts->who};
 
       g_array_append_val (self->items, item);
     }

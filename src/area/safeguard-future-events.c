@@ -398,13 +398,13 @@ safeguard_future_events_evaluate (SafeguardEvaluation evaluation,
                                   GError **error)
 {
   g_autoptr (GArray) moves = g_array_new (FALSE, FALSE, sizeof (Move));
-  Search self = {evaluation,
-                 evaluate,
-                 safeguard_history_get_events (history),
-                 safeguard_history_get_versions (history),
-                 moves,
-                 NULL,
-                 FALSE};
+  Search self = {.evaluation = evaluation,
+                 .evaluate = evaluate,
+                 .events = safeguard_history_get_events (history),
+                 .versions = safeguard_history_get_versions (history),
+                 .moves = moves,
+                 .result = NULL,
+                 .needs_danger = FALSE};
 
   if (evaluation.is_now)
     count_fast_clocks (&self);

@@ -181,12 +181,13 @@ safeguard_overview_new (SafeguardArrangements *arrangements)
   g_autoptr (SafeguardTimescales) timescales
       = safeguard_policy_find_timescales_of_day (rules->whole);
   g_autoptr (GHashTable) shown = g_hash_table_new (g_str_hash, g_str_equal);
-  SafeguardOverviewMaker maker = {self,
-                                  rules,
-                                  safeguard_policy_peek_layers (rules->whole),
-                                  safeguard_policy_get_governance (rules->whole, NULL),
-                                  timescales,
-                                  shown};
+  SafeguardOverviewMaker maker
+      = {.out = self,
+         .rules = rules,
+         .layers = safeguard_policy_peek_layers (rules->whole),
+         .governance = safeguard_policy_get_governance (rules->whole, NULL),
+         .timescales = timescales,
+         .shown = shown};
 
   self->strings = g_string_chunk_new (4096);
   self->sections = g_array_new (FALSE, FALSE, sizeof (Section));

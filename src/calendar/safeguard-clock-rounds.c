@@ -170,7 +170,8 @@ safeguard_clock_count_rounds (const SafeguardClock *self,
   /* A day is over when the next begins. */
   SafeguardDayNumber over = safeguard_moment_from_instant (at).day - 1;
   g_autoptr (GArray) done = list_done (self);
-  const Count count = {self, done, from, to != 0 ? MIN (to, over) : over, out};
+  const Count count = {
+      .clock = self, .done = done, .from = from, .to = to != 0 ? MIN (to, over) : over, .out = out};
   /* If the start is unknown, the rounds begin with the first completion. */
   gboolean from_first
       = rule->assumed && rule->repeats.kind == SAFEGUARD_REPEATS_EVERY && done->len > 0;

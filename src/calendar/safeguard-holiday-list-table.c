@@ -179,7 +179,13 @@ add_cells (const Reading *self,
     {
       guint column = g_array_index (columns, guint, i);
       const char *text = column < row->n_fields ? safeguard_extract_field (row, column) : "";
-      Cell cell = {text, column, heading, i, columns->len, 0, 0};
+      Cell cell = {.text = text,
+                   .column = column,
+                   .heading = heading,
+                   .place = i,
+                   .n_places = columns->len,
+                   .day = 0,
+                   .month_first = 0};
 
       if (!is_blank (text) && !is_weekday (text))
         g_array_append_val (cells, cell);
@@ -194,7 +200,13 @@ find_cells (const Reading *self, const SafeguardExtractRow *row)
 
   for (guint i = 0; self->columns->len == 0 && i < row->n_held; i++)
     {
-      Cell cell = {safeguard_extract_field (row, i), i, SAFEGUARD_HOLIDAY_HEADING_DATE, 0, 1, 0, 0};
+      Cell cell = {.text = safeguard_extract_field (row, i),
+                   .column = i,
+                   .heading = SAFEGUARD_HOLIDAY_HEADING_DATE,
+                   .place = 0,
+                   .n_places = 1,
+                   .day = 0,
+                   .month_first = 0};
 
       if (is_day (row, i))
         g_array_append_val (cells, cell);

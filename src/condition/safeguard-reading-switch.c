@@ -16,8 +16,11 @@ safeguard_layers_allow_reading (const SafeguardLayers *layers)
 SafeguardNoteReading
 safeguard_vocabulary_read_note (const SafeguardVocabulary *self, gpointer owner, const char *text)
 {
-  static const SafeguardMeaning unknown
-      = {"hint-of-harm", "possible harm (text is not read)", SAFEGUARD_LEADS_TO_SIGN, NULL, FALSE};
+  static const SafeguardMeaning unknown = {.id = "hint-of-harm",
+                                           .name = "possible harm (text is not read)",
+                                           .leads_to = SAFEGUARD_LEADS_TO_SIGN,
+                                           .fact = NULL,
+                                           .is_abuse = FALSE};
 
   if (safeguard_vocabulary_allows_reading (self))
     return safeguard_readings_read (owner, text);

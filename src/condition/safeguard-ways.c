@@ -222,8 +222,12 @@ write_ways (const GPtrArray *found, const guint *alike, guint n_facts, guint eac
       g_autoptr (GArray) wanted = g_array_new (FALSE, FALSE, sizeof (Wanted));
       g_autoptr (GArray) candidates = g_array_new (FALSE, FALSE, sizeof (Candidate));
       g_autoptr (GArray) steps = g_array_new (FALSE, FALSE, sizeof (SafeguardStep));
-      Writer writer
-          = {wanted, candidates, steps, way->len, ways, MIN (all, ways->len + MIN (each, all))};
+      Writer writer = {.wanted = wanted,
+                       .candidates = candidates,
+                       .way = steps,
+                       .length = way->len,
+                       .ways = ways,
+                       .most = MIN (all, ways->len + MIN (each, all))};
 
       list_wanted (&writer, way);
       list_candidates (&writer, alike, n_facts);

@@ -291,7 +291,14 @@ safeguard_disclosure_protect_by_cycles (SafeguardDisclosure *self)
   g_autofree Path *bridges = g_new (Path, n_bridges);
   g_autofree gboolean *visited = g_new (gboolean, n_hubs);
   g_autofree Path *paths = g_new (Path, (gsize)2 * n_hubs);
-  Graph graph = {self, n_steps, n_hubs, origin, exits, first_exit, bridges, visited};
+  Graph graph = {.model = self,
+                 .n_steps = n_steps,
+                 .n_hubs = n_hubs,
+                 .origin = origin,
+                 .exits = exits,
+                 .first_exit = first_exit,
+                 .bridges = bridges,
+                 .visited = visited};
 
   list_exits (&graph, n_nodes);
   for (gsize i = 0; i < n_bridges; i++)

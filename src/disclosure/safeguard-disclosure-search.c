@@ -192,7 +192,12 @@ safeguard_disclosure_protect_by_search (SafeguardDisclosure *self)
   g_autofree State *states = g_new0 (State, n);
   g_autoptr (GArray) imbalances = g_array_new (FALSE, TRUE, sizeof (int));
   g_autoptr (GArray) moved = g_array_new (FALSE, FALSE, sizeof (guint));
-  Search search = {self, states, imbalances, moved, 0, FALSE};
+  Search search = {.model = self,
+                   .states = states,
+                   .imbalances = imbalances,
+                   .moved = moved,
+                   .tries = 0,
+                   .has_too_many_sums = FALSE};
 
   for (guint id = 1; id < n; id++)
     states[id].sums = g_array_new (FALSE, FALSE, sizeof (Term));

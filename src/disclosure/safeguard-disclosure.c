@@ -36,7 +36,11 @@ guint
 safeguard_disclosure_add_count (SafeguardDisclosure *self, gint64 value, SafeguardRank rank)
 {
   gboolean is_small = value > 0 && value < self->threshold;
-  const Count count = {value, 0, (guint8)rank, (guint8)is_small, (guint8)is_small};
+  const Count count = {.value = value,
+                       .series = 0,
+                       .rank = (guint8)rank,
+                       .is_secret = (guint8)is_small,
+                       .is_hidden = (guint8)is_small};
 
   if (value == 0 && rank != SAFEGUARD_RANK_UNPUBLISHED)
     return 0;

@@ -32,8 +32,14 @@ safeguard_compose (const SafeguardDocumentType *type,
   const SafeguardContext *context = &result->context;
   g_autoptr (GHashTable) wording = safeguard_document_type_collect_wording (type, result);
   g_autoptr (GStringChunk) texts = g_string_chunk_new (4096);
-  SafeguardComposer self
-      = {result, context, to, to_name, safeguard_paper_new (), wording, texts, type->layout};
+  SafeguardComposer self = {.result = result,
+                            .context = context,
+                            .to = to,
+                            .to_name = to_name,
+                            .paper = safeguard_paper_new (),
+                            .wording = wording,
+                            .texts = texts,
+                            .layout = type->layout};
   const char *name = type->layout != NULL ? safeguard_node_say (type->layout, "name")
                                           : safeguard_composer_text (&self, "name");
 

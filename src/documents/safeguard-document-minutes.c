@@ -92,12 +92,12 @@ append_item (Agenda *agenda, const char *name)
 {
   Item *item = g_new (Item, 1);
 
-  *item = (Item){name,
-                 g_ptr_array_new (),
-                 g_ptr_array_new (),
-                 g_ptr_array_new (),
-                 g_ptr_array_new (),
-                 g_ptr_array_new ()};
+  *item = (Item){.name = name,
+                 .decisions = g_ptr_array_new (),
+                 .actions = g_ptr_array_new (),
+                 .interests = g_ptr_array_new (),
+                 .discussion = g_ptr_array_new (),
+                 .votes = g_ptr_array_new ()};
   g_ptr_array_add (agenda->items, item);
   if (name != NULL)
     g_hash_table_insert (agenda->by_name, (char *)name, item);

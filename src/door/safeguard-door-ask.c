@@ -401,8 +401,12 @@ safeguard_door_ask_async (SafeguardDoor *self,
   g_ptr_array_add (copy, NULL);
   safeguard_job_start (self, ask_in_thread,
                        &(SafeguardJobArguments){copy, NULL, g_strdup (request), g_free},
-                       &(SafeguardJobCallbacks){cancellable, progress, progress_data,
-                                                progress_destroy, callback, user_data});
+                       &(SafeguardJobCallbacks){.cancellable = cancellable,
+                                                .progress = progress,
+                                                .progress_data = progress_data,
+                                                .progress_destroy = progress_destroy,
+                                                .callback = callback,
+                                                .user_data = user_data});
 }
 
 /**

@@ -54,7 +54,11 @@ safeguard_door_form (SafeguardRequest *request, SafeguardJson *builder, GError *
     return FALSE;
 
   g_autoptr (GDateTime) at = safeguard_moment_to_clock (&request->at);
-  SafeguardSubject subject = {request, request->input, request->root, NULL, at};
+  SafeguardSubject subject = {.request = request,
+                              .record = request->input,
+                              .question = request->root,
+                              .policy = NULL,
+                              .at = at};
   g_autoptr (SafeguardRuling) ruling = safeguard_subject_judge (&subject, kind, error);
   g_autoptr (SafeguardPolicy) policy = subject.policy;
 

@@ -338,8 +338,12 @@ write_policy (const Year *self, SafeguardJson *builder)
 static void
 write_answer (const Year years[2], SafeguardJson *builder)
 {
-  g_autoptr (SafeguardSummary) summary = safeguard_divided_summarise (&(SafeguardDivided){
-      years[0].funding, years[0].text, years[0].pence, years[0].shares, years[0].is_proposed});
+  g_autoptr (SafeguardSummary) summary
+      = safeguard_divided_summarise (&(SafeguardDivided){.funding = years[0].funding,
+                                                         .year = years[0].text,
+                                                         .pence = years[0].pence,
+                                                         .shares = years[0].shares,
+                                                         .is_proposed = years[0].is_proposed});
 
   safeguard_door_begin_answer (builder);
   safeguard_json_set_name (builder, "summary");

@@ -137,7 +137,12 @@ safeguard_door_who (SafeguardRequest *request, SafeguardJson *builder, GError **
     }
   if (question.page)
     {
-      Answer answer = {request, &question, policy, governance, FALSE, NULL};
+      Answer answer = {.request = request,
+                       .question = &question,
+                       .policy = policy,
+                       .governance = governance,
+                       .good = FALSE,
+                       .error = NULL};
 
       if (!write_page (&answer, builder, error))
         return FALSE;

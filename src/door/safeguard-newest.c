@@ -43,7 +43,11 @@ evaluate (SafeguardNewest *self, SafeguardRequest *request)
 
   g_autoptr (GDateTime) at = safeguard_moment_to_clock (&request->at);
   g_autoptr (GError) error = NULL;
-  SafeguardSubject subject = {request, request->input, request->root, NULL, at};
+  SafeguardSubject subject = {.request = request,
+                              .record = request->input,
+                              .question = request->root,
+                              .policy = NULL,
+                              .at = at};
   g_autoptr (SafeguardRuling) ruling = safeguard_subject_judge (&subject, kind, &error);
   g_autoptr (SafeguardPolicy) policy = subject.policy;
 

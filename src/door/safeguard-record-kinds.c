@@ -449,7 +449,8 @@ evaluate_register (SafeguardRequest *request,
   safeguard_json_begin_list (builder, kind->register_name);
   SAFEGUARD_NODE_FOREACH (child, request->input)
     {
-      SafeguardSubject subject = {request, child, request->root, NULL, at};
+      SafeguardSubject subject = {
+          .request = request, .record = child, .question = request->root, .policy = NULL, .at = at};
       g_autoptr (SafeguardRuling) ruling = safeguard_subject_judge (&subject, kind, error);
       g_autoptr (SafeguardPolicy) policy = subject.policy;
 
@@ -546,7 +547,11 @@ safeguard_door_judge (SafeguardRequest *request,
     safeguard_request_move_to_past (request);
 
   g_autoptr (GDateTime) at = safeguard_moment_to_clock (&request->at);
-  SafeguardSubject subject = {request, request->input, request->root, NULL, at};
+  SafeguardSubject subject = {.request = request,
+                              .record = request->input,
+                              .question = request->root,
+                              .policy = NULL,
+                              .at = at};
   g_autoptr (SafeguardRuling) ruling = safeguard_subject_judge (&subject, kind, error);
   g_autoptr (SafeguardPolicy) policy = subject.policy;
 

@@ -213,8 +213,12 @@ safeguard_report_read_async (GFile *const *files,
                         safeguard_inputs_new_for_files (return_files), year, area, on, catalogue);
 
   safeguard_job_start (NULL, read_report, &arguments,
-                       &(SafeguardJobCallbacks){cancellable, progress, progress_data,
-                                                progress_destroy, callback, user_data});
+                       &(SafeguardJobCallbacks){.cancellable = cancellable,
+                                                .progress = progress,
+                                                .progress_data = progress_data,
+                                                .progress_destroy = progress_destroy,
+                                                .callback = callback,
+                                                .user_data = user_data});
 }
 
 /**

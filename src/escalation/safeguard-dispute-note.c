@@ -168,8 +168,11 @@ safeguard_dispute_new_from_note (SafeguardEscalation *escalation,
   g_autoptr (GPtrArray) ids = g_ptr_array_new ();
   g_autoptr (GPtrArray) unknown = g_ptr_array_new ();
   g_autoptr (GPtrArray) names = g_ptr_array_new ();
-  Parties parties = {safeguard_procedure_peek_actors (escalation->no_ladder->procedure), ids,
-                     unknown, names, FALSE};
+  Parties parties = {.actors = safeguard_procedure_peek_actors (escalation->no_ladder->procedure),
+                     .ids = ids,
+                     .unknown = unknown,
+                     .names = names,
+                     .has_post = FALSE};
   const SafeguardDisputeSubject *subject = safeguard_words_read_subject (note);
   const char *matter = subject != NULL && subject->id != NULL
                            ? safeguard_escalation_understand_matter (escalation, subject->id)

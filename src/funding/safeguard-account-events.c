@@ -76,8 +76,12 @@ take_pledge (SafeguardBook *self, SafeguardFundAct *act, GError **error)
     {
       gint64 replaced = replaces ? open_year (self, act->contributor, year)->pledged : 0;
 
-      add_change (self, (SafeguardAccountChange){SAFEGUARD_ACCOUNT_PROMISED, act->contributor, year,
-                                                 act->pence - replaced, act->pence, act});
+      add_change (self, (SafeguardAccountChange){.side = SAFEGUARD_ACCOUNT_PROMISED,
+                                                 .contributor = act->contributor,
+                                                 .year = year,
+                                                 .pence = act->pence - replaced,
+                                                 .posted = act->pence,
+                                                 .act = act});
 
       SafeguardPromise *promise = open_year (self, act->contributor, year);
 
@@ -110,12 +114,12 @@ take_shares (SafeguardBook *self, SafeguardFundAct *act, GError **error)
     {
       const SafeguardPledgedShare *share = &g_array_index (act->shares, SafeguardPledgedShare, i);
       SafeguardPosting posting = {self->promised[share->contributor], share->pence};
-      SafeguardAccountChange change = {SAFEGUARD_ACCOUNT_PROMISED,
-                                       share->contributor,
-                                       act->year,
-                                       share->pence,
-                                       share->pence,
-                                       act};
+      SafeguardAccountChange change = {.side = SAFEGUARD_ACCOUNT_PROMISED,
+                                       .contributor = share->contributor,
+                                       .year = act->year,
+                                       .pence = share->pence,
+                                       .posted = share->pence,
+                                       .act = act};
 
       if (safeguard_book_has_promise (self, share->contributor, act->year))
         continue;
@@ -214,8 +218,12 @@ take_waiver (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (!safeguard_book_move (self, act, "contributions", self->promises,
                             self->promised[act->contributor], posted, error))
     return FALSE;
-  add_change (self, (SafeguardAccountChange){SAFEGUARD_ACCOUNT_FORGIVEN, act->contributor, year,
-                                             forgives_all ? promise->unpaid : posted, -posted, act,
+  add_change (self, (SafeguardAccountChange){.side = SAFEGUARD_ACCOUNT_FORGIVEN,
+                                             .contributor = act->contributor,
+                                             .year = year,
+                                             .pence = forgives_all ? promise->unpaid : posted,
+                                             .posted = -posted,
+                                             .act = act,
                                              .forgives_all = forgives_all});
 
   return TRUE;

@@ -114,11 +114,15 @@ put_group (const Table *self, guint group, gboolean counts_unbudgeted)
   if (unused != NULL)
     sum.forecast = safeguard_pence_add (sum.forecast, unused->forecast);
   if (has_own || unused != NULL || (sum.n_headings > 0 && sum.n_headings < self->n_headings))
-    put_row (
-        self,
-        (Row){heading->id, "subtotal", name, counts_unbudgeted,
-              unused != NULL && (unused->forecast > 0 || unused->typed != NULL) ? unused : NULL},
-        sum);
+    put_row (self,
+             (Row){.id = heading->id,
+                   .kind = "subtotal",
+                   .name = name,
+                   .counts_unbudgeted = counts_unbudgeted,
+                   .line = unused != NULL && (unused->forecast > 0 || unused->typed != NULL)
+                               ? unused
+                               : NULL},
+             sum);
 
   return sum;
 }
@@ -141,8 +145,11 @@ put_headings (const Table *self, int group, gboolean counts_unbudgeted)
 
       if (!heading->is_group && part.n_headings > 0)
         put_row (self,
-                 (Row){heading->id, "heading", heading->name, counts_unbudgeted,
-                       safeguard_outlook_find_line (self->outlook, (int)i)},
+                 (Row){.id = heading->id,
+                       .kind = "heading",
+                       .name = heading->name,
+                       .counts_unbudgeted = counts_unbudgeted,
+                       .line = safeguard_outlook_find_line (self->outlook, (int)i)},
                  part);
       add_figures (&sum, part);
     }
@@ -192,7 +199,13 @@ safeguard_outlook_list_budget (const SafeguardOutlook *self)
     {
       Figures figures = {.committed = aside->forecast, .forecast = aside->forecast};
 
-      put_row (&table, (Row){aside->id, "heading", aside->name, has_budget, aside}, figures);
+      put_row (&table,
+               (Row){.id = aside->id,
+                     .kind = "heading",
+                     .name = aside->name,
+                     .counts_unbudgeted = has_budget,
+                     .line = aside},
+               figures);
       add_figures (&total, figures);
     }
   if (safeguard_listing_get_n_rows (table.listing) > 0)

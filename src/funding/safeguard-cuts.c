@@ -109,14 +109,14 @@ add_cut (SafeguardOutlook *self, const SafeguardFundCut *cut)
   safeguard_change_to_percent (size, cut->was, &hundredths);
 
   g_auto (Words) words
-      = {safeguard_summary_make_sentence (
+      = {.who = safeguard_summary_make_sentence (
              safeguard_funding_get_contributor (self->funding, cut->contributor)->name),
-         safeguard_financial_year_to_text (cut->year),
-         safeguard_financial_year_to_text (cut->year - 1),
-         safeguard_pence_to_text (cut->now),
-         safeguard_pence_to_text (cut->was),
-         safeguard_pence_to_text (size),
-         safeguard_percent_to_text (hundredths)};
+         .year = safeguard_financial_year_to_text (cut->year),
+         .base = safeguard_financial_year_to_text (cut->year - 1),
+         .now = safeguard_pence_to_text (cut->now),
+         .was = safeguard_pence_to_text (cut->was),
+         .cut = safeguard_pence_to_text (size),
+         .percent = safeguard_percent_to_text (hundredths)};
 
   if (size == 0 && cut->basis != SAFEGUARD_CUT_FROM_UNKNOWN)
     {

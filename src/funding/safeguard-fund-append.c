@@ -32,7 +32,11 @@ find_in_list (const char *whole, const char *list, const char *end, Slot *slot, 
     {
       if (*c == ']' && scan.depth == 1 && !scan.in_text && !found)
         {
-          *slot = (Slot){c, c, end, TRUE, safeguard_scan_blank (list + 1, end) < c};
+          *slot = (Slot){.at = c,
+                         .rest = c,
+                         .end = end,
+                         .in_list = TRUE,
+                         .has_others = safeguard_scan_blank (list + 1, end) < c};
           found = TRUE;
         }
       if (scan.depth == outside)
@@ -64,7 +68,7 @@ find_slot (const char *text, const char *end, Slot *slot)
 {
   const char *next = text;
 
-  *slot = (Slot){text, end, end, FALSE, FALSE};
+  *slot = (Slot){.at = text, .rest = end, .end = end, .in_list = FALSE, .has_others = FALSE};
   for (const char *from = safeguard_scan_blank (text, end); from < end;
        from = safeguard_scan_blank (next, end))
     {
@@ -80,7 +84,7 @@ find_slot (const char *text, const char *end, Slot *slot)
         }
       next = safeguard_scan_end (from, end);
       if (next != NULL)
-        *slot = (Slot){next, end, end, FALSE, FALSE};
+        *slot = (Slot){.at = next, .rest = end, .end = end, .in_list = FALSE, .has_others = FALSE};
       else if ((next = safeguard_scan_again (from, end)) == NULL)
         {
           slot->end = from;
