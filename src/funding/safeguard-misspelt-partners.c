@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* A payment under a misspelt name leaves the real partner to be chased. */
+/* Warns about a contributor whose name may be a typo for another's. Otherwise the real partner
+ * would be chased for money that it has paid. */
 #include "safeguard-misspelt-partners-private.h"
 
 typedef struct

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Indexes a fund's budget events, monthly spending and review costs, for its forecasts. */
 #include "safeguard-plans-private.h"
 
 #include <string.h>

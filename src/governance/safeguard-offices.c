@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out which group, actor or member a name means, and which ids are the same post. */
 #include "safeguard-offices-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Answers `who` for a term that the arrangements define, such as "Team around the School". */
 #include "safeguard-who-private.h"
 
 #include <string.h>

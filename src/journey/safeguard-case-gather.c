@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Turns a child's rows from a council's files into one case, with each linked to its referral. */
 #include "safeguard-case-gather-private.h"
 
 #include "safeguard-case-overlaps-private.h"

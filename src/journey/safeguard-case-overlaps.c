@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Merges a child's overlapping cases, plans and periods of care in a council's files. */
 #include "safeguard-case-overlaps-private.h"
 
 #include "safeguard-case-duties-private.h"

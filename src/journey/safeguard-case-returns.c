@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Merges the rows about a child that appear in more than one of a council's returns. */
 #include "safeguard-case-returns-private.h"
 
 static SafeguardCaseRow *

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Keeps the notes about harm in a journey, and works out which of their facts are confirmed. */
 #include "safeguard-journey-private.h"
 #include "safeguard-event-private.h"
 #include "safeguard-reading-switch-private.h"
@@ -311,7 +312,7 @@ list_recorded (SafeguardJourney *self)
   return days;
 }
 
-/* An earlier event is about something else, so it confirms nothing. */
+/* An event dated before the note is about something else, so it does not confirm the note. */
 static gboolean
 is_confirmed (GHashTable *recorded, const char *fact, const Note *note)
 {

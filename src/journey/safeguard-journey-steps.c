@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Loads the events that a journey can have, and finds one by any of its names. */
 #include "safeguard-journey-steps-private.h"
 
 #include "safeguard-ids-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* SafeguardJourney: the record of one child's case, and the types of activity that it covers. */
 #include "safeguard-journey-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* SafeguardJourneys: an area's rules for a child's case, from first contact to closure. */
 #include "safeguard-journey-private.h"
 
 /**

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Turns a date such as "yesterday", "last Friday" or "24/12" into a full date. */
 #include "safeguard-relative-date-private.h"
 
 #include <string.h>

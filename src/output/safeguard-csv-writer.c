@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a CSV cell that a spreadsheet will not run as a formula. */
 #include "safeguard-csv-writer-private.h"
 
 #include <csv.h>

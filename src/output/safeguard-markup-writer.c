@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adds escaped text and simple elements to HTML or XML. */
 #include "safeguard-markup-writer-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Builds a document from headings, paragraphs, tables and charts, for the HTML and Word writers. */
 #include "safeguard-paper-blocks-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* SafeguardTable: the public, read-only view of a table of results. */
 #include "safeguard-listing-table-private.h"
 
 #include <math.h>

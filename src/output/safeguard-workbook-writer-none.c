@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Replaces the workbook writer in a build that cannot write workbooks. */
 #include "safeguard-workbook-writer-private.h"
 
 #include "safeguard-error-private.h"

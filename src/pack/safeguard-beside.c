@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decides whether an overlay with `beside` applies to an expired edition. */
 #include "safeguard-beside-private.h"
 
 const char *

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the bundled packs and lists that the build has already parsed, which are called images. */
 #include "safeguard-bundled-images-private.h"
 
 #ifdef SAFEGUARD_PACK_IMAGES

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out a pack's SHA-256 digest with GLib. */
 #include "safeguard-digest-private.h"
 
 /* For a build without signatures, and so without libcrypto. */

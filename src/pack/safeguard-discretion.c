@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Removes anything that may be personal data from error messages about a record or a request. */
 #include "safeguard-discretion-private.h"
 
 #include <string.h>
@@ -112,7 +113,7 @@ find_repeated (const char *message, const char *text, gsize *length)
   return NULL;
 }
 
-/* TRUE if @message repeated it. */
+/* Hides @text wherever @message quotes it. Returns TRUE if there was any. */
 static gboolean
 hide (char **message, const char *text)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Builds a document's nodes for the parsers, and checks its size, depth and duplicate keys. */
 #include "safeguard-document-builder-private.h"
 
 #include "safeguard-issue-remedy-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Copies a map, without some of its keys, into a small document of its own. */
 #include "safeguard-document-private.h"
 
 #include <string.h>

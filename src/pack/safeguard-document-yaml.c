@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Parses YAML into a document, with libyaml. */
 #include "safeguard-document-yaml-private.h"
 
 #include "safeguard-document-builder-private.h"
@@ -9,8 +10,8 @@
 #include <string.h>
 #include <yaml.h>
 
-/* The limits are ours to enforce: libyaml's events stream through any number of nodes, and its
- * document API keeps the second of two equal keys and lets aliases explode. */
+/* We enforce the limits ourselves, because libyaml's event API accepts any number of nodes. Its
+ * document API keeps the second of two equal keys, and lets aliases expand without limit. */
 
 typedef struct
 {

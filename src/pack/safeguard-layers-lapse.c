@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Removes the outdated duties from an expired edition, and marks its contacts as old. */
 #include "safeguard-layers-private.h"
 
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Each escalation process is a unit. An area's own stages replace the model's process. The model
- * then adds only the stages that we did not include, and a date for each stage that has none. */
+/* Fits the model's escalation processes around an area's own. Each escalation process is a unit. An
+ * area's own stages replace the model's process. The model then adds only the stages that we did
+ * not include, and a date for each stage that has none. */
 #include "safeguard-model-private.h"
 
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The model's fund is one unit. It has no shares or notice period, so an area can add its own and
- * keep the rest. */
+/* Fits the model's fund around an area's own. It is one unit, and has no shares or
+ * notice period, so an area can add its own and keep the rest. */
 #include "safeguard-model-private.h"
 
 #include <string.h>

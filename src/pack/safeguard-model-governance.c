@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Each group with its members is a unit, and so is each quorum and each vote. So are the rules for
- * risks and for attendance, each set of audit standards, and the audit grades. */
+/* Fits the model's governance around an area's own. Each group with its members is a unit, and so
+ * is each quorum and each vote. So are the rules for risks and for attendance, each set of audit
+ * standards, and the audit grades. */
 #include "safeguard-model-private.h"
 
 #include <string.h>

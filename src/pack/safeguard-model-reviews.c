@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Each step of a review is a unit. A step is a timescale that names its stage. */
+/* Fits the model's review steps around an area's own. Each step of a review is a unit. A step is a
+ * timescale that names its stage. */
 #include "safeguard-model-private.h"
 
 /* An area's timescale with the id of a step replaces that step, and belongs to the same stage. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The model's levels of need are one unit, with their table. */
+/* Fits the model's levels of need around an area's own. The levels and their table are one unit. */
 #include "safeguard-model-private.h"
 
 #include "safeguard-former-text-private.h"

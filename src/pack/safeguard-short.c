@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Expands the short forms of each overlay, and has what the subjects share. */
+/* Expands the short forms of each overlay, and has the helpers that each subject uses for that. */
 #include "safeguard-short-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Draws each member's attendance as a bar chart. */
 #include "safeguard-picture-private.h"
 
 #include "safeguard-attendance-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Draws a diary's entries as a timeline. */
 #include "safeguard-picture-private.h"
 
 #include "safeguard-diary-entry-private.h"
@@ -55,7 +56,7 @@ add_entries (SafeguardTimeline *timeline, GListModel *entries, gboolean set, GDa
       add_entry (timeline, safeguard_list_peek (entries, i), at);
 }
 
-/* "1 overdue, 3 due, 18 on no set day" */
+/* "1 overdue, 3 due, 18 with no set date" */
 static char *
 say_answer (const SafeguardTimeline *timeline)
 {

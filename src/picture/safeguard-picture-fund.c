@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Draws a fund's income and spending against its budget, as a bar chart. */
 #include "safeguard-picture-private.h"
 
 #include "safeguard-fund-ruling-private.h"
@@ -28,7 +29,7 @@ widen (Scale *scale, GListModel *lines)
     }
 }
 
-/* "£12,000 of £15,000"; "£16,000, £1,000 OVER the budget of £15,000" */
+/* "£12,000 against a budget of £15,000" or "£16,000, £1,000 OVER the budget of £15,000" */
 static char *
 say_line (SafeguardFundLine *line, gboolean over)
 {
@@ -47,7 +48,7 @@ say_line (SafeguardFundLine *line, gboolean over)
   return g_strdup_printf ("%s, %s OVER the budget of %s", moved, more, planned);
 }
 
-/* "Apr-Jun £3,000, Jan-Mar £9,000"; NULL where all of it is of one quarter. */
+/* "Apr-Jun £3,000, Jan-Mar £9,000", or NULL if fewer than two quarters have an amount. */
 static char *
 say_quarters (SafeguardFundLine *line)
 {

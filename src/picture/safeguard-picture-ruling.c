@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Chooses the picture for a result, and draws its heading and footer. */
 #include "safeguard-picture-private.h"
 
 #include "safeguard-list-private.h"

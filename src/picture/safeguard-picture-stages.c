@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Draws the stages of a review or a dispute. */
 #include "safeguard-picture-private.h"
 
 #include "safeguard-proceeding-private.h"

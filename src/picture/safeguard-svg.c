@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes the parts of an SVG picture: wrapped text, rows, bars, axes and the key. */
 #include "safeguard-svg-private.h"
 
 #include <string.h>
@@ -192,7 +193,7 @@ safeguard_svg_add_text (SafeguardSvg *self, SafeguardTextStyle letters, const ch
                                  SAFEGUARD_SVG_WIDTH - 2 * SAFEGUARD_SVG_MARGIN, text);
 }
 
-/* --- the whole */
+/* --- starting and finishing a picture */
 
 SafeguardSvg *
 safeguard_svg_new (const char *answer, const char *says)
@@ -255,7 +256,7 @@ safeguard_svg_end_rows (SafeguardSvg *self)
   g_string_append (self->text, "</g>\n");
 }
 
-/* Lines down the whole of the row at these places. */
+/* Draws a vertical line down the current row at each x position in @places. */
 static void
 append_lines (SafeguardSvg *self, const char *look, const int *places, guint n)
 {
@@ -320,7 +321,7 @@ safeguard_svg_end_row (SafeguardSvg *self)
   g_string_append (self->text, "</g></g></g>\n");
 }
 
-/* @top is that of a line. */
+/* @top is the y position of the top of the bar. */
 static void
 draw_mark (SafeguardSvg *self, SafeguardMark mark, int from, int to, int top)
 {
@@ -444,7 +445,7 @@ safeguard_svg_add_per_cents (SafeguardSvg *self)
 void
 safeguard_svg_add_moment (SafeguardSvg *self, int x, const char *label)
 {
-  /* On the side where there is more room. */
+  /* The label goes on the side of the line that has more space. */
   int half = safeguard_svg_measure (SAFEGUARD_TEXT_STYLE_FAINT, label) / 2 + 5;
 
   safeguard_svg_add_label (

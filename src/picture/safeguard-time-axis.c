@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Chooses and labels the dates on a timeline's axis. */
 #include "safeguard-timeline-private.h"
 
 #include <string.h>
@@ -11,7 +12,7 @@ static const struct
 } steps[] = {{1, 0},  {2, 0},  {7, 0},  {14, 0},  {0, 1},   {0, 2},    {0, 3},    {0, 6},
              {0, 12}, {0, 24}, {0, 60}, {0, 120}, {0, 240}, {0, 1200}, {0, 12000}};
 
-/* Wider than "28 Sep 2019". */
+/* The minimum distance between grid lines, which is wider than the label "28 Sep 2019". */
 #define APART 96
 
 static SafeguardDayNumber
@@ -34,7 +35,7 @@ month_of (SafeguardDayNumber day)
   return year * 12 + month - 1;
 }
 
-/* The @n-th line from @from on; 0: the calendar has ended. */
+/* The date of grid line @n, counting from 0 at @from. Returns 0 past the end of the calendar. */
 static SafeguardDayNumber
 find_line (guint step, SafeguardDayNumber from, guint n)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Draws periods and due dates as rows on one time axis. */
 #include "safeguard-timeline-private.h"
 
 /* More rows than this under one heading would be hard to read. */
@@ -103,7 +104,7 @@ rank_of (const SafeguardSpan *span)
 
 #define N_RANKS 4
 
-/* Draws the spans from @first to before @end, which stand under one heading. */
+/* Draws the spans from @first to before @end, which share one heading. */
 static void
 draw_strand (const SafeguardTimeline *self,
              SafeguardSvg *svg,

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Assesses a concern in one call, from an area's name and lists of facts. */
 #include "safeguard-catalogue-private.h"
 
 #include "safeguard-case-words-private.h"

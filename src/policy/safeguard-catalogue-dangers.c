@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the facts that mean danger in any pack, and whether the packs allow notes to be read. */
 #include "safeguard-catalogue-dangers-private.h"
 
 #include "safeguard-notes-private.h"

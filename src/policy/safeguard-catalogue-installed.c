@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the folders of installed packs, and gives each its priority. */
 #include "safeguard-catalogue-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adds two things to a dispute's result: when adopted rules start, and danger found in its text. */
 #include "safeguard-dispute-extras-private.h"
 
 #include "safeguard-adopts-private.h"

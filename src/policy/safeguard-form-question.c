@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* SafeguardFormQuestion: one question of a form, with its current answer. */
 #include "safeguard-form-private.h"
 
 #include "safeguard-fact-group-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes reference information, such as contacts, definitions and figures, for `policy show`. */
 #include "safeguard-particulars-private.h"
 
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* A record leaves out its empty tables, so only the rules can show that a document has a wrong
- * name. */
+/* Checks that the tables and the process named by a pack's document exist. A record leaves out its
+ * empty tables, so a wrong name can only be found by checking the rules. */
 #include "safeguard-policy-layouts-private.h"
 
 #include "safeguard-layouts-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds a postcode in typed text, and returns its district, such as "LS1". */
 #include "safeguard-postcode-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adds a region's escalation process and levels of need for a council that has none of its own. */
 #include "safeguard-regional-rules-private.h"
 
 #include <string.h>

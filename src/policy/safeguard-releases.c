@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Lists and opens the packs of each release, which are kept in the library. */
 #include "safeguard-releases-private.h"
 
 #include <string.h>

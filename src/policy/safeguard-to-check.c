@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Lists the source documents that need checking, with the rules that depend on each. */
 #include "safeguard-to-check-private.h"
 
 #include <string.h>
@@ -218,7 +219,7 @@ name_rule (const SafeguardNode *rule)
   return name;
 }
 
-/* The first of them that nobody has read, or NULL. */
+/* The first of the three nodes that is marked `verified: false`, or NULL. */
 static const SafeguardNode *
 find_unread (const SafeguardNode *cite, const SafeguardNode *rule, const SafeguardNode *source)
 {
@@ -297,7 +298,7 @@ add_citation (Listing *self,
   g_array_append_val (document->rules, found);
 }
 
-/* A reading is only shown beside the rule that binds. */
+/* Skips `readings`, because they are only shown with the rule that applies. */
 static void
 add_rules (Listing *self, const Use *use, const char *section, const SafeguardNode *node)
 {
@@ -317,7 +318,8 @@ add_rules (Listing *self, const Use *use, const char *section, const SafeguardNo
 
 /* --- the list */
 
-/* When a date is wrong a child may wait. */
+/* The documents that most areas use come first. Then come those with the most timescales, because a
+ * wrong due date can delay help for a child. */
 static int
 compare_documents (gconstpointer a, gconstpointer b)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Looks up England's local authorities in the bundled list, and converts their names and ids. */
 #include "safeguard-authorities-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Tracks when a process is put on hold, and when each hold is reviewed or ended. */
 #include "safeguard-holds-private.h"
 
 static void

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gives a statutory partner its local name, such as "Kent County Council". */
 #include "safeguard-partner-names-private.h"
 
 #include "safeguard-actors-inside-private.h"

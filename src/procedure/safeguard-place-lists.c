@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Loads the bundled lists of places when they are first needed. */
 #include "safeguard-place-lists-private.h"
 
 #include "safeguard-packs.h"

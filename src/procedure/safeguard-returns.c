@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Matches agencies' returns for a review to the requests and reminders that they were sent. */
 #include "safeguard-returns-private.h"
 
 #include "safeguard-summary-private.h"
@@ -241,7 +242,7 @@ add_asked (Tally *tally, Agency *agency)
   g_hash_table_replace (tally->by_key, agency->key, agency);
 }
 
-/* An earlier request to the same organisation. Two names in one request owe separate returns, and
+/* An earlier request to the same organisation. Two names in one request need separate returns, and
  * so do two general words or two teams. */
 static Agency *
 find_earlier (const Tally *tally, const Agency *named, SafeguardEvent *request)

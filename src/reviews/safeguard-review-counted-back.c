@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Some duties fall a set time before another: the report must reach the national panel before it is
- * published. Nobody has recorded the later event yet, so the summary counts back from its planned
- * date, or otherwise from its due date. */
+/* Adds the duties that are due a set time before another to a review's summary. For example, the
+ * report must reach the national panel before it is published. Nobody has recorded the later event
+ * yet, so the summary counts back from its planned date, or otherwise from its due date. */
 #include "safeguard-reviews-private.h"
 
 #include "safeguard-clock-findings-private.h"

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out what to do straight away for a timescale, and who to call. */
 #include "safeguard-at-once-private.h"
 
 #include "safeguard-clock-private.h"
 #include "safeguard-phrase-private.h"
 
-/* When people say "tonight". */
+/* From the first of these hours until the second, the advice says "tonight" instead of "today". */
 #define EVENING 17
 #define MORNING 5
 

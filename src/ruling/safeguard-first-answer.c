@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Stores the severity and steps that a report about a child would call for in an empty record. */
 #include "safeguard-first-answer-private.h"
 
 const char *const safeguard_severity_ids[]

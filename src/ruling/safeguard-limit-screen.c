@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Turns a timescale into a summary's headline, steps, reason and notices. */
 #include "safeguard-limit-screen-private.h"
 
 #include "safeguard-at-once-private.h"
@@ -56,7 +57,8 @@ safeguard_limit_is_now (SafeguardClock *clock)
          && (is_undated (clock) || clock->rule->limit.unit == SAFEGUARD_UNIT_AT_ONCE);
 }
 
-/* The earliest time of a range is usually midnight, which leaves only the day before it. */
+/* Whether a due date that is a range could be reached by the end of today. The earliest time of a
+ * range is usually midnight, so the work must be done on the day before. */
 static gboolean
 is_range_near (const SafeguardLimitScreen *self, const SafeguardClock *clock)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Warns when an answer depends on a local document that is more than five years old. */
 #include "safeguard-old-text-private.h"
 
 #include <string.h>
@@ -25,7 +26,8 @@ is_old (const char *published, SafeguardDayNumber on)
   return strncmp (published, limit, strlen (published)) < 0;
 }
 
-/* Where to refer is left out: an old name of a front door is already shown with its year. */
+/* Whether @node cites @source. It skips `routes`, because an old name for the service that takes
+ * referrals is already shown with its year. */
 static gboolean
 cites (const SafeguardNode *node, const char *source)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads the wording of summaries from `first-screens` and `steps` in the packs. */
 #include "safeguard-screen-private.h"
 
 #include "safeguard-keys-private.h"
@@ -182,7 +183,7 @@ safeguard_screens_compile (SafeguardLayers *layers,
   return screens;
 }
 
-/* The highest layer that words the duty; NULL if none does. */
+/* The protection duty from the highest layer that gives it a headline, or NULL if none does. */
 static const SafeguardRule *
 find_danger (const GArray *duties)
 {

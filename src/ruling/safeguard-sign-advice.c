@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adds the steps and family advice for particular signs of harm to a summary. */
 #include "safeguard-sign-advice-private.h"
 
 #include "safeguard-clock-private.h"
@@ -230,7 +231,7 @@ safeguard_sign_advice_give (const SafeguardSignAdvice *self,
   guint64 present = safeguard_facts_fold_present (facts);
   gboolean said = FALSE;
 
-  /* Only a step for now goes in front of a strategy discussion. */
+  /* Only a step that must be done now goes before a strategy discussion. */
   if (g_ptr_array_find (out->steps, safeguard_summary_find_step (out, "strategy-discussion"),
                         &place.next))
     place.next++;

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gives the event `facts` its fields, and applies its answers to a concern or an incident. */
 #include "safeguard-case-facts-private.h"
 
 #include <string.h>

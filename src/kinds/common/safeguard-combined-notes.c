@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Combines several notes into one, and lists the facts that still need to be confirmed. */
 #include "safeguard-combined-notes-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-stored-note-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out the order in which a record's events, and each of their fields, were entered. */
 #include "safeguard-entry-order-private.h"
 
 #include "safeguard-result-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Ends a record's earlier steps when an event shows that the work has moved past them. */
 #include "safeguard-record-milestones-private.h"
 
 #include "safeguard-case-events-private.h"

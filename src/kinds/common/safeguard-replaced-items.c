@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Lists the checklist items that a backdated entry replaced, so that none just disappears. */
 #include "safeguard-replaced-items-private.h"
 
 #include "safeguard-area-import-private.h"

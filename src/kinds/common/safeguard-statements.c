@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decides which answer counts when a record's entries repeat or contradict a fact. */
 #include "safeguard-statements-private.h"
 
 #include "safeguard-notes-private.h"

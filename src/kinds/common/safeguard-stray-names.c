@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Rejects likely typos in agencies' names, and warns about names that match nobody. */
 #include "safeguard-stray-names-private.h"
 
 #include "safeguard-event-error-private.h"

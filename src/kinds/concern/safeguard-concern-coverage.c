@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Limits a concern's tasks to the types of activity that its journey covers. */
 /* A journey can cover only some types of activity, as a census does. It cannot show whether other
  * work was done, so that work is left out. The caseload's rules for missing data say which
  * assessments, conferences, reviews and visits it does show. */

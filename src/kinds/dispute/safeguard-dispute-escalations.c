@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* When a challenge goes to the managers, each side tells its own, and both may record that. */
+/* Finds the escalations that both sides recorded, so that they count as one. When a challenge goes
+ * to the managers, each side informs its own manager, and both may record that. */
 #include "safeguard-dispute-log-private.h"
 
 #include "safeguard-acts-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* SafeguardJourneyEpisode: one period of a child's case, such as a referral or a plan. */
 #include "safeguard-journey-view-private.h"
 
 #include "safeguard-json-private.h"

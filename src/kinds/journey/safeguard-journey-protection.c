@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out when a child's police protection or emergency protection order ends. */
 #include "safeguard-journey-view-private.h"
 
 #include "safeguard-clock-holiday-end-private.h"
@@ -15,8 +16,8 @@ find_latest_end (const SafeguardClock *clock)
              : safeguard_due_to_latest (&clock->dates.due);
 }
 
-/* The result has no day while the protection lasts. A recorded end after the legal limit is
- * ignored. */
+/* When the protection ended. The moment has no date if it is still in force. A recorded end after
+ * the legal limit is ignored. */
 static SafeguardMoment
 find_end (const SafeguardStrand *strand, const SafeguardClock *clock)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* SafeguardJourneyRuling: the status of a child's case, with its next and late steps. */
 #include "safeguard-journey-view-private.h"
 
 #include <string.h>

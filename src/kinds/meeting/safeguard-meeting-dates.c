@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* What is minuted at a meeting has the meeting's date, whenever it is typed. */
+/* Gives the entries in a meeting's minutes the date of the meeting, whenever they are typed. */
 #include "safeguard-kind-meeting-private.h"
 
 #include "safeguard-actions-private.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* A record follows its process once. So its finished steps would hide a second allegation, or a
- * child who cannot be traced again. */
+/* Asks for a new record when a process is opened again for a new concern. A record follows its
+ * process once, so its finished steps would hide a second allegation, or a child who cannot be
+ * traced again. */
 #include "safeguard-process-restarts-private.h"
 
 #include "safeguard-act-keys-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Says which process a record follows, and what that process is about. */
 #include "safeguard-process-subject-private.h"
 
 #include "safeguard-proceeding-private.h"
