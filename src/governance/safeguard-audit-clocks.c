@@ -13,10 +13,16 @@ typedef struct
   SafeguardAuditEventType met_by;
 } Subject;
 
-static const Subject returns
-    = {"audit-return", "return", "returns", "return-due", SAFEGUARD_AUDIT_RETURN_RECEIVED};
-static const Subject evidence
-    = {"audit-evidence", "evidence", "evidence", "evidence-due", SAFEGUARD_AUDIT_EVIDENCE_RECEIVED};
+static const Subject returns = {.id = "audit-return",
+                                .one = "return",
+                                .several = "returns",
+                                .starts = "return-due",
+                                .met_by = SAFEGUARD_AUDIT_RETURN_RECEIVED};
+static const Subject evidence = {.id = "audit-evidence",
+                                 .one = "evidence",
+                                 .several = "evidence",
+                                 .starts = "evidence-due",
+                                 .met_by = SAFEGUARD_AUDIT_EVIDENCE_RECEIVED};
 
 typedef struct
 {
@@ -63,8 +69,11 @@ group_by_date (const GPtrArray *requests)
       if (group == NULL)
         {
           group = g_new (Group, 1);
-          *group = (Group){request->due, g_hash_table_new (NULL, NULL),
-                           g_hash_table_new (NULL, NULL), g_hash_table_new (NULL, NULL), NULL};
+          *group = (Group){.due = request->due,
+                           .open = g_hash_table_new (NULL, NULL),
+                           .lapsed = g_hash_table_new (NULL, NULL),
+                           .received = g_hash_table_new (NULL, NULL),
+                           .last_received = NULL};
           g_hash_table_insert (by_date, GUINT_TO_POINTER (request->due), group);
           g_ptr_array_add (groups, group);
         }

@@ -513,7 +513,7 @@ safeguard_audit_new (SafeguardAuditScheme *scheme,
                      GError **error)
 {
   g_autoptr (SafeguardAudit) self = g_new0 (SafeguardAudit, 1);
-  Reader reader = {self, skip, data, 0, 0};
+  Reader reader = {.audit = self, .skip = skip, .data = data, .position = 0, .signed_off = 0};
 
   self->scheme = scheme;
   self->events = g_ptr_array_new_full (events->len, g_object_unref);

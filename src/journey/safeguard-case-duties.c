@@ -282,8 +282,17 @@ add_duty (SafeguardCaseEvaluator *judge,
   SafeguardDayNumber due
       = from != 0 ? safeguard_case_rules_find_due (judge->rules, limit, from) : 0;
   guint8 state = (guint8)find_state (judge, due, done, ended);
-  SafeguardCaseDuty duty
-      = {judge->child, episode, (guint8)kind, state, from, due, done, 0, -1, state, (guint8)limit};
+  SafeguardCaseDuty duty = {.child = judge->child,
+                            .episode = episode,
+                            .kind = (guint8)kind,
+                            .state = state,
+                            .from = from,
+                            .due = due,
+                            .done = done,
+                            .begun = 0,
+                            .working_days = -1,
+                            .otherwise = state,
+                            .limit = (guint8)limit};
 
   g_array_append_val (judge->duties, duty);
 
@@ -563,14 +572,14 @@ evaluate_plan (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *plan)
   static const SafeguardCaseLimit limits[]
       = {SAFEGUARD_CASE_LIMIT_FIRST_PLAN_REVIEW, SAFEGUARD_CASE_LIMIT_LATER_PLAN_REVIEW};
   Reviewed reviewed = {
-      SAFEGUARD_CASE_DUTY_PLAN_REVIEW,
-      SAFEGUARD_CASE_PLAN_REVIEW,
-      plan->episode,
-      plan->from,
-      plan->to,
-      limits,
-      G_N_ELEMENTS (limits),
-      FALSE,
+      .duty = SAFEGUARD_CASE_DUTY_PLAN_REVIEW,
+      .review = SAFEGUARD_CASE_PLAN_REVIEW,
+      .episode = plan->episode,
+      .from = plan->from,
+      .to = plan->to,
+      .limits = limits,
+      .n_limits = G_N_ELEMENTS (limits),
+      .start_unknown = FALSE,
   };
 
   if (knows (judge, SAFEGUARD_CASE_KNOWS_PLAN_REVIEWS))
@@ -707,14 +716,14 @@ evaluate_care (SafeguardCaseEvaluator *judge, const SafeguardCaseRow *care)
    * the Care Planning, Placement and Case Review (England) Regulations 2010. */
   guint skipped = (care->says & SAFEGUARD_CASE_SHORT_BREAKS) != 0 ? 1 : 0;
   Reviewed reviewed = {
-      SAFEGUARD_CASE_DUTY_CARE_REVIEW,
-      SAFEGUARD_CASE_CARE_REVIEW,
-      0,
-      care->from,
-      care->to,
-      limits + skipped,
-      G_N_ELEMENTS (limits) - skipped,
-      (care->says & SAFEGUARD_CASE_LATEST) != 0,
+      .duty = SAFEGUARD_CASE_DUTY_CARE_REVIEW,
+      .review = SAFEGUARD_CASE_CARE_REVIEW,
+      .episode = 0,
+      .from = care->from,
+      .to = care->to,
+      .limits = limits + skipped,
+      .n_limits = G_N_ELEMENTS (limits) - skipped,
+      .start_unknown = (care->says & SAFEGUARD_CASE_LATEST) != 0,
   };
   gboolean whole = !reviewed.start_unknown && care->from >= judge->reviews_since;
 

@@ -48,7 +48,13 @@ static void
 append (GArray *rows, const SafeguardCaseRow *episode, SafeguardCaseKind kind, guint8 says)
 {
   guint8 kept = episode->says & (SAFEGUARD_CASE_SHORT_BREAKS | SAFEGUARD_CASE_VISITS_KNOWN);
-  SafeguardCaseRow row = {episode->child, 0, (guint8)kind, says | kept, episode->from, 0, 0};
+  SafeguardCaseRow row = {.child = episode->child,
+                          .episode = 0,
+                          .kind = (guint8)kind,
+                          .says = says | kept,
+                          .from = episode->from,
+                          .to = 0,
+                          .earlier = 0};
 
   g_array_append_val (rows, row);
 }

@@ -120,7 +120,7 @@ join_referrals (GArray *rows)
 {
   g_autoptr (GHashTable) found = g_hash_table_new (NULL, NULL);
   Numbers numbers = {found, 0};
-  Joining joining = {rows, 0, 0, 0, 0};
+  Joining joining = {.rows = rows, .n = 0, .first = 0, .place = 0, .of = 0};
   SafeguardDayNumber day = 0;
 
   for (guint i = 0; i < rows->len; i++)
@@ -150,7 +150,7 @@ join_referrals (GArray *rows)
 static void
 join_others (GArray *rows)
 {
-  Joining joining = {rows, 0, 0, 0, 0};
+  Joining joining = {.rows = rows, .n = 0, .first = 0, .place = 0, .of = 0};
   SafeguardCaseRow before = {0};
 
   for (guint i = 0; i < rows->len; i++)

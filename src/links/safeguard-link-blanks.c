@@ -17,8 +17,11 @@ report (SafeguardLink *self,
         const char *why,
         const char *problem)
 {
-  safeguard_link_add_row (
-      self, (SafeguardLinkRow){SAFEGUARD_LINK_TO_DECIDE, why, NULL, entry->id, problem});
+  safeguard_link_add_row (self, (SafeguardLinkRow){.outcome = SAFEGUARD_LINK_TO_DECIDE,
+                                                   .why = why,
+                                                   .source_event = NULL,
+                                                   .event = entry->id,
+                                                   .problem = problem});
 }
 
 static gboolean

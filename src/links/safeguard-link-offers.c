@@ -121,9 +121,11 @@ safeguard_link_ask (SafeguardLink *self,
                     const char *why,
                     const char *problem)
 {
-  safeguard_link_add_row (self,
-                          (SafeguardLinkRow){SAFEGUARD_LINK_TO_DECIDE, why,
-                                             entry != NULL ? entry->id : NULL, NULL, problem});
+  safeguard_link_add_row (self, (SafeguardLinkRow){.outcome = SAFEGUARD_LINK_TO_DECIDE,
+                                                   .why = why,
+                                                   .source_event = entry != NULL ? entry->id : NULL,
+                                                   .event = NULL,
+                                                   .problem = problem});
 }
 
 gboolean

@@ -198,8 +198,11 @@ safeguard_link_follow_changes (SafeguardLink *self, const SafeguardLinkedEntry *
   for (guint i = 0; i < copies->len; i++)
     {
       const SafeguardLinkedEntry *copy = copies->pdata[i];
-      SafeguardLinkRow row = {SAFEGUARD_LINK_TO_DECIDE, "differs", entry->id, copy->id,
-                              "the entry no longer agrees with its copy in"};
+      SafeguardLinkRow row = {.outcome = SAFEGUARD_LINK_TO_DECIDE,
+                              .why = "differs",
+                              .source_event = entry->id,
+                              .event = copy->id,
+                              .problem = "the entry no longer agrees with its copy in"};
 
       if (!copy->is_copy || g_hash_table_contains (matches, copy)
           || safeguard_linked_record_get_current (self->target, copy) == NULL)

@@ -70,8 +70,11 @@ update_field (SafeguardLink *self,
 
   safeguard_link_add_row (
       self, is_stored ? (SafeguardLinkRow){SAFEGUARD_LINK_CHANGED, "filled", entry->id, copy->id}
-                      : (SafeguardLinkRow){SAFEGUARD_LINK_TO_DECIDE, "not-understood", entry->id,
-                                           copy->id, "the action's progress is not counted in"});
+                      : (SafeguardLinkRow){.outcome = SAFEGUARD_LINK_TO_DECIDE,
+                                           .why = "not-understood",
+                                           .source_event = entry->id,
+                                           .event = copy->id,
+                                           .problem = "the action's progress is not counted in"});
 }
 
 static void

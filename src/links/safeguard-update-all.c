@@ -429,8 +429,17 @@ safeguard_records_update_all (const GPtrArray *records,
   g_autoptr (GHashTable) faults = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autoptr (GArray) progress = g_array_new (FALSE, FALSE, sizeof (Progress));
   g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (SafeguardLinkRow));
-  Batch self = {linked,   partnerships, positions, by_id,     holders, faults,
-                progress, rows,         until,     add_fault, data};
+  Batch self = {.records = linked,
+                .partnerships = partnerships,
+                .positions = positions,
+                .by_id = by_id,
+                .holders = holders,
+                .faults = faults,
+                .progress = progress,
+                .rows = rows,
+                .until = until,
+                .add_fault = add_fault,
+                .data = data};
 
   add_records (&self, records);
   /* Posts come first, because a quorum depends on them. */

@@ -531,7 +531,7 @@ safeguard_additions_merge (const GPtrArray *additions,
   guint n = safeguard_layers_get_n_packs (layers);
   g_autofree SafeguardAmendment **amended = g_new0 (SafeguardAmendment *, n);
   g_autoptr (GPtrArray) kin = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_pack_unref);
-  Merge self = {layers, amended, 0, models, log};
+  Merge self = {.layers = layers, .amended = amended, .own = 0, .models = models, .log = log};
 
   for (guint i = 0; i < n; i++)
     g_ptr_array_add (kin, safeguard_pack_ref (safeguard_layers_get_pack (layers, i)));

@@ -214,8 +214,11 @@ safeguard_additions_take (SafeguardLayers *layers,
         continue;
 
       g_autoptr (GPtrArray) kin = g_ptr_array_new ();
-      Taking self
-          = {safeguard_amendment_new (pack), safeguard_pack_get_id (pack), models, additions, log};
+      Taking self = {.overlay = safeguard_amendment_new (pack),
+                     .id = safeguard_pack_get_id (pack),
+                     .models = models,
+                     .additions = additions,
+                     .log = log};
 
       take_units (&self, safeguard_amendment_get_root (self.overlay), "", FALSE);
       safeguard_layers_replace_pack (layers, i, safeguard_amendment_end (self.overlay, kin));

@@ -388,7 +388,8 @@ fit_process (SafeguardModelFit *self, SafeguardNode *ladder)
   g_autoptr (SafeguardIssueLog) unheard = safeguard_issue_log_new (FALSE);
   g_autoptr (GArray) own = safeguard_layers_collect (self->layers, section, unheard);
   g_autoptr (GArray) timescales = safeguard_layers_collect (self->layers, "timescales", unheard);
-  Process process = {self, ladder, path, own, timescales};
+  Process process
+      = {.fit = self, .ladder = ladder, .path = path, .own = own, .timescales = timescales};
   guint later = own->len;
 
   if (own->len == 0)

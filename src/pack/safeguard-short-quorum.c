@@ -460,7 +460,7 @@ safeguard_short_read_quorum (SafeguardShort *self,
   static const char *const results[] = {"not-quorate", "chair-decides", NULL};
   int result = otherwise != NULL ? safeguard_node_as_choice (otherwise, results, self->log) : 0;
   g_autoptr (GPtrArray) named = g_ptr_array_new ();
-  Quorum reading = {self, phrase, size, NULL, named};
+  Quorum reading = {.overlay = self, .phrase = phrase, .size = size, .all = NULL, .named = named};
 
   if (result < 0)
     return FALSE;

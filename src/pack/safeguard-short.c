@@ -410,7 +410,14 @@ safeguard_short_expand (SafeguardLayers *layers,
       if (!safeguard_pack_is_overlay (pack) || safeguard_pack_get_beside (pack) != NULL)
         continue;
       amended[i] = safeguard_amendment_new (pack);
-      expand_overlay (&(SafeguardShort){layers, amended, i, amended[i], adopted, models, 0, log});
+      expand_overlay (&(SafeguardShort){.layers = layers,
+                                        .amended = amended,
+                                        .layer = i,
+                                        .own = amended[i],
+                                        .adopted = adopted,
+                                        .models = models,
+                                        .n_expanded = 0,
+                                        .log = log});
     }
   for (guint i = 0; i < n; i++)
     if (amended[i] != NULL)

@@ -83,8 +83,11 @@ add_seat (SafeguardSvg *svg, SafeguardSeatAttendance *seat)
 {
   g_autofree char *says = say_seat (seat);
   g_autofree char *more = say_what_is_left (seat);
-  SafeguardSvgRow row
-      = {safeguard_seat_attendance_get_name (seat), says, more, kind_of (seat) == 0, 1};
+  SafeguardSvgRow row = {.name = safeguard_seat_attendance_get_name (seat),
+                         .says = says,
+                         .more = more,
+                         .alarm = kind_of (seat) == 0,
+                         .n_lines = 1};
 
   safeguard_svg_begin_row (svg, &row);
   draw_seat (svg, seat);

@@ -98,7 +98,11 @@ add_line (SafeguardSvg *svg, SafeguardFundLine *line, gboolean spent, const Scal
   gboolean over = spent && has_budget && pence > budget;
   g_autofree char *says = say_line (line, over);
   g_autofree char *more = say_quarters (line);
-  SafeguardSvgRow row = {safeguard_fund_line_get_name (line), says, more, over, 1};
+  SafeguardSvgRow row = {.name = safeguard_fund_line_get_name (line),
+                         .says = says,
+                         .more = more,
+                         .alarm = over,
+                         .n_lines = 1};
   int limit = safeguard_svg_scale (budget, scale->from, scale->to);
 
   safeguard_svg_begin_row (svg, &row);

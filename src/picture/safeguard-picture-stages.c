@@ -150,7 +150,8 @@ safeguard_picture_add_ladder (SafeguardSvg *svg, SafeguardRuling *ruling)
       g_autofree char *says = last[i] != NULL ? say_visit (last[i], self->progress->outcome != NULL)
                               : next          ? g_strdup ("may come next")
                                               : g_strdup ("not reached");
-      SafeguardSvgRow row = {name, says, holder, FALSE, 1};
+      SafeguardSvgRow row
+          = {.name = name, .says = says, .more = holder, .alarm = FALSE, .n_lines = 1};
       int from = safeguard_svg_scale (i, 0, n), to = safeguard_svg_scale (i + 1, 0, n);
 
       safeguard_svg_begin_row (svg, &row);

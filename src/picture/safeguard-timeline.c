@@ -135,7 +135,11 @@ draw_strand (const SafeguardTimeline *self,
   for (guint i = first; i < end; i++)
     {
       const SafeguardSpan *span = &g_array_index (self->spans, SafeguardSpan, i);
-      SafeguardSvgRow row = {span->name, span->says, span->more, span->late, has_days ? 1 : 0};
+      SafeguardSvgRow row = {.name = span->name,
+                             .says = span->says,
+                             .more = span->more,
+                             .alarm = span->late,
+                             .n_lines = has_days ? 1 : 0};
 
       if (counts[rank_of (span)] == 0)
         continue;

@@ -241,8 +241,11 @@ static void
 keep_place (SafeguardDanger *self, const SafeguardPlace *place)
 {
   safeguard_danger_clear (self);
-  *self = (SafeguardDanger){TRUE, g_strdup (place->source), place->line, place->column,
-                            g_strdup (place->path)};
+  *self = (SafeguardDanger){.is_named = TRUE,
+                            .source = g_strdup (place->source),
+                            .line = place->line,
+                            .column = place->column,
+                            .path = g_strdup (place->path)};
 }
 
 /* Whether it is a record's key, allowing one typo. Any other key may be a person's name. */

@@ -222,12 +222,15 @@ check_event (const Entry *blank,
                   ? "Add it to a national event's 'when' instead, so that it "
                     "gets the same safeguards."
                   : "Some end only with a manager's approval, or if the entry names the report.");
-  safeguard_overlay_report (&(SafeguardOverlayNote){written, name, SAFEGUARD_ERROR_EVENT_ENDS_TASKS,
-                                                    is_unguarded
-                                                        ? SAFEGUARD_ISSUE_SEVERITY_WARNING
-                                                        : SAFEGUARD_ISSUE_SEVERITY_INFORMATION,
-                                                    message->str, remedy->str},
-                            log);
+  safeguard_overlay_report (
+      &(SafeguardOverlayNote){.node = written,
+                              .name = name,
+                              .code = SAFEGUARD_ERROR_EVENT_ENDS_TASKS,
+                              .severity = is_unguarded ? SAFEGUARD_ISSUE_SEVERITY_WARNING
+                                                       : SAFEGUARD_ISSUE_SEVERITY_INFORMATION,
+                              .message = message->str,
+                              .remedy = remedy->str},
+      log);
 }
 
 static const SafeguardNode *

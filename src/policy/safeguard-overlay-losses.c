@@ -251,8 +251,12 @@ add_loss (Comparison *self, const char *unit, const Rule *rule, const char *part
     {
       Loss *loss = g_new (Loss, 1);
 
-      *loss = (Loss){g_strdup (unit),    g_string_new (NULL), NULL,
-                     g_ptr_array_new (), g_ptr_array_new (),  TRUE};
+      *loss = (Loss){.unit = g_strdup (unit),
+                     .names = g_string_new (NULL),
+                     .list = NULL,
+                     .nodes = g_ptr_array_new (),
+                     .joining = g_ptr_array_new (),
+                     .are_suggestions = TRUE};
       g_ptr_array_add (self->losses, loss);
     }
 
@@ -446,10 +450,14 @@ report (const Comparison *self, const Loss *loss, SafeguardIssueLog *log)
       path = parent;
     }
   safeguard_overlay_report (
-      &(SafeguardOverlayNote){find_written (self, path), name, SAFEGUARD_ERROR_RULE_REMOVED,
-                              is_expected (self, loss) ? SAFEGUARD_ISSUE_SEVERITY_INFORMATION
-                                                       : SAFEGUARD_ISSUE_SEVERITY_WARNING,
-                              message, remedy},
+      &(SafeguardOverlayNote){.node = find_written (self, path),
+                              .name = name,
+                              .code = SAFEGUARD_ERROR_RULE_REMOVED,
+                              .severity = is_expected (self, loss)
+                                              ? SAFEGUARD_ISSUE_SEVERITY_INFORMATION
+                                              : SAFEGUARD_ISSUE_SEVERITY_WARNING,
+                              .message = message,
+                              .remedy = remedy},
       log);
 }
 

@@ -72,9 +72,12 @@ check_order (const SafeguardPack *overlay,
       = g_strdup_printf ("'%s' (%s) can be due after '%s' (%s), but must be done first", first->id,
                          first->limit_text, second->id, second->limit_text);
 
-  safeguard_overlay_report (&(SafeguardOverlayNote){node, name, SAFEGUARD_ERROR_NO_EFFECT,
-                                                    SAFEGUARD_ISSUE_SEVERITY_WARNING, message,
-                                                    "Change one of the two limits."},
+  safeguard_overlay_report (&(SafeguardOverlayNote){.node = node,
+                                                    .name = name,
+                                                    .code = SAFEGUARD_ERROR_NO_EFFECT,
+                                                    .severity = SAFEGUARD_ISSUE_SEVERITY_WARNING,
+                                                    .message = message,
+                                                    .remedy = "Change one of the two limits."},
                             log);
 }
 

@@ -34,8 +34,11 @@ add_risk (GPtrArray *risks, const SafeguardNode *node, char *name, char *effect,
 {
   SafeguardOverlayRisk *self = g_new (SafeguardOverlayRisk, 1);
 
-  *self = (SafeguardOverlayRisk){name, effect, remedy, safeguard_overlay_find_reason (node, name),
-                                 node};
+  *self = (SafeguardOverlayRisk){.name = name,
+                                 .effect = effect,
+                                 .remedy = remedy,
+                                 .reason = safeguard_overlay_find_reason (node, name),
+                                 .node = node};
   g_ptr_array_add (risks, self);
 
   return self;

@@ -42,9 +42,13 @@ report (const SafeguardNode *when,
                          own->id, score, winner->id);
 
   safeguard_overlay_report (
-      &(SafeguardOverlayNote){when, name, SAFEGUARD_ERROR_NO_EFFECT,
-                              SAFEGUARD_ISSUE_SEVERITY_WARNING, message,
-                              "Change the earlier row's 'when' so that it leaves out this score."},
+      &(SafeguardOverlayNote){
+          .node = when,
+          .name = name,
+          .code = SAFEGUARD_ERROR_NO_EFFECT,
+          .severity = SAFEGUARD_ISSUE_SEVERITY_WARNING,
+          .message = message,
+          .remedy = "Change the earlier row's 'when' so that it leaves out this score."},
       log);
 }
 

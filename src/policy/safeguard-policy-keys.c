@@ -368,10 +368,13 @@ static void
 compare_section (const Section *section, SafeguardLayers *const sides[2], SafeguardDifferences *out)
 {
   const char *dot = strrchr (section->section, '.');
-  const SafeguardListedKind kind = {section->room,   dot != NULL ? dot + 1 : section->section,
-                                    section->aspect, item_id,
-                                    item_name,       item_cite,
-                                    compare_items};
+  const SafeguardListedKind kind = {.room = section->room,
+                                    .list = dot != NULL ? dot + 1 : section->section,
+                                    .aspect = section->aspect,
+                                    .get_id = item_id,
+                                    .make_name = item_name,
+                                    .cite = item_cite,
+                                    .compare = compare_items};
   g_autoptr (GPtrArray) first = list_items (sides[0], section);
   g_autoptr (GPtrArray) second = list_items (sides[1], section);
 

@@ -262,16 +262,18 @@ add_citation (Listing *self,
   SafeguardDayNumber checked = MAX (day_of (rule, "checked"), read);
   const char *value = safeguard_node_say (rule, is_contact ? "telephone" : "limit");
   Rule found
-      = {safeguard_pack_get_id (use->pack),
-         section,
-         name_rule (rule),
-         value,
-         carried != NULL && is_unread (source) ? carried : safeguard_node_say (unread, "because"),
-         unread != NULL                                                              ? NOT_READ
-         : checked != 0 && checked + DAYS_OF_A_YEAR < self->day                      ? READ_LONG_AGO
-         : is_contact && checked == 0                                                ? NOT_CHECKED
-         : safeguard_pack_get_in_part (pack) != NULL && day_of (source, "read") == 0 ? READ_IN_PART
-                                                                                     : SETTLED};
+      = {.edition = safeguard_pack_get_id (use->pack),
+         .section = section,
+         .name = name_rule (rule),
+         .value = value,
+         .because
+         = carried != NULL && is_unread (source) ? carried : safeguard_node_say (unread, "because"),
+         .state = unread != NULL                                         ? NOT_READ
+                  : checked != 0 && checked + DAYS_OF_A_YEAR < self->day ? READ_LONG_AGO
+                  : is_contact && checked == 0                           ? NOT_CHECKED
+                  : safeguard_pack_get_in_part (pack) != NULL && day_of (source, "read") == 0
+                      ? READ_IN_PART
+                      : SETTLED};
 
   if (found.state == SETTLED)
     return;
@@ -393,7 +395,11 @@ safeguard_to_check_write (SafeguardCatalogue *catalogue,
   g_autoptr (GHashTable) use_of = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) document_of
       = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  Listing self = {day, uses, use_of, documents, document_of};
+  Listing self = {.day = day,
+                  .uses = uses,
+                  .use_of = use_of,
+                  .documents = documents,
+                  .document_of = document_of};
   guint n_areas;
 
   if (!add_areas (&self, catalogue, &n_areas, error))

@@ -74,13 +74,14 @@ read_authorities (void)
   self->names = g_ptr_array_new ();
   SAFEGUARD_NODE_FOREACH (entry, list)
     {
-      SafeguardAuthority authority = {entry->key,
-                                      safeguard_node_get (entry, "name")->text,
-                                      read_also (entry),
-                                      safeguard_node_get (entry, "shares-names") != NULL,
-                                      safeguard_node_say (entry, "namesake"),
-                                      safeguard_node_say (entry, "levels-from"),
-                                      safeguard_node_say (entry, "procedures-from")};
+      SafeguardAuthority authority
+          = {.id = entry->key,
+             .name = safeguard_node_get (entry, "name")->text,
+             .also = read_also (entry),
+             .shares_names = safeguard_node_get (entry, "shares-names") != NULL,
+             .namesake = safeguard_node_say (entry, "namesake"),
+             .levels_from = safeguard_node_say (entry, "levels-from"),
+             .procedures_from = safeguard_node_say (entry, "procedures-from")};
 
       g_array_append_val (self->all, authority);
       add_name (self, authority.id);

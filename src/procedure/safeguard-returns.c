@@ -504,12 +504,12 @@ compare (SafeguardReturns *self,
   g_autoptr (GPtrArray) unasked = g_ptr_array_new ();
   g_autoptr (GHashTable) senders
       = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, g_free, NULL);
-  Tally tally = {safeguard_procedure_peek_actors (procedure),
-                 agencies,
-                 self->by_key,
-                 self->roster,
-                 senders,
-                 unasked};
+  Tally tally = {.actors = safeguard_procedure_peek_actors (procedure),
+                 .agencies = agencies,
+                 .by_key = self->by_key,
+                 .asked = self->roster,
+                 .senders = senders,
+                 .unasked = unasked};
   g_autofree guint *order = safeguard_record_order (record);
   guint n = safeguard_record_get_n_events (record);
 

@@ -82,13 +82,14 @@ read_advice (SafeguardSignAdvice *self,
   if (when == NULL)
     return;
 
-  Advice advice = {when,
-                   g_strdup (shared != NULL ? shared : said),
-                   safeguard_tell_family_read (safeguard_node_get (node, "tell-family"), log),
-                   FALSE,
-                   g_ptr_array_new_with_free_func (safeguard_duty_step_unref),
-                   safeguard_table_fold_needed (when),
-                   list_facts (when, vocabulary)};
+  Advice advice
+      = {.when = when,
+         .family = g_strdup (shared != NULL ? shared : said),
+         .tell_family = safeguard_tell_family_read (safeguard_node_get (node, "tell-family"), log),
+         .always = FALSE,
+         .steps = g_ptr_array_new_with_free_func (safeguard_duty_step_unref),
+         .needed = safeguard_table_fold_needed (when),
+         .facts = list_facts (when, vocabulary)};
 
   safeguard_node_as_boolean (safeguard_node_get (node, "in-danger"), log, &advice.always);
 

@@ -620,18 +620,18 @@ safeguard_checklist_add_procedure (SafeguardResult *result,
   g_autofree Step *steps = g_new0 (Step, ruling->progress->n_acts + 1);
   g_autofree gboolean *visited = g_new0 (gboolean, n_stages + 1);
   g_autofree gboolean *ahead = g_new0 (gboolean, n_stages + 1);
-  Walk walk = {result,
-               ruling,
-               ruling->procedure,
-               ruling->progress,
-               safeguard_list_peek_all (clocks),
-               listed,
-               steps,
-               visited,
-               ahead,
-               filter,
-               data,
-               out};
+  Walk walk = {.result = result,
+               .ruling = ruling,
+               .procedure = ruling->procedure,
+               .progress = ruling->progress,
+               .clocks = safeguard_list_peek_all (clocks),
+               .listed = listed,
+               .steps = steps,
+               .visited = visited,
+               .ahead = ahead,
+               .filter = filter,
+               .data = data,
+               .out = out};
 
   mark_stages (&walk);
   mark_steps (&walk);

@@ -82,7 +82,11 @@ safeguard_stored_note_merge (SafeguardNotes *all,
       const SafeguardSuggestion *one = note->suggestions->pdata[i];
 
       add_one (all, vocabulary,
-               (SafeguardMeaning){one->fact, one->name, one->leads_to, one->fact, one->is_abuse},
+               (SafeguardMeaning){.id = one->fact,
+                                  .name = one->name,
+                                  .leads_to = one->leads_to,
+                                  .fact = one->fact,
+                                  .is_abuse = one->is_abuse},
                one->said, one->words);
     }
   add_hints (all, vocabulary, hints, safeguard_notes_get_hint_words (hints));
@@ -477,8 +481,11 @@ load_suggestion (SafeguardNotes *note,
     read_part (note, vocabulary, stored->text, NULL, NULL);
   else if (fact != NULL)
     add_one (note, vocabulary,
-             (SafeguardMeaning){fact, get_text (stored, "name", fact), get_severity (stored), fact,
-                                get_flag (stored, "abuse")},
+             (SafeguardMeaning){.id = fact,
+                                .name = get_text (stored, "name", fact),
+                                .leads_to = get_severity (stored),
+                                .fact = fact,
+                                .is_abuse = get_flag (stored, "abuse")},
              get_enum (stored, "said", SAFEGUARD_TYPE_MENTION, SAFEGUARD_MENTION_STATED),
              get_text (stored, "words", ""));
 }

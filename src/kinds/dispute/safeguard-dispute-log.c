@@ -741,8 +741,12 @@ safeguard_dispute_log_new (SafeguardResult *result)
   g_autoptr (GPtrArray) sides = g_ptr_array_new ();
   g_autoptr (GHashTable) joint
       = safeguard_dispute_find_joint_escalations (result->context.history, ruling->procedure);
-  Reader reader = {self,          ruling, safeguard_procedure_peek_actors (ruling->procedure),
-                   names,         sides,  .levels = levels,
+  Reader reader = {.log = self,
+                   .ruling = ruling,
+                   .actors = safeguard_procedure_peek_actors (ruling->procedure),
+                   .names = names,
+                   .sides = sides,
+                   .levels = levels,
                    .joint = joint};
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
 

@@ -7,7 +7,11 @@
 static SafeguardMovableStep
 make_step (const SafeguardDisputeStage *stage, const char *id)
 {
-  return (SafeguardMovableStep){id, "", stage->began_by, stage->began, stage->ended};
+  return (SafeguardMovableStep){.id = id,
+                                .alias = "",
+                                .began_by = stage->began_by,
+                                .began = stage->began,
+                                .ended = stage->ended};
 }
 
 static gboolean

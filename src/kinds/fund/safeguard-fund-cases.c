@@ -189,7 +189,10 @@ safeguard_fund_propose_cases (SafeguardPlan *plan)
       g_autofree char *amount = safeguard_pence_to_text (spending->pence);
       g_autofree char *title = g_strdup_printf ("business case %s, for %s", spending->id, amount);
 
-      add_case (&(Case){plan, book->funding, spending, g_hash_table_lookup (by_case, spending->id),
-                        title});
+      add_case (&(Case){.plan = plan,
+                        .funding = book->funding,
+                        .spending = spending,
+                        .events = g_hash_table_lookup (by_case, spending->id),
+                        .title = title});
     }
 }

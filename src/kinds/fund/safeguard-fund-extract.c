@@ -19,8 +19,11 @@ safeguard_fund_record_take_extract (SafeguardAreaRecord *record,
 {
   SafeguardMoment now = safeguard_area_get_now (record->area);
   g_autoptr (SafeguardPolicy) policy = safeguard_area_get_policy (record->area, now.day, error);
-  const SafeguardContext context
-      = {record->area, record->id, policy, now, safeguard_area_record_peek_history (record)};
+  const SafeguardContext context = {.area = record->area,
+                                    .id = record->id,
+                                    .policy = policy,
+                                    .at = now,
+                                    .history = safeguard_area_record_peek_history (record)};
   g_autoptr (SafeguardFund) fund
       = policy != NULL ? safeguard_fund_post (&context, NULL, NULL, error) : NULL;
 

@@ -311,7 +311,12 @@ safeguard_fund_query_moved_payers (SafeguardFundRuling *statement,
   g_autoptr (GHashTable) holders = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
   g_autoptr (GHashTable) by_id = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GPtrArray) entries = g_ptr_array_new_with_free_func (free_entry);
-  Replay self = {rules, NULL, seen, holders, entries, by_id};
+  Replay self = {.rules = rules,
+                 .funding = NULL,
+                 .seen = seen,
+                 .holders = holders,
+                 .entries = entries,
+                 .by_id = by_id};
 
   replay (&self, history);
   g_clear_object (&self.funding);

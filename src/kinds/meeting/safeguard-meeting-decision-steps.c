@@ -421,9 +421,15 @@ safeguard_meeting_propose_decisions (SafeguardPlan *plan, SafeguardRuling *lead,
       const SafeguardMeetingDecision *one = &g_array_index (decisions, SafeguardMeetingDecision, i);
 
       if (one->vote != NULL)
-        add_vote (&(Vote){plan, one->vote, one->event, is_numbered ? ++n : 0,
-                          SAFEGUARD_RULING (one->vote) == lead, one->is_after_quorum_step,
-                          one->confirmed != 0, one->settled != 0, done});
+        add_vote (&(Vote){.plan = plan,
+                          .ruling = one->vote,
+                          .event = one->event,
+                          .number = is_numbered ? ++n : 0,
+                          .has_headline = SAFEGUARD_RULING (one->vote) == lead,
+                          .is_after_quorum_step = one->is_after_quorum_step,
+                          .is_confirmed = one->confirmed != 0,
+                          .is_settled = one->settled != 0,
+                          .done = done});
       else
         add_decision (plan, one, done);
       if (one->settled != 0)

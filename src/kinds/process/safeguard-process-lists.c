@@ -170,7 +170,12 @@ follow_list (SafeguardPlan *plan,
   g_autoptr (GHashTable) entries = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, NULL, NULL);
   g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GString) missing = g_string_new (NULL);
-  List self = {plan, ruling, typed->type, field, entries, names};
+  List self = {.plan = plan,
+               .ruling = ruling,
+               .act = typed->type,
+               .field = field,
+               .entries = entries,
+               .names = names};
 
   for (guint i = typed->events->len; i-- > 0;)
     {
