@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Rewords a summary for a child who is outside England. */
 #include "safeguard-summary-outside-private.h"
 
 #include "safeguard-layers-place-private.h"

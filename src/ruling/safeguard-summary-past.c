@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Someone who reviews a past case needs the advice that applied then, and must not take it for
+/* Rewords a summary for a past date.
+ *
+ * Someone who reviews a past case needs the advice that applied then, and must not take it for
  * advice about today. */
 #include "safeguard-ruling-private.h"
 

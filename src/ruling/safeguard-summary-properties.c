@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Defines the read-only GObject properties of a summary. */
 #include "safeguard-summary-properties-private.h"
 
 #include "safeguard-summary-rows-private.h"

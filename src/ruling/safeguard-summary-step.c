@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* One step of a summary: the action, who is responsible, the due date and who to contact. */
 #include "safeguard-summary-step-private.h"
 #include "safeguard-duty-step-private.h"
 

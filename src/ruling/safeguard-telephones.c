@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds and describes councils' unconfirmed telephone numbers, for when a pack has none. */
 #include "safeguard-telephones-private.h"
 
 #include "safeguard-ids-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Chooses who to contact about a child, from the time of day and who is reporting. */
 #include "safeguard-whom-to-ring-private.h"
 
 #include "safeguard-beside-private.h"
@@ -80,7 +81,7 @@ hours_at (SafeguardCalendar *calendar, const SafeguardMoment *at, const Safeguar
                                             : SAFEGUARD_HOURS_OUT_OF_OFFICE;
 }
 
-/* Of SafeguardRule. */
+/* Returns the contacts of all layers, as an array of SafeguardRule that @layers keeps. */
 static const GArray *
 list_contacts (const SafeguardLayers *layers)
 {
@@ -173,7 +174,8 @@ is_dated (const SafeguardLayers *layers, const SafeguardRule *contact)
   return FALSE;
 }
 
-/* " (as printed in 2019; check it)", or nothing while it is new. (transfer full) */
+/* Returns a warning such as " (as printed in 2019; check it)", or "" if the number is recent or its
+ * name already gives its date. (transfer full) */
 static char *
 describe_age (const SafeguardLayers *layers, const SafeguardRule *contact, SafeguardDayNumber day)
 {
@@ -338,7 +340,7 @@ is_morning (const SafeguardMoment *at)
   return time != NULL && g_date_time_get_hour (time) < 12;
 }
 
-/* 0 outside the calendar. */
+/* Returns 0 if the calendar does not cover the next working day. */
 static SafeguardDayNumber
 next_working_day (SafeguardCalendar *calendar, SafeguardDayNumber day)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a search result's title and text, and the command that shows more about it. */
 #include "safeguard-search-index-private.h"
 
 #include <string.h>

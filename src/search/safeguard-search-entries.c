@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Makes a search entry for each rule in the packs, with a weight for each of its words. */
 #include "safeguard-search-index-private.h"
 
 #include <string.h>
@@ -259,7 +260,7 @@ add_citation (Walk *walk, SafeguardSearchEntry *entry, const SafeguardNode *cite
 
 static void visit (Walk *walk, const SafeguardNode *node, SafeguardSearchEntry *owner);
 
-/* It gets the path under which a higher layer would replace it. */
+/* Visits a body's quorum under the path that a higher layer would use to replace it. */
 static void
 visit_quorum (Walk *walk, const SafeguardNode *node, SafeguardSearchEntry *body)
 {

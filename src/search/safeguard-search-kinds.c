@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the kind of a rule from its path, with the weight and words that a search gives it. */
 #include "safeguard-search-index-private.h"
 
 #include <string.h>

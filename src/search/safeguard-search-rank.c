@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Scores the entries against a query, and puts the relevant ones in order. */
 #include "safeguard-search-index-private.h"
 
 #include <math.h>
@@ -49,7 +50,7 @@ score_name (const GPtrArray *name, const GPtrArray *query, const GPtrArray *mean
   if (contains_phrase (name, query))
     score += name->len == query->len ? EXACT_BONUS : query->len > 1 ? PHRASE_BONUS : 0;
   else if (n_matched == name->len && name->len > query->len)
-    score += EXACT_BONUS; /* the query abbreviates it */
+    score += EXACT_BONUS; /* the query is an abbreviation of the name */
 
   return score;
 }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Splits text into stems for a search, and finds synonyms and corrections for typos. */
 #include "safeguard-search-index-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Runs a search for rules, and writes the results as JSON. */
 #include "safeguard-search-index-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Describes a cell's position by its file, its sheet and a reference such as B7. */
 #include "safeguard-cell-place-private.h"
 
 #define LETTERS 26

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out from a web page's CSS whether text is hidden, struck out or raised. */
 #include "safeguard-css-private.h"
 
 #include <string.h>
@@ -12,7 +13,7 @@ typedef struct
 {
   SafeguardCssStyle style;
   guint order[N_PROPERTIES]; /* of the rule that last declared each property */
-  guint8 uncertain;          /* properties that a rule with a harder selector turns off */
+  guint8 uncertain;          /* properties that a selector we cannot match may turn off */
 } Rule;
 
 struct _SafeguardCssSheet

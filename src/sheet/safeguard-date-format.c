@@ -5,9 +5,10 @@
 
 #include <string.h>
 
-/* Dates from banks, finance systems and spreadsheets. The format gives the order of day, month and
- * year, and whether the month is a word. Leading zeros, separators and a trailing time do not
- * matter. */
+/* Reads dates from banks, finance systems and spreadsheets, and finds their format.
+ *
+ * The format gives the order of day, month and year, and whether the month is a word. Leading
+ * zeros, separators and a trailing time do not matter. */
 
 typedef enum
 {
@@ -80,7 +81,7 @@ read_number (const char **text, guint least, guint most, guint *out)
   return n >= least;
 }
 
-/* "Sep", "September" and "SEP" alike. */
+/* Reads a month's name in any case, such as "Sep", "September" or "SEP". */
 static gboolean
 read_month_name (const char **text, guint *month)
 {
@@ -120,7 +121,7 @@ read_year (const char **text, guint letters, gboolean first, gboolean divided, g
   return TRUE;
 }
 
-/* Nothing, or a time of day: "00:00", "T14:30:00Z", "2:05 pm". */
+/* Whether the text after a date is empty or a time: "00:00", "T14:30:00Z" or "2:05 pm". */
 static gboolean
 ends_the_day (const char *text)
 {

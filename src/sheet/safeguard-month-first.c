@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the columns of a table whose dates have the month before the day. */
 #include "safeguard-month-first-private.h"
 
 #include "safeguard-cell-private.h"
 
-/* How many days of a column can only be read in one way. */
+/* The numbers of dates in a column that can only be day first, or only month first. */
 typedef struct
 {
   guint day_first, month_first;

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Collects the sheets and columns that were not used, and names them in one sentence. */
 #include "safeguard-not-used-private.h"
 
 #include "safeguard-shown-private.h"
 
-/* The rest are counted. */
+/* The most sheets and columns that are named. Any others are only counted. */
 #define MAX_NAMED 8
 /* A longer heading is probably a sentence, so its column is given by number. */
 #define MAX_HEADING_LENGTH 60

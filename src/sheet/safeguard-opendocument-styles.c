@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads the styles of an OpenDocument spreadsheet, and works out a cell's formatting. */
 #include "safeguard-opendocument-styles-private.h"
 
 #include <string.h>
@@ -7,7 +8,7 @@
 
 /* A property that a style takes from its parent. */
 #define UNSET 0xff
-/* Also ends a cycle of parents. */
+/* The most parent styles that are followed. The limit also ends a cycle of parents. */
 #define MAX_ANCESTORS 8
 
 typedef struct

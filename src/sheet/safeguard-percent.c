@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gives the text that a spreadsheet shows for a percentage, from its number and format. */
 #include "safeguard-percent-private.h"
 
 #include <math.h>

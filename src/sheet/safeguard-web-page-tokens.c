@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads the tags, attributes and character references of an HTML page. */
 #include "safeguard-web-page-private.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds which cell styles of an Excel workbook show a date or a percentage. */
 #include "safeguard-workbook-inside-private.h"
 #include "safeguard-xls-types-private.h"
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Opens an Excel or OpenDocument workbook, and finds its sheets, styles and shared strings. */
 #include "safeguard-workbook-inside-private.h"
 
 #include <string.h>
@@ -103,7 +104,7 @@ make_name (const char *part)
   return g_strdelimit (g_ascii_strdown (part + strspn (part, "/\\"), -1), "\\", '/');
 }
 
-/* Where the part is in the zip; -1: it has none. */
+/* Returns the index of the part in the zip, or -1 if it is not there. */
 static zip_int64_t
 find_part (const SafeguardWorkbook *self, const char *part)
 {
@@ -182,7 +183,7 @@ typedef struct
   SafeguardWorkbook *workbook;
   GHashTable *parts;  /* paths by id. The shared texts are under "" */
   char **first;       /* the document's main part */
-  const char *folder; /* from which the relations point, with its slash */
+  const char *folder; /* the base of relative targets, ending in a slash */
   GHashTable *taken;  /* parts already used as sheets. No program uses one twice */
 } Contents;
 
@@ -308,7 +309,7 @@ safeguard_cell_text_end (SafeguardCellText *self, const char *name)
     self->is_spoken = FALSE;
 }
 
-/* Those that cells share. */
+/* The state for reading the strings that cells share. */
 typedef struct
 {
   SafeguardCellText cell;

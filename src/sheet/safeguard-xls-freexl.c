@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads the sheets of an old Excel workbook (.xls) with FreeXL. */
 #include "safeguard-xls-private.h"
 
 #include <errno.h>

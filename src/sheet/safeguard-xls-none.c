@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* For a build without FreeXL. */
+/* Rejects old Excel workbooks (.xls) in a build without FreeXL. */
 #include "safeguard-xls-private.h"
 
 #include "safeguard-error-private.h"

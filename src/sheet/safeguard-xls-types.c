@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* FreeXL gives Booleans, errors, percentages and months as plain numbers or dates. This finds them
+/* Finds the types of the cells in an old Excel workbook (.xls).
+ *
+ * FreeXL gives Booleans, errors, percentages and months as plain numbers or dates. This finds them
  * in the file's BIFF8 records. */
 #include "safeguard-xls-types-private.h"
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads one duty from the packs, with its steps, timescales and alternative wordings. */
 #include "safeguard-duty-read-private.h"
 
 #include "safeguard-duty-step-private.h"
@@ -149,7 +150,7 @@ read_steps (const SafeguardDutyReader *self, const SafeguardRule *rule)
   return steps;
 }
 
-/* The same duty in the words of @node. */
+/* Returns a copy of @duty with the wording in @node. */
 static SafeguardDuty *
 read_wording (const SafeguardDutyReader *self,
               const SafeguardRule *rule,

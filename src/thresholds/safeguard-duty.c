@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* One duty towards a child, and the choice of its wording and steps for a case. */
 #include "safeguard-duty-list-private.h"
 #include "safeguard-duty-step-private.h"
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* A mild answer starts with a general question about harm. That does not suit every child, such as
+/* Fits a concern's headline and first question to the sign that was reported.
+ *
+ * A mild answer starts with a general question about harm. That does not suit every child, such as
  * one who is absent or not yet born, so a sign can have its own `prompt`. */
 #include "safeguard-level-prompts-private.h"
 
@@ -16,7 +18,8 @@ find_question (SafeguardLevelRuling *self)
   const SafeguardSignPrompt *prompt
       = safeguard_duties_find_prompt (self->thresholds->duties, self->in_law, FALSE);
 
-  /* So may a note. And social care decides on every contact that day. */
+  /* A note may describe something else too, so it cannot wait. Nor can a social worker, because
+   * social care decides on every contact on the day that it arrives. */
   gboolean can_wait
       = self->duty == NULL && self->assumed == NULL
         && safeguard_level_ruling_get_audience (self) != SAFEGUARD_AUDIENCE_SOCIAL_WORKER;
@@ -56,7 +59,7 @@ safeguard_level_ruling_fit_question (SafeguardLevelRuling *self, SafeguardSummar
 {
   const SafeguardSignPrompt *prompt = find_question (self);
 
-  /* The question can say to tell social care. */
+  /* A sign's question may say to tell social care, so it does not suit a social worker. */
   if (prompt == NULL
       || safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
     return;

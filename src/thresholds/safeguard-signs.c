@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads the signs of harm from the packs, and assesses a child's facts against them. */
 #include "safeguard-signs-private.h"
 
 #include <string.h>

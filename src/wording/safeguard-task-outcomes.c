@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds and checks the outcomes that the packs give for a task. */
 #include "safeguard-task-outcomes-private.h"
 
 #define DEFAULTS "/org/safeguard/defaults/task-outcomes.yaml"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Compiles a regular expression on first use, and matches it against whole words. */
 #include "safeguard-pattern-private.h"
 
 GRegex *

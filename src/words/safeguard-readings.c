@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Caches the reading of a note, so that one request does not read it twice. */
 #include "safeguard-readings-private.h"
 
 #define KEY "safeguard-note-readings"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the age that a note gives, in whole years. */
 #include "safeguard-words-private.h"
 
 /* Reads ages such as "7 y/o", "aged 12" and "a baby of six weeks". A school year is not an age. */

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decides whether a note mentions another child, such as a brother or sister. */
 #include "safeguard-words-other-child-private.h"
 
 #include "safeguard-plain-words-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decides whether a text mentions no child or relative, and has no meaning that we recognise. */
 #include "safeguard-words-recognised-private.h"
 
 #include "safeguard-plain-words-private.h"

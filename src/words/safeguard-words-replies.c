@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The reader takes "not responding" to mean unconscious. In case notes, it more often means that
+/* Recognises when "not responding" only means that someone has not replied.
+ *
+ * The reader takes "not responding" to mean unconscious. In case notes, it more often means that
  * someone has not replied to a message. The words must make that plain, because a word list cannot
- * tell who "he" or "she" is.
- */
+ * tell who "he" or "she" is. */
 #include "safeguard-words-replies-private.h"
 
 #include <string.h>

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Notes that only give a child's carer, an absence from school or routine news of a baby.
+/* Sets the response to a note that only gives a child's carer, an absence from school or routine
+ * news of a baby.
  *
  * The points mistake these for harm, because serious notes often begin in the same way. So they are
- * matched against lists of neutral words. If a note has any other word, the points decide as usual.
- */
+ * matched against lists of neutral words. If a note has any other word, the points decide as
+ * usual. */
 #include "safeguard-points-private.h"
 
 #include "safeguard-plain-words-private.h"

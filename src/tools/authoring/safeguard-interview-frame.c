@@ -8,7 +8,7 @@
 #include "safeguard-pack-begun-private.h"
 #include "safeguard-written-day-private.h"
 
-/* A pack's area, start date and base layers. */
+/* Reads the area and start date of a new pack, and writes its header and base layers. */
 
 #define NATIONAL "england"
 /* The questions are about safeguarding partners, and there were none before 2018. */

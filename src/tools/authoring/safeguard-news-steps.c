@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Compares who is responsible for each stage in two policies, and names their events. */
 #include "safeguard-news-steps-private.h"
 
 #include <string.h>
@@ -15,7 +16,7 @@ struct _SafeguardNewsSteps
   SafeguardIssueLog *ignored;
 };
 
-/* Its key, or its id in a list; "" if it has neither. */
+/* Returns the node's key, or its id if it is in a list, or "" if it has neither. */
 static const char *
 id_of (const SafeguardNode *node)
 {
@@ -224,7 +225,7 @@ safeguard_news_steps_compare_takers (SafeguardNewsSteps *self, GPtrArray *out)
       }
 }
 
-/* --- its limit */
+/* --- a step's timescale */
 
 gboolean
 safeguard_news_steps_limit_follows (const SafeguardNewsSteps *self, const char *rule)
@@ -255,7 +256,7 @@ safeguard_news_steps_limit_follows (const SafeguardNewsSteps *self, const char *
   return TRUE;
 }
 
-/* --- its events */
+/* --- a step's events */
 
 static char *
 say_event (const SafeguardNewsSteps *self, guint side, const char *id)

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Suppresses small numbers in one period's activity, and the numbers that would reveal them. */
 #include "safeguard-case-activity-private.h"
 
 #include "safeguard-disclosure-private.h"
 
-/* The sums that a reader knows about in the activity of one period. Age bands and categories add up
- * to their total. The plans open a year ago, plus those begun, equal those ended plus those open
- * now. That holds in total, and often in each category.
+/* A reader knows these sums. Age bands and categories add up to their total. The plans open a year
+ * ago, plus those begun, equal those ended plus those open now. That holds in total, and often in
+ * each category.
  *
  * If last year's column does not show the plans open when the period began, a reader can still work
  * them out. So they are counts too, although they are never published.

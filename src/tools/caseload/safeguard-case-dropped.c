@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds and ends the open records that a later list leaves out. */
 #include "safeguard-case-gaps-private.h"
 
 #include "safeguard-case-sources-private.h"

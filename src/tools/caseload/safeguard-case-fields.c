@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Lists the fields of a caseload, and recognises each from a heading or an XML element's name. */
 #include "safeguard-case-fields-private.h"
 
 #include <string.h>

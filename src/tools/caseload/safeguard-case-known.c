@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out which kinds of work the files have columns for. */
 #include "safeguard-case-rows-private.h"
 
 /* If no file has a column for some work, that work is not known. It must not be shown as missed. */
@@ -12,8 +13,8 @@
 
 static const struct
 {
-  guint64 from; /* any of these fields begins it */
-  guint64 done; /* and any of these ends it */
+  guint64 from; /* any of these fields shows that the work has begun */
+  guint64 done; /* any of these shows that it is done */
   const char *name;
 } things[] = {
     [SAFEGUARD_CASE_KNOWS_ASSESSMENTS]
@@ -27,7 +28,7 @@ static const struct
     [SAFEGUARD_CASE_KNOWS_CARE_REVIEWS]
     = {BIT (CARE) | BIT (CARE_EPISODE), BIT (CARE_REVIEW) | BIT (LATEST_CARE_REVIEW),
        "reviews of looked-after children"},
-    /* No file has them. */
+    /* No file has every visit. */
     [SAFEGUARD_CASE_KNOWS_EVERY_VISIT] = {0, 0, NULL},
 };
 

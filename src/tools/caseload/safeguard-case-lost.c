@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gathers a child's rows, and ends the open work that the files no longer follow. */
 #include "safeguard-case-count-private.h"
 
 #include "safeguard-case-gaps-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Lists a caseload's measures, with the id and name of each and what it counts. */
 #include "safeguard-case-measures-private.h"
 
 #include <string.h>

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Suppresses small numbers across several periods, so that comparing them reveals none. */
 #include "safeguard-case-periods-private.h"
 
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
 
-/* The sums that a reader of several periods knows. Time is divided into stretches wherever a
- * period, or its previous year, begins or ends. Each stretch is counted too, because the difference
- * between any two periods is made of stretches. */
+/* To find the sums that a reader knows, time is divided into stretches wherever a period, or its
+ * previous year, begins or ends. Each stretch is counted too, because the difference between any
+ * two periods is made of stretches. */
 
 /* Each group has about 30 numbers in every period and stretch. */
 #define MOST_GROUPS 1000

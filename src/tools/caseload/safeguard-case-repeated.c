@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out each row's number of earlier referrals or plans, for a child with several rows. */
 #include "safeguard-case-gaps-private.h"
 
 /* Ofsted's numbers of earlier referrals and plans belong to the child's latest one, and do not

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Identifies a file as the census, SSDA903, an Annex A list or a council's own table. */
 #include "safeguard-case-sources-private.h"
 
 #define OPEN SAFEGUARD_CASE_KEEPS_OPEN

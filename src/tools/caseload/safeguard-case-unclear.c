@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Tracks the referrals and enquiries whose outcome cannot be read from the files. */
 #include "safeguard-case-unclear-private.h"
 
 /* Returns the bit of the field that has the answer for @row, or 0. */

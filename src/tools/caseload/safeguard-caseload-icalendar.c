@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a caseload's overdue and upcoming duties as an iCalendar file. */
 #include "safeguard-caseload-icalendar-private.h"
 
 #include <string.h>
@@ -20,7 +21,7 @@ typedef struct
   GError *error; /* of the first write that failed */
 } Calendar;
 
-/* A child has only one such duty at a time, and a list has only the latest. */
+/* A child has only one recurring duty of a kind at a time, and a list has only the latest. */
 static gboolean
 is_recurring (const SafeguardCaseDuty *duty)
 {
@@ -88,12 +89,12 @@ add_cancellation (Calendar *self, const SafeguardCaseDuty *duty, guint working_d
                  >= duty->due)
         add_event (self, duty, "Done: ", TRUE);
     }
-  /* It may still be due under those rules. */
+  /* The record's local rules are not loaded, and the duty may still be due under them. */
   else if (safeguard_case_concerns_lack_overlay (self->caseload->rows->concerns, duty->child))
     return;
   else if (duty->state == SAFEGUARD_CASE_STATE_RUNNING)
     {
-      /* It counts from the previous duty, which may no longer be in the files. */
+      /* The open duty counts from the previous one, which may no longer be in the files. */
       SafeguardCaseDuty before = *duty;
 
       before.due = duty->from;

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a caseload's totals, or one child's duties, as JSON. */
 #include "safeguard-caseload-comparisons-private.h"
 #include "safeguard-caseload-care-private.h"
 #include "safeguard-caseload-private.h"

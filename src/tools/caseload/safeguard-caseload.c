@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads a council's files into a caseload for one period, and gives its measures and deadlines. */
 #include "safeguard-caseload-private.h"
 
 #include <string.h>
@@ -181,7 +182,7 @@ read_folder (SafeguardCaseRows *rows, const char *folder, GError **error)
                 ? safeguard_file_read (paths->pdata[i], SAFEGUARD_EXTRACT_MAX_BYTES + 1, NULL)
                 : NULL;
 
-      /* The loader reports it. */
+      /* An unreadable file is passed on as empty, and the loader reports it. */
       if (bytes == NULL)
         bytes = g_bytes_new (NULL, 0);
       if (!safeguard_case_rows_add_record_file (rows, name, bytes,
@@ -542,7 +543,8 @@ safeguard_caseload_tally (const SafeguardCaseload *self, const SafeguardCaseYear
 
 /* --- what is not known */
 
-/* The referrals that are missing if re-referrals are too low. (transfer full) */
+/* Names the earlier referrals that the files lack, which can make the count of re-referrals too
+ * low. (transfer full) */
 static char *
 name_earlier_referrals (SafeguardDayNumber from)
 {

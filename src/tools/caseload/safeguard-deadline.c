@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A duty towards one child in a caseload, with its due date, team and worker. */
 #include "safeguard-caseload-private.h"
 
 /**

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* One performance measure of a caseload, with the published figures to compare it with. */
 #include "safeguard-caseload-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
@@ -44,7 +45,7 @@ struct _SafeguardMeasure
   guint numerator, denominator, left_out;
   GListModel *readings;
   GListModel *figures; /* as published */
-  SharedScope *scope;  /* NULL: it is known */
+  SharedScope *scope;  /* NULL if the files show the whole measure */
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardMeasure, safeguard_measure, G_TYPE_OBJECT)

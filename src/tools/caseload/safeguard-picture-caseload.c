@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Draws a caseload's measures as an SVG chart, compared with the previous year. */
 #include <string.h>
 
 #include "safeguard-case-concerns-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Looks up the published figures for a council, a region or England, and child populations. */
 #include "safeguard-published-private.h"
 
 #include <gio/gio.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Actions and risks that are closed only by the colour of their row. */
+/* Decides whether the colour of its row means that an action or a risk is closed. */
 #include "safeguard-office-formats-private.h"
 
 #include <string.h>

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* A budget sheet usually summarises the money in the ledger, so the two must not be added up. */
+/* Counts money once when it is in more than one source.
+ *
+ * A budget sheet usually summarises the money in the ledger, so the two must not be added up. */
 #include "safeguard-office-budget-private.h"
 
 #include "safeguard-funding-private.h"

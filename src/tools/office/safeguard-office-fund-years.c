@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Only dates and headings decide the year of an amount, so rows from several years can make a total
+/* Asks which year counts when a fund's table has undated rows from several years.
+ *
+ * Only dates and headings decide the year of an amount, so rows from several years can make a total
  * wrong. */
 #include "safeguard-office-budget-private.h"
 

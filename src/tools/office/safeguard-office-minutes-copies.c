@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* An action is minuted, copied to the tracker and repeated in later minutes, but counts once. */
+/* Leaves out the actions in minutes that are already recorded elsewhere.
+ *
+ * An action is minuted, copied to the tracker and repeated in later minutes, but counts once. */
 #include "safeguard-office-formats-private.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* A new member was not absent from the meetings that were held before it joined. */
+/* Removes a new member's absences from the meetings that were held before it joined. */
 #include "safeguard-office-stored-readers-private.h"
 
 #include "safeguard-partnership-private.h"

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* If you change the text of an example, the workbooks that people already have will count it. It is
+/* Defines the sheets, columns and example rows of the blank workbook.
+ *
+ * If you change the text of an example, the workbooks that people already have will count it. It is
  * safe to add a column. */
 #include "safeguard-office-template-private.h"
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* An amount that cannot be read is unknown, so a total without it is only provisional. */
+/* Finds the amounts that cannot be read, and asks about them.
+ *
+ * An amount that cannot be read is unknown, so a total without it is only provisional. */
 #include "safeguard-office-unreadable-private.h"
 
 #include <string.h>

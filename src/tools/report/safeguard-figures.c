@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-/* Which cells of a grid are headings and which are figures, and what each says. */
+/* Finds the headings and figures in a table, and reads their labels and values. */
 
 /* Limits on a label's length, and on the rows of headings or columns of labels. */
 #define LABEL_LENGTH 200
@@ -94,7 +94,8 @@ take_direction (const char **at)
                                                                    : 0;
 }
 
-/* "1,084", "£4,000.50", "(£300)", "down 5%", "216*". Of "up" only the direction is known. */
+/* Reads a figure such as "1,084", "£4,000.50", "(£300)", "down 5%" or "216*". A word such as "up"
+ * alone gives only a direction. */
 static SafeguardCellFigure
 read_figure (const char *text)
 {
@@ -331,7 +332,8 @@ find_figure (const SafeguardGrid *grid, guint row, guint from, gboolean but_year
   return G_MAXUINT;
 }
 
-/* A label alone, or merged across the table, heads the rows below it and no column. */
+/* A row with only a label, which may be merged across the table, is a heading for the rows below
+ * it. It is not a heading for any column. */
 static gboolean
 is_subheading (const GPtrArray *row)
 {
@@ -348,7 +350,8 @@ safeguard_grid_row_has_figures (const SafeguardGrid *self, guint row)
   return find_figure (self, row, 1, TRUE) != G_MAXUINT;
 }
 
-/* Below the first row of headings, more of them have an empty corner or divide a merged cell. */
+/* After the first row of headings, a row is a heading only if its first cell is empty, or it
+ * divides a merged cell in the row above. */
 static gboolean
 is_heading (const SafeguardGrid *grid, guint row, gboolean is_first)
 {

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The records do not give a percentage's denominator, so it is tested against every possible count.
+/* Suppresses the percentages that could reveal a small count.
+ *
+ * The records do not give a percentage's denominator, so it is tested against every possible count.
  * A row is suppressed in full, including empty cells, because one mark would reveal the quarter. */
 #include "safeguard-report-public-private.h"
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Neither records nor titles reliably say which count is part of which, so sums are found from the
+/* Finds the sums between a report's counts that could reveal a suppressed number.
+ *
+ * Neither records nor titles reliably say which count is part of which, so sums are found from the
  * numbers. A chance match only hides one more cell. */
 #include "safeguard-report-sums-private.h"
 
@@ -266,7 +268,7 @@ is_plausible_sum (const double *gaps, guint n, guint apart)
   return holds || apart <= NEAR;
 }
 
-/* Among indicators, a total of the returns can only be their whole. */
+/* In a sum with indicators, a count from the returns can only be the total, and never a part. */
 static gboolean
 may_hold (const Terms *terms)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds a year's tables by name, and writes the whole year as JSON. */
 #include "safeguard-year-overview-private.h"
 #include "safeguard-year-rules-private.h"
 

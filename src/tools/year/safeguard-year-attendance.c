@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes each agency's attendance at each group's meetings, as a table and as JSON. */
 #include "safeguard-year-subjects-private.h"
 
 #define ALL "all"

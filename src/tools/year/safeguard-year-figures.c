@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reports the quarterly performance figures, how they changed and which are missing. */
 #include "safeguard-year-subjects-private.h"
 
 #include <math.h>
@@ -30,7 +31,8 @@ get_name (const SafeguardYearIndicator *indicator)
   return safeguard_year_name (indicator->ref, indicator->title);
 }
 
-/* Grouped by who needs to provide them. (transfer full) */
+/* Finds the indicators with no figure for @quarter, grouped by who needs to provide them.
+ * (transfer full) */
 static SafeguardYearGrouped *
 find_missing (const GPtrArray *indicators, SafeguardQuarter quarter)
 {
@@ -155,7 +157,7 @@ safeguard_year_list_figures (const SafeguardYearAsked *asked)
 
 /* --- JSON */
 
-/* With the digits that were typed: 0.1, and not 0.10000000000000001. */
+/* Writes a number with the digits that were typed: 0.1, and not 0.10000000000000001. */
 static void
 add_decimal (SafeguardJson *builder, const char *name, gboolean is_known, double number)
 {
@@ -210,7 +212,7 @@ compare_counts (gconstpointer a, gconstpointer b)
   return GPOINTER_TO_INT (a) - GPOINTER_TO_INT (b);
 }
 
-/* For each quarter in the files. */
+/* Writes the missing figures for each quarter in the files. */
 static void
 write_every_quarter (const SafeguardYearAsked *asked, SafeguardJson *builder)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a year's summary and tables as a web page, and names the file for each group's page. */
 #include "safeguard-year-subjects-private.h"
 
 #include "safeguard-markup-writer-private.h"
@@ -95,7 +96,7 @@ safeguard_year_write_page (const SafeguardYearAsked *asked)
 
       if (listing == NULL || safeguard_listing_get_n_rows (listing) == 0)
         continue;
-      /* It would say the same in every row. */
+      /* On one group's page, this column would be the same in every row. */
       if (asked->group != NULL)
         safeguard_listing_leave_out (listing, "group");
       safeguard_printed_page_add_listing (page, listing);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Scores the open risks against their group's limit, for the table, JSON and summary. */
 #include "safeguard-year-guesses-private.h"
 #include "safeguard-year-overview-private.h"
 #include "safeguard-year-rules-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The public API for reading a business unit's records and getting their position on a date. */
 #include "safeguard-job-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"

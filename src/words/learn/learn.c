@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The words-learn program, which learns the note reader's points from labelled notes. */
 #include "learn.h"
 
 #include <math.h>
@@ -253,7 +254,8 @@ add_ordinary_sentences (GArray *examples, const Note *note)
     }
 }
 
-/* The rest of a lesser note explains its most worrying sentence. Ordinary news does not. */
+/* In a note that needs no referral, the rest of the text explains its most worrying sentence.
+ * Ordinary news explains nothing. */
 static void
 add_explanation (GArray *examples, const Note *note, const double *harm)
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decides whether text from a partnership reports harm to a child, or only names it as a topic. */
 #include "safeguard-words-harm-private.h"
 
 #include "safeguard-plain-words-private.h"
