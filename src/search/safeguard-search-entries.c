@@ -194,7 +194,12 @@ safeguard_search_add_contact (SafeguardSearchIndex *index,
                               GListModel *citations)
 {
   g_autoptr (GString) path = g_string_append (g_string_new ("contacts/"), id);
-  Walk walk = {scope, index->words, index->entries, NULL, NULL, path};
+  Walk walk = {.scope = scope,
+               .words = index->words,
+               .entries = index->entries,
+               .by_path = NULL,
+               .pack = NULL,
+               .path = path};
   SafeguardSearchEntry *entry = new_entry (&walk, NULL, id);
 
   entry->title = g_strdup (title);
@@ -359,7 +364,12 @@ safeguard_search_add_entries (const SafeguardSearchScope *scope,
 {
   g_autoptr (GHashTable) by_path = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autoptr (GString) path = g_string_new (NULL);
-  Walk walk = {scope, words, entries, by_path, NULL, path};
+  Walk walk = {.scope = scope,
+               .words = words,
+               .entries = entries,
+               .by_path = by_path,
+               .pack = NULL,
+               .path = path};
   guint first = entries->len;
 
   for (guint i = 0; i < scope->packs->len; i++)

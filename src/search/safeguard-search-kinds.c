@@ -69,7 +69,8 @@ static const SafeguardSearchKind kinds[] = {
 const SafeguardSearchKind *
 safeguard_search_kind_find (const char *path)
 {
-  static const SafeguardSearchKind other = {"*", "rule", NULL, SECTION, 1, ""};
+  static const SafeguardSearchKind other
+      = {.path = "*", .name = "rule", .section = NULL, .more = SECTION, .weight = 1, .words = ""};
 
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     if (kinds[i].path[0] == path[0]

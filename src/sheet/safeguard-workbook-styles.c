@@ -117,7 +117,13 @@ safeguard_workbook_read_styles (
   static const SafeguardMarkupReader reader = {on_begin, NULL, NULL, NULL};
   g_autoptr (GHashTable) formats = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) percent_formats = g_hash_table_new (NULL, NULL);
-  Styles reading = {{.reader = &reader}, formats, percent_formats, styles, percents, FALSE, FALSE};
+  Styles reading = {.markup = {.reader = &reader},
+                    .formats = formats,
+                    .percent_formats = percent_formats,
+                    .styles = styles,
+                    .percents = percents,
+                    .in_formats = FALSE,
+                    .in_cells = FALSE};
 
   /* These two are built in, so a workbook does not list them. */
   add_percent_format (&reading, 9, "0%");

@@ -343,7 +343,12 @@ find_first (SafeguardWorkbook *self, GError **error)
   static const SafeguardMarkupReader relations = {on_relation, NULL, NULL, NULL};
   g_autoptr (GHashTable) parts = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   char *first = NULL;
-  Contents contents = {{.reader = &relations}, self, parts, &first, "", NULL};
+  Contents contents = {.markup = {.reader = &relations},
+                       .workbook = self,
+                       .parts = parts,
+                       .first = &first,
+                       .folder = "",
+                       .taken = NULL};
 
   if (find_part (self, "_rels/.rels") < 0)
     return g_strdup ("xl/workbook.xml");
@@ -370,8 +375,18 @@ read_excel (SafeguardWorkbook *self, const char *first, GError **error)
   g_autofree char *folder = g_strndup (first, (gsize)(name - first));
   g_autofree char *beside = g_strconcat (folder, "_rels/", name, ".rels", NULL);
   g_autofree char *other = NULL;
-  Contents in_relations = {{.reader = &relations}, self, parts, &other, folder, taken};
-  Contents in_contents = {{.reader = &contents}, self, parts, &other, folder, taken};
+  Contents in_relations = {.markup = {.reader = &relations},
+                           .workbook = self,
+                           .parts = parts,
+                           .first = &other,
+                           .folder = folder,
+                           .taken = taken};
+  Contents in_contents = {.markup = {.reader = &contents},
+                          .workbook = self,
+                          .parts = parts,
+                          .first = &other,
+                          .folder = folder,
+                          .taken = taken};
   Texts in_texts = {{{.reader = &shared}, .text = text, .marks_runs = self->is_formatted}, self};
 
   if (!safeguard_workbook_read_part (self, beside, &in_relations.markup, error)

@@ -77,17 +77,18 @@ static SafeguardDutyTexts
 read_texts (const SafeguardDutyReader *self, const SafeguardRule *rule)
 {
   return (SafeguardDutyTexts){
-      text_of (self, rule, "headline"),
-      text_of (self, rule, "short"),
-      text_of (self, rule, "do"),
-      text_of (self, rule, "who"),
-      text_of (self, rule, "by"),
-      text_of (self, rule, "agreement"),
-      family_of (self, rule),
-      text_of (self, rule, "why"),
-      safeguard_tell_family_read (find_in_layers (rule, "tell-family", NULL), self->log),
-      safeguard_emergency_service_read (find_in_layers (rule, "emergency-service", NULL),
-                                        self->log),
+      .headline = text_of (self, rule, "headline"),
+      .brief = text_of (self, rule, "short"),
+      .act = text_of (self, rule, "do"),
+      .who = text_of (self, rule, "who"),
+      .by = text_of (self, rule, "by"),
+      .agreement = text_of (self, rule, "agreement"),
+      .family = family_of (self, rule),
+      .why = text_of (self, rule, "why"),
+      .tell_family
+      = safeguard_tell_family_read (find_in_layers (rule, "tell-family", NULL), self->log),
+      .service = safeguard_emergency_service_read (find_in_layers (rule, "emergency-service", NULL),
+                                                   self->log),
   };
 }
 
@@ -161,7 +162,8 @@ read_wording (const SafeguardDutyReader *self,
   while (rule->below != NULL && rule->node->document != node->document)
     rule = rule->below;
 
-  const SafeguardRule told = {rule->id, node, rule->pack, rule->layer, NULL};
+  const SafeguardRule told
+      = {.id = rule->id, .node = node, .pack = rule->pack, .layer = rule->layer, .below = NULL};
   const SafeguardDutyTexts texts = read_texts (self, &told);
   g_autoptr (GPtrArray) steps = read_steps (self, &told);
 

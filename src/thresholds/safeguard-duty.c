@@ -96,11 +96,16 @@ safeguard_duty_new (const char *id,
   self->urgency = urgency;
   self->steps = steps != NULL ? g_ptr_array_ref (steps) : NULL;
   self->texts = (SafeguardDutyTexts){
-      g_strdup (texts->headline), g_strdup (texts->brief),
-      g_strdup (texts->act),      g_strdup (texts->who),
-      g_strdup (texts->by),       g_strdup (texts->agreement),
-      g_strdup (texts->family),   g_strdup (texts->why),
-      texts->tell_family,         texts->service,
+      .headline = g_strdup (texts->headline),
+      .brief = g_strdup (texts->brief),
+      .act = g_strdup (texts->act),
+      .who = g_strdup (texts->who),
+      .by = g_strdup (texts->by),
+      .agreement = g_strdup (texts->agreement),
+      .family = g_strdup (texts->family),
+      .why = g_strdup (texts->why),
+      .tell_family = texts->tell_family,
+      .service = texts->service,
   };
 
   return self;
@@ -120,17 +125,17 @@ safeguard_duty_new_reworded (SafeguardDuty *self,
 {
   const SafeguardDutyTexts *own = &self->texts;
   const SafeguardDutyTexts all = {
-      first_of (texts->headline, own->headline),
-      first_of (texts->brief, own->brief),
-      first_of (texts->act, own->act),
-      first_of (texts->who, own->who),
-      first_of (texts->by, own->by),
-      first_of (texts->agreement, own->agreement),
-      first_of (texts->family, own->family),
-      first_of (texts->why, own->why),
-      texts->tell_family != SAFEGUARD_TELL_FAMILY_NOT_STATED ? texts->tell_family
-                                                             : own->tell_family,
-      texts->service != SAFEGUARD_EMERGENCY_SERVICE_NONE ? texts->service : own->service,
+      .headline = first_of (texts->headline, own->headline),
+      .brief = first_of (texts->brief, own->brief),
+      .act = first_of (texts->act, own->act),
+      .who = first_of (texts->who, own->who),
+      .by = first_of (texts->by, own->by),
+      .agreement = first_of (texts->agreement, own->agreement),
+      .family = first_of (texts->family, own->family),
+      .why = first_of (texts->why, own->why),
+      .tell_family = texts->tell_family != SAFEGUARD_TELL_FAMILY_NOT_STATED ? texts->tell_family
+                                                                            : own->tell_family,
+      .service = texts->service != SAFEGUARD_EMERGENCY_SERVICE_NONE ? texts->service : own->service,
   };
   SafeguardDuty *other = safeguard_duty_new (
       self->id, self->name, urgency != SAFEGUARD_URGENCY_UNKNOWN ? urgency : self->urgency, &all,

@@ -398,7 +398,13 @@ may_be_grave (const SafeguardSigns *self, const guint64 *words, guint i, guint64
 SafeguardHarm
 safeguard_signs_judge (const SafeguardSigns *self, const guint64 *words, const guint64 *decided)
 {
-  SafeguardHarm harm = {SAFEGUARD_ANSWER_UNDECIDED, 0, FALSE, FALSE, FALSE, FALSE, FALSE};
+  SafeguardHarm harm = {.answer = SAFEGUARD_ANSWER_UNDECIDED,
+                        .danger = 0,
+                        .sign = FALSE,
+                        .stands = FALSE,
+                        .weighed = FALSE,
+                        .owed = FALSE,
+                        .enquiries = FALSE};
   gboolean all_absent = TRUE, any_decided = FALSE;
 
   if (self->asks->len == 0)

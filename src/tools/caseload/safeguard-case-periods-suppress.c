@@ -425,7 +425,12 @@ suppress (const GPtrArray *periods, guint n_groups, guint threshold)
   g_autoptr (SafeguardDisclosure) sums = safeguard_disclosure_new (threshold);
   g_autoptr (GArray) shown = g_array_new (FALSE, FALSE, sizeof (Span));
   g_autoptr (GArray) stretches = g_array_new (FALSE, FALSE, sizeof (Span));
-  Reader self = {periods, n_groups, sums, shown, stretches, .threshold = threshold};
+  Reader self = {.periods = periods,
+                 .n_groups = n_groups,
+                 .sums = sums,
+                 .shown = shown,
+                 .stretches = stretches,
+                 .threshold = threshold};
 
   g_array_set_clear_func (shown, span_clear);
   g_array_set_clear_func (stretches, span_clear);

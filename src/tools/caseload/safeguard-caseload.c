@@ -816,7 +816,8 @@ safeguard_caseload_read (const char *const *paths,
   g_return_val_if_fail (catalogue == NULL || SAFEGUARD_IS_CATALOGUE (catalogue), NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  const SafeguardCaseOptions said = {year, by, area, catalogue, 0};
+  const SafeguardCaseOptions said
+      = {.year = year, .by = by, .area = area, .catalogue = catalogue, .today = 0};
 
   return safeguard_caseload_read_watched (paths, &said, NULL, NULL, error);
 }
@@ -850,7 +851,8 @@ safeguard_caseload_read_bytes (GBytes *const *files,
   g_return_val_if_fail (catalogue == NULL || SAFEGUARD_IS_CATALOGUE (catalogue), NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  const SafeguardCaseOptions said = {year, by, area, catalogue, 0};
+  const SafeguardCaseOptions said
+      = {.year = year, .by = by, .area = area, .catalogue = catalogue, .today = 0};
 
   return safeguard_caseload_read_bytes_watched (files, NULL, &said, NULL, NULL, error);
 }
@@ -878,8 +880,11 @@ read_in_thread (gpointer source,
                 GError **error)
 {
   const Options *options = arguments->data;
-  const SafeguardCaseOptions said
-      = {options->year, options->by, options->area, arguments->catalogue, 0};
+  const SafeguardCaseOptions said = {.year = options->year,
+                                     .by = options->by,
+                                     .area = options->area,
+                                     .catalogue = arguments->catalogue,
+                                     .today = 0};
   g_autoptr (GPtrArray) inputs
       = safeguard_monitor_begin (monitor, (SafeguardInput *const *)arguments->inputs->pdata, NULL);
 
@@ -929,8 +934,12 @@ safeguard_caseload_read_async (GFile *const *files,
   safeguard_job_start (NULL, read_in_thread,
                        &(SafeguardJobArguments){safeguard_inputs_new_for_files (files), catalogue,
                                                 options, options_free},
-                       &(SafeguardJobCallbacks){cancellable, progress, progress_data,
-                                                progress_destroy, callback, user_data});
+                       &(SafeguardJobCallbacks){.cancellable = cancellable,
+                                                .progress = progress,
+                                                .progress_data = progress_data,
+                                                .progress_destroy = progress_destroy,
+                                                .callback = callback,
+                                                .user_data = user_data});
 }
 
 /**

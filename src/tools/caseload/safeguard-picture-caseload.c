@@ -111,8 +111,11 @@ add_measure (SafeguardSvg *svg,
                                                                 : "no data for the previous year")
                                      : NULL;
   const char *group = safeguard_measure_get_group (measure);
-  SafeguardSvgRow row = {group != NULL ? group : safeguard_measure_get_name (measure), says, more,
-                         FALSE, held ? 2 : 1};
+  SafeguardSvgRow row = {.name = group != NULL ? group : safeguard_measure_get_name (measure),
+                         .says = says,
+                         .more = more,
+                         .alarm = FALSE,
+                         .n_lines = held ? 2 : 1};
 
   safeguard_svg_begin_row (svg, &row);
   draw_measure (svg, measure, SAFEGUARD_MARK_FULL, 0);

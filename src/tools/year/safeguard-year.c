@@ -193,8 +193,12 @@ safeguard_year_read_async (GFile *const *files,
 
   safeguard_job_start (NULL, read_in_thread,
                        &(SafeguardJobArguments){safeguard_inputs_new_for_files (files), catalogue},
-                       &(SafeguardJobCallbacks){cancellable, progress, progress_data,
-                                                progress_destroy, callback, user_data});
+                       &(SafeguardJobCallbacks){.cancellable = cancellable,
+                                                .progress = progress,
+                                                .progress_data = progress_data,
+                                                .progress_destroy = progress_destroy,
+                                                .callback = callback,
+                                                .user_data = user_data});
 }
 
 /**

@@ -455,7 +455,8 @@ learn_points (void)
   g_autoptr (GArray) signs = g_array_new (FALSE, FALSE, sizeof (Sign));
   g_autoptr (GHashTable) numbers = g_hash_table_new (NULL, NULL);
   g_autoptr (GString) news = g_string_new (NULL);
-  Lesson lesson = {notes, signs, numbers, news, {NULL}};
+  Lesson lesson
+      = {.notes = notes, .signs = signs, .numbers = numbers, .news = news, .weights = {NULL}};
   Sign always = {LEX->first_sign[SAFEGUARD_SIGN_ALWAYS], G_MAXUINT};
   char line[4096];
 
