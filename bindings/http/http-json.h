@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds values in JSON without building a tree, so that a record is passed on byte for byte and
+ * only the library pays to parse it. Every text must end in a NUL. */
 #pragma once
 
 #include <glib.h>
-
-/* Finds values in JSON without building a tree, so that a record is passed on byte for byte and
- * only the library pays to parse it. Every text must end in a NUL. */
 
 /* One value, borrowed from its text. A missing value has no @start. */
 typedef struct

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A Node.js addon that passes JSON strings, which index.cjs interprets, to and from the library. */
 #include <node_api.h>
 #include <safeguard/safeguard-plain.h>
 
 #include <stdbool.h>
 #include <stdlib.h>
-
-/* A Node.js addon that passes JSON strings, which index.cjs interprets, to and from the library. */
 
 typedef struct
 {

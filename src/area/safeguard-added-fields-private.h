@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The fields that packs add to built-in events, with `adds-to`. */
 #pragma once
 
 #include "safeguard-result-private.h"
-
-/* The fields that packs add to built-in events, with `adds-to`. */
 
 /* A table with the fields of @base, which it shares. More can be added to it. (transfer full) */
 SafeguardFields *safeguard_fields_extend (const SafeguardFields *base);

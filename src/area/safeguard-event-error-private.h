@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Errors that name the event and the field. They never repeat a value that may be personal. */
 #pragma once
 
 #include "safeguard-event-private.h"
-
-/* Errors that name the event and the field. They never repeat a value that may be personal. */
 
 /* Sets an error whose path is @field. @field and @nearest may be NULL. Returns FALSE. */
 gboolean safeguard_field_error (GError **error,

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The recommendations of a review, audit, scrutiny or inspection. The kind does not see their
+ * events in an evaluation, because they are kept with those about actions. */
 #pragma once
 
 #include "safeguard-action-plan-private.h"
 #include "safeguard-plan-private.h"
-
-/* The recommendations of a review, audit, scrutiny or inspection. The kind does not see their
- * events in an evaluation, because they are kept with those about actions. */
 
 #define SAFEGUARD_EVENT_RECOMMENDATION_ANSWERED "recommendation-answered"
 #define SAFEGUARD_TABLE_RECOMMENDATIONS "recommendation-progress"

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes lists such as "A, B and C". A @conjunction includes its spaces. */
 #pragma once
 
 #include <glib.h>
-
-/* Writes lists such as "A, B and C". A @conjunction includes its spaces. */
 
 /* Appends whatever comes before the item at @index, and returns @text. */
 GString *

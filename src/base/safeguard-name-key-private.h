@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decides whether two spellings are the same name. It never guesses at a typo or a short form. */
 #pragma once
 
 #include "safeguard-names-private.h"
-
-/* Decides whether two spellings are the same name. It never guesses at a typo or a short form. */
 
 typedef enum
 {

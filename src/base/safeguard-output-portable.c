@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a file on Windows and in a browser, where GLib does the writing, syncing and renaming. */
 #include "safeguard-output-system-private.h"
 
 #include <errno.h>
 #include <stdio.h>
-
-/* Writes a file on Windows and in a browser, where GLib does the writing, syncing and renaming. */
 
 gboolean
 safeguard_output_replace (const SafeguardOutput *output,

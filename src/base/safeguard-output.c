@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decides whether a file may be written. */
 #include "safeguard-output-system-private.h"
 
 #include <errno.h>
@@ -10,8 +11,6 @@
 #include "safeguard-file-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-seal-private.h"
-
-/* Decides whether a file may be written. */
 
 /* The same as the limit in Linux. */
 #define MAX_LINKS 40

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Makes text from users, packs and files safe to display. It cannot start a new line, or change the
+ * direction or colour of the text around it. */
 #pragma once
 
 #include <glib.h>
-
-/* Makes text from users, packs and files safe to display. It cannot start a new line, or change the
- * direction or colour of the text around it. */
 
 /* The character to show in place of @letter, or 0 to leave it out. */
 gunichar safeguard_shown_letter (gunichar letter);

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Counts how often a recurring duty was due, and how often it was done. */
 #include "safeguard-clock-rounds-private.h"
 
 #include "safeguard-compare-private.h"
-
-/* Counts how often a recurring duty was due, and how often it was done. */
 
 void
 safeguard_rounds_clear (SafeguardRounds *self)

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads bank holidays from the dates and names of the events in a calendar file (RFC 5545). */
 #include "safeguard-holiday-list-private.h"
 
 #include "safeguard-holiday-day-private.h"
 #include "safeguard-issue-remedy-private.h"
 
 #include <string.h>
-
-/* Reads bank holidays from the dates and names of the events in a calendar file (RFC 5545). */
 
 /* A longer event is someone's leave, not a bank holiday. */
 #define MAX_DAYS 7

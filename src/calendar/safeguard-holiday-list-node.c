@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads bank holidays from JSON or YAML. It accepts a list of {date, name, published}; a map
+ * {holidays: [...]}; the government's own file, {"england-and-wales": {"events": [{"title", "date",
+ * ...}]}, "scotland": ...}; or a pack whose calendar has one-offs and moves. */
 #include "safeguard-holiday-list-private.h"
 
 #include "safeguard-holiday-day-private.h"
@@ -6,10 +9,6 @@
 #include "safeguard-node-remedy-private.h"
 
 #include <string.h>
-
-/* Reads bank holidays from JSON or YAML. It accepts a list of {date, name, published}; a map
- * {holidays: [...]}; the government's own file, {"england-and-wales": {"events": [{"title", "date",
- * ...}]}, "scotland": ...}; or a pack whose calendar has one-offs and moves. */
 
 /* The government's file, in either of its languages. */
 static const char *const our_divisions[] = {"england-and-wales", "cymru-a-lloegr"};

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads bank holidays from a table. It can have any usual separator, columns in any order, with or
+ * without headings, and titles between its rows. */
 #include "safeguard-holiday-list-private.h"
 
 #include "safeguard-heading-private.h"
@@ -7,9 +9,6 @@
 #include "safeguard-issue-remedy-private.h"
 
 #include <string.h>
-
-/* Reads bank holidays from a table. It can have any usual separator, columns in any order, with or
- * without headings, and titles between its rows. */
 
 typedef struct
 {

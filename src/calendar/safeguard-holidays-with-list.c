@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Applies a list of bank holidays. A whole year's list implies that an omitted holiday has moved,
+ * but an announcement of one day does not. We cannot tell which we have, and lists can be partial
+ * or wrong. So a holiday is removed only if the list has its new date. Under the Banking and
+ * Financial Dealings Act 1971, a holiday is never dropped without a replacement. */
 #include "safeguard-holiday-list-private.h"
 
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-nearest-private.h"
 
 #include <string.h>
-
-/* Applies a list of bank holidays. A whole year's list implies that an omitted holiday has moved,
- * but an announcement of one day does not. We cannot tell which we have, and lists can be partial
- * or wrong. So a holiday is removed only if the list has its new date. Under the Banking and
- * Financial Dealings Act 1971, a holiday is never dropped without a replacement. */
 
 /* A date more than this many days from a holiday is a separate holiday. The longest move so far has
  * been eight days. */

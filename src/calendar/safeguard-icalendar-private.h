@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The parts of a calendar file (RFC 5545) that all lists of due dates share. Each function appends
+ * to the text. */
 #pragma once
 
 #include "safeguard-moment-private.h"
-
-/* The parts of a calendar file (RFC 5545) that all lists of due dates share. Each function appends
- * to the text. */
 
 GString *safeguard_icalendar_begin (void);
 /* The whole text; (transfer full). */

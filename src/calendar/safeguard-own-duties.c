@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A partnership's own duties from all layers, dated by its calendar, without duplicates. */
 #include "safeguard-list-private.h"
 #include "safeguard-planner-private.h"
 #include "safeguard-national-rules-private.h"
-
-/* A partnership's own duties from all layers, dated by its calendar, without duplicates. */
 
 static gboolean
 starts_with (const SafeguardTimescaleRule *rule, const char *event)

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Lays out the tables of a caseload for a terminal. */
 #include "safeguard-cli-caseload-private.h"
 
 #include "safeguard-cli-long-table-private.h"
 #include "safeguard-moment-private.h"
-
-/* Lays out the tables of a caseload for a terminal. */
 
 /* How many of each are shown without an option that asks for all. */
 #define FEW_CHILDREN 5

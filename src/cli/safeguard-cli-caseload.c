@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The caseload command: it turns its options into a request, then prints and saves the response. */
 #include "safeguard-cli-caseload-private.h"
 #include "safeguard-cli-hints-private.h"
 
@@ -11,8 +12,6 @@
 #include "safeguard-cli-save-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-whole-number-private.h"
-
-/* The caseload command: it turns its options into a request, then prints and saves the response. */
 
 #define PICTURE "measures.svg"
 #define TREND_PAGE "trend.html"

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Evaluates many cases in order, from JSON Lines or one JSON list. A rejected case does not affect
+ * the others. */
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -13,9 +15,6 @@
 #include "safeguard-json-private.h"
 #include "safeguard-lines-private.h"
 #include "safeguard-request-private.h"
-
-/* Evaluates many cases in order, from JSON Lines or one JSON list. A rejected case does not affect
- * the others. */
 
 #define LIST_OF_CASES "[{"
 

@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include <dlfcn.h>
-#include <glib.h>
-#include <stdio.h>
-#include <stdlib.h>
-
 /* Loads some libraries only when the command first calls them. Loading them at every start took a
  * sixth of the time of an answer that needs none. Each function here replaces the library's
  * function of the same name, so the linker drops the library. If a function is missing here, its
  * library is linked as usual. For each library that can be delayed, meson.build defines
  * DELAYED_NAME as its file name. */
+#include <dlfcn.h>
+#include <glib.h>
+#include <stdio.h>
+#include <stdlib.h>
 
 /* As the dynamic loader ends a program whose library is missing. */
 #define EXIT_NOT_INSTALLED 127

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes new events into a fund's file for --append, instead of to standard output. */
 #include "safeguard-held-file-private.h"
 #include "safeguard-cli-fund-private.h"
 
@@ -6,8 +7,6 @@
 #include "safeguard-request-private.h"
 
 #include <string.h>
-
-/* Writes new events into a fund's file for --append, instead of to standard output. */
 
 /* The events that the answer says to append, as JSON strings ending in NULL. (transfer full) */
 static char **

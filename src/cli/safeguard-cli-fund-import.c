@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The `fund import` command: turns a bank's or finance system's extract into fund events. */
 #include "safeguard-cli-fund-private.h"
 
 #include <stdio.h>
-
-/* The `fund import` command: turns a bank's or finance system's extract into fund events. */
 
 static struct
 {

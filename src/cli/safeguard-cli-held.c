@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-cli-private.h"
-
 /* Prints a partnership's resources and duties for `policy show`. */
+#include "safeguard-cli-private.h"
 
 static char *
 partner_or_not (JsonObject *agency, const char *member)

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Accepts a note about a child instead of a file. */
 #include "safeguard-cli-note-private.h"
 
 #include <string.h>
 
 #include "safeguard-json-private.h"
-
-/* Accepts a note about a child instead of a file. */
 
 /* A name without blanks that has a slash or a known ending is a file. */
 static gboolean

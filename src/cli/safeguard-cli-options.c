@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-cli-private.h"
-
 /* The groups of options that many commands share. */
+#include "safeguard-cli-private.h"
 
 SafeguardCommand safeguard_cli_command;
 

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Output for the commands that read a user's files themselves. */
 #pragma once
 
 #include "safeguard-cli-private.h"
-
-/* Output for the commands that read a user's files themselves. */
 
 /* Prints @error, as JSON if requested. Returns the exit status. */
 int safeguard_command_refuse (SafeguardCommand *command, const GError *error);

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Which packs answer the command, and how it says so. */
 #pragma once
 
 #include "safeguard-cli-private.h"
-
-/* Which packs answer the command, and how it says so. */
 
 /* Those that were read last, borrowed; NULL if none were, or they could not be. */
 SafeguardCatalogue *safeguard_cli_peek_packs (void);

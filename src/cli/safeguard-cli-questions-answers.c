@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The answers to the questions about a pack, the library's reply, and the file that saves them. */
 #include "safeguard-cli-questions-private.h"
 
 #include <glib/gstdio.h>
@@ -6,8 +7,6 @@
 
 #include "safeguard-cli-day-private.h"
 #include "safeguard-output-private.h"
-
-/* The answers to the questions about a pack, the library's reply, and the file that saves them. */
 
 #define FORMAT "safeguard-pack-answers"
 #define VERSION 1

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The checklist and the tables of a stored record. */
 #pragma once
 
 #include "safeguard-cli-private.h"
-
-/* The checklist and the tables of a stored record. */
 
 /* --checklist, --tables, --table and --csv */
 extern const GOptionEntry safeguard_cli_record_tables_options[];

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The figures of a drafted report that disagree with each other. */
 #include "safeguard-cli-year-private.h"
 
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-response-private.h"
-
-/* The figures of a drafted report that disagree with each other. */
 
 static int
 print_text (SafeguardResponse *response)

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The yearly report: what it still lacks, and its Word draft, page, workbook and tables. */
 #include "safeguard-cli-hints-private.h"
 #include "safeguard-cli-year-private.h"
 
@@ -8,8 +9,6 @@
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-response-private.h"
 #include "safeguard-cli-save-private.h"
-
-/* The yearly report: what it still lacks, and its Word draft, page, workbook and tables. */
 
 /* What the id of a table for the public starts with. */
 #define PUBLIC "public/"

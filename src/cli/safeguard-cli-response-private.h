@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* For commands that use safeguard_door_ask(). */
 #pragma once
 
 #include "safeguard-cli-private.h"
-
-/* For commands that use safeguard_door_ask(). */
 
 /* Asks @request about the command's arguments, which are paths, and shows progress on a terminal.
  * It ends the request. (transfer full) */

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The commands `may` and `decisions`. */
 #include "safeguard-cli-private.h"
 #include "safeguard-cli-stored-private.h"
-
-/* The commands `may` and `decisions`. */
 
 #define MAX_RIGHTS 6
 

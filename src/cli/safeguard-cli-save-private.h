@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The files that a command writes. All of them are checked before any is written. */
 #pragma once
 
 #include "safeguard-cli-private.h"
 #include "safeguard-output-private.h"
-
-/* The files that a command writes. All of them are checked before any is written. */
 
 /* Starts to record which files the command reads, so that it never writes to one of them. */
 void safeguard_cli_track_inputs (void);

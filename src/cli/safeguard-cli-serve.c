@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Answers JSON requests, one per line, for a program that keeps the command running. */
 #include <stdio.h>
 #include <string.h>
 
@@ -6,8 +7,6 @@
 #include "safeguard-cli-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-request-private.h"
-
-/* Answers JSON requests, one per line, for a program that keeps the command running. */
 
 /* Reads a line without its ending. An oversized line is cut, and the parser then rejects it.
  * Returns FALSE at the end of input. */

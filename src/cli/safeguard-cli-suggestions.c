@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Lists what a note suggests, in as much detail as the first screen has room for. */
 #include "safeguard-cli-note-private.h"
 
 #include <string.h>
 
 #include "safeguard-cli-first-private.h"
 #include "safeguard-notes-private.h"
-
-/* Lists what a note suggests, in as much detail as the first screen has room for. */
 
 #define NOT_CONFIRMED "not confirmed"
 /* Fewer lines would show a heading with nothing under it. */

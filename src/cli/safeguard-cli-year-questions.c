@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Asks about anything that is unclear in a business unit's files, and saves the answers beside
+ * them. */
 #include "safeguard-cli-year-private.h"
 
 #include <string.h>
 
 #include "safeguard-held-file-private.h"
-
-/* Asks about anything that is unclear in a business unit's files, and saves the answers beside
- * them. */
 
 /* The table of questions has a row for each choice. This finds the row after the last choice of the
  * question that starts at @first. */

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Saves a year's pages and workbooks, without overwriting the business unit's files. */
 #include "safeguard-cli-year-private.h"
 
 #include <string.h>
@@ -6,8 +7,6 @@
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-save-private.h"
 #include "safeguard-cli-system-private.h"
-
-/* Saves a year's pages and workbooks, without overwriting the business unit's files. */
 
 /* What the name of the document for a group starts with. */
 #define GROUPS "groups/"

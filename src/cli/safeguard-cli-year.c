@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The `year` command: a business unit's overdue and upcoming work, and its tables. */
 #include "safeguard-cli-year-private.h"
 
 #include <string.h>
@@ -7,8 +8,6 @@
 #include "safeguard-cli-long-table-private.h"
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-response-private.h"
-
-/* The `year` command: a business unit's overdue and upcoming work, and its tables. */
 
 enum
 {

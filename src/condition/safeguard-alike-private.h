@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds interchangeable facts. In "at least 3 of 28", only the number present matters, so a search
+ * needs to try just one of them. */
 #pragma once
 
 #include "safeguard-table-private.h"
 #include "safeguard-terms-private.h"
-
-/* Finds interchangeable facts. In "at least 3 of 28", only the number present matters, so a search
- * needs to try just one of them. */
 
 /* Numbers each fact, so that facts in the same positions in the terms share a number. It ignores
  * the facts' definitions. Each literal uses some of @budget. (transfer full) */

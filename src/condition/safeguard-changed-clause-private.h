@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#pragma once
-
-#include "safeguard-terms-private.h"
-
 /* Describes a difference by the condition that only one table has, such as "sign 7 counts towards
  * level 4". Describing it by outcome would mean listing all the other indicators as absent, once
  * for each new answer. */
+#pragma once
+
+#include "safeguard-terms-private.h"
 
 /* A set of cases with more facts than this is unreadable. */
 #define SAFEGUARD_MOST_TOLD_FACTS 8

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-counted-private.h"
-
 /* Compiles a condition to counted terms, usually just one. A fact that is tested in both
  * directions, as in "two of them under 5, otherwise three", splits the term. Each set of its cells
  * gets the term that holds throughout that set. */
+#include "safeguard-counted-private.h"
 
 /* Beyond this, splitting is no smaller than listing the prime implicants. */
 #define MAX_TERMS 64

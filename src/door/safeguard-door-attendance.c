@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads and evaluates the attendance at a board's or group's meetings over a period. */
 #include "safeguard-record-kinds-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-whole-number-private.h"
-
-/* Reads and evaluates the attendance at a board's or group's meetings over a period. */
 
 /* The event's own keys. The attendees are its payload. */
 static const char *const event_keys[] = {"at", "held", "recorded", NULL};

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads and checks a caseload request. The command shows these messages after the name of its
+ * option, so they must make sense for both. */
 #include "safeguard-door-caseload-private.h"
 
 #include <string.h>
@@ -6,9 +8,6 @@
 #include "safeguard-case-care-private.h"
 #include "safeguard-disclosure-private.h"
 #include "safeguard-node-remedy-private.h"
-
-/* Reads and checks a caseload request. The command shows these messages after the name of its
- * option, so they must make sense for both. */
 
 static const SafeguardCaseloadProblem names_children
     = {"this output would identify children, so it cannot be published",

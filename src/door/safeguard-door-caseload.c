@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The response to a caseload request. Each part is made only when someone asks for it. */
 #include "safeguard-door-caseload-private.h"
 
 #include <string.h>
@@ -11,8 +12,6 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-summary-private.h"
-
-/* The response to a caseload request. Each part is made only when someone asks for it. */
 
 #define WORKBOOK "caseload.xlsx"
 #define PICTURE "measures.svg"

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The journey of one child in a council's files. */
 #include "safeguard-door-caseload-private.h"
 
 #include "safeguard-json-summary-private.h"
 #include "safeguard-result-details-private.h"
 #include "safeguard-case-concerns-private.h"
-
-/* The journey of one child in a council's files. */
 
 /* The default is the end of the period. (transfer full) */
 static GDateTime *

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The table of all deadlines, column by column: as rows it would be several times the size. */
 #include "safeguard-door-caseload-private.h"
 
 #include "safeguard-json-private.h"
-
-/* The table of all deadlines, column by column: as rows it would be several times the size. */
 
 typedef enum
 {

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What all the request types that read files have in common. */
 #include "safeguard-request-types-private.h"
 
 #include "safeguard-json-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-place-names-private.h"
 #include "safeguard-request-note-private.h"
-
-/* What all the request types that read files have in common. */
 
 static gboolean
 require (const SafeguardFileRequest *self, const char *message, const char *remedy, GError **error)

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The request type "form": the questions about a concern or an incident, with the answers so
+ * far. */
 #include "safeguard-form-private.h"
 #include "safeguard-record-kinds-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-stored-input-private.h"
-
-/* The request type "form": the questions about a concern or an incident, with the answers so
- * far. */
 
 static gboolean
 write_form (SafeguardPolicy *policy,

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The request type "fund-shares". It divides a given total, or the one in the documents, and can
+ * compare two financial years. */
 #include "safeguard-request-private.h"
 
 #include "safeguard-citation-private.h"
@@ -11,9 +13,6 @@
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-summary-private.h"
-
-/* The request type "fund-shares". It divides a given total, or the one in the documents, and can
- * compare two financial years. */
 
 /* The shares for one year, or for a total with no year. */
 typedef struct

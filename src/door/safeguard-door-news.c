@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The request type "policy-news". This file chooses the two sets of packs to compare. */
 #include "safeguard-request-private.h"
 
 #include <string.h>
@@ -9,8 +10,6 @@
 #include "safeguard-list-private.h"
 #include "safeguard-news-private.h"
 #include "safeguard-releases-private.h"
-
-/* The request type "policy-news". This file chooses the two sets of packs to compare. */
 
 typedef struct
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The request type "policy-questions": the questions for a pack's author, and the pack so far. */
 #include "safeguard-interview-private.h"
 
 #include <string.h>
@@ -6,8 +7,6 @@
 #include "safeguard-answer-summary-private.h"
 #include "safeguard-own-rules-private.h"
 #include "safeguard-request-private.h"
-
-/* The request type "policy-questions": the questions for a pack's author, and the pack so far. */
 
 #define SAVED_FORMAT "safeguard-pack-answers"
 #define SAVED_VERSION 1

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The request type "redate": the due dates that new bank holidays move, and the events that record
+ * that. */
 #include "safeguard-kept-records-private.h"
 
 #include <string.h>
@@ -6,9 +8,6 @@
 #include "safeguard-answer-summary-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-timescales-private.h"
-
-/* The request type "redate": the due dates that new bank holidays move, and the events that record
- * that. */
 
 /* The version of the JSON that the moves are written in. */
 #define REDATE_FORMAT 1

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The request type "report". */
 #include "safeguard-door-files-private.h"
 
 #include <string.h>
@@ -11,8 +12,6 @@
 #include "safeguard-report-making-private.h"
 #include "safeguard-report-proof-private.h"
 #include "safeguard-summary-lines-private.h"
-
-/* The request type "report". */
 
 /* What the id of a table for the public starts with. */
 #define PUBLIC "public/"

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The parts of the request record-update. */
 #pragma once
 
 #include "safeguard-request-private.h"
-
-/* The parts of the request record-update. */
 
 /* Updates @record from the request's "source". (transfer full) */
 SafeguardTable *safeguard_request_update_record (SafeguardRequest *request,

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The request type "who": a group's members, powers and duties, or who decides a matter. */
 #include "safeguard-request-private.h"
 
 #include "safeguard-answer-summary-private.h"
@@ -7,8 +8,6 @@
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-who-page-private.h"
 #include "safeguard-who-private.h"
-
-/* The request type "who": a group's members, powers and duties, or who decides a matter. */
 
 typedef struct
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The request type "year". */
 #include "safeguard-door-files-private.h"
 
 #include "safeguard-door-place-private.h"
@@ -8,8 +9,6 @@
 #include "safeguard-summary-lines-private.h"
 #include "safeguard-year-rules-private.h"
 #include "safeguard-year-subjects-private.h"
-
-/* The request type "year". */
 
 typedef struct
 {

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Lists the kinds of record in the JSON interface, and evaluates a record of any kind. A new kind
+ * needs one entry and a function that evaluates it. A RECORD line in safeguard-request-types.def
+ * gives it a request type. */
 #include "safeguard-record-kinds-private.h"
 
 #include "safeguard-answer-summary-private.h"
@@ -14,10 +17,6 @@
 #include "safeguard-request-note-private.h"
 #include "safeguard-request-record-private.h"
 #include "safeguard-stored-input-private.h"
-
-/* Lists the kinds of record in the JSON interface, and evaluates a record of any kind. A new kind
- * needs one entry and a function that evaluates it. A RECORD line in safeguard-request-types.def
- * gives it a request type. */
 
 /* --- the day of a record */
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adds the case's id, and any reported danger, to an error. */
 #include "safeguard-request-private.h"
 
 #include <string.h>
@@ -6,8 +7,6 @@
 #include "safeguard-danger-limit-private.h"
 #include "safeguard-input-danger-private.h"
 #include "safeguard-scraps-private.h"
-
-/* Adds the case's id, and any reported danger, to an error. */
 
 char *
 safeguard_refusal_find_id (GBytes *bytes)

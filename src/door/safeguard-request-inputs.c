@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-request-inputs-private.h"
-
 /* Which inputs each request type reads. An input that was ignored could hide danger. */
+#include "safeguard-request-inputs-private.h"
 
 #define MAX_ROLES 3
 

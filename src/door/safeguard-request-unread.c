@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Handles keys that belong to other request types. One that could have changed the answer is
+ * rejected, and any other is listed. */
 #include "safeguard-request-types-private.h"
 
 #include <string.h>
@@ -6,9 +8,6 @@
 #include "safeguard-ids-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-request-keys-private.h"
-
-/* Handles keys that belong to other request types. One that could have changed the answer is
- * rejected, and any other is listed. */
 
 static const char *const day_keys[] = {"on", "at", "date", "from", "to", NULL};
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads a record's notes as the policy's facts. */
 #include "safeguard-request-private.h"
 
 #include <string.h>
@@ -9,8 +10,6 @@
 #include "safeguard-encoding-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-note-private.h"
-
-/* Reads a record's notes as the policy's facts. */
 
 /* Nobody would read more than this in one answer. */
 #define MAX_TAKEN 100

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A handout of each group's members, powers and duties. It loads nothing else, and all text is
+ * escaped. */
 #include "safeguard-who-page-private.h"
 
 #include <string.h>
@@ -6,9 +8,6 @@
 #include "safeguard-markup-writer-private.h"
 #include "safeguard-printed-page-private.h"
 #include "safeguard-summary-private.h"
-
-/* A handout of each group's members, powers and duties. It loads nothing else, and all text is
- * escaped. */
 
 static const char *
 text_of (const SafeguardNode *object, const char *name)

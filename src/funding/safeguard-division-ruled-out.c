@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Checks a proposed division against the area's documents. */
 #include "safeguard-division-private.h"
 
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
-
-/* Checks a proposed division against the area's documents. */
 
 typedef struct
 {

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds where events start and end in a fund's text. It looks only at JSON's brackets and quotation
+ * marks. */
 #pragma once
 
 #include <glib.h>
-
-/* Finds where events start and end in a fund's text. It looks only at JSON's brackets and quotation
- * marks. */
 
 /* The state of a scan, one character at a time. */
 typedef struct

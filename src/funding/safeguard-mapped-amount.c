@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads a row's amount and direction, from one signed column or from debit and credit columns. */
 #include "safeguard-mapped-private.h"
 
 #include <string.h>
-
-/* Reads a row's amount and direction, from one signed column or from debit and credit columns. */
 
 static const char mend_row[]
     = "Check with the bank which is right, correct the row, and import the extract again.";

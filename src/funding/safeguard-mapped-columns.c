@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the heading row of an extract's table, and the position of each column. */
 #include "safeguard-mapped-private.h"
 
 #include "safeguard-heading-private.h"
 #include "safeguard-nearest-private.h"
 
 #include <string.h>
-
-/* Finds the heading row of an extract's table, and the position of each column. */
 
 static const SafeguardMappingColumn *
 column_at (const SafeguardMappedColumns *self, guint index)

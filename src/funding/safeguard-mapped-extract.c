@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Parses an extract into rows. */
 #include "safeguard-mapped-private.h"
 
 #include "safeguard-heading-private.h"
 #include "safeguard-issue-remedy-private.h"
 
 #include <string.h>
-
-/* Parses an extract into rows. */
 
 /* Each row becomes an event, which the fund keeps in memory. */
 #define MAX_ROWS 500000

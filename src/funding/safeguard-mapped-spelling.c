@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Normalises a field. A spreadsheet that saves an extract reformats dates, numbers and some
+ * references, and its encoding may lose a dash or an accent. */
 #include "safeguard-mapped-private.h"
 
 #include <string.h>
-
-/* Normalises a field. A spreadsheet that saves an extract reformats dates, numbers and some
- * references, and its encoding may lose a dash or an accent. */
 
 /* A spreadsheet shortens a longer number to six digits, as in 2.01704E+13. */
 #define MAX_SHOWN 11

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Examines a whole extract to find the direction of unsigned amounts, the meaning of a negative
+ * debit, and whether the mapping's date format is right. */
 #include "safeguard-mapped-private.h"
 
 #include <string.h>
-
-/* Examines a whole extract to find the direction of unsigned amounts, the meaning of a negative
- * debit, and whether the mapping's date format is right. */
 
 static const SafeguardExtractRow *
 row_at (const SafeguardMappedColumns *self, guint i)

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The figures for setting a budget: the forecast for this year, next year's shares, cuts, and the
+ * reserve. They are worked out from a statement, and the time does not depend on the number of
+ * payments. All amounts are in pence. */
 #pragma once
 
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-listing-private.h"
 #include "safeguard-plans-private.h"
-
-/* The figures for setting a budget: the forecast for this year, next year's shares, cuts, and the
- * reserve. They are worked out from a statement, and the time does not depend on the number of
- * payments. All amounts are in pence. */
 
 /* Stops at the limits of the type. Budgets and undertakings are not limited by the ledger. */
 static inline gint64

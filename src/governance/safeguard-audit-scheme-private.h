@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The standards and grades of a section 11 or section 175 audit. They come from the event that
+ * opens it, or otherwise from the policy. */
 #pragma once
 
 #include "safeguard-assurance-private.h"
 #include "safeguard-roster-private.h"
-
-/* The standards and grades of a section 11 or section 175 audit. They come from the event that
- * opens it, or otherwise from the policy. */
 
 #define SAFEGUARD_AUDIT_MAX_STANDARDS 100
 #define SAFEGUARD_AUDIT_MAX_GRADES 20

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Who decides on a matter. It asks `may` for everybody, so the two always agree. */
 #include "safeguard-who-private.h"
 
 #include <string.h>
@@ -10,8 +11,6 @@
 #include "safeguard-near-names-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-rights-private.h"
-
-/* Who decides on a matter. It asks `may` for everybody, so the two always agree. */
 
 typedef struct
 {

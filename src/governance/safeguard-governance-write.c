@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes the membership and decision rights for `policy show`. */
 #include "safeguard-governance-private.h"
 
 #include "safeguard-citation-private.h"
 #include "safeguard-json-private.h"
-
-/* Writes the membership and decision rights for `policy show`. */
 
 static void
 write_basis (GListModel *citations, SafeguardJson *builder)

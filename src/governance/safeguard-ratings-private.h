@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The latest rating of each standard by each agency, for a year's assurance work or an audit. */
 #pragma once
 
 #include <safeguard/safeguard.h>
-
-/* The latest rating of each standard by each agency, for a year's assurance work or an audit. */
 
 typedef struct
 {

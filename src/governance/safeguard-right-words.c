@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-rights-private.h"
-
-#include <string.h>
-
 /* Synonyms for acts and matters, for all areas. Each line has the words for one thing, and a word
  * can be on two lines. To agree is to decide, and can be to sign off. But signing another's
  * decision is not deciding. */
+#include "safeguard-rights-private.h"
+
+#include <string.h>
 
 static const char *const acts[] = {
     " sign sign-off ",

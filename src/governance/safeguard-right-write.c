@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Describes a right in the same way for every answer. */
 #include "safeguard-rights-private.h"
 
 #include "safeguard-json-private.h"
 #include "safeguard-phrase-private.h"
-
-/* Describes a right in the same way for every answer. */
 
 char *
 safeguard_right_holders_in_words (const SafeguardAssuranceRules *self, const SafeguardRight *right)

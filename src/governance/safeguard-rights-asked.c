@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Matches people's words to groups, acts and matters, and reports those that are unknown. */
 #include "safeguard-names-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-offices-private.h"
@@ -6,8 +7,6 @@
 #include "safeguard-rights-private.h"
 
 #include <string.h>
-
-/* Matches people's words to groups, acts and matters, and reports those that are unknown. */
 
 static const SafeguardRight *
 right_at (const SafeguardGovernance *self, guint i)

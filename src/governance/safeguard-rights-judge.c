@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decides who may do what. Questions, logs of decisions and descriptions of groups all use this. */
 #include "safeguard-rights-private.h"
 
 #include <string.h>
@@ -6,8 +7,6 @@
 #include "safeguard-assurance-private.h"
 #include "safeguard-gap-private.h"
 #include "safeguard-offices-private.h"
-
-/* Decides who may do what. Questions, logs of decisions and descriptions of groups all use this. */
 
 static const SafeguardRight *
 right_at (const SafeguardGovernance *self, guint i)

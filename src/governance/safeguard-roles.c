@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out roles from the rules: who chairs and attends each group, and what they may or may not
+ * do. These are shown with the responsibilities that a document lists. */
 #include "safeguard-responsibilities-private.h"
 
 #include <string.h>
@@ -6,9 +8,6 @@
 #include "safeguard-assurance-private.h"
 #include "safeguard-rights-private.h"
 #include "safeguard-join-private.h"
-
-/* Works out roles from the rules: who chairs and attends each group, and what they may or may not
- * do. These are shown with the responsibilities that a document lists. */
 
 static const char *const section = "roles";
 

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Describes a group, member or agency from the policy alone: its membership, decisions and
+ * duties. */
 #pragma once
 
 #include "safeguard-json-private.h"
 #include "safeguard-governance-private.h"
-
-/* Describes a group, member or agency from the policy alone: its membership, decisions and
- * duties. */
 
 /* Writes one object about a group, member, agency, office or multi-agency meeting. Fails with
  * UNKNOWN_BODY, which suggests other names. */

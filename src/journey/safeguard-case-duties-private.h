@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out the duties towards a child, their due dates and whether they were met. Caseloads use
+ * this, and so do journeys that cover only part of a case. */
 #pragma once
 
 #include "safeguard-case-row-private.h"
 #include "safeguard-timescales-private.h"
-
-/* Works out the duties towards a child, their due dates and whether they were met. Caseloads use
- * this, and so do journeys that cover only part of a case. */
 
 typedef enum
 {

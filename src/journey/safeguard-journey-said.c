@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Recognises informal names for a step, such as "strat held today". */
 #include "safeguard-journey-steps-private.h"
 
 #include <string.h>
-
-/* Recognises informal names for a step, such as "strat held today". */
 
 static const struct
 {

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads the events of a disagreement from a note, and what the note says about the child's safety.
+ */
 #include "safeguard-note-private.h"
 
 #include <string.h>
 
 #include "safeguard-words-dispute-private.h"
-
-/* Reads the events of a disagreement from a note, and what the note says about the child's safety.
- */
 
 /* A part as short as "school" or "the health visitor" may be the start of a list of parties. */
 #define MAX_NAME_WORDS 3

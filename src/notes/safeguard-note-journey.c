@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads the events of a child's journey from a note. */
 #include "safeguard-note-private.h"
 
 #include <string.h>
 
 #include "safeguard-journey-steps-private.h"
-
-/* Reads the events of a child's journey from a note. */
 
 /* "referral from school about bruises": one of these words starts the details of a step. */
 static const char *const connectives[]

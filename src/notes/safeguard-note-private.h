@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Turns a note such as "referral 1 Dec, strat held yesterday" into the events of a record. */
 #pragma once
 
 #include "safeguard-moment-private.h"
 #include "safeguard-words-private.h"
-
-/* Turns a note such as "referral 1 Dec, strat held yesterday" into the events of a record. */
 
 /* Each part is compared with the names of all steps, allowing for typos. */
 #define SAFEGUARD_NOTE_MAX_PARTS 300

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The data of a horizontal bar chart in a paper. Every string is copied. */
 #pragma once
 
 #include <safeguard/safeguard.h>
-
-/* The data of a horizontal bar chart in a paper. Every string is copied. */
 
 /* No more series than this can be distinguished in black and white. */
 #define SAFEGUARD_CHART_MAX_SERIES 4

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The zip archive of a Word file, with its styles and other fixed parts (ECMA-376). */
 #pragma once
 
 #include <glib.h>
-
-/* The zip archive of a Word file, with its styles and other fixed parts (ECMA-376). */
 
 #define SAFEGUARD_DOCX_DECLARATION "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n"
 #define SAFEGUARD_DOCX_NAMESPACES                                                                  \

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A table that we write: made once, and shown as text, JSON, CSV, HTML or a sheet. Whatever a text
+ * holds, it becomes neither markup nor a formula. */
 #pragma once
 
 #include <safeguard/safeguard.h>
 #include <stdbool.h>
 
 #include "safeguard-json-private.h"
-
-/* A table that we write: made once, and shown as text, JSON, CSV, HTML or a sheet. Whatever a text
- * holds, it becomes neither markup nor a formula. */
 
 typedef struct
 {

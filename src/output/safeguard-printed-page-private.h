@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The frame of a page to print or mail: one file of HTML that fetches nothing and runs nothing. */
 #pragma once
 
 #include "safeguard-listing-private.h"
-
-/* The frame of a page to print or mail: one file of HTML that fetches nothing and runs nothing. */
 
 /* Starts a page with the heading @title. Add to it with safeguard-markup-writer-private.h. */
 GString *safeguard_printed_page_begin (const char *title);

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Checks on workbooks that libsafeguard has written. */
 #pragma once
 
 #include <glib.h>
-
-/* Checks on workbooks that libsafeguard has written. */
 
 /* The document properties of each workbook. Version 1.2 wrote the author and no description. */
 #define SAFEGUARD_WORKBOOK_AUTHOR "libsafeguard"

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a workbook (.xlsx) in order of sheet, row and column. Errors are reported at the end. */
 #pragma once
 
 #include "safeguard-moment-private.h"
-
-/* Writes a workbook (.xlsx) in order of sheet, row and column. Errors are reported at the end. */
 
 typedef struct _SafeguardWorkbookWriter SafeguardWorkbookWriter;
 

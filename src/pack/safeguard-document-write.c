@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Builds a document from calls to the JSON writer, without writing and parsing text. */
 #include "safeguard-document-write-private.h"
 
 #include "safeguard-document-builder-private.h"
@@ -6,8 +7,6 @@
 #include "safeguard-json-taker-private.h"
 
 #include <string.h>
-
-/* Builds a document from calls to the JSON writer, without writing and parsing text. */
 
 typedef struct
 {

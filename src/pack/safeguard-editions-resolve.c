@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Chooses and orders the editions for an area on a date. */
 #include "safeguard-editions-private.h"
 
 #include <string.h>
@@ -8,8 +9,6 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
-
-/* Chooses and orders the editions for an area on a date. */
 
 #define NATIONAL "england"
 

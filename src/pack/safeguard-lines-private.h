@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads JSON Lines, with one record per line. Blank lines are skipped, and an invalid line does not
+ * affect the others. */
 #pragma once
 
 #include "safeguard-node-private.h"
-
-/* Reads JSON Lines, with one record per line. Blank lines are skipped, and an invalid line does not
- * affect the others. */
 
 /* Whether a text has one record per line. @first is its first line. @next is the first character
  * after it that is not white space, or NUL if there is none. */

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The fallback for an area with no edition in force: today's national rules, with its last edition
+ * if it has one. A notice says so. */
 #include "safeguard-catalogue-private.h"
 
 #include <string.h>
@@ -13,9 +15,6 @@
 #include "safeguard-place-names-private.h"
 #include "safeguard-regional-rules-private.h"
 #include "safeguard-national-rules-private.h"
-
-/* The fallback for an area with no edition in force: today's national rules, with its last edition
- * if it has one. A notice says so. */
 
 #define NATIONAL "england"
 

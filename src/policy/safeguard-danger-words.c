@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* How people say that a child is in danger, and that it is not. */
 #include "safeguard-danger-private.h"
 
 #include <string.h>
@@ -6,8 +7,6 @@
 #include "safeguard-catalogue-dangers-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-scraps-private.h"
-
-/* How people say that a child is in danger, and that it is not. */
 
 SafeguardVocabulary *
 safeguard_danger_collect_words (SafeguardCatalogue *catalogue)

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds a report of danger anywhere in a record. */
 #include "safeguard-danger-private.h"
 
 #include <string.h>
@@ -10,8 +11,6 @@
 #include "safeguard-reading-switch-private.h"
 #include "safeguard-scraps-private.h"
 #include "safeguard-words-private.h"
-
-/* Finds a report of danger anywhere in a record. */
 
 /* --- in a record that can be read */
 

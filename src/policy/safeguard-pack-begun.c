@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Copies an area's short pack into its starter pack. Each section replaces its example. */
 #include "safeguard-pack-begun-private.h"
 
 #include <string.h>
 
 #include "safeguard-former-text-private.h"
-
-/* Copies an area's short pack into its starter pack. Each section replaces its example. */
 
 #define SOURCES "\nsources:\n"
 #define PART                                                                                       \

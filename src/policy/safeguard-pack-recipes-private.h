@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#pragma once
-
-#include "safeguard-json-private.h"
-
 /* Common rules for a starter pack, from src/packs/starter/recipes. A recipe's second line describes
  * it. The next lines ask for its numbers, as in "## members = 5: How many members make a
  * quorum?" */
+#pragma once
+
+#include "safeguard-json-private.h"
 
 /* Adds a recipe to @pack, replacing the example or a rule with the same id. @answers, such as
  * "members=7", may be NULL. An unknown recipe gives WRONG_VALUE, with the nearest name.

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a policy's decision rights, reports, agencies, money and audits. */
 #include "safeguard-policy-show-private.h"
 
 #include "safeguard-assurance-private.h"
 #include "safeguard-funding-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-rights-private.h"
-
-/* Writes a policy's decision rights, reports, agencies, money and audits. */
 
 static const char *const none[] = {NULL};
 

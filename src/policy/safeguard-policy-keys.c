@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Compares, key by key, whatever affects decisions and is not compared by a module. A new pack key
+ * needs a line here, or in its module's comparison. */
 #include "safeguard-policy-diff-private.h"
 
 #include <string.h>
 
 #include "safeguard-duty-step-private.h"
 #include "safeguard-listed-differences-private.h"
-
-/* Compares, key by key, whatever affects decisions and is not compared by a module. A new pack key
- * needs a line here, or in its module's comparison. */
 
 #define MAX_KEYS 8
 

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What overlays do to a policy: points decided, rules replaced, rules switched off. */
 #include "safeguard-policy-show-private.h"
 
 #include "safeguard-list-private.h"
 #include "safeguard-local-decision-private.h"
-
-/* What overlays do to a policy: points decided, rules replaced, rules switched off. */
 
 static void
 write_replaced (gpointer item, SafeguardJson *builder)

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Names for agencies, posts and groups that are used across England. A pack's own names take
+ * priority. */
 #pragma once
 
 #include <glib.h>
-
-/* Names for agencies, posts and groups that are used across England. A pack's own names take
- * priority. */
 
 typedef enum
 {

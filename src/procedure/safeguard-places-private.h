@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the bundled councils, districts, police forces and children's trusts in a name. */
 #pragma once
 
 #include <glib.h>
-
-/* Finds the bundled councils, districts, police forces and children's trusts in a name. */
 
 /* The area of the national rules. */
 #define SAFEGUARD_ENGLAND "england"

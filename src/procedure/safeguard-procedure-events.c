@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Events that the stages' timescales use, but that are not acts, such as a hospital's report. A
+ * record accepts them, and they do not change its stage. */
 #include "safeguard-procedure-inside-private.h"
 
 #include <string.h>
 
 #include "safeguard-stage-event-private.h"
-
-/* Events that the stages' timescales use, but that are not acts, such as a hospital's report. A
- * record accepts them, and they do not change its stage. */
 
 static gboolean
 lists (const SafeguardNode *texts, const char *text)

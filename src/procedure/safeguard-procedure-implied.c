@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Acts that other acts imply. For example, notifying the panel also informs the partners, and
+ * commissioning a review implies deciding on it. */
 #include "safeguard-procedure-inside-private.h"
 #include "safeguard-ids-private.h"
 #include "safeguard-progress-private.h"
-
-/* Acts that other acts imply. For example, notifying the panel also informs the partners, and
- * commissioning a review implies deciding on it. */
 
 /* An implied act can start a timescale. It cannot meet one, because its real date would matter. */
 static gboolean

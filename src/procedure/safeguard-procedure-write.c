@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes procedures and actors for `policy show`. */
 #include "safeguard-procedure-private.h"
 
 #include "safeguard-citation-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-stage-private.h"
-
-/* Writes procedures and actors for `policy show`. */
 
 void
 safeguard_actors_write (const SafeguardActors *self, SafeguardJson *builder)

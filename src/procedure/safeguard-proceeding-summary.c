@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Turns a matter's current stage into a step of the summary. */
 #include "safeguard-proceeding-private.h"
 
 #include "safeguard-clock-private.h"
@@ -8,8 +9,6 @@
 #include "safeguard-stage-private.h"
 
 #include <string.h>
-
-/* Turns a matter's current stage into a step of the summary. */
 
 static gboolean
 is_clock_of (const SafeguardStageRule *stage, SafeguardClock *clock)

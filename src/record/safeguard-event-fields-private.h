@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* An event as one flat set of fields, which is how a record stores it. */
 #pragma once
 
 #include "safeguard-event-private.h"
-
-/* An event as one flat set of fields, which is how a record stores it. */
 
 /* Writes @event as a JSON object. */
 void safeguard_event_write (gpointer event, SafeguardJson *json);

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Immediate actions after a child dies or is harmed, before the decision on notifying. They come
+ * from `reviews.at-once` in the packs. */
 #include "safeguard-incident-review-private.h"
 
 #include <string.h>
@@ -9,9 +11,6 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-whom-to-ring-private.h"
-
-/* Immediate actions after a child dies or is harmed, before the decision on notifying. They come
- * from `reviews.at-once` in the packs. */
 
 void
 safeguard_incident_act_free (SafeguardIncidentAct *self)

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The wording, order and owners of the steps on an incident's checklist. The defaults are in
+ * src/packs/defaults, and a pack changes them under `reviews.checklist`. */
 #pragma once
 
 #include "safeguard-layers-private.h"
-
-/* The wording, order and owners of the steps on an incident's checklist. The defaults are in
- * src/packs/defaults, and a pack changes them under `reviews.checklist`. */
 
 #define SAFEGUARD_REVIEW_STEP_MAX_ORDER 1000
 

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* When each agency's return for a rapid review is due, and what the summary says about it. */
 #pragma once
 
 #include "safeguard-reviews-private.h"
-
-/* When each agency's return for a rapid review is due, and what the summary says about it. */
 
 #define SAFEGUARD_CLOCK_AGENCY_RETURNS "agency-returns"
 #define SAFEGUARD_CLOCK_PANEL_MEETING "rapid-review-meeting"

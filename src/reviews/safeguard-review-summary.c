@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A review's summary: what its stage requires, who must do it and by when. */
 #include "safeguard-incident-review-private.h"
 
 #include "safeguard-clock-private.h"
@@ -8,8 +9,6 @@
 #include "safeguard-summary-step-private.h"
 
 #include <string.h>
-
-/* A review's summary: what its stage requires, who must do it and by when. */
 
 #define RAPID_REVIEW "rapid-review"
 

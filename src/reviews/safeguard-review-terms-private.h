@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads src/packs/defaults/review-terms.yaml. Each name must be in that file. */
 #pragma once
 
 #include "safeguard-reviews-private.h"
-
-/* Reads src/packs/defaults/review-terms.yaml. Each name must be in that file. */
 
 /* The ids in the group @name. Borrowed. */
 const char *const *safeguard_review_group (const char *name);

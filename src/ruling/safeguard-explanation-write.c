@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes explanations as JSON, from tables or from objects. Other programs rely on the members'
+ * names, so do not change them. */
 #include "safeguard-explanation-private.h"
 
 #include "safeguard-list-private.h"
-
-/* Writes explanations as JSON, from tables or from objects. Other programs rely on the members'
- * names, so do not change them. */
 
 static void
 write_need (SafeguardJson *builder, const char *fact, const char *is, const char *needed)

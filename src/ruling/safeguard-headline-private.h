@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Headlines for answers that are not rulings. */
 #pragma once
 
 #include "safeguard-summary-private.h"
-
-/* Headlines for answers that are not rulings. */
 
 /* "no errors", "1 error" or "2 errors". (transfer full) */
 char *safeguard_headline_count (gint64 n, const char *one, const char *many);

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Describes how one key differs between two packs, if it needs no table or calendar. Ids, numbers
+ * and dates are compared by value. Free text is compared only by whether it is present. */
 #include "safeguard-policy-difference-private.h"
 
 #include <string.h>
 
 #include "safeguard-compare-private.h"
 #include "safeguard-phrase-private.h"
-
-/* Describes how one key differs between two packs, if it needs no table or calendar. Ids, numbers
- * and dates are compared by value. Free text is compared only by whether it is present. */
 
 /* Keys that only annotate or word a rule. */
 static const char *const beside[] = {"because", "cite",  "family", "headline", "id", "name",

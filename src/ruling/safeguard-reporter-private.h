@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Who reports a concern: the values of the fact `reporter`, and whose advice each one gets. */
 #pragma once
 
 #include "safeguard-document-private.h"
-
-/* Who reports a concern: the values of the fact `reporter`, and whose advice each one gets. */
 
 #define SAFEGUARD_FACT_REPORTER "reporter"
 

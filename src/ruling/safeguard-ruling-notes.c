@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What every result does when its record has a note: it lists the suggestions, asks for them to be
+ * confirmed, and says that its advice is provisional. */
 #include "safeguard-ruling-private.h"
 
 #include "safeguard-finding-equal-private.h"
@@ -8,9 +10,6 @@
 #include "safeguard-question-private.h"
 #include "safeguard-safety-notice-private.h"
 #include "safeguard-summary-step-private.h"
-
-/* What every result does when its record has a note: it lists the suggestions, asks for them to be
- * confirmed, and says that its advice is provisional. */
 
 /**
  * safeguard_ruling_get_suggestions:

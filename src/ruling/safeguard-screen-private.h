@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The wording of summaries, from `first-screens` in a module's section of the packs: the steps, the
+ * advice about the family and the reason. The module says which of its rules are met, and the first
+ * matching entry is shown. */
 #pragma once
 
 #include "safeguard-facts-private.h"
 #include "safeguard-layers-private.h"
 #include "safeguard-summary-private.h"
 #include "safeguard-timescales-private.h"
-
-/* The wording of summaries, from `first-screens` in a module's section of the packs: the steps, the
- * advice about the family and the reason. The module says which of its rules are met, and the first
- * matching entry is shown. */
 
 typedef struct
 {

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The style of a summary's short headline: a due date comes first, and there is no full stop
+ * at the end. */
 #pragma once
 
 #include <glib.h>
-
-/* The style of a summary's short headline: a due date comes first, and there is no full stop
- * at the end. */
 
 /* Such as "By Tue 19 Jan 2027: hold the conference". @by is such as "by Tue 19 Jan 2027" or
  * "today". (transfer full) */

@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads dates from banks, finance systems and spreadsheets, and finds their format.
+ *
+ * The format gives the order of day, month and year, and whether the month is a word. Leading
+ * zeros, separators and a trailing time do not matter. */
 #include "safeguard-date-format-private.h"
 
 #include "safeguard-written-day-private.h"
 
 #include <string.h>
-
-/* Reads dates from banks, finance systems and spreadsheets, and finds their format.
- *
- * The format gives the order of day, month and year, and whether the month is a word. Leading
- * zeros, separators and a trailing time do not matter. */
 
 typedef enum
 {

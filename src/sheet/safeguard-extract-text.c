@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decodes a file. Evidence in the file takes priority over a stated encoding. */
 #include "safeguard-extract-private.h"
 
 #include "safeguard-encoding-private.h"
 
 #include <errno.h>
 #include <string.h>
-
-/* Decodes a file. Evidence in the file takes priority over a stated encoding. */
 
 /* Signatures of files that are not text, whatever their names. */
 static const struct

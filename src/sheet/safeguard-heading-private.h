@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds a table's heading row and delimiter. The caller recognises the headings. */
 #pragma once
 
 #include "safeguard-extract-private.h"
-
-/* Finds a table's heading row and delimiter. The caller recognises the headings. */
 
 /* A title, an account and a period may come above the headings. */
 #define SAFEGUARD_HEADING_MAX_ABOVE 100

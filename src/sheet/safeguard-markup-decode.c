@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds an XML file's encoding from its declaration. */
 #include "safeguard-markup-private.h"
 
 #include <string.h>
 
 #include "safeguard-encoding-private.h"
-
-/* Finds an XML file's encoding from its declaration. */
 
 /* The declaration is shorter. */
 #define START 1024

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A streaming XML reader for any encoding. */
 #pragma once
 
 #include <gio/gio.h>
-
-/* A streaming XML reader for any encoding. */
 
 /* A census is seven elements deep. */
 #define SAFEGUARD_MARKUP_MAX_DEPTH 256

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The cells of a sheet, each with its type, packed row after row. Those who read a table get them
+ * as the rows of an extract. */
 #pragma once
 
 #include "safeguard-moment-private.h"
-
-/* The cells of a sheet, each with its type, packed row after row. Those who read a table get them
- * as the rows of an extract. */
 
 typedef enum
 {

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The tables of a Word document or a web page, as sheets. */
 #pragma once
 
 #include "safeguard-workbook-private.h"
-
-/* The tables of a Word document or a web page, as sheets. */
 
 /* Including the places that merged cells cover. */
 #define SAFEGUARD_TEXT_TABLES_MAX_CELLS 1000000

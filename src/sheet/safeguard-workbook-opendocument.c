@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads an OpenDocument spreadsheet (.ods), whose sheets are all in one part. */
 #include "safeguard-workbook-inside-private.h"
 
 #include <string.h>
@@ -6,8 +7,6 @@
 #include "safeguard-cell-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-opendocument-styles-private.h"
-
-/* Reads an OpenDocument spreadsheet (.ods), whose sheets are all in one part. */
 
 /* Bytes that a row counts for, though it may be empty. */
 #define ROW 12

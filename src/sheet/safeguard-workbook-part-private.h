@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A part of a zip, unpacked while it is read. */
 #pragma once
 
 #include <gio/gio.h>
 #include <zip.h>
 
 #include "safeguard-workbook-private.h"
-
-/* A part of a zip, unpacked while it is read. */
 
 /* How far all parts of a zip have been unpacked. */
 typedef struct

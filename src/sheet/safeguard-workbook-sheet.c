@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The cells of a sheet of Excel (.xlsx). */
 #include "safeguard-workbook-inside-private.h"
 
 #include <math.h>
 #include <string.h>
 
 #include "safeguard-error-private.h"
-
-/* The cells of a sheet of Excel (.xlsx). */
 
 /* As many as a sheet of Excel can have. */
 #define MAX_ROWS 1048576

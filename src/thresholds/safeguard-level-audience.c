@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The parts of a concern's summary that depend on who asks. */
 #include "safeguard-level-ruling-private.h"
 
 #include "safeguard-concern-steps-private.h"
@@ -6,8 +7,6 @@
 #include "safeguard-own-steps-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-safety-notice-private.h"
-
-/* The parts of a concern's summary that depend on who asks. */
 
 #define AT_END G_MAXUINT
 #define TELL_LEAD "tell-lead"

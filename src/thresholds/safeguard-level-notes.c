@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* How a note changes the answer to a concern. It can raise the advice, but it cannot decide a level
+ * or establish harm. */
 #include "safeguard-level-ruling-private.h"
 
 #include <string.h>
@@ -9,9 +11,6 @@
 #include "safeguard-own-steps-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
-
-/* How a note changes the answer to a concern. It can raise the advice, but it cannot decide a level
- * or establish harm. */
 
 /* A suggested fact brings its own duty. Harm whose fact brings none, such as a child's death,
  * counts as a hint, whether or not it is confirmed. */

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A concern's summary: the duty, with the wording that fits the known facts. */
 #include "safeguard-level-ruling-private.h"
 
 #include "safeguard-concern-steps-private.h"
@@ -13,8 +14,6 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-summary-notices-private.h"
 #include "safeguard-whom-to-ring-private.h"
-
-/* A concern's summary: the duty, with the wording that fits the known facts. */
 
 /* A timescale that ended before the last report belongs to an earlier episode. */
 static gboolean

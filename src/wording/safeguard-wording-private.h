@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The fixed wording of documents, and an overlay's changes to it. The default wording is in
+ * safeguard-wording.def. */
 #pragma once
 
 #include "safeguard-layers-private.h"
-
-/* The fixed wording of documents, and an overlay's changes to it. The default wording is in
- * safeguard-wording.def. */
 
 /* The wording that every document shares. */
 #define SAFEGUARD_WORDING_COMMON "common"

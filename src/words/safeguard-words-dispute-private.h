@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads a note about a disagreement, using `lists/disputes.def`. Every result is a guess. */
 #pragma once
 
 #include <glib.h>
-
-/* Reads a note about a disagreement, using `lists/disputes.def`. Every result is a guess. */
 
 /* A longer `about`, party or `to` is not searched for words. In bytes. */
 #define SAFEGUARD_WORDS_MAX_NAME_LENGTH 1000

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Matches frames and phrases, and works out whether the text asserts each match. */
 #include "safeguard-lexicon-private.h"
 
 #include <string.h>
-
-/* Matches frames and phrases, and works out whether the text asserts each match. */
 
 /* The most words in a gap between two elements of a frame. */
 #define GAP 6

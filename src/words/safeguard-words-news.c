@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-points-private.h"
-#include "safeguard-words-neutral-private.h"
-
 /* Decides whether a note on an open case reports anything new.
  *
  * This has its own points, because the same words mean something else in a first concern. There,
  * past abuse needs a referral and "Dad is back in the house" does not.
  *
  * The numbers are in points. learn/README.md says how they were chosen. */
+#include "safeguard-points-private.h"
+#include "safeguard-words-neutral-private.h"
 
 #define CONCERN_LIMIT(words) ((words)->lexicon->is_older ? -24 : -12)
 /* Fewer points are enough if the note would also be referred as a first concern. */

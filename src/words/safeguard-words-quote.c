@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Quotes the words of a note that a meaning is based on. */
 #include "safeguard-points-private.h"
 
 #include <string.h>
-
-/* Quotes the words of a note that a meaning is based on. */
 
 #define MAX_KEY_WORDS 4
 #define MAX_OPENING_WORDS 8

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Splits text into the lexicon's words. It folds case, expands text speak and corrects typos. */
 #include "safeguard-lexicon-private.h"
 
 #include <string.h>
 
 #include "safeguard-words-neutral-private.h"
-
-/* Splits text into the lexicon's words. It folds case, expands text speak and corrects typos. */
 
 /* Shorter words are not corrected, because "now" and "not" differ by one letter. */
 #define LEAST_MENDED 5

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-points-private.h"
-
 /* Works out how to act on an urgent note: which emergency service to ask for, whether the danger is
  * plain, and whether the family can be told first. The numbers are in points. */
+#include "safeguard-points-private.h"
 
 /* A service needs this many points, or fewer if the note has one of the service's own words. */
 #define SERVICE_LIMIT 20

@@ -1,9 +1,4 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-points-private.h"
-#include "safeguard-words-neutral-private.h"
-
-#include <string.h>
-
 /* Decides how urgent a note is.
  *
  * The note is scored as a whole, and so is each part of it. The highest score counts, so good news
@@ -11,6 +6,10 @@
  * if the note is so long that some part is likely to sound worrying by chance.
  *
  * The numbers are in points. They were chosen by cross-validation: see learn/README.md. */
+#include "safeguard-points-private.h"
+#include "safeguard-words-neutral-private.h"
+
+#include <string.h>
 
 /* The points that each response needs. They are below even odds where a miss is the worse error. */
 static const struct

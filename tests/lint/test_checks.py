@@ -11,6 +11,7 @@ import check_code_names
 import check_codes
 import check_constants
 import check_enums
+import check_file_jobs
 import check_floors
 import check_gir
 import check_limits
@@ -225,6 +226,18 @@ class CodeNames(unittest.TestCase):
         row = '| 7 | `tools/year` | the year | `SafeguardYear` | `safeguard-year.c` |'
         for tiers, n_problems in ({'year': 7}, 0), ({'year': 6}, 1), ({'year': 7, 'door': 8}, 1), ({}, 1):
             self.assertEqual(len(list(check_code_names.check_tiers(row, tiers))), n_problems, tiers)
+
+
+class FileJobs(unittest.TestCase):
+    def test_a_file_or_its_own_header_gives_its_job(self):
+        for code, header, is_described in (('/* Counts the working days. */', '', True),
+                                           ('', '/* Counts the days\n * that are worked. */', True),
+                                           ('/* Days. */', '', False), ('/* --- the days */\n/* Not. */', '', False),
+                                           ('#include <a.h>\n/* Counts the working days. */', '', False)):
+            with tempfile.TemporaryDirectory() as folder:
+                for name, text in ('a.c', code), ('a-private.h', header):
+                    pathlib.Path(folder, name).write_text(f'/* SPDX-License-Identifier: MIT */\n{text}\n')
+                self.assertEqual(check_file_jobs.is_described(pathlib.Path(folder, 'a.c')), is_described, code + header)
 
 
 class Links(unittest.TestCase):

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The functions that the WebAssembly build needs, besides those in safeguard-plain.h. */
 #include <emscripten.h>
 #include <errno.h>
 #include <safeguard/safeguard-plain.h>
 #include <spawn.h>
-
-/* The functions that the WebAssembly build needs, besides those in safeguard-plain.h. */
 
 EM_JS (int, tell_watcher, (double read, double all), { return Module.watch (read, all); });
 

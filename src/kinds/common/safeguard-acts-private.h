@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The events that disputes and incidents share: the acts of a procedure. */
 #pragma once
 
 #include "safeguard-area-record-private.h"
 #include "safeguard-proceeding-private.h"
 #include "safeguard-result-private.h"
-
-/* The events that disputes and incidents share: the acts of a procedure. */
 
 #define SAFEGUARD_FIELD_SUGGESTED_BY "suggested-by"
 

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The events that concerns and incidents share. They fill in any SafeguardCase. */
 #pragma once
 
 #include "safeguard-case-private.h"
 #include "safeguard-statements-private.h"
 #include "safeguard-kind-private.h"
-
-/* The events that concerns and incidents share. They fill in any SafeguardCase. */
 
 /* Whether @type is one of those three. */
 gboolean safeguard_is_case_event (const char *type);

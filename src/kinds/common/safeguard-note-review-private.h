@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The event `note-reviewed`. */
 #pragma once
 
 #include "safeguard-case-events-private.h"
 #include "safeguard-note-checksum-private.h"
-
-/* The event `note-reviewed`. */
 
 #define SAFEGUARD_FIELD_NOTE "note"
 #define SAFEGUARD_REVIEW_CONFIRMED "confirmed"

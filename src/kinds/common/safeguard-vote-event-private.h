@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The event "vote", which meetings and incidents share. */
 #pragma once
 
 #include "safeguard-kind-private.h"
-
-/* The event "vote", which meetings and incidents share. */
 
 #define SAFEGUARD_EVENT_VOTE "vote"
 

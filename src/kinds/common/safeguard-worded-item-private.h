@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Items whose labels and owners come from `record-steps` in the packs. For @values, see
+ * safeguard_step_wording_fill(). */
 #pragma once
 
 #include "safeguard-plan-private.h"
-
-/* Items whose labels and owners come from `record-steps` in the packs. For @values, see
- * safeguard_step_wording_fill(). */
 
 /* (transfer full) (nullable) */
 char *safeguard_plan_word_step (const SafeguardPlan *plan,

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A concern's stages, grouped into the episodes that journeys and councils' returns have. An
+ * episode is called a strand, like the field that names one. */
 #pragma once
 
 #include "safeguard-case-duties-private.h"
 #include "safeguard-concern-file-private.h"
 #include "safeguard-journey-steps-private.h"
-
-/* A concern's stages, grouped into the episodes that journeys and councils' returns have. An
- * episode is called a strand, like the field that names one. */
 
 #define SAFEGUARD_TIMESCALE_MOVED_IN "transfer-in-conference"
 

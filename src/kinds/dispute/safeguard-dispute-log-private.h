@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What was said at each stage of a dispute, and who needs to act next. The rules decide the stages;
+ * this only sorts the record's events into them. */
 #pragma once
 
 #include <safeguard/safeguard.h>
@@ -6,9 +8,6 @@
 #include "safeguard-moment-private.h"
 #include "safeguard-history-private.h"
 #include "safeguard-procedure-private.h"
-
-/* What was said at each stage of a dispute, and who needs to act next. The rules decide the stages;
- * this only sorts the record's events into them. */
 
 #define SAFEGUARD_FIELD_AGENCY_NAME "agency-name"
 #define SAFEGUARD_FIELD_CHALLENGE "challenge"

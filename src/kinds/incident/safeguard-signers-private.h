@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Who can sign off a rapid review for each partner. */
 #pragma once
 
 #include "safeguard-stray-names-private.h"
 #include "safeguard-reviews-private.h"
-
-/* Who can sign off a rapid review for each partner. */
 
 /* The id of the partner that @event is by, or NULL. */
 const char *safeguard_signers_find_partner (const SafeguardActors *actors, SafeguardEvent *event);

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Steps that come round again, such as a review, and the dates that people agree for them. */
 #pragma once
 
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-proceeding-private.h"
-
-/* Steps that come round again, such as a review, and the dates that people agree for them. */
 
 /* Whether @act is needed again and again until the process closes. */
 gboolean safeguard_process_act_recurs (const SafeguardProceedingRuling *ruling,

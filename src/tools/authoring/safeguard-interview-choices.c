@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads a typed choice: its value, label, synonym or number in the list. The result is a set of
+ * bits, because no list is longer than a screen. */
 #include "safeguard-interview-inside-private.h"
 
 #include <string.h>
 
 #include "safeguard-time-of-day-private.h"
-
-/* Reads a typed choice: its value, label, synonym or number in the list. The result is a set of
- * bits, because no list is longer than a screen. */
 
 /* Converts to lower case, and removes a leading "the", spaces, full stops, hyphens and apostrophes,
  * so "S.47" matches "s 47". (transfer full) */

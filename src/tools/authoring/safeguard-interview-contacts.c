@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes the contacts for each kind of reporter and time of day, and chooses the front door. */
 #include "safeguard-interview-inside-private.h"
 
 #include <string.h>
-
-/* Writes the contacts for each kind of reporter and time of day, and chooses the front door. */
 
 /* The value of `reporters`, or NULL if anyone can use the contact. */
 static const char *

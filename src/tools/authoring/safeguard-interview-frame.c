@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads the area and start date of a new pack, and writes its header and base layers. */
 #include "safeguard-interview-inside-private.h"
 
 #include <string.h>
@@ -7,8 +8,6 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-pack-begun-private.h"
 #include "safeguard-written-day-private.h"
-
-/* Reads the area and start date of a new pack, and writes its header and base layers. */
 
 #define NATIONAL "england"
 /* The questions are about safeguarding partners, and there were none before 2018. */

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The contributors to the pooled fund, and their amounts. */
 #include "safeguard-interview-inside-private.h"
 
 #include <string.h>
-
-/* The contributors to the pooled fund, and their amounts. */
 
 typedef struct
 {

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The steps of a disagreement, each with its time limit. */
 #include "safeguard-interview-inside-private.h"
 
 #include <string.h>
 
 #include "safeguard-limit-private.h"
-
-/* The steps of a disagreement, each with its time limit. */
 
 #define PRACTITIONERS "between-practitioners"
 #define PARTNERS "between-partners"

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes the levels of need and their criteria. A pack cannot lower a legal duty, so no level may
+ * read as if it did. */
 #include "safeguard-interview-inside-private.h"
 
 #include <string.h>
-
-/* Writes the levels of need and their criteria. A pack cannot lower a legal duty, so no level may
- * read as if it did. */
 
 #define BOTH "section-17-or-47"
 #define HARM "likely-significant-harm, significant-harm"

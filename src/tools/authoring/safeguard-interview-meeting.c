@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The meeting that decides: who must be present, and who votes. */
 #include "safeguard-interview-inside-private.h"
 
 #include <string.h>
-
-/* The meeting that decides: who must be present, and who votes. */
 
 /* A body has one id in all areas, whatever each calls it. */
 #define BODY "executive"

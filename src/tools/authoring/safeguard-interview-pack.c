@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Assembles the pack as YAML that its author can edit. */
 #include "safeguard-interview-inside-private.h"
 
 #include <string.h>
-
-/* Assembles the pack as YAML that its author can edit. */
 
 #define LONG_ENOUGH 32
 

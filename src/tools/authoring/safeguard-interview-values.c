@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Numbers, sums, lengths of time, hours and pages, as people copy them out of a document. */
 #include "safeguard-interview-inside-private.h"
 
 #include <string.h>
@@ -6,8 +7,6 @@
 #include "safeguard-limit-private.h"
 #include "safeguard-sum-private.h"
 #include "safeguard-time-of-day-private.h"
-
-/* Numbers, sums, lengths of time, hours and pages, as people copy them out of a document. */
 
 #define MAX_POUNDS 1000000000
 #define DIGITS "0123456789"

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Goes through the questions that apply, and reads each answer. */
 #include "safeguard-interview-inside-private.h"
 
 #include <string.h>
 
 #include "safeguard-headline-private.h"
 #include "safeguard-packs.h"
-
-/* Goes through the questions that apply, and reads each answer. */
 
 #define QUESTIONS "/org/safeguard/starter/questions.yaml"
 #define MODEL_QUESTIONS "/org/safeguard/starter/model-questions.yaml"

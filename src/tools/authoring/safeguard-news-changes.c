@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Describes the differences between two policies of one area for a practitioner. All the cases of a
+ * changed row count as one change. A new rule is shown with its telephone number or timescale. */
 #include "safeguard-news-private.h"
 
 #include <string.h>
@@ -7,9 +9,6 @@
 #include "safeguard-news-steps-private.h"
 #include "safeguard-news-words-private.h"
 #include "safeguard-phrase-private.h"
-
-/* Describes the differences between two policies of one area for a practitioner. All the cases of a
- * changed row count as one change. A new rule is shown with its telephone number or timescale. */
 
 enum
 {

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Compares two versions of a pack as text. Only the keys for wording are listed here, so no other
+ * key is missed, even one from a later format. */
 #include "safeguard-news-private.h"
 
 #include <string.h>
 
 #include "safeguard-policy-difference-private.h"
-
-/* Compares two versions of a pack as text. Only the keys for wording are listed here, so no other
- * key is missed, even one from a later format. */
 
 /* Everything under these keys is a source or a remark. */
 static const char *const remarks[]

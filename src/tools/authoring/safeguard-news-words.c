@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Describes a difference in a sentence, with the new rule before the old. */
 #include "safeguard-news-words-private.h"
 
 #include <string.h>
 
 #include "safeguard-phrase-private.h"
-
-/* Describes a difference in a sentence, with the new rule before the old. */
 
 char *
 safeguard_news_say_subject (SafeguardAspect aspect,

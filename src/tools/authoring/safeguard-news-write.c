@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes the changes in order, with the areas affected. */
 #include "safeguard-news-private.h"
 
 #include <string.h>
@@ -6,8 +7,6 @@
 #include "safeguard-authorities-private.h"
 #include "safeguard-json-strings-private.h"
 #include "safeguard-join-private.h"
-
-/* Writes the changes in order, with the areas affected. */
 
 static const char *const topics[] = {
     [SAFEGUARD_NEWS_TOPIC_PROBLEMS] = "problems",

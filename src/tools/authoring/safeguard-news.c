@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the changed packs, the areas that build on them, and the dates to compare. */
 #include "safeguard-news-private.h"
 
 #include <string.h>
@@ -6,8 +7,6 @@
 #include "safeguard-authorities-private.h"
 #include "safeguard-compare-private.h"
 #include "safeguard-list-private.h"
-
-/* Finds the changed packs, the areas that build on them, and the dates to compare. */
 
 /* A pack that is not the same on both sides. */
 typedef struct

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The events that each activity count needs the files to cover. */
 #include "safeguard-case-activity-private.h"
 
 #include "safeguard-case-care-private.h"
-
-/* The events that each activity count needs the files to cover. */
 
 static const SafeguardCaseEvent events[SAFEGUARD_ACTIVITY_N] = {
     [SAFEGUARD_ACTIVITY_REFERRALS] = SAFEGUARD_CASE_EVENT_REFERRALS,

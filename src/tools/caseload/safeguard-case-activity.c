@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Counts the activity in a period and in the same dates a year earlier, and makes its rows. */
 #include "safeguard-case-activity-private.h"
 
 #include "safeguard-caseload-care-private.h"
 
 #include <string.h>
-
-/* Counts the activity in a period and in the same dates a year earlier, and makes its rows. */
 
 static const struct
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the column by which children are grouped. */
 #include "safeguard-case-rows-private.h"
 
 #include <string.h>
@@ -8,8 +9,6 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-issue-remedy-private.h"
-
-/* Finds the column by which children are grouped. */
 
 /* Names that different years or systems use for the same column. */
 static const char *const alike[][5] = {

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Counts one child in the measures of looked-after children. */
 #include "safeguard-case-care-private.h"
 
 #include "safeguard-ledger-private.h"
-
-/* Counts one child in the measures of looked-after children. */
 
 #define FOREACH_PERIOD_OF_CARE(care, self)                                                         \
   SAFEGUARD_FOREACH_CASE_ROW (care, (self)->rows, SAFEGUARD_CASE_CARE)                             \

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Collects placements, health checks, missing incidents and visits from the files, and works out
+ * the dates that each file covers for them. */
 #include "safeguard-case-care-private.h"
 
 #include <string.h>
@@ -6,9 +8,6 @@
 #include "safeguard-case-codes-private.h"
 #include "safeguard-cell-private.h"
 #include "safeguard-ledger-private.h"
-
-/* Collects placements, health checks, missing incidents and visits from the files, and works out
- * the dates that each file covers for them. */
 
 #define FIELD(name) SAFEGUARD_CASE_FIELD_##name
 #define BIT(name) SAFEGUARD_CASE_BIT (FIELD (name))

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-care-private.h"
-
 /* Whether the files can show each measure of looked-after children or visits, and if not, why. */
+#include "safeguard-case-care-private.h"
 
 #define BIT(field) SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_##field)
 #define FORM(form) (1u << SAFEGUARD_CARE_##form)

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The category of abuse for a child protection plan. */
 #include "safeguard-case-rows-private.h"
 
 #include <string.h>
-
-/* The category of abuse for a child protection plan. */
 
 #define MULTIPLE (SAFEGUARD_CASE_N_CATEGORIES - 1)
 

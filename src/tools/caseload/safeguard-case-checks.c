@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-rows-private.h"
-
 /* Checks for dates that are readable but cannot be right. If two dates conflict, both are used as
  * recorded, because only the council knows which is wrong. */
+#include "safeguard-case-rows-private.h"
 
 typedef struct
 {

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Identifies children, and keeps their details other than events. */
 #include "safeguard-case-rows-private.h"
 
 #include <string.h>
 
 #include "safeguard-cell-private.h"
 #include "safeguard-list-omissions-private.h"
-
-/* Identifies children, and keeps their details other than events. */
 
 static guint32
 find_or_add (SafeguardCaseRows *self, const char *id)

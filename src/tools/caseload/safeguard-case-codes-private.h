@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Coded answers. A file may have the code, its description or both: "1", "Yes", "1 - Yes". */
 #pragma once
 
 #include "safeguard-case-fields-private.h"
-
-/* Coded answers. A file may have the code, its description or both: "1", "Yes", "1 - Yes". */
 
 /* Reads the answer to a yes/no @field. Returns FALSE if the text is neither yes nor no. */
 gboolean safeguard_case_code_read_yes (SafeguardCaseField field, const char *text, gboolean *yes);

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Stored concerns as a source for a caseload. Their events become rows, so the measures are counted
+ * as for a census. Their open duties are the records' own tasks. */
 #pragma once
 
 #include "safeguard-case-rows-private.h"
 #include "safeguard-list-omissions-private.h"
 #include "safeguard-loader-private.h"
-
-/* Stored concerns as a source for a caseload. Their events become rows, so the measures are counted
- * as for a census. Their open duties are the records' own tasks. */
 
 typedef struct _SafeguardCaseConcerns
 {

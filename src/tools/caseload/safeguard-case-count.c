@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Counts the measures, after each child has been evaluated. */
 #include "safeguard-case-count-private.h"
 
 #include <string.h>
@@ -8,8 +9,6 @@
 #include "safeguard-case-care-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-case-concerns-private.h"
-
-/* Counts the measures, after each child has been evaluated. */
 
 typedef struct
 {

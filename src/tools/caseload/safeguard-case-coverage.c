@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The dates for which each file has every event of a kind. A file also has older dates, from
+ * records that stayed open, but it omits the records that ended then. So a list of records that can
+ * stay open reaches back only as far as its end dates do. */
 #include "safeguard-case-sources-private.h"
 
 #include "safeguard-case-count-private.h"
@@ -6,10 +9,6 @@
 #include "safeguard-case-period-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-case-concerns-private.h"
-
-/* The dates for which each file has every event of a kind. A file also has older dates, from
- * records that stayed open, but it omits the records that ended then. So a list of records that can
- * stay open reaches back only as far as its end dates do. */
 
 #define BIT(field) SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_##field)
 #define ANY_CARE (BIT (CARE) | BIT (CARE_EPISODE))

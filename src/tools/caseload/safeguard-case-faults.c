@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Data errors, with their locations and the number of children who fail each of the Department for
+ * Education's rules. */
 #include "safeguard-case-rows-private.h"
 
 #include <string.h>
@@ -6,9 +8,6 @@
 #include "safeguard-compare-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-list-omissions-private.h"
-
-/* Data errors, with their locations and the number of children who fail each of the Department for
- * Education's rules. */
 
 /* Further issues are only counted. */
 #define MAX_TOLD 1000

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Names the data that the files lack. Each phrase follows "Missing from the files". */
 #include "safeguard-case-gaps-private.h"
 
 #include "safeguard-case-sources-private.h"
-
-/* Names the data that the files lack. Each phrase follows "Missing from the files". */
 
 #define BIT(field) SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_##field)
 

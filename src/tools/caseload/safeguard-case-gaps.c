@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decides whether a missing assessment or conference counts against a child's case. */
 #include "safeguard-case-gaps-private.h"
 
 #include "safeguard-case-period-private.h"
 #include "safeguard-case-sources-private.h"
-
-/* Decides whether a missing assessment or conference counts against a child's case. */
 
 /* --- assessments */
 

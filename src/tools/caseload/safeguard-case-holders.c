@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds each child's team and worker. Lists can disagree: the list of referrals has the team that
+ * took the call, and the list of plans has the team that works with the family now. */
 #include "safeguard-case-rows-private.h"
 
 #include <string.h>
-
-/* Finds each child's team and worker. Lists can disagree: the list of referrals has the team that
- * took the call, and the list of plans has the team that works with the family now. */
 
 /* Greater than any day number. */
 #define OPEN (1u << 30)

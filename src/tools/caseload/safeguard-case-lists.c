@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads a workbook that has one list per sheet. */
 #include "safeguard-case-rows-private.h"
 #include "safeguard-workbook-private.h"
-
-/* Reads a workbook that has one list per sheet. */
 
 static gboolean
 watch (gsize read, gpointer rows, GError **error)

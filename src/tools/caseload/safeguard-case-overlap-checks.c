@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-rows-private.h"
-
 /* Checks for records that must not overlap, using the Department for Education's rule numbers. */
+#include "safeguard-case-rows-private.h"
 
 static const SafeguardCaseRow *
 row_at (const SafeguardCaseRows *self, guint i)

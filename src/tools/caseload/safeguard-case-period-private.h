@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The reporting period: a year to 31 March, part of one, or twelve months. */
 #pragma once
 
 #include "safeguard-case-duties-private.h"
-
-/* The reporting period: a year to 31 March, part of one, or twelve months. */
 
 /* Reads "2023-24", "2023-24 Q3" or a date. A date means its financial year up to that date. */
 gboolean safeguard_case_period_read (const char *said, SafeguardCaseYear *period, GError **error);

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads a period as an analyst types it. The text is in lower case, without spaces at its ends. */
 #include "safeguard-case-periods-private.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "safeguard-ledger-private.h"
-
-/* Reads a period as an analyst types it. The text is in lower case, without spaces at its ends. */
 
 #define ROLLING "rolling"
 

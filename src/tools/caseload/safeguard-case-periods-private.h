@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Several periods of the same files: an array with a SafeguardCaseload for each. */
 #pragma once
 
 #include "safeguard-caseload-private.h"
-
-/* Several periods of the same files: an array with a SafeguardCaseload for each. */
 
 typedef struct
 {

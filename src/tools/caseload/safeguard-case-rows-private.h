@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The children's events, as the files have them. Each is only a few numbers, so that a million
+ * children fit in memory. */
 #pragma once
 
 #include "safeguard-case-coverage-private.h"
@@ -9,9 +11,6 @@
 #include "safeguard-not-used-private.h"
 
 #include <gio/gio.h>
-
-/* The children's events, as the files have them. Each is only a few numbers, so that a million
- * children fit in memory. */
 
 /* Gets the number of bytes read since the last call. Return FALSE to stop reading. */
 typedef gboolean (*SafeguardCaseWatch) (gsize read, gpointer data);

@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* How much of a measure the files can show in a period.
+ *
+ * Each measure declares the data that it needs in safeguard-case-scope.c. A measure that is not
+ * known has an empty tally, so no output has a figure for it. */
 #pragma once
 
 #include <safeguard/safeguard.h>
 
 #include "safeguard-case-measures-private.h"
 #include "safeguard-case-rows-private.h"
-
-/* How much of a measure the files can show in a period.
- *
- * Each measure declares the data that it needs in safeguard-case-scope.c. A measure that is not
- * known has an empty tally, so no output has a figure for it. */
 
 typedef enum
 {

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Several years of the SSDA903 return in one table, under a column such as YEAR. */
 #pragma once
 
 #include "safeguard-extract-private.h"
-
-/* Several years of the SSDA903 return in one table, under a column such as YEAR. */
 
 typedef struct
 {

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads a table: a file of the looked-after return, an Annex A list or a council's own. Columns are
+ * recognised by their headings. */
 #include "safeguard-case-rows-private.h"
 
 #include <string.h>
@@ -13,9 +15,6 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-month-first-private.h"
 #include "safeguard-published-private.h"
-
-/* Reads a table: a file of the looked-after return, an Annex A list or a council's own. Columns are
- * recognised by their headings. */
 
 /* Enough of a file to detect its delimiter. */
 #define SAMPLE (64 * 1024)

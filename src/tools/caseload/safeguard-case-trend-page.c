@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A trend as a page to print. Each chart is drawn above a table with the same columns, so the
+ * table's headings are the chart's axis, and a screen reader gets every figure. Coordinates are
+ * whole numbers, because printf() would use the locale's decimal mark. */
 #include "safeguard-case-trend-private.h"
 
 #include <math.h>
@@ -6,10 +9,6 @@
 #include "safeguard-case-activity-private.h"
 #include "safeguard-markup-writer-private.h"
 #include "safeguard-printed-page-private.h"
-
-/* A trend as a page to print. Each chart is drawn above a table with the same columns, so the
- * table's headings are the chart's axis, and a screen reader gets every figure. Coordinates are
- * whole numbers, because printf() would use the locale's decimal mark. */
 
 #define WIDTH 900
 #define LEFT 144 /* 16% of the width, like the table's first column */

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A trend as tables, notes and JSON. */
 #include "safeguard-case-trend-private.h"
 
 #include <math.h>
@@ -8,8 +9,6 @@
 #include "safeguard-caseload-tables-private.h"
 #include "safeguard-caseload-workbook-private.h"
 #include "safeguard-ledger-private.h"
-
-/* A trend as tables, notes and JSON. */
 
 const char *const safeguard_trend_table_ids[]
     = {"trend", "trend_by_month", "trend_comparisons", "trend_notes", NULL};

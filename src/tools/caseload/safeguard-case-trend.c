@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Counts a trend. Each month is evaluated as a period of its own, from rows that are already in
+ * memory, so it has the same figures as a request for that month. */
 #include "safeguard-case-trend-private.h"
 
 #include <math.h>
@@ -7,9 +9,6 @@
 #include "safeguard-case-periods-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-issue-remedy-private.h"
-
-/* Counts a trend. Each month is evaluated as a period of its own, from rows that are already in
- * memory, so it has the same figures as a request for that month. */
 
 #define DEFAULT_MONTHS 12
 #define MAX_GROUPS 200

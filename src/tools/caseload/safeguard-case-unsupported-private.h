@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Files that are recognised but not used for any duty or measure. */
 #pragma once
 
 #include "safeguard-case-rows-private.h"
 #include "safeguard-extract-private.h"
-
-/* Files that are recognised but not used for any duty or measure. */
 
 #define SAFEGUARD_CASE_NOT_SUPPORTED "is not supported"
 

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The time since a child on a protection plan or a child in need plan was last visited. There is
+ * no national interval for these visits, so they are duties only under a local timescale. */
 #include "safeguard-case-care-private.h"
 
 #include "safeguard-case-concerns-private.h"
-
-/* The time since a child on a protection plan or a child in need plan was last visited. There is
- * no national interval for these visits, so they are duties only under a local timescale. */
 
 /* The last day of each band that has one. */
 static const guint band_ends[SAFEGUARD_CARE_N_BANDS - 2] = {14, 28, 42, 84};

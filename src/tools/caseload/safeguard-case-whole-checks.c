@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Data errors that can be found only after all the files are read. */
 #include "safeguard-case-rows-private.h"
 
 #include <string.h>
-
-/* Data errors that can be found only after all the files are read. */
 
 /* Flags for what the files have about a child. */
 enum

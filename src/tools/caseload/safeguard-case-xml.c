@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads an XML return for the Department for Education. Elements are recognised by name, so any
+ * year's format works. Only the rows are kept. */
 #include "safeguard-case-rows-private.h"
 
 #include <string.h>
@@ -8,9 +10,6 @@
 #include "safeguard-error-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-issue-private.h"
-
-/* Reads an XML return for the Department for Education. Elements are recognised by name, so any
- * year's format works. Only the rows are kept. */
 
 /* Deeper than any census element that is read. */
 #define MAX_DEPTH 12

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out each file's year and last date. */
 #include "safeguard-case-sources-private.h"
 
 #include "safeguard-case-care-private.h"
 #include "safeguard-ledger-private.h"
-
-/* Works out each file's year and last date. */
 
 /* Returns 0 if the date is missing or outside the calendar. */
 static guint

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* How the measures of looked-after children and visits are presented. */
 #pragma once
 
 #include "safeguard-case-care-private.h"
 #include "safeguard-caseload-tables-private.h"
-
-/* How the measures of looked-after children and visits are presented. */
 
 /* The headings of a list of the children in a measure. */
 typedef struct

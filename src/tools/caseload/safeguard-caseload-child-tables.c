@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The tables that list children. They can have millions of rows, so their cells are not stored. */
 #include "safeguard-caseload-tables-private.h"
 
 #include "safeguard-caseload-care-private.h"
 #include "safeguard-case-listed-private.h"
-
-/* The tables that list children. They can have millions of rows, so their cells are not stored. */
 
 typedef struct
 {

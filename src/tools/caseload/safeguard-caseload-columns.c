@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The deadlines of a caseload as columns of numbers, for programs that work on whole columns. */
 #include "safeguard-caseload-private.h"
 
 #include <string.h>
 
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
-
-/* The deadlines of a caseload as columns of numbers, for programs that work on whole columns. */
 
 /* NumPy's value for a missing date. */
 #define NO_DAY G_MININT64

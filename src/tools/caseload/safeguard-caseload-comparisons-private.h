@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The Department for Education's figures that are shown beside a caseload's measures. */
 #pragma once
 
 #include "safeguard-caseload-private.h"
-
-/* The Department for Education's figures that are shown beside a caseload's measures. */
 
 typedef enum
 {

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A caseload's tables as CSV. Analysts' scripts read these files, so the names and the order of
+ * their columns must not change. */
 #include "safeguard-caseload-tables-private.h"
 
 #include "safeguard-case-concerns-private.h"
 #include "safeguard-csv-writer-private.h"
-
-/* A caseload's tables as CSV. Analysts' scripts read these files, so the names and the order of
- * their columns must not change. */
 
 typedef struct
 {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Converts one child in a council's files to a journey. */
 #include "safeguard-caseload-private.h"
 
 #include "safeguard-case-gather-private.h"
@@ -7,8 +8,6 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-case-concerns-private.h"
 #include "safeguard-journey-private.h"
-
-/* Converts one child in a council's files to a journey. */
 
 typedef struct
 {

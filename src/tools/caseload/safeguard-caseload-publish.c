@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Suppresses measures for publication. Each is a table with a row for each group. The columns count
+ * those that met the measure, those that did not, and those that only a related measure counts. So
+ * the difference between two measures cannot reveal a small number either. */
 #include "safeguard-caseload-publish-private.h"
 
 #include "safeguard-caseload-scopes-private.h"
@@ -8,10 +11,6 @@
 #include "safeguard-office-words-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-ledger-private.h"
-
-/* Suppresses measures for publication. Each is a table with a row for each group. The columns count
- * those that met the measure, those that did not, and those that only a related measure counts. So
- * the difference between two measures cannot reveal a small number either. */
 
 enum
 {

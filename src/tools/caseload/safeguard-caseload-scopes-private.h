@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* How the scopes of a caseload's measures are reported. Nothing here has a number of children, so
+ * all of it may be published. */
 #pragma once
 
 #include "safeguard-caseload-private.h"
 #include "safeguard-listing-private.h"
-
-/* How the scopes of a caseload's measures are reported. Nothing here has a number of children, so
- * all of it may be published. */
 
 /* Sentences about the measures that are not known or cover only part of the period. Measures with
  * the same reason share a sentence. (transfer full) */

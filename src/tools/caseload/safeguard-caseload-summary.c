@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What we say about a caseload in words: its summary, and the notes that go with its tables. */
 #include "safeguard-caseload-tables-private.h"
 
 #include "safeguard-case-concerns-private.h"
@@ -11,8 +12,6 @@
 #include "safeguard-headline-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-summary-private.h"
-
-/* What we say about a caseload in words: its summary, and the notes that go with its tables. */
 
 char *
 safeguard_caseload_name_publication (const SafeguardCaseload *self)

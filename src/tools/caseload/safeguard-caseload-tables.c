@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The list of a caseload's tables, and the tables that name no child. */
 #include "safeguard-caseload-tables-private.h"
 
 #include "safeguard-caseload-care-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-scopes-private.h"
 #include "safeguard-issue-private.h"
-
-/* The list of a caseload's tables, and the tables that name no child. */
 
 /* A suppressed number is a star, as in the Department for Education's tables. */
 static void

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a caseload as a workbook, with the measures and the children in each. */
 #include "safeguard-caseload-workbook-private.h"
 
 #include <math.h>
@@ -15,8 +16,6 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-workbook-writer-private.h"
-
-/* Writes a caseload as a workbook, with the measures and the children in each. */
 
 typedef struct
 {

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gives each organisation one name across a year's stored records. */
 #pragma once
 
 #include "safeguard-office-stored-readers-private.h"
 #include "safeguard-organisation-private.h"
-
-/* Gives each organisation one name across a year's stored records. */
 
 /* Call it for each of the partnership's own records, before any name is read. */
 void safeguard_office_learn_members (SafeguardOffice *self, SafeguardAreaRecord *record);

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Files in the format `safeguard-record` among a business unit's files. */
 #pragma once
 
 #include "safeguard-year-records-private.h"
-
-/* Files in the format `safeguard-record` among a business unit's files. */
 
 /* Fills in @incident from its record. */
 gboolean safeguard_office_describe_incident (SafeguardYearIncident *incident, GError **error);

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads the words, dates, numbers and marks in a cell. @list names a list in lists/words.txt. */
 #pragma once
 
 #include "safeguard-year-records-private.h"
-
-/* Reads the words, dates, numbers and marks in a cell. @list names a list in lists/words.txt. */
 
 /* The lines of the files in lists/; each ends in NULL. */
 extern const char *const safeguard_office_words_list[];

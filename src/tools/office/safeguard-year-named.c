@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads files from memory. Their names are optional. */
 #include "safeguard-office-files-private.h"
 #include "safeguard-issue-private.h"
-
-/* Reads files from memory. Their names are optional. */
 
 SafeguardYearRecords *
 safeguard_year_records_read_named (GBytes *const *files,

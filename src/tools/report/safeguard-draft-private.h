@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The tables and sentences of a draft report, in Word, a workbook, CSV, HTML or plain text. */
 #pragma once
 
 #include "safeguard-error-private.h"
@@ -6,8 +7,6 @@
 #include "safeguard-json-private.h"
 #include "safeguard-sentences-private.h"
 #include "safeguard-text-document-private.h"
-
-/* The tables and sentences of a draft report, in Word, a workbook, CSV, HTML or plain text. */
 
 /* Including its pictures. */
 #define SAFEGUARD_DRAFT_MAX_BYTES (256 * 1024 * 1024)

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the tables in a sheet or CSV file. Empty rows and columns separate them, and a single text
+ * cell above a table is its title. */
 #include "safeguard-draft-private.h"
 
 #include <math.h>
@@ -7,9 +9,6 @@
 #include "safeguard-error-private.h"
 #include "safeguard-heading-private.h"
 #include "safeguard-workbook-private.h"
-
-/* Finds the tables in a sheet or CSV file. Empty rows and columns separate them, and a single text
- * cell above a table is its title. */
 
 static const char *
 keep_field (SafeguardDrafting *self, const SafeguardExtractRow *row, guint field)

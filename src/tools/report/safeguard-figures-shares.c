@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Percentages and changes, against the figures from which they are worked out. */
 #include "safeguard-figures-private.h"
 
 #include <math.h>
 #include <string.h>
-
-/* Percentages and changes, against the figures from which they are worked out. */
 
 /* How many lines are searched on each side. */
 #define REACH 8

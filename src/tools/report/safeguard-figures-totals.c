@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Parts and their totals. A total is right if any usual reading of the table makes it so. */
 #include "safeguard-figures-private.h"
 
 #include <math.h>
 #include <string.h>
-
-/* Parts and their totals. A total is right if any usual reading of the table makes it so. */
 
 typedef struct
 {

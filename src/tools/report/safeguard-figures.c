@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the headings and figures in a table, and reads their labels and values. */
 #include "safeguard-figures-private.h"
 
 #include <math.h>
 #include <string.h>
-
-/* Finds the headings and figures in a table, and reads their labels and values. */
 
 /* Limits on a label's length, and on the rows of headings or columns of labels. */
 #define LABEL_LENGTH 200

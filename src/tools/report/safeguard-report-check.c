@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Checks that a figure has the same value in every table, including last year's. */
 #include "safeguard-report-private.h"
 
 #include <math.h>
 #include <string.h>
 
 #include "safeguard-figures-private.h"
-
-/* Checks that a figure has the same value in every table, including last year's. */
 
 typedef struct
 {

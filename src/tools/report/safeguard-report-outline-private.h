@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The order of the published report, and its fixed wording. */
 #pragma once
 
 #include <glib.h>
-
-/* The order of the published report, and its fixed wording. */
 
 #define SAFEGUARD_REPORT_IN_BRIEF "The year in brief"
 #define SAFEGUARD_REPORT_ABOUT "About the partnership"

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Ids for the rows of the fund statement and the reserve, so that nothing depends on a row's label
+ * or position. report.json uses them as names. */
 #pragma once
 
 #include "safeguard-listing-private.h"
-
-/* Ids for the rows of the fund statement and the reserve, so that nothing depends on a row's label
- * or position. report.json uses them as names. */
 
 #define SAFEGUARD_REPORT_NO_ROW G_MAXUINT
 

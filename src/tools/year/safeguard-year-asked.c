@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Matches a typed owner or group to a name in the records. */
 #include "safeguard-year-area-records-private.h"
 
 #include <string.h>
@@ -9,8 +10,6 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-office-stored-private.h"
 #include "safeguard-office-typed-private.h"
-
-/* Matches a typed owner or group to a name in the records. */
 
 typedef struct
 {

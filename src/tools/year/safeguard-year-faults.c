@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-subjects-private.h"
-
 /* How the files were read: problems, recognised tables and open questions. */
+#include "safeguard-year-subjects-private.h"
 
 static const struct
 {

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Which records depend on a guessed column or an unanswered question. */
 #pragma once
 
 #include "safeguard-year-records-private.h"
-
-/* Which records depend on a guessed column or an unanswered question. */
 
 /* What is unconfirmed about a table, or about any table of a kind. */
 typedef struct

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Actions, audits, their reports and policies that are overdue or due soon. */
 #include "safeguard-year-overview-private.h"
 #include "safeguard-year-area-records-private.h"
-
-/* Actions, audits, their reports and policies that are overdue or due soon. */
 
 typedef struct
 {

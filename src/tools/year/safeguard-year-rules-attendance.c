@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Compares each agency's attendance with the area's minimum. */
 #include "safeguard-year-rules-private.h"
 
 #include "safeguard-attendance-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-governance-private.h"
 #include "safeguard-list-private.h"
-
-/* Compares each agency's attendance with the area's minimum. */
 
 typedef struct
 {

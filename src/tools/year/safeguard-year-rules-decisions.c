@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decisions: whether a vote was carried, and whose decision it was. */
 #include "safeguard-year-area-records-private.h"
 
 #include "safeguard-area-private.h"
@@ -8,8 +9,6 @@
 #include "safeguard-rights-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-governance-private.h"
-
-/* Decisions: whether a vote was carried, and whose decision it was. */
 
 static gboolean
 is_agreed_by_all (const SafeguardYearDecision *decision, guint n_partners)

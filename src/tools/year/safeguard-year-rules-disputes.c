@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Disputes. A row is evaluated as a dispute record with two events, "raised" and "resolved". */
 #include "safeguard-year-area-records-private.h"
 
 #include "safeguard-escalation-private.h"
 #include "safeguard-proceeding-private.h"
-
-/* Disputes. A row is evaluated as a dispute record with two events, "raised" and "resolved". */
 
 /* A logged dispute is about a child, unless the sheet says that it is about the partnership. */
 static const char *

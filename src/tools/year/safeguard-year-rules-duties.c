@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A partnership's recurring duties. No sheet records whether they were done, so each shows its next
+ * date and is never overdue. A stored partnership record does show what was done. */
 #include "safeguard-year-rules-private.h"
 
 #include "safeguard-clock-private.h"
@@ -7,9 +9,6 @@
 #include "safeguard-office-stored-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-meeting-private.h"
-
-/* A partnership's recurring duties. No sheet records whether they were done, so each shows its next
- * date and is never overdue. A stored partnership record does show what was done. */
 
 /* Enough for a monthly duty of arrangements that are twenty years old. */
 #define MAX_OCCURRENCES 240

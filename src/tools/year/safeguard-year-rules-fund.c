@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* A fund's statement, under the headings in the area's documents. A ledger does not say who decided
+ * or signed, so no audit exceptions are reported. */
 #include "safeguard-year-area-records-private.h"
 
 #include "safeguard-area-private.h"
@@ -7,9 +9,6 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-names-private.h"
 #include "safeguard-fund-ruling-private.h"
-
-/* A fund's statement, under the headings in the area's documents. A ledger does not say who decided
- * or signed, so no audit exceptions are reported. */
 
 /* The heading with this name, or the only spending heading, or otherwise @purpose. Borrowed. */
 static const char *

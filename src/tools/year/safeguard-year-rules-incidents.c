@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-area-records-private.h"
-
 /* Serious incidents in the tables and the summary. */
+#include "safeguard-year-area-records-private.h"
 
 /* They are the business of the three safeguarding partners. */
 static gboolean

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Whether meetings were quorate, from evaluating each as a record of the area. */
 #include "safeguard-year-area-records-private.h"
 
 #include "safeguard-area-private.h"
 #include "safeguard-area-record-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-year-quorum-private.h"
-
-/* Whether meetings were quorate, from evaluating each as a record of the area. */
 
 /* More people than any quorum requires from one agency. */
 #define CROWD 12

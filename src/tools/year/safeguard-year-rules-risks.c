@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Compares the area's limit for escalating a risk with the business unit's own. */
 #include "safeguard-year-rules-private.h"
 
 #include "safeguard-assurance-rules-private.h"
 #include "safeguard-risk-private.h"
-
-/* Compares the area's limit for escalating a risk with the business unit's own. */
 
 int
 safeguard_year_find_area_limit (const SafeguardYearAsked *asked,

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Shared functions for applying the rules to a business unit's records. */
 #include "safeguard-year-area-records-private.h"
 
 #include "safeguard-catalogue-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-private.h"
 #include "safeguard-offices-private.h"
-
-/* Shared functions for applying the rules to a business unit's records. */
 
 SafeguardPolicy *
 safeguard_year_get_policy (const SafeguardYearAsked *asked, SafeguardDayNumber day, GError **error)

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Calculates the position of the records at the end of a date. Other files display it. */
 #pragma once
 
 #include "safeguard-year-records-private.h"
-
-/* Calculates the position of the records at the end of a date. Other files display it. */
 
 /* Whether @day is known, and is @on or before it. */
 gboolean safeguard_year_has_come (SafeguardDayNumber day, SafeguardDayNumber on);

@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Learns the points for a note on an open case.
+ *
+ * Nothing here is random. The effect of dropout is calculated, and a note's place in each pass
+ * depends only on its own text. So a small change to the notes is a small change to the points. */
 #include "learn.h"
 
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
-
-/* Learns the points for a note on an open case.
- *
- * Nothing here is random. The effect of dropout is calculated, and a note's place in each pass
- * depends only on its own text. So a small change to the notes is a small change to the points. */
 
 #define POINTS_PER_UNIT 20
 #define PASSES 8

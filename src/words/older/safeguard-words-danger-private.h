@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads free text for danger and its date, using `lists/dangers.def`. Every result is a guess. */
 #pragma once
 
 #include "safeguard-words-private.h"
-
-/* Reads free text for danger and its date, using `lists/dangers.def`. Every result is a guess. */
 
 /* Whether @text states something at least as serious as @severity. */
 gboolean
