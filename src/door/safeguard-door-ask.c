@@ -77,7 +77,7 @@ typedef struct
 {
   GArray *files;    /* of SafeguardBeside */
   GPtrArray *texts; /* the names and paths of those that were found in folders */
-  SafeguardFound found;
+  SafeguardWalkReport found;
   gboolean has_folder;
 } Records;
 
@@ -88,7 +88,7 @@ records_clear (Records *self)
     g_bytes_unref (g_array_index (self->files, SafeguardBeside, i).bytes);
   g_array_unref (self->files);
   g_ptr_array_unref (self->texts);
-  safeguard_found_clear (&self->found);
+  safeguard_walk_report_clear (&self->found);
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Records, records_clear)

@@ -315,7 +315,7 @@ safeguard_caseload_request_read (SafeguardCaseloadRequest *self,
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
 
   read_counting (self, root, log);
-  self->said.found = safeguard_found_read (root, log);
+  self->said.found = safeguard_walk_report_read (root, log);
   read_trend (self, root, log);
   read_outputs (self, root, log);
   read_child (self, safeguard_node_get (root, "child"), log);
@@ -327,5 +327,5 @@ void
 safeguard_caseload_request_clear (SafeguardCaseloadRequest *self)
 {
   g_clear_pointer (&self->periods, g_free);
-  safeguard_found_clear (&self->said.found);
+  safeguard_walk_report_clear (&self->said.found);
 }

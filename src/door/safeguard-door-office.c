@@ -36,7 +36,7 @@ safeguard_door_load_office (const SafeguardFileRequest *request,
       = safeguard_node_as_texts (safeguard_node_get (request->root, "unread"), log);
   g_autofree const char **answers
       = safeguard_node_as_texts (safeguard_node_get (request->root, "answers"), log);
-  g_auto (SafeguardFound) found = safeguard_found_read (request->root, log);
+  g_auto (SafeguardWalkReport) found = safeguard_walk_report_read (request->root, log);
 
   if (!safeguard_issue_log_check (log, error))
     return NULL;
@@ -49,7 +49,7 @@ safeguard_door_load_office (const SafeguardFileRequest *request,
     {
       SafeguardOfficeFile *file = files->pdata[i];
 
-      if (safeguard_found_is_misnamed (&found, file->name))
+      if (safeguard_walk_report_is_misnamed (&found, file->name))
         file->role = SAFEGUARD_OFFICE_FILE_MISNAMED;
     }
   safeguard_office_files_add_others (files, found.n_other_files);
@@ -82,7 +82,7 @@ write_file (const SafeguardOfficeFile *file, SafeguardJson *json)
 }
 
 static char *
-write_files (const GPtrArray *files, SafeguardFound *found)
+write_files (const GPtrArray *files, SafeguardWalkReport *found)
 {
   g_autoptr (GPtrArray) unread = g_ptr_array_new ();
   g_autoptr (SafeguardJson) json = safeguard_json_new ();
@@ -94,7 +94,7 @@ write_files (const GPtrArray *files, SafeguardFound *found)
       const SafeguardOfficeFile *file = files->pdata[i];
 
       if (file->role == SAFEGUARD_OFFICE_FILE_MISNAMED)
-        safeguard_found_add_misnamed (found, file->name);
+        safeguard_walk_report_add_misnamed (found, file->name);
       if (file->role == SAFEGUARD_OFFICE_FILE_OTHERS)
         found->n_other_files += file->n_others;
       else if (file->role == SAFEGUARD_OFFICE_FILE_UNREAD)
@@ -105,7 +105,7 @@ write_files (const GPtrArray *files, SafeguardFound *found)
   safeguard_json_end_array (json);
   g_ptr_array_add (unread, NULL);
   safeguard_json_add_texts (json, "unread", (const char *const *)unread->pdata);
-  safeguard_found_write (found, json);
+  safeguard_walk_report_write (found, json);
   safeguard_json_end_object (json);
 
   return safeguard_json_to_text (json);
@@ -124,7 +124,7 @@ safeguard_door_find_office (const char *const *paths,
                                 names[i] != NULL ? names[i] : "", "");
 
   g_autoptr (GPtrArray) files = safeguard_office_files_find (given, for_report);
-  g_auto (SafeguardFound) found = {NULL, 0};
+  g_auto (SafeguardWalkReport) found = {NULL, 0};
 
   return write_files (files, &found);
 }
@@ -133,7 +133,7 @@ char *
 safeguard_door_find_records (const char *const *paths, const char *const *names, guint n_files)
 {
   g_autoptr (GPtrArray) files = safeguard_office_files_new ();
-  g_auto (SafeguardFound) found = {NULL, 0};
+  g_auto (SafeguardWalkReport) found = {NULL, 0};
 
   for (guint i = 0; i < n_files; i++)
     {

@@ -79,7 +79,7 @@ typedef struct
   GPtrArray *note_events;           /* of SafeguardNoteEvent, for `taken`; or NULL */
   GPtrArray *copies;                /* nodes and strings that replace the request's own; or NULL */
   SafeguardNewest *newest;          /* for comparing with its result; borrowed; or NULL */
-  const SafeguardFound *found;      /* see SafeguardAside */
+  const SafeguardWalkReport *found; /* see SafeguardAside */
   SafeguardDueList **due_list;      /* see SafeguardAside */
 } SafeguardRequest;
 
@@ -274,7 +274,7 @@ typedef struct
    * of its tables. May be NULL. */
   GPtrArray *tables;
   /* If the attachments came from folders, this takes the place of the request's "found". */
-  const SafeguardFound *found;
+  const SafeguardWalkReport *found;
   /* For a diary, this gets the list. May be NULL. (transfer full) */
   SafeguardDueList **due_list;
 } SafeguardAside;

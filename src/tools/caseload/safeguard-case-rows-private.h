@@ -105,20 +105,20 @@ struct _SafeguardCaseRows
   guint32 current;          /* the child that errors are reported for */
   SafeguardCaseWatch watch; /* or NULL */
   gpointer watch_data;
-  SafeguardCatalogue *catalogue; /* borrowed while the files are read; or NULL */
-  const SafeguardFound *found;   /* borrowed in the same way */
-  gsize untold;                  /* bytes of the current file not yet reported to the watch */
-  char *authority;               /* its Department number, from a file; or NULL */
-  guint reading;                 /* the authority number of the current return, or 0 */
-  gboolean mixed;                /* there are returns of several authorities */
-  char *by;                      /* the column to group children by, or NULL */
-  gboolean has_by;               /* some file has it */
-  GPtrArray *names;              /* the files' columns, to suggest in an error */
-  GArray *marks;                 /* of SafeguardCaseMark; NULL after the checks */
-  SafeguardCaseSpot spot;        /* of the frame that was checked last */
-  guint error_line;              /* the line of the current file's last error */
-  GArray *groups;                /* of SafeguardCaseGroup, by child */
-  GHashTable *categories;        /* a plan's row index -> its two categories of abuse */
+  SafeguardCatalogue *catalogue;    /* borrowed while the files are read; or NULL */
+  const SafeguardWalkReport *found; /* borrowed in the same way */
+  gsize untold;                     /* bytes of the current file not yet reported to the watch */
+  char *authority;                  /* its Department number, from a file; or NULL */
+  guint reading;                    /* the authority number of the current return, or 0 */
+  gboolean mixed;                   /* there are returns of several authorities */
+  char *by;                         /* the column to group children by, or NULL */
+  gboolean has_by;                  /* some file has it */
+  GPtrArray *names;                 /* the files' columns, to suggest in an error */
+  GArray *marks;                    /* of SafeguardCaseMark; NULL after the checks */
+  SafeguardCaseSpot spot;           /* of the frame that was checked last */
+  guint error_line;                 /* the line of the current file's last error */
+  GArray *groups;                   /* of SafeguardCaseGroup, by child */
+  GHashTable *categories;           /* a plan's row index -> its two categories of abuse */
 };
 
 /* Reports @read more bytes to the watch, up to the size of the file. Fails with STOPPED if the

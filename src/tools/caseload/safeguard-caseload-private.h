@@ -54,12 +54,12 @@ typedef struct
 {
   const char *year, *by, *area;
   SafeguardCatalogue *catalogue;
-  SafeguardDayNumber today; /* the latest date to evaluate at, or 0 if not known */
-  gboolean rolling;         /* the twelve months up to the last day are counted */
-  guint population;         /* the area's child population, or 0 for the published one */
-  SafeguardCaseYear days;   /* used instead of a year, unless they are 0 */
-  guint months;             /* if not 0, this many months up to the last day are counted */
-  SafeguardFound found;     /* if the caller has searched folders */
+  SafeguardDayNumber today;  /* the latest date to evaluate at, or 0 if not known */
+  gboolean rolling;          /* the twelve months up to the last day are counted */
+  guint population;          /* the area's child population, or 0 for the published one */
+  SafeguardCaseYear days;    /* used instead of a year, unless they are 0 */
+  guint months;              /* if not 0, this many months up to the last day are counted */
+  SafeguardWalkReport found; /* if the caller has searched folders */
 } SafeguardCaseOptions;
 
 /* Like safeguard_caseload_read(). @watch gets the progress, and can make it fail with STOPPED. */

@@ -119,7 +119,7 @@ is_xml (GBytes *start)
 static gboolean
 read_lists (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **error)
 {
-  gboolean is_misnamed = safeguard_found_is_misnamed (rows->found, name);
+  gboolean is_misnamed = safeguard_walk_report_is_misnamed (rows->found, name);
 
   if (is_misnamed || safeguard_record_file_inspect (name, bytes) != SAFEGUARD_FILE_OTHER)
     return safeguard_case_rows_add_record_file (rows, name, bytes, is_misnamed, error);
@@ -166,7 +166,7 @@ peek_start (GBufferedInputStream *stream, const char *source, GError **error)
 static gboolean
 read_folder (SafeguardCaseRows *rows, const char *folder, GError **error)
 {
-  g_auto (SafeguardFound) found = {NULL, 0};
+  g_auto (SafeguardWalkReport) found = {NULL, 0};
   g_autoptr (GPtrArray) paths = safeguard_folder_find_records (folder, &found);
 
   rows->n_other_files += found.n_other_files;
@@ -185,8 +185,8 @@ read_folder (SafeguardCaseRows *rows, const char *folder, GError **error)
       /* An unreadable file is passed on as empty, and the loader reports it. */
       if (bytes == NULL)
         bytes = g_bytes_new (NULL, 0);
-      if (!safeguard_case_rows_add_record_file (rows, name, bytes,
-                                                safeguard_found_is_misnamed (&found, name), error))
+      if (!safeguard_case_rows_add_record_file (
+              rows, name, bytes, safeguard_walk_report_is_misnamed (&found, name), error))
         return FALSE;
     }
 
