@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "safeguard-policy-private.h"
-#include "safeguard-texts-private.h"
+#include "safeguard-string-chunk-printf-private.h"
 #include "safeguard-wording-private.h"
 #include "safeguard-area-partnership-private.h"
 

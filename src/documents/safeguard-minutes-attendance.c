@@ -9,7 +9,7 @@
 #include "safeguard-name-key-private.h"
 #include "safeguard-sitting-private.h"
 #include "safeguard-step-done-private.h"
-#include "safeguard-ruling-whole-private.h"
+#include "safeguard-ruling-shared-summary-private.h"
 
 const char *
 safeguard_minutes_format_time (SafeguardComposer *self, const SafeguardMoment *moment)

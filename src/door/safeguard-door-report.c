@@ -8,8 +8,8 @@
 #include "safeguard-door-office-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-ledger-private.h"
-#include "safeguard-office-beside-private.h"
-#include "safeguard-report-making-private.h"
+#include "safeguard-office-report-files-private.h"
+#include "safeguard-report-sections-private.h"
 #include "safeguard-report-proof-private.h"
 #include "safeguard-summary-lines-private.h"
 

@@ -6,7 +6,7 @@
 
 #include "safeguard-danger-limit-private.h"
 #include "safeguard-input-danger-private.h"
-#include "safeguard-scraps-private.h"
+#include "safeguard-unparsed-words-private.h"
 
 char *
 safeguard_refusal_find_id (GBytes *bytes)

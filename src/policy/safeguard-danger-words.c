@@ -6,7 +6,7 @@
 
 #include "safeguard-catalogue-dangers-private.h"
 #include "safeguard-nearest-private.h"
-#include "safeguard-scraps-private.h"
+#include "safeguard-unparsed-words-private.h"
 
 SafeguardVocabulary *
 safeguard_danger_collect_words (SafeguardCatalogue *catalogue)

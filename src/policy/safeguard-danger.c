@@ -9,7 +9,7 @@
 #include "safeguard-document-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-reading-switch-private.h"
-#include "safeguard-scraps-private.h"
+#include "safeguard-unparsed-words-private.h"
 #include "safeguard-words-private.h"
 
 /* --- in a record that can be read */

@@ -30,7 +30,7 @@ class Delayed(CommandTest):
         return names
 
     def test_a_concern_takes_none(self):
-        """Where one is loaded, safeguard-cli-delayed.c lacks a function of it that is called."""
+        """Where one is loaded, safeguard-cli-lazy-libraries.c lacks a function of it that is called."""
         self.assertEqual(self.loaded(ASSESS) & set(DELAYED), set())
 
     @unittest.skipUnless(WRITERS, 'libxlsxwriter is linked, or left out')

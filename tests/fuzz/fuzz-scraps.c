@@ -2,7 +2,7 @@
 /* Any bytes at all: whatever stands before them, the words behind are read. */
 #include "fuzz.h"
 
-#include "safeguard-scraps-private.h"
+#include "safeguard-unparsed-words-private.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "safeguard-case-private.h"
-#include "safeguard-statements-private.h"
+#include "safeguard-fact-answers-private.h"
 #include "safeguard-kind-private.h"
 
 /* Whether @type is one of those three. */

@@ -12,7 +12,7 @@
 #include "safeguard-vote-steps-private.h"
 #include "safeguard-worded-item-private.h"
 #include "safeguard-separate-posts-private.h"
-#include "safeguard-ruling-whole-private.h"
+#include "safeguard-ruling-shared-summary-private.h"
 
 SafeguardChecklistItem *
 safeguard_meeting_add_step (SafeguardPlan *plan,

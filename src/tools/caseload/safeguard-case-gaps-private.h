@@ -5,7 +5,7 @@
 
 /* Applies the files' coverage to one child's records, and reports the gaps. */
 
-/* --- safeguard-case-repeated.c */
+/* --- safeguard-case-earlier-counts.c */
 
 /* Annex A counts back from a child's latest record, and repeats that number in the child's other
  * rows. This gives each row of @file its own number. */

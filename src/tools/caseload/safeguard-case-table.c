@@ -14,7 +14,7 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-month-first-private.h"
-#include "safeguard-published-private.h"
+#include "safeguard-published-figures-private.h"
 
 /* Enough of a file to detect its delimiter. */
 #define SAMPLE (64 * 1024)

@@ -3,7 +3,7 @@
 #include "safeguard-caseload-tables-private.h"
 
 #include "safeguard-caseload-care-private.h"
-#include "safeguard-case-listed-private.h"
+#include "safeguard-case-listed-children-private.h"
 
 typedef struct
 {

@@ -6,7 +6,7 @@
 #include "safeguard-case-count-private.h"
 #include "safeguard-folder-private.h"
 #include "safeguard-json-private.h"
-#include "safeguard-published-private.h"
+#include "safeguard-published-figures-private.h"
 
 typedef struct _SafeguardSuppressedFigures SafeguardSuppressedFigures;
 

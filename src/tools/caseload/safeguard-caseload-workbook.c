@@ -8,7 +8,7 @@
 #include "safeguard-caseload-care-private.h"
 #include "safeguard-case-activity-private.h"
 #include "safeguard-case-concerns-private.h"
-#include "safeguard-case-listed-private.h"
+#include "safeguard-case-listed-children-private.h"
 #include "safeguard-case-periods-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-scopes-private.h"

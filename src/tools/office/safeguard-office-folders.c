@@ -4,7 +4,7 @@
 
 #include "safeguard-file-private.h"
 #include "safeguard-folder-private.h"
-#include "safeguard-office-beside-private.h"
+#include "safeguard-office-report-files-private.h"
 #include "safeguard-office-formats-private.h"
 #include "safeguard-seal-private.h"
 

@@ -6,7 +6,7 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-office-stored-private.h"
 #include "safeguard-proceeding-private.h"
-#include "safeguard-texts-private.h"
+#include "safeguard-string-chunk-printf-private.h"
 #include "safeguard-typed-entries-private.h"
 
 /* The values of one event, or of all the events of a process, by their use. */

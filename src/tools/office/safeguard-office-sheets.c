@@ -4,7 +4,7 @@
 
 #include "safeguard-cell-private.h"
 #include "safeguard-heading-private.h"
-#include "safeguard-office-beside-private.h"
+#include "safeguard-office-report-files-private.h"
 #include "safeguard-office-unreadable-private.h"
 #include "safeguard-seal-private.h"
 #include "safeguard-timescale-rule-private.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "safeguard-ledger-private.h"
-#include "safeguard-report-making-private.h"
+#include "safeguard-report-sections-private.h"
 
 typedef struct
 {

@@ -7,7 +7,7 @@
 #include "safeguard-extract-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-issue-remedy-private.h"
-#include "safeguard-office-beside-private.h"
+#include "safeguard-office-report-files-private.h"
 #include "safeguard-shown-private.h"
 #include "safeguard-summary-lines-private.h"
 #include "safeguard-workbook-private.h"

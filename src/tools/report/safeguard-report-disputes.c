@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The public tables of the disputes that ended. Their labels are our own, so
  * that no text from a record can be published. */
-#include "safeguard-report-making-private.h"
+#include "safeguard-report-sections-private.h"
 
 #include "safeguard-year-area-records-private.h"
 #include "safeguard-dispute-log-private.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The tables of the fields that packs declare. The column "what" has only the packs' own labels.
  * Text from a record goes in the column "text", which is published only with approval. */
-#include "safeguard-report-making-private.h"
+#include "safeguard-report-sections-private.h"
 
 #include "safeguard-year-totals-private.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Compares last year's report.json with this year's records for last year. */
-#include "safeguard-report-making-private.h"
+#include "safeguard-report-sections-private.h"
 
 #include <math.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The numbers of a report for programs, read from the cells of its tables. */
-#include "safeguard-report-making-private.h"
+#include "safeguard-report-sections-private.h"
 
 #include <string.h>
 

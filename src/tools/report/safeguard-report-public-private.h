@@ -5,7 +5,7 @@
 
 #include "safeguard-disclosure-private.h"
 #include "safeguard-report-labels-private.h"
-#include "safeguard-year-standing-private.h"
+#include "safeguard-year-position-private.h"
 
 /* Suppresses small numbers in the public tables that count children. */
 

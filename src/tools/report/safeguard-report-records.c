@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Adds other commands' JSON records to the business unit's: meetings, attendance, decisions, risks
  * and fund statements. */
-#include "safeguard-report-making-private.h"
+#include "safeguard-report-sections-private.h"
 
 #include <string.h>
 
@@ -11,7 +11,7 @@
 #include "safeguard-governance-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-request-keys-private.h"
-#include "safeguard-office-beside-private.h"
+#include "safeguard-office-report-files-private.h"
 #include "safeguard-whole-number-private.h"
 
 typedef struct

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The year's activity as the council's returns count it. */
-#include "safeguard-report-making-private.h"
+#include "safeguard-report-sections-private.h"
 
 #include "safeguard-case-activity-private.h"
 #include "safeguard-disclosure-private.h"

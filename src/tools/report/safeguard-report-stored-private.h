@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-report-making-private.h"
+#include "safeguard-report-sections-private.h"
 
 #define SAFEGUARD_REPORT_AUDIT_GRADES "audit_grades"
 #define SAFEGUARD_REPORT_POST_HOLDERS "post_holders"

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads the report's written sections from text or Word files. */
-#include "safeguard-report-making-private.h"
+#include "safeguard-report-sections-private.h"
 
 #include <string.h>
 
 #include "safeguard-draft-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-ledger-private.h"
-#include "safeguard-office-beside-private.h"
+#include "safeguard-office-report-files-private.h"
 #include "safeguard-office-words-private.h"
 #include "safeguard-report-labels-private.h"
 #include "safeguard-report-outline-private.h"

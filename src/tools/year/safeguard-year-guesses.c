@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "safeguard-office-private.h"
-#include "safeguard-year-standing-private.h"
+#include "safeguard-year-position-private.h"
 
 typedef struct
 {

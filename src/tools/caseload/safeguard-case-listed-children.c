@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Gives the headings and cells for a list of the children in a measure. */
-#include "safeguard-case-listed-private.h"
+#include "safeguard-case-listed-children-private.h"
 
 #include "safeguard-caseload-care-private.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Distinguishes written sections and earlier reports from tables. */
-#include "safeguard-office-beside-private.h"
+#include "safeguard-office-report-files-private.h"
 
 #include <string.h>
 

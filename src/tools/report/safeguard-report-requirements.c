@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The contents and due date that law, guidance and local arrangements set for the report. */
-#include "safeguard-report-making-private.h"
+#include "safeguard-report-sections-private.h"
 
 #include <string.h>
 

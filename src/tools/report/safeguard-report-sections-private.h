@@ -3,7 +3,7 @@
 
 #include "safeguard-node-private.h"
 #include "safeguard-report-private.h"
-#include "safeguard-texts-private.h"
+#include "safeguard-string-chunk-printf-private.h"
 #include "safeguard-year-rules-private.h"
 
 /* A report that is being made. Every number is worked out into a cell of a table, and the members

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Looks up the published figures for a council, a region or England, and child populations. */
-#include "safeguard-published-private.h"
+#include "safeguard-published-figures-private.h"
 
 #include <gio/gio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Formats a string as printf() does, and stores it in a GStringChunk. */
-#include "safeguard-texts-private.h"
+#include "safeguard-string-chunk-printf-private.h"
 
 const char *
 safeguard_texts_print (GStringChunk *texts, const char *format, ...)

@@ -6,7 +6,7 @@
 #include "safeguard-plan-private.h"
 
 #include "safeguard-layers-place-private.h"
-#include "safeguard-summary-outside-private.h"
+#include "safeguard-summary-outside-england-private.h"
 
 /* The answer keeps the urgency and the action of the items. Returns the rank of the first that
  * ended. */

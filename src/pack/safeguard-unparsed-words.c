@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Splits text that cannot be parsed into its likely keys and values. */
-#include "safeguard-scraps-private.h"
+#include "safeguard-unparsed-words-private.h"
 
 #include <string.h>
 

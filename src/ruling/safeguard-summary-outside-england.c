@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Rewords a summary for a child who is outside England. */
-#include "safeguard-summary-outside-private.h"
+#include "safeguard-summary-outside-england-private.h"
 
 #include "safeguard-layers-place-private.h"
 #include "safeguard-phrase-private.h"

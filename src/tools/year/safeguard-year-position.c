@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-year-standing-private.h"
+#include "safeguard-year-position-private.h"
 
 #include <math.h>
 

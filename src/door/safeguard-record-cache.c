@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Caches records between requests, so that a long one is not parsed again for each event. */
-#include "safeguard-held-records-private.h"
+#include "safeguard-record-cache-private.h"
 #include "safeguard-ids-private.h"
 
 #include <string.h>
