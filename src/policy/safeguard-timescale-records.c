@@ -128,16 +128,13 @@ is_case_event (const Records *self, const char *event)
              safeguard_thresholds_peek_casework (thresholds), event);
 }
 
-/* Any timescale that starts from an event of no other record is a step in a child's case. */
-const char *
-safeguard_timescale_records_find_remedy (const Records *self, const SafeguardTimescaleRule *rule)
+/* Why @rule cannot start in a child's case, as a remedy; or NULL if it can. Any event of no other
+ * record can be added to a case. */
+static const char *
+check_start (const Records *self, const SafeguardTimescaleRule *rule)
 {
   const char *why = NULL;
 
-  if (rule->kind != SAFEGUARD_TIMESCALE_KIND_DUTY || rule->national != NULL
-      || is_in_a_stage (self, rule->id) || g_ptr_array_find (self->duties, rule, NULL)
-      || is_named (self, rule->id))
-    return NULL;
   if (rule->start.kind == SAFEGUARD_START_NOT_STATED)
     return "Give the event that it 'starts' from.";
   if (rule->start.kind == SAFEGUARD_START_DUE_OF)
@@ -152,6 +149,33 @@ safeguard_timescale_records_find_remedy (const Records *self, const SafeguardTim
       return NULL;
 
   return why;
+}
+
+const char *
+safeguard_timescale_records_find_remedy (const Records *self, const SafeguardTimescaleRule *rule)
+{
+  if (rule->kind != SAFEGUARD_TIMESCALE_KIND_DUTY || rule->national != NULL
+      || is_in_a_stage (self, rule->id) || g_ptr_array_find (self->duties, rule, NULL)
+      || is_named (self, rule->id))
+    return NULL;
+
+  return check_start (self, rule);
+}
+
+/* Whether one of the criteria for notifying an incident starts the timescale @id. */
+static gboolean
+is_for_notifying (const Records *self, const char *id)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (self->layers); i++)
+    {
+      const SafeguardNode *criteria
+          = safeguard_pack_find (safeguard_layers_get_pack (self->layers, i), "reviews.criteria");
+
+      if (criteria != NULL && names_timescale (criteria, id, FALSE))
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 static const char *
@@ -180,9 +204,19 @@ safeguard_timescale_records_find_kind (const Records *self, const char *id)
     return find_kind_of_procedure (self, procedure);
   if (g_ptr_array_find (self->duties, rule, NULL))
     return "partnership";
+  if (rule == NULL)
+    return NULL;
+  if (is_for_notifying (self, id))
+    return "incident";
+  if (rule->national != NULL || is_named (self, id))
+    return "concern";
+  /* A case cannot count from a due date in another record. */
+  if (rule->start.kind == SAFEGUARD_START_DUE_OF
+      && g_strcmp0 (safeguard_timescale_records_find_kind (self, rule->start.due_of), "concern")
+             != 0)
+    return NULL;
 
-  return rule != NULL && safeguard_timescale_records_find_remedy (self, rule) == NULL ? "concern"
-                                                                                      : NULL;
+  return check_start (self, rule) == NULL ? "concern" : NULL;
 }
 
 /* Whether @event is used at or under @node. The timescale @id does not count. Nor does the start of

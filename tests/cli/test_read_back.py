@@ -61,6 +61,18 @@ class ReadBack(CommandTest):
             with self.subTest(section=section, line=line):
                 self.assertIn(expected, self.read(rules, section)[line]['text'])
 
+    def test_a_timescale_from_another_record_is_not_put_in_a_childs_case(self):
+        rules = ('timescales:\n  add:\n    notify-looked-after-death: 2 working days\n'
+                 '    offer: {name: Offer, kind: expiry, limit: 3 days, starts: pledged}\n'
+                 '    draft: {name: Draft, limit: 9 days, direction: before, starts: {due-of: yearly-report},'
+                 ' met-by: drafted}\n'
+                 '    ring: {name: Ring, limit: 3 days, starts: {due-of: referral-decision}, met-by: rang}\n')
+        answer = self.text('policy', 'show', 'rutland', '--model', '--on', '2026-06-01',
+                           '--packs', self.file('ours.yaml', HEAD + rules))
+        found = re.findall(r"kind '(\w+)'|not on any", ' '.join(answer.partition('Other timescales')[2].split()))
+        self.assertEqual(found, ['incident', '', '', 'concern'])
+        self.assertEqual(self.warnings(rules, 'no-effect'), [])
+
     def test_each_proportion_has_its_figure(self):
         for shares, expected in (
                 ('proportions: {local-authority: 1, health: 1, police: 1}', ['1 part in 3 (33.3%) of the total'] * 2),
