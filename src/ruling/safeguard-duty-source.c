@@ -118,6 +118,7 @@ safeguard_duty_sources_check (const SafeguardLayers *layers, SafeguardIssueLog *
         SAFEGUARD_NODE_FOREACH (source, sources)
           if (safeguard_node_check_keys (source, safeguard_pack_duty_source_keys, log))
             {
+              safeguard_node_require (source, "cite", log);
               safeguard_node_as_text (safeguard_node_get (source, "date"), log);
               g_object_unref (safeguard_pack_read_citations (pack, source, log));
             }

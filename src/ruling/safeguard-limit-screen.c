@@ -334,8 +334,8 @@ count (const SafeguardLimitScreen *self, const SafeguardClock *clock)
             ? safeguard_limit_to_text (clock->dates.at_latest ? &rule->at_latest : &rule->limit)
             : g_strdup (rule->limit_text);
 
-  return safeguard_phrase_fill ("summary-counted", "event", named, "day", day, "limit", limit,
-                                (char *)NULL);
+  return safeguard_phrase_fill (rule->before ? "summary-counted-back" : "summary-counted", "event",
+                                named, "day", day, "limit", limit, (char *)NULL);
 }
 
 static char *

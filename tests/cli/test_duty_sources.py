@@ -64,6 +64,7 @@ class DutySources(CommandTest):
         self.check(items['report-sent-before-publication'], 'law', '2026-10-05', 'overdue', False)
         self.assertRegex(summary['rule'], r'regulation 16\b.* 7 days.* 7 working days.*paragraph 364')
         self.assertIn('paragraph 364', summary['why'])
+        self.assertIn('7 working days before', self.answer('due', 'full-report', '2026-10-14')['summary']['why'])
 
     def test_a_death_in_care_can_be_overdue_although_its_days_are_not_law(self):
         self.start('incident', 'authority-aware at=2026-06-01',
@@ -77,11 +78,12 @@ class DutySources(CommandTest):
         self.assertNotIn('Children Act', due['why'])
 
     def test_a_mistake_in_the_key_is_an_error(self):
-        self.file('ours.yaml', 'safeguard-pack: 1\nid: ours\noverlays: rutland\nin-force: {from: 2026-04-01}\n'
-                               'duty-sources: {yearly-report: {cite: {document: nowhere}}}\n')
-        status, out, err = self.run_command('policy', 'check', 'ours.yaml')
-        self.assertEqual(status, 1)
-        self.assertIn('[unknown-source]', out + err)
+        for source, code in ('{cite: {document: nowhere}}', 'unknown-source'), ('{date: Ours.}', 'missing-key'):
+            self.file('ours.yaml', 'safeguard-pack: 1\nid: ours\noverlays: rutland\nin-force: {from: 2026-04-01}\n'
+                                   f'duty-sources: {{yearly-report: {source}}}\n')
+            status, out, err = self.run_command('policy', 'check', 'ours.yaml')
+            self.assertEqual(status, 1)
+            self.assertIn(f'[{code}]', out + err)
 
 
 if __name__ == '__main__':
