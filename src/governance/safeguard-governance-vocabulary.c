@@ -123,15 +123,6 @@ safeguard_quorum_vocabulary_new (SafeguardGovernance *self)
   return vocabulary;
 }
 
-/* The rest of a vote's summary says "the council". */
-static const char *
-name_voter (const SafeguardActors *actors, const char *id)
-{
-  return g_str_equal (id, "local-authority") && safeguard_actors_get_first_council (actors) == NULL
-             ? safeguard_phrase ("summary-council")
-             : safeguard_actors_name (actors, id);
-}
-
 SafeguardVocabulary *
 safeguard_vote_vocabulary_new (const SafeguardActors *actors, const char *const *voters)
 {
@@ -143,8 +134,9 @@ safeguard_vote_vocabulary_new (const SafeguardActors *actors, const char *const 
 
   for (guint i = 0; voters[i] != NULL; i++)
     {
-      g_ptr_array_add (texts, safeguard_phrase_fill ("ask-vote", "name",
-                                                     name_voter (actors, voters[i]), (char *)NULL));
+      const char *name = safeguard_actors_name_plainly (actors, voters[i]);
+
+      g_ptr_array_add (texts, safeguard_phrase_fill ("ask-vote", "name", name, (char *)NULL));
       add_fact (facts, voters[i], g_ptr_array_index (texts, i), SAFEGUARD_FACT_CHOICE);
     }
   for (guint i = 0; ids[i] != NULL; i++)

@@ -47,6 +47,7 @@ struct _SafeguardActors
   SafeguardNames *names; /* what records call them */
   gboolean is_national;  /* the councils that have no pack share them */
   char *first_council;
+  gboolean is_council_unnamed; /* local-authority has only its name in the national guidance */
   char **partners;
   GHashTable *views; /* by their @home */
 };

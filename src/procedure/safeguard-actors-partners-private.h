@@ -11,6 +11,9 @@ const char *safeguard_actors_get_first_council (const SafeguardActors *self);
 /* Like safeguard_actors_name(), but it says which council local-authority is, if there are several.
  */
 const char *safeguard_actors_name_member (const SafeguardActors *self, const char *id);
+/* Like safeguard_actors_name_member(), but a council with no name of its own is "the council", as
+ * in the rest of a summary. */
+const char *safeguard_actors_name_plainly (const SafeguardActors *self, const char *id);
 /* The id of the partnership's council for @area. It is local-authority for the first or only one.
  */
 const char *safeguard_actors_find_council (const SafeguardActors *self, const char *area);

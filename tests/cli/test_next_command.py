@@ -46,6 +46,16 @@ class NextCommand(CommandTest):
         questions = self.answer('add', 'r.json', 'facts', 'in-area=yes')['summary']['questions']
         self.assertNotIn('in-area', [question['fact'] for question in questions])
 
+    def test_an_answer_without_its_event_suggests_facts(self):
+        self.start('incident')
+        words = re.search(r"'safeguard add FILE (facts .*?)'", self.error('add', 'r.json', 'in-area=yes'))[1].split()
+        self.assertEqual(words, ['facts', 'in-area=yes'])
+        self.assertEqual(self.events(), [])
+        self.text('add', 'r.json', *words)
+        self.assertNotIn('Sam', self.error('add', 'r.json', 'text=Sam'))
+        self.start('fund', name='f.json')
+        self.assertNotIn('facts', self.error('add', 'f.json', 'pence=100'))
+
     def test_the_printed_command_confirms_a_note(self):
         for kind in 'concern', 'incident':
             with self.subTest(kind):
@@ -100,13 +110,13 @@ class NextCommand(CommandTest):
                          [('received', 20000), ('spent', 5000)])
 
     def test_the_task_to_decide_asks_only_for_what_is_missing(self):
-        topics = 'abuse', 'serious', 'where it happened', 'normally lives'
+        topics = 'abuse', 'died', 'serious', 'where it happened', 'normally lives'
         for i, (facts, asked) in enumerate((
                 (f'child-died=yes {ABUSE}', ['where it happened']),
                 ('child-seriously-harmed=yes neglect=yes', ['where it happened']),
                 (f'child-died=yes {ABUSE} outside-england=yes', ['normally lives']),
                 ('child-died=yes in-area=yes', ['abuse']),
-                (f'{ABUSE} in-area=yes', ['serious']))):
+                (f'{ABUSE} in-area=yes', ['died', 'serious']))):
             with self.subTest(facts):
                 self.start('incident', 'authority-aware', name=f'{i}.json')
                 steps = self.answer('add', f'{i}.json', 'facts', *facts.split())['summary']['steps']
@@ -119,6 +129,20 @@ class NextCommand(CommandTest):
         for text in *shown, self.text('new', 'fund', 'f.json', '--area', 'leeds'):
             self.assertIn('the council', text)
             self.assertNotIn('local authority', ' '.join(text.split()))
+
+    def test_sign_off_has_the_same_name_for_the_council(self):
+        shown = self.start('incident', 'authority-aware', f'facts child-seriously-harmed=yes {ABUSE} in-area=yes',
+                           'notification-sent', 'rapid-review-convened', 'partner-signed-off by=police')
+        text = ' '.join(shown[-1].split())
+        self.assertIn('recorded from the council and', text)
+        self.assertNotIn('local authority', text)
+        self.assertNotIn('local authority becomes aware', self.text('add', 'r.json', 'authority-aware', '--list'))
+
+    def test_a_council_with_its_own_name_keeps_it(self):
+        self.file('ours.yaml', 'safeguard-pack: 1\nid: ours\noverlays: leeds\nin-force: {from: 2026-04-01}\n'
+                               'actors: {add: {local-authority: {name: Leeds City Council, partner: true}}}\n')
+        self.start('incident', 'authority-aware', 'notification-sent', 'partner-signed-off by=police')
+        self.assertIn('from Leeds City Council', ' '.join(self.text('show', 'r.json', '--packs', 'ours.yaml').split()))
 
 
 if __name__ == '__main__':

@@ -17,7 +17,7 @@ after(() => pages.close());
 const WEEK_LATER = {now: new Date('2026-12-31T10:00:00Z')};
 const WEEKS_LATER = {now: new Date('2027-01-20T10:00:00Z')};
 const DANGER = 'Is any child in danger right now';
-const AWARE = 'The local authority becomes aware of the incident';
+const AWARE = 'The council becomes aware of the incident';
 const NOTIFIED = 'The Panel is notified';
 const SENT = 'The rapid review is sent to the Panel';
 // The national panel is notified, and the other partners are told, in the same 5 working days.
