@@ -260,6 +260,9 @@ find_misuse (SafeguardCommand *command)
            "with --events separately.";
   if (options.csv && command->json)
     return "--csv and --json cannot be used together\nRemove one of them.";
+  if (safeguard_cli_get_list_owner () != NULL
+      && (options.checklist || options.tables || options.table != NULL))
+    return "--owner cannot be used with --checklist, --tables or --table\nRemove one of them.";
   if (safeguard_command_shows_many (command))
     return options.checklist || options.tables || options.table != NULL
                ? "--checklist, --tables and --table are for one record\nGive one file, or use "

@@ -752,7 +752,9 @@ test_returns_are_due (void)
 
       g_autofree char *calendar = write_calendar (record, "2026-12-22");
 
-      g_assert_nonnull (strstr (calendar, "20261222\r\nSUMMARY:Return from Elm Academy"));
+      /* A school can be named after the child. */
+      g_assert_nonnull (strstr (calendar, "20261222\r\nSUMMARY:Return from [see the record]"));
+      g_assert_null (strstr (calendar, "Elm Academy"));
       g_assert_nonnull (strstr (calendar, "SUMMARY:Done: Return from the police"));
     }
 }
