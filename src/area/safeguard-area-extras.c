@@ -15,13 +15,6 @@ typedef struct
 } Merge;
 
 static void
-write_member (const SafeguardNode *value, SafeguardJson *json)
-{
-  safeguard_json_set_name (json, value->key);
-  safeguard_field_write_value (value, json);
-}
-
-static void
 write_merged (gpointer merge, SafeguardJson *json)
 {
   const Merge *self = merge;
@@ -33,11 +26,11 @@ write_merged (gpointer merge, SafeguardJson *json)
         const SafeguardNode *change = safeguard_node_get (self->changes, value->key);
 
         if (change == NULL || !safeguard_node_is_nothing (change))
-          write_member (change != NULL ? change : value, json);
+          safeguard_field_write_member (change != NULL ? change : value, json);
       }
   SAFEGUARD_NODE_FOREACH (value, self->changes)
     if (!safeguard_node_is_nothing (value) && safeguard_node_get (self->old, value->key) == NULL)
-      write_member (value, json);
+      safeguard_field_write_member (value, json);
   safeguard_json_end_object (json);
 }
 

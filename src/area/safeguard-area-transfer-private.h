@@ -9,7 +9,6 @@
 #define SAFEGUARD_EVENT_IMPORTED "imported"
 #define SAFEGUARD_MAX_TRANSFERS 50
 
-gboolean safeguard_event_is_of_type (SafeguardEvent *event, const char *type);
 /* As safeguard_area_transfer(). @fields is a map, or NULL. */
 SafeguardAreaRecord *safeguard_area_transfer_node (SafeguardArea *self,
                                                    SafeguardAreaRecord *record,

@@ -16,12 +16,6 @@
 
 #define OVERLAYS "overlays"
 
-gboolean
-safeguard_event_is_of_type (SafeguardEvent *event, const char *type)
-{
-  return g_str_equal (safeguard_event_get_event_type (event), type);
-}
-
 SafeguardFields *
 safeguard_transfer_describe (void)
 {

@@ -31,18 +31,6 @@ get_text (SafeguardEvent *event, const char *field)
   return event != NULL ? safeguard_event_peek_particular (event, field) : NULL;
 }
 
-static SafeguardDayNumber
-get_day (SafeguardEvent *event)
-{
-  return event != NULL ? safeguard_event_peek_moment (event)->day : 0;
-}
-
-static gboolean
-has_type (SafeguardEvent *event, const char *type)
-{
-  return g_str_equal (safeguard_event_get_event_type (event), type);
-}
-
 /* --- events */
 
 static gboolean
@@ -98,12 +86,6 @@ safeguard_recommendations_add_types (const SafeguardKind *kind, GStrvBuilder *ou
   g_strv_builder_add (out, ANSWERED);
 }
 
-static SafeguardField *
-add_text (SafeguardFields *fields, const char *name, const char *title)
-{
-  return safeguard_fields_add (fields, name, title, SAFEGUARD_FIELD_TEXT);
-}
-
 /* @type is CHOICE if the caller will add the recommendations to choose from. */
 static SafeguardFields *
 describe_response (SafeguardFieldType type)
@@ -111,10 +93,12 @@ describe_response (SafeguardFieldType type)
   SafeguardFields *fields = safeguard_fields_for (ANSWERED, "A recommendation gets a response");
 
   safeguard_fields_add (fields, REFERENCE, "Which recommendation?", type)->is_required = TRUE;
-  add_text (fields, "response", "What is the response?")->is_required = TRUE;
-  add_text (fields, SAFEGUARD_FIELD_LINKED_ACTION, "Action in another record")->is_hidden = TRUE;
-  add_text (fields, "what", "What was agreed")->is_hidden = TRUE;
-  add_text (fields, "evidence", "Evidence")->is_hidden = TRUE;
+  safeguard_fields_add_text (fields, "response", "What is the response?")->is_required = TRUE;
+  safeguard_fields_add_text (fields, SAFEGUARD_FIELD_LINKED_ACTION, "Action in another record")
+      ->is_hidden
+      = TRUE;
+  safeguard_fields_add_text (fields, "what", "What was agreed")->is_hidden = TRUE;
+  safeguard_fields_add_text (fields, "evidence", "Evidence")->is_hidden = TRUE;
   safeguard_fields_add (fields, "completed-on", "Completed on", SAFEGUARD_FIELD_DATE)->is_hidden
       = TRUE;
   safeguard_fields_add (fields, "dropped-on", "Dropped on", SAFEGUARD_FIELD_DATE)->is_hidden = TRUE;
@@ -129,12 +113,12 @@ safeguard_recommendations_describe (const char *type)
     return describe_response (SAFEGUARD_FIELD_TEXT);
 
   SafeguardFields *fields = safeguard_fields_for (RECEIVED, "A report makes a recommendation");
-  SafeguardField *reference = add_text (fields, REFERENCE, "Reference");
+  SafeguardField *reference = safeguard_fields_add_text (fields, REFERENCE, "Reference");
 
   reference->description = g_strdup ("A short reference, such as R1. Do not use anyone's name.");
   reference->is_required = TRUE;
-  add_text (fields, "what", "What is recommended?")->is_required = TRUE;
-  add_text (fields, "source", "Which report is it from?");
+  safeguard_fields_add_text (fields, "what", "What is recommended?")->is_required = TRUE;
+  safeguard_fields_add_text (fields, "source", "Which report is it from?");
 
   return fields;
 }
@@ -143,7 +127,7 @@ void
 safeguard_recommendations_add_link (const SafeguardKind *kind, SafeguardFields *fields)
 {
   if (can_name_one (kind) && g_str_equal (fields->type, SAFEGUARD_PLAN_EVENT_AGREED))
-    add_text (fields, LINK, "Recommendation that it is for")->description
+    safeguard_fields_add_text (fields, LINK, "Recommendation that it is for")->description
         = g_strdup ("Its reference, such as R1. If it is in another record, start with that "
                     "record's id, as in X1/R1.");
 }
@@ -159,12 +143,12 @@ safeguard_recommendations_check (const SafeguardContext *context,
 
   gboolean is_known = safeguard_history_is_recommended (context->history, event, replaced);
 
-  if (is_known && has_type (event, RECEIVED))
+  if (is_known && safeguard_event_is_of_type (event, RECEIVED))
     return safeguard_field_error_with_remedy (
         error, SAFEGUARD_ERROR_DUPLICATE_ID, REFERENCE,
         "Use another reference, or correct the earlier event.",
         "another recommendation has this reference");
-  if (!is_known && has_type (event, ANSWERED))
+  if (!is_known && safeguard_event_is_of_type (event, ANSWERED))
     return safeguard_field_error_with_remedy (
         error, SAFEGUARD_ERROR_WRONG_VALUE, REFERENCE,
         "Check the reference, or record the recommendation first.",
@@ -196,7 +180,8 @@ free_recommendation (gpointer data)
 static gboolean
 is_own_event (SafeguardEvent *event)
 {
-  return has_type (event, RECEIVED) || has_type (event, ANSWERED);
+  return safeguard_event_is_of_type (event, RECEIVED)
+         || safeguard_event_is_of_type (event, ANSWERED);
 }
 
 static void
@@ -204,7 +189,7 @@ select_events (const GPtrArray *events, GPtrArray *out)
 {
   for (guint i = 0; events != NULL && i < events->len; i++)
     if (is_own_event (events->pdata[i])
-        || (has_type (events->pdata[i], SAFEGUARD_PLAN_EVENT_AGREED)
+        || (safeguard_event_is_of_type (events->pdata[i], SAFEGUARD_PLAN_EVENT_AGREED)
             && safeguard_event_names_action (events->pdata[i])
             && get_text (events->pdata[i], LINK) != NULL))
       g_ptr_array_add (out, events->pdata[i]);
@@ -213,7 +198,7 @@ select_events (const GPtrArray *events, GPtrArray *out)
 static void
 warn (SafeguardResult *result, SafeguardEvent *event, const char *problem)
 {
-  g_autofree char *date = safeguard_day_number_to_text (get_day (event));
+  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_get_day_number (event));
 
   safeguard_result_take_warning (
       result, g_strdup_printf ("An entry on %s %s. Check its reference.", date, problem));
@@ -262,7 +247,7 @@ add_linked_action (SafeguardResult *result, SafeguardEvent *response, Recommenda
          .what = g_strdup (get_text (response, "what")),
          .evidence = completed != 0 ? g_strdup (get_text (response, "evidence")) : NULL,
          .status = completed != 0 ? SAFEGUARD_PLAN_COMPLETED : SAFEGUARD_PLAN_OPEN,
-         .agreed = get_day (response),
+         .agreed = safeguard_event_get_day_number (response),
          .completed = completed};
 
   g_array_append_val (one->elsewhere, action);
@@ -271,7 +256,7 @@ add_linked_action (SafeguardResult *result, SafeguardEvent *response, Recommenda
 static void
 follow_up (SafeguardResult *result, SafeguardEvent *event, GHashTable *index)
 {
-  gboolean is_response = has_type (event, ANSWERED);
+  gboolean is_response = safeguard_event_is_of_type (event, ANSWERED);
   const char *reference = get_text (event, is_response ? REFERENCE : LINK);
   Recommendation *one = reference != NULL ? g_hash_table_lookup (index, reference) : NULL;
 
@@ -320,10 +305,10 @@ safeguard_recommendations_read (SafeguardResult *result)
   for (guint i = 0; i < own->len; i++)
     g_ptr_array_add (context->action_events, g_object_ref (own->pdata[i]));
   for (guint i = 0; i < events->len; i++)
-    if (has_type (events->pdata[order[i]], RECEIVED))
+    if (safeguard_event_is_of_type (events->pdata[order[i]], RECEIVED))
       receive (result, events->pdata[order[i]], index, all);
   for (guint i = 0; i < events->len; i++)
-    if (!has_type (events->pdata[order[i]], RECEIVED))
+    if (!safeguard_event_is_of_type (events->pdata[order[i]], RECEIVED))
       follow_up (result, events->pdata[order[i]], index);
 }
 
@@ -468,7 +453,7 @@ safeguard_recommendations_propose (SafeguardPlan *plan)
       SafeguardEvent *answer = find_answer (plan->result, one);
       SafeguardDayNumber day = answer == NULL && one->elsewhere->len > 0
                                    ? g_array_index (one->elsewhere, SafeguardPlanAction, 0).agreed
-                                   : get_day (answer);
+                                   : safeguard_event_get_day_number (answer);
       const char *reference = get_text (one->received, REFERENCE);
       /* A task goes on agendas, so it leaves out words that may be about a child. */
       g_autofree char *line = safeguard_actions_make_line (reference);
@@ -537,7 +522,7 @@ static void
 put_row (SafeguardListing *table, const Recommendation *one, const SafeguardPlanAction *action)
 {
   const char *status = one->answered != NULL ? "Answered" : "No action or response";
-  SafeguardDayNumber finished = get_day (one->answered);
+  SafeguardDayNumber finished = safeguard_event_get_day_number (one->answered);
 
   if (action != NULL)
     {
@@ -552,7 +537,7 @@ put_row (SafeguardListing *table, const Recommendation *one, const SafeguardPlan
   safeguard_listing_put_text (table, status);
   safeguard_listing_put_text (table, action != NULL ? action->what : NULL);
   safeguard_listing_put_text (table, action != NULL ? action->evidence : NULL);
-  safeguard_listing_put_day (table, get_day (one->received));
+  safeguard_listing_put_day (table, safeguard_event_get_day_number (one->received));
   safeguard_listing_put_day (table, finished);
 }
 

@@ -8,13 +8,6 @@
 #include "safeguard-note-checksum-private.h"
 #include "safeguard-pack-fields-private.h"
 
-static void
-write_member (const SafeguardNode *value, SafeguardJson *json)
-{
-  safeguard_json_set_name (json, value->key);
-  safeguard_field_write_value (value, json);
-}
-
 /* A note's reading and suggestions quote its text in `words`. */
 static void
 write_without_quotes (const SafeguardNode *map, SafeguardJson *json)
@@ -24,7 +17,7 @@ write_without_quotes (const SafeguardNode *map, SafeguardJson *json)
     if (g_str_equal (value->key, "words"))
       safeguard_json_add_text (json, value->key, SAFEGUARD_ERASED_TEXT);
     else
-      write_member (value, json);
+      safeguard_field_write_member (value, json);
   safeguard_json_end_object (json);
 }
 
@@ -124,6 +117,6 @@ safeguard_replaced_version_write_review (SafeguardEvent *review,
         && value->kind == SAFEGUARD_NODE_SCALAR && !g_str_equal (checksum, value->text))
       safeguard_json_add_text (json, value->key, SAFEGUARD_ERASED_TEXT);
     else
-      write_member (value, json);
+      safeguard_field_write_member (value, json);
   safeguard_json_end_object (json);
 }

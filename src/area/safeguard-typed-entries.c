@@ -52,18 +52,12 @@ safeguard_fields_add_typed (SafeguardFields *fields, const SafeguardTypedEvent *
 
 /* --- stored values, which may be older than their field */
 
-static const SafeguardNode *
-peek_value (SafeguardEvent *event, const char *field)
-{
-  return safeguard_node_get (safeguard_event_peek_payload (event, NULL), field);
-}
-
 gboolean
 safeguard_event_has_choice (SafeguardEvent *event,
                             const SafeguardTypedField *field,
                             const char *choice)
 {
-  const SafeguardNode *value = peek_value (event, field->id);
+  const SafeguardNode *value = safeguard_event_peek_field (event, field->id);
 
   if (value == NULL || value->kind == SAFEGUARD_NODE_SCALAR)
     return value != NULL && g_str_equal (value->text, choice);
@@ -185,7 +179,8 @@ safeguard_typed_entries_make_table (const SafeguardTypedEvent *type,
     {
       safeguard_listing_put_day (table, safeguard_event_peek_moment (events->pdata[row])->day);
       for (guint i = 0; i < type->n_fields; i++)
-        put_value (table, &type->fields[i], peek_value (events->pdata[row], type->fields[i].id));
+        put_value (table, &type->fields[i],
+                   safeguard_event_peek_field (events->pdata[row], type->fields[i].id));
     }
 
   return table;
@@ -199,7 +194,7 @@ add_row (SafeguardResult *result, const SafeguardTypedEntries *self, SafeguardEv
     {
       const SafeguardTypedField *field = &self->type->fields[i];
 
-      if (put_value (self->table, field, peek_value (event, field->id)))
+      if (put_value (self->table, field, safeguard_event_peek_field (event, field->id)))
         continue;
 
       g_autofree char *date = safeguard_moment_to_text (safeguard_event_peek_moment (event));

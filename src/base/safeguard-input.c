@@ -8,6 +8,7 @@
 #include "safeguard-error-private.h"
 #include "safeguard-file-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-list-private.h"
 
 /**
  * SafeguardInput:
@@ -280,17 +281,10 @@ safeguard_input_open (SafeguardInput *self, GError **error)
 
 /* --- lists of inputs */
 
-static void
-unref_unless_null (gpointer input)
-{
-  if (input != NULL)
-    g_object_unref (input);
-}
-
 GPtrArray *
 safeguard_inputs_new (void)
 {
-  return g_ptr_array_new_with_free_func (unref_unless_null);
+  return g_ptr_array_new_with_free_func (safeguard_unref_unless_null);
 }
 
 GPtrArray *

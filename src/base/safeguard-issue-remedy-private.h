@@ -22,3 +22,17 @@ void safeguard_issue_set_names_field (SafeguardIssue *self);
  * is NULL unless it was set, which must be before the issue is shared. */
 void safeguard_issue_set_brief (SafeguardIssue *self, const char *brief);
 const char *safeguard_issue_peek_brief (SafeguardIssue *self);
+
+/* Sets @error, with a remedy and no position. Returns FALSE. */
+static inline gboolean
+safeguard_error_set_advised (GError **error,
+                             SafeguardError code,
+                             const char *message,
+                             const char *remedy)
+{
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (code, NULL, message, remedy);
+
+  safeguard_error_set_issue (error, issue);
+
+  return FALSE;
+}

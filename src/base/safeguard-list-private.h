@@ -14,5 +14,14 @@ gpointer safeguard_list_peek (GListModel *list, guint position);
 GPtrArray *safeguard_list_peek_all (GListModel *list);
 /* g_object_ref() as a GCopyFunc. */
 gpointer safeguard_list_copy_object (gconstpointer object, gpointer data);
+
+/* g_object_unref() for an array or a table that may hold NULL. */
+static inline void
+safeguard_unref_unless_null (gpointer object)
+{
+  if (object != NULL)
+    g_object_unref (object);
+}
+
 /* Adds a text, which is borrowed, unless @texts have it. */
 void safeguard_texts_add_once (GPtrArray *texts, const char *text);

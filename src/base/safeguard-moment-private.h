@@ -3,6 +3,8 @@
 
 #include "safeguard-error-private.h"
 
+#include <string.h>
+
 /* A day number is a GDate Julian day: 1 is 1 January of the year 1. 0 is no day. */
 typedef guint32 SafeguardDayNumber;
 
@@ -35,6 +37,16 @@ gboolean safeguard_day_number_parse (const char *text,
 char *safeguard_day_number_to_iso (SafeguardDayNumber number);
 /* "Mon 7 Oct 2019" */
 char *safeguard_day_number_to_text (SafeguardDayNumber number);
+
+/* "7 Oct 2019" */
+static inline char *
+safeguard_day_number_to_short_text (SafeguardDayNumber number)
+{
+  g_autofree char *text = safeguard_day_number_to_text (number);
+
+  return g_strdup (strchr (text, ' ') + 1);
+}
+
 GDate *safeguard_day_number_to_date (SafeguardDayNumber number);
 /* 0 for an invalid date */
 SafeguardDayNumber safeguard_day_number_from_date (const GDate *date);

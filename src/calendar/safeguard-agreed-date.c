@@ -3,13 +3,7 @@
 #include "safeguard-agreed-date-private.h"
 
 #include "safeguard-clock-private.h"
-
-static void
-replace_text (char **place, const char *text)
-{
-  g_free (*place);
-  *place = g_strdup (text);
-}
+#include "safeguard-text-private.h"
 
 static void
 replace_texts (char ***place, const char *const *texts)
@@ -25,9 +19,9 @@ make_rule (const SafeguardAgreedDate *self)
   g_autoptr (SafeguardTimescaleRule) blank = safeguard_timescale_rule_blank ();
   SafeguardTimescaleRule *rule = safeguard_timescale_rule_dup (blank);
 
-  replace_text (&rule->id, self->id);
-  replace_text (&rule->starts_text, self->starts);
-  replace_text (&rule->name, self->name);
+  safeguard_text_replace (&rule->id, self->id);
+  safeguard_text_replace (&rule->starts_text, self->starts);
+  safeguard_text_replace (&rule->name, self->name);
   rule->kind = SAFEGUARD_TIMESCALE_KIND_DUTY;
   if (self->due != 0)
     rule->stated = rule->limit = (SafeguardLimit){SAFEGUARD_UNIT_DAY, self->due};

@@ -153,3 +153,13 @@ gboolean safeguard_clock_is_open_suggestion (const SafeguardClock *self);
 void safeguard_clock_judge (SafeguardClock *self);
 /* Writes an entry of a result's due dates. */
 void safeguard_clock_write_due (gpointer clock, SafeguardJson *builder);
+
+/* Sorts an array of clocks by their due dates. */
+static inline int
+safeguard_clock_compare_due (gconstpointer a, gconstpointer b)
+{
+  SafeguardDayNumber one = (*(SafeguardClock *const *)a)->dates.due.day;
+  SafeguardDayNumber other = (*(SafeguardClock *const *)b)->dates.due.day;
+
+  return one < other ? -1 : one > other;
+}

@@ -44,7 +44,8 @@ add_letter (SafeguardComposer *self, const SafeguardAuditRequest *request)
   safeguard_composer_add_field (
       self, "from", safeguard_composer_fill (self, "sender", "area", partnership, NULL));
   safeguard_composer_add_field (
-      self, "date", safeguard_composer_date (self, safeguard_audit_get_day (request->asked)));
+      self, "date",
+      safeguard_composer_date (self, safeguard_event_get_day_number (request->asked)));
   safeguard_composer_add_field (self, "reference", self->context->id);
   safeguard_composer_add_paragraph (self, "greeting");
   safeguard_composer_add_paragraph (self, "purpose");

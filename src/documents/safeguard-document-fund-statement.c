@@ -9,12 +9,6 @@
 
 #define MAX_EXCEPTIONS 40
 
-static void
-put_pence (SafeguardListing *table, gboolean is_known, gint64 pence)
-{
-  safeguard_listing_put_number (table, is_known, (double)pence);
-}
-
 void
 safeguard_composer_reword_table (SafeguardComposer *self,
                                  SafeguardListing *table,
@@ -76,7 +70,7 @@ add_amount (SafeguardComposer *self,
             gint64 pence)
 {
   safeguard_listing_put_text (table, safeguard_composer_text (self, id));
-  put_pence (table, is_known, pence);
+  safeguard_listing_put_pence (table, is_known, pence);
 }
 
 static SafeguardListing *
@@ -331,10 +325,10 @@ add_next_year (SafeguardComposer *self, const SafeguardOutlook *outlook)
   if (safeguard_listing_get_n_rows (table) > 0)
     {
       safeguard_listing_put_text (table, safeguard_composer_text (self, "total"));
-      put_pence (table, compares, proposal->total_before);
-      put_pence (table, TRUE, proposal->total);
+      safeguard_listing_put_pence (table, compares, proposal->total_before);
+      safeguard_listing_put_pence (table, TRUE, proposal->total);
       safeguard_listing_put_number (table, proposal->total > 0, 100);
-      put_pence (table, compares, change);
+      safeguard_listing_put_pence (table, compares, change);
       safeguard_listing_put_number (table, compares, (double)percent / 100);
     }
   safeguard_paper_take_table_with_total (self->paper, table);

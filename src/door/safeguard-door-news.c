@@ -133,7 +133,8 @@ choose_sides (Compared *self, SafeguardCatalogue *now, GError **error)
 static char *
 say_version (const char *version)
 {
-  return day_of (version) != 0 ? safeguard_news_say_day (day_of (version)) : g_strdup (version);
+  return day_of (version) != 0 ? safeguard_day_number_to_short_text (day_of (version))
+                               : g_strdup (version);
 }
 
 /* What is compared, or that nothing differs. */

@@ -21,12 +21,6 @@ has_promised (const GArray *accounts, int contributor, gint until)
   return FALSE;
 }
 
-static void
-put_pence (SafeguardListing *table, gboolean is_known, gint64 pence)
-{
-  safeguard_listing_put_number (table, is_known, (double)pence);
-}
-
 /* Includes the names that only match it loosely, so that someone can check them. (transfer full) */
 static char *
 name_account (const SafeguardBook *book, int contributor)
@@ -81,15 +75,16 @@ add_account (SafeguardListing *table, const SafeguardBook *book, int contributor
       safeguard_listing_put_text (table, who->id);
       safeguard_listing_put_text (table, name);
       safeguard_listing_put_text (table, year);
-      put_pence (table, is_promised, row->pledged);
-      put_pence (table, is_promised && safeguard_book_get_instalment (book, row, 0)->day != 0,
-                 row->fallen_due);
-      put_pence (table, TRUE, paid);
-      put_pence (table, TRUE, row->given_up);
-      put_pence (table, unpromised != 0, unpromised);
-      put_pence (table, TRUE, row->unpaid);
-      put_pence (table, TRUE, row->overdue);
-      put_pence (table, TRUE, balance);
+      safeguard_listing_put_pence (table, is_promised, row->pledged);
+      safeguard_listing_put_pence (
+          table, is_promised && safeguard_book_get_instalment (book, row, 0)->day != 0,
+          row->fallen_due);
+      safeguard_listing_put_pence (table, TRUE, paid);
+      safeguard_listing_put_pence (table, TRUE, row->given_up);
+      safeguard_listing_put_pence (table, unpromised != 0, unpromised);
+      safeguard_listing_put_pence (table, TRUE, row->unpaid);
+      safeguard_listing_put_pence (table, TRUE, row->overdue);
+      safeguard_listing_put_pence (table, TRUE, balance);
     }
 
   return has_unpromised;

@@ -5,12 +5,6 @@
 #define RECENT_YEARS 3
 
 static void
-put_pence (SafeguardListing *table, gboolean is_known, gint64 pence)
-{
-  safeguard_listing_put_number (table, is_known, (double)pence);
-}
-
-static void
 put_percent (SafeguardListing *table, gboolean is_known, gint64 hundredths)
 {
   safeguard_listing_put_number (table, is_known, (double)hundredths / 100);
@@ -23,7 +17,7 @@ put_change (SafeguardListing *table, gboolean is_known, gint64 change, gint64 be
   gint64 hundredths = 0;
   gboolean has_percent = is_known && safeguard_change_to_percent (change, before, &hundredths);
 
-  put_pence (table, is_known, change);
+  safeguard_listing_put_pence (table, is_known, change);
   put_percent (table, has_percent, hundredths);
 }
 
@@ -88,9 +82,9 @@ list_forecast (const SafeguardOutlook *self)
       safeguard_listing_put_text (table, line->id);
       safeguard_listing_put_text (table, line->is_income ? "In" : "Out");
       safeguard_listing_put_text (table, line->name);
-      put_pence (table, line->budget >= 0, line->budget);
-      put_pence (table, line->so_far != 0 || line->has_zero, line->so_far);
-      put_pence (table, TRUE, line->forecast);
+      safeguard_listing_put_pence (table, line->budget >= 0, line->budget);
+      safeguard_listing_put_pence (table, line->so_far != 0 || line->has_zero, line->so_far);
+      safeguard_listing_put_pence (table, TRUE, line->forecast);
       safeguard_listing_put_text (table, safeguard_forecast_method_get_name (line->method));
     }
 
@@ -158,12 +152,12 @@ list_contributions (const SafeguardOutlook *self)
             continue;
           put_year (table, year);
           put_partner (table, self, i);
-          put_pence (table, TRUE, all[i].amount);
+          safeguard_listing_put_pence (table, TRUE, all[i].amount);
           put_percent (table, TRUE, shares[i]);
           put_change (table, safeguard_contribution_is_recorded (&before[i]),
                       all[i].amount - before[i].amount, before[i].amount);
-          put_pence (table, all[i].promised > 0, all[i].promised);
-          put_pence (table, TRUE, all[i].paid);
+          safeguard_listing_put_pence (table, all[i].promised > 0, all[i].promised);
+          safeguard_listing_put_pence (table, TRUE, all[i].paid);
         }
       g_free (before);
       before = all;
@@ -219,7 +213,7 @@ list_recent (const SafeguardOutlook *self)
         {
           gboolean is_known = safeguard_contribution_is_recorded (&years[i][who]);
 
-          put_pence (table, is_known, years[i][who].amount);
+          safeguard_listing_put_pence (table, is_known, years[i][who].amount);
           put_percent (table, is_known, shares[i][who]);
         }
     }
@@ -257,8 +251,8 @@ safeguard_outlook_list_shares (const SafeguardOutlook *self)
       if (proposal->before[i] == 0 && proposal->after[i] == 0)
         continue;
       put_partner (table, self, i);
-      put_pence (table, proposal->before[i] > 0, proposal->before[i]);
-      put_pence (table, TRUE, proposal->after[i]);
+      safeguard_listing_put_pence (table, proposal->before[i] > 0, proposal->before[i]);
+      safeguard_listing_put_pence (table, TRUE, proposal->after[i]);
       put_percent (table, TRUE, shares[i]);
       put_change (table, proposal->total_before > 0, proposal->after[i] - proposal->before[i],
                   proposal->before[i]);
@@ -295,8 +289,8 @@ list_cuts (const SafeguardOutlook *self)
       put_year (table, cut->year);
       put_partner (table, self, cut->contributor);
       safeguard_listing_put_text (table, bases[cut->basis]);
-      put_pence (table, is_known, cut->was);
-      put_pence (table, TRUE, cut->now);
+      safeguard_listing_put_pence (table, is_known, cut->was);
+      safeguard_listing_put_pence (table, TRUE, cut->now);
       put_change (table, is_known, cut->was - cut->now, cut->was);
       safeguard_listing_put_day (table, cut->notified);
       safeguard_listing_put_day (table, cut->notice_due);
@@ -328,9 +322,9 @@ list_reviews (const SafeguardOutlook *self)
         continue;
       safeguard_listing_put_text (table, review->reference);
       safeguard_listing_put_day (table, review->started);
-      put_pence (table, review->estimate >= 0, review->estimate);
-      put_pence (table, TRUE, review->spent);
-      put_pence (table, rest >= 0, rest);
+      safeguard_listing_put_pence (table, review->estimate >= 0, review->estimate);
+      safeguard_listing_put_pence (table, TRUE, review->spent);
+      safeguard_listing_put_pence (table, rest >= 0, rest);
     }
 
   return table;

@@ -2,6 +2,8 @@
 /* Indexes a fund's budget events, monthly spending and review costs, for its forecasts. */
 #include "safeguard-plans-private.h"
 
+#include "safeguard-issue-remedy-private.h"
+
 #include <string.h>
 
 /* One more than the ledger has, because an event can be about the next year. */
@@ -217,37 +219,31 @@ safeguard_plans_add_review_cost (SafeguardPlans *self, const char *reference, gi
 
 /* --- events */
 
-static gboolean
-reject (GError **error, SafeguardError code, const char *message, const char *remedy)
-{
-  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (code, NULL, message, remedy);
-
-  safeguard_error_set_issue (error, issue);
-
-  return FALSE;
-}
-
 gboolean
 safeguard_plans_check (const SafeguardPlans *self, const SafeguardFundAct *act, GError **error)
 {
   if (act->pence > SAFEGUARD_PLAN_MAX_PENCE)
-    return reject (error, SAFEGUARD_ERROR_OUT_OF_RANGE, "the amount is more than £100 billion",
-                   "Check the amount, which is in pence.");
+    return safeguard_error_set_advised (error, SAFEGUARD_ERROR_OUT_OF_RANGE,
+                                        "the amount is more than £100 billion",
+                                        "Check the amount, which is in pence.");
   if (act->type == SAFEGUARD_FUND_BUDGET_PROPOSED && act->pence < 0 && !act->has_uplift)
-    return reject (error, SAFEGUARD_ERROR_MISSING_KEY, "the proposal has no total and no uplift",
-                   "Give the new total in \"pence\", or the uplift in \"basis-points\".");
+    return safeguard_error_set_advised (
+        error, SAFEGUARD_ERROR_MISSING_KEY, "the proposal has no total and no uplift",
+        "Give the new total in \"pence\", or the uplift in \"basis-points\".");
   if (act->type == SAFEGUARD_FUND_BUDGET_PROPOSED && act->pence >= 0 && act->has_uplift)
-    return reject (error, SAFEGUARD_ERROR_WRONG_VALUE, "the proposal has a total and an uplift",
-                   "Give either \"pence\" or \"basis-points\".");
+    return safeguard_error_set_advised (error, SAFEGUARD_ERROR_WRONG_VALUE,
+                                        "the proposal has a total and an uplift",
+                                        "Give either \"pence\" or \"basis-points\".");
   if (act->type != SAFEGUARD_FUND_REVIEW_ENDED)
     return TRUE;
 
   const SafeguardFundReview *review = find_review (self, act->review);
 
   return (review != NULL && review->started != 0 && review->started <= act->moment.day)
-         || reject (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY,
-                    "no review with that reference had started by this date",
-                    "Check the reference and the date, or add a 'review-started' event first.");
+         || safeguard_error_set_advised (
+             error, SAFEGUARD_ERROR_UNKNOWN_ENTRY,
+             "no review with that reference had started by this date",
+             "Check the reference and the date, or add a 'review-started' event first.");
 }
 
 void

@@ -49,7 +49,8 @@ add_to_group (Group *group, const SafeguardAuditRequest *request)
                     : request->received == NULL               ? group->lapsed
                                                               : group->received,
                     request->agency);
-  if (safeguard_audit_get_day (request->received) > safeguard_audit_get_day (group->last_received))
+  if (safeguard_event_get_day_number (request->received)
+      > safeguard_event_get_day_number (group->last_received))
     group->last_received = request->received;
 }
 

@@ -127,8 +127,6 @@ gboolean safeguard_audit_agency_needs_moderation (const SafeguardAuditAgency *se
 char *safeguard_audit_name_agencies (const GPtrArray *requests);
 /* Whether only the sign-off remains. */
 gboolean safeguard_audit_is_ready (const SafeguardAudit *self);
-/* The date of @event, or 0 if it is NULL. */
-SafeguardDayNumber safeguard_audit_get_day (SafeguardEvent *event);
 
 /* Adds the SafeguardListings to @out. */
 void safeguard_audit_add_tables (const SafeguardAudit *self, GPtrArray *out);

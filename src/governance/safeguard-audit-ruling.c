@@ -129,7 +129,8 @@ write_result (SafeguardRuling *ruling, SafeguardJson *json)
   safeguard_json_add_text (json, "id", self->id);
   safeguard_json_add_text (json, "under", scheme->under);
   safeguard_json_add_text (json, "name", safeguard_event_peek_particular (scheme->opened, "name"));
-  safeguard_json_add_day (json, "signed_off", safeguard_audit_get_day (self->audit->signed_off));
+  safeguard_json_add_day (json, "signed_off",
+                          safeguard_event_get_day_number (self->audit->signed_off));
   write_counts (self->audit, json);
   safeguard_json_end_object (json);
 }

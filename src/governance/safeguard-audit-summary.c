@@ -135,7 +135,8 @@ set_headline (const SafeguardAudit *self, const GPtrArray *open, SafeguardSummar
       return;
     }
 
-  g_autofree char *date = safeguard_day_number_to_text (safeguard_audit_get_day (self->signed_off));
+  g_autofree char *date
+      = safeguard_day_number_to_text (safeguard_event_get_day_number (self->signed_off));
 
   parts->headline = g_strdup_printf ("The audit was signed off on %s. %s", date, returns);
   if (open->len > 0)

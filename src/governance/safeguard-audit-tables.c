@@ -17,9 +17,9 @@ static void
 put_request (SafeguardListing *table, const SafeguardAuditRequest *request)
 {
   safeguard_listing_put_text (table, state_names[request->state]);
-  safeguard_listing_put_day (table, safeguard_audit_get_day (request->asked));
+  safeguard_listing_put_day (table, safeguard_event_get_day_number (request->asked));
   safeguard_listing_put_day (table, request->due);
-  safeguard_listing_put_day (table, safeguard_audit_get_day (request->received));
+  safeguard_listing_put_day (table, safeguard_event_get_day_number (request->received));
 }
 
 static void
@@ -78,7 +78,7 @@ make_returns (const SafeguardAudit *self)
       safeguard_listing_put_count (table, agency->n_reminders);
       safeguard_listing_put_day (table, agency->reminded);
       safeguard_listing_put_day (
-          table, agency->is_moderated ? safeguard_audit_get_day (agency->moderation) : 0);
+          table, agency->is_moderated ? safeguard_event_get_day_number (agency->moderation) : 0);
       safeguard_listing_put_count (table, is_graded ? (gint64)agency->n_met : -1);
       safeguard_listing_put_count (table, is_graded ? (gint64)agency->n_not_met : -1);
       put_reason (table, agency->request.received == NULL ? agency->request.excused : NULL);

@@ -74,12 +74,6 @@ safeguard_audit_event_list_agencies (SafeguardEvent *event)
   return names;
 }
 
-SafeguardDayNumber
-safeguard_audit_get_day (SafeguardEvent *event)
-{
-  return event != NULL ? safeguard_event_peek_moment (event)->day : 0;
-}
-
 /* --- errors */
 
 gboolean
@@ -347,7 +341,7 @@ apply (Reader *self, SafeguardAuditAgency *agency, SafeguardEvent *event, Safegu
       break;
     case SAFEGUARD_AUDIT_REMINDER_SENT:
       agency->n_reminders++;
-      agency->reminded = safeguard_audit_get_day (event);
+      agency->reminded = safeguard_event_get_day_number (event);
       break;
     case SAFEGUARD_AUDIT_EXCUSED:
       excuse (agency, event);
@@ -467,7 +461,7 @@ settle_requests (const Reader *self, GPtrArray *requests, SafeguardDayNumber tod
   for (guint i = 0; i < requests->len; i++)
     {
       SafeguardAuditRequest *request = requests->pdata[i];
-      SafeguardDayNumber received = safeguard_audit_get_day (request->received);
+      SafeguardDayNumber received = safeguard_event_get_day_number (request->received);
       gboolean is_late = request->due != 0 && (received != 0 ? received : today) > request->due;
 
       if (received != 0)

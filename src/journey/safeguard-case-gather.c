@@ -5,18 +5,12 @@
 #include "safeguard-case-overlaps-private.h"
 #include "safeguard-case-returns-private.h"
 
-static SafeguardCaseRow *
-row_at (GArray *rows, guint i)
-{
-  return &g_array_index (rows, SafeguardCaseRow, i);
-}
-
 /* The rows are usually in order already. */
 static void
 sort (GArray *rows, GCompareFunc compare)
 {
   for (guint i = 1; i < rows->len; i++)
-    if (compare (row_at (rows, i - 1), row_at (rows, i)) > 0)
+    if (compare (safeguard_case_row_at (rows, i - 1), safeguard_case_row_at (rows, i)) > 0)
       {
         g_array_sort (rows, compare);
         return;
@@ -32,12 +26,12 @@ leave_out_later (GArray *rows, SafeguardDayNumber until)
 
   for (guint i = 0; i < rows->len; i++)
     {
-      SafeguardCaseRow row = *row_at (rows, i);
+      SafeguardCaseRow row = *safeguard_case_row_at (rows, i);
 
       if (row.to > until)
         row.to = 0;
       if (row.from != 0 ? row.from <= until : row.kind == SAFEGUARD_CASE_ASSESSMENT && row.to != 0)
-        *row_at (rows, n++) = row;
+        *safeguard_case_row_at (rows, n++) = row;
     }
   g_array_set_size (rows, n);
 }
@@ -64,7 +58,9 @@ static gboolean
 begins_care (GArray *rows, int open, const SafeguardCaseRow *episode)
 {
   return open < 0 || (episode->says & SAFEGUARD_CASE_BEGINS_CARE) != 0
-         || ((row_at (rows, (guint)open)->says ^ episode->says) & SAFEGUARD_CASE_SHORT_BREAKS) != 0;
+         || ((safeguard_case_row_at (rows, (guint)open)->says ^ episode->says)
+             & SAFEGUARD_CASE_SHORT_BREAKS)
+                != 0;
 }
 
 /* The rows must be sorted by date. */
@@ -75,7 +71,7 @@ join_episodes (GArray *rows)
 
   for (guint i = 0, n = rows->len; i < n; i++)
     {
-      SafeguardCaseRow episode = *row_at (rows, i);
+      SafeguardCaseRow episode = *safeguard_case_row_at (rows, i);
 
       if (episode.kind != SAFEGUARD_CASE_CARE_EPISODE)
         continue;
@@ -84,7 +80,7 @@ join_episodes (GArray *rows)
           gboolean is_start = open >= 0 || (episode.says & SAFEGUARD_CASE_BEGINS_CARE) != 0;
 
           if (open >= 0)
-            row_at (rows, (guint)open)->to = episode.from;
+            safeguard_case_row_at (rows, (guint)open)->to = episode.from;
           /* If the file starts partway through care, the start date is unknown. */
           append (rows, &episode, SAFEGUARD_CASE_CARE, is_start ? 0 : SAFEGUARD_CASE_LATEST);
           open = (int)rows->len - 1;
@@ -93,7 +89,7 @@ join_episodes (GArray *rows)
         append (rows, &episode, SAFEGUARD_CASE_PLACEMENT, 0);
       if ((episode.says & SAFEGUARD_CASE_ENDS_CARE) != 0)
         {
-          row_at (rows, (guint)open)->to = episode.to;
+          safeguard_case_row_at (rows, (guint)open)->to = episode.to;
           open = -1;
         }
     }
@@ -125,14 +121,14 @@ merge_duplicates (GArray *rows)
 
   for (guint i = 0; i < rows->len; i++)
     {
-      SafeguardCaseRow row = *row_at (rows, i);
-      SafeguardCaseRow *before = n > 0 ? row_at (rows, n - 1) : NULL;
+      SafeguardCaseRow row = *safeguard_case_row_at (rows, i);
+      SafeguardCaseRow *before = n > 0 ? safeguard_case_row_at (rows, n - 1) : NULL;
 
       if (before != NULL && row.episode == 0 && before->kind == row.kind
           && before->from == row.from)
         safeguard_case_row_merge (before, &row);
       else
-        *row_at (rows, n++) = row;
+        *safeguard_case_row_at (rows, n++) = row;
     }
   g_array_set_size (rows, n);
 }
@@ -145,11 +141,12 @@ number_referrals (GArray *rows)
   guint16 last = 0;
 
   for (guint i = 0; i < rows->len; i++)
-    if (row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL)
-      last = MAX (last, row_at (rows, i)->episode);
+    if (safeguard_case_row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL)
+      last = MAX (last, safeguard_case_row_at (rows, i)->episode);
   for (guint i = 0; i < rows->len; i++)
-    if (row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL && row_at (rows, i)->episode == 0)
-      row_at (rows, i)->episode = ++last;
+    if (safeguard_case_row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL
+        && safeguard_case_row_at (rows, i)->episode == 0)
+      safeguard_case_row_at (rows, i)->episode = ++last;
 }
 
 /* A referral with no further action closes on the day that it is made. */
@@ -169,12 +166,14 @@ find_referral (GArray *rows, SafeguardDayNumber day)
   guint16 episode = 0;
   SafeguardDayNumber latest = 0;
 
-  for (guint i = 0; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
-    if (row_at (rows, i)->from <= day && row_at (rows, i)->from >= latest
-        && !closed_before (row_at (rows, i), day))
+  for (guint i = 0;
+       i < rows->len && safeguard_case_row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
+    if (safeguard_case_row_at (rows, i)->from <= day
+        && safeguard_case_row_at (rows, i)->from >= latest
+        && !closed_before (safeguard_case_row_at (rows, i), day))
       {
-        latest = row_at (rows, i)->from;
-        episode = row_at (rows, i)->episode;
+        latest = safeguard_case_row_at (rows, i)->from;
+        episode = safeguard_case_row_at (rows, i)->episode;
       }
 
   return episode;
@@ -193,14 +192,15 @@ follows_referral (SafeguardCaseKind kind)
 static void
 close_without_action (GArray *rows)
 {
-  for (guint i = 0; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
+  for (guint i = 0;
+       i < rows->len && safeguard_case_row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
     {
-      SafeguardCaseRow *referral = row_at (rows, i);
+      SafeguardCaseRow *referral = safeguard_case_row_at (rows, i);
       gboolean closes = referral->to == 0 && closed_before (referral, referral->from + 1);
 
       for (guint j = i + 1; closes && j < rows->len; j++)
-        closes = !follows_referral (row_at (rows, j)->kind)
-                 || row_at (rows, j)->episode != referral->episode;
+        closes = !follows_referral (safeguard_case_row_at (rows, j)->kind)
+                 || safeguard_case_row_at (rows, j)->episode != referral->episode;
       if (closes)
         referral->to = referral->from;
     }
@@ -236,7 +236,7 @@ safeguard_case_gather (GArray *rows, SafeguardDayNumber until)
   number_referrals (rows);
   for (guint i = 0; i < rows->len; i++)
     {
-      SafeguardCaseRow *row = row_at (rows, i);
+      SafeguardCaseRow *row = safeguard_case_row_at (rows, i);
 
       if (row->episode == 0 && follows_referral (row->kind))
         row->episode = find_referral (rows, row->from);

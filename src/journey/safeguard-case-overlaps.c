@@ -8,12 +8,6 @@
 /* The longest time from an assessment to the plan that it leads to. */
 #define DAYS_TO_A_PLAN 183
 
-static SafeguardCaseRow *
-row_at (GArray *rows, guint i)
-{
-  return &g_array_index (rows, SafeguardCaseRow, i);
-}
-
 /* Marks a row for removal. */
 #define GONE G_MAXUINT8
 
@@ -23,8 +17,8 @@ remove_marked (GArray *rows)
   guint n = 0;
 
   for (guint i = 0; i < rows->len; i++)
-    if (row_at (rows, i)->kind != GONE)
-      *row_at (rows, n++) = *row_at (rows, i);
+    if (safeguard_case_row_at (rows, i)->kind != GONE)
+      *safeguard_case_row_at (rows, n++) = *safeguard_case_row_at (rows, i);
   g_array_set_size (rows, n);
 }
 
@@ -44,7 +38,7 @@ find_start (GArray *rows, const SafeguardCaseRow *done, SafeguardCaseKind kind)
 
   for (guint i = 0; i < rows->len; i++)
     {
-      SafeguardCaseRow *row = row_at (rows, i);
+      SafeguardCaseRow *row = safeguard_case_row_at (rows, i);
 
       if (row->kind == kind && row->from != 0 && row->from <= done->to && is_under (row, done)
           && (row->to == 0 || row->to >= done->to) && (found == NULL || row->from >= found->from))
@@ -61,7 +55,7 @@ safeguard_case_find_starts (GArray *rows)
 
   for (guint i = 0; i < rows->len; i++)
     {
-      SafeguardCaseRow *row = row_at (rows, i);
+      SafeguardCaseRow *row = safeguard_case_row_at (rows, i);
       SafeguardCaseRow *begun;
 
       if (row->from != 0)
@@ -96,15 +90,17 @@ is_copy (const SafeguardCaseRow *referral, const SafeguardCaseRow *other)
 void
 safeguard_case_find_copies (GArray *rows)
 {
-  for (guint i = 1; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
+  for (guint i = 1;
+       i < rows->len && safeguard_case_row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
     {
-      guint16 episode = row_at (rows, i)->episode;
+      guint16 episode = safeguard_case_row_at (rows, i)->episode;
 
-      if (episode == 0 || !is_copy (row_at (rows, i - 1), row_at (rows, i)))
+      if (episode == 0
+          || !is_copy (safeguard_case_row_at (rows, i - 1), safeguard_case_row_at (rows, i)))
         continue;
       for (guint j = 0; j < rows->len; j++)
-        if (row_at (rows, j)->episode == episode)
-          row_at (rows, j)->episode = 0;
+        if (safeguard_case_row_at (rows, j)->episode == episode)
+          safeguard_case_row_at (rows, j)->episode = 0;
     }
 }
 
@@ -144,13 +140,17 @@ safeguard_case_mark_earlier_cases (GArray *rows)
 {
   SafeguardDayNumber start = 0;
 
-  for (guint i = 0; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
-    if (i > 0 && row_at (rows, i)->from == row_at (rows, i - 1)->from
-        && ((row_at (rows, i)->says ^ row_at (rows, i - 1)->says) & SAFEGUARD_CASE_LATEST) != 0)
-      start = row_at (rows, i)->from;
-  for (guint i = 0; i < rows->len && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
-    if (row_at (rows, i)->from < start && row_at (rows, i)->to == 0)
-      row_at (rows, i)->says |= SAFEGUARD_CASE_CLOSED_LATER;
+  for (guint i = 0;
+       i < rows->len && safeguard_case_row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
+    if (i > 0 && safeguard_case_row_at (rows, i)->from == safeguard_case_row_at (rows, i - 1)->from
+        && ((safeguard_case_row_at (rows, i)->says ^ safeguard_case_row_at (rows, i - 1)->says)
+            & SAFEGUARD_CASE_LATEST)
+               != 0)
+      start = safeguard_case_row_at (rows, i)->from;
+  for (guint i = 0;
+       i < rows->len && safeguard_case_row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
+    if (safeguard_case_row_at (rows, i)->from < start && safeguard_case_row_at (rows, i)->to == 0)
+      safeguard_case_row_at (rows, i)->says |= SAFEGUARD_CASE_CLOSED_LATER;
 }
 
 /* A period of care ends when the next begins. A period with no known start is merged into the open
@@ -196,7 +196,7 @@ join_kind (GArray *rows,
 
   for (guint i = 0; i < rows->len; i++)
     {
-      SafeguardCaseRow *row = row_at (rows, i);
+      SafeguardCaseRow *row = safeguard_case_row_at (rows, i);
 
       if (row->kind != kind)
         continue;
@@ -211,9 +211,9 @@ void
 safeguard_case_join_overlaps (GArray *rows)
 {
   for (guint i = 0; i < rows->len; i++)
-    if (row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL
-        && (row_at (rows, i)->says & SAFEGUARD_CASE_LATEST) != 0)
-      join_case (rows, row_at (rows, i));
+    if (safeguard_case_row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL
+        && (safeguard_case_row_at (rows, i)->says & SAFEGUARD_CASE_LATEST) != 0)
+      join_case (rows, safeguard_case_row_at (rows, i));
   join_kind (rows, SAFEGUARD_CASE_CARE, join_care);
   join_kind (rows, SAFEGUARD_CASE_PLAN, join_plan);
   remove_marked (rows);
@@ -230,7 +230,7 @@ find_enquiry (GArray *rows, const SafeguardCaseRow *conference)
 
   for (guint i = 0; i < rows->len; i++)
     {
-      SafeguardCaseRow *row = row_at (rows, i);
+      SafeguardCaseRow *row = safeguard_case_row_at (rows, i);
 
       if (row->kind != SAFEGUARD_CASE_ENQUIRY)
         continue;
@@ -251,7 +251,7 @@ safeguard_case_join_conferences (GArray *rows)
 
   for (guint i = 0; i < rows->len; i++)
     {
-      SafeguardCaseRow *row = row_at (rows, i);
+      SafeguardCaseRow *row = safeguard_case_row_at (rows, i);
       SafeguardCaseRow *enquiry
           = row->kind == SAFEGUARD_CASE_MOVED_IN ? find_enquiry (rows, row) : NULL;
 
@@ -301,12 +301,12 @@ gboolean
 safeguard_case_end (GArray *rows, SafeguardDayNumber day, gboolean care)
 {
   for (guint i = 0; i < rows->len; i++)
-    if (safeguard_case_row_outlasts (row_at (rows, i), day)
-        && (!care || row_at (rows, i)->kind == SAFEGUARD_CASE_CARE))
+    if (safeguard_case_row_outlasts (safeguard_case_row_at (rows, i), day)
+        && (!care || safeguard_case_row_at (rows, i)->kind == SAFEGUARD_CASE_CARE))
       return FALSE;
   for (guint i = 0; i < rows->len; i++)
     {
-      SafeguardCaseRow *row = row_at (rows, i);
+      SafeguardCaseRow *row = safeguard_case_row_at (rows, i);
 
       if (is_ended (row, care) && row->to == 0)
         row->to = day;

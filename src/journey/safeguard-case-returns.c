@@ -2,12 +2,6 @@
 /* Merges the rows about a child that appear in more than one of a council's returns. */
 #include "safeguard-case-returns-private.h"
 
-static SafeguardCaseRow *
-row_at (GArray *rows, guint i)
-{
-  return &g_array_index (rows, SafeguardCaseRow, i);
-}
-
 static guint
 return_of (const SafeguardCaseRow *row)
 {
@@ -80,7 +74,7 @@ join (Joining *self, const SafeguardCaseRow *row, gboolean is_alike)
   self->place = is_alike && self->of == return_of (row) ? self->place + 1 : 0;
   self->of = return_of (row);
 
-  SafeguardCaseRow *found = row_at (self->rows, self->first + self->place);
+  SafeguardCaseRow *found = safeguard_case_row_at (self->rows, self->first + self->place);
 
   if (self->first + self->place < self->n)
     safeguard_case_row_merge (found, row);
@@ -125,7 +119,7 @@ join_referrals (GArray *rows)
 
   for (guint i = 0; i < rows->len; i++)
     {
-      SafeguardCaseRow row = *row_at (rows, i);
+      SafeguardCaseRow row = *safeguard_case_row_at (rows, i);
 
       if (row.kind == SAFEGUARD_CASE_REFERRAL && row.episode != 0)
         {
@@ -140,10 +134,12 @@ join_referrals (GArray *rows)
       guint16 number = number_of (&numbers, row.episode);
 
       row.episode = (guint16)((return_of (&row) << SAFEGUARD_CASE_RETURN_SHIFT) | number);
-      *row_at (rows, joining.n++) = row;
+      *safeguard_case_row_at (rows, joining.n++) = row;
     }
-  for (guint i = 0; i < joining.n && row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
-    row_at (rows, i)->episode = number_of (&numbers, row_at (rows, i)->episode);
+  for (guint i = 0;
+       i < joining.n && safeguard_case_row_at (rows, i)->kind == SAFEGUARD_CASE_REFERRAL; i++)
+    safeguard_case_row_at (rows, i)->episode
+        = number_of (&numbers, safeguard_case_row_at (rows, i)->episode);
   g_array_set_size (rows, joining.n);
 }
 
@@ -155,7 +151,7 @@ join_others (GArray *rows)
 
   for (guint i = 0; i < rows->len; i++)
     {
-      SafeguardCaseRow row = *row_at (rows, i);
+      SafeguardCaseRow row = *safeguard_case_row_at (rows, i);
       gboolean is_alike = joining.n > 0 && row.episode != 0 && row.kind == before.kind
                           && row.from == before.from && referral_of (&row) == referral_of (&before)
                           && row.kind != SAFEGUARD_CASE_REFERRAL;
@@ -164,7 +160,8 @@ join_others (GArray *rows)
       before = row;
     }
   for (guint i = 0; i < joining.n; i++)
-    row_at (rows, i)->episode = (guint16)referral_of (row_at (rows, i));
+    safeguard_case_row_at (rows, i)->episode
+        = (guint16)referral_of (safeguard_case_row_at (rows, i));
   g_array_set_size (rows, joining.n);
 }
 
@@ -174,7 +171,7 @@ safeguard_case_join_returns (GArray *rows)
   guint returns = 0;
 
   for (guint i = 0; i < rows->len; i++)
-    returns |= return_of (row_at (rows, i));
+    returns |= return_of (safeguard_case_row_at (rows, i));
   if (returns == 0)
     return;
   g_array_sort (rows, compare_returns);

@@ -66,6 +66,12 @@ typedef struct
   guint8 placement;            /* a SafeguardCasePlacement */
 } SafeguardCaseRow;
 
+static inline SafeguardCaseRow *
+safeguard_case_row_at (GArray *rows, guint i)
+{
+  return &g_array_index (rows, SafeguardCaseRow, i);
+}
+
 static inline gboolean
 safeguard_case_row_is_referral (const SafeguardCaseRow *row)
 {

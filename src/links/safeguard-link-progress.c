@@ -6,12 +6,6 @@
 #include "safeguard-kind-partnership-private.h"
 #include "safeguard-process-subject-private.h"
 
-static SafeguardDayNumber
-get_day (SafeguardEvent *event)
-{
-  return safeguard_event_peek_moment (event)->day;
-}
-
 /* Until a partnership's record is opened, an earlier entry would make its duties start earlier. */
 static gboolean
 can_record_duty (SafeguardLinkedRecord *partnership, const char *duty, SafeguardDayNumber day)
@@ -44,7 +38,7 @@ offer_duty (SafeguardLink *self,
       = safeguard_link_rules_get ("duties", safeguard_event_get_event_type (event));
   const char *duty = safeguard_node_say (rule, "duty");
 
-  if (duty == NULL || !can_record_duty (self->target, duty, get_day (event))
+  if (duty == NULL || !can_record_duty (self->target, duty, safeguard_event_get_day_number (event))
       || safeguard_linked_record_evaluate (self->source) == NULL
       || g_strcmp0 (safeguard_stored_process_get_id (self->source->result),
                     safeguard_node_say (rule, "process"))
@@ -56,7 +50,7 @@ offer_duty (SafeguardLink *self,
 
   safeguard_json_add_text (offer->json, "duty", duty);
   for (guint i = 0; i < done->len; i++)
-    offer->is_redundant |= get_day (done->pdata[i]) == offer->at.day;
+    offer->is_redundant |= safeguard_event_get_day_number (done->pdata[i]) == offer->at.day;
 }
 
 static gboolean
@@ -69,8 +63,9 @@ is_restarted (SafeguardLinkedRecord *incident, SafeguardEvent *end)
     {
       SafeguardEvent *event = events->pdata[i];
 
-      if ((get_day (event) > get_day (end)
-           || (get_day (event) == get_day (end) && is_entered_later))
+      if ((safeguard_event_get_day_number (event) > safeguard_event_get_day_number (end)
+           || (safeguard_event_get_day_number (event) == safeguard_event_get_day_number (end)
+               && is_entered_later))
           && safeguard_link_rules_have ("review", "restarts",
                                         safeguard_event_get_event_type (event)))
         return TRUE;
@@ -105,7 +100,7 @@ offer_end_of_review (SafeguardLink *self,
                            safeguard_event_peek_particular (starts->pdata[0], "review"));
   offer->is_redundant = ends->len > 0;
   for (guint i = 0; i < starts->len; i++)
-    offer->is_redundant |= get_day (starts->pdata[i]) > offer->at.day;
+    offer->is_redundant |= safeguard_event_get_day_number (starts->pdata[i]) > offer->at.day;
 }
 
 /* Returns a problem, or NULL. */

@@ -3,7 +3,6 @@
 #include "safeguard-loader-private.h"
 
 #include "safeguard-area-record-private.h"
-#include "safeguard-area-transfer-private.h"
 #include "safeguard-erasure-private.h"
 #include "safeguard-issue-remedy-private.h"
 

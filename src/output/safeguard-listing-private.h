@@ -62,6 +62,7 @@ void safeguard_listing_put_text (SafeguardListing *self, const char *text);
 void safeguard_listing_put_day (SafeguardListing *self, SafeguardDayNumber day);
 void safeguard_listing_put_count (SafeguardListing *self, gint64 count);
 void safeguard_listing_put_number (SafeguardListing *self, gboolean is_known, double number);
+void safeguard_listing_put_pence (SafeguardListing *self, gboolean is_known, gint64 pence);
 
 guint safeguard_listing_get_n_rows (const SafeguardListing *self);
 SafeguardListingCell

@@ -115,6 +115,12 @@ safeguard_listing_put_number (SafeguardListing *self, gboolean is_known, double 
 }
 
 void
+safeguard_listing_put_pence (SafeguardListing *self, gboolean is_known, gint64 pence)
+{
+  safeguard_listing_put_number (self, is_known, (double)pence);
+}
+
+void
 safeguard_listing_put_day (SafeguardListing *self, SafeguardDayNumber day)
 {
   safeguard_listing_put_number (self, day != 0, day);

@@ -108,15 +108,6 @@ safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GEr
 
 /* --- the notices */
 
-/* Such as "31 Dec 2024". The weekday would not help here. (transfer full) */
-static char *
-day_to_text (SafeguardDayNumber day)
-{
-  g_autofree char *text = safeguard_day_number_to_text (day);
-
-  return g_strdup (strchr (text, ' ') + 1);
-}
-
 static char *
 describe_ended (const SafeguardLayers *layers)
 {
@@ -129,7 +120,7 @@ static void
 set_lapsed_notice (SafeguardLayers *layers)
 {
   g_autofree char *ended = describe_ended (layers);
-  g_autofree char *on = day_to_text (safeguard_layers_get_on (layers));
+  g_autofree char *on = safeguard_day_number_to_short_text (safeguard_layers_get_on (layers));
 
   safeguard_layers_take_notice (
       layers, g_strdup (safeguard_layers_get_area (layers)),
@@ -173,7 +164,7 @@ static char *
 describe_adoption (const char *area, SafeguardDayNumber from)
 {
   g_autofree char *name = safeguard_area_to_name (area);
-  g_autofree char *date = day_to_text (from);
+  g_autofree char *date = safeguard_day_number_to_short_text (from);
 
   return g_strdup_printf ("%s's adopted rules apply from %s", name, date);
 }
@@ -330,7 +321,8 @@ get_before (SafeguardCatalogue *self,
             GError **error)
 {
   g_autofree char *name = safeguard_area_to_name (area);
-  g_autofree char *first = day_to_text (first_day (safeguard_catalogue_peek_editions (self), area));
+  g_autofree char *first = safeguard_day_number_to_short_text (
+      first_day (safeguard_catalogue_peek_editions (self), area));
   g_autofree char *why
       = g_strdup_printf ("libsafeguard includes %s's own arrangements only from %s", name, first);
 

@@ -4,6 +4,7 @@
 #include "safeguard-policy-diff-private.h"
 
 #include "safeguard-casework-additions-private.h"
+#include "safeguard-compare-private.h"
 #include "safeguard-policy-casework-private.h"
 
 void
@@ -84,12 +85,6 @@ add_text_reading (GTree *values, guint side, const SafeguardPack *pack)
       set_value (values, g_strconcat ("text-reading.known-harm.", field->text, NULL), side, field);
 }
 
-static int
-compare_paths (gconstpointer first, gconstpointer second, gpointer unused)
-{
-  return g_strcmp0 (first, second);
-}
-
 static gboolean
 add_difference (gpointer path, gpointer value, gpointer out)
 {
@@ -106,7 +101,8 @@ add_difference (gpointer path, gpointer value, gpointer out)
 void
 safeguard_policy_casework_diff (SafeguardLayers *const sides[2], SafeguardDifferences *out)
 {
-  g_autoptr (GTree) values = g_tree_new_full (compare_paths, NULL, g_free, free_pair);
+  g_autoptr (GTree) values
+      = g_tree_new_full (safeguard_compare_string_keys, NULL, g_free, free_pair);
 
   for (guint side = 0; side < 2; side++)
     for (guint i = 0; i < safeguard_layers_get_n_packs (sides[side]); i++)

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "safeguard-compare-private.h"
 #include "safeguard-duty-step-private.h"
 #include "safeguard-listed-differences-private.h"
 
@@ -452,12 +453,6 @@ find_step_starts (const SafeguardNode *node, GTree *starts, SafeguardIssueLog *l
       find_step_starts (child, starts, log);
 }
 
-static int
-compare_ids (gconstpointer first, gconstpointer second, gpointer data)
-{
-  return strcmp (first, second);
-}
-
 /* (transfer full) (nullable) */
 static char *
 join_facts (GPtrArray *facts)
@@ -477,7 +472,8 @@ compare_step_starts (SafeguardLayers *const sides[2], SafeguardDifferences *out)
 
   for (guint side = 0; side < 2; side++)
     {
-      starts[side] = g_tree_new_full (compare_ids, NULL, g_free, (GDestroyNotify)g_ptr_array_unref);
+      starts[side] = g_tree_new_full (safeguard_compare_string_keys, NULL, g_free,
+                                      (GDestroyNotify)g_ptr_array_unref);
       for (guint i = 0; i < safeguard_layers_get_n_packs (sides[side]); i++)
         find_step_starts (
             safeguard_pack_find (safeguard_layers_get_pack (sides[side], i), "thresholds"),

@@ -101,3 +101,12 @@ void safeguard_proceeding_ruling_tell_stage (SafeguardProceedingRuling *self,
 /* The open timescale of the current stage: a binding one if there is one, otherwise a suggested
  * one. Borrowed, or NULL. */
 SafeguardClock *safeguard_proceeding_ruling_find_stage_clock (SafeguardProceedingRuling *self);
+
+/* The current stage, or NULL. */
+static inline const SafeguardStageRule *
+safeguard_proceeding_ruling_peek_stage (const SafeguardProceedingRuling *self)
+{
+  return self->progress->stage != SAFEGUARD_NO_STAGE
+             ? safeguard_procedure_get_stage (self->procedure, (guint)self->progress->stage)
+             : NULL;
+}

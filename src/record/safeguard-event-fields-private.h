@@ -8,6 +8,8 @@
 void safeguard_event_write (gpointer event, SafeguardJson *json);
 /* As safeguard_node_append_json(), but a number with a fraction stays a number. */
 void safeguard_field_write_value (const SafeguardNode *value, SafeguardJson *json);
+/* The same, as a member that is named by the key of @value. */
+void safeguard_field_write_member (const SafeguardNode *value, SafeguardJson *json);
 /* Reads a date and time, with any fraction of a second. A date means its end. */
 gboolean safeguard_instant_parse (const char *text, gint64 *out, GError **error);
 /* The field of @event, an object as safeguard_event_write() writes it, that caused @error. Returns

@@ -51,6 +51,13 @@ safeguard_field_write_value (const SafeguardNode *value, SafeguardJson *json)
   (is_map ? safeguard_json_end_object : safeguard_json_end_array) (json);
 }
 
+void
+safeguard_field_write_member (const SafeguardNode *value, SafeguardJson *json)
+{
+  safeguard_json_set_name (json, value->key);
+  safeguard_field_write_value (value, json);
+}
+
 gboolean
 safeguard_instant_parse (const char *text, gint64 *out, GError **error)
 {

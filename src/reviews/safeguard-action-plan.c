@@ -5,6 +5,7 @@
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-agreed-date-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 #define LEARNING_AND_ACTIONS "learning-and-actions"
 
@@ -44,28 +45,20 @@ safeguard_action_reference_hash (gconstpointer reference)
   return hash;
 }
 
-static gboolean
-reject (GError **error, SafeguardError code, const char *problem, const char *remedy)
-{
-  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (code, NULL, problem, remedy);
-
-  safeguard_error_set_issue (error, issue);
-
-  return FALSE;
-}
-
 gboolean
 safeguard_action_reject_unknown (GError **error)
 {
-  return reject (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY, "no agreed action has this reference",
-                 "Check the reference, or record 'action-agreed' first.");
+  return safeguard_error_set_advised (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY,
+                                      "no agreed action has this reference",
+                                      "Check the reference, or record 'action-agreed' first.");
 }
 
 gboolean
 safeguard_action_reject_repeated (GError **error)
 {
-  return reject (error, SAFEGUARD_ERROR_DUPLICATE_ID, "another action already has this reference",
-                 "Use a new reference. To change an owner or a due date, record 'action-changed'.");
+  return safeguard_error_set_advised (
+      error, SAFEGUARD_ERROR_DUPLICATE_ID, "another action already has this reference",
+      "Use a new reference. To change an owner or a due date, record 'action-changed'.");
 }
 
 /* --- events */
@@ -189,8 +182,9 @@ moderate (SafeguardActionPlan *self,
       return TRUE;
     }
   if (g_strcmp0 (outcome, "returned") != 0)
-    return reject (error, SAFEGUARD_ERROR_WRONG_VALUE, "'outcome' must be accepted or returned",
-                   "Correct the event.");
+    return safeguard_error_set_advised (error, SAFEGUARD_ERROR_WRONG_VALUE,
+                                        "'outcome' must be accepted or returned",
+                                        "Correct the event.");
   if (!read_owner_and_due (self, action, event, error))
     return FALSE;
   action->completed = action->moderated = action->signed_off = action->dropped = 0;

@@ -19,15 +19,6 @@
 #define PUBLISH "publish-local-review"
 #define MAX_STEPS_SHOWN 4
 
-static int
-compare_due (gconstpointer a, gconstpointer b)
-{
-  SafeguardDayNumber one = (*(SafeguardClock *const *)a)->dates.due.day;
-  SafeguardDayNumber other = (*(SafeguardClock *const *)b)->dates.due.day;
-
-  return one < other ? -1 : one > other;
-}
-
 /* Whether the model suggests a date for the duty that @binding already gives a date for. */
 static gboolean
 repeats_duty (SafeguardClock *suggestion, SafeguardClock *binding)
@@ -56,7 +47,7 @@ list_steps (const GPtrArray *clocks, SafeguardClock *binding)
                     && safeguard_timescale_rule_tell (clock->rule, "stage") != NULL)
         g_ptr_array_add (steps, clock);
     }
-  g_ptr_array_sort (steps, compare_due);
+  g_ptr_array_sort (steps, safeguard_clock_compare_due);
 
   return steps;
 }

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "safeguard-rule-paths-private.h"
+
 /* How much a word counts, by where it is. */
 #define IN_NAME 100
 #define IN_ID 80
@@ -97,12 +99,6 @@ add_all (Walk *walk, SafeguardSearchEntry *entry, const SafeguardNode *node, gui
       add_all (walk, entry, child, weight);
 }
 
-static const char *
-find_id (const SafeguardNode *node)
-{
-  return node->key != NULL ? node->key : safeguard_node_say (node, "id");
-}
-
 /* The quorum of a body, if it has rows. It is a rule of its own. */
 static gboolean
 is_quorum (const SafeguardNode *node)
@@ -115,7 +111,7 @@ is_quorum (const SafeguardNode *node)
 static gboolean
 is_rule (const SafeguardNode *node, const SafeguardSearchEntry *owner)
 {
-  return node->kind == SAFEGUARD_NODE_MAP && find_id (node) != NULL
+  return node->kind == SAFEGUARD_NODE_MAP && safeguard_rule_get_id (node) != NULL
          && (safeguard_node_say (node, "name") != NULL || safeguard_node_say (node, "ask") != NULL
              || is_quorum (node) || (owner == NULL && safeguard_node_get (node, "cite") != NULL));
 }
@@ -217,7 +213,8 @@ static SafeguardSearchEntry *
 add_entry (Walk *walk, const SafeguardNode *node, const SafeguardSearchEntry *owner)
 {
   gboolean is_in_body = owner != NULL && is_quorum (node);
-  SafeguardSearchEntry *entry = new_entry (walk, node, is_in_body ? owner->id : find_id (node));
+  SafeguardSearchEntry *entry
+      = new_entry (walk, node, is_in_body ? owner->id : safeguard_rule_get_id (node));
 
   entry->title = safeguard_search_make_title (entry);
   g_hash_table_insert (walk->by_path, g_strdup (entry->path), entry);
@@ -282,7 +279,7 @@ visit_children (Walk *walk, const SafeguardNode *node, SafeguardSearchEntry *own
   SAFEGUARD_NODE_FOREACH (child, node)
     {
       gsize length = walk->path->len;
-      const char *id = find_id (child);
+      const char *id = safeguard_rule_get_id (child);
 
       if (is_left_out (child->key))
         continue;

@@ -6,6 +6,7 @@
 #include "safeguard-level-prompts-private.h"
 
 #include "safeguard-duty-step-private.h"
+#include "safeguard-text-private.h"
 
 static const SafeguardSignPrompt *
 find_question (SafeguardLevelRuling *self)
@@ -27,13 +28,6 @@ find_question (SafeguardLevelRuling *self)
   return prompt != NULL && prompt->is_routine && !can_wait ? NULL : prompt;
 }
 
-static void
-set_text (char **place, const char *text)
-{
-  g_free (*place);
-  *place = g_strdup (text);
-}
-
 void
 safeguard_level_ruling_fit_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
@@ -42,7 +36,7 @@ safeguard_level_ruling_fit_headline (SafeguardLevelRuling *self, SafeguardSummar
   /* A note has its own headline. */
   if (prompt == NULL || self->assumed != NULL)
     return;
-  set_text (&out->headline, prompt->headline);
+  safeguard_text_replace (&out->headline, prompt->headline);
   if (prompt->is_routine)
     out->urgency = SAFEGUARD_URGENCY_NEXT;
 }
@@ -50,7 +44,7 @@ safeguard_level_ruling_fit_headline (SafeguardLevelRuling *self, SafeguardSummar
 static void
 make_routine (SafeguardSummaryStep *step)
 {
-  set_text (&step->by, "as soon as you can");
+  safeguard_text_replace (&step->by, "as soon as you can");
   step->urgency = SAFEGUARD_URGENCY_NEXT;
 }
 
@@ -63,7 +57,7 @@ safeguard_level_ruling_fit_question (SafeguardLevelRuling *self, SafeguardSummar
   if (prompt == NULL
       || safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
     return;
-  set_text (&step->act, prompt->act);
+  safeguard_text_replace (&step->act, prompt->act);
   if (prompt->is_routine)
     make_routine (step);
 }
@@ -99,6 +93,6 @@ safeguard_level_ruling_lead_with_sign (SafeguardLevelRuling *self, SafeguardSumm
   g_ptr_array_insert (out->steps, 0, g_ptr_array_steal_index (out->steps, place));
   out->urgency = step->urgency;
   out->conditional = FALSE;
-  set_text (&out->headline, prompt->headline);
-  set_text (&out->brief, NULL);
+  safeguard_text_replace (&out->headline, prompt->headline);
+  safeguard_text_replace (&out->brief, NULL);
 }

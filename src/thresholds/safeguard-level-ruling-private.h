@@ -206,3 +206,9 @@ void safeguard_summary_address_audience (SafeguardSummaryParts *out,
                                          const SafeguardLayers *layers,
                                          const char *duty,
                                          const char *contact);
+
+static inline gboolean
+safeguard_level_ruling_has_duty (const SafeguardLevelRuling *self, const char *id)
+{
+  return self->duty != NULL && strcmp (safeguard_duty_get_id (self->duty), id) == 0;
+}

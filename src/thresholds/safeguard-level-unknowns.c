@@ -10,16 +10,11 @@
 #include "safeguard-table-used-private.h"
 
 static gboolean
-has_duty (SafeguardLevelRuling *self, const char *id)
-{
-  return self->duty != NULL && strcmp (safeguard_duty_get_id (self->duty), id) == 0;
-}
-
-static gboolean
 suspects_harm (SafeguardLevelRuling *self)
 {
-  return has_duty (self, SAFEGUARD_DUTY_ENQUIRIES) || has_duty (self, SAFEGUARD_DUTY_SUSPECTED_HARM)
-         || has_duty (self, SAFEGUARD_DUTY_POSSIBLE_HARM);
+  return safeguard_level_ruling_has_duty (self, SAFEGUARD_DUTY_ENQUIRIES)
+         || safeguard_level_ruling_has_duty (self, SAFEGUARD_DUTY_SUSPECTED_HARM)
+         || safeguard_level_ruling_has_duty (self, SAFEGUARD_DUTY_POSSIBLE_HARM);
 }
 
 /* The index in `in_law` of the policy's @fact, or SAFEGUARD_NO_FACT. */
@@ -250,7 +245,7 @@ is_worth_asking (SafeguardLevelRuling *self, const Trial *trial, guint fact)
   /* The questions about significant harm come before those about an enquiry. */
   return in_law != SAFEGUARD_NO_FACT && trial->states[in_law] == FACT_MATTERS
          && (is_sign || self->harm.answer == SAFEGUARD_ANSWER_YES
-             || has_duty (self, SAFEGUARD_DUTY_ENQUIRIES)
+             || safeguard_level_ruling_has_duty (self, SAFEGUARD_DUTY_ENQUIRIES)
              || !safeguard_duties_is_told (
                  duties, safeguard_vocabulary_get_ids (self->thresholds->vocabulary)[fact]));
 }

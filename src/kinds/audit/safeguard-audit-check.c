@@ -265,7 +265,7 @@ check_due (SafeguardEvent *event, GError **error)
   SafeguardMoment due;
 
   return text == NULL || !safeguard_moment_parse (text, NULL, &due, NULL)
-         || due.day >= safeguard_audit_get_day (event)
+         || due.day >= safeguard_event_get_day_number (event)
          || safeguard_field_error_with_remedy (
              error, SAFEGUARD_ERROR_WRONG_VALUE, "due",
              "Check the due date. If the request was made earlier, give that date in 'at'.",

@@ -57,7 +57,7 @@ add_item (const Checklist *self,
       parts.state = type == act                       ? SAFEGUARD_ITEM_STATE_DONE
                     : type == SAFEGUARD_AUDIT_EXCUSED ? SAFEGUARD_ITEM_STATE_NOT_NEEDED
                                                       : SAFEGUARD_ITEM_STATE_NOT_RECORDED;
-      parts.done = type == act ? safeguard_audit_get_day (end) : 0;
+      parts.done = type == act ? safeguard_event_get_day_number (end) : 0;
       parts.ended_because = type == act ? NULL : endings[type];
     }
 

@@ -11,7 +11,7 @@ find_day (const GPtrArray *events, SafeguardDayNumber otherwise)
 {
   SafeguardEvent *opened = safeguard_audit_find_opened (events);
 
-  return opened != NULL ? safeguard_audit_get_day (opened) : otherwise;
+  return opened != NULL ? safeguard_event_get_day_number (opened) : otherwise;
 }
 
 static void

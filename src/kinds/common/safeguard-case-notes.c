@@ -56,12 +56,6 @@ free_note (gpointer data)
 }
 
 static gboolean
-is_type (SafeguardEvent *event, const char *type)
-{
-  return strcmp (safeguard_event_get_event_type (event), type) == 0;
-}
-
-static gboolean
 is_present (const Notes *self, const char *id)
 {
   int fact = safeguard_vocabulary_find (self->vocabulary, id);
@@ -457,14 +451,14 @@ safeguard_case_notes_fill (SafeguardFactsFill *fill, const GPtrArray *events)
   g_autoptr (GPtrArray) settled = g_ptr_array_new ();
 
   for (guint i = 0; i < events->len; i++)
-    if (is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE))
+    if (safeguard_event_is_of_type (events->pdata[i], SAFEGUARD_EVENT_NOTE))
       add_note (&self, events->pdata[i]);
 
   for (guint i = 0; i < events->len; i++)
-    if (is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE_REVIEWED))
+    if (safeguard_event_is_of_type (events->pdata[i], SAFEGUARD_EVENT_NOTE_REVIEWED))
       collect_answers (&self, events->pdata[i]);
   for (guint i = 0; i < events->len; i++)
-    if (is_type (events->pdata[i], SAFEGUARD_EVENT_NOTE_REVIEWED))
+    if (safeguard_event_is_of_type (events->pdata[i], SAFEGUARD_EVENT_NOTE_REVIEWED))
       confirm (&self, events->pdata[i]);
   for (guint i = notes->len; i-- > 0;)
     if (((Note *)notes->pdata[i])->is_routine)

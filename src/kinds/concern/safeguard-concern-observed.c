@@ -48,12 +48,6 @@ safeguard_observed_describe (SafeguardThresholds *thresholds)
 
 /* --- reading the events */
 
-static gboolean
-is_type (SafeguardEvent *event, const char *type)
-{
-  return g_str_equal (safeguard_event_get_event_type (event), type);
-}
-
 /* A loaded record can have any value here. One that is not text becomes "". (transfer container) */
 static GPtrArray *
 list_ids (SafeguardEvent *event, const char *field)
@@ -111,7 +105,7 @@ safeguard_observed_peek (SafeguardResult *result)
   seen = g_array_new (FALSE, FALSE, sizeof (SafeguardObservation));
   for (guint i = 0; i < events->len; i++)
     {
-      if (!is_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED))
+      if (!safeguard_event_is_of_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED))
         continue;
 
       g_autoptr (GPtrArray) ids = list_ids (events->pdata[i], INDICATORS);
@@ -184,7 +178,7 @@ safeguard_observed_find_unmatched (SafeguardResult *result)
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
 
   for (guint i = events->len; i-- > 0;)
-    if (is_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED)
+    if (safeguard_event_is_of_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED)
         && safeguard_observed_is_unmatched (events->pdata[i]))
       return events->pdata[i];
 

@@ -10,7 +10,6 @@
 #include "safeguard-stage-responder-private.h"
 #include "safeguard-join-private.h"
 #include "safeguard-dispute-steps-private.h"
-#include "safeguard-area-transfer-private.h"
 #include "safeguard-roster-private.h"
 
 #define UNNAMED_CHALLENGER "the agency that raised it"

@@ -36,12 +36,6 @@ free_entry (gpointer entry)
   g_free (entry);
 }
 
-static const SafeguardNode *
-get_field (SafeguardEvent *event, const char *name)
-{
-  return safeguard_node_get (safeguard_event_peek_payload (event, NULL), name);
-}
-
 /* The payer that @event gives, or otherwise the heading of a receipt; or NULL. */
 static const char *
 get_payer (SafeguardEvent *event)
@@ -66,7 +60,7 @@ admit (Replay *self, Entry *entry)
 
   entry->is_first = from != NULL
                         ? g_hash_table_add (self->seen, g_strconcat (type, " ", from, NULL))
-                        : get_field (entry->event, "shares") != NULL;
+                        : safeguard_event_peek_field (entry->event, "shares") != NULL;
   if (!entry->is_first)
     return;
 
@@ -126,7 +120,7 @@ static void
 take_version (Replay *self, SafeguardEvent *event)
 {
   const char *payer = get_payer (event);
-  const SafeguardNode *shares = get_field (event, "shares");
+  const SafeguardNode *shares = safeguard_event_peek_field (event, "shares");
   Entry *entry = g_hash_table_lookup (self->by_id, safeguard_event_get_id (event));
   gboolean is_new = entry == NULL;
 

@@ -2,6 +2,7 @@
 /* Checks a change to the record of a meeting. */
 #include "safeguard-kind-meeting-private.h"
 
+#include "safeguard-compare-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-stray-names-private.h"
@@ -205,12 +206,6 @@ list_sample (const Index *self, const SafeguardContext *context, SafeguardEvent 
   return named != NULL ? g_hash_table_get_keys (named) : NULL;
 }
 
-static int
-compare_positions (gconstpointer a, gconstpointer b)
-{
-  return GPOINTER_TO_INT (a) - GPOINTER_TO_INT (b);
-}
-
 /* The events that the change can affect or depend on. All of them depend on the event that sets the
  * date of the rules. (transfer container) */
 static GPtrArray *
@@ -239,8 +234,8 @@ list_related (const SafeguardContext *context,
       = is_sample ? list_sample (index, context, event)
                   : g_list_concat (list_positions (index, event), list_positions (index, replaced));
 
-  positions
-      = g_list_sort (g_list_concat (list_positions (index, first), positions), compare_positions);
+  positions = g_list_sort (g_list_concat (list_positions (index, first), positions),
+                           safeguard_compare_int_pointers);
   for (const GList *one = positions; one != NULL; one = one->next)
     {
       SafeguardEvent *current = find_current (context, one->data);

@@ -53,16 +53,6 @@ safeguard_meeting_find_default_day (SafeguardHistory *history, const char *type)
   return opened != NULL && is_minuted (type) ? safeguard_event_peek_moment (opened)->day : 0;
 }
 
-/* An event with no date is stored with the time when it was typed, to the second. */
-static gboolean
-has_typing_time (SafeguardEvent *event)
-{
-  const SafeguardMoment *at = safeguard_event_peek_moment (event);
-
-  return at->has_time
-         && at->instant / G_USEC_PER_SEC == safeguard_event_peek_recorded (event) / G_USEC_PER_SEC;
-}
-
 static gboolean
 is_same_moment (const SafeguardMoment *one, const SafeguardMoment *other)
 {
@@ -106,7 +96,7 @@ read_versions (Dating *self, SafeguardHistory *history, SafeguardEvent *opened)
       if (!is_at_meeting || !is_same_moment (at, safeguard_event_peek_moment (event))
           || !g_hash_table_add (seen, event))
         continue;
-      if (has_typing_time (version))
+      if (safeguard_event_has_default_time (version))
         g_hash_table_add (self->undated, event);
       else if (at->has_time
                && safeguard_event_peek_recorded (version) > at->instant + MAX_LIVE_DELAY)

@@ -28,12 +28,6 @@ add_actors (SafeguardField *field, const SafeguardActors *actors)
       safeguard_field_add_choice (field, ids[i], safeguard_actors_name (actors, ids[i]));
 }
 
-static SafeguardField *
-add_text (SafeguardFields *fields, const char *name, const char *title)
-{
-  return safeguard_fields_add (fields, name, title, SAFEGUARD_FIELD_TEXT);
-}
-
 static void
 add_body (SafeguardFields *fields, SafeguardGovernance *governance, const char *title)
 {
@@ -59,8 +53,8 @@ describe_opened (SafeguardGovernance *governance)
                         SAFEGUARD_FIELD_BOOLEAN)
       ->is_hidden
       = TRUE;
-  add_text (fields, "place", "Place")->is_hidden = TRUE;
-  add_text (fields, "chair", "Chair")->is_hidden = TRUE;
+  safeguard_fields_add_text (fields, "place", "Place")->is_hidden = TRUE;
+  safeguard_fields_add_text (fields, "chair", "Chair")->is_hidden = TRUE;
 
   return fields;
 }
@@ -73,8 +67,8 @@ describe_plan (SafeguardGovernance *governance, const char *type)
   add_body (fields, governance, "Which group will meet?");
   safeguard_fields_add (fields, "date", "When will it meet?", SAFEGUARD_FIELD_DATE)->is_required
       = TRUE;
-  add_text (fields, "place", "Where will it meet?");
-  add_text (fields, "chair", "Who will chair it?");
+  safeguard_fields_add_text (fields, "place", "Where will it meet?");
+  safeguard_fields_add_text (fields, "chair", "Who will chair it?");
   safeguard_fields_add (fields, "items", "Agenda items", SAFEGUARD_FIELD_TEXTS);
 
   return fields;
@@ -85,7 +79,7 @@ describe_cancellation (const char *type)
 {
   SafeguardFields *fields = safeguard_fields_for (type, "The meeting is cancelled");
 
-  add_text (fields, "reason", "Reason");
+  safeguard_fields_add_text (fields, "reason", "Reason");
 
   return fields;
 }
@@ -95,8 +89,8 @@ describe_discussion (const char *type)
 {
   SafeguardFields *fields = safeguard_fields_for (type, "Something is discussed");
 
-  add_text (fields, "what", "What was said?")->is_required = TRUE;
-  add_text (fields, "item", "Under which agenda item?");
+  safeguard_fields_add_text (fields, "what", "What was said?")->is_required = TRUE;
+  safeguard_fields_add_text (fields, "item", "Under which agenda item?");
 
   return fields;
 }
@@ -106,11 +100,11 @@ describe_interest (SafeguardGovernance *governance, const char *type)
 {
   SafeguardFields *fields = safeguard_fields_for (type, "Someone declares an interest");
 
-  add_text (fields, "person", "Who declared it?")->is_asked = TRUE;
+  safeguard_fields_add_text (fields, "person", "Who declared it?")->is_asked = TRUE;
   add_actors (add_open_choice (fields, "agency", "Which agency do they represent?"),
               governance->actors);
-  add_text (fields, "what", "What is the interest?")->is_required = TRUE;
-  add_text (fields, "item", "Under which agenda item?");
+  safeguard_fields_add_text (fields, "what", "What is the interest?")->is_required = TRUE;
+  safeguard_fields_add_text (fields, "item", "Under which agenda item?");
   safeguard_fields_add (fields, "stood-aside", "Did they stand aside?", SAFEGUARD_FIELD_BOOLEAN);
 
   return fields;
@@ -121,7 +115,8 @@ describe_matter_arising (const char *type, const char *title)
 {
   SafeguardFields *fields = safeguard_fields_for (type, title);
 
-  add_text (fields, "meeting", "Reference of the earlier meeting")->is_required = TRUE;
+  safeguard_fields_add_text (fields, "meeting", "Reference of the earlier meeting")->is_required
+      = TRUE;
 
   return fields;
 }
@@ -132,8 +127,8 @@ describe_action_review (const char *type)
   SafeguardFields *fields
       = describe_matter_arising (type, "An earlier meeting's action is reviewed");
 
-  add_text (fields, "action", "Reference of the action")->is_required = TRUE;
-  add_text (fields, "what", "What was the action?");
+  safeguard_fields_add_text (fields, "action", "Reference of the action")->is_required = TRUE;
+  safeguard_fields_add_text (fields, "what", "What was the action?");
 
   SafeguardField *status
       = safeguard_fields_add (fields, "status", "Status", SAFEGUARD_FIELD_CHOICE);
@@ -142,7 +137,7 @@ describe_action_review (const char *type)
   safeguard_field_add_choice (status, "open", "Still open");
   safeguard_field_add_choice (status, "completed", "Completed");
   safeguard_field_add_choice (status, "dropped", "Dropped");
-  add_text (fields, "progress", "What progress was reported?");
+  safeguard_fields_add_text (fields, "progress", "What progress was reported?");
   safeguard_fields_add (fields, "due", "New due date", SAFEGUARD_FIELD_DATE);
   safeguard_fields_add (fields, SAFEGUARD_FIELD_COMPLETED_ON, "When was it completed?",
                         SAFEGUARD_FIELD_DATE)
@@ -160,7 +155,7 @@ describe_confirmation (const char *type)
   SafeguardFields *fields
       = describe_matter_arising (type, "A decision made without a quorum is confirmed");
 
-  add_text (fields, "what", "Which decision?")->description
+  safeguard_fields_add_text (fields, "what", "Which decision?")->description
       = g_strdup ("Use the words in the earlier minutes. Leave this empty to confirm all of them.");
 
   return fields;

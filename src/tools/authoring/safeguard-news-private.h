@@ -118,5 +118,3 @@ gboolean safeguard_news_affects_area (const SafeguardNews *self, const Safeguard
 /* The members "area", "on", "changes", "past", "text_changes", "new_areas", "details", "reworded"
  * and "rewordings". */
 void safeguard_news_write (const SafeguardNews *self, SafeguardJson *builder);
-/* "1 Apr 2027"; (transfer full) */
-char *safeguard_news_say_day (SafeguardDayNumber day);

@@ -366,14 +366,6 @@ compare_areas (Making *self, const GPtrArray *areas)
 
 /* --- the packs themselves */
 
-char *
-safeguard_news_say_day (SafeguardDayNumber day)
-{
-  g_autofree char *text = safeguard_day_number_to_text (day);
-
-  return g_strdup (strchr (text, ' ') + 1);
-}
-
 /* "from 1 Apr 2027 to 31 Mar 2030", or NULL without a pack. */
 static char *
 describe_dates (const SafeguardPack *pack)
@@ -382,8 +374,8 @@ describe_dates (const SafeguardPack *pack)
     return NULL;
 
   SafeguardDayNumber last = safeguard_pack_get_to (pack);
-  g_autofree char *from = safeguard_news_say_day (safeguard_pack_get_from (pack));
-  g_autofree char *to = last != 0 ? safeguard_news_say_day (last) : NULL;
+  g_autofree char *from = safeguard_day_number_to_short_text (safeguard_pack_get_from (pack));
+  g_autofree char *to = last != 0 ? safeguard_day_number_to_short_text (last) : NULL;
 
   return g_strconcat ("in force from ", from, to != NULL ? " to " : NULL, to, NULL);
 }

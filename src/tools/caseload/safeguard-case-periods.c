@@ -4,6 +4,7 @@
 #include "safeguard-error-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-list-private.h"
 
 /* Each period is evaluated separately, and so is each stretch between them. */
 #define MOST_PERIODS 40
@@ -54,13 +55,6 @@ safeguard_case_periods_read (SafeguardInput *const *inputs,
   return g_steal_pointer (&self);
 }
 
-static void
-drop_before (gpointer caseload)
-{
-  if (caseload != NULL)
-    g_object_unref (caseload);
-}
-
 /* A return has only the previous year's work that was still open, so that year needs its own
  * return. */
 GPtrArray *
@@ -68,7 +62,7 @@ safeguard_case_periods_look_back (const GPtrArray *self,
                                   const SafeguardCaseOptions *said,
                                   GError **left_out)
 {
-  GPtrArray *befores = g_ptr_array_new_with_free_func (drop_before);
+  GPtrArray *befores = g_ptr_array_new_with_free_func (safeguard_unref_unless_null);
 
   for (guint i = 0; i < self->len; i++)
     {

@@ -3,6 +3,7 @@
  * that no text from a record can be published. */
 #include "safeguard-report-sections-private.h"
 
+#include "safeguard-compare-private.h"
 #include "safeguard-year-area-records-private.h"
 #include "safeguard-dispute-log-private.h"
 
@@ -94,12 +95,6 @@ count_text (const GPtrArray *texts, const char *text)
   return n;
 }
 
-static int
-compare_texts (gconstpointer one, gconstpointer other)
-{
-  return g_strcmp0 (*(const char *const *)one, *(const char *const *)other);
-}
-
 static void
 add_subjects (SafeguardYearlyReport *report, const Counts *counts)
 {
@@ -108,7 +103,7 @@ add_subjects (SafeguardYearlyReport *report, const Counts *counts)
                                       columns, SAFEGUARD_REPORT_CHILDREN);
   GPtrArray *subjects = counts->subjects;
 
-  g_ptr_array_sort (subjects, compare_texts);
+  g_ptr_array_sort (subjects, safeguard_compare_strings);
   for (guint i = 0, n; i < subjects->len; i += n)
     {
       const char *name = subjects->pdata[i];

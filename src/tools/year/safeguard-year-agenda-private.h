@@ -58,3 +58,12 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardAgenda, safeguard_agenda_clear)
 void safeguard_agenda_add_stored (SafeguardAgenda *self, const SafeguardYearRecords *records);
 /* Adds an item if @stored is a fund that is forecast to be overspent. */
 void safeguard_agenda_add_overspend (SafeguardAgenda *self, const SafeguardYearStored *stored);
+
+/* Takes @text, which then lasts as long as the agenda. */
+static inline const char *
+safeguard_agenda_keep (SafeguardAgenda *self, char *text)
+{
+  g_ptr_array_add (self->owned, text);
+
+  return text;
+}

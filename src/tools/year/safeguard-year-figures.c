@@ -4,6 +4,8 @@
 
 #include <math.h>
 
+#include "safeguard-compare-private.h"
+
 #define LAST_QUARTER 1
 #define LAST_YEAR 4
 
@@ -206,12 +208,6 @@ write_changes (const GPtrArray *indicators,
   safeguard_json_end_object (builder);
 }
 
-static int
-compare_counts (gconstpointer a, gconstpointer b)
-{
-  return GPOINTER_TO_INT (a) - GPOINTER_TO_INT (b);
-}
-
 /* Writes the missing figures for each quarter in the files. */
 static void
 write_every_quarter (const SafeguardYearAsked *asked, SafeguardJson *builder)
@@ -229,7 +225,8 @@ write_every_quarter (const SafeguardYearAsked *asked, SafeguardJson *builder)
                                      g_array_index (figures, SafeguardYearFigure, j).quarter)));
     }
 
-  g_autoptr (GList) counts = g_list_sort (g_hash_table_get_keys (named), compare_counts);
+  g_autoptr (GList) counts
+      = g_list_sort (g_hash_table_get_keys (named), safeguard_compare_int_pointers);
 
   safeguard_json_set_name (builder, "missing_in_every_quarter");
   safeguard_json_begin_object (builder);

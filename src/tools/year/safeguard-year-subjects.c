@@ -82,16 +82,11 @@ safeguard_year_tell_some (GPtrArray *lines, const char *before, const GPtrArray 
     g_ptr_array_add (lines, g_strdup_printf ("%s: %s.", before, some));
 }
 
-static int
-compare_names (gconstpointer a, gconstpointer b, gpointer unused)
-{
-  return strcmp (a, b);
-}
-
 SafeguardYearGrouped *
 safeguard_year_grouped_new (void)
 {
-  return g_tree_new_full (compare_names, NULL, NULL, (GDestroyNotify)g_ptr_array_unref);
+  return g_tree_new_full (safeguard_compare_string_keys, NULL, NULL,
+                          (GDestroyNotify)g_ptr_array_unref);
 }
 
 void
