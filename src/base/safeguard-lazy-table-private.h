@@ -5,14 +5,7 @@
 
 #include <glib.h>
 
-/* Returns *@table, after making it if necessary. Its keys are borrowed strings. */
-static inline GHashTable *
-safeguard_lazy_table_by_id (GHashTable **table)
-{
-  return *table != NULL ? *table : (*table = g_hash_table_new (g_str_hash, g_str_equal));
-}
-
-/* The same for keys that are pointers or numbers. */
+/* Returns *@table, after making it if necessary. Its keys are pointers or numbers. */
 static inline GHashTable *
 safeguard_lazy_table_by_pointer (GHashTable **table)
 {
@@ -23,10 +16,4 @@ static inline gpointer
 safeguard_lazy_table_lookup (GHashTable *table, gconstpointer key)
 {
   return table != NULL ? g_hash_table_lookup (table, key) : NULL;
-}
-
-static inline gboolean
-safeguard_lazy_table_contains (GHashTable *table, gconstpointer key)
-{
-  return table != NULL && g_hash_table_contains (table, key);
 }

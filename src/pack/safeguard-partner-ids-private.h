@@ -20,8 +20,6 @@ typedef struct
 GPtrArray *safeguard_partners_list (const SafeguardLayers *layers);
 /* The areas of the overlay that is for several councils, or NULL. */
 const char *const *safeguard_partners_get_councils (const SafeguardLayers *layers);
-/* The name of the area's own council, or NULL if it is the first or only one. */
-const char *safeguard_partners_name_own_council (const SafeguardLayers *layers);
 
 /* Makes each of those councils a partner. Call it before the short forms are expanded. */
 void safeguard_partners_add_councils (SafeguardLayers *layers,

@@ -402,18 +402,6 @@ find_own_council (const Expansion *self)
   return NULL;
 }
 
-const char *
-safeguard_partners_name_own_council (const SafeguardLayers *layers)
-{
-  if (safeguard_partners_get_councils (layers) == NULL)
-    return NULL;
-
-  g_autoptr (GPtrArray) ids = safeguard_partners_list (layers);
-  const char *id = find_own_council (&(Expansion){(SafeguardLayers *)layers, ids});
-
-  return id != NULL ? safeguard_node_say (find_rule (layers, "actors", id), "name") : NULL;
-}
-
 /* Gives @own the first council's part in a row of a vote. The first counts as any other partner. */
 static void
 fit_vote_row (const Expansion *self, const SafeguardNode *row, const char *own)
