@@ -4,6 +4,7 @@
 
 #include "safeguard-file-private.h"
 #include "safeguard-office-formats-private.h"
+#include "safeguard-office-report-files-private.h"
 #include "safeguard-workbook-private.h"
 
 #define START_BYTES 1024
