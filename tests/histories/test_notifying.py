@@ -48,6 +48,12 @@ class Notifying(unittest.TestCase):
     def test_a_closure_answers_nothing_that_social_care_was_not_asked(self):
         self.check(True, BOTH, 'case-closed; wait 30', REFERRAL)
 
+    def test_a_no_from_before_a_death_says_nothing_about_its_cause(self):
+        routine = f'{COUNCIL}; {NEGLECT}; {REFERRAL}; wait 30; facts {SUSPECTED}=no; wait 30'
+        self.check(True, routine, DEATH)
+        self.check(False, routine, NATURAL)
+        self.check(False, routine, ACCIDENT, 'wait 2', DEATH)
+
     def test_new_harm_or_a_first_sign_asks_again(self):
         for moves in (f'{COUNCIL}; {HARM}; {REFERRAL}; criteria-not-met; wait 40; facts non-accidental-injury',
                       f'{COUNCIL}; {HARM}; {REFERRAL}; tick open-incident; wait 60; {NEGLECT}',
