@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-statistics-private.h"
 
+#include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-compare-private.h"
 #include "safeguard-json-private.h"
@@ -174,8 +175,8 @@ add_clock (SafeguardStatistics *self, SafeguardClock *clock)
   Holder *holder;
   int late = safeguard_clock_count_days_late (clock);
 
-  if (safeguard_clock_get_kind (clock) != SAFEGUARD_TIMESCALE_KIND_DUTY
-      || clock->dates.due.day == 0)
+  if (safeguard_clock_get_kind (clock) != SAFEGUARD_TIMESCALE_KIND_DUTY || clock->dates.due.day == 0
+      || safeguard_clock_has_assumed_start (clock))
     return;
 
   holder = find_holder (self, safeguard_clock_get_holder (clock));

@@ -3,6 +3,7 @@
 
 #include "safeguard-reviews-private.h"
 
+#include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-incident-subjects-private.h"
 #include "safeguard-json-private.h"
@@ -203,7 +204,7 @@ add_conditional (SafeguardIncidentRuling *self, GPtrArray *out)
       if (due == 0 || safeguard_started_clocks_has (&self->clocks, safeguard_clock_get_id (clock)))
         continue;
 
-      g_autofree char *text = safeguard_day_number_to_text (due);
+      g_autofree char *text = safeguard_clock_describe_due (clock);
       g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
       g_ptr_array_add (out,
                        safeguard_finding_new ("if-notifiable-due", citations, NULL, "name",

@@ -7,6 +7,10 @@
 /* "Wed 30 Oct 2019", or with the time for a clock that counts hours; NULL if nothing is due.
  * (transfer full) */
 char *safeguard_clock_name_due (SafeguardClock *clock);
+/* The same, but it says if the date is assumed. (transfer full) */
+char *safeguard_clock_describe_due (SafeguardClock *clock);
+/* Whether @clock counts from a date that was worked out because nobody has recorded it. */
+gboolean safeguard_clock_has_assumed_start (const SafeguardClock *clock);
 /* Adds the findings about @clocks, a list of SafeguardClock: duties, breaches, other readings,
  * doubts and pauses that no source allows. */
 void safeguard_clocks_add_findings (GListModel *clocks, GPtrArray *findings);

@@ -25,6 +25,22 @@ safeguard_clock_name_due (SafeguardClock *clock)
   return due.day != 0 ? safeguard_moment_to_text (&due) : NULL;
 }
 
+gboolean
+safeguard_clock_has_assumed_start (const SafeguardClock *clock)
+{
+  return clock->assumed[0] != NULL && !clock->rule->assumed;
+}
+
+char *
+safeguard_clock_describe_due (SafeguardClock *clock)
+{
+  g_autofree char *due = safeguard_clock_name_due (clock);
+
+  return due != NULL && safeguard_clock_has_assumed_start (clock)
+             ? g_strconcat (due, " (assumed)", NULL)
+             : g_steal_pointer (&due);
+}
+
 char *
 safeguard_clock_name_latest (SafeguardClock *clock)
 {
@@ -97,6 +113,9 @@ finding_code (SafeguardClock *clock, gboolean has_due)
     case SAFEGUARD_CLOCK_STATE_MET_LATE:
       return "clock-met-late";
     case SAFEGUARD_CLOCK_STATE_MET:
+      /* The real due date may have been earlier. */
+      if (has_due && safeguard_clock_has_assumed_start (clock))
+        return "clock-done";
       return has_due ? "clock-met" : "clock-met-no-limit";
     case SAFEGUARD_CLOCK_STATE_EXPIRED:
       return "clock-expired";
@@ -167,7 +186,7 @@ add_at_once (SafeguardClock *clock, GPtrArray *findings)
 static void
 add_clock_finding (SafeguardClock *clock, GPtrArray *findings)
 {
-  g_autofree char *due = safeguard_clock_name_due (clock);
+  g_autofree char *due = safeguard_clock_describe_due (clock);
   const char *code = finding_code (clock, due != NULL);
 
   /* Under a limit that was, or may have been, relaxed, to be late is no breach for certain. */
@@ -216,7 +235,7 @@ static void
 add_relaxation (SafeguardClock *clock, GPtrArray *findings)
 {
   const SafeguardRelaxation *relaxation = safeguard_clock_find_relaxation (clock);
-  g_autofree char *due = safeguard_clock_name_due (clock);
+  g_autofree char *due = safeguard_clock_describe_due (clock);
 
   if (relaxation == NULL)
     return;

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The command and the JSON interface with stored records, and the hints that only the command gives."""
 import csv
+import datetime
 import json
 import os
 import pathlib
@@ -170,6 +171,20 @@ class ManyRecords(CommandTest):
                          {clock['due'] for clock in own if clock['state'] in ('running', 'overdue')} - {None})
         # The dispute, the incident and the process have stages.
         self.assertEqual(self.answer('statistics', *AT, str(STORED))['matters'], 3)
+
+    def test_an_assumed_date_is_marked_and_not_counted(self):
+        self.text('new', 'incident', 'r.json', '--area', 'kent')
+        self.text('add', 'r.json', 'facts', 'child-seriously-harmed=yes', 'abuse-or-neglect-known-or-suspected=yes',
+                  'in-area=yes')
+        later = ('--at', str(datetime.date.today() + datetime.timedelta(days=30)))
+
+        def observe():
+            return (sum(holder['overdue'] for holder in self.answer('statistics', *later, 'r.json')['holders']),
+                    'due date assumed' in ' '.join(self.text('review', *later, '--explain', 'r.json').split()))
+
+        self.assertEqual(observe(), (0, True))
+        self.text('add', 'r.json', 'authority-aware')
+        self.assertEqual(observe(), (1, False))
 
     def test_a_mix_with_older_files(self):
         self.write('all/a.json', record('incident'))

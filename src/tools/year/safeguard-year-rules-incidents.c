@@ -13,9 +13,14 @@ is_asked_for (const SafeguardYearAsked *asked)
 static void
 put_step (SafeguardListing *listing, const SafeguardYearStep *step)
 {
+  const char *timing = safeguard_year_timing_to_text (step->timing);
+  /* The short table leaves out the note. */
+  g_autofree char *text = g_strconcat (timing != NULL ? timing : "",
+                                       step->is_assumed ? " (due date assumed)" : NULL, NULL);
+
   safeguard_listing_put_day (listing, step->due);
   safeguard_listing_put_day (listing, step->done);
-  safeguard_listing_put_text (listing, safeguard_year_timing_to_text (step->timing));
+  safeguard_listing_put_text (listing, timing != NULL ? text : NULL);
 }
 
 SafeguardListing *
