@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env node */
-/* global Buffer */
 'use strict';
 // Reads the files of a list. The library chooses them. A browser does not load this file.
-const fs = require('node:fs');
+// @ts-ignore: the package does not depend on Node.js's type definitions.
+const [fs, {Buffer}] = [require('node:fs'), require('node:buffer')];
 const addon = require('./safeguard.node');
 const {checkText, refuse} = require('./door.cjs');
 
@@ -47,7 +47,7 @@ function readFile(path, most) {
  * @param {boolean} isAlone
  */
 function readPath(path, isAlone) {
-  const answer = JSON.parse(addon.findRecords(checkText(path)));
+  const answer = JSON.parse(/** @type {(path: string) => string} */ (addon.findRecords)(checkText(path)));
   /** @type {Set<string>} */
   const misnamed = new Set(answer.found.misnamed);
   const files = answer.files.map((/** @type {{name: string, path: string, position: number | null}} */ file) => {

@@ -223,7 +223,7 @@ class Incident(unittest.TestCase):
     def test_the_year_gives_its_own_council_the_duty_to_notify(self):
         for area, name in (FIRST, 'Middlesbrough Council'), (SECOND, 'Redcar and Cleveland Council'):
             owners = {row['owner'] for row in FIRST.year([incident(area, DAY)]).table('tasks')}
-            self.assertEqual({owner for owner in owners if 'Council' in str(owner)}, {name})
+            self.assertEqual({owner for owner in owners if 'Council' in str(owner)}, {name, f'Police and {name}'})
 
     def test_only_recorded_ages_are_printed(self):
         record = incident(child='A', age=0)

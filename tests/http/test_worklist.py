@@ -129,9 +129,10 @@ class WorklistTest(unittest.TestCase):
 
     def test_anything_that_is_not_listed_has_a_row(self):
         good = make_record(REFERRAL)
-        rows = self.post('due/rows', [good, None, '', 7, {}, good, make_record(id='a\tb'), {'id': 'older'},
+        rows = self.post('due/rows', [good, None, '', 7, {}, good, make_record(REFERRAL, id='a\tb'), {'id': 'older'},
                                       make_record({**REFERRAL, 'type': 'referal'}, id='typo')]).json['rows']
-        self.assertEqual(select(rows, 'unreadable', 'source'), [f'records[{number}]' for number in (1, 2, 3, 4, 6, 7)])
+        self.assertEqual(select(rows, 'unreadable', 'source'), [f'records[{number}]' for number in (1, 2, 3, 4, 7)])
+        self.assertIn('a\tb', select(rows, 'entries', 'record_id') + select(rows, 'undated', 'record_id'))
         self.assertEqual(self.post('due', [good, good]).json['copies'], ['records[1]'])
         self.assertEqual(select(rows, 'warnings', 'record_id'), ['typo'])
         self.assertEqual(self.post('due/rows', []).json['rows'], [])

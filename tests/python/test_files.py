@@ -66,7 +66,7 @@ class Extracts(unittest.TestCase):
             own, plain = (fund.import_extract(FUND / 'ledger.yaml', extract) for fund in (self.own, self.plain))
             self.assertEqual(([event.id for event in own.events], own.n_repeated, own.n_left_out,
                               [warning.message for warning in own.warnings]), tuple(plain))
-        self.assertEqual(self.own.revision, 13)
+        self.assertEqual(self.own.revision, 1 + 13)  # the commitment, and the rows
         self.assertEqual(self.own.to_json(), self.plain.to_json())
 
     def test_a_rejected_row_adds_nothing(self):
