@@ -12,6 +12,9 @@
 #include <sys/stat.h>
 #include <sys/mman.h>
 #include <unistd.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 
 /* A closed pipe must give a write error, not a silent exit. If the shell closed an output, the next
  * file that we open would get its descriptor and our output. So fill it with one that rejects
@@ -39,6 +42,8 @@ prepare_heap (void)
   g_autofree char *block = g_malloc (size);
 
   madvise (block + (page - (gsize)block % page), size - page, MADV_POPULATE_WRITE);
+  /* Otherwise each array that grows for a long list would leave a hole in the heap. */
+  mallopt (M_MMAP_THRESHOLD, 64 << 10);
 #endif
 }
 
