@@ -39,5 +39,5 @@ unfinished = [text for text in everything if not is_finished(area.load(text))]
 (slow, all_rows), (quick, rows) = time_list(everything), time_list(unfinished)
 if rows != all_rows:
     sys.exit('Leaving out the finished concerns changed the list')
-print(f'{len(everything):,} concerns give {len(rows):,} rows in {slow:.2f} s. The {len(unfinished):,} that are not finished '
-      f'give the same rows in {quick / slow:.2f} times as long')
+print(f'{len(everything):,} concerns give {len(rows):,} rows in {slow:.2f} s. '
+      f'The {len(unfinished):,} that are not finished give the same rows in {quick / slow:.2f} times as long')

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The tracker guide's programs, the command and HTTP list one folder. They must give the same rows in the same order."""
+"""The tracker guide's programs, the command and HTTP must list a folder's rows in the same order."""
 import csv
 import io
 import json
