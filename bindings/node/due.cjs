@@ -56,7 +56,7 @@ function fromText(name, text) {
 function readItem(item, index, all) {
   // Text must not be taken for a path, because an error would quote it.
   if (typeof item === 'string')
-    return /^\s*(\{|\[\s*[{\]])/.test(item) ? fromText(`record-${index + 1}.json`, item) : readPath(item, all.length === 1);
+    return /^\s*(\{\s*["}]|\[\s*[{\]])/.test(item) ? fromText(`record-${index + 1}.json`, item) : readPath(item, all.length === 1);
   if (typeof item?.toJson !== 'function' && !(item?.data instanceof Uint8Array))
     refuse('wrong-type', `expected a folder, a file or a record, but found ${typeOf(item)}`, 'records');
   return item.data ? {files: [item], misnamed: [], others: 0} : fromText(`${item.kind}-${index + 1}.json`, item.toJson());

@@ -262,6 +262,7 @@ test('the list of what is due', async () => {
   assert.deepEqual(area.listDue(record.toJson()).rows, due.rows);
   assert.equal(area.listDue([]).nRecords, 0);
   assert.throws(() => area.listDue('/nonexistent/b.json'), {code: 'file-unreadable'});
+  assert.throws(() => area.listDue('{2024} cases'), {code: 'file-unreadable'});
   assert.throws(() => area.listDue([7]), {code: 'wrong-type'});
 });
 
