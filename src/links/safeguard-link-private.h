@@ -221,7 +221,7 @@ SafeguardResult *safeguard_link_withhold_endings (SafeguardLink *self, const GPt
 void safeguard_link_follow_changes (SafeguardLink *self, const SafeguardLinkedEntry *entry);
 void safeguard_link_add_progress (SafeguardLink *self, const SafeguardLinkedEntry *entry);
 
-/* --- safeguard-link-matters.c */
+/* --- safeguard-link-matters-arising.c */
 
 /* The id of the record that a matter arising is about, or NULL for any other event. */
 const char *safeguard_matter_get_record (SafeguardEvent *event);
@@ -260,7 +260,7 @@ void safeguard_link_offer_action (SafeguardLink *self,
 /* Brings that response up to date with the action's progress. */
 void safeguard_link_follow_action (SafeguardLink *self, const SafeguardLinkedEntry *entry);
 
-/* --- safeguard-link-blanks.c */
+/* --- safeguard-link-missing-fields.c */
 
 void safeguard_link_fill_posts (SafeguardLink *self);
 /* @entry is in the target. */

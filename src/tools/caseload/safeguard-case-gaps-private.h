@@ -11,7 +11,7 @@
  * rows. This gives each row of @file its own number. */
 void safeguard_case_rows_share_out_counts (SafeguardCaseRows *self, SafeguardCaseFile *file);
 
-/* --- safeguard-case-dropped.c */
+/* --- safeguard-case-unlisted-records.c */
 
 /* Finds the records that are in an older file, but not in a later list that would have them. */
 void safeguard_case_rows_find_dropped (SafeguardCaseRows *self);

@@ -95,7 +95,7 @@ struct _SafeguardCaseRows
   guint n_partly_lost;         /* other children with open work only in an earlier return */
   guint n_uncovered[SAFEGUARD_CASE_DUTY_N]; /* duties that the files do not cover to the end */
   guint n_gaps[SAFEGUARD_CASE_GAP_N];
-  GHashTable *dropped; /* see safeguard-case-dropped.c; NULL if no file replaces another */
+  GHashTable *dropped; /* see safeguard-case-unlisted-records.c; NULL if no file replaces another */
   /* The files lack the looked-after reviews before this date. 0 if they lack none. */
   SafeguardDayNumber reviews_cut_off;
   guint return_years[SAFEGUARD_CASE_MAX_RETURNS]; /* by the return's number */

@@ -6,7 +6,7 @@
 #include "safeguard-ledger-private.h"
 
 /* A record can be open in an older file and absent from a later list. It has probably ended, but no
- * file says when. safeguard-case-lost.c does the same for the census. */
+ * file says when. safeguard-case-untracked-work.c does the same for the census. */
 
 static const struct
 {
