@@ -30,3 +30,23 @@ safeguard_text_count_words (const char *text)
 
   return n;
 }
+
+/* Whether the first character of @text is a letter or a digit, in any script. */
+static inline gboolean
+safeguard_text_starts_alnum (const char *text)
+{
+  return g_unichar_isalnum (g_utf8_get_char (text));
+}
+
+static inline gboolean
+safeguard_texts_contain (GPtrArray *texts, const char *text)
+{
+  return g_ptr_array_find_with_equal_func (texts, text, g_str_equal, NULL);
+}
+
+/* A GDestroyNotify for a GString. */
+static inline void
+safeguard_gstring_free (gpointer string)
+{
+  g_string_free (string, TRUE);
+}

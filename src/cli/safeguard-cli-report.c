@@ -9,6 +9,7 @@
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-response-private.h"
 #include "safeguard-cli-save-private.h"
+#include "safeguard-text-private.h"
 
 /* What the id of a table for the public starts with. */
 #define PUBLIC "public/"
@@ -145,18 +146,12 @@ append_quoted (GString *line, const char *text)
   g_string_append (line, "”");
 }
 
-static void
-free_line (gpointer line)
-{
-  g_string_free (line, TRUE);
-}
-
 /* A GString for each file that has text in the page, or in the CSV files. (transfer full) */
 static GPtrArray *
 group_by_file (SafeguardTable *published, gboolean is_page)
 {
   g_autoptr (GHashTable) by_file = g_hash_table_new (g_str_hash, g_str_equal);
-  GPtrArray *lines = g_ptr_array_new_with_free_func (free_line);
+  GPtrArray *lines = g_ptr_array_new_with_free_func (safeguard_gstring_free);
   guint in_tables = (guint)safeguard_table_find_column (published, "in_tables");
 
   for (guint row = 0; row < safeguard_table_get_n_rows (published); row++)

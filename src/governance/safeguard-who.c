@@ -6,6 +6,7 @@
 #include "safeguard-assurance-private.h"
 #include "safeguard-gap-private.h"
 #include "safeguard-headline-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-near-names-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-partnership-private.h"
@@ -194,13 +195,6 @@ write_seat (const SafeguardGovernance *self, const SafeguardSeat *seat, Safeguar
 
 /* --- the members of collective names */
 
-static void
-add_member (GPtrArray *members, const char *id)
-{
-  if (id != NULL && !g_ptr_array_find_with_equal_func (members, id, g_str_equal, NULL))
-    g_ptr_array_add (members, (gpointer)id);
-}
-
 static SafeguardProvision *
 find_lead (const SafeguardGovernance *self, const char *organisation)
 {
@@ -241,16 +235,16 @@ list_members (const Who *who)
       if (!safeguard_actors_is_partner (self->actors, ids[i]))
         continue;
       if (strcmp (who->own, PARTNERS) == 0)
-        add_member (members, ids[i]);
-      else if (g_strcmp0 (its, who->own) != 0)
-        add_member (members, its);
+        safeguard_texts_add_once (members, ids[i]);
+      else if (its != NULL && g_strcmp0 (its, who->own) != 0)
+        safeguard_texts_add_once (members, its);
     }
   for (guint i = 0; strcmp (who->own, "relevant-agencies") == 0 && i < agencies->len; i++)
     {
       const char *id = ((SafeguardProvision *)g_ptr_array_index (agencies, i))->id;
 
       if (!safeguard_actors_is_partner (self->actors, id))
-        add_member (members, id);
+        safeguard_texts_add_once (members, id);
     }
   g_ptr_array_add (members, NULL);
 
@@ -656,7 +650,7 @@ sum_up_seat (const Who *who, const GPtrArray *seats)
   for (guint i = 0; i < seats->len; i++)
     for (char **id = ((const SafeguardSeat *)g_ptr_array_index (seats, i))->bodies; *id != NULL;
          id++)
-      add_member (ids, *id);
+      safeguard_texts_add_once (ids, *id);
   g_ptr_array_add (ids, NULL);
   g_autofree char *bodies
       = safeguard_assurance_rules_list_bodies (self->assurance, (const char *const *)ids->pdata);

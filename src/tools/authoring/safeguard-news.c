@@ -7,6 +7,7 @@
 #include "safeguard-authorities-private.h"
 #include "safeguard-compare-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-text-private.h"
 
 /* A pack that is not the same on both sides. */
 typedef struct
@@ -119,12 +120,6 @@ list_base_areas (const Making *self, const char *area)
       }
 
   return below;
-}
-
-static gboolean
-has_name (GPtrArray *names, const char *name)
-{
-  return g_ptr_array_find_with_equal_func (names, name, g_str_equal, NULL);
 }
 
 /* Today, and each future date when a changed pack of @below starts or expires. Empty if none has
@@ -358,7 +353,8 @@ compare_areas (Making *self, const GPtrArray *areas)
       const char *area = g_ptr_array_index (areas, i);
       GPtrArray *below = g_ptr_array_index (belows, i);
 
-      if (!g_hash_table_contains (stood_on, area) || has_name (below, SAFEGUARD_NEWS_NATIONAL)
+      if (!g_hash_table_contains (stood_on, area)
+          || safeguard_texts_contain (below, SAFEGUARD_NEWS_NATIONAL)
           || g_strcmp0 (area, self->news->area) == 0)
         compare_area (self, area, below);
     }
@@ -388,7 +384,7 @@ is_part_of_national (const Making *self, SafeguardPack *pack)
   g_autoptr (GPtrArray) below = list_base_areas (self, SAFEGUARD_NEWS_NATIONAL);
 
   return !safeguard_pack_is_overlay (pack) && strcmp (area, SAFEGUARD_NEWS_NATIONAL) != 0
-         && has_name (below, area);
+         && safeguard_texts_contain (below, area);
 }
 
 /* An overlay on the national rules that cites nothing but law. */
@@ -466,7 +462,7 @@ report_pack (Making *self, const Altered *altered)
 
   /* A new area is only listed by name. */
   if (self->news->area == NULL && !safeguard_pack_is_overlay (pack) && is_new_area (self, area)
-      && has_name (self->news->new_areas, area))
+      && safeguard_texts_contain (self->news->new_areas, area))
     return;
   report_edition (self, altered, past);
   if (in_both && is_past)
@@ -491,7 +487,7 @@ report_packs (Making *self)
         const char *area = safeguard_pack_get_area (latest (altered));
 
         if ((strcmp (area, SAFEGUARD_NEWS_NATIONAL) != 0) == (local != 0)
-            && (below == NULL || has_name (below, area)))
+            && (below == NULL || safeguard_texts_contain (below, area)))
           report_pack (self, altered);
       }
 }
@@ -535,7 +531,8 @@ make (SafeguardNews *news)
     {
       g_autoptr (GPtrArray) below = list_base_areas (&self, news->area);
 
-      g_ptr_array_set_size (areas, has_name (below, SAFEGUARD_NEWS_NATIONAL) ? 1 : 0);
+      g_ptr_array_set_size (areas,
+                            safeguard_texts_contain (below, SAFEGUARD_NEWS_NATIONAL) ? 1 : 0);
       safeguard_texts_add_once (areas, news->area);
     }
   compare_areas (&self, areas);

@@ -5,8 +5,7 @@
 #include <string.h>
 
 #include "safeguard-report-rows-private.h"
-
-#define ALL "all"
+#include "safeguard-year-subjects-private.h"
 
 typedef struct
 {
@@ -195,13 +194,6 @@ add_count (Writer *self, const char *name, const char *table, const char *column
                                 safeguard_report_count_rows (self->report, table, column));
 }
 
-/* Keeps a name "all" in the records distinct from the total. */
-static const char *
-name_beside_all (const char *name)
-{
-  return g_strcmp0 (name, ALL) == 0 ? "'" ALL "'" : safeguard_year_name (name, ALL);
-}
-
 static void
 write_attendance (Writer *self)
 {
@@ -213,8 +205,8 @@ write_attendance (Writer *self)
 
       /* An agency's last row is its total. */
       if (row == 0 || says (self->listing, row - 1, "group", NULL))
-        begin (self, name_beside_all (get_cell (self, row, "agency")->text));
-      add_row (self, name_beside_all (group), row, "present expected percent");
+        begin (self, safeguard_year_key_or_total (get_cell (self, row, "agency")->text));
+      add_row (self, safeguard_year_key_or_total (group), row, "present expected percent");
       if (group == NULL)
         end (self);
     }
@@ -230,7 +222,8 @@ write_actions (Writer *self)
   use (self, "actions_by_source");
   begin (self, "actions_by_source");
   for (guint row = 0; row <= self->n_rows; row++)
-    add_row (self, name_beside_all (row < self->n_rows ? get_key (self, row) : NULL), row, flow);
+    add_row (self, safeguard_year_key_or_total (row < self->n_rows ? get_key (self, row) : NULL),
+             row, flow);
   end (self);
   use (self, "actions_by_priority");
   begin (self, "actions_by_priority");

@@ -2,6 +2,8 @@
 /* Splits text into sentences, and a sentence into words, years and figures. */
 #include "safeguard-sentences-private.h"
 
+#include "safeguard-text-private.h"
+
 #include <math.h>
 #include <string.h>
 
@@ -62,12 +64,6 @@ safeguard_sentence_is_value (const SafeguardSentence *self, int i)
 
 /* --- tokens */
 
-static gboolean
-is_letter (const char *at)
-{
-  return g_unichar_isalnum (g_utf8_get_char (at));
-}
-
 /* Moves past the first of @phrases that comes next, unless it is only the start of a word. */
 static gboolean
 take (const char **at, const char *phrases)
@@ -79,7 +75,8 @@ take (const char **at, const char *phrases)
       gsize length = strcspn (phrases, "|");
 
       if (g_ascii_strncasecmp (start, phrases, length) == 0
-          && !(g_ascii_isalpha (phrases[length - 1]) && is_letter (start + length)))
+          && !(g_ascii_isalpha (phrases[length - 1])
+               && safeguard_text_starts_alnum (start + length)))
         {
           *at = start + length;
           return TRUE;
@@ -96,7 +93,7 @@ read_word (SafeguardProseToken *token, const char *at)
 {
   gsize length = 0;
 
-  if (!is_letter (at))
+  if (!safeguard_text_starts_alnum (at))
     {
       gunichar mark = g_utf8_get_char (at);
 
@@ -114,7 +111,8 @@ read_word (SafeguardProseToken *token, const char *at)
             && at > start && g_ascii_isdigit (at[-1]) && g_ascii_isdigit (*g_utf8_next_char (at));
 
       if (!g_unichar_isalnum (letter) && !joins_digits
-          && !((letter == '-' || is_apostrophe) && is_letter (g_utf8_next_char (at))))
+          && !((letter == '-' || is_apostrophe)
+               && safeguard_text_starts_alnum (g_utf8_next_char (at))))
         break;
       if (!is_apostrophe && length + 1 < sizeof token->word)
         token->word[length++] = letter < 0x80 ? g_ascii_tolower ((char)letter) : '_';
@@ -130,7 +128,7 @@ read_year (SafeguardProseToken *token, const char *at)
   int year = strspn (at, DIGITS) == 4 ? (int)g_ascii_strtoll (at, NULL, 10) : 0;
   const char *next = at + (year != 0 ? 4 : 0);
 
-  if (year < 1980 || year > 2050 || is_letter (next) || *next == '%'
+  if (year < 1980 || year > 2050 || safeguard_text_starts_alnum (next) || *next == '%'
       || (*next == '.' && g_ascii_isdigit (next[1])))
     return NULL;
   token->kind = SAFEGUARD_PROSE_YEAR;
@@ -180,7 +178,8 @@ read_figure (SafeguardProseToken *token, const char *at)
   const char *next = at;
 
   /* "1st", "0-17", "3.4.1", "10:30" and "1/4/2025" are not amounts, but "12/40" has two. */
-  if (n_digits == 0 || is_letter (at) || (*at == '-' && is_letter (at + 1))
+  if (n_digits == 0 || safeguard_text_starts_alnum (at)
+      || (*at == '-' && safeguard_text_starts_alnum (at + 1))
       || (*at != ' ' && take (&next, ".|,|:|–") && g_ascii_isdigit (*next))
       || (*at == '/' && at[1 + strspn (at + 1, DIGITS)] == '/'))
     return NULL;
@@ -334,7 +333,7 @@ find_change_word (const SafeguardSentence *self, int i)
 static gboolean
 ends_sentence (const SafeguardSentence *self, const char *at)
 {
-  return strchr (".?!", *at) != NULL && !is_letter (at + 1)
+  return strchr (".?!", *at) != NULL && !safeguard_text_starts_alnum (at + 1)
          && !safeguard_sentence_is (self, self->n - 1, "approx|c|e|g|i|vs");
 }
 

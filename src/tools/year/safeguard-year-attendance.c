@@ -2,8 +2,6 @@
 /* Writes each agency's attendance at each group's meetings, as a table and as JSON. */
 #include "safeguard-year-subjects-private.h"
 
-#define ALL "all"
-
 SafeguardListing *
 safeguard_year_list_attendance (const SafeguardYearAsked *asked)
 {
@@ -50,13 +48,6 @@ safeguard_year_list_attendance (const SafeguardYearAsked *asked)
   return listing;
 }
 
-/* A name that happens to be "all" must not replace the total. */
-static const char *
-get_member (const char *name)
-{
-  return g_strcmp0 (name, ALL) == 0 ? "'" ALL "'" : safeguard_year_name (name, ALL);
-}
-
 void
 safeguard_year_write_attendance (const SafeguardYearAsked *asked, SafeguardJson *builder)
 {
@@ -75,10 +66,10 @@ safeguard_year_write_attendance (const SafeguardYearAsked *asked, SafeguardJson 
         continue;
       if (begins_agency)
         {
-          safeguard_json_set_name (builder, get_member (turnout->agency));
+          safeguard_json_set_name (builder, safeguard_year_key_or_total (turnout->agency));
           safeguard_json_begin_object (builder);
         }
-      safeguard_json_set_name (builder, get_member (turnout->group));
+      safeguard_json_set_name (builder, safeguard_year_key_or_total (turnout->group));
       safeguard_json_begin_object (builder);
       safeguard_json_add_integer (builder, "present", turnout->present);
       safeguard_json_add_integer (builder, "expected", turnout->expected);

@@ -39,6 +39,12 @@ safeguard_year_name (const char *ref, const char *title)
   return title != NULL ? title : "unnamed";
 }
 
+const char *
+safeguard_year_key_or_total (const char *name)
+{
+  return g_strcmp0 (name, "all") == 0 ? "'all'" : safeguard_year_name (name, "all");
+}
+
 char *
 safeguard_year_say_day (SafeguardDayNumber day)
 {
