@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The application's own members of a record. */
+/* Stores and reads the extra JSON members that an application adds to a record. */
 #include "safeguard-area-format-private.h"
 
 #include <string.h>

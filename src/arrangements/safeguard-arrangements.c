@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The arrangements, and the questions that they answer. */
+/* SafeguardArrangements: a partnership's rules as read-only objects. */
 #include "safeguard-arrangements-private.h"
 
 #include <string.h>

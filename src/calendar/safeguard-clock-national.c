@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* An overlay's timescale runs as well as the national one. This decides which of them counts. */
+/* Decides whether an overlay's timescale or the national one counts, because both run. */
 #include "safeguard-clock-private.h"
 
 /* In order of increasing priority. */

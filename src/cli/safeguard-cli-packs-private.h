@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Which packs answer the command, and how it says so. */
+/* Loads the packs for a command, and prints their version. */
 #pragma once
 
 #include "safeguard-cli-private.h"

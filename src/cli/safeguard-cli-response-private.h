@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* For commands that use safeguard_door_ask(). */
+/* Sends a command's files to safeguard_door_ask(), and prints the response. */
 #pragma once
 
 #include "safeguard-cli-private.h"

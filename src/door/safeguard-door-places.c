@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The request places. */
+/* The request type "places", which lists councils or searches for one. */
 #include "safeguard-answer-summary-private.h"
 
 #include "safeguard-authorities-private.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The request policy-wording. */
+/* The request type "policy-wording", which gives the wording of a document. */
 #include "safeguard-answer-summary-private.h"
 
 #include "safeguard-wording-private.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Describes a right in the same way for every answer. */
+/* Writes who may make a decision, and on what terms, as text and JSON. */
 #include "safeguard-rights-private.h"
 
 #include "safeguard-json-private.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Fits the model's fund around an area's own. It is one unit, and has no shares or
+/* Decides whether an area keeps the model's funding rules. They are one unit, with no shares or
  * notice period, so an area can add its own and keep the rest. */
 #include "safeguard-model-private.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* How people say that a child is in danger, and that it is not. */
+/* Recognises the words that report danger to a child, and those that deny it. */
 #include "safeguard-danger-private.h"
 
 #include <string.h>

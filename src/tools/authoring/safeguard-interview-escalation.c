@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The steps of a disagreement, each with its time limit. */
+/* Writes a new pack's escalation stages and their timescales. */
 #include "safeguard-interview-inside-private.h"
 
 #include <string.h>

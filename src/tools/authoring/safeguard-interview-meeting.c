@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The meeting that decides: who must be present, and who votes. */
+/* Writes a new pack's quorum and voting rules. */
 #include "safeguard-interview-inside-private.h"
 
 #include <string.h>

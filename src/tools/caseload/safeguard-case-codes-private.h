@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Coded answers. A file may have the code, its description or both: "1", "Yes", "1 - Yes". */
+/* Reads the coded values in a council's returns. A file may have the code, its description or both:
+ * "1", "Yes", "1 - Yes". */
 #pragma once
 
 #include "safeguard-case-fields-private.h"

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Disputes. A row is evaluated as a dispute record with two events, "raised" and "resolved". */
+/* Applies the escalation process to a business unit's log of disputes. A row is evaluated as a
+ * dispute record with two events, "raised" and "resolved". */
 #include "safeguard-year-area-records-private.h"
 
 #include "safeguard-escalation-private.h"
