@@ -30,6 +30,7 @@ SafeguardYearAgency *safeguard_year_records_ensure_agency (SafeguardYearRecords 
                                                            const char *name,
                                                            SafeguardCellPlace at);
 
+SafeguardPolicy *safeguard_stored_get_policy (SafeguardResult *result);
 /* NULL if the result's policy has no such rules. */
 SafeguardGovernance *safeguard_stored_get_governance (SafeguardResult *result);
 /* After corrections and retractions. */

@@ -31,6 +31,12 @@ safeguard_office_post_stored (SafeguardResult *result, GError **error)
   return safeguard_fund_post (&result->context, NULL, NULL, error);
 }
 
+SafeguardPolicy *
+safeguard_stored_get_policy (SafeguardResult *result)
+{
+  return result->context.policy;
+}
+
 SafeguardGovernance *
 safeguard_stored_get_governance (SafeguardResult *result)
 {
