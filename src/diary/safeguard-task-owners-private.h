@@ -8,7 +8,7 @@ gboolean
 safeguard_task_owner_includes (SafeguardPolicy *policy, const char *owner, const char *agency);
 /* The names of the safeguarding partners that have such a share. (transfer full) */
 GStrv safeguard_task_owner_list_partners (SafeguardPolicy *policy, const char *owner);
-/* Those that would lose the task if the names in @shown replaced @owner. (transfer full) */
+/* The partners that would lose the task if the names in @shown replaced @owner. (transfer full) */
 GStrv safeguard_task_owner_list_lost_partners (SafeguardPolicy *policy,
                                                const char *owner,
                                                const GPtrArray *shown);
