@@ -407,7 +407,7 @@ class NothingIsUntold(NewsTest):
         for path in (PACKS / 'stockport-2019.yaml', PACKS / 'england-2026.yaml', PACKS / 'england-duties.yaml',
                      PACKS / 'england-time-limits.yaml',
                      PACKS / 'bank-holidays-england-and-wales.yaml', PACKS / 'areas' / 'london.yaml',
-                     ROOT / 'tests' / 'policy' / 'packs' / 'wrenford-2024.yaml'):
+                     ROOT / 'tests' / 'policy' / 'packs' / 'wrenford-2024.yaml', PACKS / 'england-2023.yaml'):
             pack = typed(yaml.load(path.read_text(), Loader=getattr(yaml, 'CBaseLoader', yaml.BaseLoader)))  # nosec
             (self.installed / 'ourtown.yaml').write_text(path.read_text())
             parts = {}
