@@ -10,7 +10,7 @@ import safeguard
 
 VERSION = re.compile(r'"(library_version|packs_version|digest)": "[^"]+"')
 PAPER_DIGEST = re.compile(r'<!-- (public:)?[0-9a-f]+ -->')
-PACK_FOLDER = re.compile(r'\S*/replayed-\w+/')
+PACK_FOLDER = re.compile(re.escape(tempfile.gettempdir()) + r'/replayed-\w+/')
 LINE_END = re.compile(r'</(?:tr|p|li|h\d|head)>(?!</t[dh]>)')
 
 
@@ -68,7 +68,7 @@ def read_result(case, text):
                  tables={table.id: json.loads(table.to_json()) for table in result.tables}, papers={})
     for info in parts['documents']:
         parts['papers'].setdefault(info['name'], []).extend(read_paper(record, info, case['at']))
-    return VERSION.sub(r'"\1": ""', json.dumps(parts))
+    return VERSION.sub(r'"\1": ""', PACK_FOLDER.sub('', json.dumps(parts)))
 
 
 def answer(case):

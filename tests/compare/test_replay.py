@@ -91,6 +91,15 @@ class ReplayTest(unittest.TestCase):
         self.assertEqual([json.loads(line)['json']['summary']['danger'] for line in answers.answer(case)],
                          [True, False])
 
+    def test_the_folder_of_an_overlay_is_not_a_difference(self):
+        pack = ('safeguard-pack: 1\nid: ours\noverlays: rutland\nin-force: {from: 2025-01-01}\n'
+                'timescales: {assessment: {"off": Another system has it}}\n')
+        case = self.longest('concern') | {'packs': [['ours.yaml', pack]]}
+        first = answers.answer(case)
+        answers.open_area.cache_clear()
+        self.assertIn('ours.yaml', first[0])
+        self.assertEqual(first, answers.answer(case))
+
     def test_comparing_nothing_is_an_error(self):
         for arguments, message in (((self.records, self.answers, 'funds'), 'no records of the kind funds'),
                                    ((self.answers, self.answers), 'no records'),
