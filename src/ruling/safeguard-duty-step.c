@@ -154,7 +154,7 @@ safeguard_duty_step_show (const SafeguardDutyStep *self,
   step->urgency = self->urgency;
   g_set_object (&step->citations, self->citations);
   source->step = g_atomic_rc_box_acquire ((gpointer)self);
-  source->done = self->done;
+  source->done = g_strdup (self->done);
   source->calls_social_care = self->contacts && contact != NULL;
 
   return step;

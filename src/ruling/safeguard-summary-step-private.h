@@ -7,8 +7,8 @@
 typedef struct
 {
   struct _SafeguardDutyStep *step; /* NULL if it is not from a pack */
-  char **facts;     /* those that it responds to; NULL if it responds to any report */
-  const char *done; /* the label once it is done, or NULL */
+  char **facts; /* those that it responds to; NULL if it responds to any report */
+  char *done;   /* the label once it is done, or NULL */
   gboolean calls_social_care;
 } SafeguardStepSource;
 

@@ -31,6 +31,7 @@ safeguard_summary_step_finalize (GObject *object)
   g_free (self->checklist_id);
   g_clear_pointer (&self->source.step, safeguard_duty_step_unref);
   g_strfreev (self->source.facts);
+  g_free (self->source.done);
 
   G_OBJECT_CLASS (safeguard_summary_step_parent_class)->finalize (object);
 }

@@ -27,7 +27,7 @@ safeguard_own_step_insert (SafeguardSummaryParts *out,
 
   step->rule = g_strdup (id);
   step->urgency = is_now ? SAFEGUARD_URGENCY_NOW : SAFEGUARD_URGENCY_TODAY;
-  source->done = safeguard_concern_step_get (layers, id, "done");
+  source->done = g_strdup (safeguard_concern_step_get (layers, id, "done"));
   source->calls_social_care = contact != NULL && !g_str_equal (id, "helpline");
   g_ptr_array_insert (out->steps, (int)MIN (place, out->steps->len), step);
 

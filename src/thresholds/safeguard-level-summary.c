@@ -189,7 +189,7 @@ add_duty_as_step (SafeguardLevelRuling *self,
   safeguard_summary_identify_step (out, safeguard_duty_get_id (duty), NULL,
                                    safeguard_duty_peek_urgency (duty));
   g_set_object (&step->citations, safeguard_duty_get_citations (duty));
-  step->source.done = safeguard_duty_get_name (duty);
+  step->source.done = g_strdup (safeguard_duty_get_name (duty));
   step->source.calls_social_care = contact != NULL;
   set_source (self, duty, out);
 }

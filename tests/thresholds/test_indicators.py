@@ -128,6 +128,12 @@ class Levels(unittest.TestCase):
         for row in 'housing/cramped', IN_NEED, 'housing/worse':
             self.check(area, [row], ROWS[row])
 
+    def test_a_step_with_no_label_takes_the_name_of_its_duty(self):
+        area = safeguard.Area.open('stockport', now=NOW, packs_version='2026.12.23')
+        result = make(['housing/cramped'], area=area).evaluate()
+        [item] = [item for item in result.checklist if item.id == 'early-help@e1']
+        self.assertEqual(item.done_label, result.concern.duty.name)
+
     def test_adopting_the_model_does_not_adopt_its_indicators(self):
         self.check(with_overlay('adopts: {model: 2026, by: the partners}'), [IN_NEED], 'child-in-need')
 
