@@ -23,8 +23,17 @@ LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
 
   for (guint i = 0; i < pieces->len; i++)
     {
-      SafeguardSlice piece = g_array_index (pieces, SafeguardRecordPiece, i).text;
+      const SafeguardRecordPiece *one = &g_array_index (pieces, SafeguardRecordPiece, i);
+      SafeguardSlice piece = one->text;
 
+      /* A list that is cut off after a whole record gets a last, damaged piece, so that the loss is
+       * reported. That piece is not part of the file. */
+      if (*piece.start == '[')
+        {
+          g_assert_true (i > 0 && i == pieces->len - 1 && one[-1].is_whole);
+          g_assert_true (piece.length == 1 && !one->is_whole && !one->is_record);
+          break;
+        }
       g_assert_true (piece.start >= last && piece.start + piece.length <= end);
       last = piece.start + piece.length;
     }
