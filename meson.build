@@ -50,6 +50,13 @@ crypto_dep = dependency('libcrypto', version: '>= 3.0', required: get_option('si
 zip_dep = dependency('libzip', version: '>= 1.7')
 # Without it the library reads workbooks, and refuses to write one.
 xlsx_dep = dependency('xlsxwriter', required: get_option('workbooks'))
+# Its pkg-config file can add the folder of minizip, whose zip.h hides libzip's. If so, take only its own folder.
+if xlsx_dep.type_name() == 'pkgconfig' and zip_dep.type_name() != 'internal'
+  if not cc.has_header_symbol('zip.h', 'zip_open', dependencies: [zip_dep, xlsx_dep])
+    add_project_arguments('-I' + xlsx_dep.get_variable(pkgconfig: 'includedir'), language: 'c')
+    xlsx_dep = xlsx_dep.partial_dependency(link_args: true, links: true)
+  endif
+endif
 # FreeXL only opens paths, and only Linux gives a path to a file in memory.
 freexl_dep = dependency('freexl', required: get_option('xls').require(host_machine.system() == 'linux'))
 # libcsv brings no pkg-config file.
