@@ -357,6 +357,9 @@ safeguard_door_due (SafeguardRequest *request, SafeguardJson *builder, GError **
                             &from);
   if (!safeguard_request_check (request, error))
     return FALSE;
+  /* The position at a given time is the same whenever it is asked for. */
+  if (request->at.day != 0 && !request->at_is_default)
+    request->today = request->at.day;
   safeguard_request_move_to_past (request);
 
   /* National guidance answers unless an area is named. */

@@ -100,6 +100,14 @@ class ProtectionOrder(CommandTest):
                 summary = self.answer('due', timescale, '2026-12-18T10:00', '--at', at)['summary']
                 self.assertEqual(summary['basis'], 'law')
 
+    def test_the_position_at_a_time_does_not_depend_on_today(self):
+        asked = {'safeguard-request': 1, 'verb': 'due', 'clock': 'epo', 'from': '2026-12-20', 'on': '2026-12-20',
+                 'at': '2026-12-29T12:01', 'lapsed': True}
+        requests = b'\n'.join(encode(asked | {'today': today}) for today in ('2026-12-29', '2027-06-15', '2031-03-01'))
+        first, *later = map(json.loads, self.text('serve', given=requests).splitlines())
+        self.assertEqual(first['summary']['urgency'], 'now')
+        self.assertEqual(later, [first, first])
+
     def test_extension_does_not_run_on(self):
         result = self.answer('due', 'epo-extension', '2026-12-20')['result']
         self.assertEqual((result['due'], result.get('may_run_until')), ('2026-12-27', None))
