@@ -42,6 +42,7 @@ foreach subject, tests : subject_tests
   endforeach
 endforeach
 
+subdir('clock')
 subdir('fuzz')
 subdir('lint')
 if get_option('introspection')

@@ -4,11 +4,17 @@ import json
 import os
 import pathlib
 import subprocess
+import sys
 import tempfile
 import unittest
 
 PROGRAM = os.environ['SAFEGUARD']
 STOCKPORT = ('--policy', 'stockport', '--on', '2019-10-01')
+
+# Meson gives every test a fixed clock. A test that is run by hand starts again with that clock.
+if sys.platform == 'linux' and 'TEST_CLOCK_SHIFT' not in os.environ:
+    RUN_AT = pathlib.Path(__file__).resolve().parents[1] / 'clock' / 'run-at'
+    os.execv(RUN_AT, [RUN_AT, 'fixed', sys.executable, *sys.orig_argv[1:]])
 
 
 class CommandTest(unittest.TestCase):

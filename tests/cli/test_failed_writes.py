@@ -35,7 +35,7 @@ class FailedWriteTest(OutputTest):
                 resource.setrlimit(resource.RLIMIT_FSIZE, (size_limit, size_limit))
 
         environment = {**os.environ, **settings, 'TMPDIR': str(self.temporary),
-                       'LD_PRELOAD': os.environ['FAILING_DISK']}
+                       'LD_PRELOAD': f"{os.environ['FAILING_DISK']} {os.environ.get('LD_PRELOAD', '')}"}
         done = subprocess.run(words, cwd=self.folder, env=environment, capture_output=True, timeout=60, check=False,
                               preexec_fn=prepare, restore_signals=False)
         self.assertEqual(list(self.temporary.iterdir()), [])

@@ -67,7 +67,7 @@ class ReplayTest(unittest.TestCase):
         pack = HERE.parents[1] / 'src/packs/defaults/review-checklist.yaml'
         (self.folder / pack.name).write_bytes(pack.read_bytes().replace(b'Get the return from', b'Fetch it from'))
         done = run('replay.py', 'check', self.records, self.answers, 'incident',
-                   LD_PRELOAD=MODULE, CHANGED_PACKS=str(self.folder))
+                   LD_PRELOAD=f"{MODULE} {os.environ.get('LD_PRELOAD', '')}", CHANGED_PACKS=str(self.folder))
         self.assertEqual(done.returncode, 1)
         self.assertRegex(done.stdout, r'2 x incident checklist\[.*\]\.to_do_label\n +- Get the return.*\n +\+ Fetch it')
         self.assertIn('e4 rapid-review-sent', done.stdout)

@@ -51,6 +51,7 @@ SCRIPTS = {
     'src/packs/make-package.sh': 'mkdir -p "$2" && touch "$2/safeguard-packs_1_all.deb"',
     'src/packs/releases/keep.py': '',
     'examples/run-demo': '"$SAFEGUARD" >"$DEMO_OUTPUT/answer.txt"',
+    'tests/clock/run-at': 'shift && exec "$@"',
     '.ci/web/dependencies': '',
     '.ci/web/package': 'mkdir -p "$2" "$3" && touch "$3/inline.mjs"',
 }
