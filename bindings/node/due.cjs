@@ -6,7 +6,7 @@
 const {checkOptions, refuse, typeOf} = require('./door.cjs');
 
 /** @typedef {{name: string, data: Uint8Array}} File */
-/** @typedef {{files: File[], misnamed: string[], others: number}} Found */
+/** @typedef {{files: File[], misnamed: string[], others: number, paths?: (string | Uint8Array)[]}} Found */
 
 /** @type {(path: string, isAlone: boolean) => Found} */
 let readPath = () => refuse('wrong-type', 'a browser cannot read a path. Give records, or files with a name and data', 'records');
@@ -19,8 +19,14 @@ function readPathsWith(read) {
 class DueList {
   #csv;
 
-  /** @param {any} answer */
-  constructor(answer) {
+  /**
+   * @param {any} answer
+   * @param {(string | Uint8Array | null)[]} paths of the files that were sent
+   */
+  constructor(answer, paths) {
+    // A file's name may identify a child, so JSON.stringify() leaves it out.
+    answer.tables[0].rows.forEach((/** @type {object} */ row, /** @type {number} */ index) =>
+      Object.defineProperty(row, 'path', {value: paths[answer.row_inputs?.[index]] ?? null}));
     this.rows = Object.freeze(answer.tables[0].rows);
     this.summary = answer.summary;
     this.incomplete = answer.incomplete;
@@ -79,7 +85,8 @@ function listDue(answerFiles, now, records, at) {
   const inputs = files.length === 0 ? {inputs: []}
     : {found: {'misnamed': found.flatMap(one => one.misnamed), 'other-files': found.reduce((n, one) => n + one.others, 0)}};
   return new DueList(answerFiles('diary', files,
-    {...inputs, 'model': true, 'today': now, 'at': at ?? now, 'with-tables': true, 'with-csv': true, 'without-entries': true}));
+    {...inputs, 'model': true, 'today': now, 'at': at ?? now, 'with-tables': true, 'with-csv': true, 'without-entries': true}),
+  found.flatMap(one => one.paths ?? one.files.map(() => /** @type {string | Uint8Array | null} */ (null))));
 }
 
 module.exports = {listDue, readPathsWith};

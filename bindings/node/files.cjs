@@ -56,7 +56,11 @@ function readPath(path, isAlone) {
       refuse('file-unreadable', `${path} cannot be read. Check its name and folder`, 'records');
     return {name: file.name, data: data ?? new Uint8Array()};
   });
-  return {files, misnamed: [...misnamed], others: answer.found['other-files']};
+  const paths = answer.files.map((/** @type {{path: string}} */ file) => {
+    const bytes = unescapePath(file.path);
+    return Buffer.from(bytes.toString()).equals(bytes) ? bytes.toString() : bytes;
+  });
+  return {files, paths, misnamed: [...misnamed], others: answer.found['other-files']};
 }
 
 module.exports = {readPath};

@@ -82,6 +82,9 @@ const char *safeguard_due_row_get_time (SafeguardDueRow *self);
 SAFEGUARD_AVAILABLE_IN_1_9
 const char *safeguard_due_row_get_checklist_id (SafeguardDueRow *self);
 
+SAFEGUARD_AVAILABLE_IN_1_10
+const char *safeguard_due_row_get_path (SafeguardDueRow *self);
+
 SAFEGUARD_AVAILABLE_IN_1_9
 int safeguard_due_row_get_days_late (SafeguardDueRow *self);
 

@@ -93,6 +93,10 @@ test_folder (Fixture *self, gconstpointer unused)
   g_object_unref (list);
   g_assert_cmpint (safeguard_due_row_get_state (first), ==, SAFEGUARD_DUE_STATE_DANGER);
   g_assert_true (g_str_has_suffix (safeguard_due_row_get_record (unread), "c.json"));
+  g_assert_true (g_str_has_prefix (safeguard_due_row_get_path (late), self->folder));
+  g_assert_true (g_str_has_suffix (safeguard_due_row_get_path (late), "a.json"));
+  g_assert_true (g_str_has_suffix (safeguard_due_row_get_path (first), "b.jsonl"));
+  g_assert_true (g_str_has_suffix (safeguard_due_row_get_path (unread), "c.json"));
   g_assert_cmpstr (safeguard_due_row_get_due_text (late), ==, "2026-09-03");
   g_assert_cmpint (safeguard_due_row_get_days_late (late), ==, 96);
   g_assert_true (safeguard_due_row_is_for (late, "local-authority"));
@@ -149,6 +153,7 @@ test_records (Fixture *self, gconstpointer unused)
   g_autoptr (SafeguardDueRow) late = find_row (list, SAFEGUARD_DUE_STATE_OVERDUE, "assessment");
 
   g_assert_cmpint (safeguard_due_row_get_days_late (late), ==, 96);
+  g_assert_null (safeguard_due_row_get_path (late));
   g_assert_cmpuint (safeguard_due_list_get_n_records (empty), ==, 0);
   g_assert_cmpuint (g_list_model_get_n_items (safeguard_due_list_get_rows (empty)), ==, 0);
 }

@@ -40,6 +40,11 @@ await test('a folder, files and records give the same rows', () => {
     assertEqual(area.listDue(folder, {at: '2026-07-02'}).summary.danger, false);
 });
 
+await test('a row has the path of its file', () => {
+    const {rows} = area.listDue([`${folder}/C1.json`, danger]);
+    assertEqual(['C1', 'D1'].map(id => rows.find(row => row.record === id).path), [`${folder}/C1.json`, null]);
+});
+
 await test('no records is not an error, and a missing file does not hide danger', () => {
     assertEqual(area.listDue([]).nRecords, 0);
     assertThrows(() => area.listDue([folder, `${folder}/missing.json`]), error => error.danger.includes('999'));

@@ -261,6 +261,8 @@ test('the list of what is due', async () => {
   assert.ok(area.listDue([record, {name: 'a.json', data: new Uint8Array([123])}, '/nonexistent/b.json']).incomplete);
   assert.deepEqual(area.listDue(record.toJson()).rows, due.rows);
   assert.equal(area.listDue([]).nRecords, 0);
+  assert.deepEqual([row.path, area.listDue([record, '/nonexistent/b.json']).rows.find(one => one.state === 'unreadable').path],
+    [null, '/nonexistent/b.json']);
   assert.throws(() => area.listDue('/nonexistent/b.json'), {code: 'file-unreadable'});
   assert.throws(() => area.listDue('{2024} cases'), {code: 'file-unreadable'});
   assert.throws(() => area.listDue([7]), {code: 'wrong-type'});

@@ -47,6 +47,12 @@ class DueListTest(unittest.TestCase):
                 [LATE.to_json(), DANGER.to_json()]:
             self.assertEqual([dict(row) for row in AREA.list_due(given)], rows)
 
+    def test_a_row_has_the_path_of_its_file(self):
+        rows = AREA.list_due([LATE, self.folder / 'D1.json'])
+        self.assertEqual({(row.record, row.path, row.props.path) for row in rows},
+                         {('C1', None, None), ('D1', *[str(self.folder / 'D1.json')] * 2)})
+        self.assertEqual({AREA.load_file(row.path).id == row.record for row in AREA.list_due(self.folder)}, {True})
+
     def test_a_folder_is_read_with_the_packs_of_the_area(self):
         pack = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), 'ours.yaml')
         pack.write_text('safeguard-pack: 1\nid: ours\noverlays: kent\ntitle: Ours\nin-force: {from: 2026-04-01}\n')

@@ -99,7 +99,8 @@ function adapt(Safeguard, classes) { // eslint-disable-line no-unused-vars
     for (const [name, signatures] of Object.entries(classes)) {
         const {prototype} = Safeguard[name];
         const {constructible, methods} = signatures;
-        membersOf.set(prototype, listMembers(signatures));
+        // The name of a record's file may identify a child, and a list is shared widely.
+        membersOf.set(prototype, listMembers(signatures).filter(([member]) => name !== 'DueRow' || member !== 'path'));
         if (methods.to_json) {
             if (methods.to_json.every(([, , nullable]) => nullable))
                 prototype.toJSON = parseOwnJson;
