@@ -280,14 +280,14 @@ add_reserve (SafeguardComposer *self, const SafeguardOutlook *outlook)
     {
       SafeguardListing *table = new_amounts (self, "reserve");
 
-      add_amount (self, table, "reserve-opening", TRUE, reserves.opening);
+      add_amount (self, table, "reserve-opening", !reserves.is_opening_unknown, reserves.opening);
       add_amount (self, table, "reserve-from-balance", TRUE, reserves.from_balance);
       add_amount (self, table, "reserve-new-money", TRUE, reserves.new_money);
       add_amount (self, table, "reserve-drawn", TRUE, reserves.drawn);
-      add_amount (self, table, "reserve-closing", TRUE, reserves.closing);
+      add_amount (self, table, "reserve-closing", !reserves.is_closing_unknown, reserves.closing);
       safeguard_paper_take_table_with_total (self->paper, table);
     }
-  if (outlook->findings[SAFEGUARD_OUTLOOK_RESERVE]->len == 0)
+  if (!outlook->cover.is_known && outlook->cover.n_reviews == 0)
     safeguard_composer_add_paragraph (self, "reserve-prompt");
   add_findings (self, outlook, SAFEGUARD_OUTLOOK_RESERVE);
 }

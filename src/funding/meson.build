@@ -72,6 +72,8 @@ safeguard_sources += files(
   'safeguard-queries-duplicates.c',
   'safeguard-queries-reserves.c',
   'safeguard-queries-returns.c',
+  'safeguard-reserve-holdings.c',
+  'safeguard-reserve-rule.c',
   'safeguard-review-cover.c',
   'safeguard-shares.c',
   'safeguard-statement.c',

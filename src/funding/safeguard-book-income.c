@@ -6,6 +6,16 @@
 /* What comes in: from a promise to the money, in kind, from reserves. */
 
 gboolean
+safeguard_funding_is_general_heading (const SafeguardFunding *self, int heading)
+{
+  g_auto (GStrv) ids = g_strsplit (
+      safeguard_step_wording_peek (self->layers, "fund", "received", "headings"), " ", -1);
+
+  return g_strv_contains ((const char *const *)ids,
+                          safeguard_funding_get_heading (self, (guint)heading)->id);
+}
+
+gboolean
 safeguard_funding_takes_contributions (const SafeguardFunding *self, int heading, int contributor)
 {
   for (guint i = 0; i < self->contributors->len; i++)
@@ -16,12 +26,7 @@ safeguard_funding_takes_contributions (const SafeguardFunding *self, int heading
         return TRUE;
     }
 
-  /* The user's own heading, such as "Partner contributions". */
-  g_auto (GStrv) ids = g_strsplit (
-      safeguard_step_wording_peek (self->layers, "fund", "received", "headings"), " ", -1);
-
-  return g_strv_contains ((const char *const *)ids,
-                          safeguard_funding_get_heading (self, (guint)heading)->id);
+  return safeguard_funding_is_general_heading (self, heading);
 }
 
 gboolean
@@ -112,6 +117,33 @@ safeguard_book_count_drawing (SafeguardBook *self,
     g_array_append_vals (self->drawn, &(SafeguardYearValue){year, pence}, 1);
 }
 
+static guint32
+open_memorandum (SafeguardBook *self, const char *root, const char *id)
+{
+  g_autofree char *name = safeguard_book_name_account (root, id);
+
+  return safeguard_ledger_add_account (self->ledger, name, SAFEGUARD_ACCOUNT_MEMORANDUM);
+}
+
+/* A reserve that another agency keeps is not in the fund's bank account. */
+static gboolean
+take_added (SafeguardBook *self, SafeguardFundAct *act, GError **error)
+{
+  const SafeguardReserveRule *reserve
+      = safeguard_funding_get_reserve (self->funding, (guint)act->reserve);
+  gboolean is_moved = act->from_balance == SAFEGUARD_FUND_SAID_YES;
+  guint32 debit = is_moved ? self->to_reserves : self->bank;
+  guint32 credit = reserve->outside ? self->bank : self->reserve_accounts[act->reserve];
+
+  if (reserve->outside && !is_moved)
+    {
+      debit = open_memorandum (self, "Equity:Memorandum", "outside-additions");
+      credit = open_memorandum (self, "Equity:Memorandum:Added", reserve->id);
+    }
+
+  return safeguard_book_move (self, act, reserve->id, debit, credit, act->pence, error);
+}
+
 /* An outside reserve pays into the fund; one of the fund's own is money that it holds already. */
 static gboolean
 take_drawn (SafeguardBook *self, SafeguardFundAct *act, GError **error)
@@ -170,10 +202,7 @@ safeguard_book_take_income (SafeguardBook *self, SafeguardFundAct *act, GError *
         return TRUE;
       }
     case SAFEGUARD_FUND_RESERVE_ADDED:
-      return safeguard_book_move (
-          self, act, safeguard_funding_get_reserve (self->funding, (guint)act->reserve)->id,
-          act->from_balance == SAFEGUARD_FUND_SAID_YES ? self->to_reserves : self->bank,
-          self->reserve_accounts[act->reserve], act->pence, error);
+      return take_added (self, act, error);
     case SAFEGUARD_FUND_RESERVE_DRAWN:
       return take_drawn (self, act, error);
     default:

@@ -97,14 +97,15 @@ struct _SafeguardBook
   guint32 *given_in_kind;
   guint32 *committed; /* by heading */
   guint32 bank, promises, commitments, result, carried_forward, used_in_kind;
-  guint32 to_reserves; /* money moved from the balance */
-  GArray *accounts;    /* of SafeguardPromise */
-  GArray *changes;     /* of SafeguardAccountChange, in the order of the events */
-  GPtrArray *dues;     /* the `due` acts, in the same order; borrowed from acts */
-  GArray *instalments; /* of SafeguardInstalment. Only in a statement's book */
-  GArray *drawn;       /* of SafeguardYearValue: from the fund's own reserves */
-  GArray *receipts;    /* of SafeguardReceipts */
-  GPtrArray *cases;    /* of SafeguardSpendingCase */
+  guint32 to_reserves;   /* money moved from the balance */
+  GArray *accounts;      /* of SafeguardPromise */
+  GArray *changes;       /* of SafeguardAccountChange, in the order of the events */
+  GPtrArray *dues;       /* the `due` acts, in the same order; borrowed from acts */
+  GArray *instalments;   /* of SafeguardInstalment. Only in a statement's book */
+  GArray *drawn;         /* of SafeguardYearValue: from the fund's own reserves */
+  GArray *reserve_moves; /* of SafeguardReserveMove, by date. Only in a statement's book */
+  GArray *receipts;      /* of SafeguardReceipts */
+  GPtrArray *cases;      /* of SafeguardSpendingCase */
   GPtrArray *commitments_made;
   GArray *budgets;
   GArray *carried; /* of SafeguardYearValue */
@@ -140,7 +141,8 @@ typedef struct
 } SafeguardBookException;
 
 SafeguardBook *safeguard_book_new (SafeguardFunding *funding);
-/* Opens accounts for the headings and contributors that @funding has added to the book's own. */
+/* Opens accounts for the headings, contributors and reserves that @funding has added to the book's
+ * own. */
 void safeguard_book_extend (SafeguardBook *self, SafeguardFunding *funding);
 /* "Expenses:Room-hire". (transfer full) */
 char *safeguard_book_name_account (const char *root, const char *id);
@@ -200,6 +202,8 @@ gint64 safeguard_book_get_amount (const SafeguardBook *self, const SafeguardFund
 
 /* A pledge of 0 counts. */
 gboolean safeguard_book_has_promise (const SafeguardBook *self, int contributor, gint year);
+/* Whether @heading is for anyone's contribution, as "Partner contributions" is. */
+gboolean safeguard_funding_is_general_heading (const SafeguardFunding *self, int heading);
 /* Whether money from @contributor, which may be -1, is a contribution if it has this heading. */
 gboolean
 safeguard_funding_takes_contributions (const SafeguardFunding *self, int heading, int contributor);

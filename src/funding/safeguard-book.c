@@ -5,6 +5,7 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-grants-private.h"
 #include "safeguard-plans-private.h"
+#include "safeguard-reserves-private.h"
 
 #include <string.h>
 
@@ -73,6 +74,17 @@ open_contributors (SafeguardBook *self, guint first)
     }
 }
 
+static void
+open_reserves (SafeguardBook *self)
+{
+  self->reserve_accounts
+      = g_renew (guint32, self->reserve_accounts, self->funding->reserves->len + 1);
+  for (guint i = 0; i < self->funding->reserves->len; i++)
+    self->reserve_accounts[i] = open_account (self, "Equity:Reserve",
+                                              safeguard_funding_get_reserve (self->funding, i)->id,
+                                              SAFEGUARD_ACCOUNT_EQUITY);
+}
+
 void
 safeguard_book_extend (SafeguardBook *self, SafeguardFunding *funding)
 {
@@ -82,6 +94,7 @@ safeguard_book_extend (SafeguardBook *self, SafeguardFunding *funding)
   /* A heading that only had a budget may have become one of income. */
   open_headings (self);
   open_contributors (self, n_contributors);
+  open_reserves (self);
 }
 
 void
@@ -110,11 +123,7 @@ open_accounts (SafeguardBook *self)
   self->to_reserves = open_account (self, "Equity", "moved-to-reserves", SAFEGUARD_ACCOUNT_EQUITY);
   open_headings (self);
   open_contributors (self, 0);
-  self->reserve_accounts = g_new0 (guint32, self->funding->reserves->len + 1);
-  for (guint i = 0; i < self->funding->reserves->len; i++)
-    self->reserve_accounts[i] = open_account (self, "Equity:Reserve",
-                                              safeguard_funding_get_reserve (self->funding, i)->id,
-                                              SAFEGUARD_ACCOUNT_EQUITY);
+  open_reserves (self);
 }
 
 static void
@@ -152,6 +161,7 @@ safeguard_book_new (SafeguardFunding *funding)
   self->dues = g_ptr_array_new ();
   self->instalments = g_array_new (FALSE, FALSE, sizeof (SafeguardInstalment));
   self->drawn = g_array_new (FALSE, TRUE, sizeof (SafeguardYearValue));
+  self->reserve_moves = g_array_new (FALSE, FALSE, sizeof (SafeguardReserveMove));
   self->cases = g_ptr_array_new_with_free_func ((GDestroyNotify)case_free);
   self->commitments_made = g_ptr_array_new_with_free_func ((GDestroyNotify)commitment_free);
   self->receipts = g_array_new (FALSE, TRUE, sizeof (SafeguardReceipts));
@@ -184,9 +194,9 @@ void
 safeguard_book_free (SafeguardBook *self)
 {
   GArray *arrays[]
-      = {self->accounts,     self->budgets,     self->carried, self->indices,  self->uplifts,
-         self->undertakings, self->talks,       self->tallies, self->receipts, self->zeros,
-         self->changes,      self->instalments, self->drawn};
+      = {self->accounts,     self->budgets,     self->carried, self->indices,      self->uplifts,
+         self->undertakings, self->talks,       self->tallies, self->receipts,     self->zeros,
+         self->changes,      self->instalments, self->drawn,   self->reserve_moves};
   GPtrArray *lists[]
       = {self->cases, self->commitments_made, self->acts, self->exceptions, self->dues};
 

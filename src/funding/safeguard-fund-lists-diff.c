@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-funding-private.h"
+#include "safeguard-reserves-private.h"
 #include "safeguard-listed-differences-private.h"
 #include "safeguard-phrase-private.h"
 
@@ -162,6 +162,14 @@ kept_text (const SafeguardReserveRule *reserve)
   return safeguard_phrase (reserve->outside ? "fund-kept-outside" : "fund-kept-in");
 }
 
+static char *
+describe_minimum (const SafeguardReserveRule *reserve)
+{
+  gint64 pence = safeguard_reserve_rule_get_minimum (reserve);
+
+  return pence > 0 ? safeguard_pence_to_text (pence) : NULL;
+}
+
 static void
 compare_reserves (const SafeguardComparedRule *rule,
                   gconstpointer first,
@@ -173,12 +181,16 @@ compare_reserves (const SafeguardComparedRule *rule,
   GListModel *const citations[2] = {one->citations, two->citations};
   const int headings[2] = {one->heading, two->heading};
   const int costs[2] = {one->cost, two->cost};
+  char *minimums[2] = {describe_minimum (one), describe_minimum (two)};
 
   safeguard_differences_add_term (out, rule, "draws-on", said (one->draw_down),
                                   said (two->draw_down), citations);
   safeguard_differences_add_term (out, rule, "purpose", said (one->purpose), said (two->purpose),
                                   citations);
   safeguard_differences_add_term (out, rule, "kept", kept_text (one), kept_text (two), citations);
+  safeguard_differences_add_term (out, rule, "least", minimums[0], minimums[1], citations);
+  g_free (minimums[0]);
+  g_free (minimums[1]);
   add_heading (rule, "heading", first, second, headings, citations, out);
   add_heading (rule, "reserve-cost", first, second, costs, citations, out);
 }

@@ -170,7 +170,8 @@ safeguard_fund_count_unlisted (const SafeguardFund *self)
   guint n_payers = own->contributors->len - listed->contributors->len;
 
   /* Each added payer has a heading too. */
-  return own->accepts_any ? 0 : n_headings - MIN (n_headings, n_payers);
+  return own->reserves->len - listed->reserves->len
+         + (own->accepts_any ? 0 : n_headings - MIN (n_headings, n_payers));
 }
 
 gboolean safeguard_fund_is_filled (gpointer fund);

@@ -276,6 +276,8 @@ check_headings (SafeguardFundRuling *self, SafeguardSummaryParts *out)
                   safeguard_funding_get_heading (self->funding, (guint)act->heading)->name));
           return;
         }
+      if (safeguard_funding_is_general_heading (self->funding, act->heading))
+        continue;
       for (guint j = 0; j < self->funding->contributors->len; j++)
         {
           const SafeguardContributor *other = safeguard_funding_get_contributor (self->funding, j);

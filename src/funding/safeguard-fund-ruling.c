@@ -4,6 +4,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-queries-private.h"
+#include "safeguard-reserves-private.h"
 
 #include <string.h>
 
@@ -133,6 +134,7 @@ safeguard_fund_ruling_new (SafeguardFunding *funding,
   const SafeguardBook *source = is_whole ? fund->book : self->book;
 
   safeguard_book_close_accounts (self->book, source, at.day);
+  safeguard_book_list_reserve_moves (self->book, source);
   safeguard_fund_ruling_query_changed_rows (self, source);
   safeguard_fund_ruling_query_duplicates (self, source);
   safeguard_fund_ruling_query_commitments (self, source);
@@ -177,14 +179,16 @@ write_reserves (SafeguardFundRuling *self, SafeguardJson *builder)
   for (guint i = 0; i < self->funding->reserves->len; i++)
     {
       const SafeguardReserveRule *reserve = safeguard_funding_get_reserve (self->funding, i);
+      SafeguardHolding holding = safeguard_statement_get_holding (self->book, i, self->year);
 
       safeguard_json_begin_object (builder);
       safeguard_json_add_text (builder, "reserve", reserve->id);
       safeguard_json_add_text (builder, "name", reserve->name);
       safeguard_json_add_text (builder, "purpose", reserve->purpose);
       safeguard_json_add_boolean (builder, "outside", reserve->outside);
-      safeguard_json_add_integer (builder, "pence",
-                                  safeguard_statement_get_reserve (self->book, i, self->year));
+      safeguard_json_add_integer (builder, "pence", holding.pence);
+      if (holding.is_overdrawn)
+        safeguard_json_add_boolean (builder, "unknown", TRUE);
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);
@@ -525,8 +529,8 @@ safeguard_fund_ruling_get_balance (SafeguardFundRuling *self)
  * @reserve: the id of a reserve
  * @error: return location for an error
  *
- * Gets what a reserve of the fund holds at the end of the year; one that another agency keeps holds
- * nothing here.
+ * Gets what a reserve holds at the end of the year. If another agency keeps the reserve, and more
+ * has been drawn than was recorded in it, the amount is not known and this returns 0.
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_HEADING, naming the nearest.
  *
@@ -543,7 +547,8 @@ safeguard_fund_ruling_get_reserve (SafeguardFundRuling *self, const char *reserv
 
   int found = safeguard_funding_find_reserve (self->funding, reserve, error);
 
-  return found >= 0 ? safeguard_statement_get_reserve (self->book, (guint)found, self->year) : 0;
+  return found >= 0 ? safeguard_statement_get_holding (self->book, (guint)found, self->year).pence
+                    : 0;
 }
 
 /**

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Adds headings and contributors to a fund whose rules accept any. */
-#include "safeguard-funding-private.h"
+/* Adds the headings, contributors and reserves that a fund's rules do not list. */
+#include "safeguard-funding-add-names-private.h"
 
 #include "safeguard-finding-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-keys-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-misspelt-partners-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-reserves-private.h"
 #include "safeguard-short-private.h"
 #include "safeguard-summary-private.h"
 
@@ -85,6 +87,12 @@ copy_contributor (gconstpointer item, gpointer unused)
   return copy;
 }
 
+static gpointer
+copy_reserve (gconstpointer item, gpointer unused)
+{
+  return safeguard_reserve_rule_copy (item);
+}
+
 /* Replaces @self with a copy that may be changed, and is about to gain @n_new names. */
 static void
 unshare (SafeguardFunding **self, guint n_new)
@@ -96,6 +104,7 @@ unshare (SafeguardFunding **self, guint n_new)
     g_set_object (&copy->whole, old->whole);
   copy->headings = g_ptr_array_copy (old->headings, copy_heading, NULL);
   copy->contributors = g_ptr_array_copy (old->contributors, copy_contributor, NULL);
+  copy->reserves = g_ptr_array_copy (old->reserves, copy_reserve, NULL);
   copy->n_added = old->n_added + n_new;
   *self = copy;
 }
@@ -161,6 +170,60 @@ settle_id (const SafeguardFunding *self, GString *id, SafeguardAccountKind kind)
   return found;
 }
 
+static gboolean
+is_subtotal (const SafeguardFunding *self, int position, SafeguardAccountKind kind)
+{
+  return position >= 0 && safeguard_funding_get_heading (self, (guint)position)->is_group
+         && safeguard_funding_get_heading (self, (guint)position)->kind == kind;
+}
+
+/* The heading for money that is entered directly under @subtotal. It is added if necessary. */
+static int
+open_subtotal (SafeguardFunding *self, int subtotal)
+{
+  const SafeguardHeading *whole = safeguard_funding_get_heading (self, (guint)subtotal);
+  g_autoptr (GString) id = g_string_new (whole->id);
+  int found = settle_id (self, id, whole->kind);
+
+  if (found >= 0)
+    return found;
+  found = add_heading (self, id->str, whole->name != NULL ? whole->name : whole->id, whole->kind,
+                       whole->citations);
+  ((SafeguardHeading *)self->headings->pdata[found])->under = subtotal;
+
+  return found;
+}
+
+void
+safeguard_funding_open_subtotals (SafeguardFunding *self)
+{
+  for (guint i = 0; i < self->contributors->len + self->reserves->len; i++)
+    {
+      guint n = self->contributors->len;
+      int *heading = i < n ? &((SafeguardContributor *)self->contributors->pdata[i])->heading
+                           : &((SafeguardReserveRule *)self->reserves->pdata[i - n])->heading;
+
+      if (is_subtotal (self, *heading, SAFEGUARD_ACCOUNT_INCOME))
+        *heading = open_subtotal (self, *heading);
+    }
+}
+
+/* An overlay can turn a heading into a subtotal, and the entries that name it must still count.
+ * Returns @subtotal itself if the fund accepts no new heading. */
+static int
+admit_subtotal (SafeguardFunding **self, int subtotal, SafeguardAccountKind kind)
+{
+  g_autoptr (GString) id
+      = g_string_new (safeguard_funding_get_heading (*self, (guint)subtotal)->id);
+  int found = settle_id (*self, id, kind);
+
+  if (found >= 0 || !(*self)->accepts_any_heading)
+    return found >= 0 ? found : subtotal;
+  unshare (self, 1);
+
+  return open_subtotal (*self, subtotal);
+}
+
 /* Whether the heading at @position, which may be -1, can be used. A budget does not say whether a
  * new heading is income or expenditure, so the first other event decides. */
 static gboolean
@@ -199,6 +262,8 @@ safeguard_funding_admit_heading (SafeguardFunding **self,
   g_autoptr (GString) id = g_string_new (plain);
 
   found = find_named_heading (*self, plain);
+  if (!any_kind && is_subtotal (*self, found, kind))
+    return admit_subtotal (self, found, kind);
   if (!accepts_any)
     return found >= 0 ? found : safeguard_funding_find_heading (*self, said, error);
   if (use_heading (self, found, kind, any_kind))
@@ -392,6 +457,76 @@ safeguard_funding_admit_contributor (SafeguardFunding **self, const char *said, 
 
   return add_contributor (*self, said, id, safeguard_funding_cite (*self, "pool"));
 }
+
+/* --- reserves */
+
+/* The error names a fund's only reserve, however different the two names are. */
+static int
+reject_reserve (const SafeguardFunding *self, const char *said, GError **error)
+{
+  const SafeguardReserveRule *first = safeguard_funding_get_reserve (self, 0);
+
+  if (self->reserves->len == 1)
+    safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_HEADING, NULL, first->id,
+                         "the fund has no reserve with that name. Its only reserve is %s (%s)",
+                         first->id, first->name);
+  else
+    safeguard_funding_find_reserve (self, said, error);
+  safeguard_error_set_remedy (
+      error,
+      "Use a reserve that the fund has, or add this one to a pack under 'funding.reserves'.");
+
+  return -1;
+}
+
+static int
+add_reserve (SafeguardFunding *self, const char *said, const char *id)
+{
+  SafeguardReserveRule *reserve = safeguard_reserve_rule_new (0);
+  g_autofree char *name = make_name (said, id);
+  g_autoptr (GString) heading = g_string_new ("from-");
+  g_autofree char *title
+      = g_strconcat ("From ", self->reserves->len > 0 ? name : "the reserve", NULL);
+  GListModel *pool = safeguard_funding_cite (self, "pool");
+  g_autoptr (GListModel) citations
+      = pool != NULL ? g_object_ref (pool) : safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION);
+
+  reserve->id = g_strdup (id);
+  reserve->name = g_str_equal (id, SAFEGUARD_USUAL_RESERVE)
+                      ? g_strdup (SAFEGUARD_USUAL_RESERVE_NAME)
+                      : safeguard_summary_make_sentence (name);
+  g_string_append (heading, self->reserves->len > 0 ? id : "the-reserve");
+  reserve->heading = settle_id (self, heading, SAFEGUARD_ACCOUNT_INCOME);
+  if (reserve->heading < 0)
+    reserve->heading = add_heading (self, heading->str, title, SAFEGUARD_ACCOUNT_INCOME, citations);
+  g_ptr_array_add (self->reserves, reserve);
+
+  return (int)self->reserves->len - 1;
+}
+
+int
+safeguard_funding_admit_reserve (SafeguardFunding **self, const char *said, GError **error)
+{
+  int found = safeguard_funding_find_reserve (*self, said, NULL);
+
+  if (found >= 0)
+    return found;
+
+  g_autofree char *id = safeguard_short_make_id (said);
+
+  found = safeguard_funding_find_reserve (*self, id, NULL);
+  if (found >= 0)
+    return found;
+  if (safeguard_funding_count_listed_reserves (*self) > 0)
+    return reject_reserve (*self, said, error);
+  if (!check_new (*self, said, id, SAFEGUARD_ERROR_UNKNOWN_HEADING, error))
+    return -1;
+  unshare (self, 1);
+
+  return add_reserve (*self, said, id);
+}
+
+/* --- promises */
 
 void
 safeguard_funding_admit_promiser (SafeguardFunding **self, const char *name)

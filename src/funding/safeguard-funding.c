@@ -65,6 +65,7 @@ safeguard_funding_finalize (GObject *object)
     {
       g_ptr_array_unref (self->headings);
       g_ptr_array_unref (self->contributors);
+      g_ptr_array_unref (self->reserves);
     }
   g_clear_object (&self->whole);
 

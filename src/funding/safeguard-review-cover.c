@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The fund's reserves, compared with what the reviews under way are still expected to cost. */
+/* The fund's reserves, compared with their minimums and with the cost of the reviews under way. */
 #include "safeguard-outlook-private.h"
+
+#include "safeguard-reserves-private.h"
 
 gboolean
 safeguard_fund_review_is_under_way (const SafeguardFundReview *self)
@@ -14,18 +16,42 @@ safeguard_fund_review_get_rest (const SafeguardFundReview *self)
   return self->estimate >= MAX (self->spent, 0) ? self->estimate - self->spent : -1;
 }
 
-/* The record cannot show the balance of a reserve that another agency keeps. */
+static void
+report_holding (SafeguardOutlook *self, guint position, SafeguardHolding holding)
+{
+  const SafeguardReserveRule *reserve = safeguard_funding_get_reserve (self->funding, position);
+  gint64 least = safeguard_reserve_rule_get_minimum (reserve);
+  gboolean is_known = holding.is_recorded && !holding.is_overdrawn;
+  g_autofree char *name = safeguard_summary_make_sentence (reserve->name);
+  g_autofree char *pence = safeguard_pence_to_text (holding.pence);
+  g_autofree char *minimum = safeguard_pence_to_text (least);
+  g_autofree char *difference
+      = safeguard_pence_to_text (safeguard_pence_add (least, -holding.pence));
+
+  if (least > 0 && (!is_known || holding.pence < least))
+    safeguard_outlook_report (self, RESERVE,
+                              is_known ? "reserve-below-minimum" : "reserve-minimum-unchecked",
+                              reserve->citations, "reserve", name, "pence", pence, "minimum",
+                              minimum, "difference", difference);
+  if (holding.is_overdrawn || (reserve->outside && is_known))
+    safeguard_outlook_report (self, RESERVE,
+                              is_known ? "reserve-kept-outside" : "reserve-holding-unknown", NULL,
+                              "reserve", name, "pence", pence);
+  if (holding.is_recorded && position >= safeguard_funding_count_listed_reserves (self->funding))
+    safeguard_outlook_report (self, RESERVE, "reserve-has-no-rule", NULL, "reserve", name);
+}
+
 static void
 add_up_reserves (SafeguardOutlook *self)
 {
   for (guint i = 0; i < self->funding->reserves->len; i++)
-    if (!safeguard_funding_get_reserve (self->funding, i)->outside)
-      {
-        gint64 pence = safeguard_statement_get_reserve (self->book, i, self->year);
+    {
+      SafeguardHolding holding = safeguard_statement_get_holding (self->book, i, self->year);
 
-        self->cover.reserve += pence;
-        self->cover.is_known |= pence != 0 || self->book->plans->has_reserve;
-      }
+      self->cover.reserve += holding.pence;
+      self->cover.is_known |= holding.is_recorded && !holding.is_overdrawn;
+      report_holding (self, i, holding);
+    }
 }
 
 static char *

@@ -186,27 +186,6 @@ safeguard_statement_get_moved (const SafeguardBook *book, gint year)
                                               safeguard_ledger_first_quarter (year), 4);
 }
 
-SafeguardReserveYear
-safeguard_statement_get_reserves (const SafeguardBook *book, gint year)
-{
-  SafeguardReserveYear self = {.from_balance = safeguard_statement_get_moved (book, year)};
-
-  for (guint i = 0; i < book->funding->reserves->len; i++)
-    {
-      self.opening += year > SAFEGUARD_LEDGER_FIRST_YEAR
-                          ? safeguard_statement_get_reserve (book, i, year - 1)
-                          : 0;
-      self.closing += safeguard_statement_get_reserve (book, i, year);
-    }
-  for (guint i = 0; i < book->drawn->len; i++)
-    if (g_array_index (book->drawn, SafeguardYearValue, i).year == year)
-      self.drawn += g_array_index (book->drawn, SafeguardYearValue, i).value;
-  self.new_money = self.closing - self.opening - self.from_balance + self.drawn;
-  self.is_used = self.opening != 0 || self.closing != 0 || self.drawn != 0;
-
-  return self;
-}
-
 gint64
 safeguard_statement_get_in_kind (const SafeguardBook *book, guint contributor, gint year)
 {

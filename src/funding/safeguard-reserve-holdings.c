@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Works out what each reserve holds. The fund's own reserves are in its ledger. One that another
+ * agency keeps is known only from what was added and drawn. */
+#include "safeguard-reserves-private.h"
+
+#include "safeguard-outlook-private.h"
+
+/* On one date, additions come before drawings. */
+static int
+compare_moves (gconstpointer a, gconstpointer b)
+{
+  const SafeguardReserveMove *one = a, *other = b;
+
+  return one->day != other->day ? (one->day > other->day ? 1 : -1)
+                                : (one->pence < other->pence) - (one->pence > other->pence);
+}
+
+void
+safeguard_book_list_reserve_moves (SafeguardBook *self, const SafeguardBook *source)
+{
+  for (guint i = 0; i < source->acts->len; i++)
+    {
+      const SafeguardFundAct *act = source->acts->pdata[i];
+
+      if (act->reserve < 0)
+        continue;
+
+      gint64 pence = safeguard_book_get_amount (source, act);
+      SafeguardReserveMove move = {(guint)act->reserve, act->moment.day,
+                                   act->type == SAFEGUARD_FUND_RESERVE_DRAWN ? -pence : pence};
+
+      g_array_append_val (self->reserve_moves, move);
+    }
+  g_array_sort (self->reserve_moves, compare_moves);
+}
+
+SafeguardHolding
+safeguard_statement_get_holding (const SafeguardBook *book, guint reserve, gint year)
+{
+  SafeguardHolding self = {0};
+
+  if (year < SAFEGUARD_LEDGER_FIRST_YEAR)
+    return self;
+
+  SafeguardDayNumber end = safeguard_financial_year_end (year);
+
+  for (guint i = 0; i < book->reserve_moves->len; i++)
+    {
+      const SafeguardReserveMove *move
+          = &g_array_index (book->reserve_moves, SafeguardReserveMove, i);
+
+      if (move->reserve != reserve || move->day > end)
+        continue;
+      self.is_recorded |= move->pence > 0;
+      self.pence += move->pence;
+      self.is_overdrawn |= self.pence < 0;
+    }
+  if (safeguard_funding_get_reserve (book->funding, reserve)->outside)
+    return (SafeguardHolding){self.is_recorded, self.is_overdrawn,
+                              self.is_overdrawn ? 0 : self.pence};
+
+  gint64 pence = safeguard_statement_get_reserve (book, reserve, year);
+
+  return (SafeguardHolding){self.is_recorded || pence != 0, FALSE, pence};
+}
+
+/* Adds the year's additions to @added, and its drawings to @drawn. */
+static void
+add_up_moves (const SafeguardBook *book, guint reserve, gint year, gint64 *added, gint64 *drawn)
+{
+  for (guint i = 0; i < book->reserve_moves->len; i++)
+    {
+      const SafeguardReserveMove *move
+          = &g_array_index (book->reserve_moves, SafeguardReserveMove, i);
+
+      if (move->reserve == reserve && safeguard_day_number_get_financial_year (move->day) == year)
+        *(move->pence > 0 ? added : drawn) += ABS (move->pence);
+    }
+}
+
+SafeguardReserveYear
+safeguard_statement_get_reserves (const SafeguardBook *book, gint year)
+{
+  SafeguardReserveYear self = {.from_balance = safeguard_statement_get_moved (book, year)};
+
+  for (guint i = 0; i < book->drawn->len; i++)
+    if (g_array_index (book->drawn, SafeguardYearValue, i).year == year)
+      self.drawn += g_array_index (book->drawn, SafeguardYearValue, i).value;
+
+  gint64 added = self.drawn;
+
+  for (guint i = 0; i < book->funding->reserves->len; i++)
+    {
+      SafeguardHolding opening = safeguard_statement_get_holding (book, i, year - 1);
+      SafeguardHolding closing = safeguard_statement_get_holding (book, i, year);
+
+      /* With no holding ever recorded, another agency's reserve is only a source of income. */
+      if (!safeguard_funding_get_reserve (book->funding, i)->outside)
+        added += closing.pence - opening.pence;
+      else if (closing.is_recorded)
+        add_up_moves (book, i, year, &added, &self.drawn);
+      else
+        continue;
+      self.opening += opening.pence;
+      self.closing += closing.pence;
+      self.is_opening_unknown |= opening.is_overdrawn;
+      self.is_closing_unknown |= closing.is_overdrawn;
+    }
+  self.new_money = added - self.from_balance;
+  self.is_used = self.opening != 0 || self.closing != 0 || self.drawn != 0 || added != 0;
+
+  return self;
+}
