@@ -65,10 +65,24 @@ measure_mark (const char *start, gsize length)
   return safeguard_encoding_measure_mark (start, length);
 }
 
+/* g_charset_converter_new() can crash on an encoding that iconv does not know. */
+static gboolean
+can_convert (const char *encoding)
+{
+  GIConv trial = g_iconv_open ("UTF-8", encoding);
+
+  if (trial == (GIConv)-1)
+    return FALSE;
+  g_iconv_close (trial);
+
+  return TRUE;
+}
+
 static GInputStream *
 convert (const char *name, GInputStream *stream, const char *encoding, GError **error)
 {
-  g_autoptr (GCharsetConverter) converter = g_charset_converter_new ("UTF-8", encoding, NULL);
+  g_autoptr (GCharsetConverter) converter
+      = can_convert (encoding) ? g_charset_converter_new ("UTF-8", encoding, NULL) : NULL;
   SafeguardPlace place = {name, 1, 0, NULL};
 
   if (converter != NULL)

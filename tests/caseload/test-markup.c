@@ -103,6 +103,8 @@ static const Written written[] = {
      "<!DOCTYPE Message [\n<!ENTITY a \"b\">\n]>\n" RETURN_OF ("&a;"), "wrong-value"},
     {"an encoding that nobody knows",
      "<?xml version=\"1.0\" encoding=\"x-none\"?>" RETURN_OF ("A-1"), "not-utf8"},
+    {"Notepad's name for an encoding",
+     "<?xml version=\"1.0\" encoding=\"ANSI\"?>" RETURN_OF ("A-1"), "not-utf8"},
     {"a letter of another encoding",
      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>" RETURN_OF ("Zo\xeb\x96"
                                                              "1"),
