@@ -8,10 +8,10 @@ import json
 import math
 import os
 import pathlib
-import zoneinfo
 from typing import Any, Dict, List, Mapping, Tuple, Union
 
 from ._error import Error, refusal
+from ._london import find_london
 
 Path = Union[str, 'os.PathLike[str]']
 # More than the library reads, and fewer than Python's stack holds.
@@ -25,12 +25,7 @@ _TIMES = ('at', 'fields.at', 'now', 'known')
 
 def _day_of(moment: datetime.datetime) -> datetime.date:
     """In England, wherever this runs."""
-    if moment.tzinfo is None:
-        return moment.date()
-    try:
-        return moment.astimezone(zoneinfo.ZoneInfo('Europe/London')).date()
-    except zoneinfo.ZoneInfoNotFoundError:  # Python for Windows brings no time zones: the machine's stands in
-        return moment.astimezone(None).date()
+    return (moment if moment.tzinfo is None else moment.astimezone(find_london())).date()
 
 
 def today() -> datetime.date:

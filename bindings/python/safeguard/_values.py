@@ -6,12 +6,12 @@ import datetime
 import functools
 import json
 import re
-import zoneinfo
 from typing import Any, Callable, ClassVar, Dict, Generic, Iterable, List, NoReturn, Optional, Tuple, Type, TypeVar
 from typing import TYPE_CHECKING, Union, cast
 
 from . import _html, _repr
 from ._error import refusal
+from ._london import find_london
 from ._table import DAY, TEXT, TIME, YES_NO, frame_of_rows
 from ._year import Listing
 
@@ -350,11 +350,7 @@ class Rows(Value):
 
 
 def read_time(text: str) -> datetime.datetime:
-    time = datetime.datetime.fromisoformat(text)
-    try:
-        return time.astimezone(zoneinfo.ZoneInfo('Europe/London'))
-    except zoneinfo.ZoneInfoNotFoundError:  # Python for Windows has no time zones
-        return time
+    return datetime.datetime.fromisoformat(text).astimezone(find_london())
 
 
 def read_when(text: str) -> Union[datetime.date, datetime.datetime]:

@@ -35,7 +35,6 @@ const {FUNCTIONS, CLASSES} = imports.overrides.SafeguardSignatures;
 const {SafeguardArea, SafeguardJson} = imports.overrides;
 const {readObject} = SafeguardArea;
 
-const LONDON = 'Europe/London';
 // The library's own function, which returns a GLib.DateTime.
 let parseTime;
 
@@ -58,8 +57,9 @@ function momentToGlib(value, name) {
     if (value instanceof Date) {
         if (Number.isNaN(value.getTime()))
             throw new RangeError(`${name} is not a valid Date`);
+        // The library has London's zone even if the system does not.
         return GLib.DateTime.new_from_iso8601(value.toISOString(), null)
-            .to_timezone(GLib.TimeZone.new_identifier(LONDON));
+            .to_timezone(parseTime('2020-01-01T12:00').get_timezone());
     }
     if (typeof value !== 'string')
         return value;

@@ -6,6 +6,8 @@ import os
 import pathlib
 from typing import Any, Callable, Iterable, List, Mapping, Optional, Union
 
+from gi.overrides.safeguard_values import LONDON
+
 
 def _is_path(part: Any) -> bool:
     return isinstance(part, (str, os.PathLike))
@@ -30,7 +32,7 @@ def reader(read: Callable[..., Any], read_bytes: Callable[..., Any]) -> Callable
         content = parts if from_paths else [_content(part) for part in parts]
         one = read if from_paths else read_bytes
         caseload = one(content, *arguments, **named)
-        today = datetime.date.today()
+        today = datetime.datetime.now(LONDON).date()
         # The library reads no clock, and nobody is late on a day that is still to come.
         if not arguments and named.get('year') is None and today < caseload.get_last_day():
             return one(content, **{**named, 'year': today.isoformat()})
@@ -57,7 +59,7 @@ def to_pandas(caseload: Any) -> Any:
         found = column(name, 'datetime64[D]')
         fits = (found > numpy.datetime64(pandas.Timestamp.min.date())) & (
             found < numpy.datetime64(pandas.Timestamp.max.date()))
-        return numpy.where(fits, found, numpy.datetime64('NaT')).astype('datetime64[ns]')
+        return numpy.where(fits, found, numpy.datetime64('NaT', 'D')).astype('datetime64[ns]')
 
     def numbers(name: str) -> Any:
         """There is none in no referral, for what is not counted in working days, or is not known."""
