@@ -46,7 +46,10 @@ gio_dep = dependency('gio-2.0', version: glib_required)
 yaml_dep = dependency('yaml-0.1', version: '>= 0.2.5')
 # The command, the extension for SQLite and the tests read and write JSON with it; the library does so itself.
 json_dep = dependency('json-glib-1.0', version: '>= 1.6', required: get_option('cli') or with_tests)
-crypto_dep = dependency('libcrypto', version: '>= 3.0', required: get_option('signatures'))
+crypto_dep = dependency('', required: false)
+if get_option('signatures')
+  crypto_dep = dependency('libcrypto', version: '>= 3.0')
+endif
 zip_dep = dependency('libzip', version: '>= 1.7')
 # Without it the library reads workbooks, and refuses to write one.
 xlsx_dep = dependency('xlsxwriter', required: get_option('workbooks'))

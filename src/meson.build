@@ -26,9 +26,16 @@ src_inc = include_directories(room_folders)
 # What the oldest supported GLib lacks, under GLib's names: before every source of the library.
 library_args = ['-DSAFEGUARD_COMPILATION', '-include', 'safeguard-glib-private.h']
 
+# The test has none of the map's symbols, which some linkers reject unless they are told not to.
+version_script_args = ['-Wl,--version-script=' + meson.current_source_dir() / 'libsafeguard.map']
+if not cc.has_multi_link_arguments(version_script_args + cc.get_supported_link_arguments('-Wl,--undefined-version'))
+  version_script_args = []
+endif
+
 # The tests call private functions through a shared library of their own, which has the same objects. So those
 # functions stay visible wherever libsafeguard.map is enough to hide them from users.
-share_internals = get_option('default_library') == 'shared' and host_machine.system() == 'linux' and not python_wheel
+share_internals = (get_option('default_library') == 'shared' and host_machine.system() == 'linux' and not python_wheel
+  and version_script_args != [])
 visibility = share_internals ? 'default' : 'hidden'
 if share_internals
   library_args += cc.get_supported_arguments('-fno-semantic-interposition')
@@ -119,6 +126,7 @@ subdir('words/learn')
 if get_option('default_library') != 'shared'
   libsafeguard_static = static_library('safeguard-' + api_version,
     link_whole: safeguard_internal,
+    include_directories: root_inc,
     dependencies: public_deps + private_deps,
     install: not python_wheel,
   )
@@ -131,8 +139,7 @@ if get_option('default_library') == 'static'
 else
   # GLib keeps what a library registers for as long as the process runs: a plugin's host may let go of this one, and it
   # stays. On Windows the headers say what is exported, and programs find safeguard-1.dll by this name.
-  symbol_map = meson.current_source_dir() / 'libsafeguard.map'
-  naming = {'soversion': soversion, 'link_args': ['-Wl,--version-script=' + symbol_map, '-Wl,-z,nodelete']}
+  naming = {'soversion': soversion, 'link_args': version_script_args + cc.get_supported_link_arguments('-Wl,-z,nodelete')}
   if host_machine.system() == 'windows'
     naming = {'name_prefix': ''}
   endif
@@ -141,6 +148,8 @@ else
   endif
   libsafeguard = shared_library('safeguard-' + api_version,
     link_whole: safeguard_internal,
+    # For the uninstalled pkg-config file.
+    include_directories: root_inc,
     dependencies: public_deps + private_deps,
     gnu_symbol_visibility: 'hidden',
     link_depends: 'libsafeguard.map',

@@ -13,7 +13,8 @@ optimised_safeguard_dep = safeguard_dep
 if share_internals
   # Otherwise each test of private functions would have its own copy of the library.
   internal_dep = declare_dependency(
-    link_with: shared_library('safeguard-for-tests', dependencies: internal_dep, link_args: '-Wl,-Bsymbolic-functions'),
+    link_with: shared_library('safeguard-for-tests', dependencies: internal_dep,
+      link_args: cc.get_supported_link_arguments('-Wl,-Bsymbolic-functions')),
     dependencies: [internal_dep.partial_dependency(compile_args: true, includes: true), public_deps, private_deps],
   )
 endif

@@ -8,7 +8,7 @@ if has_sqlite
     name_prefix: '',
     dependencies: [safeguard_dep, json_dep, sqlite_dep.partial_dependency(compile_args: true, includes: true)],
     gnu_symbol_visibility: 'hidden',
-    link_args: host_machine.system() == 'windows' ? [] : '-Wl,-z,nodelete',
+    link_args: cc.get_supported_link_arguments('-Wl,-z,nodelete'),
     install: true,
     install_dir: get_option('libdir') / 'safeguard-' + api_version)
 endif

@@ -17,4 +17,4 @@ test('rules-sources', python, args: files('test_sources.py'), depends: libsafegu
   suite: ['languages', 'rules', 'thresholds', 'governance', 'reviews'], timeout: 120)
 # For ./run mutate, and the test of ./run compare.
 changed_packs = shared_module('changed-packs', 'changed-packs.c', name_prefix: '',
-  dependencies: [gio_dep, cc.find_library('dl', required: false)], link_args: '-Wl,--no-as-needed')
+  dependencies: [gio_dep, cc.find_library('dl', required: false)], link_args: cc.get_supported_link_arguments('-Wl,--no-as-needed'))
