@@ -4,6 +4,7 @@
 
 # Test the code as it is installed.
 export SAFEGUARD_OPTIMISE=1
+at=
 
 # start NAME LOG...: removes the results of the last run, so that the tally cannot count them.
 start() {
@@ -15,9 +16,10 @@ start() {
 }
 
 # step COMMAND [ARGUMENT...]: runs a command of ./run, and records its time and whether it failed.
+# If $at is set, the clock starts at that time.
 step() {
   local began=$SECONDS outcome=
-  ./run "$@" </dev/null || outcome=', FAILED'
+  ${at:+tests/clock/run-at "$at"} ./run "$@" </dev/null || outcome=', FAILED'
   echo "./run $1: $((SECONDS - began)) seconds$outcome" >>"$times"
 }
 

@@ -6,5 +6,6 @@ cd "$1"
 {
   echo run
   echo .ci/steps.sh
+  echo .ci/systems/debian-mirror
   find .ci src bindings tests doc examples -name node_modules -prune -o -type f -exec grep -lE '^#!.*[/ ](ba)?sh( |$)' {} + 2>/dev/null || true
 } | sort -u | xargs shellcheck

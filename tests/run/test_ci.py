@@ -14,12 +14,15 @@ ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
 # The command in BREAKS stops before it runs any test. The command in FAILS has one test that fails.
 RUN = '''#!/bin/sh
 echo "$*" >>calls.txt
+date +%Y >>years.txt
 [ "$1" != "$BREAKS" ] || exit 1
 case $1 in
   test | test-all) folder=build/meson-logs ;;
   sanitizers) folder=build-sanitizers/meson-logs ;;
   packages) folder=build/packages ;;
   test-web) folder=build-web ;;
+  test-debian) folder=build-debian/$2 ;;
+  test-newest) folder=build-newest/build/meson-logs ;;
   *) exit 0 ;;
 esac
 [ "$1" = "$FAILS" ] && result=FAIL || result=OK
@@ -29,13 +32,14 @@ echo "output of $1"
 [ $result = OK ]
 '''
 STEPS = {'.ci/run': ['test', 'test-all', 'sanitizers'],
-         '.ci/release-check': ['test-web', 'test', 'packages', 'sanitizers']}
+         '.ci/release-check': ['test-web', 'test', 'packages', 'sanitizers', 'test-debian', 'test-newest']}
 
 
 class CiTest(unittest.TestCase):
     def setUp(self):
         self.clone = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), 'a clone')
         shutil.copytree(ROOT / '.ci', self.clone / '.ci')
+        shutil.copytree(ROOT / 'tests/clock', self.clone / 'tests/clock')
         (self.clone / 'run').write_text(RUN)
         (self.clone / 'run').chmod(0o755)
 
@@ -80,11 +84,20 @@ class CiTest(unittest.TestCase):
 
     def test_the_short_suite_runs_before_anything_else_is_installed(self):
         self.call('.ci/run')
-        self.assertEqual(self.calls()[0], 'test')
+        self.assertEqual(self.calls()[:2], ['install-packages running languages node testing', 'test'])
+
+    def test_only_the_short_suite_runs_years_ahead(self):
+        self.call('.ci/run')
+        now, ahead, *others = map(int, (self.clone / 'years.txt').read_text().split())
+        self.assertEqual((ahead - now, set(others)), (5, {now}))
+
+    def test_ci_fails_if_a_current_glib_does(self):
+        self.assertEqual(self.call('.ci/run', breaks='test-glib')[0], 1)
 
     def test_the_release_check_leaves_nothing_out(self):
         self.call('.ci/release-check')
-        self.assertEqual(sorted(self.calls()[1:]), ['packages', 'sanitizers', 'test --suite sweeps', 'test-web'])
+        self.assertEqual(sorted(self.calls()[1:]),
+                         ['packages', 'sanitizers', 'test --suite sweeps', 'test-debian 13', 'test-newest', 'test-web'])
 
     def test_steps_that_run_side_by_side_have_nothing_left_to_install(self):
         source = (ROOT / 'run').read_text()

@@ -95,7 +95,7 @@ class RunTest(unittest.TestCase):
         write(self.clone, PROJECT)
         write(self.clone, SCRIPTS, script=True)
         write(top / 'bin', STAND_INS, script=True)
-        for name in ('run', '.ci/tally.py'):
+        for name in ('run', '.ci/tally.py', '.ci/requirements.txt'):
             shutil.copy(ROOT / name, self.clone / name)
         # Without the alternatives after the names, the programs on this machine make no difference.
         lines = (ROOT / '.ci/packages.txt').read_text().splitlines()
@@ -230,6 +230,17 @@ class RunTest(unittest.TestCase):
                 self.call(f'./run {verb}', status)
                 self.assertTrue((self.installed / package).exists())
                 (self.installed / package).unlink()
+
+    def test_without_apt_the_missing_libraries_are_named(self):
+        programs = self.clone.with_name('no-apt')
+        write(programs, {'cc': '', 'meson': '', 'ninja': '', 'pkg-config': 'case $2 in libzip*) exit 1 ;; esac'}, script=True)
+        for name in ('bash', 'awk', 'grep', 'dirname'):
+            (programs / name).symlink_to(shutil.which(name))
+        self.environment['PATH'] = str(programs)
+        _heading, *missing = self.call('./run install-packages running', status=1).splitlines()
+        self.assertEqual([line.split()[0] for line in missing], ['libzip'])
+        write(programs, {'pkg-config': ''}, script=True)
+        self.assertEqual(self.call('./run install-packages running'), '')
 
     def test_a_failed_script_leaves_the_schema(self):
         self.call('./run scenarios-schema', status=1)
