@@ -393,6 +393,7 @@ interface Events extends
   Record<'subgroup-reported', Record<'decisions-needed' | 'group' | 'progress' | 'risks', 'text'> & Record<'meetings',
     'integer'> & Record<'on-track', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'support-offered', Record<'by' | 'reason' | 'support', 'text'>>,
+  Record<'team-established', unknown>,
   Record<'tested', Record<'answer', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> &
     Record<'case' | 'reason' | 'test', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
     'any'>>,

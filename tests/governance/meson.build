@@ -31,5 +31,7 @@ foreach name : ['business-checklists', 'meeting-business', 'papers', 'partners',
     suite: ['languages', 'governance'], timeout: 300)
 endforeach
 
+test('governance-child-protection-team', python, args: files('test_child_protection_team.py'), depends: libsafeguard,
+  env: subject_env, suite: ['languages', 'governance'], timeout: 120)
 test('governance-partnership-record', python, args: files('test_partnership.py'), depends: libsafeguard, env: subject_env,
   suite: ['languages', 'governance'], timeout: 300)

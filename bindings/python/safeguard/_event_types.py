@@ -386,6 +386,7 @@ EVENTS = [
       'integer': 'meetings',
       'yes|no': 'on-track'}),
     ('support-offered', {'text': 'by reason support'}),
+    ('team-established', {}),
     ('tested', {'yes|no': 'answer', 'text': 'case reason test', 'any': 'currency digest generated outcome source'}),
     ('tracking-checks-run', {'text': 'by checks findings reason', 'date': 'review-on'}),
     ('trainer-joined', {'text': 'agency topics trainer'}),

@@ -8,4 +8,5 @@ safeguard_sources += files(
   'safeguard-partnership-post-tests.c',
   'safeguard-partnership-priorities.c',
   'safeguard-partnership-registers.c',
+  'safeguard-partnership-team.c',
 )

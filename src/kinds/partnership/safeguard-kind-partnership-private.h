@@ -60,6 +60,12 @@ void safeguard_new_leads_propose (SafeguardPlan *plan,
                                   SafeguardPartnership *partnership,
                                   SafeguardDayNumber since);
 
+/* --- the multi-agency child protection team */
+
+#define SAFEGUARD_EVENT_TEAM_ESTABLISHED "team-established"
+
+void safeguard_team_propose (SafeguardPlan *plan, const SafeguardGovernance *governance);
+
 /* --- the registers that packs keep */
 
 /* Warns about each ending that matches nobody. */

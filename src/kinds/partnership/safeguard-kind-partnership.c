@@ -23,6 +23,7 @@ typedef enum
   ORGANISATION_JOINED,
   PRIORITY_SET,
   PRIORITY_ENDED,
+  TEAM_ESTABLISHED,
   REDATED,
   REQUESTED,
   SUBMITTED,
@@ -46,6 +47,7 @@ static const struct
     {"organisation-joined", "An organisation joins"},
     {SAFEGUARD_EVENT_PRIORITY_SET, "A priority is agreed"},
     {SAFEGUARD_EVENT_PRIORITY_ENDED, "A priority ends"},
+    {SAFEGUARD_EVENT_TEAM_ESTABLISHED, "A multi-agency child protection team is set up"},
     {SAFEGUARD_EVENT_REDATED},
     {"requested", "Information is requested", 0, "submission", "submissions"},
     {"submitted", "An agency sends information", 0, "submission", "submissions"},
@@ -175,7 +177,7 @@ describe (const SafeguardContext *context, const char *id, GError **error)
     safeguard_priorities_add_fields (fields);
   else if (types[type].section != NULL)
     choice = add_provision (fields, governance, type);
-  else if (type != OPENED)
+  else if (type >= APPOINTED && type <= DELEGATION_ENDED)
     choice = add_post (fields, governance, type < STOOD_DOWN);
   if (type == APPOINTED)
     safeguard_post_tests_add_fields (fields, governance);
@@ -499,7 +501,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
         g_ptr_array_add (priorities, event);
       else if (type == ORGANISATION_JOINED)
         join (partnership, event, &problem);
-      else if (type != OPENED && type != REDATED)
+      else if (type >= APPOINTED && type <= DELEGATION_ENDED)
         change_post (partnership, terms, type, event, &problem);
       if (problem != NULL)
         safeguard_result_skip_event (result, event, &problem);
@@ -606,6 +608,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   safeguard_new_leads_propose (plan, peek_partnership (result), start);
   check_separate_posts (plan, context->at.day);
   safeguard_post_tests_propose (plan, peek_partnership (result));
+  safeguard_team_propose (plan, peek_partnership (result)->governance);
   safeguard_duties_propose (plan);
   safeguard_duties_use_new_dates (plan);
 }

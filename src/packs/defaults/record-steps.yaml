@@ -421,6 +421,11 @@ partnership:
      do: "Update the published arrangements with the new lead partner, and send them to the Department for Education.",
      done: Published arrangements updated and sent,
      posts: council-lead health-lead police-lead, commitment: arrangements-kept-current}
+  # This is asked once the packs have the `right`. Children Act 2004, section 16EA.
+  team-established:
+    {name: Multi-agency child protection team, who: the safeguarding partners, short: Confirm the child protection team,
+     do: "Check that the area has a multi-agency child protection team, and record when it was set up. If there is none, set one up.",
+     done: Multi-agency child protection team set up, right: partners-set-up-child-protection-team}
   # One person should not hold a post from each list. Working Together 2023, paragraph 63.
   separate-posts:
     chairs: partnership-chair independent-chair chair
