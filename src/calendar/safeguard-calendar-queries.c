@@ -3,6 +3,9 @@
 
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-phrase-private.h"
+#include "safeguard-holiday-note-private.h"
+#include "safeguard-clock-private.h"
 
 #include <string.h>
 
@@ -307,4 +310,22 @@ safeguard_calendar_add_to_rows (SafeguardCalendar *self, GBytes *rows, GError **
     }
 
   return g_bytes_new_take (results, size / sizeof (Row) * sizeof (guint32));
+}
+
+char *
+safeguard_calendar_describe_horizon (SafeguardCalendar *self)
+{
+  SafeguardDayNumber horizon = safeguard_calendar_peek_horizon (self);
+  g_autofree char *end = horizon != 0 ? safeguard_day_number_to_short_text (horizon) : NULL;
+
+  return end != NULL ? safeguard_phrase_fill ("holiday-list-ended", "day", end, (char *)NULL)
+                     : g_strdup (safeguard_phrase ("holiday-list-missing"));
+}
+
+char *
+safeguard_clock_describe_horizon (SafeguardClock *self)
+{
+  return safeguard_clock_rests_on_rules_alone (self) ? safeguard_calendar_describe_horizon (
+             safeguard_timescales_peek_calendar (self->circumstances->set))
+                                                     : NULL;
 }

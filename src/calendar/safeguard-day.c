@@ -99,7 +99,7 @@ safeguard_day_new (const SafeguardDayFields *fields)
   if (fields->counted)
     g_string_append_printf (text, "  %u", fields->number);
   if (fields->beyond_horizon)
-    g_string_append (text, "  (predicted: bank holidays for this year have not been published)");
+    g_string_append (text, "  (predicted: after the end of the list of bank holidays)");
   if (fields->remark != NULL)
     g_string_append_printf (text, "  %s", fields->remark);
 

@@ -65,8 +65,10 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   safeguard_page_field (page, "status", *state != '\0' ? state : NULL);
   print_notes (answer, page);
   if (safeguard_json_boolean (clock, "rests_on_rules_alone"))
-    safeguard_page_field (page, "may change",
-                          "that year's bank holidays have not been published yet");
+    safeguard_page_field (
+        page, "may change",
+        safeguard_json_text (safeguard_cli_find_finding (answer, "rests-on-rules-alone"),
+                             "message"));
 
   /* Among all that explains it they stand already. */
   if (options.readings && !command->explain)

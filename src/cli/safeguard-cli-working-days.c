@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "safeguard-cli-day-private.h"
+#include "safeguard-cli-note-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-whole-number-private.h"
 
@@ -10,10 +11,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   g_string_append_printf (page->text, "%s  %s\n", safeguard_json_text (answer, "date"),
                           safeguard_json_text (answer, "text"));
-  if (safeguard_json_boolean (answer, "rests_on_rules_alone"))
-    safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ",
-                              "Bank holidays have not been published this far ahead, so the usual "
-                              "ones are assumed. An extra bank holiday would change this date.");
+  safeguard_cli_print_notices (safeguard_json_object (answer, "summary"), "other_notices", page);
   for (guint i = 0; i < safeguard_json_length (answer, "days"); i++)
     safeguard_cli_print_day (safeguard_json_element (answer, "days", i), page);
 }

@@ -13,6 +13,7 @@
 #include "safeguard-pack-begun-private.h"
 #include "safeguard-pack-recipes-private.h"
 #include "safeguard-severity-profile-private.h"
+#include "safeguard-old-rules-private.h"
 
 /* Packs come as text: the door opens no files. The first text beside the request is the pack, the
  * second its scenarios. */
@@ -173,6 +174,34 @@ write_summary (const SafeguardRequest *request, SafeguardPackReport *report, Saf
   safeguard_answer_summary_printf (request, builder, "The pack has %s and %s.", errors, warnings);
 }
 
+/* Adds a warning if the pack is an overlay that has expired by the date of the request. */
+static void
+check_expiry (SafeguardRequest *request, const SafeguardPackText *text, GPtrArray *all)
+{
+  /* The check has already reported any problem with reading the pack. */
+  g_autoptr (SafeguardIssueLog) reported = safeguard_issue_log_new (FALSE);
+  g_autoptr (SafeguardPack) pack
+      = safeguard_catalogue_read_pack (request->catalogue, text, reported);
+
+  if (pack == NULL
+      || !safeguard_overlay_has_expired (safeguard_catalogue_peek_editions (request->catalogue),
+                                         pack, safeguard_request_get_asked_day (request)))
+    return;
+
+  g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
+  g_autofree char *end = safeguard_day_number_to_short_text (safeguard_pack_get_to (pack));
+
+  safeguard_node_complain_with_remedy (
+      safeguard_pack_find (pack, "in-force.to"), log, SAFEGUARD_ERROR_NO_EFFECT,
+      "Move this date, or add an overlay that replaces this one.",
+      "the overlay '%s' expired on %s, so its rules are not used after that date",
+      safeguard_pack_get_id (pack), end);
+
+  g_autoptr (GListModel) issues = safeguard_issue_log_to_list (log);
+
+  add_issues (all, issues);
+}
+
 static void
 answer (SafeguardRequest *request,
         const SafeguardPackText *pack,
@@ -185,6 +214,7 @@ answer (SafeguardRequest *request,
   g_autoptr (GListModel) run = NULL;
 
   add_issues (all, found);
+  check_expiry (request, pack, all);
   if (scenarios->bytes != NULL && !has_errors (found))
     run = run_scenarios (request, pack, scenarios, all);
 

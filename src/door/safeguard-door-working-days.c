@@ -5,6 +5,7 @@
 #include "safeguard-day-private.h"
 
 #include "safeguard-json-private.h"
+#include "safeguard-holiday-note-private.h"
 
 /* Enough for any limit, and few enough that the answer stays a page. */
 #define MAX_DAYS 20000
@@ -24,7 +25,7 @@ write_summary (const SafeguardRequest *request,
                SafeguardDayNumber from,
                gint64 n,
                const char *result,
-               gboolean is_predicted,
+               const char *holidays,
                SafeguardJson *builder)
 {
   SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
@@ -33,9 +34,7 @@ write_summary (const SafeguardRequest *request,
   parts.headline = g_strdup_printf ("%s is %d working day%s %s %s.", result, (int)ABS (n),
                                     ABS (n) == 1 ? "" : "s", n < 0 ? "before" : "after", start);
   parts.brief = g_strdup (result);
-  if (is_predicted)
-    safeguard_summary_add_notice (&parts, "Bank holidays have not been published that far ahead. "
-                                          "An extra holiday would move this date.");
+  safeguard_summary_add_notice (&parts, holidays);
   safeguard_answer_summary_write (request, &parts, builder);
 }
 
@@ -72,6 +71,7 @@ safeguard_door_working_days (SafeguardRequest *request, SafeguardJson *builder, 
   g_autofree char *iso = safeguard_day_number_to_iso (number);
   g_autofree char *text = safeguard_day_number_to_text (number);
   gboolean is_predicted = horizon != NULL && g_date_compare (result, horizon) > 0;
+  g_autofree char *holidays = is_predicted ? safeguard_calendar_describe_horizon (calendar) : NULL;
 
   safeguard_door_begin_answer (builder);
   safeguard_json_add_text (builder, "date", iso);
@@ -79,7 +79,7 @@ safeguard_door_working_days (SafeguardRequest *request, SafeguardJson *builder, 
   safeguard_json_add_boolean (builder, "rests_on_rules_alone", is_predicted);
   if (request->explain)
     write_days (calendar, date, result, builder);
-  write_summary (request, day, n, text, is_predicted, builder);
+  write_summary (request, day, n, text, holidays, builder);
   safeguard_json_end_object (builder);
 
   return TRUE;

@@ -48,6 +48,7 @@ typedef struct
   gboolean model;           /* the model fills what the area's rules lack; implies @lapsed */
   gboolean lapsed;          /* fall back to expired rules, or national ones for any area */
   gboolean is_of_child;     /* and national ones for any name, because it is about a child */
+  GPtrArray *expired;       /* the notices about expired overlays, each once */
   GPtrArray *stand_ins;     /* of SafeguardPolicy: the fallbacks used, one per area */
   SafeguardPolicy *in_part; /* the policy, if its document is only partly included; or NULL */
   gboolean leaves_out;      /* an unknown fact is left out and reported, not rejected */

@@ -61,8 +61,9 @@ gboolean safeguard_stored_input_answer (const SafeguardStoredInput *self,
 gboolean
 safeguard_request_list_stored_tables (SafeguardRequest *request, GPtrArray *out, GError **error);
 
-/* Reports in the answer, once for each area, that @policy is not the area's current edition. */
-void safeguard_request_add_stand_in (SafeguardRequest *request, SafeguardPolicy *policy);
+/* Reports in the answer, once, if @policy is not its area's current edition or lacks an overlay
+ * that has expired. */
+void safeguard_request_note_policy (SafeguardRequest *request, SafeguardPolicy *policy);
 /* Loads and evaluates the record for a request of @type, such as "assess". (transfer full) */
 SafeguardResult *safeguard_stored_input_evaluate_as (const SafeguardStoredInput *self,
                                                      SafeguardRequest *request,

@@ -197,8 +197,7 @@ safeguard_stored_input_evaluate (const SafeguardStoredInput *self,
       safeguard_stored_input_place (self, error);
       return NULL;
     }
-  if (safeguard_policy_get_notice (result->context.policy) != NULL)
-    safeguard_request_add_stand_in (request, result->context.policy);
+  safeguard_request_note_policy (request, result->context.policy);
   safeguard_request_note_day (request, safeguard_layers_get_on (SAFEGUARD_RULING (result)->layers));
 
   return result;

@@ -7,6 +7,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-summary-private.h"
 #include "safeguard-join-private.h"
+#include "safeguard-summary-caveats-private.h"
 
 #define MAX_NAMED 6
 #define LAW                                                                                        \
@@ -85,6 +86,7 @@ add_notices (SafeguardSummaryParts *parts, const SafeguardLayers *layers)
     pinned = safeguard_pack_get_pin_notice (safeguard_layers_get_pack (layers, i));
   safeguard_summary_add_caveat (parts, pinned);
   safeguard_summary_add_caveat (parts, safeguard_layers_get_notice (layers));
+  safeguard_summary_add_old_rules (parts, layers, 0);
 }
 
 SafeguardSummary *

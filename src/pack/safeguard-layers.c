@@ -16,6 +16,7 @@
 #include "safeguard-model-left-out-private.h"
 #include "safeguard-national-rules-private.h"
 #include "safeguard-partner-ids-private.h"
+#include "safeguard-old-rules-private.h"
 
 struct _SafeguardLayers
 {
@@ -37,6 +38,7 @@ struct _SafeguardLayers
   SafeguardDayNumber lapsed; /* the last day of that edition, where it has run out */
   char *asked;               /* the area that was asked for, beside a notice */
   char *notice;
+  char *expired_overlays;    /* the notice about them; or NULL */
   SafeguardPlaceNote *place; /* NULL: a council was asked for by name */
   char *called;              /* what people call the area; NULL: as its id is */
   GPtrArray *resolved;       /* the packs as they were found, before anything was decided in them */
@@ -121,6 +123,7 @@ safeguard_layers_on (SafeguardLayers *self, const SafeguardLayers *other)
   same->on = other->on;
   same->asked = g_strdup (other->asked);
   same->notice = g_strdup (other->notice);
+  same->expired_overlays = g_strdup (other->expired_overlays);
   same->called = g_strdup (other->called);
   same->place = other->place != NULL ? safeguard_place_note_copy (other->place) : NULL;
 
@@ -230,6 +233,7 @@ safeguard_layers_unref (SafeguardLayers *self)
 
   g_free (self->asked);
   g_free (self->notice);
+  g_free (self->expired_overlays);
   g_free (self->called);
   g_clear_pointer (&self->place, safeguard_place_note_free);
   if (self->whole != NULL)
@@ -722,6 +726,19 @@ safeguard_layers_take_called (SafeguardLayers *self, char *called)
   self->called = called;
 }
 
+void
+safeguard_layers_take_expired_overlays (SafeguardLayers *self, char *notice)
+{
+  g_free (self->expired_overlays);
+  self->expired_overlays = notice;
+}
+
+const char *
+safeguard_layers_get_expired_overlays (const SafeguardLayers *self)
+{
+  return self->expired_overlays;
+}
+
 const char *
 safeguard_layers_get_notice (const SafeguardLayers *self)
 {
@@ -834,6 +851,7 @@ safeguard_layers_copy (const SafeguardLayers *self)
   copy->wants_model = self->wants_model;
   copy->asked = g_strdup (self->asked);
   copy->notice = g_strdup (self->notice);
+  copy->expired_overlays = g_strdup (self->expired_overlays);
   copy->called = g_strdup (self->called);
   copy->ended = self->ended != NULL ? g_ptr_array_ref (self->ended) : NULL;
   for (guint i = 0; safeguard_layers_get_left_out (self, i) != NULL; i++)

@@ -15,6 +15,7 @@
 #include "safeguard-trusted-keys-private.h"
 #include "safeguard-overlay-area-private.h"
 #include "safeguard-regional-rules-private.h"
+#include "safeguard-old-rules-private.h"
 
 #define BUNDLED "/org/safeguard/packs"
 
@@ -809,6 +810,8 @@ safeguard_catalogue_compile (SafeguardCatalogue *self, SafeguardLayers *layers, 
     safeguard_layers_take_called (
         layers,
         safeguard_area_to_name (asked != NULL ? asked : safeguard_layers_get_area (layers)));
+  safeguard_layers_take_expired_overlays (
+      layers, safeguard_old_rules_describe_overlays (self->editions, layers));
   if (same != NULL)
     {
       policy = safeguard_policy_on (same, layers);

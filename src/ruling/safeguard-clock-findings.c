@@ -9,6 +9,7 @@
 #include "safeguard-summary-findings-private.h"
 #include "safeguard-policy-difference-private.h"
 #include "safeguard-timescales-private.h"
+#include "safeguard-holiday-note-private.h"
 
 #include <string.h>
 
@@ -478,10 +479,11 @@ add_doubts (SafeguardClock *clock, GPtrArray *findings)
 {
   g_autofree char *due = safeguard_clock_name_due (clock);
   const char *name = safeguard_clock_get_name (clock);
+  g_autofree char *holidays = safeguard_clock_describe_horizon (clock);
 
-  if (due != NULL && safeguard_clock_rests_on_rules_alone (clock))
+  if (due != NULL && holidays != NULL)
     g_ptr_array_add (findings, safeguard_finding_new ("rests-on-rules-alone", NULL, NULL, "due",
-                                                      due, "clock", name, NULL));
+                                                      due, "clock", name, "note", holidays, NULL));
   if (clock->dates.due.range != 0)
     g_ptr_array_add (findings, make_range_finding (clock, &clock->dates.due));
   safeguard_clock_add_assumed_start (clock, findings);

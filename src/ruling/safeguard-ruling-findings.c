@@ -7,6 +7,7 @@
 #include "safeguard-summary-findings-private.h"
 #include "safeguard-model-left-out-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-old-rules-private.h"
 
 static const char *
 get_title (const SafeguardPack *pack)
@@ -239,6 +240,7 @@ add_layer_findings (const SafeguardLayers *layers, GPtrArray *findings)
 {
   const char *const *missing = safeguard_layers_get_missing (layers);
   const char *notice = safeguard_layers_get_notice (layers);
+  const char *expired = safeguard_layers_get_expired_overlays (layers);
   guint n = safeguard_layers_get_n_packs (layers);
 
   if (notice != NULL)
@@ -246,6 +248,9 @@ add_layer_findings (const SafeguardLayers *layers, GPtrArray *findings)
                                                           ? "arrangements-lapsed"
                                                           : "council-of-place",
                                                       NULL, NULL, "message", notice, NULL));
+  if (expired != NULL)
+    g_ptr_array_add (
+        findings, safeguard_finding_new ("overlay-expired", NULL, NULL, "message", expired, NULL));
   add_read_in_part (layers, findings);
   for (guint i = 0; missing[i] != NULL; i++)
     g_ptr_array_add (

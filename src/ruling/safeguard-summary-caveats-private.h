@@ -13,9 +13,16 @@ void safeguard_summary_add_short_caveat (SafeguardSummaryParts *self,
 void safeguard_summary_add_age_caveat (SafeguardSummaryParts *self,
                                        const char *notice,
                                        const char *brief);
-/* Says if the packs are pinned, and if the area's arrangements have expired or are not included. */
+/* Names any expired overlay, and says if the packs are old on @day. If @day is 0, the date of the
+ * layers is used. */
+void safeguard_summary_add_old_rules (SafeguardSummaryParts *self,
+                                      const SafeguardLayers *layers,
+                                      SafeguardDayNumber day);
+/* Does that too, after saying if the packs are pinned, and if the area's arrangements have expired
+ * or are not included. */
 void safeguard_summary_add_layer_caveats (SafeguardSummaryParts *self,
-                                          const SafeguardLayers *layers);
+                                          const SafeguardLayers *layers,
+                                          SafeguardDayNumber day);
 /* Adds the @findings that say why a rule or a due date may be wrong. */
 void safeguard_summary_add_finding_caveats (SafeguardSummaryParts *self,
                                             const SafeguardLayers *layers,

@@ -8,6 +8,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-whole-number-private.h"
+#include "safeguard-old-rules-private.h"
 
 static char *
 year_of (const SafeguardPack *pack)
@@ -47,7 +48,22 @@ safeguard_summary_describe_expiry (const SafeguardLayers *layers, const char *na
 }
 
 void
-safeguard_summary_add_layer_caveats (SafeguardSummaryParts *self, const SafeguardLayers *layers)
+safeguard_summary_add_old_rules (SafeguardSummaryParts *self,
+                                 const SafeguardLayers *layers,
+                                 SafeguardDayNumber day)
+{
+  const char *expired = safeguard_layers_get_expired_overlays (layers);
+  g_autofree char *age = safeguard_old_rules_describe_layers (
+      layers, day != 0 ? day : safeguard_layers_get_on (layers));
+
+  safeguard_summary_add_age_caveat (self, expired, expired);
+  safeguard_summary_add_age_caveat (self, age, age);
+}
+
+void
+safeguard_summary_add_layer_caveats (SafeguardSummaryParts *self,
+                                     const SafeguardLayers *layers,
+                                     SafeguardDayNumber day)
 {
   const SafeguardPlaceNote *place = safeguard_layers_get_place (layers);
   const char *name = safeguard_layers_get_called (layers);
@@ -68,6 +84,7 @@ safeguard_summary_add_layer_caveats (SafeguardSummaryParts *self, const Safeguar
 
       safeguard_summary_add_short_caveat (self, notice, brief);
     }
+  safeguard_summary_add_old_rules (self, layers, day);
 }
 
 /* Leaves out the document's title and address. (transfer full) */

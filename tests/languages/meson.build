@@ -187,6 +187,10 @@ foreach name : ['notebook', 'types']
 endforeach
 test('policy-advice-review', python, args: files('..' / 'policy' / 'test_advice_review.py'),
   depends: [libsafeguard, safeguard_cli], env: input_env, suite: ['languages', 'policy'], timeout: 120)
+test('policy-old-rules', python, args: files('..' / 'policy' / 'test_old_rules.py'),
+  depends: [libsafeguard, safeguard_cli], env: report_env, suite: ['languages', 'policy'], timeout: 120)
+test('python-no-time-zones', python, args: files('test_no_time_zones.py'), depends: records_needs + libsafeguard,
+  env: records_env, suite: 'languages', timeout: 120)
 foreach name : ['additions', 'former_text', 'hour_ranges', 'national_timescales', 'older_packs', 'overlay_check', 'overview', 'starter', 'short_packs']
   test('policy-' + name.replace('_', '-'), python, args: files('..' / 'policy' / 'test_' + name + '.py'),
     depends: libsafeguard, env: language_env, suite: ['languages', 'policy', name == 'short_packs' ? 'extended' : []], timeout: 120)
@@ -209,8 +213,6 @@ if get_option('introspection')
   pages_env.set('GI_TYPELIB_PATH', typelib_folder)
   pages_env.set('GJS_PATH', gjs_path)
 endif
-# Not installed: pkg-config does not name this folder.
-pages_env.set('CPATH', meson.project_source_root() / 'include')
 pages_env.set('SAFEGUARD_PAGES', ' '.join(language_pages))
 pages_env.set('PKG_CONFIG_PATH', meson.project_build_root() / 'meson-uninstalled')
 test('languages-pages', python, args: files('test_pages.py'), depends: language_programs, env: pages_env,

@@ -36,11 +36,9 @@ const notices = texts => texts.map(notice => element('p', {class: 'govuk-body'},
 /**
  * Returns the line about sources that ends an answer, or null.
  * @param {Summary} summary
- * @param {string | null} [old] the warning that this copy of the page is old
  */
-export function caveatOf({caveat}, old = null) {
-  const text = [old, caveat].filter(Boolean).join(' ');
-  return text ? element('p', {class: 'govuk-body-s sg-caveat'}, ...withLinks(text)) : null;
+export function caveatOf({caveat}) {
+  return caveat ? element('p', {class: 'govuk-body-s sg-caveat'}, ...withLinks(caveat)) : null;
 }
 
 /** @param {Summary} summary */
@@ -116,10 +114,9 @@ export function stepList({steps}) {
  * The card with what to do, for every screen: the library's words in its order.
  * @param {Summary} summary
  * @param {any} ruling
- * @param {string | null} old
  * @param {{top?: Node | null, contacts?: (Node | null)[]}} [extra] a part to show first, and further rows of contacts
  */
-export function answerCard(summary, ruling, old, extra = {}) {
+export function answerCard(summary, ruling, extra = {}) {
   const {top = null, contacts = []} = extra;
   const status = summary.urgency === 'next' ? statusOf(ruling) : null;
   const {words, look} = urgency({...summary, strip: status ?? summary.strip}, ruling.clocks, ruling.checklist);
@@ -142,7 +139,7 @@ export function answerCard(summary, ruling, old, extra = {}) {
         summary.family ? fact('The family', family(summary)) : null,
         summary.why ? fact('Why', summary.reason ?? summary.why) : null,
         summary.rule ? fact('Rule', summary.rule) : null),
-      caveatOf(summary, old)));
+      caveatOf(summary)));
 }
 
 /**

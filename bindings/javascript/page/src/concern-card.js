@@ -60,12 +60,11 @@ export function furtherContacts({summary, form}) {
 /**
  * @param {ConcernResult} result
  * @param {string} areaName
- * @param {string | null} old
  */
-export function concernCard(result, areaName, old) {
+export function concernCard(result, areaName) {
   const top = levelOf(result, areaName);
   const {summary, form} = result;
   const rows = summary.rows.filter(row => !top || row.name !== 'level');
   const call = summary.steps.length === 0 && !form.decides ? fact('Call', ...contactText(form.contacts.now)) : null;
-  return answerCard({...summary, rows}, result, old, {top, contacts: [call, otherContacts(furtherContacts(result))]});
+  return answerCard({...summary, rows}, result, {top, contacts: [call, otherContacts(furtherContacts(result))]});
 }

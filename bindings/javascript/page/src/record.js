@@ -54,7 +54,6 @@ export function asText(title, rows, ruling, tools, contacts = []) {
   const {summary} = ruling;
   const facts = /** @type {import('./types').Summary} */ (summary).rows.filter(row => !row.hidden).map(row =>
     ({isFirst: row.name === 'level' && ruling.form?.level.first, line: `${row.name[0].toUpperCase()}${row.name.slice(1)}: ${row.text}`}));
-  const caveat = [tools.old(), summary.caveat].filter(Boolean).join(' ');
   const bullet = (/** @type {string} */ notice) => `- ${notice}`;
   const when = summary.danger ? 'Now' : urgency(summary, ruling.clocks, ruling.checklist).words;
   return [
@@ -76,7 +75,7 @@ export function asText(title, rows, ruling, tools, contacts = []) {
     ...summary.family ? [`The family: ${summary.family}`] : [],
     ...summary.why ? [`Why: ${summary.reason ?? summary.why}`] : [],
     ...summary.rule ? [`Rule: ${summary.rule}`] : [],
-    ...caveat ? [caveat] : [],
+    ...summary.caveat ? [summary.caveat] : [],
     '',
     basedOn(ruling, tools),
     'This answer uses the rules that this page included on that date. It does not replace professional judgement.',

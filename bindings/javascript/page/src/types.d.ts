@@ -174,7 +174,7 @@ export interface Tools {
   /** What was last entered on any screen. A new case starts with these. */
   session: {area: string; author: string};
   version: string;
-  /** How old this copy is, if that has to be said in an answer. */
+  /** How old this copy is, if that has to be said on a card that has no summary. */
   old(): string | null;
   showDanger(summary: Summary | null): void;
   /** Checks the text fields of the open screen for danger. */

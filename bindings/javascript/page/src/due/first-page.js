@@ -120,7 +120,7 @@ export async function firstPage(tools, answers, created) {
   async function showTimescale(id, at) {
     const result = await countTimescale(tools, area(), id, at);
     await report({});
-    answer.replaceChildren(answerCard(result.summary, result, tools.old()), dueDates(result.clocks));
+    answer.replaceChildren(answerCard(result.summary, result), dueDates(result.clocks));
     answer.querySelector('h2')?.focus();
   }
 

@@ -66,7 +66,7 @@ export function answerOf(view) {
         element('dl', {class: 'sg-facts govuk-body'},
           ...summary.rows.filter(row => !SHOWN_BELOW.includes(row.name)).map(row => fact(capitalised(row.name), row.text)),
           summary.rule ? fact('Rule', summary.rule) : null),
-        caveatOf(summary, view.tools.old()))));
+        caveatOf(summary))));
 }
 
 /**

@@ -285,7 +285,7 @@ function show(screen, tools, answers, earlier) {
     const {summary} = evaluation;
     const changed = earlier !== null && earlier !== summary.headline
       ? paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note') : null;
-    const card = element('div', {}, summary.danger ? null : answer ?? answerCard(summary, evaluation, tools.old()));
+    const card = element('div', {}, summary.danger ? null : answer ?? answerCard(summary, evaluation));
     if (screen.open || !screen.sections)
       card.querySelector('.sg-steps > li')?.append(firstStepButton(view) ?? '');
     turnTo(screen.recordTitle ?? screen.title, false,

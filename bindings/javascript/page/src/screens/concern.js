@@ -260,7 +260,7 @@ function show(tools, answers, earlier) {
       pointer.show(NO_ANSWER, 'open', '', form.decides ? 'See the answer' : 'See who to call');
       return false;
     }
-    card.replaceChildren(summary.danger ? levelOf(result, record.areaName) ?? '' : concernCard(result, record.areaName, tools.old()));
+    card.replaceChildren(summary.danger ? levelOf(result, record.areaName) ?? '' : concernCard(result, record.areaName));
     if (earlier !== null && earlier !== summary.headline)
       card.prepend(paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note'));
     card.prepend(missingRulesNote(record) ?? '', statusLine(result) ?? '');

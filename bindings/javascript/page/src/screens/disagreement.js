@@ -54,7 +54,7 @@ function answerOf({evaluation, tools}) {
   const {summary} = evaluation;
   const {stage, by_reference: policy} = evaluation.result.dispute?.result ?? {};
   const isUndated = !summary.steps.some(step => step.due) && (stage || policy);
-  return answerCard({...summary, strip: isUndated ? summary.short : undefined}, evaluation, tools.old());
+  return answerCard({...summary, strip: isUndated ? summary.short : undefined}, evaluation);
 }
 
 /** @type {import('../records/types').RecordScreen} */

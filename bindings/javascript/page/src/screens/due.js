@@ -161,7 +161,7 @@ async function sections(view) {
   const {clocks, result} = await view.record.evaluate({'explain': true, 'with-checklist': false, 'with-tables': false});
   const running = result.due.map(clock => ({...clock, days: clocks.find(one => isSame(clock, one))?.days}));
   const needsOfficer = ownOfficer(view.record.area) && view.events.some(event => event.type === 'allegation-known');
-  const answer = resultOf(view).form.started ? concernCard(resultOf(view), view.record.areaName, view.tools.old()) : undefined;
+  const answer = resultOf(view).form.started ? concernCard(resultOf(view), view.record.areaName) : undefined;
   // On a record, the action comes before the level.
   answer?.querySelector('.sg-facts')?.before(answer.querySelector('#level') ?? '');
   return {

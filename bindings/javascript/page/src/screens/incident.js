@@ -76,7 +76,7 @@ export const incident = {
     ];
     const isWaiting = evaluation.checklist.some(item => isReturn(item) && isOpen(item));
     return {
-      answer: element('div', {}, answerCard(evaluation.summary, evaluation, tools.old()), questionsOf(view)),
+      answer: element('div', {}, answerCard(evaluation.summary, evaluation), questionsOf(view)),
       beside: [
         ...isWaiting ? lists.reverse() : lists,
         documentsOf({...view, documents: view.documents.filter(info => !info.to)}),

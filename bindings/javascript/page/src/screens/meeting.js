@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
-import {button, details, element, paragraph} from '../elements.js';
+import {button, details, element} from '../elements.js';
 import {nextAgendaOf} from '../meeting-agenda.js';
 import {meetingCards, quorumStatus} from '../meeting-answer.js';
 import {attendanceOf} from '../meeting-attendance.js';
@@ -28,8 +28,7 @@ const attendanceButton = () => element('button', {type: 'button', class: 'govuk-
 /** @param {RecordView} view */
 function answer(view) {
   const {meeting, next_steps: steps} = view.evaluation.result;
-  const old = view.tools.old();
-  return element('div', {}, ...meetingCards(view), old ? paragraph(old) : null, element('div', {class: 'sg-buttons'},
+  return element('div', {}, ...meetingCards(view), element('div', {class: 'sg-buttons'},
     meeting ? null : button('Say which group met', () => view.openForm(groupForm(view))),
     meeting && !hasAttendance(view) ? attendanceButton() : null,
     steps.some(step => step.act === 'vote') ? button('Add a vote', () => view.openForm(voteForm(view))) : null,
