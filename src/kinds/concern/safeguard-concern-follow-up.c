@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-concern-follow-up-private.h"
+
+#define ROLE_LEAD "safeguarding-lead"
+
+/* Once a report has been acted on, only a decision or a correction can change it. */
+static gboolean
+is_open_to_answers (const SafeguardWorry *worry)
+{
+  return worry->details.facts != NULL && !safeguard_case_report_is_history (&worry->report)
+         && safeguard_case_report_find_response (&worry->report) == NULL;
+}
+
+/* Until social care has the report, these people can rule out harm on any form that they sign. */
+static gboolean
+can_rule_out (const SafeguardConcernFile *file, const SafeguardWorry *worry, const char *role)
+{
+  return role != NULL && !safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE)
+         && g_strcmp0 (file->keeper, SAFEGUARD_ROLE_SOCIAL_WORKER) != 0
+         && (g_strcmp0 (role, file->keeper) == 0 || g_str_equal (role, ROLE_LEAD)
+             || g_str_equal (role, SAFEGUARD_ROLE_SOCIAL_WORKER));
+}
+
+static gboolean
+is_reporter_or_keeper (const SafeguardConcernFile *file,
+                       const SafeguardWorry *worry,
+                       const char *role)
+{
+  const char *first
+      = safeguard_concern_read_role (file, worry->entry->entry.event, SAFEGUARD_FACT_REPORTER);
+
+  return g_strcmp0 (role, file->keeper) == 0
+         || g_strcmp0 (role, first != NULL ? first : worry->details.reporter) == 0;
+}
+
+/* Whether @entry has one of @worry's own signs, as it does when the same form is saved again. */
+static gboolean
+repeats_sign (const SafeguardConcernFile *file,
+              const SafeguardConcernEntry *entry,
+              const SafeguardWorry *worry)
+{
+  const SafeguardSigns *signs = safeguard_duties_peek_signs (file->thresholds->duties);
+
+  SAFEGUARD_FACTS_FOREACH (fact, worry->details.facts)
+    if (safeguard_concern_get_truth (entry->facts, (int)fact) == SAFEGUARD_TRUTH_PRESENT
+        && safeguard_concern_get_truth (worry->details.facts, (int)fact) == SAFEGUARD_TRUTH_PRESENT
+        && (int)fact != file->any_sign && safeguard_signs_has (signs, fact))
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
+has_fact (const GArray *facts, guint fact)
+{
+  for (guint i = 0; i < facts->len; i++)
+    if (g_array_index (facts, guint, i) == fact)
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether @entry says "no" to a sign that @worry neither has nor asks about. */
+static gboolean
+is_routine_form (const SafeguardConcernFile *file,
+                 const SafeguardConcernEntry *entry,
+                 const SafeguardWorry *worry)
+{
+  const SafeguardSigns *signs = safeguard_duties_peek_signs (file->thresholds->duties);
+  g_autoptr (GArray) asked = g_array_new (FALSE, FALSE, sizeof (guint));
+
+  safeguard_signs_add_next (signs, worry->details.facts, asked);
+  SAFEGUARD_FACTS_FOREACH (fact, entry->facts)
+    if (safeguard_concern_get_truth (entry->facts, (int)fact) == SAFEGUARD_TRUTH_ABSENT
+        && safeguard_signs_has (signs, fact) && !has_fact (asked, fact)
+        && safeguard_concern_get_truth (worry->details.facts, (int)fact) != SAFEGUARD_TRUTH_PRESENT)
+      return TRUE;
+  return FALSE;
+}
+
+gboolean
+safeguard_concern_is_follow_up (const SafeguardConcernFile *file,
+                                const SafeguardConcernEntry *entry,
+                                const SafeguardWorry *worry)
+{
+  if (!is_open_to_answers (worry))
+    return FALSE;
+
+  const char *role
+      = safeguard_concern_read_role (file, entry->entry.event, SAFEGUARD_FACT_REPORTER);
+
+  if (can_rule_out (file, worry, role))
+    return TRUE;
+  if (role != NULL && !is_reporter_or_keeper (file, worry, role))
+    return FALSE;
+  if (entry->entry.at.day == worry->entry->entry.at.day)
+    return TRUE;
+  /* Many people's forms reach social care's record, so an unsigned one may not be its own. */
+  return (!safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE)
+          || g_strcmp0 (role, SAFEGUARD_ROLE_SOCIAL_WORKER) == 0)
+         && (repeats_sign (file, entry, worry) || !is_routine_form (file, entry, worry));
+}

@@ -1,0 +1,95 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A routine form ends no warning or task, but a follow-up answer still counts."""
+import itertools
+import unittest
+
+from case import Case
+
+WORKER = 'facts record-keeper=social-worker date-of-birth=2017-05'
+LEAD = 'facts record-keeper=safeguarding-lead date-of-birth=2017-05'
+REFERRAL, MEETING = 'referral-received; referral-decided', 'strategy-discussion; child-seen'
+PLAN = (f'{WORKER}; facts significant-harm; {REFERRAL}; {MEETING}; wait 14; assessment-completed; '
+        'initial-conference-held')
+APPROVED = 'approved-by=team_manager reason=Agreed_in_supervision'
+BRUISE, NEGLECT = 'facts unexplained-injury reporter=teacher', 'facts neglect reporter=teacher'
+INJURY, HARM = 'non-accidental-injury non-mobile-baby-with-bruise', 'significant-harm likely-significant-harm'
+EXPLOITATION = 'child-sexual-exploitation criminal-exploitation modern-slavery'
+FORM = f'{INJURY} {HARM} {EXPLOITATION} abuse sexual-abuse self-harm abuse-or-neglect-known-or-suspected'
+
+
+def play(*moves):
+    """Rutland has the model thresholds, under which a bruise can be explained."""
+    return Case('rutland').then(*moves)
+
+
+def no(facts, reporter=None):
+    return ' '.join(['facts', *(f'{fact}=no' for fact in facts.split()), f'reporter={reporter}' if reporter else ''])
+
+
+def response(case):
+    return case.view.steps - {'find-out'}, case.view.warning, case.result.concern.duty.id
+
+
+class RoutineForm(unittest.TestCase):
+    # What comes before the report, and what follows on its day.
+    SETTINGS = [(LEAD, ''), (LEAD, 'referral-sent'), (WORKER, REFERRAL), (WORKER, f'{REFERRAL}; {MEETING}'),
+                (f'{PLAN}; wait 7', '')]
+    SIGNS = ['facts unexplained-injury', 'facts exploitation', 'facts neglect', 'facts child-seriously-harmed',
+             'observed indicators=injuries/serious-or-repeated']
+    FORMS = [no(FORM), no(FORM, 'teacher'), no(FORM, 'nurse'), no(INJURY, 'nurse'), no(HARM, 'nurse'),
+             no(EXPLOITATION, 'nurse'), no(FORM).replace('=no', '=unknown')]
+
+    def test_it_changes_nothing(self):
+        for (start, then), sign in itertools.product(self.SETTINGS, self.SIGNS):
+            before = play(start, f'{sign} reporter=teacher', then, 'wait 2')
+            self.assertTrue(before.view.steps)
+            for form in self.FORMS:
+                after = before.then(form)
+                with self.subTest(str(after)):
+                    self.assertEqual(response(after), response(before))
+
+    def test_nobody_lowers_a_report_that_has_been_acted_on(self):
+        for start, then, role in (LEAD, 'referral-sent', 'safeguarding-lead'), (WORKER, MEETING, 'social-worker'):
+            before = play(start, BRUISE, then)
+            self.assertEqual(before.view.family, 'not-first')
+            for reporter in None, 'teacher', role:
+                with self.subTest(then=then, reporter=reporter):
+                    self.assertEqual(response(before.then(no(f'{INJURY} {HARM}', reporter))), response(before))
+
+    def test_anyone_can_still_end_danger(self):
+        for start, then in self.SETTINGS:
+            before = play(start, 'facts immediate-danger abuse', then, 'wait 2')
+            self.assertIn('call-999', before.view.steps - before.then(no(f'{FORM} immediate-danger')).view.steps)
+
+
+class FollowUp(unittest.TestCase):
+    def test_who_can_explain_a_bruise(self):
+        answer = f'{INJURY} {HARM}'
+        for keeper, days, facts, reporter, counts in (
+                (LEAD, 0, FORM, None, True), (LEAD, 0, FORM, 'teacher', True), (LEAD, 0, answer, 'nurse', False),
+                (LEAD, 1, answer, None, True), (LEAD, 1, answer, 'teacher', True), (LEAD, 1, FORM, None, False),
+                (LEAD, 1, FORM, 'safeguarding-lead', True), (LEAD, 1, FORM, 'social-worker', True),
+                ('facts age=7', 1, FORM, 'safeguarding-lead', True), (LEAD, 0, answer, 'parent', False),
+                (WORKER, 0, FORM, None, True), (WORKER, 0, answer, 'teacher', True), (WORKER, 1, answer, None, False),
+                (WORKER, 1, answer, 'teacher', False), (WORKER, 1, answer, 'safeguarding-lead', False),
+                (WORKER, 1, answer, 'social-worker', True), (WORKER, 1, FORM, 'social-worker', False)):
+            case = play(keeper, BRUISE, f'wait {days}', no(facts, reporter))
+            with self.subTest(str(case)):
+                self.assertTrue(case.result.checklist)
+                self.assertEqual(not case.view.steps & {'refer', 'strategy-discussion'}, counts)
+
+    def test_a_form_that_is_saved_again_counts(self):
+        before = play(LEAD, NEGLECT, 'wait 1')
+        after = before.then(f'{no(FORM)} neglect happened-again=no')
+        self.assertTrue(before.view.steps & {'refer', 'weigh-harm'})
+        self.assertFalse(after.view.steps & {'refer', 'weigh-harm'})
+
+    def test_unknown_takes_an_answer_back(self):
+        lowered = play(LEAD, BRUISE, no(INJURY))
+        self.assertEqual(lowered.result.concern.duty.id, 'possible-harm')
+        self.assertEqual(lowered.then('wait 2; facts non-accidental-injury=unknown').result.concern.duty.id,
+                         'suspected-harm')
+
+
+if __name__ == '__main__':
+    unittest.main()
