@@ -54,6 +54,27 @@ class Notifying(unittest.TestCase):
         self.check(False, routine, NATURAL)
         self.check(False, routine, ACCIDENT, 'wait 2', DEATH)
 
+    def test_a_routine_form_withdraws_nothing(self):
+        taken_over = f'{COUNCIL}; {REFERRAL}'
+        for first, then in ((OPEN_ACCIDENT, 'facts non-accidental-injury'),
+                            (f'{OPEN_ACCIDENT}; {CLOSED}', f'facts abuse; {REFERRAL}'),
+                            (f'{SCHOOL}; {HARM} abuse; referral-sent', taken_over),
+                            (f'{SCHOOL}; {DEATH} neglect', taken_over),
+                            (f'{COUNCIL}; {NATURAL}', 'facts abuse'),
+                            (f'{COUNCIL}; facts abuse; {REFERRAL}', HARM),
+                            (f'{COUNCIL}; facts abuse; {REFERRAL}; {CLOSED}', DEATH)):
+            for form in f'{HARM}=no', f'{DEATH}=no', f'facts {SUSPECTED}=no':
+                self.check(True, first, 'wait 9', form, 'wait 2', then)
+
+    def test_correcting_or_retracting_withdraws_it(self):
+        for fact in 'child-seriously-harmed', 'child-died':
+            for move in 'retract h', f'correct h {fact}=no':
+                self.check(False, COUNCIL, f'facts id=h {fact}', NEGLECT, REFERRAL, move)
+
+    def test_a_child_who_was_wrongly_said_to_have_died_keeps_their_tasks(self):
+        case = play(COUNCIL, DEATH, f'{DEATH}=no; wait 1; facts abuse', REFERRAL, 'strategy-discussion')
+        self.assertIn('initial-conference', case.view.steps)
+
     def test_new_harm_or_a_first_sign_asks_again(self):
         for moves in (f'{COUNCIL}; {HARM}; {REFERRAL}; criteria-not-met; wait 40; facts non-accidental-injury',
                       f'{COUNCIL}; {HARM}; {REFERRAL}; tick open-incident; wait 60; {NEGLECT}',
