@@ -91,5 +91,23 @@ class FollowUp(unittest.TestCase):
                          'suspected-harm')
 
 
+class AssessedBeforeCare(unittest.TestCase):
+    ASSESSED = f'{WORKER}; facts neglect; {REFERRAL}; child-seen; wait 20; assessment-completed'
+    INTO_CARE = 'facts abuse; strategy-discussion; wait 1; became-looked-after; wait 1; referral-received'
+
+    def test_only_a_recent_assessment_in_an_open_case_counts(self):
+        for history, needs_another in (
+                (f'{self.ASSESSED}; wait 1', False), (f'{self.ASSESSED}; wait 85', False),
+                (f'{self.ASSESSED}; wait 80; referral-received; wait 9; assessment-completed; wait 30', False),
+                (f'{self.ASSESSED}; wait 95', True), (f'{self.ASSESSED}; case-closed {APPROVED}; wait 9', True),
+                (f'{self.ASSESSED}; early-help-began {APPROVED}; wait 9', True),
+                (f'{self.ASSESSED}; transferred-out; wait 9', True),
+                (f'{WORKER}; assessment-completed; wait 9', True), (WORKER, True)):
+            with self.subTest(history):
+                steps = play(history, self.INTO_CARE).view.steps
+                self.assertIn('referral-decision', steps)
+                self.assertEqual('assessment' in steps, needs_another)
+
+
 if __name__ == '__main__':
     unittest.main()
