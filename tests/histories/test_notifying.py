@@ -75,6 +75,17 @@ class Notifying(unittest.TestCase):
         case = play(COUNCIL, DEATH, f'{DEATH}=no; wait 1; facts abuse', REFERRAL, 'strategy-discussion')
         self.assertIn('initial-conference', case.view.steps)
 
+    def test_a_death_during_protection_asks(self):
+        enquiry = f'{COUNCIL}; facts unexplained-injury; {REFERRAL}; strategy-discussion; wait 7'
+        completed = f'{enquiry}; section-47-enquiry-completed {APPROVED}'
+        for stage in enquiry, completed, f'{completed}; initial-conference-held; wait 30':
+            for death in DEATH, 'child-death-known', f'facts {SUSPECTED}=no; wait 2; {DEATH}':
+                self.check(True, stage, death)
+            for answered in NATURAL, f'{DEATH}; criteria-not-met':
+                self.check(False, stage, answered)
+                self.check(True, stage, answered, 'wait 60', NEGLECT)
+        self.check(False, completed, 'conference-not-required; wait 30', DEATH)
+
     def test_new_harm_or_a_first_sign_asks_again(self):
         for moves in (f'{COUNCIL}; {HARM}; {REFERRAL}; criteria-not-met; wait 40; facts non-accidental-injury',
                       f'{COUNCIL}; {HARM}; {REFERRAL}; tick open-incident; wait 60; {NEGLECT}',
