@@ -109,5 +109,35 @@ class AssessedBeforeCare(unittest.TestCase):
                 self.assertEqual('assessment' in steps, needs_another)
 
 
+def on_one_day(start, moves):
+    """The moves have a date but no time, so only their order shows what each is about."""
+    return play(start, 'wait 1', *(f'{move} at=2025-03-04' for move in moves.split(';')))
+
+
+class RefusalBeforeReferral(unittest.TestCase):
+    REFUSED = f'no-further-action {APPROVED}; referral-received'
+    NOTE = 'note text=Letter_sent_to_the_school.'
+
+    def test_it_stays_with_the_earlier_report_if_a_new_sign_follows(self):
+        for then in ('facts domestic-abuse', 'observed indicators=basic-care/not-fed',
+                     'facts age=7; facts domestic-abuse', f'{self.NOTE}; facts domestic-abuse'):
+            with self.subTest(then):
+                case = on_one_day(WORKER, f'facts neglect; {self.REFUSED}; {then}')
+                self.assertLessEqual({'referral-decision', 'assessment'}, case.view.steps)
+
+    def test_otherwise_it_is_about_the_referral(self):
+        for moves in (f'{self.REFUSED}; facts neglect', f'facts neglect; {self.REFUSED}',
+                      *(f'facts neglect; {self.REFUSED}; {then}'
+                        for then in (self.NOTE, 'facts disabled', 'facts neglect happened-again=no'))):
+            with self.subTest(moves):
+                case = on_one_day(WORKER, moves)
+                self.assertTrue(case.result.checklist)
+                self.assertNotIn('referral-decision', case.view.steps)
+
+    def test_a_school_can_still_challenge_it(self):
+        case = on_one_day(LEAD, 'facts neglect; no-further-action; referral-received; facts domestic-abuse')
+        self.assertIn('challenge-decision', case.view.steps)
+
+
 if __name__ == '__main__':
     unittest.main()
