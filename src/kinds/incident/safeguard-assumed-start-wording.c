@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Says in an incident's tasks and summary which due dates are assumed. */
+#include "safeguard-assumed-start-private.h"
+
+#include <string.h>
+
+#include "safeguard-clock-private.h"
+#include "safeguard-ids-private.h"
+#include "safeguard-review-checklist-private.h"
+#include "safeguard-review-terms-private.h"
+
+/* Whether @clock assumes the date of the event in @group. */
+static gboolean
+assumes (const SafeguardClock *clock, const char *group)
+{
+  return clock != NULL && clock->assumed != NULL
+         && safeguard_ids_contain ((const char *const *)clock->assumed,
+                                   *safeguard_review_group (group));
+}
+
+/* @text with the words under @key, or NULL if it is NULL. (transfer full) */
+static char *
+qualify (const SafeguardIncidentPlan *self, const char *key, const char *text)
+{
+  if (text == NULL)
+    return NULL;
+
+  g_autofree char *words = g_strndup (text, strlen (text) - g_str_has_suffix (text, "."));
+
+  return safeguard_review_step_fill (self->changes, "assumed-due-date", key,
+                                     (const char *[]){"{step}", words, NULL});
+}
+
+static void
+qualify_in_place (const SafeguardIncidentPlan *self, const char *key, char **text)
+{
+  g_autofree char *old = *text;
+
+  *text = qualify (self, key, old);
+}
+
+/* Lists and papers take their words from the item. A headline is often shown by itself. */
+static void
+mark_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
+{
+  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+  g_autofree char *label = qualify (self, "do", safeguard_checklist_item_get_to_do_label (item));
+  g_autofree char *headline = qualify (self, "do", parts.headline);
+  g_autofree char *brief = qualify (self, "short", parts.brief);
+
+  if (item == self->plan->also_asked)
+    qualify_in_place (self, "do", &self->plan->answer.headline);
+  if (item == self->plan->also_asked
+      && (parts.advice_place == 1 || parts.state == SAFEGUARD_ITEM_STATE_OVERDUE))
+    qualify_in_place (self, "short", &self->plan->answer.brief);
+  parts.assumes_start = TRUE;
+  parts.to_do_label = label;
+  parts.headline = headline;
+  parts.brief = brief;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
+/* A step with no timescale of its own, such as telling the partners, can borrow one of @dates. */
+static void
+mark_suggestions (const SafeguardIncidentPlan *self, GHashTable *dates)
+{
+  for (guint i = 0; i < self->plan->items->len; i++)
+    {
+      SafeguardChecklistItem *item = self->plan->items->pdata[i];
+      SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+
+      if (!parts.suggested || parts.clock != NULL
+          || !g_hash_table_contains (dates, GUINT_TO_POINTER (parts.due)))
+        continue;
+
+      g_autofree char *label
+          = qualify (self, "do", safeguard_checklist_item_get_to_do_label (item));
+
+      parts.to_do_label = label;
+      safeguard_checklist_item_set_parts (item, &parts);
+    }
+}
+
+void
+safeguard_assumed_start_describe (const SafeguardIncidentPlan *self)
+{
+  g_autoptr (GHashTable) dates = g_hash_table_new (NULL, NULL);
+  SafeguardDayNumber start = 0;
+
+  for (guint i = 0; i < self->plan->items->len; i++)
+    {
+      const SafeguardItemParts *item
+          = safeguard_checklist_item_peek_parts (self->plan->items->pdata[i]);
+
+      if (item->due == 0 || !assumes (item->clock, "assumed-start"))
+        continue;
+      if (safeguard_incident_item_is_pending (item))
+        start = safeguard_earlier_day (start, item->clock->started.day);
+      g_hash_table_add (dates, GUINT_TO_POINTER (item->due));
+      mark_item (self, self->plan->items->pdata[i]);
+    }
+  mark_suggestions (self, dates);
+  if (start == 0 || self->plan->answer.danger)
+    return;
+
+  g_autofree char *day = safeguard_day_number_to_text (start);
+
+  g_ptr_array_insert (self->plan->answer.notices, 0,
+                      safeguard_review_step_fill (self->changes, "assumed-due-date", "why",
+                                                  (const char *[]){"{day}", day, NULL}));
+}
