@@ -135,7 +135,8 @@ class ProceedingsTest(CommandTest):
         """Children Act 2004, section 16C(1)."""
         for sign in ('abuse', 'neglect', 'sexual-abuse', 'domestic-abuse', 'cse', 'fgm'):
             shown = self.incident(sign, 'child-died', 'in-area')
-            self.assertIn('Notify the national panel today. This is overdue.', ' '.join(shown.split()))
+            self.assertIn('Start the joint agency response now. Notifying the national panel is also overdue.',
+                          ' '.join(shown.split()))
             self.assertRegex(shown, r'today, as it was due on Tue 8 Dec 2026')
         asked = 'Is abuse or neglect of the child known or suspected?'
         self.assertIn(asked, self.incident('child-died', 'in-area', absent=['abuse', 'neglect']))
