@@ -11,7 +11,7 @@ from typing import Any
 import yaml
 
 # Lower this when C names fewer.
-MAX_IDS = 663
+MAX_IDS = 657
 LOADER = getattr(yaml, 'CSafeLoader', yaml.SafeLoader)
 TOKEN = r'"[a-z0-9-]+"|\b[A-Z][A-Z0-9_]+\b'
 DEFINITION = re.compile(rf'^#define +(\w+) +({TOKEN}) *$', re.M)

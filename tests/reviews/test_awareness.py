@@ -95,5 +95,61 @@ class OverdueNotification(unittest.TestCase):
                          ('immediate-action-done/other-children', ('overdue', 7)))
 
 
+# Each of these shows that the council knew on day 0.
+OLD_FACTS = [facts(-30, HARMED, SUSPECTED, 'in-area', age=4, entered=10), *safe(10)]
+KNOWN = [START, [(0, 'criteria-met'), *OLD_FACTS], [(0, 'partners-aware'), *OLD_FACTS], [(0, REFERRAL), *START]]
+LATER = [[], [(14, REFERRAL)], [(14, TICK)], [(14, REFERRAL), (16, TICK)], [(14, TICK), (16, TICK)]]
+HISTORIES = [known + later for known, later in itertools.product(KNOWN, LATER)]
+
+
+class Start(unittest.TestCase):
+    def test_a_later_referral_or_tick_does_not_move_it(self):
+        for history in HISTORIES:
+            with self.subTest(history):
+                incident = Incident(17, *history)
+                self.assertEqual(incident.deadline(), ('overdue', 7))
+                self.assertEqual(bool(incident.clock().assumed), (0, REFERRAL) not in history)
+                self.assertTrue(incident.asks_for_date)
+                self.assertIn(AWARE, [step.act for step in incident.result.next_steps])
+
+    def test_a_real_date_always_wins(self):
+        for history, (real, due) in itertools.product(HISTORIES, ((-3, 4), (15, 22))):
+            with self.subTest(history=history, real=real):
+                incident = Incident(17, *history, (real, AWARE, {'entered': 17}))
+                self.assertEqual(incident.deadline()[1], due)
+                self.assertFalse(incident.clock().assumed or incident.asks_for_date)
+
+    def test_a_tick_needs_a_date_however_it_is_put_right(self):
+        for change, expected in (
+                (lambda record: record.add(AWARE), 7), (lambda record: record.add(AWARE, at='2026-03-16'), 21),
+                (lambda record: record.correct('t', 'Who was left out', by='local-authority'), 7),
+                (lambda record: record.correct('t', 'The date was left out', at='2026-03-16'), 21)):
+            incident = Incident(17, *START, (14, TICK, {'id': 't'}))
+            change(incident.record)
+            self.assertEqual((incident.deadline()[1], incident.asks_for_date), (expected, expected == 7))
+
+    def test_a_tick_years_later_does_not_change_the_rules(self):
+        history = [*START, (1, 'partners-aware'), (3, NOTIFY)]
+        for later in [], [(1800, TICK)]:
+            incident = Incident(1801, *history, *later, area='stockport')
+            self.assertEqual(incident.deadline('rapid-review-sent'), ('overdue', 22))
+
+    def test_a_referral_or_tick_can_be_the_true_date(self):
+        unexplained = facts(0, HARMED, 'in-area', age=2)
+        for history, entry in itertools.product(
+                ([facts(0, HARMED, SUSPECTED, 'in-area', by='police')], [unexplained, facts(0, SUSPECTED, entered=63)],
+                 [unexplained, facts(63, SUSPECTED)]), (REFERRAL, TICK)):
+            with self.subTest(history=history, entry=entry):
+                self.assertEqual(Incident(64, *history, (63, entry)).deadline(), ('due', 70))
+
+    def test_a_paper_does_not_give_a_tick_as_the_date(self):
+        for entry, is_given in (TICK, False), (AWARE, True):
+            paper = Incident(17, *START, (14, entry)).record.document('notification', 'html').decode()
+            self.assertEqual('16 March 2026' in paper, is_given)
+
+    def test_a_headline_about_another_step_says_that_it_is_assumed(self):
+        self.assertRegex(Incident(17, HARM).result.summary.headline, 'overdue[^.]*assumed')
+
+
 if __name__ == '__main__':
     unittest.main()

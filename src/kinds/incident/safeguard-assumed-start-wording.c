@@ -47,6 +47,7 @@ mark_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
   g_autofree char *label = qualify (self, "do", safeguard_checklist_item_get_to_do_label (item));
   g_autofree char *headline = qualify (self, "do", parts.headline);
   g_autofree char *brief = qualify (self, "short", parts.brief);
+  g_autofree char *ending = qualify (self, "do", parts.overdue_headline);
 
   if (item == self->plan->also_asked)
     qualify_in_place (self, "do", &self->plan->answer.headline);
@@ -57,6 +58,7 @@ mark_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
   parts.to_do_label = label;
   parts.headline = headline;
   parts.brief = brief;
+  parts.overdue_headline = ending;
   safeguard_checklist_item_set_parts (item, &parts);
 }
 
@@ -81,6 +83,32 @@ mark_suggestions (const SafeguardIncidentPlan *self, GHashTable *dates)
     }
 }
 
+/* The open task to record the real date, or NULL. */
+static SafeguardChecklistItem *
+find_open_task (const SafeguardIncidentPlan *self)
+{
+  SafeguardChecklistItem *item
+      = safeguard_incident_find_item (self, *safeguard_review_group ("assumed-start"));
+
+  return item != NULL && safeguard_item_parts_is_open (safeguard_checklist_item_peek_parts (item))
+             ? item
+             : NULL;
+}
+
+/* Does nothing if @start is 0. */
+static void
+add_notice (const SafeguardIncidentPlan *self, const char *id, SafeguardDayNumber start)
+{
+  if (start == 0 || self->plan->answer.danger)
+    return;
+
+  g_autofree char *day = safeguard_day_number_to_text (start);
+
+  g_ptr_array_insert (
+      self->plan->answer.notices, 0,
+      safeguard_review_step_fill (self->changes, id, "why", (const char *[]){"{day}", day, NULL}));
+}
+
 void
 safeguard_assumed_start_describe (const SafeguardIncidentPlan *self)
 {
@@ -100,12 +128,8 @@ safeguard_assumed_start_describe (const SafeguardIncidentPlan *self)
       mark_item (self, self->plan->items->pdata[i]);
     }
   mark_suggestions (self, dates);
-  if (start == 0 || self->plan->answer.danger)
-    return;
-
-  g_autofree char *day = safeguard_day_number_to_text (start);
-
-  g_ptr_array_insert (self->plan->answer.notices, 0,
-                      safeguard_review_step_fill (self->changes, "assumed-due-date", "why",
-                                                  (const char *[]){"{day}", day, NULL}));
+  if (safeguard_assumed_start_overrules_tick (self->result) && find_open_task (self) != NULL)
+    add_notice (self, "undated-awareness", safeguard_assumed_start_get (self->result));
+  else
+    add_notice (self, "assumed-due-date", start);
 }
