@@ -151,5 +151,27 @@ class Start(unittest.TestCase):
         self.assertRegex(Incident(17, HARM).result.summary.headline, 'overdue[^.]*assumed')
 
 
+class Verdict(unittest.TestCase):
+    def test_a_late_notification_stays_late(self):
+        for history in HISTORIES:
+            with self.subTest(history):
+                incident = Incident(20, *history, (18, NOTIFY))
+                self.assertEqual((incident.clock().state, incident.count('in_time')), ('met-late', 0))
+                self.assertIn('late', incident.area.year([incident.record]).table('incidents')[0]['notification'])
+
+    def test_a_guess_never_shows_that_it_was_in_time(self):
+        for history in [(0, NOTIFY)], [*START, (2, NOTIFY)], [*START, (2, NOTIFY), (3, REFERRAL)], [
+                *START, (2, NOTIFY), (3, TICK)]:
+            with self.subTest(history):
+                incident = Incident(10, *history)
+                self.assertEqual((incident.task().state, incident.count('in_time')), ('done', 0))
+                self.assertNotEqual(incident.clock().state, 'met')
+
+    def test_a_verdict_stands_if_the_guess_agrees(self):
+        for entry, (notified, figure) in itertools.product((REFERRAL, TICK), ((3, 'in_time'), (14, 'late'))):
+            with self.subTest(entry=entry, notified=notified):
+                self.assertEqual(Incident(15, *START, (1, entry), (notified, NOTIFY)).count(figure), 1)
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -156,7 +156,7 @@ find_start (const SafeguardIncidentHistory *self, const SafeguardClock *clock)
   return 0;
 }
 
-/* The events of @clock, with nobody aware before @start. (transfer full) */
+/* The events of @clock, with nobody aware before @start, or at all if it is 0. (transfer full) */
 static SafeguardRecord *
 delay_awareness (const SafeguardClock *clock, SafeguardDayNumber start)
 {
@@ -168,14 +168,40 @@ delay_awareness (const SafeguardClock *clock, SafeguardDayNumber start)
     {
       const char *type = safeguard_event_get_event_type (events->pdata[i]);
 
-      if (safeguard_event_get_day_number (events->pdata[i]) < start
-          && safeguard_review_group_has ("awareness", type))
-        safeguard_record_append_at (record, type, &moment, NULL);
-      else
+      if (!safeguard_review_group_has ("awareness", type)
+          || (start != 0 && safeguard_event_get_day_number (events->pdata[i]) >= start))
         safeguard_record_store (record, events->pdata[i]);
+      else if (start != 0)
+        safeguard_record_append_at (record, type, &moment, NULL);
     }
 
   return record;
+}
+
+SafeguardClock *
+safeguard_incident_history_delay (SafeguardResult *result,
+                                  const SafeguardClock *clock,
+                                  SafeguardDayNumber start)
+{
+  const SafeguardIncidentHistory *self = safeguard_incident_history_peek (result);
+  SafeguardClock *delayed = NULL;
+  SafeguardStartedClocks again;
+
+  if (clock->circumstances == NULL)
+    return NULL;
+
+  g_autoptr (SafeguardRecord) record = delay_awareness (clock, start);
+
+  safeguard_started_clocks_init (&again);
+  safeguard_started_clocks_start (&again, self->reviews->timescales, TYPES (clock->rule->id),
+                                  record, &SAFEGUARD_RULING (self->facts)->at);
+  if (again.failures->len == 0 && again.clocks->len > 0)
+    delayed = g_object_ref (again.clocks->pdata[0]);
+  if (delayed != NULL && clock->holder != NULL)
+    safeguard_clock_give_holder (delayed, clock->holder);
+  safeguard_started_clocks_clear (&again);
+
+  return delayed;
 }
 
 void
@@ -187,25 +213,17 @@ safeguard_incident_history_restart (SafeguardResult *result, SafeguardStartedClo
     {
       SafeguardClock *clock = clocks->clocks->pdata[i];
       SafeguardDayNumber start = find_start (self, clock);
-      SafeguardStartedClocks again;
 
-      if (clock->circumstances == NULL || clock->started.day == 0 || clock->started.day >= start
+      if (clock->started.day == 0 || clock->started.day >= start
           || (clock->dates.met.day != 0 && clock->dates.met.day < start))
         continue;
 
-      g_autoptr (SafeguardRecord) record = delay_awareness (clock, start);
+      SafeguardClock *delayed = safeguard_incident_history_delay (result, clock, start);
 
-      safeguard_started_clocks_init (&again);
-      safeguard_started_clocks_start (&again, self->reviews->timescales, TYPES (clock->rule->id),
-                                      record, &SAFEGUARD_RULING (self->facts)->at);
-      if (again.failures->len == 0 && again.clocks->len > 0)
-        {
-          clocks->clocks->pdata[i] = g_object_ref (again.clocks->pdata[0]);
-          if (clock->holder != NULL)
-            safeguard_clock_give_holder (clocks->clocks->pdata[i], clock->holder);
-          g_object_unref (clock);
-        }
-      safeguard_started_clocks_clear (&again);
+      if (delayed == NULL)
+        continue;
+      clocks->clocks->pdata[i] = delayed;
+      g_object_unref (clock);
     }
 }
 
