@@ -173,5 +173,29 @@ class Verdict(unittest.TestCase):
                 self.assertEqual(Incident(15, *START, (1, entry), (notified, NOTIFY)).count(figure), 1)
 
 
+class TaskForTheDate(unittest.TestCase):
+    def test_it_outlasts_notifying_but_not_closure(self):
+        for first in [], [(0, REFERRAL)], [(1, TICK)]:
+            with self.subTest(first):
+                history = [*START, *first, (2, NOTIFY), *reviewed(15)]
+                answered = [*history, (40, 'panel-answered', {'outcome': 'agrees'})]
+                for incident, step in ((Incident(30, *history), 'panel-answered'),
+                                       (Incident(50, *answered), 'review-closed')):
+                    self.assertEqual((incident.asks_for_date, incident.first_step), (True, step))
+                closed = Incident(60, *answered, (41, 'review-closed'))
+                self.assertEqual((closed.result.status, closed.asks_for_date), ('closed', False))
+
+    def test_an_accident_does_not_need_it(self):
+        accident = facts(0, HARMED, 'in-area', no=[SUSPECTED, 'child-died'], age=7)
+        for entry in (0, REFERRAL), (1, TICK):
+            self.assertFalse(Incident(30, accident, entry, (2, 'criteria-not-met')).asks_for_date)
+
+    def test_a_death_in_care_after_notifying_becomes_overdue(self):
+        in_care = [facts(0, HARMED, SUSPECTED, 'in-area', 'looked-after', age=15), (2, NOTIFY), facts(10, 'child-died')]
+        for later in [], [(30, TICK)], [(30, REFERRAL)], [*reviewed(20), (30, 'review-closed')]:
+            with self.subTest(later):
+                self.assertEqual(Incident(60, *in_care, *later).deadline(OFSTED), ('overdue', 17))
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -39,7 +39,7 @@ def the_summary_shows_an_overdue_national_duty(history: History) -> Faults:
 def the_diary_and_calendar_match_due(history: History) -> Faults:
     due = {(clock.id, str(clock.due)[:10], clock.overdue) for clock in duties(history)}
     # Tasks that share a timescale have an entry each, but only the first has a calendar event.
-    others = {item.id for item in history.result.checklist if item.state in OPEN}
+    others = {item.id for item in history.result.checklist if item.state in (*OPEN, 'later')}
     others -= {clock.checklist_id for clock in history.result.due}
     entries = [entry for entry in history.diary['entries'] if entry['checklist_id'] not in others]
     listed = {(entry['clock'], entry['due'][:10], entry['overdue']) for entry in entries if entry['kind'] == 'duty'}

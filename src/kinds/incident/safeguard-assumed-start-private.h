@@ -23,6 +23,8 @@ SafeguardDayNumber safeguard_assumed_start_get (SafeguardResult *result);
 gboolean safeguard_assumed_start_is_referral (SafeguardResult *result);
 /* Whether it replaces an entry of awareness that was added with no date. */
 gboolean safeguard_assumed_start_overrules_tick (SafeguardResult *result);
+/* Whether the national panel has been notified. */
+gboolean safeguard_assumed_start_is_notified (SafeguardResult *result);
 /* An entry of awareness with that date, for the rules. (transfer full) (nullable) */
 SafeguardEvent *safeguard_assumed_start_make_event (SafeguardResult *result);
 /* Says which of @clocks count from that date. Call it before they are used. */

@@ -95,6 +95,21 @@ find_open_task (const SafeguardIncidentPlan *self)
              : NULL;
 }
 
+/* After notifying, the review's own steps matter more than the real date. */
+static void
+rank_task_last (const SafeguardIncidentPlan *self)
+{
+  SafeguardChecklistItem *item = find_open_task (self);
+
+  if (item == NULL || !safeguard_assumed_start_is_notified (self->result))
+    return;
+
+  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+
+  parts.is_postponed = TRUE;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
 /* Does nothing if @start is 0. */
 static void
 add_notice (const SafeguardIncidentPlan *self, const char *id, SafeguardDayNumber start)
@@ -128,6 +143,7 @@ safeguard_assumed_start_describe (const SafeguardIncidentPlan *self)
       mark_item (self, self->plan->items->pdata[i]);
     }
   mark_suggestions (self, dates);
+  rank_task_last (self);
   if (safeguard_assumed_start_overrules_tick (self->result) && find_open_task (self) != NULL)
     add_notice (self, "undated-awareness", safeguard_assumed_start_get (self->result));
   else

@@ -69,7 +69,9 @@ list_open_work (const SafeguardIncidentPlan *self, GPtrArray *entries, GPtrArray
       const SafeguardItemParts *item = PARTS (self->plan->items->pdata[i]);
       const char *done = safeguard_checklist_item_get_done_label (self->plan->items->pdata[i]);
 
-      if (!safeguard_item_parts_is_open (item))
+      /* Nobody may know the date of awareness, so a finished review can close without it. */
+      if (!safeguard_item_parts_is_open (item)
+          || (safeguard_review_group_has ("assumed-start", item->id) && !needs_no_review (self)))
         continue;
       if (!prevents_closing (item))
         g_ptr_array_add (undone, g_strdup_printf ("'%s'", item->name));
