@@ -197,5 +197,33 @@ class TaskForTheDate(unittest.TestCase):
                 self.assertEqual(Incident(60, *in_care, *later).deadline(OFSTED), ('overdue', 17))
 
 
+class OldRules(unittest.TestCase):
+    def review(self, today, *entries):
+        return Incident(today, *START, *entries, area='stockport').clock('rapid-review')
+
+    def test_a_start_that_notifying_implies_is_assumed(self):
+        for aware in [(0, AWARE)], []:
+            self.assertEqual(list(self.review(24, *aware, (7, NOTIFY)).assumed), ['partners-aware'])
+        self.assertFalse(self.review(24, (0, AWARE), (1, 'partners-aware'), (7, NOTIFY)).assumed)
+
+    def test_a_sent_review_keeps_its_verdict(self):
+        for aware, (sent, verdict) in itertools.product(([(0, AWARE)], [(0, REFERRAL)]),
+                                                        ((25, 'met'), (40, 'met-late'))):
+            with self.subTest(aware=aware, sent=sent):
+                clock = self.review(45, *aware, (1, 'criteria-met'), (7, NOTIFY), *reviewed(sent))
+                self.assertEqual((clock.state, bool(clock.assumed)), (verdict, False))
+
+    def test_a_review_that_was_on_time_does_not_become_late(self):
+        for entries, verdict in (([(7, REFERRAL)], 'met'), ([(7, TICK)], 'met'), ([(0, REFERRAL), (7, TICK)], 'met'),
+                                 ([], 'met-late'), ([(40, TICK)], 'met-late'), ([(40, REFERRAL)], 'met-late'),
+                                 ([(7, TICK), (0, AWARE)], 'met-late')):
+            with self.subTest(entries):
+                clock = self.review(45, (1, 'partners-aware'), (7, NOTIFY), *entries, *reviewed(25))
+                self.assertEqual(clock.state, verdict)
+
+    def test_a_review_that_was_never_sent_is_overdue(self):
+        self.assertEqual(self.review(60, (2, NOTIFY)).state, 'overdue')
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -128,22 +128,26 @@ void
 safeguard_assumed_start_describe (const SafeguardIncidentPlan *self)
 {
   g_autoptr (GHashTable) dates = g_hash_table_new (NULL, NULL);
-  SafeguardDayNumber start = 0;
+  SafeguardDayNumber start = 0, partners_told = 0;
 
   for (guint i = 0; i < self->plan->items->len; i++)
     {
       const SafeguardItemParts *item
           = safeguard_checklist_item_peek_parts (self->plan->items->pdata[i]);
+      SafeguardDayNumber *first = assumes (item->clock, "assumed-start")      ? &start
+                                  : assumes (item->clock, "assumed-partners") ? &partners_told
+                                                                              : NULL;
 
-      if (item->due == 0 || !assumes (item->clock, "assumed-start"))
+      if (item->due == 0 || first == NULL)
         continue;
       if (safeguard_incident_item_is_pending (item))
-        start = safeguard_earlier_day (start, item->clock->started.day);
+        *first = safeguard_earlier_day (*first, item->clock->started.day);
       g_hash_table_add (dates, GUINT_TO_POINTER (item->due));
       mark_item (self, self->plan->items->pdata[i]);
     }
   mark_suggestions (self, dates);
   rank_task_last (self);
+  add_notice (self, "assumed-partners", partners_told);
   if (safeguard_assumed_start_overrules_tick (self->result) && find_open_task (self) != NULL)
     add_notice (self, "undated-awareness", safeguard_assumed_start_get (self->result));
   else
