@@ -225,5 +225,17 @@ class OldRules(unittest.TestCase):
         self.assertEqual(self.review(60, (2, NOTIFY)).state, 'overdue')
 
 
+class Headlines(unittest.TestCase):
+    def test_another_councils_incident_asks_where_it_happened(self):
+        for council, role, more, asks in (('Derby', 'where-it-happened', [], True), ('Derby', 'home', [], False),
+                                          ('Kent County Council', 'where-it-happened', [], False),
+                                          ('Derby', 'where-it-happened', [facts(0, 'in-area')], False)):
+            with self.subTest(council=council, role=role, more=more):
+                incident = Incident(30, (0, AWARE), facts(0, HARMED, SUSPECTED, no=['child-died'], age=6), *safe(0),
+                                    *more, (0, 'council-involved', {'council': council, 'role': role}))
+                self.assertEqual(incident.deadline(), ('overdue', 7))
+                self.assertEqual('where it happened' in incident.result.summary.headline.split('.')[0], asks)
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -52,3 +52,5 @@ SafeguardFields *safeguard_councils_describe (void);
 void safeguard_councils_propose (const SafeguardIncidentPlan *plan);
 /* NULL if no council is recorded. (transfer full) */
 SafeguardListing *safeguard_councils_list (SafeguardResult *result);
+/* Whether another council is recorded as where it happened. */
+gboolean safeguard_councils_name_another_place (SafeguardResult *result);
