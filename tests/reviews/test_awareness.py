@@ -236,6 +236,16 @@ class Headlines(unittest.TestCase):
                 self.assertEqual(incident.deadline(), ('overdue', 7))
                 self.assertEqual('where it happened' in incident.result.summary.headline.split('.')[0], asks)
 
+    def test_an_old_check_on_other_children_is_to_be_recorded(self):
+        accident = [(0, AWARE), facts(0, HARMED, 'in-area', no=[SUSPECTED, 'child-died'], age=7)]
+        decided = [*accident, (2, 'criteria-not-met')]
+        for today, history, is_old in (30, decided, True), (2, decided, False), (30, accident, False), (
+                30, [*decided, facts(29, SUSPECTED)], False):
+            with self.subTest(today=today, history=history):
+                summary = Incident(today, *history).result.summary
+                self.assertEqual(summary.headline.startswith('Record the check'), is_old)
+                self.assertIn(summary.urgency, ('now', 'today'))
+
 
 if __name__ == '__main__':
     unittest.main()
