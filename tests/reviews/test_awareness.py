@@ -246,6 +246,13 @@ class Headlines(unittest.TestCase):
                 self.assertEqual(summary.headline.startswith('Record the check'), is_old)
                 self.assertIn(summary.urgency, ('now', 'today'))
 
+    def test_nobody_is_asked_whether_a_young_child_had_left_care(self):
+        for known, asks in (facts(0, 'child-died', SUSPECTED, no=['looked-after'], age=3), False), (
+                facts(0, 'child-died', age=20), True):
+            incident = Incident(1, (0, AWARE), known, *safe(0),
+                                (0, 'immediate-action-done', {'action': 'joint-response'}))
+            self.assertEqual('left care' in incident.result.summary.headline, asks)
+
 
 if __name__ == '__main__':
     unittest.main()
