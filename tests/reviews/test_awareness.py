@@ -253,6 +253,15 @@ class Headlines(unittest.TestCase):
                                 (0, 'immediate-action-done', {'action': 'joint-response'}))
             self.assertEqual('left care' in incident.result.summary.headline, asks)
 
+    def test_an_extension_gives_its_date_once(self):
+        extension = {'step': 'rapid-review-sent', 'due': '2026-04-10', 'by': 'national panel', 'reason': 'Agreed'}
+        for more in [], [(3, 'information-requested', {'agencies': ['police']})], reviewed(18)[:2]:
+            with self.subTest(more):
+                incident = Incident(25, (0, AWARE), *START, (2, NOTIFY), *more, (18, 'redated', extension))
+                summary = incident.result.summary
+                self.assertEqual(summary.headline.count('10 Apr'), 1)
+                self.assertNotIn(summary.urgency, ('now', 'today'))
+
 
 if __name__ == '__main__':
     unittest.main()

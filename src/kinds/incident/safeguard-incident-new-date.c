@@ -79,7 +79,7 @@ word_extension (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
       = safeguard_review_step_fill (self->changes, "extended-review", "short", values);
   g_autofree char *by = g_strconcat ("by ", day, NULL);
 
-  parts.headline = headline;
+  parts.headline = parts.overdue_headline = headline;
   parts.brief = brief;
   parts.by = by;
   safeguard_checklist_item_set_parts (item, &parts);
