@@ -139,5 +139,46 @@ class RefusalBeforeReferral(unittest.TestCase):
         self.assertIn('challenge-decision', case.view.steps)
 
 
+class Notices(unittest.TestCase):
+    def added(self, before, *moves):
+        return set(before.then(*moves).result.summary.notices) - set(before.result.summary.notices)
+
+    def test_an_unused_answer_says_who_can_give_it(self):
+        for start, unused, role in ((f'{LEAD}; {BRUISE}', 'nurse', 'safeguarding-lead'),
+                                    (f'{LEAD}; {BRUISE}', 'parent', 'social-worker'),
+                                    (f'{WORKER}; {BRUISE}', None, 'social-worker'),
+                                    (f'{WORKER}; {BRUISE}; referral-received', 'teacher', 'social-worker')):
+            with self.subTest(start=start, unused=unused):
+                before = play(start, 'wait 1')
+                self.assertIn('significant-harm', [question.fact for question in before.result.summary.questions])
+                [notice] = self.added(before, no(HARM, unused))
+                self.assertIn(role.replace('-', ' '), notice)
+                self.assertNotIn(notice, before.then(no(HARM, unused), no(HARM, role)).result.summary.notices)
+
+    def test_other_answers_add_none(self):
+        for start, form in ((f'{LEAD}; {BRUISE}', no(FORM, 'nurse')), (f'{WORKER}; {BRUISE}', no(FORM)),
+                            (f'{LEAD}; {BRUISE}', no(EXPLOITATION, 'nurse')),
+                            (f'{LEAD}; {BRUISE}; referral-sent', no(HARM, 'nurse')),
+                            (f'{WORKER}; {BRUISE}; {REFERRAL}; {MEETING}', no(HARM, 'nurse'))):
+            with self.subTest(start=start, form=form):
+                self.assertEqual(self.added(play(start, 'wait 1'), form), set())
+
+    def test_an_unfinished_case_names_the_entry_that_finishes_it(self):
+        decided = 'report-decided covers=r outcome=already-known reason=Known'
+        refused = f'no-further-action {APPROVED}'
+        in_need = f'{WORKER}; {REFERRAL}; child-seen; assessment-completed; child-in-need-plan-began; wait 9'
+        for case, words, entry in (
+                (play(in_need, 'facts id=r neglect; wait 1; child-in-need-review-held'), "'covers'", decided),
+                (play(WORKER, 'contact-received; facts id=r neglect', decided), "'no-further-action'",
+                 'no-further-action'),
+                (on_one_day(WORKER, f'facts neglect; {refused}; referral-received; facts domestic-abuse'),
+                 'record it again', refused),
+                (play(LEAD, 'facts id=r abuse; referral-sent; referral-decided; wait 30; case-closed'),
+                 "'warning-lifted'", f'{decided} warning-lifted by=social_worker')):
+            with self.subTest(str(case)):
+                [notice] = [notice for notice in case.result.summary.notices if words in notice]
+                self.assertNotIn(notice, case.then(entry).result.summary.notices)
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-concern-follow-up-private.h"
 
+#include "safeguard-concern-steps-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-summary-questions-private.h"
+
 #define ROLE_LEAD "safeguarding-lead"
 
 /* Once a report has been acted on, only a decision or a correction can change it. */
@@ -97,4 +101,91 @@ safeguard_concern_is_follow_up (const SafeguardConcernFile *file,
   return (!safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE)
           || g_strcmp0 (role, SAFEGUARD_ROLE_SOCIAL_WORKER) == 0)
          && (repeats_sign (file, entry, worry) || !is_routine_form (file, entry, worry));
+}
+
+/* --- an answer that did not count */
+
+void
+safeguard_worry_note_unused_answer (const SafeguardConcernFile *file,
+                                    SafeguardWorry *worry,
+                                    const SafeguardConcernEntry *entry,
+                                    guint fact)
+{
+  if ((int)fact == file->danger || entry->entry.has_new_sign
+      || safeguard_concern_get_truth (worry->unused, (int)fact) == SAFEGUARD_TRUTH_ABSENT
+      || is_routine_form (file, entry, worry))
+    return;
+  if (worry->unused == NULL)
+    worry->unused = safeguard_facts_new (file->thresholds->vocabulary);
+  safeguard_concern_copy_fact (worry->unused, entry->facts, fact);
+}
+
+/* The key of the wording that says who can answer for @worry on any later day. */
+static const char *
+find_who_can_answer (const SafeguardConcernFile *file, const SafeguardWorry *worry)
+{
+  if (!is_open_to_answers (worry))
+    return "by-decision";
+  if (can_rule_out (file, worry, ROLE_LEAD))
+    return "by-lead";
+  return is_reporter_or_keeper (file, worry, SAFEGUARD_ROLE_SOCIAL_WORKER) ? "by-social-worker"
+                                                                           : "by-decision";
+}
+
+/* The first of @questions that has had only an unused answer for @worry, or SAFEGUARD_NO_FACT. */
+static int
+find_unanswered (const SafeguardConcernFile *file,
+                 const SafeguardWorry *worry,
+                 GListModel *questions)
+{
+  SafeguardQuestion *question;
+
+  for (guint i = 0; (question = safeguard_list_peek (questions, i)) != NULL; i++)
+    {
+      const char *id = safeguard_question_get_fact (question);
+      int fact = id != NULL ? safeguard_vocabulary_find (file->thresholds->vocabulary, id)
+                            : SAFEGUARD_NO_FACT;
+
+      if (safeguard_concern_get_truth (worry->unused, fact) == SAFEGUARD_TRUTH_ABSENT
+          && safeguard_concern_get_truth (worry->details.facts, fact) == SAFEGUARD_TRUTH_UNKNOWN)
+        return fact;
+    }
+  return SAFEGUARD_NO_FACT;
+}
+
+void
+safeguard_concern_add_unused_answer_notice (const SafeguardConcernFile *file,
+                                            SafeguardSummaryParts *answer)
+{
+  SafeguardRuling *concern = SAFEGUARD_RULING (safeguard_result_get_concern (file->result));
+  g_autoptr (GListModel) questions = NULL;
+
+  for (guint i = file->worries->len; i-- > 0;)
+    {
+      const SafeguardWorry *worry = file->worries->pdata[i];
+
+      /* Once work is under way, a summary no longer needs the questions about earlier reports. */
+      if (worry->unused == NULL || !safeguard_worry_is_current (file, worry)
+          || (answer->layout.is_under_way && !is_open_to_answers (worry)))
+        continue;
+      if (questions == NULL)
+        questions = safeguard_ruling_list_first_questions (concern, answer->danger);
+
+      int fact = find_unanswered (file, worry, questions);
+
+      if (fact == SAFEGUARD_NO_FACT)
+        continue;
+
+      g_autofree char *name
+          = safeguard_vocabulary_name_fact (file->thresholds->vocabulary, (guint)fact);
+      g_autofree char *date = safeguard_day_number_to_text (worry->entry->entry.at.day);
+      const char *who = safeguard_concern_step_get (concern->layers, "unused-answer",
+                                                    find_who_can_answer (file, worry));
+      g_autofree char *notice = safeguard_step_wording_fill (
+          concern->layers, "concern", "unused-answer", "notice",
+          (const char *[]){"{who}", who, "{date}", date, "{fact}", name, NULL});
+
+      safeguard_summary_add_notice (answer, notice);
+      return;
+    }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Proposes a concern's checklist, with the answer that its summary starts from. */
 #include "safeguard-ruling-sources-private.h"
+#include "safeguard-concern-follow-up-private.h"
 #include "safeguard-concern-items-private.h"
 #include "safeguard-concern-ruled-out-private.h"
 #include "safeguard-concern-steps-private.h"
@@ -344,6 +345,8 @@ write_answer (SafeguardConcernItems *self)
   if (!plan->answer.danger)
     safeguard_summary_add_notice (&plan->answer, old_tasks);
   add_notices (self);
+  if (!is_closed)
+    safeguard_concern_add_unused_answer_notice (file, &plan->answer);
   move_contacts (self);
 }
 

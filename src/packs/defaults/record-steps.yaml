@@ -262,6 +262,11 @@ concern:
   lasting-warning:
     family: Tell the family only what children's social care has agreed is safe to share.
     family-in-social-care: Tell the family only what you and your manager have agreed is safe to share.
+  unused-answer:
+    notice: The answer "no" to '{fact}' does not count for the report of {date}. {who}
+    by-lead: The record keeper, a safeguarding lead or a social worker can give that answer, with their role as 'reporter'.
+    by-social-worker: A social worker can give that answer, with their role as 'reporter'.
+    by-decision: Only a decision by children's social care can now change the response.
   enquiry-on-plan:
     not-needed: The child already has a child protection plan.
     notice: The child already has a protection plan. Ask the conference chair whether to bring the review conference forward.
