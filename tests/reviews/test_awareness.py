@@ -159,6 +159,19 @@ class Verdict(unittest.TestCase):
                 self.assertEqual((incident.clock().state, incident.count('in_time')), ('met-late', 0))
                 self.assertIn('late', incident.area.year([incident.record]).table('incidents')[0]['notification'])
 
+    def test_no_later_facts_make_it_timely(self):
+        with_sign = facts(0, HARMED, 'neglect', 'in-area', age=4)
+        for entry, (first, later) in itertools.product((REFERRAL, TICK), (
+                (HARM, [facts(20, no=[SUSPECTED])]), (HARM, [facts(20, no=[HARMED])]),
+                (HARM, [facts(20, no=[SUSPECTED]), facts(25, SUSPECTED)]),
+                (with_sign, [facts(14, SUSPECTED)]), (with_sign, [facts(20, no=[SUSPECTED, 'neglect'])]))):
+            with self.subTest(entry=entry, first=first, later=later):
+                self.assertEqual(Incident(30, first, (14, entry), (15, NOTIFY), *later).clock().state, 'met-late')
+
+    def test_it_is_not_late_while_abuse_was_ruled_out(self):
+        history = [facts(0, HARMED, 'neglect', 'in-area'), facts(1, no=[SUSPECTED]), facts(14, SUSPECTED)]
+        self.assertEqual(Incident(30, *history, (14, TICK), (15, NOTIFY)).clock().state, 'met')
+
     def test_a_guess_never_shows_that_it_was_in_time(self):
         for history in [(0, NOTIFY)], [*START, (2, NOTIFY)], [*START, (2, NOTIFY), (3, REFERRAL)], [
                 *START, (2, NOTIFY), (3, TICK)]:
