@@ -7,6 +7,7 @@
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-time-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-issue-remedy-private.h"
 
 #define MAX_NAME_BYTES 80
@@ -21,13 +22,16 @@ static const struct
     {SAFEGUARD_ERROR_NOT_UTF8, "Convert the string to UTF-8."},
     {SAFEGUARD_ERROR_TOO_LARGE, "Store less in one event, or start a new record."},
     {SAFEGUARD_ERROR_TOO_DEEP, "Use fewer levels of lists and objects."},
-    {SAFEGUARD_ERROR_UNKNOWN_KEY, "Use a field from the event's schema, or leave this one out."},
-    {SAFEGUARD_ERROR_UNKNOWN_FACT, "Use a fact from the event's schema, or leave this one out."},
-    {SAFEGUARD_ERROR_MISSING_KEY, "Give a value for the field."},
+    {SAFEGUARD_ERROR_UNKNOWN_KEY,
+     "Use a field from " SAFEGUARD_HINT_SCHEMA ", or leave this one out."},
+    {SAFEGUARD_ERROR_UNKNOWN_FACT,
+     "Use a fact from " SAFEGUARD_HINT_SCHEMA ", or leave this one out."},
+    {SAFEGUARD_ERROR_MISSING_KEY, SAFEGUARD_HINT_GIVE_VALUE},
     {SAFEGUARD_ERROR_WRONG_VALUE, "Correct the value."},
     {SAFEGUARD_ERROR_UNKNOWN_AREA, "Open the area with the packs that were used for the record."},
     {SAFEGUARD_ERROR_UNKNOWN_KIND, "Use one of the listed kinds."},
-    {SAFEGUARD_ERROR_UNKNOWN_ENTRY, "Use the id of one of the record's current events."},
+    {SAFEGUARD_ERROR_UNKNOWN_ENTRY,
+     SAFEGUARD_HINT ("list-event-ids", "Use the id of one of the record's current events.")},
     {SAFEGUARD_ERROR_OTHER_POLICY, "Load the record in its own area."},
 };
 
@@ -114,14 +118,13 @@ reword_as (GError **error, const char *path, const char *message, gboolean names
 {
   SafeguardIssue *issue = safeguard_error_peek_issue (*error);
   SafeguardError code = safeguard_issue_get_code (issue);
-  const char *remedy = safeguard_issue_peek_own_remedy (issue);
   const char *nearest = safeguard_issue_get_nearest (issue);
   SafeguardPlace place = {.path = path};
   g_autoptr (SafeguardIssue) reworded
       = safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_ERROR, &place, nearest, message);
 
-  safeguard_issue_set_remedy (reworded, remedy);
-  if (strcmp (message, safeguard_issue_get_message (issue)) == 0)
+  safeguard_issue_copy_remedy (reworded, issue);
+  if (strcmp (message, safeguard_issue_peek_hinted_message (issue)) == 0)
     safeguard_issue_set_brief (reworded, safeguard_issue_peek_brief (issue));
   if (names_field)
     safeguard_issue_set_names_field (reworded);
@@ -167,7 +170,7 @@ safeguard_error_name_event (GError **error, const char *type, const char *id)
   append_name (message, type, id);
   if (field != NULL)
     g_string_append_printf (message, ", field '%s'", field);
-  g_string_append_printf (message, ": %s", safeguard_issue_get_message (issue));
+  g_string_append_printf (message, ": %s", safeguard_issue_peek_hinted_message (issue));
   reword_as (error, field, message->str, TRUE);
   safeguard_issue_set_brief (peek_issue (error), brief);
 
@@ -190,7 +193,7 @@ safeguard_error_explain_event (GError **error, SafeguardEvent *event, const char
       const char *path = safeguard_issue_get_path (issue);
       g_autofree char *message = safeguard_discreet_message (
           cause, safeguard_issue_get_code (issue), safeguard_issue_get_nearest (issue),
-          safeguard_issue_get_message (issue), SAFEGUARD_TELLS_SLIPS, NULL);
+          safeguard_issue_peek_hinted_message (issue), SAFEGUARD_TELLS_SLIPS, NULL);
 
       reword (error, cause->key != NULL ? cause->key : path, message);
     }
@@ -202,7 +205,7 @@ gboolean
 safeguard_error_blame_field (GError **error, const char *field)
 {
   if (peek_issue (error) != NULL)
-    reword (error, field, safeguard_issue_get_message (peek_issue (error)));
+    reword (error, field, safeguard_issue_peek_hinted_message (peek_issue (error)));
 
   return FALSE;
 }
@@ -236,7 +239,7 @@ safeguard_error_place_event (GError **error, guint position)
   g_autofree char *path = g_strdup_printf ("events[%u]%s%s", position, field != NULL ? "." : "",
                                            field != NULL ? field : "");
 
-  reword (error, path, safeguard_issue_get_message (issue));
+  reword (error, path, safeguard_issue_peek_hinted_message (issue));
 
   return FALSE;
 }

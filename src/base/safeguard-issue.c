@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-issue-private.h"
 
+#include <string.h>
+
+#include "safeguard-hint-private.h"
 #include "safeguard-issue-hiding-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
@@ -28,7 +31,8 @@ struct _SafeguardIssue
   guint column;
   char *path;
   char *nearest;
-  char *remedy; /* NULL: that of the code */
+  char *remedy;                         /* NULL: that of the code */
+  char *hinted_message, *hinted_remedy; /* NULL if the text has no hints */
   char *brief;
   gboolean hides_words;
   gboolean names_field;
@@ -52,6 +56,8 @@ safeguard_issue_finalize (GObject *object)
   g_free (self->path);
   g_free (self->nearest);
   g_free (self->remedy);
+  g_free (self->hinted_message);
+  g_free (self->hinted_remedy);
   g_free (self->brief);
 
   G_OBJECT_CLASS (safeguard_issue_parent_class)->finalize (object);
@@ -72,6 +78,18 @@ safeguard_issue_init (SafeguardIssue *self)
   self->message = g_strdup ("");
 }
 
+/* Takes @given, which may be NULL. */
+static void
+take_text (char *given, char **plain, char **hinted)
+{
+  gboolean has_hints = given != NULL && strchr (given, *SAFEGUARD_HINT_START) != NULL;
+
+  g_free (*plain);
+  g_free (*hinted);
+  *plain = has_hints ? safeguard_hints_fill (given, NULL) : given;
+  *hinted = has_hints ? given : NULL;
+}
+
 SafeguardIssue *
 safeguard_issue_new (SafeguardError code,
                      SafeguardIssueSeverity severity,
@@ -83,10 +101,9 @@ safeguard_issue_new (SafeguardError code,
 
   self->code = code;
   self->severity = severity;
-  g_free (self->message);
   /* A message that quotes the start of a long name may have cut it inside a character, and the name
    * of a file may be any bytes; what goes out is always UTF-8. */
-  self->message = g_utf8_make_valid (message, -1);
+  take_text (g_utf8_make_valid (message, -1), &self->message, &self->hinted_message);
   self->nearest = g_strdup (nearest);
   if (place != NULL)
     {
@@ -103,10 +120,10 @@ safeguard_issue_new (SafeguardError code,
 SafeguardIssue *
 safeguard_issue_new_at (SafeguardIssue *issue, const SafeguardPlace *place)
 {
-  SafeguardIssue *self
-      = safeguard_issue_new (issue->code, issue->severity, place, issue->nearest, issue->message);
+  SafeguardIssue *self = safeguard_issue_new (issue->code, issue->severity, place, issue->nearest,
+                                              safeguard_issue_peek_hinted_message (issue));
 
-  self->remedy = g_strdup (issue->remedy);
+  safeguard_issue_copy_remedy (self, issue);
   self->brief = g_strdup (issue->brief);
   self->hides_words = issue->hides_words;
 
@@ -116,8 +133,31 @@ safeguard_issue_new_at (SafeguardIssue *issue, const SafeguardPlace *place)
 void
 safeguard_issue_set_remedy (SafeguardIssue *self, const char *remedy)
 {
-  g_free (self->remedy);
-  self->remedy = g_strdup (remedy);
+  take_text (g_strdup (remedy), &self->remedy, &self->hinted_remedy);
+}
+
+void
+safeguard_issue_copy_remedy (SafeguardIssue *self, SafeguardIssue *other)
+{
+  safeguard_issue_set_remedy (self,
+                              other->hinted_remedy != NULL ? other->hinted_remedy : other->remedy);
+}
+
+const char *
+safeguard_issue_peek_hinted_message (SafeguardIssue *self)
+{
+  return self->hinted_message != NULL ? self->hinted_message : self->message;
+}
+
+char *
+safeguard_issue_dup_hinted_remedy (SafeguardIssue *self)
+{
+  const SafeguardErrorEntry *usual = safeguard_error_lookup (self->code);
+
+  if (self->remedy == NULL)
+    return g_strdup_printf (SAFEGUARD_HINT ("%s", "%s"), usual->nick, usual->remedy);
+
+  return g_strdup (self->hinted_remedy != NULL ? self->hinted_remedy : self->remedy);
 }
 
 const char *
@@ -166,7 +206,7 @@ safeguard_issue_new_advised (SafeguardError code,
   SafeguardIssue *self
       = safeguard_issue_new (code, SAFEGUARD_ISSUE_SEVERITY_ERROR, place, NULL, message);
 
-  self->remedy = g_strdup (remedy);
+  safeguard_issue_set_remedy (self, remedy);
 
   return self;
 }

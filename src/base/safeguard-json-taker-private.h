@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-hint-private.h"
 #include "safeguard-json-private.h"
 
 /* Receives the values as they are written, for callers that do not need JSON text. */
@@ -11,7 +12,11 @@ typedef struct
   void (*name) (gpointer data, const char *name);
   /* Literals and numbers are not quoted. NULL means null. */
   void (*value) (gpointer data, const char *text, gboolean quoted);
+  /* NULL means the library's own words. */
+  SafeguardWriteHint write_hint;
 } SafeguardJsonTaker;
 
 /* Has no text. */
 SafeguardJson *safeguard_json_new_for (const SafeguardJsonTaker *taker, gpointer data);
+/* Adds a string that may have hints in it. */
+void safeguard_json_add_hinted (SafeguardJson *self, const char *name, const char *hinted);

@@ -571,6 +571,15 @@ safeguard_json_set_name (SafeguardJson *self, const char *name)
 }
 
 void
+safeguard_json_add_hinted (SafeguardJson *self, const char *name, const char *hinted)
+{
+  g_autofree char *text
+      = safeguard_hints_fill (hinted, self->taker != NULL ? self->taker->write_hint : NULL);
+
+  safeguard_json_add_text (self, name, text);
+}
+
+void
 safeguard_json_put_text (SafeguardJson *self, const char *text)
 {
   if (self->taker != NULL)

@@ -208,10 +208,12 @@ report_error (SafeguardCommand *command, const GError *error)
   for (guint i = 0; path != NULL && i < G_N_ELEMENTS (keys); i++)
     if (g_str_has_prefix (path, keys[i].key))
       {
-        g_autofree char *text = safeguard_cli_with_hints (safeguard_issue_get_message (issue));
-        g_autofree char *fix = safeguard_cli_with_hints (safeguard_issue_get_remedy (issue));
+        g_autoptr (JsonNode) answer = safeguard_json_read_error_with_hints (error);
+        JsonObject *hinted = safeguard_json_object (json_node_get_object (answer), "error");
 
-        return safeguard_command_misuse (command, "--%s: %s\n%s", keys[i].option, text, fix);
+        return safeguard_command_misuse (command, "--%s: %s\n%s", keys[i].option,
+                                         safeguard_json_text (hinted, "message"),
+                                         safeguard_json_text (hinted, "remedy"));
       }
 
   return safeguard_command_refuse (command, error);

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The command's own words for the hints in the library's messages. They name the command or option
+ * that helps. With --json, errors stay as the library gives them. */
 #pragma once
 
 #include "safeguard-cli-private.h"
+#include "safeguard-hint-private.h"
 
-/* The library's errors never mention the command. These add the command or the option that helps,
- * for people. With --json, errors stay as the library gives them.
+/* A SafeguardWriteHint. */
+void safeguard_cli_write_hint (GString *text, const char *id, const char *words);
+/* Like safeguard_json_read_error(), but has the command's words even with --json. (transfer full)
  */
-
-/* (transfer full) */
-char *safeguard_cli_with_hints (const char *text);
-/* Changes the message and the remedy of @issue, which may be NULL. */
-void safeguard_cli_add_hints (JsonObject *issue);
+JsonNode *safeguard_json_read_error_with_hints (const GError *error);

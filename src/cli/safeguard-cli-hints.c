@@ -1,32 +1,28 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Rewords the library's errors to name the command or option that helps. */
 #include "safeguard-cli-hints-private.h"
 
-char *
-safeguard_cli_with_hints (const char *text)
+static const struct
 {
-  GString *reworded = g_string_new (text);
-
-#define HINT(library, command) g_string_replace (reworded, library, command, 1);
+  const char *id, *words;
+  gboolean is_added;
+} hints[] = {
+#define ADD(id, words) {id, words, TRUE},
+#define REPLACE(id, words) {id, words, FALSE},
 #include "safeguard-cli-hints.def"
-#undef HINT
-
-  return g_string_free (reworded, FALSE);
-}
-
-static void
-reword (JsonObject *issue, const char *member)
-{
-  const char *text = safeguard_json_text (issue, member);
-  g_autofree char *reworded = text != NULL ? safeguard_cli_with_hints (text) : NULL;
-
-  if (g_strcmp0 (text, reworded) != 0)
-    json_object_set_string_member (issue, member, reworded);
-}
+#undef ADD
+#undef REPLACE
+};
 
 void
-safeguard_cli_add_hints (JsonObject *issue)
+safeguard_cli_write_hint (GString *text, const char *id, const char *words)
 {
-  reword (issue, "message");
-  reword (issue, "remedy");
+  for (guint i = 0; i < G_N_ELEMENTS (hints); i++)
+    if (g_str_equal (hints[i].id, id))
+      {
+        if (hints[i].is_added)
+          g_string_append_printf (text, "%s ", words);
+        g_string_append (text, hints[i].words);
+        return;
+      }
+  g_string_append (text, words);
 }

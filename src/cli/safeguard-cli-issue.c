@@ -81,8 +81,6 @@ print_remedy (const char *remedy, SafeguardPage *page)
 void
 safeguard_cli_print_issue (JsonObject *issue, SafeguardPage *page)
 {
-  safeguard_cli_add_hints (issue);
-
   g_autofree char *place = safeguard_cli_place_of (issue);
   const char *severity = safeguard_json_text (issue, "severity");
   const char *nearest = safeguard_json_text (issue, "nearest");
@@ -121,7 +119,7 @@ safeguard_cli_print_error (const GError *error)
       return;
     }
 
-  g_autoptr (JsonNode) answer = safeguard_json_read_error (error);
+  g_autoptr (JsonNode) answer = safeguard_json_read_error_with_hints (error);
   SafeguardPage page;
 
   safeguard_page_open (&page, stderr);

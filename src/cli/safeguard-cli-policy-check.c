@@ -398,6 +398,8 @@ print_explained (SafeguardCommand *command, JsonObject *answer, SafeguardPage *p
 {
   JsonObject *code = safeguard_json_object (answer, "explained");
   const char *example = safeguard_json_text (code, "example");
+  const char *usual = safeguard_json_text (code, "remedy");
+  g_autoptr (GString) remedy = g_string_new (NULL);
   g_autofree char *title = g_strdup_printf ("%s (%s, %s)", safeguard_json_text (code, "code"),
                                             safeguard_json_text (code, "kind"),
                                             safeguard_json_text (code, "severity"));
@@ -407,9 +409,9 @@ print_explained (SafeguardCommand *command, JsonObject *answer, SafeguardPage *p
                             safeguard_json_text (code, "meaning"));
   if (example != NULL)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  For example: ", example);
-  safeguard_cli_add_hints (code);
-  safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN,
-                            "  What to do:  ", safeguard_json_text (code, "remedy"));
+  if (usual != NULL)
+    safeguard_cli_write_hint (remedy, safeguard_json_text (code, "code"), usual);
+  safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  What to do:  ", remedy->str);
 }
 
 /* Another question of the same verb. */

@@ -210,16 +210,16 @@ static int
 print_text (SafeguardResponse *response)
 {
   SafeguardSummary *summary = safeguard_response_get_summary (response);
-  const char *const *notices = safeguard_summary_get_notices (summary);
+  const GPtrArray *lines = g_object_get_data (G_OBJECT (summary), SAFEGUARD_HINTED_LINES);
   SafeguardPage page;
 
   safeguard_page_open (&page, stdout);
   safeguard_page_paragraph (&page, SAFEGUARD_TONE_STRONG, "",
                             safeguard_summary_get_headline (summary));
-  /* The first notice has the due date, which is enough above the list. */
-  for (guint i = 0; notices[i] != NULL && (i == 0 || !options.missing); i++)
+  /* The line after the headline has the due date, which is enough above the list. */
+  for (guint i = 1; i < lines->len && (i == 1 || !options.missing); i++)
     {
-      g_autofree char *notice = safeguard_cli_with_hints (notices[i]);
+      g_autofree char *notice = safeguard_hints_fill (lines->pdata[i], safeguard_cli_write_hint);
 
       safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "", notice);
     }

@@ -7,6 +7,7 @@
 
 #include "safeguard-case-care-private.h"
 #include "safeguard-disclosure-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-node-remedy-private.h"
 
 static const SafeguardCaseloadProblem names_children
@@ -176,7 +177,8 @@ read_threshold (const SafeguardNode *root, SafeguardIssueLog *log)
   if (read_number (node, 2, "the smallest number to publish, which must be 2 or more", log,
                    &threshold)
       && !publish)
-    reject (node, log, "this only applies to published figures", "Set 'publish' as well.");
+    reject (node, log, "this only applies to published figures",
+            SAFEGUARD_HINT ("publish", "Set 'publish' as well") ".");
 
   return publish ? (guint)threshold : 0;
 }
@@ -190,7 +192,8 @@ safeguard_caseload_request_check_picture (const SafeguardCaseloadRequest *self)
       = {"the picture shows small numbers, so it cannot be published",
          "Ask for it separately from the published figures."};
   static const SafeguardCaseloadProblem periods
-      = {"the picture compares years to 31 March", "Leave out 'period' and 'rolling'."};
+      = {"the picture compares years to 31 March",
+         SAFEGUARD_HINT ("leave-out-period", "Leave out 'period' and 'rolling'") "."};
 
   if (self->tables.threshold > 0)
     return &small;

@@ -253,9 +253,8 @@ static SafeguardSummary *
 make_summary (gpointer content)
 {
   const Content *self = content;
-  g_autoptr (GPtrArray) lines = safeguard_report_summarise (self->report);
 
-  return safeguard_summary_new_for_lines (lines);
+  return safeguard_report_summarise (self->report);
 }
 
 /* Every table that is not internal has a public form, even if it has no rows. */

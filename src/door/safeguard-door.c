@@ -8,6 +8,7 @@
 #include "safeguard-issue-hiding-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-json-taker-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-newest-private.h"
@@ -165,16 +166,18 @@ safeguard_door_begin_answer (SafeguardJson *builder)
 static void
 write_issue (SafeguardIssue *issue, SafeguardJson *builder)
 {
+  g_autofree char *remedy = safeguard_issue_dup_hinted_remedy (issue);
+
   safeguard_json_add_text (builder, "code",
                            safeguard_error_lookup (safeguard_issue_get_code (issue))->nick);
   safeguard_json_add_nick (builder, "severity", SAFEGUARD_TYPE_ISSUE_SEVERITY,
                            (int)safeguard_issue_get_severity (issue));
-  safeguard_json_add_text (builder, "message", safeguard_issue_get_message (issue));
+  safeguard_json_add_hinted (builder, "message", safeguard_issue_peek_hinted_message (issue));
   if (safeguard_issue_peek_brief (issue) != NULL)
     safeguard_json_add_text (builder, "brief", safeguard_issue_peek_brief (issue));
   safeguard_json_add_text (builder, "source", safeguard_issue_get_source (issue));
   write_place (issue, builder);
-  safeguard_json_add_text (builder, "remedy", safeguard_issue_get_remedy (issue));
+  safeguard_json_add_hinted (builder, "remedy", remedy);
   safeguard_json_add_text (builder, "nearest", safeguard_issue_get_nearest (issue));
 }
 

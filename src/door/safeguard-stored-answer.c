@@ -6,10 +6,13 @@
 
 #include "safeguard-area-record-private.h"
 #include "safeguard-audit-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-past-private.h"
 #include "safeguard-request-record-private.h"
 #include "safeguard-result-details-private.h"
 #include "safeguard-result-table-private.h"
+
+#define HINT_REQUEST SAFEGUARD_HINT ("request-type", "use the request type '")
 
 typedef struct
 {
@@ -72,8 +75,10 @@ safeguard_stored_input_reject_kind (const SafeguardStoredInput *self,
 {
   g_autofree char *message = g_strdup_printf ("'%s' cannot read a stored record of the kind '%s'",
                                               request->verb, record->kind->name);
-  g_autofree char *remedy = g_strdup_printf ("For this record, use the request type '%s'.",
-                                             find_reading (NULL, record->kind->name)->request);
+  const char *type = find_reading (NULL, record->kind->name)->request;
+  /* The command has its own name for some request types. */
+  g_autofree char *remedy = g_strdup_printf (
+      "For this record, " HINT_REQUEST SAFEGUARD_HINT ("%s", "%s") "'.", type, type);
 
   return reject (self, SAFEGUARD_ERROR_UNKNOWN_KIND, "kind", message, remedy, error);
 }
@@ -86,7 +91,7 @@ reject_missing_event (const SafeguardStoredInput *self, const Reading *reading, 
 
   return reject (self, SAFEGUARD_ERROR_MISSING_KEY, "events", message,
                  strcmp (reading->request, "meeting") == 0
-                     ? "Add that event. For a vote outside a meeting, use the request type 'vote'."
+                     ? "Add that event. For a vote outside a meeting, " HINT_REQUEST "vote'."
                      : "Add that event, or give a later date.",
                  error);
 }

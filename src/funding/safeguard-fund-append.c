@@ -6,8 +6,11 @@
 #include "safeguard-encoding-private.h"
 #include "safeguard-fund-scan-private.h"
 #include "safeguard-fund-text-private.h"
+#include "safeguard-hint-private.h"
 
 #include <string.h>
+
+#define HINT_PRINT SAFEGUARD_HINT ("print-events", "Get the events without appending them,")
 
 /* Where further events go. */
 typedef struct
@@ -163,7 +166,7 @@ safeguard_fund_append_to_text (const char *name,
       issue = safeguard_issue_new_advised (
           SAFEGUARD_ERROR_MALFORMED_TEXT, &place,
           "events can only be added to a JSON file that has one event per line or a list of events",
-          "Get the events without appending them, and add them by hand. Or save the fund as JSON.");
+          HINT_PRINT " and add them by hand. Or save the fund as JSON.");
       safeguard_error_set_issue (error, issue);
       return NULL;
     }

@@ -6,6 +6,7 @@
 #include "safeguard-assurance-private.h"
 #include "safeguard-gap-private.h"
 #include "safeguard-headline-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-near-names-private.h"
 #include "safeguard-offices-private.h"
@@ -16,6 +17,7 @@
 #include "safeguard-partner-names-private.h"
 #include "safeguard-join-private.h"
 
+#define HINT_DECIDES SAFEGUARD_HINT ("decides", "ask with 'decides'")
 #define PARTNERS "safeguarding-partners"
 #define MEETINGS "multi-agency-meetings"
 #define DAYS_OF_A_YEAR 365
@@ -1074,8 +1076,7 @@ reject (SafeguardGovernance *self, const char *said, GError **error)
     safeguard_names_refuse (names, said, SAFEGUARD_ERROR_UNKNOWN_BODY, subject, error);
   else if (safeguard_rights_know_matter (self, matter))
     safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, NULL,
-                         "%s '%.80s'. To find out who decides on it, ask with 'decides'", subject,
-                         said);
+                         "%s '%.80s'. To find out who decides on it, " HINT_DECIDES, subject, said);
   else
     safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_BODY, NULL, NULL,
                          "%s '%.80s', or anything similar", subject, said);

@@ -3,9 +3,13 @@
  * with "from" and the event to count from. */
 #include "safeguard-short-private.h"
 
+#include "safeguard-hint-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-short-mark-private.h"
+
+#define HINT_TIMESCALES                                                                            \
+  SAFEGUARD_HINT ("unknown-timescale", "Use the id of one of the policy's timescales.")
 
 /* Copies a rule that the model's timescale names, unless the area already has it. */
 static void
@@ -47,8 +51,7 @@ reject (SafeguardShort *self, const SafeguardNode *limit)
   safeguard_node_complain_full (
       limit, self->log,
       &(SafeguardComplaint){SAFEGUARD_ERROR_UNKNOWN_TIMESCALE,
-                            "Use the id of one of the policy's timescales. For a new timescale, "
-                            "give 'limit' and 'starts'.",
+                            HINT_TIMESCALES " For a new timescale, give 'limit' and 'starts'.",
                             safeguard_nearest (limit->key, (const char *const *)ids->pdata),
                             .at_key = TRUE},
       "there is no timescale '%.60s' with a limit to change", limit->key);

@@ -5,6 +5,7 @@
 
 #include "safeguard-error-private.h"
 #include "safeguard-file-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-output-private.h"
 #include "safeguard-key-private.h"
 #include "safeguard-node-private.h"
@@ -244,11 +245,13 @@ safeguard_sign_file_full (const char *path, const char *key, gboolean force, GEr
   g_autofree char *beside = signature_path (path);
   g_autoptr (GBytes) signature = safeguard_key_sign (signer, key, text, error);
   const char *const inputs[] = {path, key, NULL};
+  const char *remedy
+      = SAFEGUARD_HINT ("force", "Move the existing file, or force it to be replaced.");
   const SafeguardOutput output = {.path = beside,
                                   .content = signature,
                                   .inputs = inputs,
                                   .force = force,
-                                  .remedy = "Move the existing file, or force it to be replaced.",
+                                  .remedy = remedy,
                                   .recognise = is_signature};
 
   if (signature != NULL && safeguard_output_write (&output, error))

@@ -8,6 +8,7 @@
 #include "safeguard-adopts-private.h"
 #include "safeguard-authorities-private.h"
 #include "safeguard-bundled-model-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-phrase-private.h"
@@ -16,6 +17,9 @@
 #include "safeguard-regional-rules-private.h"
 #include "safeguard-national-rules-private.h"
 
+#define HINT_NATIONAL                                                                              \
+  SAFEGUARD_HINT ("use-national-rules", "instead, set \"lapsed\": true in a request, or "          \
+                                        "call get_policy_or_lapsed() on the catalogue.")
 #define NATIONAL "england"
 
 /* Many real towns are a few letters away from a council, so only a likely typo gets a suggestion:
@@ -98,12 +102,11 @@ safeguard_catalogue_refuse_area (SafeguardCatalogue *self, const char *name, GEr
     }
 
   g_autofree char *called = safeguard_area_to_name (area);
-  safeguard_error_set_with_remedy (
-      error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL,
-      "To use the national rules ('" NATIONAL "') instead, set \"lapsed\": true in a request, or "
-      "call get_policy_or_lapsed() on the catalogue.",
-      "%s%slibsafeguard does not include %s's own arrangements", place != NULL ? place->says : "",
-      place != NULL ? " " : "", called);
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_AREA, NULL,
+                                   "To use the national rules ('" NATIONAL "') " HINT_NATIONAL,
+                                   "%s%slibsafeguard does not include %s's own arrangements",
+                                   place != NULL ? place->says : "", place != NULL ? " " : "",
+                                   called);
 }
 
 /* --- the notices */

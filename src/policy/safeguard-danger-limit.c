@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-hint-private.h"
 #include "safeguard-issue-remedy-private.h"
 
 /* The latest entries are the likeliest to report danger that is still there. This is more than the
@@ -35,10 +36,11 @@ safeguard_error_add_unchecked (GError **error)
                           .column = safeguard_issue_get_column (issue),
                           .path = safeguard_issue_get_path (issue)};
   g_autofree char *message
-      = g_strconcat (safeguard_issue_get_message (issue),
+      = g_strconcat (safeguard_issue_peek_hinted_message (issue),
                      ". Apart from the latest, its notes were not checked for danger", NULL);
-  g_autoptr (SafeguardIssue) longer = safeguard_issue_new_advised (
-      safeguard_issue_get_code (issue), &place, message, safeguard_issue_get_remedy (issue));
+  g_autofree char *remedy = safeguard_issue_dup_hinted_remedy (issue);
+  g_autoptr (SafeguardIssue) longer
+      = safeguard_issue_new_advised (safeguard_issue_get_code (issue), &place, message, remedy);
 
   g_clear_error (error);
   safeguard_error_set_issue (error, longer);

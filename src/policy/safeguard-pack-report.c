@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-hint-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
@@ -126,9 +127,9 @@ weigh (SafeguardIssue *issue, const SafeguardWeight *weight)
 
   SafeguardIssue *weighted = safeguard_issue_new (
       safeguard_issue_get_code (issue), weight->severity, &place,
-      safeguard_issue_get_nearest (issue), safeguard_issue_get_message (issue));
+      safeguard_issue_get_nearest (issue), safeguard_issue_peek_hinted_message (issue));
 
-  safeguard_issue_set_remedy (weighted, safeguard_issue_peek_own_remedy (issue));
+  safeguard_issue_copy_remedy (weighted, issue);
 
   return weighted;
 }

@@ -233,13 +233,18 @@ class Hints(CommandTest):
                 strings = re.findall(r'"((?:\\.|[^"\\\n])*)"', re.sub(r'"\s+"', '', code))
                 self.assertEqual([text for text in strings if self.COMMAND_LINE.search(text)], [], source.name)
 
-    def test_the_library_still_uses_the_words_that_get_a_hint(self):
-        sources = ''.join(source.read_text(encoding='utf-8') for ending in ('c', 'def')
-                          for source in (ROOT / 'src').rglob(f'*.{ending}') if source.parent.name != 'cli')
-        sources = re.sub(r'"\s+"', '', sources)
-        hints = (ROOT / 'src' / 'cli' / 'safeguard-cli-hints.def').read_text(encoding='utf-8')
-        for words in re.findall(r'^HINT \("(.*)",$', hints, re.M):
-            self.assertTrue(words.replace('fund-statement', '%s') in sources, words)
+    def test_the_library_and_the_command_have_the_same_hints(self):
+        def find(pattern, *files):
+            return {name for file in files for name in re.findall(pattern, file.read_text(encoding='utf-8'), re.M)}
+
+        source = ROOT / 'src'
+        marked = find(r'SAFEGUARD_HINT \(\s*"([a-z-]+)"', *source.rglob('*.[ch]'))
+        codes = find(r'^ISSUE \(\w+, "([a-z-]+)"', source / 'base' / 'safeguard-error-registry.def')
+        worded = find(r'^(?:ADD|REPLACE) \("([a-z-]+)"', source / 'cli' / 'safeguard-cli-hints.def')
+        self.assertIn('event-schema', marked)
+        self.assertEqual(marked - worded, set())
+        # The id of a request type is not written beside SAFEGUARD_HINT.
+        self.assertEqual(worded - marked - codes, {'fund-statement'})
 
     def test_only_people_get_the_hint(self):
         name = self.file('contact.json', '{"present": ["child-dyed"]}')

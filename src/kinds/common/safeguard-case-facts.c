@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-case-parts-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-record-choices-private.h"
@@ -209,10 +210,10 @@ safeguard_event_check_role (SafeguardPolicy *policy,
          || find_role (vocabulary, safeguard_vocabulary_find (vocabulary, SAFEGUARD_FACT_REPORTER),
                        role)
                 >= 0
-         || safeguard_field_error_with_remedy (
-             error, SAFEGUARD_ERROR_WRONG_VALUE, field,
-             "Use a role from the event's schema, such as teacher, professional or public.",
-             "the role is not recognised");
+         || safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, field,
+                                               "Use a role from " SAFEGUARD_HINT_SCHEMA
+                                               ", such as teacher, professional or public.",
+                                               "the role is not recognised");
 }
 
 /* --- filling in a case */

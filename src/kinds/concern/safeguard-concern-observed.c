@@ -5,6 +5,7 @@
 #include "safeguard-concern-observed-private.h"
 
 #include "safeguard-choice-topics-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-whole-number-private.h"
 #include "safeguard-worded-item-private.h"
 #include "safeguard-concern-moves-private.h"
@@ -148,7 +149,7 @@ safeguard_observed_check (SafeguardEvent *event, SafeguardThresholds *thresholds
 {
   return !has_unknown_id (event, thresholds)
          || safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, INDICATORS,
-                                               "Use an id from the event's schema.",
+                                               "Use an id from " SAFEGUARD_HINT_SCHEMA ".",
                                                "an indicator is not recognised");
 }
 

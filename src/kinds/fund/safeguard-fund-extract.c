@@ -4,6 +4,7 @@
 #include "safeguard-area-import-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-error-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-kind-fund-private.h"
 #include "safeguard-list-private.h"
@@ -91,7 +92,8 @@ check_rows (SafeguardFundImport *import, GError **error)
     return TRUE;
 
   SafeguardIssue *first = safeguard_list_peek (issues, 0);
-  g_autoptr (GString) remedy = g_string_new (safeguard_issue_get_remedy (first));
+  g_autofree char *first_remedy = safeguard_issue_dup_hinted_remedy (first);
+  g_autoptr (GString) remedy = g_string_new (first_remedy);
 
   g_string_append (remedy, " No rows were added.");
   for (guint i = 1; i < n && i <= MAX_LINES_LISTED; i++)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "safeguard-heading-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-text-tables-private.h"
 
@@ -17,6 +18,7 @@
 
 #define KEEP(pointer) keep (self, pointer)
 #define REPORT(...) g_ptr_array_add (self->report, g_strdup_printf (__VA_ARGS__))
+#define HINT_ANSWER SAFEGUARD_HINT ("give-answer", "the answer 'HEADING=RESPONSE'")
 #define REJECT(remedy, ...)                                                                        \
   (safeguard_error_set_with_remedy (self->error, SAFEGUARD_ERROR_WRONG_VALUE, NULL, remedy,        \
                                     __VA_ARGS__),                                                  \
@@ -258,7 +260,7 @@ add_column (Reader *self, guint position, const SafeguardLevelColumn *column)
   SafeguardLevelColumn *known = g_hash_table_lookup (self->headings, key);
 
   if (column->grades == 0 && !column->is_ignored)
-    return REJECT ("Give the answer 'HEADING=RESPONSE'. The response is universal, early-help, "
+    return REJECT ("Give " HINT_ANSWER ". The response is universal, early-help, "
                    "targeted-help, child-in-need, child-protection or ignore.",
                    "%s: it is not clear which response the column '%s' means", self->place,
                    column->heading);
@@ -637,7 +639,7 @@ read_file (Reader *self, const char *name, GBytes *bytes)
     return FALSE;
   if (self->table->topics->len == 0)
     return REJECT ("Use a .docx, .xlsx or CSV table with topics in the first column, and headings "
-                   "such as 'Early help'. For other headings, give the answer 'HEADING=RESPONSE'.",
+                   "such as 'Early help'. For other headings, give " HINT_ANSWER ".",
                    "%s has no indicators under a row of level headings", name);
   if (g_hash_table_size (self->indicators) > MAX_INDICATORS)
     return REJECT ("Use a shorter table.", "%s has more than %d indicators", name, MAX_INDICATORS);

@@ -5,6 +5,7 @@
 
 #include "safeguard-error-private.h"
 #include "safeguard-extract-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-office-report-files-private.h"
@@ -486,10 +487,10 @@ safeguard_draft_read_prose (const char *name, GBytes *bytes, gboolean *has_table
 void
 safeguard_draft_refuse_json (const SafeguardPlace *place, const char *why, GError **error)
 {
-  g_autoptr (SafeguardIssue) issue
-      = safeguard_issue_new_advised (SAFEGUARD_ERROR_WRONG_VALUE, place, why,
-                                     "Give the draft first, as a Word, Excel, CSV or HTML file. "
-                                     "Then give report.json from last year's report.");
+  g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
+      SAFEGUARD_ERROR_WRONG_VALUE, place, why,
+      "Give the draft first, as a Word, Excel, CSV or HTML file. "
+      "Then give " SAFEGUARD_HINT ("last-report", "report.json from last year's report") ".");
 
   safeguard_error_set_issue (error, issue);
 }

@@ -2,8 +2,10 @@
 /* Tells the business unit which answers the report needs before it can use a guessed column. */
 #include "safeguard-report-sections-private.h"
 
+#include "safeguard-hint-private.h"
 #include "safeguard-office-private.h"
 
+#define HINT_QUESTIONS SAFEGUARD_HINT ("answer-questions", "about your files")
 #define MAX_NOTES 3
 
 /* The sections that are made from each kind of table. */
@@ -142,8 +144,8 @@ safeguard_report_add_guesses (SafeguardYearlyReport *self)
           self->notes,
           (char *)safeguard_report_print (
               self,
-              "Guessed columns are left out of the report. Answer %u %s about your files. "
-              "%s about %s: %s",
+              "Guessed columns are left out of the report. Answer %u %s " HINT_QUESTIONS
+              ". %s about %s: %s",
               n, n == 1 ? "question" : "questions", n == 1 ? "It is" : "The first is", place,
               first->asks));
     }

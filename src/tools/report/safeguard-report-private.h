@@ -85,8 +85,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardYearlyReport, safeguard_yearly_report_fr
 /* Writes every number for the business unit into the current object of @builder, with "summary",
  * "contents", "missing", "published", "withheld", "faults" and "tables". */
 void safeguard_report_write (const SafeguardYearlyReport *self, SafeguardJson *builder);
-/* The summary: the headline, the due date, and then other lines. (transfer full) */
-GPtrArray *safeguard_report_summarise (const SafeguardYearlyReport *self);
+/* The summary: the headline, the due date, and then other lines. It has
+ * SAFEGUARD_HINTED_LINES. (transfer full) */
+SafeguardSummary *safeguard_report_summarise (const SafeguardYearlyReport *self);
 /* One row for each section, with what it lacks. (transfer full) */
 SafeguardListing *safeguard_report_list_contents (const SafeguardYearlyReport *self);
 /* The unanswered questions about the files, the most important first. (transfer full) */

@@ -9,6 +9,7 @@
 #include "safeguard-event-private.h"
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-governance-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-office-report-files-private.h"
@@ -175,8 +176,10 @@ find_expected (Reader *self, const char *body, const SafeguardNode *meetings)
 
   if (name_body (self, body) == NULL || self->governance->assurance == NULL)
     {
-      safeguard_report_note (report, what,
-                             "choose the area whose board or subgroup held the meeting");
+      safeguard_report_note (
+          report, what,
+          SAFEGUARD_HINT ("choose-area",
+                          "choose the area whose board or subgroup held the meeting"));
       return NULL;
     }
   for (guint i = 0; i < self->governance->assurance->seats->len; i++)

@@ -4,7 +4,10 @@
 
 #include "safeguard-case-activity-private.h"
 #include "safeguard-disclosure-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-ledger-private.h"
+
+#define HINT_CASELOAD SAFEGUARD_HINT ("open-caseload", "open the returns as a caseload.")
 
 static void
 put_number (SafeguardListing *listing, gint64 number)
@@ -65,10 +68,8 @@ safeguard_report_add_returns (const SafeguardReportMaking *self)
   if (safeguard_report_count_rows (self->report, "returns", NULL) == 0)
     safeguard_report_miss (self->report, "returns that cover this year", "The local authority");
   if (n_issues > 0)
-    g_ptr_array_add (
-        self->report->notes,
-        (char *)safeguard_report_print (
-            self->report,
-            "Data errors in the returns: %u. To list them, open the returns as a caseload.",
-            n_issues));
+    g_ptr_array_add (self->report->notes,
+                     (char *)safeguard_report_print (
+                         self->report,
+                         "Data errors in the returns: %u. To list them, " HINT_CASELOAD, n_issues));
 }
