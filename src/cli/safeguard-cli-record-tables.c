@@ -133,6 +133,7 @@ print_checklist (SafeguardTable *checklist, JsonObject *answer, SafeguardPage *p
 {
   g_autoptr (GHashTable) numbers = safeguard_cli_index_tasks (answer);
   const char *heading = NULL;
+  gboolean has_section = FALSE;
 
   if (safeguard_table_get_n_rows (checklist) == 0)
     safeguard_page_heading (page, "This record has no checklist.");
@@ -140,8 +141,9 @@ print_checklist (SafeguardTable *checklist, JsonObject *answer, SafeguardPage *p
     {
       const char *section = safeguard_cli_get_cell (checklist, row, "section");
 
+      has_section |= section != NULL;
       if (section == NULL)
-        section = row == 0 || g_str_equal (heading, "Checklist") ? "Checklist" : "Other steps";
+        section = has_section ? "Other steps" : "Checklist";
       if (g_strcmp0 (section, heading) != 0)
         safeguard_page_heading (page, section);
       heading = section;

@@ -31,6 +31,7 @@ typedef struct
   const char *origin; /* whose rule it is before any change; may be NULL */
   GPtrArray *lines;   /* the rule in words */
   GArray *questions;
+  gboolean is_adoption; /* it is about the whole overlay, so it cannot be left out */
 } SafeguardOwnRow;
 
 /* The parts of the overlay, in order. */

@@ -454,6 +454,8 @@ fill_in (OwnRules *self)
     g_string_truncate (form->parts[i], 0);
   if (self->file == NULL && !ask_adoption (self))
     return FALSE;
+  for (guint i = 0; i < form->rows->len; i++)
+    ((SafeguardOwnRow *)form->rows->pdata[i])->is_adoption = TRUE;
   self->start = MAX (self->from, self->base_from);
   if (form->before == NULL)
     return TRUE;
@@ -587,7 +589,7 @@ leave_out_rejected (OwnRules *self)
           = safeguard_own_form_find (&self->form, answer->key, &row);
       GArray *rows = NULL;
 
-      if (question == NULL || !question->is_changed || g_str_equal (row->subject, "Adoption")
+      if (question == NULL || !question->is_changed || row->is_adoption
           || !g_hash_table_add (self->form.left_out, (char *)row->id))
         continue;
       for (guint i = 0; rows == NULL && i < subjects->len; i++)

@@ -60,6 +60,7 @@ typedef struct
   GHashTable *pack_names; /* folded */
   SafeguardIncidentNames *incident_names;
   SafeguardReportProof *proof;
+  const char *notified_in_time, *reviewed_in_time; /* such as "notified on time" */
   guint n_undated_actions;       /* that may have been closed this year, but are not counted */
   SafeguardReserveYear reserves; /* from a file of fund events, which is not a stored record */
 } SafeguardYearlyReport;

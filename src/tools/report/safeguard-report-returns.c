@@ -6,6 +6,7 @@
 #include "safeguard-disclosure-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-report-rows-private.h"
 
 #define HINT_CASELOAD SAFEGUARD_HINT ("open-caseload", "open the returns as a caseload.")
 
@@ -47,9 +48,11 @@ list_activity (SafeguardYearlyReport *report,
         continue;
 
       g_autofree char *what
-          = g_strconcat (row->name, row->in_part ? SAFEGUARD_REPORT_PART_OF_YEAR : "",
+          = g_strconcat (row->name, row->in_part ? " (part of the year only)" : "",
                          row->by != NULL ? ", " : NULL, row->by, ": ", row->group, NULL);
 
+      safeguard_report_add_row_id (listing,
+                                   row->in_part ? SAFEGUARD_REPORT_ROW_PART_OF_YEAR : "whole_year");
       safeguard_listing_put_text (listing, what);
       put_number (listing, row->last_year);
       put_number (listing, row->number);

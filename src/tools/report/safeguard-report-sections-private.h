@@ -29,10 +29,11 @@ typedef enum
 #define SAFEGUARD_REPORT_TOTAL "Total"
 #define SAFEGUARD_REPORT_OFFICE "The business unit"
 #define SAFEGUARD_REPORT_NO_PRIORITY "No priority"
+#define SAFEGUARD_REPORT_NO_GROUP "No group"
+#define SAFEGUARD_REPORT_OTHER_AGENCIES "Others"
 #define SAFEGUARD_REPORT_NOT_RECORDED "Not recorded"
 #define SAFEGUARD_REPORT_NO_CHANGE "Nothing recorded"
 #define SAFEGUARD_REPORT_AUDIT_NOT_DONE "not done"
-#define SAFEGUARD_REPORT_PART_OF_YEAR " (part of the year only)"
 #define SAFEGUARD_REPORT_YES "yes"
 #define SAFEGUARD_REPORT_NO "no"
 

@@ -16,6 +16,7 @@ typedef struct
   gboolean is_mid_year;
   const GPtrArray *row_ids; /* or NULL */
   double cash;              /* the contributions in the public table "statement", or NAN */
+  const char *notified_in_time, *reviewed_in_time; /* as in the table "reviews" */
 } SafeguardPublicTable;
 
 /* The number of rows, without any total. */

@@ -29,6 +29,8 @@ has_ballots (const SafeguardYearDecision *decision)
   return decision->in_favour != NULL || decision->against != NULL || decision->abstained != NULL;
 }
 
+#define NO_VOTE ((SafeguardVoteOutcome)0)
+
 typedef struct
 {
   const SafeguardYearDecision *decision;
@@ -64,26 +66,24 @@ write_vote (gpointer item, SafeguardJson *json)
   safeguard_json_end_object (json);
 }
 
-/* NULL without an error if the area's rules have no vote on it. */
-static const char *
+/* Returns NO_VOTE without an error if the area's rules have no vote on it. */
+static SafeguardVoteOutcome
 judge_vote (const SafeguardYearAsked *asked,
             SafeguardGovernance *governance,
             const SafeguardYearDecision *decision,
             GError **error)
 {
-  static const char *const outcomes[]
-      = {NULL, "carried", "not carried", "not known", "undecided", "referred"};
   g_autoptr (SafeguardVote) known = safeguard_vote_new (governance, decision->title, NULL);
 
   if (known == NULL || known->naming != SAFEGUARD_NAMING_LISTED)
-    return NULL;
+    return NO_VOTE;
 
   g_autoptr (SafeguardArea) area = safeguard_year_open_local_area (asked, decision->day, error);
   g_autoptr (SafeguardAreaRecord) record
       = area != NULL ? safeguard_area_create (area, "meeting", "vote", error) : NULL;
 
   if (record == NULL)
-    return NULL;
+    return NO_VOTE;
 
   g_autofree const char **partners = safeguard_actors_list_partners (governance->actors);
   g_autofree char *date = safeguard_day_number_to_iso (safeguard_area_get_now (area).day);
@@ -93,9 +93,9 @@ judge_vote (const SafeguardYearAsked *asked,
             ? safeguard_year_evaluate_now (record, error)
             : NULL;
 
-  return result != NULL ? outcomes[safeguard_vote_ruling_get_outcome (
-             safeguard_list_peek (safeguard_result_get_votes (result), 0))]
-                        : NULL;
+  return result != NULL ? safeguard_vote_ruling_get_outcome (
+             safeguard_list_peek (safeguard_result_get_votes (result), 0))
+                        : NO_VOTE;
 }
 
 /* Minutes give a decision as an action and a subject, as in "Approve the budget". Returns NULL if
@@ -128,10 +128,10 @@ judge_right (SafeguardGovernance *governance, const SafeguardYearDecision *decis
 
 /* With four partners, "All three partners" does not say which of them voted. */
 static gboolean
-is_agreement_unread (const SafeguardYearDecision *decision, const char *outcome)
+is_agreement_unread (const SafeguardYearDecision *decision, SafeguardVoteOutcome outcome)
 {
   return decision->agreed_by != NULL && !has_ballots (decision)
-         && g_strcmp0 (outcome, "not known") == 0;
+         && outcome == SAFEGUARD_VOTE_OUTCOME_UNDETERMINED;
 }
 
 static void
@@ -139,14 +139,16 @@ put_judgement (SafeguardListing *listing,
                const SafeguardYearAsked *asked,
                const SafeguardYearDecision *decision)
 {
+  static const char *const outcomes[]
+      = {NULL, "carried", "not carried", "not known", "undecided", "referred"};
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardPolicy) policy
       = safeguard_year_get_local_policy (asked, decision->day, &error);
   SafeguardGovernance *governance = policy != NULL && decision->title != NULL
                                         ? safeguard_policy_get_governance (policy, &error)
                                         : NULL;
-  const char *outcome
-      = governance != NULL ? judge_vote (asked, governance, decision, &error) : NULL;
+  SafeguardVoteOutcome outcome
+      = governance != NULL ? judge_vote (asked, governance, decision, &error) : NO_VOTE;
   g_autoptr (SafeguardRuling) right
       = governance != NULL && error == NULL
             ? (SafeguardRuling *)judge_right (governance, decision, &error)
@@ -164,7 +166,7 @@ put_judgement (SafeguardListing *listing,
                          summary != NULL ? safeguard_summary_get_headline (summary) : NULL, NULL)
             : NULL;
 
-  safeguard_listing_put_text (listing, outcome);
+  safeguard_listing_put_text (listing, outcomes[outcome]);
   safeguard_listing_put_text (listing, right == NULL                 ? NULL
                                        : may == SAFEGUARD_ANSWER_YES ? "yes"
                                        : may == SAFEGUARD_ANSWER_NO  ? "no"
@@ -172,7 +174,7 @@ put_judgement (SafeguardListing *listing,
   safeguard_listing_put_text (listing, error != NULL     ? safeguard_year_say_why (error)
                                        : unread != NULL  ? unread
                                        : summary != NULL ? safeguard_summary_get_headline (summary)
-                                       : outcome == NULL
+                                       : outcome == NO_VOTE
                                            ? "no local rule was found for this decision"
                                            : NULL);
 }
