@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Builds the HTML manual, with signposts from its first page and from each older class to the Area API.
+"""Builds the HTML manual, with signposts from its first page and from each class that a subject handle takes.
 
 Usage: signposts.py GIR OUTPUT GI-DOCGEN ARGUMENT...
 
-gi-docgen gets the arguments, and a copy of the GIR in which each older class names its replacement.
+gi-docgen gets the arguments, and a copy of the GIR in which each of those classes names its equivalent in the Area API.
 """
 import pathlib
 import subprocess
@@ -19,21 +19,21 @@ def record(kind: str, guide: str) -> str:
 
 
 def request(name: str) -> str:
-    return f'No kind of record replaces it. Send [`{name}`](reference-requests.html#{name}) to [class@Door].'
+    return f'No kind of record does the same. You can also send [`{name}`](reference-requests.html#{name}) to [class@Door].'
 
 
-ANY_RECORD = 'Use [class@AreaRecord] instead.'
+ANY_RECORD = 'For a case that you keep, use [class@AreaRecord].'
 REPLACEMENTS = {
     'Assurance': request('assurance'),
-    'Attendance': 'Use [class@Year] instead, with an [class@AreaRecord] for each meeting.',
+    'Attendance': 'For meetings that you keep, use [class@Year], with an [class@AreaRecord] for each.',
     'Case': ANY_RECORD,
     'Check': request('check'),
     'Chronology': ANY_RECORD,
     'Concern': record('concern', 'thresholds'),
     'DecisionLog': 'Use [class@AreaRecord] to record decisions, and [method@Arrangements.may] to ask who may decide.',
     'Dispute': record('dispute', 'escalation'),
-    'Form': 'Use the schema of each [class@NextStep] instead.',
-    'FormQuestion': 'Use the schema of each [class@NextStep] instead.',
+    'Form': 'For a record, use the schema of each [class@NextStep].',
+    'FormQuestion': 'For a record, use the schema of each [class@NextStep].',
     'Fund': record('fund', 'funding'),
     'Incident': record('incident', 'rapid-reviews'),
     'InformationLog': request('information'),
@@ -47,13 +47,13 @@ REPLACEMENTS = {
     'Vote': record('meeting', 'governance'),
     'Workstream': record('process', 'processes'),
 }
-# The results that only an older record gives.
+# The results that only a subject handle gives.
 REPLACEMENTS.update({f'{name}Ruling': REPLACEMENTS[name] for name in (
     'Assurance', 'Attendance', 'Check', 'DecisionLog', 'Journey', 'Partnership', 'Workstream')})
 REPLACEMENTS['InformationRuling'] = REPLACEMENTS['InformationLog']
-OLDER_NOTE = ('This class is part of [the older API](reference-older-api.html), which is supported for '
-              '[a single question](c.html#a-single-question). That API has no '
-              "checklist, and its advice can differ from the Area API's. New programs start with [class@Area].")
+HANDLE_NOTE = ('This class is used with [the subject handles](reference-subject-handles.html), which are supported for '
+               '[a single question](c.html#a-single-question). See '
+               '[when to use a record instead](reference-subject-handles.html#when-to-use-a-record-instead).')
 
 # Each subject's name, guide, kind of record and handle.
 SUBJECTS = [
@@ -85,9 +85,9 @@ def add_notes(gir: ElementTree.ElementTree) -> None:
 
     # The list of classes shows each one's first paragraph.
     for name, advice in REPLACEMENTS.items():
-        add(name, before=f'**Older API.** {advice}\n\n{OLDER_NOTE}')
+        add(name, before=f'**For the subject handles.** {advice}\n\n{HANDLE_NOTE}')
     for _subject, guide, kind, handle in SUBJECTS:
-        add(handle, after=f'Use this handle for [a single question](c.html#a-single-question). For a case that you '
+        add(handle, after=f'Use this subject handle for [a single question](c.html#a-single-question). For a case that you '
                           f'keep, use [class@AreaRecord] with [the kind `{kind}`]({guide}.html).')
 
 
@@ -104,12 +104,12 @@ def write_start() -> str:
 <ol>{steps}</ol>
 <p>Follow the tutorial for <a href="c.html">C</a>, <a href="python.html">Python</a> or
 <a href="javascript.html">JavaScript</a>, and then read <a href="api.html">The API</a>.</p>
-<p>Each subject has a kind of record for a case that you keep, and a handle for
+<p>Each subject has a kind of record for a case that you keep, and a subject handle for
 <a href="c.html#a-single-question">a single question</a>.</p>
-<table><tr><th>Subject</th><th>Kind of record</th><th>Handle</th></tr>
+<table><tr><th>Subject</th><th>Kind of record</th><th>Subject handle</th></tr>
 {rows}</table>
 <p>The classes <code>Concern</code>, <code>Incident</code>, <code>Meeting</code>, <code>Dispute</code> and
-<code>Fund</code> are what <a href="reference-older-api.html">the handles</a> take. They cannot be saved.</p>
+<code>Fund</code> are what <a href="reference-subject-handles.html">the subject handles</a> take. They cannot be saved.</p>
 </div></section>
 '''
 

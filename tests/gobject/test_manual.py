@@ -29,16 +29,16 @@ class ManualTest(unittest.TestCase):
         names = 'Area AreaRecord Result Thresholds Governance Reviews Escalation Funding'.split()
         self.assertLessEqual({f'class.{name}.html' for name in names}, self.check_links(start))
 
-    def test_each_older_record_links_to_its_replacement(self):
+    def test_each_type_that_a_handle_takes_links_to_the_area_api(self):
         rules = re.findall(r'^\| `Safeguard\w+` \| (.*)', (pathlib.Path(__file__).resolve().parents[2] / 'doc'
-                                                           / 'reference' / 'older-api.md').read_text('utf-8'), re.M)
+                                                           / 'reference' / 'subject-handles.md').read_text('utf-8'), re.M)
         names = re.findall(r'`Safeguard(\w+)`', ' '.join(rules))
         self.assertLessEqual({'Concern', 'Incident', 'Meeting', 'Dispute', 'Fund'}, set(names))
         for name in names:
             page = re.sub(r'</?span[^>]*>', '', read(f'class.{name}.html'))
-            note = re.search(r'<strong>Older\sAPI\.(.*?)</p>(.*?)</p>', page, re.S)
+            note = re.search(r'<strong>For\sthe\ssubject\shandles\.(.*?)</p>(.*?)</p>', page, re.S)
             self.assertTrue({'class.AreaRecord.html', 'class.Door.html'} & self.check_links(note[1]), name)
-            self.assertIn('reference-older-api.html', self.check_links(note[2]))
+            self.assertIn('reference-subject-handles.html', self.check_links(note[2]))
 
     def test_the_table_has_every_owning_getter(self):
         expected = {(holder.get('name'), method.get('name')) for holder in ElementTree.parse(GIR).iter(f'{CORE}class')
