@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Expands, sorts and merges the sets of changes to facts that would give another answer. */
+/* Lists the ways to get a different answer, such as "level 4, if significant harm were present". */
 #include "safeguard-ways-private.h"
 
 #include "safeguard-explain-private.h"

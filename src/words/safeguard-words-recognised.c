@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Decides whether a text mentions no child or relative, and has no meaning that we recognise. */
+/* Checks a text for anything that the reader recognises: a word that it knows, or a person. */
 #include "safeguard-words-recognised-private.h"
 
 #include "safeguard-plain-words-private.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The usual headings, and how well a text fits them. */
+/* Scores a spreadsheet's column headings and sheet names against the usual ones, such as "Due". */
 #include "safeguard-office-private.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Reads files from memory. Their names are optional. */
+/* Reads a business unit's workbooks and CSV files from memory, for its year and yearly report. */
 #include "safeguard-office-files-private.h"
 #include "safeguard-issue-private.h"
 
