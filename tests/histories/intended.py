@@ -2,7 +2,7 @@
 """The ways in which this version is meant to ask for less than the last release. Each docstring is the reason.
 
 Keep each one narrow: name the steps, the entry that causes it, and the task that must be open instead.
-After a release, delete them all and change `last_release` in ./run.
+After a release, delete them all.
 """
 INTENDED = []
 # Three months before care, and one more before the referral.

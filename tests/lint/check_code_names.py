@@ -15,7 +15,7 @@ import check_floors
 import house
 
 PAGES = ('ARCHITECTURE.md', 'CONTRIBUTING.md', 'doc/reference/changing-code.md', 'doc/reference/changing-rules.md',
-         'doc/reference/testing.md')
+         'doc/reference/releases.md', 'doc/reference/testing.md')
 # The reader makes these by following a recipe, or the build does.
 NOT_IN_THE_SOURCES = re.compile(r'[/_-](NAME|TYPE|KIND|ID|MODULE)\b|_MODULE_|door-visit|^build|\*'
                                 r'|^(Safeguard\.pyi|SafeguardSignatures\.js)$')

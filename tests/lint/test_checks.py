@@ -19,6 +19,7 @@ import check_linters
 import check_links
 import check_symbols
 import check_texts
+import check_releases
 import check_wording
 import count_national_ids
 import house
@@ -34,6 +35,19 @@ class NationalIds(unittest.TestCase):
             path.write_text(code)
             uses = count_national_ids.count_uses(count_national_ids.read_code(path), {f'"{id}"' for id in ids})
         self.assertEqual(uses, 3)
+
+
+class Releases(unittest.TestCase):
+    def test_a_missing_date_or_commit_and_a_different_date_are_reported(self):
+        news = '## 1.1.0 (2 January 2027)\n## 1.0.0 (26 November 2026)\n'
+        changelog = 'libsafeguard (1.1.0-1) unstable\n\n -- A <a@b.example>  Sat, 02 Jan 2027 13:00:00 +0000\n'
+        releases = f"| 1.0.0 | `{'a' * 40}` | none |\n"
+        for arguments, n_problems in (((news, changelog, releases, '1.1.0'), 0),
+                                      ((news, changelog, releases, '1.2.0'), 1),
+                                      ((news.replace(' (26 November 2026)', ''), changelog, releases, '1.1.0'), 1),
+                                      ((news, changelog.replace('02 Jan', '01 Jan'), releases, '1.1.0'), 1),
+                                      ((news, changelog, '', '1.1.0'), 1)):
+            self.assertEqual(len(list(check_releases.find_problems(*arguments))), n_problems, arguments)
 
 
 class Wording(unittest.TestCase):

@@ -270,6 +270,8 @@ class RunTest(unittest.TestCase):
         self.call('./run build')
         self.assertIn('has the commit nonsense', self.call('./run compare --with nonsense', status=1))
         self.assertIn('--with COMMIT', self.call('./run compare main', status=1))
+        write(self.clone, {'doc/reference/releases.md': f"| 1.1.0 | `{'b' * 40}` |\n| 1.0.0 | `{'a' * 40}` |\n"})
+        self.assertIn(f"has the commit {'b' * 40}\n", self.call('./run compare', status=1))
         git = 'if [ "$1" = archive ]; then tar -c meson.build .ci; else echo 12345678; fi'
         write(self.clone.with_name('bin'), {'ninja': '', 'meson': '', 'git': git}, script=True)
         script = """import os, pathlib, sys
