@@ -7,7 +7,7 @@
 #include "safeguard-cli-first-private.h"
 #include "safeguard-notes-private.h"
 
-#define NOT_CONFIRMED "not confirmed"
+#define STATED "stated"
 /* Fewer lines would show a heading with nothing under it. */
 #define MIN_ROOM 4
 
@@ -19,7 +19,7 @@ typedef enum
   DETAIL_LINE,      /* one line, which names only what is not confirmed */
 } Detail;
 
-static const char *const statuses[] = {NOT_CONFIRMED, "doubted", "confirmed", "rejected", "denied"};
+static const char *const statuses[] = {STATED, "doubted", "confirmed", "rejected", "denied"};
 
 static gboolean
 is (JsonObject *object, const char *name, const char *value)
@@ -36,11 +36,13 @@ safeguard_cli_is_pending (JsonObject *suggestion)
 static const char *
 get_status (JsonObject *suggestion)
 {
-  if (!is (suggestion, "state", "open"))
-    return safeguard_json_text (suggestion, "state");
+  return safeguard_json_text (suggestion, is (suggestion, "state", "open") ? "said" : "state");
+}
 
-  return is (suggestion, "said", "stated") ? NOT_CONFIRMED
-                                           : safeguard_json_text (suggestion, "said");
+static const char *
+name_status (const char *status)
+{
+  return strcmp (status, STATED) == 0 ? "not confirmed" : status;
 }
 
 /* The first object in @list that is about @fact, or NULL. */
@@ -98,13 +100,13 @@ print_words (SafeguardCommand *command, JsonObject *answer, const char *status, 
   const char *hinted = safeguard_cli_find_hinted (answer);
   const char *words = safeguard_json_text (answer, "hint_words");
 
-  if (has_hint (answer) && strcmp (status, NOT_CONFIRMED) == 0)
+  if (has_hint (answer) && strcmp (status, STATED) == 0)
     {
       g_autofree char *text = hinted == NULL  ? g_strdup_printf ("'%s' raised the urgency", words)
                               : words != NULL ? g_strdup_printf ("%s: '%s'", hinted, words)
                                               : g_strconcat (hinted, ": the note as a whole", NULL);
 
-      print_row (hinted != NULL ? status : "key words", text, TRUE, page);
+      print_row (hinted != NULL ? name_status (status) : "key words", text, TRUE, page);
     }
   for (guint i = 0; i < safeguard_json_length (answer, "suggested"); i++)
     {
@@ -116,7 +118,7 @@ print_words (SafeguardCommand *command, JsonObject *answer, const char *status, 
                          other != NULL ? " (this may mean " : NULL, other, ")", NULL);
 
       if (strcmp (get_status (suggestion), status) == 0)
-        print_row (status, text, command->explain || other != NULL, page);
+        print_row (name_status (status), text, command->explain || other != NULL, page);
     }
 }
 
@@ -124,8 +126,8 @@ print_words (SafeguardCommand *command, JsonObject *answer, const char *status, 
 static char *
 join_ids (JsonObject *answer, const char *status)
 {
-  GString *text = g_string_new (
-      strcmp (status, NOT_CONFIRMED) == 0 ? safeguard_cli_find_hinted (answer) : NULL);
+  GString *text
+      = g_string_new (strcmp (status, STATED) == 0 ? safeguard_cli_find_hinted (answer) : NULL);
   const char *words = text->len > 0 ? safeguard_json_text (answer, "hint_words") : NULL;
 
   for (guint i = 0; i < safeguard_json_length (answer, "suggested"); i++)
@@ -169,7 +171,7 @@ print_list (SafeguardCommand *command, JsonObject *answer, Detail detail, Safegu
 
   if (detail == DETAIL_LINE)
     {
-      g_autofree char *ids = join_ids (answer, NOT_CONFIRMED);
+      g_autofree char *ids = join_ids (answer, STATED);
 
       if (ids != NULL)
         safeguard_page_short (page, "Not confirmed (see --explain): ", ids);
@@ -182,7 +184,7 @@ print_list (SafeguardCommand *command, JsonObject *answer, Detail detail, Safegu
       g_autofree char *ids = join_ids (answer, statuses[i]);
 
       if (detail == DETAIL_IDS)
-        safeguard_page_field (page, statuses[i], ids);
+        safeguard_page_field (page, name_status (statuses[i]), ids);
       else
         print_words (command, answer, statuses[i], page);
     }

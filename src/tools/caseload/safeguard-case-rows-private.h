@@ -131,7 +131,8 @@ typedef struct
   char *name;
   char *kind;     /* "children in need census" */
   char *not_read; /* why it was not read, as a clause such as "is not supported"; or NULL */
-  char **ignored; /* the XML blocks from which nothing was read; or NULL */
+  gboolean is_unsupported; /* that is the reason */
+  char **ignored;          /* the XML blocks from which nothing was read; or NULL */
   guint n_children;
   GPtrArray *understood; /* pairs of a column and its meaning */
   guint64 fields;        /* a bit for each field that it has */

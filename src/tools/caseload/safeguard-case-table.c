@@ -754,7 +754,7 @@ add_file (SafeguardCaseRows *self, const char *name, const Columns *columns)
   SafeguardCaseFile *file = safeguard_case_rows_add_file (self, name, kind);
 
   if (unsupported != NULL)
-    file->not_read = g_strdup (SAFEGUARD_CASE_NOT_SUPPORTED);
+    safeguard_case_file_set_unsupported (file);
 
   return file;
 }
@@ -942,8 +942,7 @@ read_extract (SafeguardCaseRows *self,
     good = read_years (self, name, &columns, *extract, untold, error);
   else if (safeguard_case_unsupported_find_headings (*extract, &kind) >= 0)
     {
-      safeguard_case_rows_add_file (self, name, kind)->not_read
-          = g_strdup (SAFEGUARD_CASE_NOT_SUPPORTED);
+      safeguard_case_file_set_unsupported (safeguard_case_rows_add_file (self, name, kind));
       good = TRUE;
     }
   else

@@ -5,7 +5,8 @@
 #include "safeguard-case-rows-private.h"
 #include "safeguard-extract-private.h"
 
-#define SAFEGUARD_CASE_NOT_SUPPORTED "is not supported"
+/* Records that @file was recognised, but is of a kind that is not read. */
+void safeguard_case_file_set_unsupported (SafeguardCaseFile *file);
 
 /* Returns the type of table that has these headings, or NULL. */
 const char *safeguard_case_unsupported_find_table (const SafeguardExtractRow *headings);

@@ -156,7 +156,7 @@ safeguard_case_rows_describe_unread (const SafeguardCaseRows *self, GPtrArray *s
     {
       const SafeguardCaseFile *file = self->files->pdata[i];
 
-      if (g_strcmp0 (file->not_read, SAFEGUARD_CASE_NOT_SUPPORTED) == 0)
+      if (file->is_unsupported)
         safeguard_texts_add_once (kinds, file->kind);
       else if (file->not_read != NULL)
         g_ptr_array_add (sentences, g_strdup_printf ("%s %s.", file->name, file->not_read));
@@ -194,4 +194,11 @@ safeguard_case_rows_check_supported (const SafeguardCaseRows *self, GError **err
   safeguard_error_set_issue (error, issue);
 
   return FALSE;
+}
+
+void
+safeguard_case_file_set_unsupported (SafeguardCaseFile *file)
+{
+  file->not_read = g_strdup ("is not supported");
+  file->is_unsupported = TRUE;
 }

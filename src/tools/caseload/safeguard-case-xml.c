@@ -479,8 +479,7 @@ add_unsupported (SafeguardCaseRows *self,
                  const char *kind,
                  const SafeguardCaseRows *before)
 {
-  safeguard_case_rows_add_file (self, name, kind)->not_read
-      = g_strdup (SAFEGUARD_CASE_NOT_SUPPORTED);
+  safeguard_case_file_set_unsupported (safeguard_case_rows_add_file (self, name, kind));
   self->year_end = before->year_end;
   self->since = before->since;
   self->fields = before->fields;
