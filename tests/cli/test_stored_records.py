@@ -246,6 +246,23 @@ class Hints(CommandTest):
         # The id of a request type is not written beside SAFEGUARD_HINT.
         self.assertEqual(worded - marked - codes, {'fund-statement'})
 
+    def test_a_hint_is_kept_when_its_error_is_given_an_event_and_a_place(self):
+        self.assertEqual(self.run_command('new', 'fund', 'f.json', '--area', 'leeds')[0], 0)
+        for fields, code, hint in ((['pence=12.50'], 'wrong-type', 'write pounds with their sign'),
+                                   ([], 'missing-key', 'FIELD=VALUE')):
+            error = self.assert_refused(['add', 'f.json', 'received', 'from=police', *fields], code, hint)
+            self.assertNotIn(hint, error['message'] + error['remedy'])
+            self.assertTrue((error['message'] + error['remedy']).isprintable())
+
+    def test_only_people_get_the_hint_in_a_reports_notice(self):
+        name = self.file('actions.csv', 'Action,Owner,Due\nWrite the plan,Police,31/02/2025\n')
+        words = 'report', name, '--year', '2025-26'
+        self.assertIn("'safeguard year --faults'", ' '.join(self.run_command(*words)[1].split()))
+        notices = ' '.join(self.answer(*words)['notices'])
+        self.assertIn('Data errors in the records', notices)
+        self.assertNotRegex(notices, self.COMMAND_LINE)
+        self.assertTrue(notices.isprintable())
+
     def test_only_people_get_the_hint(self):
         name = self.file('contact.json', '{"present": ["child-dyed"]}')
         for words, code, hint in ((['incident', '-p', 'stockport', name], 'unknown-fact', 'safeguard policy show'),
