@@ -31,9 +31,9 @@ const leading = (says, to, before = () => {}) => element('a', {class: 'govuk-lin
  * @param {number} number
  * @param {string} says
  * @param {string} to
- * @param {() => void} [before]
+ * @param {{before?: () => void, isLate?: boolean}} [options]
  */
-const big = (number, says, to, before) => element('li', {class: says === 'overdue' ? 'sg-late' : null},
+const big = (number, says, to, {before, isLate} = {}) => element('li', {class: isLate ? 'sg-late' : null},
   element('b', {}, count(number)), ' ', number === 0 ? says : leading(says, to, before));
 
 /** @param {any} answer */
@@ -136,8 +136,9 @@ export function result(answer, acts) {
       ? [element('div', {class: 'sg-note'}, element('p', {class: 'govuk-body'}, leftOut(answer), leading('See the rows', 'faults')))] : [],
     element('p', {class: 'govuk-body sg-onlyprint'}, element('strong', {}, 'This list contains information about children. Keep it secure, and shred it when you have finished.')),
     element('ul', {class: 'sg-big govuk-body'}, big(overdue.length, 'overdue', 'list',
-      () => list?.choose('')), big(soon.length, 'due in the next 10 working days', 'list',
-      () => list?.choose('soon')), big(answer.faults, answer.faults === 1 ? 'data error' : 'data errors', 'faults')),
+      {before: () => list?.choose(''), isLate: true}), big(soon.length, 'due in the next 10 working days', 'list',
+      {before: () => list?.choose('soon')}),
+    big(answer.faults, answer.faults === 1 ? 'data error' : 'data errors', 'faults')),
     element('div', {class: 'sg-buttons sg-screen'},
       overdue.length > 0 ? button('Save the overdue list', () => saveRows(`overdue-${answer.to}.csv`, overdue), true) : null,
       laterSaver('Save the full workbook', said, () => acts.again({workbook: true}), saveFullWorkbook),
