@@ -19,7 +19,7 @@ def record(kind: str, guide: str) -> str:
 
 
 def request(name: str) -> str:
-    return f'No kind of record does the same. You can also send [`{name}`](reference-requests.html#{name}) to [class@Door].'
+    return f'It has no kind of record. You can send [`{name}`](reference-requests.html#{name}) to [class@Door].'
 
 
 ANY_RECORD = 'For a case that you keep, use [class@AreaRecord].'
@@ -87,8 +87,8 @@ def add_notes(gir: ElementTree.ElementTree) -> None:
     for name, advice in REPLACEMENTS.items():
         add(name, before=f'**For the subject handles.** {advice}\n\n{HANDLE_NOTE}')
     for _subject, guide, kind, handle in SUBJECTS:
-        add(handle, after=f'Use this subject handle for [a single question](c.html#a-single-question). For a case that you '
-                          f'keep, use [class@AreaRecord] with [the kind `{kind}`]({guide}.html).')
+        add(handle, after=f'Use this subject handle for [a single question](c.html#a-single-question). For a case '
+                          f'that you keep, use [class@AreaRecord] with [the kind `{kind}`]({guide}.html).')
 
 
 def link(name: str) -> str:
@@ -109,7 +109,8 @@ def write_start() -> str:
 <table><tr><th>Subject</th><th>Kind of record</th><th>Subject handle</th></tr>
 {rows}</table>
 <p>The classes <code>Concern</code>, <code>Incident</code>, <code>Meeting</code>, <code>Dispute</code> and
-<code>Fund</code> are what <a href="reference-subject-handles.html">the subject handles</a> take. They cannot be saved.</p>
+<code>Fund</code> are what <a href="reference-subject-handles.html">the subject handles</a> take.
+They cannot be saved.</p>
 </div></section>
 '''
 

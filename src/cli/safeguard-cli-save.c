@@ -7,7 +7,7 @@
 
 #include "safeguard-error-private.h"
 #include "safeguard-file-private.h"
-#include "safeguard-issue-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-seal-private.h"
 
 /* Lists the digests of the CSV and JSON files in a folder, in the format of sha256sum. */
@@ -344,13 +344,11 @@ safeguard_cli_explain_no_workbook (const char *path, const GError *cause, GError
                                   safeguard_issue_get_remedy (issue), error);
 
   g_autofree char *name = g_filename_display_name (path);
-  g_autofree char *message
-      = g_strconcat ("nothing was written: ", safeguard_issue_get_message (issue), NULL);
-  g_autoptr (SafeguardIssue) placed
-      = safeguard_issue_new_advised (SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){.source = name},
-                                     message, "Use CSV output, which does not have this limit.");
 
-  safeguard_error_set_issue (error, placed);
+  safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_TOO_LARGE,
+                                   &(SafeguardPlace){.source = name},
+                                   "Use CSV output, which does not have this limit.",
+                                   "nothing was written: %s", safeguard_issue_get_message (issue));
 
   return FALSE;
 }

@@ -30,8 +30,8 @@ class ManualTest(unittest.TestCase):
         self.assertLessEqual({f'class.{name}.html' for name in names}, self.check_links(start))
 
     def test_each_type_that_a_handle_takes_links_to_the_area_api(self):
-        rules = re.findall(r'^\| `Safeguard\w+` \| (.*)', (pathlib.Path(__file__).resolve().parents[2] / 'doc'
-                                                           / 'reference' / 'subject-handles.md').read_text('utf-8'), re.M)
+        handles = pathlib.Path(__file__).resolve().parents[2] / 'doc' / 'reference' / 'subject-handles.md'
+        rules = re.findall(r'^\| `Safeguard\w+` \| (.*)', handles.read_text('utf-8'), re.M)
         names = re.findall(r'`Safeguard(\w+)`', ' '.join(rules))
         self.assertLessEqual({'Concern', 'Incident', 'Meeting', 'Dispute', 'Fund'}, set(names))
         for name in names:

@@ -13,7 +13,8 @@ ARGUMENTS = r' \(((?:[^()]|\((?:[^()]|\([^()]*\))*\))*)\)'
 SEARCH = re.compile(r'\b(?:g_str_has_(?:pre|suf)fix|(?:g_)?strr?str(?:_len)?|strncmp|g_string_replace'
                     r'|g_regex_match\w*|g_pattern_match\w*)' + ARGUMENTS)
 EQUALITY = re.compile(r'\b(?:g_str_equal|g_strcmp0|strcmp|g_ptr_array_find_with_equal_func)' + ARGUMENTS)
-WORDING = re.compile(r'(->|\.|_get_)(headline|brief|why|message|notices|ended_because|(to_do|done|group)_label)\b')
+WORDING = re.compile(r'(->|\.|_get_|_hinted_)(headline|brief|why|message|notices|ended_because'
+                     r'|(to_do|done|group)_label)\b')
 # Punctuation, an article, a placeholder, or the prefix of a vendor's own field.
 HARMLESS = re.compile(r', "(\W+|an? |the |\{[a-z-]+\}|x-)"')
 

@@ -233,7 +233,8 @@ class RunTest(unittest.TestCase):
 
     def test_without_apt_the_missing_libraries_are_named(self):
         programs = self.clone.with_name('no-apt')
-        write(programs, {'cc': '', 'meson': '', 'ninja': '', 'pkg-config': 'case $2 in libzip*) exit 1 ;; esac'}, script=True)
+        write(programs, {'cc': '', 'meson': '', 'ninja': '', 'pkg-config': 'case $2 in libzip*) exit 1 ;; esac'},
+              script=True)
         for name in ('bash', 'awk', 'grep', 'dirname'):
             (programs / name).symlink_to(shutil.which(name))
         self.environment['PATH'] = str(programs)
