@@ -1,52 +1,98 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Gets the field and the advice about danger from an error. */
-#include "safeguard-error-private.h"
+#include "safeguard-error-parts-private.h"
 
 #include <string.h>
 
 #include "safeguard-phrase-private.h"
 
-/* An error that comes back from a binding has only its code and its message. So this is the one
- * place that reads the layout of safeguard_issue_to_text() and safeguard_error_name_event(). */
+/* An error that comes back from a binding has only its code and its message. So the message ends
+ * with tags, which do not depend on its wording or on the name of a file:
+ *
+ *     ... Correct the value. [field=events[0].at] [danger] [wrong-value]
+ *
+ * The first two are optional. No tag contains a space. */
+#define FIELD_TAG " [field="
+#define DANGER_TAG " [danger]"
 
-/* Returns the rest of @message, or all of it if it does not start with the advice. */
-static const char *
-skip_danger (const char *message)
+/* Where each tag starts. One that is absent starts where the next does. */
+typedef struct
 {
-  const char *advice = safeguard_phrase ("danger-named");
+  gsize field, danger, code;
+} Tags;
 
-  return g_str_has_prefix (message, advice) && message[strlen (advice)] == '\n'
-             ? message + strlen (advice) + 1
-             : message;
+/* Where the word that ends at @end starts, including its space. Returns @end unless that word is a
+ * tag that starts with @prefix. */
+static gsize
+find_tag (const char *message, gsize end, const char *prefix)
+{
+  gsize start = end;
+
+  while (start > 0 && message[--start] != ' ')
+    ;
+
+  return end > 0 && message[end - 1] == ']' && g_str_has_prefix (message + start, prefix) ? start
+                                                                                          : end;
 }
 
-/* The first group of @pattern in @text, or NULL. (transfer full) */
-static char *
-find_group (const char *pattern, const char *text)
+static Tags
+find_tags (const char *message)
 {
-  g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_ANCHORED | G_REGEX_RAW, 0, NULL);
-  g_autoptr (GMatchInfo) match = NULL;
+  Tags tags = {.code = find_tag (message, strlen (message), " [")};
 
-  return g_regex_match (regex, text, 0, &match) ? g_match_info_fetch (match, 1) : NULL;
+  tags.danger = find_tag (message, tags.code, DANGER_TAG);
+  tags.field = find_tag (message, tags.danger, FIELD_TAG);
+
+  return tags;
 }
 
-static char *
-read_field (const char *message, SafeguardError code)
+char *
+safeguard_error_write_message (SafeguardIssue *issue)
 {
-  /* A source has a line and a column, is one of our own names, or looks like a file. */
-  static const char source[]
-      = "(.+?:\\d+:\\d+: |(?:record|event|fields|mapping|extract): "
-        "|(?:[A-Za-z]:)?[^:']*(?:[/\\\\][^:']*|\\.(?i:jsonl?|ya?ml|csv|txt|bak)): )";
+  g_autofree char *text = safeguard_issue_to_text (issue);
+  const char *path = safeguard_issue_get_path (issue);
 
-  if (code == SAFEGUARD_ERROR_FILE_UNREADABLE || code == SAFEGUARD_ERROR_FILE_UNWRITABLE
-      || code == SAFEGUARD_ERROR_SAVE_CONFLICT)
-    return NULL;
-  if (g_str_has_prefix (message, "in the event"))
-    return find_group ("in the event[^:]*, field '([^\\s:]+)': ", message);
+  if (path == NULL)
+    return g_steal_pointer (&text);
 
-  g_autofree char *start = find_group (source, message);
+  g_autofree char *field = g_uri_escape_string (path, "[]/:'", TRUE);
+  char *code = text + find_tags (text).code;
 
-  return find_group ("(?:[^\\s:]+: )?([^\\s:]+): ", message + (start != NULL ? strlen (start) : 0));
+  *code = '\0';
+
+  return g_strconcat (text, FIELD_TAG, field, "] ", code + 1, NULL);
+}
+
+gboolean
+safeguard_error_has_danger (const GError *error)
+{
+  Tags tags = find_tags (error->message);
+
+  return error->domain == SAFEGUARD_ERROR && tags.danger < tags.code;
+}
+
+void
+safeguard_error_add_danger (GError *error)
+{
+  if (safeguard_error_has_danger (error))
+    return;
+
+  GString *message = g_string_new (error->message);
+
+  g_string_insert (message, (gssize)find_tags (message->str).code, DANGER_TAG);
+  g_string_prepend (g_string_prepend_c (message, '\n'), safeguard_phrase ("danger-named"));
+  g_free (error->message);
+  error->message = g_string_free (message, FALSE);
+}
+
+char *
+safeguard_error_remove_tags (const GError *error)
+{
+  Tags tags = find_tags (error->message);
+  const char *code = error->message + tags.code;
+
+  memmove (error->message + tags.field, code, strlen (code) + 1);
+
+  return error->message;
 }
 
 /**
@@ -71,9 +117,13 @@ safeguard_error_dup_field (const GError *error)
   if (issue != NULL)
     return g_strdup (safeguard_issue_get_path (issue));
 
-  return error->domain == SAFEGUARD_ERROR
-             ? read_field (skip_danger (error->message), (SafeguardError)error->code)
-             : NULL;
+  Tags tags = find_tags (error->message);
+
+  if (error->domain != SAFEGUARD_ERROR || tags.field == tags.danger)
+    return NULL;
+
+  return g_uri_unescape_segment (error->message + tags.field + strlen (FIELD_TAG),
+                                 error->message + tags.danger - strlen ("]"), NULL);
 }
 
 /**
@@ -93,8 +143,5 @@ safeguard_error_dup_danger (const GError *error)
 {
   g_return_val_if_fail (error != NULL, NULL);
 
-  const char *rest = skip_danger (error->message);
-
-  return rest != error->message ? g_strndup (error->message, (gsize)(rest - error->message) - 1)
-                                : NULL;
+  return safeguard_error_has_danger (error) ? g_strdup (safeguard_phrase ("danger-named")) : NULL;
 }

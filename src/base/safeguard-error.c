@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-issue-remedy-private.h"
 
+#include "safeguard-error-parts-private.h"
+
 typedef struct
 {
   SafeguardIssue *issue;
@@ -93,7 +95,7 @@ safeguard_error_set_issue (GError **error, SafeguardIssue *issue)
   if (error == NULL)
     return;
 
-  g_autofree char *text = safeguard_issue_to_text (issue);
+  g_autofree char *text = safeguard_error_write_message (issue);
   *error = g_error_new_literal (SAFEGUARD_ERROR, (int)safeguard_issue_get_code (issue), text);
   safeguard_error_get_private (*error)->issue = g_object_ref (issue);
 }

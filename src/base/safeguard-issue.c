@@ -7,6 +7,7 @@
 #include "safeguard-issue-hiding-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-shown-private.h"
 
 /**
  * SafeguardIssue:
@@ -394,9 +395,10 @@ safeguard_issue_to_text (SafeguardIssue *self)
   g_return_val_if_fail (SAFEGUARD_IS_ISSUE (self), NULL);
 
   GString *text = g_string_new (NULL);
+  g_autofree char *source = self->source != NULL ? safeguard_shown_name (self->source) : NULL;
 
-  if (self->source != NULL)
-    g_string_append_printf (text, "%s:", self->source);
+  if (source != NULL)
+    g_string_append_printf (text, "%s:", source);
   if (self->line > 0)
     g_string_append_printf (text, "%u:%u:", self->line, self->column);
   if (text->len > 0)

@@ -9,5 +9,9 @@
 gunichar safeguard_shown_letter (gunichar letter);
 /* (transfer full): valid UTF-8 */
 char *safeguard_shown_text (const char *text);
-/* The same, but tabs, carriage returns and line feeds are kept. (transfer full) */
+/* For the name of a file, which the reader has to be able to find. Each such character becomes an
+ * escape, such as \n or \u001b. (transfer full) */
+char *safeguard_shown_name (const char *name);
+/* As safeguard_shown_text(), but tabs, carriage returns and line feeds are kept.
+ * (transfer full) */
 char *safeguard_shown_lines (const char *text);

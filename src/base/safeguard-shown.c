@@ -76,3 +76,27 @@ safeguard_shown_lines (const char *text)
 {
   return show (text, TRUE);
 }
+
+char *
+safeguard_shown_name (const char *name)
+{
+  if (is_printable_ascii (name))
+    return g_strdup (name);
+
+  g_autofree char *valid = g_utf8_make_valid (name, -1);
+  GString *shown = g_string_new (NULL);
+
+  for (const char *next = valid; *next != '\0'; next = g_utf8_next_char (next))
+    {
+      gunichar letter = g_utf8_get_char (next);
+
+      if (safeguard_shown_letter (letter) == letter)
+        g_string_append_unichar (shown, letter);
+      else if (letter == '\n' || letter == '\r' || letter == '\t')
+        g_string_append (shown, letter == '\n' ? "\\n" : letter == '\r' ? "\\r" : "\\t");
+      else
+        g_string_append_printf (shown, "\\u%04x", letter);
+    }
+
+  return g_string_free (shown, FALSE);
+}

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "safeguard-cli-hints-private.h"
+#include "safeguard-shown-private.h"
 
 /* What the user typed for each part of the request: its line and column mean nothing to them. */
 static const struct
@@ -45,8 +46,11 @@ safeguard_cli_place_of (JsonObject *issue)
       g_string_free (place, TRUE);
       return path != NULL ? place_in_request (path) : g_strdup ("");
     }
-  if (source != NULL)
-    g_string_append (place, source);
+
+  g_autofree char *name = source != NULL ? safeguard_shown_name (source) : NULL;
+
+  if (name != NULL)
+    g_string_append (place, name);
   if (source != NULL && line > 0)
     g_string_append_printf (place, ":%" G_GINT64_FORMAT, line);
   if (source != NULL && line > 0 && column > 0)

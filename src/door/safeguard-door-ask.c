@@ -4,11 +4,11 @@
 #include <string.h>
 
 #include "safeguard-due-list-private.h"
+#include "safeguard-error-parts-private.h"
 #include "safeguard-fund-text-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-job-private.h"
 #include "safeguard-json-summary-private.h"
-#include "safeguard-phrase-private.h"
 #include "safeguard-request-inputs-private.h"
 #include "safeguard-request-types-private.h"
 
@@ -274,7 +274,7 @@ safeguard_door_list_due (SafeguardDoor *self,
       /* A line break in the name of a file must not look like the end of the advice. */
       g_strdelimit (refusal->message, "\r\n", ' ');
       if (reports_danger (response))
-        g_prefix_error (&refusal, "%s\n", safeguard_phrase ("danger-named"));
+        safeguard_error_add_danger (refusal);
       g_propagate_error (error, g_steal_pointer (&refusal));
     }
 

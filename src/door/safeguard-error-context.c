@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-danger-limit-private.h"
+#include "safeguard-error-parts-private.h"
 #include "safeguard-input-danger-private.h"
 #include "safeguard-unparsed-words-private.h"
 
@@ -75,6 +76,9 @@ safeguard_refusal_begin_with_danger (SafeguardDoor *door,
       else
         safeguard_danger_search_request (&search, request, length);
     }
+  /* A kept record is not in the request, so only the error has its danger. */
+  if (!danger.is_named && safeguard_error_has_danger (error))
+    danger = (SafeguardDanger){.is_named = TRUE, .source = g_strdup ("record")};
   if (is_limited)
     safeguard_error_add_unchecked (&shown);
   safeguard_refusal_begin (answer, catalogue, shown);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-area-partnership-private.h"
+#include "safeguard-error-parts-private.h"
 #include "safeguard-link-private.h"
 #include "safeguard-name-key-private.h"
 
@@ -101,9 +102,9 @@ end_link (Batch *self, SafeguardLink *link)
                                      (is_in_source ? link->target : link->source)->record->id));
     }
   if (link->error != NULL)
-    take_fault (
-        self, link->target,
-        g_strdup_printf ("updates from other records are not counted (%s)", link->error->message));
+    take_fault (self, link->target,
+                g_strdup_printf ("updates from other records are not counted (%s)",
+                                 safeguard_error_remove_tags (link->error)));
   g_clear_error (&link->error);
 }
 

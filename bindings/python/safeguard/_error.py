@@ -1,6 +1,15 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The exception that the package raises."""
+import json
+import re
 from typing import Any, Dict, Optional
+
+# These could start a new line, or change the colour or direction of the text around them.
+_CONTROL = re.compile(r'[\x00-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]')
+
+
+def _escape(name: str) -> str:
+    return _CONTROL.sub(lambda found: json.dumps(found[0])[1:-1], name)
 
 
 class Error(Exception):
@@ -32,7 +41,7 @@ class Error(Exception):
 
     def __str__(self) -> str:
         # Nobody saw the lines of a request that was made of Python's values.
-        file = None if self.source == 'request' else self.source
+        file = None if self.source in (None, 'request') else _escape(str(self.source))
         # A message about an event already quotes the name of its field.
         path = None if f"'{self.path}'" in self.message else self.path
         parts = [f'{file}:{self.line}' if file and self.line else file, path, self.message]

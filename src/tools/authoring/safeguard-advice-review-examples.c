@@ -3,6 +3,7 @@
  * history, which may continue an earlier example. */
 #include "safeguard-advice-review-parts-private.h"
 
+#include "safeguard-error-parts-private.h"
 #include "safeguard-policy-private.h"
 
 /* A process may go round in a circle. */
@@ -194,8 +195,8 @@ add_example (const Examples *self, const SafeguardNode *example, const char *tit
     }
 
   /* An area's own rules may have no such vote, process or heading. */
-  g_autofree char *failure
-      = g_strconcat ("There is no answer for this area: ", error->message, NULL);
+  g_autofree char *failure = g_strconcat (
+      "There is no answer for this area: ", safeguard_error_remove_tags (error), NULL);
 
   add_row (self, title, id, failure);
 }

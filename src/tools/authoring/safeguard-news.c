@@ -6,6 +6,7 @@
 
 #include "safeguard-authorities-private.h"
 #include "safeguard-compare-private.h"
+#include "safeguard-error-parts-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-text-private.h"
 
@@ -211,9 +212,9 @@ static void
 add_problem (
     Making *self, const char *area, const char *what, const GError *error, const char *past)
 {
-  SafeguardNewsItem *change
-      = safeguard_news_item_new (SAFEGUARD_NEWS_TOPIC_PROBLEMS, g_strdup (what),
-                                 g_strdup_printf ("%s: %s", what, error->message));
+  SafeguardNewsItem *change = safeguard_news_item_new (
+      SAFEGUARD_NEWS_TOPIC_PROBLEMS, g_strdup (what),
+      g_strdup_printf ("%s: %s", what, safeguard_error_remove_tags (error)));
 
   change->past = g_strdup (past);
   add_change (self, change, area);

@@ -8,10 +8,10 @@
 #include "safeguard-case-care-private.h"
 #include "safeguard-case-period-private.h"
 #include "safeguard-concern-strands-private.h"
+#include "safeguard-error-parts-private.h"
 #include "safeguard-imported-private.h"
 #include "safeguard-journey-private.h"
 #include "safeguard-journey-steps-private.h"
-#include "safeguard-phrase-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-task-private.h"
@@ -507,8 +507,8 @@ safeguard_case_rows_add_concerns (SafeguardCaseRows *rows, GError **error)
   if (self != NULL && self->children->len == 0 && rows->files->len == 0)
     {
       safeguard_error_set_issue (error, g_array_index (rows->faults, SafeguardCaseFault, 0).issue);
-      if (self->n_in_danger > 0)
-        g_prefix_error (error, "%s\n", safeguard_phrase ("danger-named"));
+      if (self->n_in_danger > 0 && error != NULL)
+        safeguard_error_add_danger (*error);
       return FALSE;
     }
   if (self == NULL || self->children->len == 0)

@@ -2,6 +2,7 @@
 /* Fills the year's own tables from the fields that packs mark with `in-year`. */
 #include "safeguard-office-typed-private.h"
 
+#include "safeguard-error-parts-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-area-record-private.h"
 #include "safeguard-office-stored-private.h"
@@ -329,7 +330,7 @@ evaluate_later (SafeguardYearRecords *self, SafeguardYearStored *stored, Safegua
             stored->at, SAFEGUARD_YEAR_REMARK_FAULT,
             safeguard_texts_print (self->texts,
                                    "its entries after the end of the year cannot be evaluated (%s)",
-                                   g_strdelimit (error->message, "\n", ' '))},
+                                   g_strdelimit (safeguard_error_remove_tags (error), "\n", ' '))},
         1);
 
   return safeguard_stored_has_typed_fields (stored->later) ? stored->later : stored->result;
