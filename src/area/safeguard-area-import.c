@@ -79,6 +79,28 @@ check_correction (SafeguardAreaRecord *self,
              "a correction must have the same type as the event that it corrects");
 }
 
+/* Until 1.10, a time before the year 1000 was stored without the zeros that start its year. Returns
+ * NULL for any other text. (transfer full) */
+static char *
+pad_year (const char *text)
+{
+  gsize n_digits = strspn (text, "0123456789");
+
+  if (n_digits == 0 || n_digits > 3 || strlen (text + n_digits) != strlen ("-01-01T00:00:00-00:01")
+      || !g_str_equal (text + strlen (text) - strlen ("-00:01"), "-00:01"))
+    return NULL;
+
+  return g_strdup_printf ("%.*s%s", 4 - (int)n_digits, "000", text);
+}
+
+static gboolean
+read_at (const char *text, SafeguardMoment *out, GError **error)
+{
+  g_autofree char *padded = pad_year (text);
+
+  return safeguard_field_read_date ("at", padded != NULL ? padded : text, out, error);
+}
+
 static gboolean
 read_recorded (const SafeguardNode *event, GDateTime **out, GError **error)
 {
@@ -89,7 +111,10 @@ read_recorded (const SafeguardNode *event, GDateTime **out, GError **error)
     return FALSE;
   if (text == NULL)
     return TRUE;
-  if (!safeguard_instant_parse (text, &instant, NULL))
+
+  g_autofree char *padded = pad_year (text);
+
+  if (!safeguard_instant_parse (padded != NULL ? padded : text, &instant, NULL))
     return safeguard_field_error (error, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, "recorded", NULL,
                                   "the value is not a valid date and time");
   *out = safeguard_recorded_new (instant);
@@ -130,8 +155,7 @@ import_event (SafeguardAreaRecord *self,
       || !safeguard_stored_get_string (node, "by", FALSE, &parts.by, error)
       || !safeguard_stored_get_string (node, SAFEGUARD_FIELD_RECORDED_BY, FALSE, &recorded_by,
                                        error)
-      || !safeguard_field_read_date ("at", at, &parts.when, error)
-      || !read_recorded (node, &recorded, error))
+      || !read_at (at, &parts.when, error) || !read_recorded (node, &recorded, error))
     return FALSE;
 
   /* A request's simple file can use any id, and "corrects" means nothing in it. */

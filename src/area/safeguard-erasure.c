@@ -526,8 +526,8 @@ safeguard_stored_events_are_equal (SafeguardEvent *one, SafeguardEvent *other)
          && g_strcmp0 (safeguard_event_get_id (one), safeguard_event_get_id (other)) == 0
          && g_strcmp0 (safeguard_event_get_by (one), safeguard_event_get_by (other)) == 0
          && safeguard_event_is_of_type (one, safeguard_event_get_event_type (other))
-         && safeguard_node_equal (safeguard_event_peek_payload (one, NULL),
-                                  safeguard_event_peek_payload (other, NULL));
+         && safeguard_stored_values_are_equal (safeguard_event_peek_payload (one, NULL),
+                                               safeguard_event_peek_payload (other, NULL));
 }
 
 /* From the id of each event in @copy to the same entry in @stored. (transfer container) */

@@ -503,6 +503,17 @@ safeguard_moment_to_clock (const SafeguardMoment *moment)
   return moment->has_time ? safeguard_london_clock (moment->instant / G_USEC_PER_SEC) : NULL;
 }
 
+/* Until 1847, London was 75 seconds behind UTC. An offset is written in whole minutes, so the time
+ * of day has to match that offset to read back as the same instant. */
+static char *
+format_unusual (GDateTime *time, GTimeSpan offset)
+{
+  g_autoptr (GTimeZone) zone = g_time_zone_new_offset ((gint32)(offset / G_TIME_SPAN_MINUTE * 60));
+  g_autoptr (GDateTime) shifted = g_date_time_to_timezone (time, zone);
+
+  return g_date_time_format (shifted, "%C%y-%m-%dT%H:%M:%S%:z");
+}
+
 char *
 safeguard_moment_to_iso (const SafeguardMoment *moment)
 {
@@ -516,7 +527,7 @@ safeguard_moment_to_iso (const SafeguardMoment *moment)
 
   g_date_time_get_ymd (time, &year, &month, &day);
   if (year < 1000 || offset < 0 || offset % G_TIME_SPAN_HOUR != 0)
-    return g_date_time_format (time, "%Y-%m-%dT%H:%M:%S%:z");
+    return format_unusual (time, offset);
 
   const int parts[] = {year / 100,
                        year % 100,

@@ -15,3 +15,6 @@ gboolean safeguard_instant_parse (const char *text, gint64 *out, GError **error)
 /* The field of @event, an object as safeguard_event_write() writes it, that caused @error. Returns
  * @event if no field did. */
 const SafeguardNode *safeguard_event_find_cause (const SafeguardNode *event, const GError *error);
+/* Whether two maps, which may be NULL, are equal or would be stored in the same way. For example,
+ * YAML's number 0042 is stored as the string "0042". */
+gboolean safeguard_stored_values_are_equal (const SafeguardNode *one, const SafeguardNode *other);

@@ -58,6 +58,30 @@ safeguard_field_write_member (const SafeguardNode *value, SafeguardJson *json)
   safeguard_field_write_value (value, json);
 }
 
+static char *
+write_text (const SafeguardNode *value)
+{
+  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
+
+  safeguard_field_write_value (value, json);
+
+  return safeguard_json_to_text (json);
+}
+
+gboolean
+safeguard_stored_values_are_equal (const SafeguardNode *one, const SafeguardNode *other)
+{
+  if (safeguard_node_equal (one, other))
+    return TRUE;
+  if (one == NULL || other == NULL || one->kind != other->kind
+      || one->n_children != other->n_children || one->kind == SAFEGUARD_NODE_SCALAR)
+    return FALSE;
+
+  g_autofree char *first = write_text (one), *second = write_text (other);
+
+  return g_str_equal (first, second);
+}
+
 gboolean
 safeguard_instant_parse (const char *text, gint64 *out, GError **error)
 {
@@ -82,9 +106,10 @@ safeguard_instant_parse (const char *text, gint64 *out, GError **error)
 static void
 write_recorded (gint64 instant, SafeguardJson *json)
 {
-  SafeguardMoment moment = safeguard_moment_from_instant (instant);
+  /* An instant before 1970 is negative. */
+  int fraction = (int)((instant % G_USEC_PER_SEC + G_USEC_PER_SEC) % G_USEC_PER_SEC);
+  SafeguardMoment moment = safeguard_moment_from_instant (instant - fraction);
   g_autofree char *whole = safeguard_moment_to_iso (&moment);
-  int fraction = (int)(instant % G_USEC_PER_SEC);
   char exact[] = "2026-12-22T09:00:00.000000+00:00";
   const gsize point = strlen ("2026-12-22T09:00:00"), zone = point + strlen (".000000");
   gboolean has_fraction = fraction > 0 && strlen (whole) > point;
