@@ -220,6 +220,26 @@ answer_later (napi_env env, napi_callback_info info)
   return promise;
 }
 
+/* loadRecord (door, path, request): the answer, or the error, as JSON. */
+static napi_value
+load_record (napi_env env, napi_callback_info info)
+{
+  size_t n = 3;
+  napi_value arguments[3] = {NULL};
+
+  napi_get_cb_info (env, info, &n, arguments, NULL, NULL);
+
+  char *path = take_text (env, arguments[1]), *request = take_text (env, arguments[2]);
+  char *text = safeguard_plain_load_record (take_door (env, arguments[0]), path, request);
+  napi_value value = give_text (env, text != NULL ? text : safeguard_plain_last_error ());
+
+  safeguard_plain_free (text);
+  free (path);
+  free (request);
+
+  return value;
+}
+
 /* saveRecord (door, path, record, earlier, earlierRevision, now): the answer, or the error, as
  * JSON. */
 static napi_value
@@ -294,9 +314,9 @@ NAPI_MODULE_INIT ()
     const char *name;
     napi_callback function;
   } functions[] = {
-      {"open", open_door},           {"answer", answer},   {"answerLater", answer_later},
-      {"close", close_door},         {"version", version}, {"saveRecord", save_record},
-      {"findRecords", find_records},
+      {"open", open_door},           {"answer", answer},          {"answerLater", answer_later},
+      {"close", close_door},         {"version", version},        {"saveRecord", save_record},
+      {"findRecords", find_records}, {"loadRecord", load_record},
   };
 
   for (size_t i = 0; i < sizeof functions / sizeof *functions; i++)

@@ -314,8 +314,19 @@ function saveRecord(number, path, record, earlier, now) {
 }
 
 /**
+ * @param {number} number
+ * @param {string} path
+ * @param {string} request
+ */
+function loadRecord(number, path, request) {
+  if (!addon.loadRecord)
+    refuse('file-unreadable', 'a browser cannot read a path. Give the text to load() instead');
+  return readAnswer(addon.loadRecord(number, checkText(path), request));
+}
+
+/**
  * Opens the packs of an area. Returns a function that answers a request, with any record beside it.
- * Its method `answerFiles` answers a request that reads files, and `saveRecord` saves a record.
+ * Its method `answerFiles` answers a request that reads files, and `loadRecord` and `saveRecord` use a record's file.
  * @param {string | readonly string[] | undefined} packs
  * @param {string} [version]
  */
@@ -333,6 +344,7 @@ function openForRecords(packs, version) {
     return addon.answer(number, request, [data, sizes, stopped]);
   };
   answer.answerFiles = answerFiles.bind(null, number);
+  answer.loadRecord = loadRecord.bind(null, number);
   answer.saveRecord = saveRecord.bind(null, number);
   forgotten.register(answer, number);
   return answer;

@@ -93,6 +93,12 @@ extern "C"
   SAFEGUARD_PLAIN int32_t safeguard_plain_write_file (
       const char *path, const void *data, int64_t size, const char *const *inputs, int32_t flags);
 
+  /* Answers a "record-open" @request with the record in the file at @path, which is read by the
+   * rules of safeguard_area_load_file(). The path is in the encoding of the file system, which is
+   * UTF-8 on Windows. Otherwise it is the same as safeguard_plain_answer(). Since 1.10. */
+  SAFEGUARD_PLAIN char *
+  safeguard_plain_load_record (int64_t door, const char *path, const char *request);
+
   /* Saves the text of a stored @record to @path, by the rules of safeguard_area_record_save(). The
    * path is in the encoding of the file system, which is UTF-8 on Windows.
    *

@@ -1,43 +1,65 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Loads a record from a file, and saves it without losing another writer's work. */
-#include "safeguard-area-record-private.h"
+#include "safeguard-area-file-private.h"
 
 #include <string.h>
 
+#include "safeguard-area-record-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-erasure-private.h"
 #include "safeguard-error-danger-private.h"
-#include "safeguard-file-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-file-whole-private.h"
 #include "safeguard-fund-text-private.h"
 #include "safeguard-held-file-private.h"
 #include "safeguard-issue-remedy-private.h"
 
-/* A fund is the largest kind of record. */
-#define MAX_BYTES SAFEGUARD_FUND_MAX_BYTES
+/* A lower limit would reject records that earlier versions open in a few seconds. */
+#define MAX_BYTES (832 * 1024 * 1024)
+
+G_STATIC_ASSERT (MAX_BYTES >= SAFEGUARD_FUND_MAX_BYTES);
 
 /* --- loading */
 
-/* Converts a file to UTF-8. @name is for messages. (transfer full) */
-static char *
-decode (const char *name, GBytes *bytes, GError **error)
+/* Converts a file to UTF-8, with a NUL after it. @path is for messages. (transfer full) */
+static GBytes *
+decode (const char *path, GBytes *bytes, GError **error)
 {
   gsize length;
   const char *text = g_bytes_get_data (bytes, &length);
-  g_autofree char *converted = NULL;
+  g_autofree char *name = g_filename_display_name (path), *converted = NULL;
 
   if (length == 0)
-    return g_strdup ("");
-  if (length > MAX_BYTES)
+    return g_bytes_new_static ("", 0);
+  if (!safeguard_encoding_decode (name, &text, &length, &converted, error))
+    return NULL;
+
+  return converted != NULL ? g_bytes_new_take (g_steal_pointer (&converted), length)
+                           : g_bytes_ref (bytes);
+}
+
+GBytes *
+safeguard_area_file_read (const char *path, GBytes **salvaged, GError **error)
+{
+  g_autoptr (GBytes) bytes = safeguard_file_read_whole (path, MAX_BYTES, salvaged, error);
+  GBytes *text = bytes != NULL ? decode (path, bytes, error) : NULL;
+
+  /* A crash can leave NULs in a file, and the text around them may still report danger. */
+  if (bytes != NULL && text == NULL)
     {
-      safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){name},
-                                       "Give the file of one record.",
-                                       "the file is larger than %d MB", MAX_BYTES / 1024 / 1024);
-      return NULL;
+      char *rest = safeguard_salvage_text (bytes);
+
+      *salvaged = g_bytes_new_take (rest, strlen (rest));
     }
 
-  return safeguard_encoding_decode (name, &text, &length, &converted, error)
-             ? g_strndup (text, length)
-             : NULL;
+  return text;
+}
+
+/* GLib gives no data for some empty bytes. */
+static const char *
+get_string (GBytes *text)
+{
+  return g_bytes_get_size (text) > 0 ? g_bytes_get_data (text, NULL) : "";
 }
 
 static void
@@ -57,18 +79,6 @@ name_file (GError **error, const char *name)
   safeguard_error_set_issue (error, placed);
 }
 
-/* A crash can leave NULs in a file, and the text around them may still report danger. */
-static void
-add_danger_in_bytes (GError **error, SafeguardArea *area, GBytes *bytes)
-{
-  gsize length;
-  const char *data = g_bytes_get_data (bytes, &length);
-  g_autofree char *text = length <= MAX_BYTES ? g_utf8_make_valid (data, (gssize)length) : NULL;
-
-  if (text != NULL)
-    safeguard_error_add_record_danger (error, area, text);
-}
-
 /**
  * safeguard_area_load_file:
  * @self: an area
@@ -78,7 +88,8 @@ add_danger_in_bytes (GError **error, SafeguardArea *area, GBytes *bytes)
  * Loads a record from a file, as [method@Area.load] does from text. The file can be in UTF-8,
  * UTF-16 or Windows-1252. It is not kept open or locked.
  *
- * Errors: %SAFEGUARD_ERROR_FILE_UNREADABLE, and those of [method@Area.load].
+ * Errors: %SAFEGUARD_ERROR_FILE_UNREADABLE; %SAFEGUARD_ERROR_TOO_LARGE if the file is larger than
+ * 832 MiB; and those of [method@Area.load].
  *
  * Returns: (transfer full): the record
  *
@@ -92,21 +103,16 @@ safeguard_area_load_file (SafeguardArea *self, const char *path, GError **error)
   g_return_val_if_fail (path != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  g_autoptr (GBytes) bytes = safeguard_file_read (path, MAX_BYTES + 1, error);
+  g_autoptr (GBytes) salvaged = NULL;
+  g_autoptr (GBytes) bytes = safeguard_area_file_read (path, &salvaged, error);
 
+  if (salvaged != NULL)
+    safeguard_error_add_record_danger (error, self, get_string (salvaged));
   if (bytes == NULL)
     return NULL;
 
   g_autofree char *name = g_filename_display_name (path);
-  g_autofree char *text = decode (name, bytes, error);
-
-  if (text == NULL)
-    {
-      add_danger_in_bytes (error, self, bytes);
-      return NULL;
-    }
-  g_clear_pointer (&bytes, g_bytes_unref);
-
+  const char *text = get_string (bytes);
   SafeguardAreaRecord *record = safeguard_area_load_text (self, text, NULL, error);
 
   if (record == NULL)
@@ -140,7 +146,7 @@ are_same_extras (const SafeguardDocument *one, const SafeguardDocument *other)
   const SafeguardNode *second = other != NULL ? safeguard_document_get_root (other) : NULL;
 
   return ((first == NULL || first->n_children == 0) && (second == NULL || second->n_children == 0))
-         || safeguard_node_equal (first, second);
+         || safeguard_stored_values_are_equal (first, second);
 }
 
 static gboolean
@@ -156,17 +162,18 @@ keeps_extras (const SafeguardAreaRecord *self, const SafeguardAreaRecord *old)
 
 /* Fails unless @self can replace the file at @path, which is locked. */
 static gboolean
-check_file (SafeguardAreaRecord *self, const char *path, GError **error)
+check_file (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *path, GError **error)
 {
   static const char elsewhere[]
       = "Save it under another name. If the file should have this record, restore the file and "
         "load the record again.";
-  g_autoptr (GBytes) bytes = safeguard_file_read (path, MAX_BYTES + 1, error);
+  g_autoptr (GBytes) bytes = safeguard_held_file_read (file, MAX_BYTES, NULL, error);
 
   if (bytes == NULL)
     return FALSE;
 
-  g_autofree char *text = decode (path, bytes, NULL);
+  g_autoptr (GBytes) decoded = decode (path, bytes, NULL);
+  const char *text = decoded != NULL ? get_string (decoded) : NULL;
 
   g_clear_pointer (&bytes, g_bytes_unref);
   if (text != NULL && text[strspn (text, " \t\r\n")] == '\0')
@@ -194,13 +201,25 @@ save_to_held (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *pa
 {
   SAFEGUARD_HOLD_RECORD (self);
 
-  if (!check_file (self, path, error))
+  if (!check_file (self, file, path, error))
     return FALSE;
 
-  g_autofree char *json = safeguard_area_record_to_json (self);
-  char *line = g_strconcat (json, "\n", NULL);
-  g_autoptr (GBytes) content = g_bytes_new_take (line, strlen (line));
+  char *line = safeguard_area_record_to_json (self);
+  gsize length = strlen (line);
 
+  line[length] = '\n';
+
+  g_autoptr (GBytes) content = g_bytes_new_take (line, length + 1);
+
+  if (length >= MAX_BYTES)
+    {
+      safeguard_error_set_with_remedy (
+          error, SAFEGUARD_ERROR_TOO_LARGE, &(SafeguardPlace){path},
+          "Store less in the record, or start a new one.",
+          "the record was not saved, because it is larger than the limit of %d MiB",
+          MAX_BYTES >> 20);
+      return FALSE;
+    }
   if (safeguard_held_file_replace (file, content, error))
     {
       safeguard_area_record_set_earlier (self, SAFEGUARD_RECORD (self)->events->len, self->extras);
@@ -220,8 +239,9 @@ save_to_held (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *pa
  * @error: return location for an error
  *
  * Saves the record to a file, completely or not at all. It waits for any other program that is
- * saving to the file, including the command. Only you can read a new file. An existing file keeps
- * its permissions and its group, and a symbolic link is followed.
+ * saving to the file, including the command. It gives up after ten seconds in which the file has
+ * not changed. Only you can read a new file. Everyone keeps their access to an existing file, and a
+ * symbolic link is followed.
  *
  * It never loses another writer's entry, and never restores erased text. So it replaces a file only
  * if that is empty, or if all of these are true:
@@ -233,8 +253,9 @@ save_to_held (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *pa
  * Otherwise it changes nothing, and fails with %SAFEGUARD_ERROR_SAVE_CONFLICT. Load the record
  * again with [method@Area.load_file], repeat your change, and save that.
  *
- * The other errors are %SAFEGUARD_ERROR_FILE_UNWRITABLE and %SAFEGUARD_ERROR_FILE_UNREADABLE. If
- * the unsaved record reports immediate danger, so does the error: see [func@Error.dup_danger].
+ * The other errors are %SAFEGUARD_ERROR_FILE_UNWRITABLE, which includes giving up on a lock,
+ * %SAFEGUARD_ERROR_FILE_UNREADABLE and %SAFEGUARD_ERROR_TOO_LARGE. If the unsaved record reports
+ * immediate danger, so does the error: see [func@Error.dup_danger].
  *
  * Returns: %TRUE if the record was saved
  *

@@ -2,55 +2,54 @@
 /* Holds a file on Windows, where a new file always gets its folder's permissions. */
 #include "safeguard-held-file-private.h"
 
-#include <string.h>
 #include <windows.h>
 
 #include "safeguard-file-private.h"
+#include "safeguard-file-wait-private.h"
+#include "safeguard-file-whole-private.h"
+#include "safeguard-output-system-private.h"
+
+/* A lock that is being deleted gives the same error as a folder that is read-only, but not for this
+ * long. */
+#define DENIED_MICROSECONDS G_USEC_PER_SEC
 
 /* The lock is a separate file, because an open file cannot be replaced. It is deleted however the
  * program ends. */
-#define WAIT 50       /* milliseconds */
-#define MAX_WAITS 600 /* for others who hold the file */
-#define FEW_WAITS                                                                                  \
-  20 /* for a lock that is just going, which looks like a folder that takes none                   \
-      */
-
 struct _SafeguardHeldFile
 {
   char *path; /* as it was named, for messages */
   GFile *file;
-  char *before;  /* its tag, which changes when it is written to */
-  gboolean made; /* and not written to */
+  char *before; /* its tag, which changes when it is written to, or NULL if there is no file yet */
   HANDLE lock;
 };
 
 static HANDLE
-wait_for_lock (GFile *file, DWORD *why)
+wait_for_lock (const char *path, DWORD *why)
 {
-  g_autofree char *name = g_file_get_basename (file);
-  g_autofree char *hidden = g_strdup_printf (".%s.lock", name);
-  g_autoptr (GFile) folder = g_file_get_parent (file);
-  g_autoptr (GFile) beside = folder != NULL ? g_file_get_child (folder, hidden) : NULL;
+  g_autofree char *whole = g_canonicalize_filename (path, NULL);
+  g_autofree char *beside = safeguard_path_beside (whole, ".lock");
+  g_autofree gunichar2 *name = g_utf8_to_utf16 (beside, -1, NULL, NULL, NULL);
+  SafeguardFileWait wait = {.path = path};
+  gint64 last_busy = g_get_monotonic_time ();
+  HANDLE lock;
 
   *why = ERROR_INVALID_NAME;
-  if (beside == NULL)
+  if (name == NULL)
     return INVALID_HANDLE_VALUE;
-
-  g_autofree gunichar2 *path = g_utf8_to_utf16 (g_file_peek_path (beside), -1, NULL, NULL, NULL);
-
-  for (guint n = 0; n < MAX_WAITS; n++)
+  do
     {
-      HANDLE lock = CreateFileW ((const wchar_t *)path, GENERIC_WRITE, 0, NULL, OPEN_ALWAYS,
-                                 FILE_ATTRIBUTE_HIDDEN | FILE_FLAG_DELETE_ON_CLOSE, NULL);
-
+      lock = CreateFileW ((const wchar_t *)name, GENERIC_WRITE, 0, NULL, OPEN_ALWAYS,
+                          FILE_ATTRIBUTE_HIDDEN | FILE_FLAG_DELETE_ON_CLOSE, NULL);
       *why = GetLastError ();
-      if (lock != INVALID_HANDLE_VALUE || (*why == ERROR_ACCESS_DENIED && n >= FEW_WAITS)
-          || (*why != ERROR_ACCESS_DENIED && *why != ERROR_SHARING_VIOLATION))
-        return lock;
-      Sleep (WAIT);
+      if (*why == ERROR_SHARING_VIOLATION)
+        last_busy = g_get_monotonic_time ();
     }
+  while (lock == INVALID_HANDLE_VALUE
+         && (*why == ERROR_SHARING_VIOLATION || *why == ERROR_ACCESS_DENIED)
+         && g_get_monotonic_time () - last_busy < DENIED_MICROSECONDS
+         && safeguard_file_wait (&wait, SAFEGUARD_LOCK_WAIT_SECONDS));
 
-  return INVALID_HANDLE_VALUE;
+  return lock;
 }
 
 /* The file's current tag, or NULL. */
@@ -66,46 +65,40 @@ tag_of (GFile *file)
 SafeguardHeldFile *
 safeguard_held_file_new (const char *path, gboolean is_private, GError **error)
 {
-  g_autoptr (SafeguardHeldFile) self = g_new0 (SafeguardHeldFile, 1);
-  DWORD why;
-
-  self->path = g_strdup (path);
-  self->file = g_file_new_for_path (path);
-  self->lock = wait_for_lock (self->file, &why);
-  if (self->lock == INVALID_HANDLE_VALUE)
-    {
-      g_autofree char *what = g_win32_error_message ((int)why);
-
-      safeguard_output_fail (path, what, NULL, error);
-      return NULL;
-    }
-  if (g_file_query_file_type (self->file, G_FILE_QUERY_INFO_NONE, NULL) == G_FILE_TYPE_DIRECTORY)
+  if (g_file_test (path, G_FILE_TEST_IS_DIR) || path[0] == '\0')
     {
       safeguard_output_fail (path, "it is not a file", NULL, error);
       return NULL;
     }
 
-  g_autoptr (GError) cause = NULL;
-  g_autoptr (GFileOutputStream) made = g_file_create (self->file, G_FILE_CREATE_NONE, NULL, &cause);
+  DWORD why;
+  HANDLE lock = wait_for_lock (path, &why);
 
-  self->made = made != NULL && g_output_stream_close (G_OUTPUT_STREAM (made), NULL, &cause);
-  if (!self->made && !g_error_matches (cause, G_IO_ERROR, G_IO_ERROR_EXISTS))
+  if (lock == INVALID_HANDLE_VALUE)
     {
-      safeguard_output_fail (path, cause->message, NULL, error);
+      g_autofree char *what = g_win32_error_message ((int)why);
+
+      if (why == ERROR_SHARING_VIOLATION)
+        safeguard_file_wait_fail (path, error);
+      else
+        safeguard_output_fail (path, what, NULL, error);
       return NULL;
     }
-  self->before = tag_of (self->file);
 
-  return g_steal_pointer (&self);
+  SafeguardHeldFile *self = g_new0 (SafeguardHeldFile, 1);
+
+  self->path = g_strdup (path);
+  self->file = g_vfs_get_file_for_path (g_vfs_get_local (), path);
+  self->before = tag_of (self->file);
+  self->lock = lock;
+
+  return self;
 }
 
 void
 safeguard_held_file_free (SafeguardHeldFile *self)
 {
-  if (self->made)
-    g_file_delete (self->file, NULL, NULL);
-  if (self->lock != INVALID_HANDLE_VALUE)
-    CloseHandle (self->lock);
+  CloseHandle (self->lock);
   g_object_unref (self->file);
   g_free (self->before);
   g_free (self->path);
@@ -113,9 +106,13 @@ safeguard_held_file_free (SafeguardHeldFile *self)
 }
 
 GBytes *
-safeguard_held_file_read (SafeguardHeldFile *self, GError **error)
+safeguard_held_file_read (SafeguardHeldFile *self, gsize most, GBytes **ends, GError **error)
 {
-  return safeguard_file_read (self->path, G_MAXSIZE, error);
+  if (self->before != NULL)
+    return safeguard_file_read_whole (self->path, most, ends, error);
+  safeguard_file_note_input (self->path);
+
+  return g_bytes_new_static ("", 0);
 }
 
 gboolean
@@ -129,14 +126,15 @@ safeguard_held_file_has_changed (const SafeguardHeldFile *self)
 gboolean
 safeguard_held_file_replace (SafeguardHeldFile *self, GBytes *content, GError **error)
 {
-  const SafeguardOutput output = {.path = self->path, .content = content, .force = TRUE};
+  const SafeguardOutput output = {.path = self->path,
+                                  .content = content,
+                                  .force = TRUE,
+                                  .must_be_new = self->before == NULL,
+                                  .is_held = TRUE};
 
   if (safeguard_held_file_has_changed (self))
     return safeguard_output_fail (self->path, "another program changed it at the same time",
                                   "Try again.", error);
-  if (!safeguard_output_write (&output, error))
-    return FALSE;
-  self->made = FALSE;
 
-  return TRUE;
+  return safeguard_output_write (&output, error);
 }

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Writes a file on Windows and in a browser, where GLib does the writing, syncing and renaming. */
+/* Writes to a device on Windows or in a browser, and replaces a file in the memory of a browser. */
 #include "safeguard-output-system-private.h"
 
 #include <errno.h>
 #include <stdio.h>
 
+#ifndef G_OS_WIN32
 gboolean
 safeguard_output_replace (const SafeguardOutput *output,
                           const char *target,
@@ -21,13 +22,9 @@ safeguard_output_replace (const SafeguardOutput *output,
                                 &cause))
     return TRUE;
 
-  return safeguard_output_fail (output->path,
-                                g_error_matches (cause, G_FILE_ERROR, G_FILE_ERROR_ACCES)
-                                    ? "you do not have permission to write to the file, or it is "
-                                      "open in another program, such as Excel"
-                                    : cause->message,
-                                NULL, error);
+  return safeguard_output_fail (output->path, cause->message, NULL, error);
 }
+#endif
 
 gboolean
 safeguard_output_send (const SafeguardOutput *output, int descriptor, GError **error)

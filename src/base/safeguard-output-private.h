@@ -6,6 +6,8 @@
 /* The only way in which the library, the command and the bindings write a file. The rules are in
  * doc/reference/outputs.md. */
 
+typedef struct _SafeguardFileDraft SafeguardFileDraft;
+
 typedef struct
 {
   const char *path;
@@ -21,6 +23,11 @@ typedef struct
   /* Recognises an unchanged output that has no seal. May be NULL. */
   gboolean (*recognise) (GBytes *old, gconstpointer data);
   gconstpointer data;
+  /* Never replace a file, even one that another writer creates during the write. */
+  gboolean must_be_new;
+  /* Only a SafeguardHeldFile sets these. It has the file's lock, and may have taken its draft. */
+  gboolean is_held;
+  SafeguardFileDraft *draft;
 } SafeguardOutput;
 
 /* Writes the whole file, or leaves the old one as it was and fails with FILE_UNWRITABLE. */

@@ -5,6 +5,14 @@
 
 #include "safeguard-output-private.h"
 
+#define SAFEGUARD_DRAFT_SUFFIX ".draft"
+#define SAFEGUARD_OUTPUT_CHANGED "another program changed the file while it was being written"
+
+/* The path of the hidden file beside @target, such as ".c-1.json.draft". (transfer full) */
+char *safeguard_path_beside (const char *target, const char *suffix);
+/* Sets FILE_UNWRITABLE for an old @draft of @path that cannot be removed, and returns FALSE. */
+gboolean safeguard_output_fail_draft (const char *path, const char *draft, GError **error);
+
 /* The parts of writing a file that depend on the operating system. Both fail with
  * FILE_UNWRITABLE. */
 

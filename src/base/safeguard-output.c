@@ -11,9 +11,11 @@
 #include "safeguard-file-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-seal-private.h"
+#include "safeguard-shown-private.h"
 
 /* The same as the limit in Linux. */
 #define MAX_LINKS 40
+#define MAX_NAME_LENGTH 255
 
 typedef struct
 {
@@ -37,6 +39,35 @@ safeguard_output_fail (const char *path, const char *problem, const char *remedy
   safeguard_error_set_issue (error, issue);
 
   return FALSE;
+}
+
+gboolean
+safeguard_output_fail_draft (const char *path, const char *draft, GError **error)
+{
+  g_autofree char *name = g_filename_display_basename (draft);
+  g_autofree char *shown = safeguard_shown_name (name);
+  g_autofree char *remedy = g_strdup_printf (
+      "Try again. If that fails, ask its owner to delete the hidden file %s.", shown);
+
+  return safeguard_output_fail (path, "an earlier draft of the file cannot be removed", remedy,
+                                error);
+}
+
+char *
+safeguard_path_beside (const char *target, const char *suffix)
+{
+  g_autofree char *folder = g_path_get_dirname (target), *name = g_path_get_basename (target);
+#ifdef G_OS_WIN32
+  gsize length = (gsize)g_utf8_strlen (name, -1);
+#else
+  gsize length = strlen (name);
+#endif
+  g_autofree char *stem = 1 + length + strlen (suffix) <= MAX_NAME_LENGTH
+                              ? g_strdup (name)
+                              : g_compute_checksum_for_string (G_CHECKSUM_SHA256, name, -1);
+  g_autofree char *hidden = g_strconcat (".", stem, suffix, NULL);
+
+  return g_build_filename (folder, hidden, NULL);
 }
 
 char *
@@ -202,6 +233,8 @@ check (const SafeguardOutput *self, Target *target, GError **error)
   target->exists = g_stat (self->path, &target->state) == 0;
   if (!target->exists && errno != ENOENT)
     return safeguard_output_fail (self->path, g_strerror (errno), NULL, error);
+  if (target->exists && self->must_be_new)
+    return safeguard_output_fail (self->path, "it already exists", self->remedy, error);
 
   guint mode = target->exists ? target->state.st_mode : 0;
 

@@ -6,7 +6,7 @@
 
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-json-private.h"
-#include "safeguard-file-private.h"
+#include "safeguard-file-whole-private.h"
 #include "safeguard-fund-text-private.h"
 #include "safeguard-held-file-private.h"
 
@@ -23,8 +23,13 @@ take_object (JsonNode *answer)
   return json_node_dup_object (node);
 }
 
-JsonObject *
-safeguard_cli_send (SafeguardCommand *command, const char *verb, JsonObject *keys, GBytes *record)
+/* If there is a @failure, that is the answer, with any danger in @keys or @record. */
+static JsonObject *
+send_request (SafeguardCommand *command,
+              const char *verb,
+              JsonObject *keys,
+              GBytes *record,
+              const GError *failure)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardDoor) door = safeguard_command_open (command, &error);
@@ -45,16 +50,23 @@ safeguard_cli_send (SafeguardCommand *command, const char *verb, JsonObject *key
 
   g_autofree char *text = safeguard_json_node_to_line (root);
 
-  return take_object (door != NULL ? safeguard_json_ask (door, error, text, &aside)
-                                   : safeguard_json_read_error (error));
+  return take_object (
+      door != NULL ? safeguard_json_ask (door, failure != NULL ? failure : error, text, &aside)
+                   : safeguard_json_read_error (error));
+}
+
+JsonObject *
+safeguard_cli_send (SafeguardCommand *command, const char *verb, JsonObject *keys, GBytes *record)
+{
+  return send_request (command, verb, keys, record, NULL);
 }
 
 /* The file is read more than once, so it cannot be a pipe. */
 static GBytes *
-read_record (const char *path, GError **error)
+read_record (const char *path, GBytes **ends, GError **error)
 {
   if (!g_file_test (path, G_FILE_TEST_EXISTS) || g_file_test (path, G_FILE_TEST_IS_REGULAR))
-    return safeguard_file_read (path, SAFEGUARD_FUND_MAX_BYTES + 1, error);
+    return safeguard_file_read_whole (path, SAFEGUARD_FUND_MAX_BYTES, ends, error);
   safeguard_output_fail (path, "it is not a file", "Give the file of one record.", error);
 
   return NULL;
@@ -64,10 +76,12 @@ JsonObject *
 safeguard_cli_send_file (SafeguardCommand *command, const char *verb, JsonObject *keys)
 {
   g_autoptr (GError) error = NULL;
-  g_autoptr (GBytes) record = read_record (command->rest[0], &error);
+  g_autoptr (GBytes) ends = NULL;
+  g_autoptr (GBytes) record = read_record (command->rest[0], &ends, &error);
 
-  return record != NULL ? safeguard_cli_send (command, verb, keys, record)
-                        : take_object (safeguard_json_read_error (error));
+  return record != NULL || ends != NULL
+             ? send_request (command, verb, keys, record != NULL ? record : ends, error)
+             : take_object (safeguard_json_read_error (error));
 }
 
 JsonObject *
@@ -324,18 +338,24 @@ safeguard_cli_print_danger_in_files (SafeguardCommand *command, char **words)
 
 /* --- saving */
 
-/* Returns NULL if the file could not be read or written. */
+/* Returns NULL if the file could not be read or written. @seen gets what was read of it. */
 static JsonObject *
-change_file (JsonObject *self, SafeguardCommand *command, GError **error)
+change_file (JsonObject *self, SafeguardCommand *command, GBytes **seen, GError **error)
 {
   const char *path = command->rest[0];
-  /* Locking a missing file would create it. */
+  /* A missing file can be held, so reading it gives the error. */
   gboolean exists = g_file_test (path, G_FILE_TEST_IS_REGULAR);
-  g_autoptr (GBytes) found = exists ? NULL : read_record (path, error);
+  g_autoptr (GBytes) found = exists ? NULL : read_record (path, NULL, error);
   g_autoptr (SafeguardHeldFile) file
       = exists || found != NULL ? safeguard_held_file_new (path, TRUE, error) : NULL;
-  g_autoptr (GBytes) before = file != NULL ? read_record (path, error) : NULL;
+  g_autoptr (GBytes) before
+      = file != NULL ? safeguard_held_file_read (file, SAFEGUARD_FUND_MAX_BYTES, seen, error)
+                     : NULL;
 
+  if (file == NULL && exists)
+    *seen = read_record (path, NULL, NULL);
+  if (before != NULL)
+    *seen = g_bytes_ref (before);
   if (before == NULL)
     return NULL;
 
@@ -354,7 +374,8 @@ JsonObject *
 safeguard_cli_change_save (JsonObject *self, SafeguardCommand *command, JsonObject *schema)
 {
   g_autoptr (GError) error = NULL;
-  JsonObject *answer = change_file (self, command, &error);
+  g_autoptr (GBytes) seen = NULL;
+  JsonObject *answer = change_file (self, command, &seen, &error);
 
   if (answer != NULL)
     {
@@ -365,6 +386,11 @@ safeguard_cli_change_save (JsonObject *self, SafeguardCommand *command, JsonObje
   g_autoptr (JsonObject) failure = take_object (safeguard_json_read_error (error));
 
   answer = ask_about_danger (self, command);
+  if (seen != NULL && !json_object_has_member (answer, "danger"))
+    {
+      json_object_unref (answer);
+      return send_request (command, "record-add", NULL, seen, error);
+    }
   json_object_set_member (answer, "error", json_object_dup_member (failure, "error"));
 
   return answer;

@@ -3,7 +3,9 @@
 #include "safeguard-held-file-private.h"
 #include "safeguard-cli-fund-private.h"
 
+#include "safeguard-cli-held-private.h"
 #include "safeguard-fund-append-private.h"
+#include "safeguard-fund-text-private.h"
 #include "safeguard-request-private.h"
 
 #include <string.h>
@@ -56,7 +58,8 @@ write_events (SafeguardHeldFile *file, const char *name, JsonObject *answer, GEr
   if (events[0] == NULL)
     return TRUE;
 
-  g_autoptr (GBytes) before = safeguard_held_file_read (file, error);
+  g_autoptr (GBytes) before
+      = safeguard_held_file_read (file, SAFEGUARD_FUND_MAX_BYTES, NULL, error);
   g_autoptr (GBytes) after
       = before != NULL
             ? safeguard_fund_append_to_text (name, before, (const char *const *)events, error)
@@ -90,7 +93,9 @@ safeguard_cli_append_answer (SafeguardCommand *command,
 
       if (g_str_equal (command->verb->ask, "fund-import"))
         safeguard_command_add (request, "now", now);
+      safeguard_cli_set_held_file (path, file);
       answer = safeguard_command_answer_files (command, request, files);
+      safeguard_cli_set_held_file (NULL, NULL);
       write_events (file, name, json_node_get_object (answer), &error);
     }
   if (error != NULL)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "safeguard-held-file-private.h"
+#include "safeguard-node-private.h"
 
 /* The table of questions has a row for each choice. This finds the row after the last choice of the
  * question that starts at @first. */
@@ -45,7 +46,9 @@ static gboolean
 append_line (const char *path, const char *line, GError **error)
 {
   g_autoptr (SafeguardHeldFile) file = safeguard_held_file_new (path, FALSE, error);
-  g_autoptr (GBytes) before = file != NULL ? safeguard_held_file_read (file, error) : NULL;
+  g_autoptr (GBytes) before
+      = file != NULL ? safeguard_held_file_read (file, SAFEGUARD_DOCUMENT_MAX_BYTES, NULL, error)
+                     : NULL;
   gsize length = 0;
 
   if (before == NULL)

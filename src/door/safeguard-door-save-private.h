@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Saves a record for the bindings that keep it as text. */
+/* Loads and saves the file of a record, for the bindings that keep it as text. */
 #pragma once
 
 #include <safeguard/safeguard.h>
@@ -15,3 +15,6 @@ typedef struct
 
 /* Returns the answer or the error as JSON. (transfer full) */
 char *safeguard_door_save (SafeguardDoor *self, const SafeguardSaving *saving);
+/* Answers @request about the record in the file at @path. For the same reason, no request can name
+ * that file itself. (transfer full) */
+char *safeguard_door_load (SafeguardDoor *self, const char *path, const char *request);

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-door-save-private.h"
 
+#include <string.h>
+
+#include "safeguard-area-file-private.h"
 #include "safeguard-area-record-private.h"
 #include "safeguard-event-error-private.h"
 #include "safeguard-record-text-private.h"
@@ -80,6 +83,27 @@ safeguard_door_save (SafeguardDoor *self, const SafeguardSaving *saving)
       safeguard_danger_write (&(SafeguardDanger){.is_named = TRUE, .source = (char *)"record"},
                               answer);
     }
+
+  return safeguard_json_to_text (answer);
+}
+
+char *
+safeguard_door_load (SafeguardDoor *self, const char *path, const char *request)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GBytes) salvaged = NULL;
+  g_autoptr (GBytes) text = safeguard_area_file_read (path, &salvaged, &error);
+  g_autofree char *name = g_filename_display_name (path);
+  const SafeguardBeside file = {name, path, text != NULL ? text : salvaged};
+  const SafeguardAside aside = {.beside = &file, .n_beside = file.bytes != NULL};
+
+  if (text != NULL)
+    return safeguard_door_answer_in_a_line (self, request, &aside);
+
+  g_autoptr (SafeguardJson) answer = safeguard_json_new_line ();
+
+  safeguard_door_write_refusal (self, safeguard_door_peek_catalogue (self), error, request,
+                                strlen (request), &aside, answer);
 
   return safeguard_json_to_text (answer);
 }

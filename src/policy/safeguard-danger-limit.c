@@ -5,6 +5,7 @@
 
 #include "safeguard-hint-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-node-private.h"
 
 /* The latest entries are the likeliest to report danger that is still there. This is more than the
  * longest note. */
@@ -13,8 +14,13 @@
 gboolean
 safeguard_danger_search_is_limited (const GError *error, gsize length)
 {
-  return length > MAX_SEARCHED_BYTES
-         && g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE);
+  if (g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE))
+    return length > MAX_SEARCHED_BYTES;
+
+  /* The file of a record is decoded before anything finds that it is too long. */
+  return length > SAFEGUARD_DOCUMENT_MAX_BYTES
+         && (g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_CONTAINS_NUL)
+             || g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NOT_UTF8));
 }
 
 gsize

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Saving a record never loses an entry or restores erased text. */
 #define _GNU_SOURCE
+#include <errno.h>
 #include <glib/gstdio.h>
 #include <safeguard/safeguard-plain.h>
 #include <safeguard/safeguard.h>
@@ -153,10 +154,49 @@ __attribute__ ((visibility ("default"))) int
 flock (int file, int operation)
 {
   if (written_first != NULL)
-    g_assert_cmpint (dprintf (file, "%s", g_steal_pointer (&written_first)), >, 0);
+    g_assert_true (g_file_set_contents (FILE_NAME, g_steal_pointer (&written_first), -1, NULL));
 
   return (int)syscall (SYS_flock, file, operation);
 }
+
+#ifdef RENAME_NOREPLACE
+/* What another writer puts in the file at the last moment, or NULL. */
+static const char *written_last;
+/* Whether to imitate NFS, which rejects the flags. */
+static gboolean has_no_flags;
+
+/* Takes the place of the C library's function. */
+__attribute__ ((visibility ("default"))) int
+renameat2 (int from_folder, const char *from, int to_folder, const char *to, unsigned int flags)
+{
+  g_assert_false (g_file_test (to, G_FILE_TEST_EXISTS));
+  if (written_last != NULL)
+    g_assert_true (g_file_set_contents (to, g_steal_pointer (&written_last), -1, NULL));
+  errno = EINVAL;
+
+  return has_no_flags ? -1 : (int)syscall (SYS_renameat2, from_folder, from, to_folder, to, flags);
+}
+
+static void
+test_a_file_appears_during_a_first_save (void)
+{
+  for (has_no_flags = FALSE; has_no_flags <= TRUE; has_no_flags++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = start ();
+      g_autoptr (GError) error = NULL;
+
+      g_unlink (FILE_NAME);
+      written_last = "Their file.";
+      g_assert_false (safeguard_area_record_save (record, FILE_NAME, &error));
+      g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_SAVE_CONFLICT);
+
+      g_autofree char *after = read_file ();
+
+      g_assert_cmpstr (after, ==, "Their file.");
+    }
+  has_no_flags = FALSE;
+}
+#endif
 
 static void
 test_two_writers_create_a_file (void)
@@ -461,6 +501,9 @@ test_plain_misuse (void)
   const char *wrong[][3]
       = {{"{}", NULL, NULL}, {"[", NULL, NULL}, {json, "{}", NULL}, {json, NULL, "soon"}};
 
+  g_assert_null (safeguard_plain_load_record (0, FILE_NAME, "{}"));
+  g_assert_null (safeguard_plain_load_record (door, NULL, "{}"));
+  g_assert_null (safeguard_plain_load_record (door, FILE_NAME, NULL));
   g_assert_null (safeguard_plain_save_record (0, FILE_NAME, json, NULL, 1, NULL));
   g_assert_null (safeguard_plain_save_record (door, NULL, json, NULL, 1, NULL));
   g_assert_null (safeguard_plain_save_record (door, FILE_NAME, NULL, NULL, 1, NULL));
@@ -491,6 +534,9 @@ main (int argc, char **argv)
   g_test_add_func ("/save/permissions-and-links", test_permissions_and_links);
   g_test_add_func ("/save/other-writer", test_other_writer);
   g_test_add_func ("/save/two-writers-create", test_two_writers_create_a_file);
+#ifdef RENAME_NOREPLACE
+  g_test_add_func ("/save/file-appears", test_a_file_appears_during_a_first_save);
+#endif
   g_test_add_func ("/save/erasure-in-new-record", test_erasure_in_a_new_record);
   g_test_add_func ("/save/erasures", test_erasures);
   g_test_add_func ("/save/erasures-with-no-time", test_erasing_an_entry_with_no_time_of_recording);

@@ -73,6 +73,12 @@ rename (const char *from, const char *to)
 }
 
 int
+renameat2 (int from_folder, const char *from, int to_folder, const char *to, unsigned int flags)
+{
+  return is_failing () ? -1 : (int)syscall (SYS_renameat2, from_folder, from, to_folder, to, flags);
+}
+
+int
 open64 (const char *path, int flags, ...)
 {
   int is_unnamed = (flags & O_TMPFILE) == O_TMPFILE, mode = 0;

@@ -292,7 +292,7 @@ class Append(CommandTest):
     def test_a_copy_of_a_program_that_was_killed(self):
         """It goes, and nothing else beside the fund does."""
         self.file('fund.jsonl', LINES[0])
-        self.file('.fund.jsonl.safeguard-a1b2c3', LINES[0])
+        self.file('.fund.jsonl.draft', LINES[0])
         self.file('.fund.jsonl.backup', LINES[0])
         self.assertEqual(self.append(100)[0], 0)
         self.assertEqual(sorted(os.listdir(self.folder)), ['.fund.jsonl.backup', '100.csv', 'bank.yaml', 'fund.jsonl'])

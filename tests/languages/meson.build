@@ -172,9 +172,15 @@ if get_option('introspection')
 endif
 test('examples-first-programs', python, args: [files('test_first_programs.py'), first_programs],
   depends: language_programs + records_needs, env: first_env, suite: ['languages', 'examples'], timeout: 120)
-test('languages-saving', python,
-  args: [files('test_saving.py'), executable('add-notes', 'add-notes.c', dependencies: safeguard_dep), safeguard_cli],
-  depends: language_programs + records_needs, env: first_env, suite: ['languages', 'area'], timeout: 120)
+add_notes = executable('add-notes', 'add-notes.c', dependencies: safeguard_dep)
+saving_tests = {'saving': [add_notes, safeguard_cli], 'loading': [safeguard_cli]}
+if host_machine.system() == 'linux'
+  saving_tests += {'shared_drives': [add_notes, safeguard_cli, shared_module('smb-share', 'smb-share.c')]}
+endif
+foreach name, programs : saving_tests
+  test('languages-' + name.replace('_', '-'), python, args: [files('test_' + name + '.py'), programs],
+    depends: language_programs + records_needs, env: first_env, suite: ['languages', 'area'], timeout: 120)
+endforeach
 test('python-plain-area', python, args: files('test_python_area.py'), depends: libsafeguard, env: language_env,
   suite: 'languages', timeout: 120)
 foreach name : ['due', 'errors', 'shown']

@@ -2,6 +2,8 @@
 """Saving one file from several processes, and from the bindings that keep a record as text.
 
 Usage: test_saving.py ADD-NOTES SAFEGUARD
+
+One writer imitates the locking of version 1.9. To use that version's own command, set SAFEGUARD_1_9 to its path.
 """
 import datetime
 import fcntl
@@ -38,11 +40,28 @@ for i in range(25):
 PLAIN = WRITER.format(imports='from safeguard import Area, Error', load='load')
 INTROSPECTED = WRITER.format(load='load_file', imports="import gi; gi.require_version('Safeguard', '1')\n"
                              'from gi.repository import GLib, Safeguard; Area, Error = Safeguard.Area, GLib.Error')
+# It waits inside flock(), and its drafts have other names.
+OLD_WRITER = """
+import fcntl, json, os, sys
+path = sys.argv[1]
+for i in range(25):
+    while True:
+        with open(path, 'r+') as file:
+            fcntl.flock(file, fcntl.LOCK_EX)
+            if not os.path.samestat(os.fstat(file.fileno()), os.stat(path)):
+                continue
+            record = json.load(file)
+            record['events'].append({'id': f'old-{i}', 'type': 'note', 'at': '2026-12-01', 'text': f'old {i}'})
+            with open(os.open(path + '.new', os.O_CREAT | os.O_WRONLY, 0o600), 'w') as draft:
+                json.dump(record, draft)
+            os.rename(path + '.new', path)
+            break
+"""
 NODE = """
-const assert = require('node:assert'), fs = require('node:fs');
+const assert = require('node:assert');
 const {Area} = require(process.env.SAFEGUARD_NODE), path = process.argv[1];
 Area.open('leeds', {now: new Date()}).then(area => {
-  const load = () => area.load(fs.readFileSync(path, 'utf8'));
+  const load = () => area.loadFile(path);
   const isConflict = error => error.code === 'save-conflict';
   const mine = load(), theirs = load();
   mine.setExtra('x-team', 'north');
@@ -59,6 +78,8 @@ Area.open('leeds', {now: new Date()}).then(area => {
   assert.throws(() => area.create('concern').save(path), isConflict);
   assert.throws(() => mine.save(7), {code: 'wrong-type'});
   assert.throws(() => mine.save(`${path}\\0`), {code: 'contains-nul'});
+  assert.throws(() => area.loadFile(7), {code: 'wrong-type'});
+  assert.throws(() => area.loadFile(`${path}.missing`), {code: 'file-unreadable'});
   area.create('fund', 'f-1').save(`${path}é`);
 });
 """
@@ -81,21 +102,22 @@ class SavingTest(unittest.TestCase):
         self.assertEqual((caught.exception.code, self.path.read_bytes()), ('save-conflict', before))
         return caught.exception
 
-    def test_four_writers_keep_every_note(self):
+    def test_five_writers_keep_every_note(self):
         second = INTROSPECTED if 'GI_TYPELIB_PATH' in os.environ else PLAIN
+        loop, old = 'for i in $(seq 0 24); do "$0" add "$1" note "text=$2 $i"; done', os.environ.get('SAFEGUARD_1_9')
         commands = {
             'c': [ADD_NOTES, self.path, 'c', '25'],
             'gi': [sys.executable, '-c', second, self.path, 'gi'],
             'plain': [sys.executable, '-c', PLAIN, self.path, 'plain'],
-            'command': ['sh', '-ec', 'for i in $(seq 0 24); do "$0" add "$1" note "text=command $i"; done',
-                        COMMAND, self.path]}
+            'command': ['sh', '-ec', loop, COMMAND, self.path, 'command'],
+            'old': ['sh', '-ec', loop, old, self.path, 'old'] if old else [sys.executable, '-c', OLD_WRITER, self.path]}
         # The lock holds each writer at its first save, so the quickest cannot finish before the others start.
         with open(self.path, 'rb') as file:
             fcntl.flock(file, fcntl.LOCK_EX)
             writers = [subprocess.Popen(command, stdout=subprocess.DEVNULL) for command in commands.values()]
             time.sleep(1)
             self.assertEqual(self.notes(), [])
-        self.assertEqual([writer.wait() for writer in writers], [0] * 4)
+        self.assertEqual([writer.wait() for writer in writers], [0] * 5)
         self.assertCountEqual(self.notes(), [f'{name} {i}' for name in commands for i in range(25)])
         self.assertEqual(self.path.stat().st_mode & 0o777, 0o600)
 

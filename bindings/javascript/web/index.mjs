@@ -6,7 +6,8 @@ import {answerBy, checkObject, checkOptions, refuse, Door as SharedDoor, Safegua
 import {answer, load, parts, version as versionOf, watchedBy, writeFile} from './engine.mjs';
 import {answerLater, close, open as openPacks} from './later.mjs';
 
-answerBy({open: openPacks, answer, answerLater, close, findRecords: undefined, saveRecord: undefined, version: versionOf});
+answerBy({open: openPacks, answer, answerLater, close, findRecords: undefined, loadRecord: undefined, saveRecord: undefined,
+  version: versionOf});
 
 /** The version of the library. */
 export const version = LIBRARY_VERSION;

@@ -27,13 +27,18 @@ def check_output(path: Path, force: bool, kind: str) -> bytes:
         raise refusal('wrong-type', f'expected a path for the {kind}, but found {type(path).__name__}')
     if not isinstance(force, bool):
         raise refusal('wrong-type', f'expected True or False, but found {type(force).__name__}', 'force')
+    return encode_path(path, 'file-unwritable')
+
+
+def encode_path(path: Path, code: str) -> bytes:
+    """Returns the path as bytes, or raises an error with `code`."""
     try:
-        target = os.fsencode(path)
+        encoded = os.fsencode(path)
     except UnicodeEncodeError as error:
-        raise refusal('file-unwritable', 'the path contains an invalid character') from error
-    if b'\0' in target:
-        raise refusal('file-unwritable', 'the path contains a NUL character')
-    return target
+        raise refusal(code, 'the path contains an invalid character') from error
+    if b'\0' in encoded:
+        raise refusal(code, 'the path contains a NUL character')
+    return encoded
 
 
 def is_record(file: Any) -> bool:

@@ -29,6 +29,7 @@ _FUNCTIONS: Dict[str, Sequence[Any]] = {
     'answer_files': (_POINTER, _NUMBER, _TEXT, _TEXT, ctypes.POINTER(_NUMBER), ctypes.c_int32, _WATCH, _POINTER),
     'find_files': (_POINTER, _TEXT, ctypes.POINTER(_TEXT), ctypes.POINTER(_TEXT), ctypes.c_int32),
     'write_file': (ctypes.c_int32, _TEXT, _TEXT, _NUMBER, ctypes.POINTER(_TEXT), ctypes.c_int32),
+    'load_record': (_POINTER, _NUMBER, _TEXT, _TEXT),
     'save_record': (_POINTER, _NUMBER, _TEXT, _TEXT, _TEXT, _NUMBER, _TEXT),
     'free': (None, _POINTER),
     'last_error': (_TEXT,),
@@ -56,7 +57,7 @@ def _load() -> ctypes.CDLL:
             function = getattr(library, f'safeguard_plain_{name}')
             function.restype, function.argtypes = result, arguments
     except (OSError, AttributeError) as error:
-        raise ImportError(f'safeguard could not load {_NAME} version 1.9 or later ({error}). '
+        raise ImportError(f'safeguard could not load {_NAME} version 1.10 or later ({error}). '
                           'Install the libsafeguard wheel or the Debian package libsafeguard-1-0.') from error
     return library
 
@@ -138,6 +139,10 @@ def write_private_file(path: bytes, data: bytes, inputs: Sequence[bytes], force:
     flags = _WRITE_PRIVATE | (_WRITE_FORCE if force else 0)
     if not _load().safeguard_plain_write_file(path, data, len(data), (_TEXT * (len(inputs) + 1))(*inputs), flags):
         raise _last_error()
+
+
+def load_record(door: int, path: bytes, request: bytes) -> Dict[str, Any]:
+    return _take(_load().safeguard_plain_load_record(door, path, request))
 
 
 def save_record(door: int, path: bytes, record: bytes, earlier: Optional[bytes], earlier_revision: int,

@@ -1,0 +1,249 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Saving where other people and programs use the same files: locks, drafts, access lists and an imitation of SMB.
+
+Usage: test_shared_drives.py ADD-NOTES SAFEGUARD SMB-SHARE
+"""
+import concurrent.futures
+import errno
+import fcntl
+import json
+import os
+import pathlib
+import struct
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+import safeguard
+
+ADD_NOTES, COMMAND, SHARE = map(os.path.abspath, sys.argv[1:4])
+LEEDS = safeguard.Area.open('leeds')
+# A path in LD_PRELOAD cannot have spaces.
+ON_SHARE = {**os.environ, 'LD_PRELOAD': f"{os.path.basename(SHARE)} {os.environ.get('LD_PRELOAD', '')}",
+            'LD_LIBRARY_PATH': os.pathsep.join([os.path.dirname(SHARE), os.environ['LD_LIBRARY_PATH']])}
+MAPPING = {'safeguard-mapping': 1, 'source': 'bank', 'date-format': 'DD/MM/YYYY',
+           'columns': {'date': 'Date', 'description': 'Details', 'amount': 'Amount'},
+           'rules': [{'when': {'description': {'contains': 'GMP'}}, 'then': {'type': 'received', 'from': 'police'}}]}
+
+
+class FolderTest(unittest.TestCase):
+    def setUp(self):
+        # Other users cannot reach every TMPDIR.
+        folder = tempfile.TemporaryDirectory(dir='/tmp')
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+        self.path, self.draft = self.folder / 'c-1.json', self.folder / '.c-1.json.draft'
+        LEEDS.create('concern', 'c-1').save(self.path)
+
+    def notes(self):
+        return [event['text'] for event in json.loads(self.path.read_text())['events']]
+
+    def add_note(self, text='Phoned the school office.'):
+        record = LEEDS.load(self.path)
+        record.add('note', text=text)
+        record.save(self.path)
+
+    def command(self, *words, **options):
+        return subprocess.run([COMMAND, *words], capture_output=True, text=True, check=False, **options)
+
+    def lock(self, path):
+        file = open(path, 'ab')
+        self.addCleanup(file.close)
+        fcntl.flock(file, fcntl.LOCK_EX)
+        return file
+
+
+class LockTest(FolderTest):
+    def test_a_save_waits_only_while_the_file_changes(self):
+        """The three saves share one wait of ten seconds."""
+        busy = self.folder / 'busy.json'
+        waiting, record = LEEDS.create('concern', 'c-2'), LEEDS.load(self.path)
+        waiting.save(busy)
+        waiting.add('note', text='Phoned the school office.')
+        record.add('facts', immediate_danger=True)
+        before = self.path.read_bytes()
+        self.lock(self.path)
+        with concurrent.futures.ThreadPoolExecutor() as pool, self.lock(busy) as other:
+            patient = pool.submit(waiting.save, busy)
+            stalled = pool.submit(record.save, self.path)
+            command = pool.submit(self.command, 'add', self.path, 'facts', 'immediate-danger=yes', '--json')
+            while not (stalled.done() and command.done()):
+                other.write(b'\n')
+                other.flush()
+                time.sleep(0.5)
+            self.assertFalse(patient.done())
+        patient.result()
+        self.assertEqual(LEEDS.load(busy).revision, 1)
+        self.assertEqual(stalled.exception().code, 'file-unwritable')
+        self.assertIn('999', stalled.exception().danger['says'])
+        answer = json.loads(command.result().stdout)
+        self.assertEqual((answer['error']['code'], answer['danger']['fact']), ('file-unwritable', 'immediate-danger'))
+        self.assertEqual(self.path.read_bytes(), before)
+
+    def test_many_writers_all_succeed(self):
+        def add_notes(name):
+            for _attempt in range(1000):
+                try:
+                    return self.add_note(name)
+                except safeguard.Error as error:
+                    self.assertEqual(error.code, 'save-conflict')
+
+        names = [f'Writer {n}' for n in range(24)]
+        with concurrent.futures.ThreadPoolExecutor(len(names)) as pool:
+            list(pool.map(add_notes, names))
+        self.assertCountEqual(self.notes(), names)
+
+
+class DraftTest(FolderTest):
+    def test_the_next_save_clears_an_abandoned_draft(self):
+        for is_first in (False, True):
+            record = LEEDS.load(self.path)
+            self.draft.write_text('Text that was erased.')
+            if is_first:
+                self.path.unlink()
+            record.save(self.path)
+            self.assertEqual(os.listdir(self.folder), [self.path.name])
+
+    def test_a_link_with_the_name_of_the_draft_is_not_followed(self):
+        other = self.folder / 'other.txt'
+        other.write_text('Kept.')
+        self.draft.symlink_to(other)
+        self.add_note()
+        self.assertEqual((other.read_text(), os.path.lexists(self.draft), len(self.notes())), ('Kept.', False, 1))
+
+    def test_a_first_save_shows_no_file_and_replaces_none(self):
+        theirs = self.path.read_bytes()
+        self.path.unlink()
+        with concurrent.futures.ThreadPoolExecutor() as pool, self.lock(self.draft):
+            mine = pool.submit(LEEDS.create('concern', 'c-2').save, self.path)
+            time.sleep(0.2)
+            self.assertEqual(os.listdir(self.folder), [self.draft.name])
+            self.draft.write_bytes(theirs)
+            self.draft.rename(self.path)
+        self.assertEqual((mine.exception().code, self.path.read_bytes()), ('save-conflict', theirs))
+
+    def test_one_of_several_first_saves_wins(self):
+        for attempt in range(10):
+            path = self.folder / f'{attempt}.json'
+            with concurrent.futures.ThreadPoolExecutor(4) as pool:
+                saves = [pool.submit(LEEDS.create('concern', f'c-{n}').save, path) for n in range(4)]
+            codes = [save.exception() and save.exception().code for save in saves]
+            self.assertCountEqual(codes, [None] + ['save-conflict'] * 3)
+            self.assertEqual(LEEDS.load(path).id, f'c-{codes.index(None)}')
+        self.assertEqual(list(self.folder.glob('.*')), [])
+
+    def test_a_draft_leaves_a_list_complete(self):
+        text = self.path.read_text()
+        (self.folder / '.c-1.json.lock').touch()
+        for name in (self.draft.name, '.new.json.draft'):
+            for content in ('', text[:40], text):
+                (self.folder / name).write_text(content)
+                due = LEEDS.list_due(self.folder)
+                self.assertEqual((due.incomplete, due.n_records), (False, 1), (name, content))
+
+    def test_the_longest_name(self):
+        path = self.folder / ('c' * 250 + '.json')
+        for _ in ('first', 'second'):
+            LEEDS.load(self.path).save(path)
+        self.assertCountEqual(os.listdir(self.folder), [self.path.name, path.name])
+
+
+class ShareTest(FolderTest):
+    def test_writers_keep_every_note_and_never_list_the_folder(self):
+        settings = {**ON_SHARE, 'SHARE_FORBIDS_LISTING': str(self.folder)}
+        writers = [subprocess.Popen([ADD_NOTES, self.path, name, '10'], env=settings, stdout=subprocess.DEVNULL)
+                   for name in 'ab']
+        for n in range(3):
+            self.assertEqual(self.command('add', self.path, 'note', f'text=c {n}', env=settings).stderr, '')
+        self.assertEqual([writer.wait() for writer in writers], [0, 0])
+        self.assertCountEqual(self.notes(), [f'{name} {n}' for name in 'abc' for n in range(3 if name == 'c' else 10)])
+        self.assertEqual(os.listdir(self.folder), [self.path.name])
+
+    def test_appending_to_a_fund(self):
+        (self.folder / 'bank.json').write_text(json.dumps(MAPPING))
+        for number in (1, 2):
+            (self.folder / 'april.csv').write_text(f'Date,Details,Amount\n0{number}/04/2017,GMP,1.00\n')
+            done = self.command('fund', 'import', '-p', 'stockport', '--mapping', 'bank.json',
+                                '--append', 'fund.jsonl', 'april.csv', env=ON_SHARE, cwd=self.folder)
+            self.assertEqual(done.returncode, 0, done.stderr)
+            self.assertEqual(len((self.folder / 'fund.jsonl').read_text().splitlines()), number)
+
+
+OWNER, COLLEAGUE, MANAGER, OUTSIDER, TEAM = range(61001, 61006)
+NO_ID = 0xffffffff
+LIST = 'system.posix_acl_access'
+
+
+@unittest.skipUnless(os.geteuid() == 0, 'only root can act as several users')
+class AccessListTest(FolderTest):
+    def setUp(self):
+        super().setUp()
+        self.folder.chmod(0o777)
+        try:
+            self.share(OWNER, 0o660, users={COLLEAGUE: 6})
+        except OSError as error:
+            if error.errno not in (errno.EOPNOTSUPP, errno.EINVAL, errno.EPERM):
+                raise
+            self.skipTest('/tmp has no access lists for other users')
+
+    def share(self, group, mode, users=None, groups=None, mask=6):
+        entries = [(1, mode >> 6, NO_ID), *((2, rights, user) for user, rights in sorted((users or {}).items())),
+                   (4, mode >> 3 & 7, NO_ID), *((8, rights, one) for one, rights in (groups or {}).items()),
+                   *([(16, mask, NO_ID)] if users or groups else []), (32, mode & 7, NO_ID)]
+        os.chown(self.path, OWNER, group)
+        os.setxattr(self.path, LIST, struct.pack('<I', 2) + b''.join(struct.pack('<HHI', *one) for one in entries))
+
+    def act_as(self, user, groups, action):
+        before = os.getgroups(), os.getegid()
+        os.setgroups(groups)
+        os.setegid(user)
+        os.seteuid(user)
+        try:
+            return action()
+        finally:
+            os.seteuid(0)
+            os.setegid(before[1])
+            os.setgroups(before[0])
+
+    def rights(self):
+        """What each person can do. The last two are in only the owner's or the colleague's own group."""
+        people = [(OWNER, []), (COLLEAGUE, [TEAM]), (MANAGER, []), (OUTSIDER, []), (OUTSIDER, [TEAM]),
+                  (OUTSIDER, [OWNER]), (OUTSIDER, [COLLEAGUE])]
+        return [self.act_as(user, groups, lambda: [os.access(self.path, way, effective_ids=True)
+                                                   for way in (os.R_OK, os.W_OK)]) for user, groups in people]
+
+    def test_nobody_loses_or_gains_access(self):
+        ways = {'a named user': (OWNER, 0o600, {COLLEAGUE: 6, MANAGER: 4}),
+                'a named team': (OWNER, 0o600, None, {TEAM: 6}),
+                'an owner whose group can read': (OWNER, 0o640, {COLLEAGUE: 6}),
+                'an owner outside the team': (TEAM, 0o660),
+                'an owner who can only read': (TEAM, 0o460),
+                'a mask that hides a right': (OWNER, 0o606, {MANAGER: 6}, None, 4),
+                'everyone': (OWNER, 0o666)}
+        for name, way in ways.items():
+            with self.subTest(name):
+                self.share(*way)
+                before, n_notes = self.rights(), len(self.notes())
+                savers = [(COLLEAGUE, [TEAM]), *([(OWNER, [])] if before[0][1] else [])] * 2
+                for user, groups in savers:
+                    self.act_as(user, groups, self.add_note)
+                    self.assertEqual(self.rights(), before)
+                self.assertEqual(len(self.notes()), n_notes + len(savers))
+
+    def test_a_reader_cannot_save(self):
+        self.share(OWNER, 0o600, {COLLEAGUE: 4})
+        with self.assertRaises(safeguard.Error) as caught:
+            self.act_as(COLLEAGUE, [], self.add_note)
+        self.assertEqual((caught.exception.code, self.notes()), ('file-unwritable', []))
+
+    def test_a_private_draft_of_another_user_is_cleared(self):
+        self.draft.touch(0o600)
+        os.chown(self.draft, OWNER, OWNER)
+        self.act_as(COLLEAGUE, [], self.add_note)
+        self.assertEqual(os.listdir(self.folder), [self.path.name])
+
+
+if __name__ == '__main__':
+    unittest.main(argv=sys.argv[:1])
