@@ -7,6 +7,7 @@
 #include "safeguard-cli-questions-private.h"
 #include "safeguard-cli-save-private.h"
 #include "safeguard-error-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-seal-private.h"
 
 static SafeguardCliNewOptions options;
@@ -374,7 +375,7 @@ write_answered (const SafeguardCliAnswers *answers)
       const char *problem = safeguard_json_text (open, "problem");
       g_autoptr (GError) error = NULL;
 
-      safeguard_error_set (
+      safeguard_error_set_with_remedy (
           &error, problem != NULL ? SAFEGUARD_ERROR_WRONG_VALUE : SAFEGUARD_ERROR_MISSING_KEY, NULL,
           NULL, "the answer to '%s' (%s) %s%s", next, safeguard_json_text (open, "ask"),
           problem != NULL ? "is not valid. " : "is missing", problem != NULL ? problem : "");

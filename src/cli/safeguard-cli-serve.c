@@ -5,6 +5,7 @@
 
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-request-private.h"
 
@@ -33,8 +34,8 @@ answer_line (SafeguardDoor *door, const GString *line)
 
   g_autoptr (GError) error = NULL;
 
-  safeguard_error_set (&error, SAFEGUARD_ERROR_CONTAINS_NUL, NULL, NULL,
-                       "the line contains a NUL byte");
+  safeguard_error_set_with_remedy (&error, SAFEGUARD_ERROR_CONTAINS_NUL, NULL, NULL,
+                                   "the line contains a NUL byte");
 
   return safeguard_door_refuse_in_a_line (door, safeguard_cli_peek_packs (), error, line->str,
                                           line->len, &nothing);
