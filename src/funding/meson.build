@@ -72,6 +72,7 @@ safeguard_sources += files(
   'safeguard-queries-duplicates.c',
   'safeguard-queries-reserves.c',
   'safeguard-queries-returns.c',
+  'safeguard-released-payments.c',
   'safeguard-reserve-holdings.c',
   'safeguard-reserve-rule.c',
   'safeguard-review-cover.c',

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* An estimate of income and spending at the end of the year. doc/funding.md gives the method. */
+/* An estimate of income and spending at the end of the year. doc/reference/fund.md gives the
+ * formula, which is frozen: a manager who knows better enters a forecast. */
 #include "safeguard-outlook-private.h"
 
 #include "safeguard-projection-private.h"
@@ -118,23 +119,51 @@ add_income (SafeguardOutlook *self)
 static void
 count_month_once (SafeguardOutlook *self,
                   SafeguardForecastLine *line,
-                  SafeguardProjection projection)
+                  SafeguardProjection projection,
+                  gint64 once)
 {
   static const char *const months[]
       = {"April",   "May",      "June",     "July",    "August",   "September",
          "October", "November", "December", "January", "February", "March"};
-  gint64 lowest = MIN (line->budget, projection.by_average);
+  gint64 lowest = MIN (line->budget, safeguard_pence_add (projection.by_average, once));
+  gint64 by_median = safeguard_pence_add (projection.by_median, once);
   g_autofree char *median = safeguard_pence_to_text (projection.median);
 
-  raise_to (line, projection.by_median, SAFEGUARD_FORECAST_MEDIAN);
+  raise_to (line, by_median, SAFEGUARD_FORECAST_MEDIAN);
   raise_to (line, lowest,
             lowest == line->budget ? SAFEGUARD_FORECAST_BUDGET : SAFEGUARD_FORECAST_AVERAGE);
   if (line->typed == NULL || line->typed->forecast < line->forecast)
     safeguard_outlook_report (
         self, HEADINGS,
-        lowest > projection.by_median ? "forecast-month-may-recur" : "forecast-month-counted-once",
-        NULL, "heading", line->name, "month", months[projection.large_month], "median", median,
-        "limit", lowest == line->budget ? "budget" : "monthly average");
+        lowest > by_median ? "forecast-month-may-recur" : "forecast-month-counted-once", NULL,
+        "heading", line->name, "month", months[projection.large_month], "median", median, "limit",
+        lowest == line->budget ? "budget" : "monthly average");
+}
+
+/* Projects the payments that did not pay a commitment. @once gets the total of the others. */
+static SafeguardProjection
+project_other_payments (const SafeguardOutlook *self, const SafeguardMonths *months, gint64 *once)
+{
+  gint64 others[12] = {0};
+
+  *once = 0;
+  for (guint i = 0; months != NULL && i < G_N_ELEMENTS (others); i++)
+    {
+      others[i] = months->all[i] - months->on_commitments[i];
+      *once += months->on_commitments[i];
+    }
+
+  return safeguard_project_months (others, count_complete_months (self));
+}
+
+/* Regular payments that are under half of @budget say little about the rest of it. */
+static gboolean
+is_minor (SafeguardProjection projection, gint64 budget)
+{
+  gint64 pence
+      = MAX (projection.by_average, projection.large_month >= 0 ? projection.by_median : 0);
+
+  return safeguard_pence_add (pence, pence) < budget;
 }
 
 /* Sets @has_basis if the heading has a budget, a typed forecast or regular payments. */
@@ -143,21 +172,29 @@ forecast_heading (SafeguardOutlook *self, guint heading, gboolean *has_basis)
 {
   const SafeguardBook *book = self->book;
   SafeguardForecastLine line = begin_line (self, heading);
-  gint64 committed = -safeguard_ledger_get_balance (book->ledger, book->committed[heading]);
-  SafeguardProjection projection = safeguard_project_months (
-      safeguard_plans_get_months (book->plans, book->heading_accounts[heading], self->year),
-      count_complete_months (self));
+  gint64 committed = -safeguard_ledger_get_balance (book->ledger, book->committed[heading]), once;
+  const SafeguardMonths *months
+      = safeguard_plans_get_months (book->plans, book->heading_accounts[heading], self->year);
+  SafeguardProjection projection = project_other_payments (self, months, &once);
+  gboolean uses_budget
+      = line.budget >= 0 && (projection.by_average < 0 || is_minor (projection, line.budget));
 
   line.committed = committed;
-  if (projection.large_month >= 0)
-    count_month_once (self, &line, projection);
-  else if (projection.by_average >= 0)
-    raise_to (&line, projection.by_average, SAFEGUARD_FORECAST_AVERAGE);
-  else if (line.budget >= 0)
+  if (uses_budget)
     raise_to (&line, line.budget, SAFEGUARD_FORECAST_BUDGET);
+  if (projection.large_month >= 0 && !uses_budget)
+    count_month_once (self, &line, projection, once);
+  else if (projection.large_month >= 0)
+    raise_to (&line, safeguard_pence_add (projection.by_median, once), SAFEGUARD_FORECAST_MEDIAN);
+  else if (projection.by_average >= 0)
+    raise_to (&line, safeguard_pence_add (projection.by_average, once), SAFEGUARD_FORECAST_AVERAGE);
   raise_to (&line, safeguard_pence_add (line.so_far, committed), SAFEGUARD_FORECAST_COMMITTED);
   use_typed (self, &line, committed);
-  *has_basis |= projection.by_average >= 0 || line.budget >= 0 || line.typed != NULL;
+  *has_basis
+      |= projection.by_average >= 0 || line.budget >= 0 || line.typed != NULL
+         || (once != 0
+             && safeguard_project_months (months->all, count_complete_months (self)).by_average
+                    >= 0);
 
   return line;
 }

@@ -4,6 +4,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-queries-private.h"
+#include "safeguard-released-payments-private.h"
 #include "safeguard-reserves-private.h"
 
 #include <string.h>
@@ -135,6 +136,7 @@ safeguard_fund_ruling_new (SafeguardFunding *funding,
 
   safeguard_book_close_accounts (self->book, source, at.day);
   safeguard_book_list_reserve_moves (self->book, source);
+  safeguard_book_match_releases (self->book, source, year);
   safeguard_fund_ruling_query_changed_rows (self, source);
   safeguard_fund_ruling_query_duplicates (self, source);
   safeguard_fund_ruling_query_commitments (self, source);

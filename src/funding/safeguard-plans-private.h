@@ -22,11 +22,18 @@ typedef struct
   gint64 spent;
 } SafeguardFundReview;
 
+/* The spending under one heading in each month of a year, April first. */
+typedef struct
+{
+  gint64 all[12];
+  gint64 on_commitments[12]; /* the part that paid a commitment, which will not recur */
+} SafeguardMonths;
+
 struct _SafeguardPlans
 {
   /* Each is NULL until it is needed. */
   GHashTable *latest; /* from a type, contributor and year to the latest such SafeguardFundAct */
-  GHashTable *months; /* from an account and year to 12 amounts, April first */
+  GHashTable *months; /* from an account and year to its SafeguardMonths */
   GPtrArray *reviews; /* of SafeguardFundReview */
   GHashTable *reviews_by_reference;
 
@@ -54,7 +61,11 @@ const SafeguardFundAct *safeguard_plans_find (const SafeguardPlans *self,
 /* The latest `budgeted` event with a forecast for that heading and year, or NULL. */
 const SafeguardFundAct *
 safeguard_plans_find_forecast (const SafeguardPlans *self, guint heading, gint year);
-/* The spending in each month of @year, April first. NULL if there was none. */
-const gint64 *safeguard_plans_get_months (const SafeguardPlans *self, guint32 account, gint year);
+/* Counts @pence of a payment as having paid a commitment that it does not name. */
+void
+safeguard_plans_count_once (SafeguardBook *book, const SafeguardFundAct *payment, gint64 pence);
+/* NULL if there was no spending. */
+const SafeguardMonths *
+safeguard_plans_get_months (const SafeguardPlans *self, guint32 account, gint year);
 /* April is 0. */
 guint safeguard_day_number_get_financial_month (SafeguardDayNumber day);

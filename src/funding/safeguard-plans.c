@@ -115,7 +115,7 @@ safeguard_day_number_get_financial_month (SafeguardDayNumber day)
   return (month + 8) % 12;
 }
 
-const gint64 *
+const SafeguardMonths *
 safeguard_plans_get_months (const SafeguardPlans *self, guint32 account, gint year)
 {
   return self->months != NULL
@@ -123,21 +123,43 @@ safeguard_plans_get_months (const SafeguardPlans *self, guint32 account, gint ye
              : NULL;
 }
 
-static gint64 *
+static SafeguardMonths *
 open_months (SafeguardPlans *self, gpointer key)
 {
   if (self->months == NULL)
     self->months = g_hash_table_new_full (NULL, NULL, NULL, g_free);
 
-  gint64 *months = g_hash_table_lookup (self->months, key);
+  SafeguardMonths *months = g_hash_table_lookup (self->months, key);
 
   if (months == NULL)
     {
-      months = g_new0 (gint64, 12);
+      months = g_new0 (SafeguardMonths, 1);
       g_hash_table_insert (self->months, key, months);
     }
 
   return months;
+}
+
+/* Whether @entry is a payment that names its commitment, or corrects one. */
+static gboolean
+pays_commitment (const SafeguardBook *book, guint32 entry)
+{
+  guint32 corrects = safeguard_ledger_get_head (book->ledger, entry).corrects;
+  const SafeguardFundAct *act = g_hash_table_lookup (
+      book->entry_acts, GUINT_TO_POINTER (corrects != 0 ? corrects - 1 : entry));
+
+  return act != NULL && act->type == SAFEGUARD_FUND_PAID && act->target != NULL;
+}
+
+void
+safeguard_plans_count_once (SafeguardBook *book, const SafeguardFundAct *payment, gint64 pence)
+{
+  guint key = make_key (book->heading_accounts[payment->heading],
+                        safeguard_fund_act_get_day_year (payment));
+
+  open_months (book->plans, GUINT_TO_POINTER (key))
+      ->on_commitments[safeguard_day_number_get_financial_month (payment->moment.day)]
+      += pence;
 }
 
 static void
@@ -150,9 +172,15 @@ add_to_months (SafeguardBook *book, const SafeguardFundAct *act, guint32 entry)
     {
       SafeguardPosting posting = safeguard_ledger_get_posting (book->ledger, entry, i);
 
-      if (posting.account != book->bank)
-        open_months (book->plans, GUINT_TO_POINTER (make_key (posting.account, year)))[month]
-            += posting.pence;
+      if (posting.account == book->bank)
+        continue;
+
+      SafeguardMonths *months
+          = open_months (book->plans, GUINT_TO_POINTER (make_key (posting.account, year)));
+
+      months->all[month] += posting.pence;
+      if (pays_commitment (book, entry))
+        months->on_commitments[month] += posting.pence;
     }
 }
 
@@ -316,7 +344,7 @@ safeguard_plans_copy (SafeguardPlans *self, const SafeguardPlans *other)
   if (other->months != NULL)
     for (g_hash_table_iter_init (&iter, other->months);
          g_hash_table_iter_next (&iter, &key, &value);)
-      memcpy (open_months (self, key), value, 12 * sizeof (gint64));
+      *open_months (self, key) = *(const SafeguardMonths *)value;
   for (guint i = 0; other->reviews != NULL && i < other->reviews->len; i++)
     {
       const SafeguardFundReview *review = other->reviews->pdata[i];

@@ -34,6 +34,42 @@ class Case(unittest.TestCase):
 
 
 class Formula(Case):
+    def test_regular_payments_under_half_of_the_budget(self):
+        for budget, forecast in (7_000, 7_000), (1_441, 1_441), (1_440, 720), (None, 720):
+            with self.subTest(budget):
+                self.setUp()
+                self.spend([60] * 6, budget)
+                self.assertEqual(self.row(on='2026-09-30')[3], forecast)
+
+    def pay_stages(self, named):
+        order = self.fund.add('committed', '2026-04-20', 12_000, heading='reviews')
+        fields = {'commitment': order} if named else {'heading': 'reviews'}
+        return order, [self.fund.add('paid', f'2026-0{month}-12', 4_000, **fields) for month in (6, 7, 8)]
+
+    def test_a_commitment_counts_once(self):
+        for named in True, False:
+            for months, budget, forecast in (([], None, 12_000), ([], 24_000, 24_000), ([500] * 6, None, 18_000),
+                                             ([500] * 6, 12_000, 18_000), ([500] * 6, 14_000, 18_000), ([500] * 6, 24_000, 24_000)):
+                with self.subTest(named=named, months=months, budget=budget):
+                    self.setUp()
+                    self.spend(months, budget, 'reviews')
+                    order, _ = self.pay_stages(named)
+                    if not named:
+                        self.fund.add('released', '2026-08-12', 12_000, commitment=order)
+                    self.assertEqual(self.row('reviews', '2026-09-30')[3], forecast)
+
+    def test_a_corrected_stage_counts_once(self):
+        self.spend([500] * 6, heading='reviews')
+        _, stages = self.pay_stages(True)
+        self.fund.add('corrected', '2026-09-01', 4_500, entry=stages[0], reason='Expenses')
+        self.assertEqual(self.row('reviews', '2026-09-30')[3], 6_000 + 12_500)
+
+    def test_a_cancelled_commitment_leaves_regular_payments_alone(self):
+        order = self.fund.add('committed', '2026-04-01', 7_000, heading='staffing')
+        self.spend([1_000] * 6)
+        self.fund.add('released', '2026-09-20', commitment=order)
+        self.assertEqual(self.row(on='2026-09-30')[3], 12_000)
+
     def test_one_large_month(self):
         for months, budget, forecast, named in (
                 ((5_400, 120, 60), 6_500, 5_580 + 9 * 120, 'April'),
