@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads the fields of a table's row. */
-#include "safeguard-office-private.h"
+#include "safeguard-office-unreadable-private.h"
 
 #include "safeguard-sum-private.h"
 
@@ -222,6 +222,9 @@ safeguard_office_tell_unread (const SafeguardOfficeLine *line,
           : "this cell",
       what);
 
+  if (safeguard_office_table_is (line->table, "attendance")
+      && safeguard_office_column_is (column, "day"))
+    safeguard_office_ask_lost_cell (line, column);
   if (safeguard_office_table_is (line->table, "incidents")
       || (safeguard_office_table_is (line->table, "actions")
           && safeguard_office_column_is (column, "due")))

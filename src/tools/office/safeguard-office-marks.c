@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* What the marks in an attendance register mean: by the user's answer, by the sheet's key, or by
  * the other marks that the register uses. */
-#include "safeguard-office-private.h"
+#include "safeguard-office-unreadable-private.h"
 
 #include <string.h>
 
@@ -174,6 +174,51 @@ ask (const SafeguardOfficeLine *line,
   return guess;
 }
 
+/* The cell may have a person's name, so neither the question nor its answer repeats it. */
+int
+safeguard_office_ask_lost_cell (const SafeguardOfficeLine *line,
+                                const SafeguardOfficeColumn *column)
+{
+  SafeguardOffice *self = line->office;
+  gboolean is_mark = has_marks (line->table, column);
+  const char *text = safeguard_office_cell (line->row, column->index);
+  const char *key = *text != '\0'
+                        ? text
+                        : safeguard_office_print (self, "%s %u %u", line->table->sheet->file,
+                                                  line->row->number, column->index);
+  g_autofree char *digest = g_compute_checksum_for_string (G_CHECKSUM_SHA256, key, -1);
+  g_autofree char *name = g_strdup_printf ("unreadable %.10s", digest);
+  const char *answer = safeguard_office_get_mapped (self, "mark", name);
+
+  if (answer != NULL)
+    return safeguard_office_read_meaning (answer);
+
+  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+
+  /* The first answer is the one that applies until the user chooses. */
+  for (guint i = 0; i < (is_mark ? G_N_ELEMENTS (meanings) : 1); i++)
+    {
+      const char *word = meanings[(i > 0 ? i : G_N_ELEMENTS (meanings)) - 1].word;
+
+      g_ptr_array_add (answers, (gpointer)(is_mark ? word : "leave it out"));
+      g_ptr_array_add (answers,
+                       (gpointer)safeguard_office_print (self, "mark %s = %s", name, word));
+    }
+
+  SafeguardYearQuestion *question = safeguard_office_ask (
+      self, safeguard_office_place_in (line, column),
+      is_mark ? "This cell in the attendance register cannot be read, so it is not counted. What "
+                "does it mean?"
+              : "This cell in the attendance register cannot be read, so attendance may be wrong. "
+                "Correct it, or confirm that it can be left out.",
+      answers);
+
+  question->kind = "attendance";
+  question->n_affected++;
+
+  return SAFEGUARD_MARK_UNKNOWN;
+}
+
 /* The cells of the same meeting (or, with @is_of_agency, the same agency) that have a mark before
  * and after this one. */
 static void
@@ -255,6 +300,14 @@ safeguard_office_get_mark (const SafeguardOfficeLine *line, const SafeguardOffic
   const SafeguardOfficeMarks *marks = line->table->marks;
   const char *text = safeguard_office_cell (line->row, column->index);
 
+  if (*text == '\0'
+      && safeguard_office_get_trait (self, line->table->sheet, line->row->number, column->index,
+                                     SAFEGUARD_TRAIT_UNREADABLE))
+    {
+      int answer = safeguard_office_ask_lost_cell (line, column);
+
+      return answer != SAFEGUARD_MARK_UNKNOWN ? answer : SAFEGUARD_MARK_NO_MEMBER;
+    }
   if (*text == '\0' || strcmp (text, "–") == 0 || strcmp (text, "—") == 0)
     return read_gap (line, column, text);
 
@@ -275,10 +328,12 @@ safeguard_office_get_mark (const SafeguardOfficeLine *line, const SafeguardOffic
                             || g_hash_table_contains (marks->usual, "x"))
                     ? SAFEGUARD_YEAR_PRESENCE_APOLOGIES
                     : SAFEGUARD_YEAR_PRESENCE_CAME);
-  if (mark == SAFEGUARD_MARK_UNKNOWN && g_utf8_strlen (text, -1) <= MAX_MARK_LENGTH
-      && g_ascii_isalpha (*text) && !safeguard_office_mentions ("cancelled", text)
-      && !safeguard_office_says ("no-day", text))
-    ask (line, column, name, SAFEGUARD_MARK_NO_MEMBER);
+  if (mark != SAFEGUARD_MARK_UNKNOWN || safeguard_office_mentions ("cancelled", text)
+      || safeguard_office_says ("no-day", text))
+    return mark;
+  if (g_utf8_strlen (text, -1) > MAX_MARK_LENGTH || !g_ascii_isalpha (*text))
+    return safeguard_office_ask_lost_cell (line, column);
+  ask (line, column, name, SAFEGUARD_MARK_NO_MEMBER);
 
   return mark;
 }

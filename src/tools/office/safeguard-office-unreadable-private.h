@@ -34,6 +34,11 @@ gboolean safeguard_office_hides_amount (SafeguardOffice *self,
 /* Whether @column has money that was received or spent. */
 gboolean safeguard_office_has_actuals (const SafeguardOfficeColumn *column);
 
+/* Asks about a cell of an attendance register that cannot be read, which makes every table that
+ * uses the register provisional. Returns the user's answer, or SAFEGUARD_MARK_UNKNOWN. */
+int safeguard_office_ask_lost_cell (const SafeguardOfficeLine *line,
+                                    const SafeguardOfficeColumn *column);
+
 typedef struct
 {
   const SafeguardOfficeRow *row;
