@@ -462,6 +462,16 @@ add_diagram (GString *xml, const SafeguardListing *table)
 
 /* --- the document */
 
+/* A document cannot end in a table. This paragraph is hidden and one point high, so that it does
+ * not make a blank page after a table that fills its own. */
+static void
+add_last_paragraph (GString *xml)
+{
+  g_string_append (xml, "<w:p><w:pPr><w:pStyle w:val='TableGap'/>"
+                        "<w:spacing w:line='20' w:lineRule='exact'/>"
+                        "<w:rPr><w:vanish/><w:sz w:val='2'/></w:rPr></w:pPr></w:p>");
+}
+
 static gboolean
 is_table (const SafeguardPaperBlock *block)
 {
@@ -546,7 +556,7 @@ add_block (GString *xml, const SafeguardPaper *paper, guint position)
       break;
     }
   if (next == paper->blocks->len && is_table (block))
-    add_paragraph (xml, "TableGap", 0, ""); /* a document must end in a paragraph */
+    add_last_paragraph (xml);
 
   return next;
 }
