@@ -181,9 +181,9 @@ const SafeguardCliVerb safeguard_cli_fund_import = {
     .arguments = "FILE",
     .summary = "turn a bank's or finance system's extract into fund events",
     .details
-    = "FILE is the extract, in CSV. The mapping says what each column contains and\n"
-      "which kind of event each row is. The events are printed on standard output, one\n"
-      "per line, ready to append to the fund. A small mapping, in YAML:\n"
+    = "FILE is the extract, as CSV or a workbook. The mapping says what each column\n"
+      "contains and which kind of event each row is. The events are printed on standard\n"
+      "output, one per line, ready to append to the fund. A small mapping, in YAML:\n"
       "  safeguard-mapping: 1\n"
       "  source: ledger\n"
       "  columns: {date: Posting date, reference: Journal, code: Account code, amount: Amount}\n"

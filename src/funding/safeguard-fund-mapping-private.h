@@ -50,6 +50,7 @@ struct _SafeguardFundMapping
 
   SafeguardDocument *document;
   char *source;
+  char *sheet; /* of a workbook; NULL for the only one that has the columns */
   const char *encoding;
   char delimiter;
   gint64 skip;

@@ -64,6 +64,7 @@ safeguard_fund_mapping_finalize (GObject *object)
   g_clear_pointer (&self->rules, g_ptr_array_unref);
   g_clear_pointer (&self->document, safeguard_document_unref);
   g_free (self->source);
+  g_free (self->sheet);
   g_free (self->date_format);
 
   G_OBJECT_CLASS (safeguard_fund_mapping_parent_class)->finalize (object);
@@ -357,6 +358,7 @@ compile_head (SafeguardFundMapping *self, const SafeguardNode *root, SafeguardIs
   compile_format (root, log);
   self->source
       = g_strdup (safeguard_node_as_id (safeguard_node_require (root, "source", log), log));
+  self->sheet = g_strdup (safeguard_node_as_text (safeguard_node_get (root, "sheet"), log));
   self->encoding = read_choice (root, "encoding", encodings, log) == 1 ? "WINDOWS-1252" : "UTF-8";
   self->delimiter = ",;\t|"[read_choice (root, "delimiter", delimiters, log)];
   self->says_sign = safeguard_node_get (root, "money-in") != NULL;

@@ -26,7 +26,8 @@ count_name (const SafeguardExtractRow *row, const char *name, guint *place)
     {
       g_autofree char *other = safeguard_text_fold (row->held[i]);
 
-      if (strcmp (folded, other) != 0)
+      if (strcmp (folded, other) != 0
+          && strcmp (folded, safeguard_mapped_skip_apostrophe (other)) != 0)
         continue;
       *place = i;
       n++;
@@ -216,5 +217,5 @@ safeguard_mapped_columns_get (const SafeguardMappedColumns *self,
                               const SafeguardExtractRow *row,
                               int column)
 {
-  return safeguard_extract_field (row, self->places[column]);
+  return safeguard_mapped_skip_apostrophe (safeguard_extract_field (row, self->places[column]));
 }

@@ -73,11 +73,31 @@ has_refunds (const SafeguardMappedExtract *self)
   return n_out > 0 && n_back <= n_out;
 }
 
+/* What to put in the mapping if @row really goes the other way from its rule, and what to put if
+ * the signs are misread. (transfer full) */
+static char *
+advise_on_direction (const SafeguardMappedColumns *columns, const SafeguardMappedRow *row)
+{
+  const SafeguardFundMapping *mapping = columns->mapping;
+  guint position = 0;
+
+  g_ptr_array_find (mapping->rules, row->rule, &position);
+
+  return g_strdup_printf (
+      "If %s, copy rule %u of the mapping, put the copy above it, and add 'money: %s' to the "
+      "copy's 'when'. If %s, %s.",
+      row->refund ? "it is a refund" : "the income was reversed", position + 1,
+      row->refund ? "in" : "out", row->refund ? "it is a payment" : "it is a receipt",
+      mapping->amount < 0       ? "swap 'debit' and 'credit' under 'columns'"
+      : columns->direction >= 0 ? "check the column that says which way the money goes"
+      : mapping->in_is_negative ? "change 'money-in: negative' to 'money-in: positive'"
+                                : "put 'money-in: negative' in the mapping, or give the in/out "
+                                  "column as 'direction' under 'columns'");
+}
+
 static void
 settle_refund (SafeguardMappedExtract *self, SafeguardMappedRow *row, gboolean plain)
 {
-  const SafeguardFundMapping *mapping = self->columns.mapping;
-
   if (safeguard_node_get (row->rule->then, "heading") == NULL
       || safeguard_node_get (row->rule->then, "commitment") != NULL)
     {
@@ -89,18 +109,16 @@ settle_refund (SafeguardMappedExtract *self, SafeguardMappedRow *row, gboolean p
     }
   if (plain || row->taken_back || row->rule->money == SAFEGUARD_MONEY_IN)
     return;
+
+  g_autofree char *remedy = advise_on_direction (&self->columns, row);
+
   row->unsure = TRUE;
   safeguard_mapped_row_refuse (
       row, &self->columns, SAFEGUARD_ERROR_ROW_WITHOUT_RULE,
       strcmp (row->rule->type, "paid") == 0
           ? "this row is money coming in, but the matching rule is for 'paid'"
           : "this row is money coming in, but the matching rule is for 'spent'",
-      mapping->amount < 0
-          ? "If it is a refund, add a rule for it with 'money: in'. If it is a payment, check "
-            "whether debit and credit are the wrong way round in the mapping."
-          : "If it is a refund, add a rule for it with 'money: in'. If it is a payment, the "
-            "extract shows payments without a minus sign. In that case, add 'money-in: negative' "
-            "to the mapping, or give the in/out column as 'direction' under 'columns'.");
+      remedy);
 }
 
 /* The same for debits on income codes: at least half of all rows must go the usual way. */
@@ -134,16 +152,13 @@ settle_reversal (SafeguardMappedExtract *self, SafeguardMappedRow *row, gboolean
     }
   if (plain || row->taken_back || row->rule->money == SAFEGUARD_MONEY_OUT)
     return;
+
+  g_autofree char *remedy = advise_on_direction (&self->columns, row);
+
   row->unsure = TRUE;
   safeguard_mapped_row_refuse (
       row, &self->columns, SAFEGUARD_ERROR_ROW_WITHOUT_RULE,
-      "this row is money going out, but the matching rule is for 'received'",
-      self->columns.mapping->amount < 0
-          ? "Check whether debit and credit are the wrong way round in the mapping. If the income "
-            "was reversed, add a copy of the rule above it, with 'money: out'."
-          : "Check the signs. The mapping needs 'money-in: negative' only if income has a minus "
-            "sign. If the income was reversed, add a copy of the rule above it, with 'money: "
-            "out'.");
+      "this row is money going out, but the matching rule is for 'received'", remedy);
 }
 
 static void
@@ -202,6 +217,7 @@ read_rows (SafeguardMappedExtract *self, GError **error)
       safeguard_mapped_row_read (&mapped, &self->columns, row);
       g_array_append_val (self->rows, mapped);
     }
+  safeguard_mapped_extract_settle_total (self);
   settle_refunds (self);
   for (guint i = 0; i < self->rows->len; i++)
     {
@@ -264,8 +280,10 @@ safeguard_fund_mapping_read (const SafeguardFundMapping *self,
 
   mapped->rows = g_array_new (FALSE, FALSE, sizeof (SafeguardMappedRow));
   g_array_set_clear_func (mapped->rows, (GDestroyNotify)clear_row);
-  mapped->extract = safeguard_extract_read (name, text != NULL ? text : "", length, self->encoding,
-                                            self->delimiter, error);
+  mapped->extract = safeguard_fund_mapping_is_workbook (bytes)
+                        ? safeguard_fund_mapping_read_workbook (self, name, bytes, error)
+                        : safeguard_extract_read (name, text != NULL ? text : "", length,
+                                                  self->encoding, self->delimiter, error);
   if (mapped->extract == NULL)
     return NULL;
   if (!find_columns (mapped, self, &failure)

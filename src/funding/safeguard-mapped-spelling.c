@@ -48,6 +48,12 @@ add_long_number (const char *text, GPtrArray *parts)
 
 /* --- days */
 
+void
+safeguard_mapped_add_day_part (SafeguardDayNumber day, GPtrArray *parts)
+{
+  take_part (parts, "day", g_strdup_printf ("%u", day));
+}
+
 static gboolean
 read_day (const SafeguardMappedColumns *columns, const char *text, SafeguardDayNumber *day)
 {
@@ -121,7 +127,7 @@ safeguard_mapped_columns_add_parts (const SafeguardMappedColumns *self,
   if (*bare == '\0')
     return;
   if (read_day (self, bare, &day))
-    take_part (parts, "day", g_strdup_printf ("%u", day));
+    safeguard_mapped_add_day_part (day, parts);
   else if (add_long_number (bare + strspn (bare, "0"), parts))
     return;
   else if (strpbrk (bare, "0123456789-") != NULL && safeguard_pounds_parse (bare, &pounds, NULL))
@@ -132,7 +138,7 @@ safeguard_mapped_columns_add_parts (const SafeguardMappedColumns *self,
     }
   else if (strpbrk (bare, "0123456789") != NULL && read_part_of_day (bare, &day))
     {
-      take_part (parts, "day", g_strdup_printf ("%u", day));
+      safeguard_mapped_add_day_part (day, parts);
       if (!is_of_spreadsheet (bare))
         take_part (parts, SAFEGUARD_PART_EXACT, words_of (bare));
     }

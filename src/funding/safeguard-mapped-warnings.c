@@ -5,6 +5,8 @@
 
 #include "safeguard-queries-private.h"
 
+#include <string.h>
+
 #define MAX_LINES 10
 
 typedef struct
@@ -64,6 +66,34 @@ report_zeros (const SafeguardMappedExtract *self,
     }
 }
 
+/* A system that writes three decimal places does so for every amount. If "62.000" is beside "120",
+ * its point may separate thousands. */
+static void
+report_points (const SafeguardMappedExtract *self, GPtrArray *findings)
+{
+  const SafeguardFundMapping *mapping = self->columns.mapping;
+  const int amounts[] = {mapping->amount, mapping->debit, mapping->credit};
+  Lines lines = {0};
+  gboolean has_whole = FALSE;
+
+  for (guint i = 0; i < self->rows->len; i++)
+    for (guint j = 0; j < G_N_ELEMENTS (amounts); j++)
+      {
+        const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
+        const char *text = amounts[j] >= 0 && row->pence > 0
+                               ? safeguard_mapped_columns_get (&self->columns, row->row, amounts[j])
+                               : "";
+        const char *point = strchr (text, '.');
+
+        has_whole |= point == NULL && strpbrk (text, "123456789") != NULL;
+        if (point != NULL && strspn (point + 1, "0123456789") == 3
+            && strpbrk (text, "123456789") != NULL)
+          add_line (&lines, row);
+      }
+  if (has_whole)
+    report ("import-point-may-be-thousands", &lines, 0, findings);
+}
+
 void
 safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
                                        const SafeguardImported *imported,
@@ -73,7 +103,7 @@ safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
 {
   GPtrArray *rules = self->columns.mapping->rules;
   g_autofree Lines *loose = g_new0 (Lines, rules->len);
-  Lines reversals = {0}, removed = {0};
+  Lines reversals = {0}, removed = {0}, total = {0};
   gboolean has_money_in = FALSE;
 
   for (guint i = 0; i < self->rows->len; i++)
@@ -82,6 +112,8 @@ safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
       gboolean is_known = imported != NULL && safeguard_imported_has (imported, row);
       guint position;
 
+      if (row->is_total)
+        add_line (&total, row);
       has_money_in |= row->pence > 0 && row->money == SAFEGUARD_MONEY_IN;
       /* An older extract still has the rows that were retracted because they changed. */
       if (is_known && safeguard_imported_was_removed (imported, row, fund)
@@ -98,6 +130,8 @@ safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
     report ("import-matches-inside-word", &loose[i], i + 1, findings);
   if (!has_money_in && self->columns.mapping->amount >= 0 && self->columns.direction < 0)
     report ("import-has-no-money-in", &reversals, 0, findings);
+  report_points (self, findings);
+  report ("import-total-left-out", &total, 0, findings);
   report ("import-row-retracted", &removed, 0, findings);
   if (fund != NULL)
     report_zeros (self, changed, fund->book, findings);

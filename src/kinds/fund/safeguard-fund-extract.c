@@ -147,7 +147,7 @@ take_all_or_none (SafeguardAreaRecord *self, SafeguardMappedExtract *extract, GE
  * safeguard_area_record_import_extract:
  * @self: the record of a fund
  * @mapping: how to read the extract
- * @extract: a CSV file from a bank or a finance system
+ * @extract: a CSV file or a workbook from a bank or a finance system
  * @error: return location for an error
  *
  * Adds the new rows of an extract to a fund. Rows that were imported before are skipped, so
