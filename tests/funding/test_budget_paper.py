@@ -49,7 +49,8 @@ class Formula(Case):
     def test_a_commitment_counts_once(self):
         for named in True, False:
             for months, budget, forecast in (([], None, 12_000), ([], 24_000, 24_000), ([500] * 6, None, 18_000),
-                                             ([500] * 6, 12_000, 18_000), ([500] * 6, 14_000, 18_000), ([500] * 6, 24_000, 24_000)):
+                                             ([500] * 6, 12_000, 18_000), ([500] * 6, 14_000, 18_000),
+                                             ([500] * 6, 24_000, 24_000)):
                 with self.subTest(named=named, months=months, budget=budget):
                     self.setUp()
                     self.spend(months, budget, 'reviews')

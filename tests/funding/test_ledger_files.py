@@ -49,7 +49,8 @@ def list_warnings(file):
         pathlib.Path(folder, 'mapping.json').write_text(json.dumps(MAPPING))
         pathlib.Path(folder, 'fund.json').write_text(AREA.create('fund').to_json())
         pathlib.Path(folder, 'ledger.csv').write_bytes(file)
-        done = subprocess.run([os.environ['SAFEGUARD'], 'fund', 'import', '--fund', 'fund.json', '--json', '--mapping', 'mapping.json', 'ledger.csv'],
+        done = subprocess.run([os.environ['SAFEGUARD'], 'fund', 'import', '--fund', 'fund.json', '--json', '--mapping',
+                               'mapping.json', 'ledger.csv'],
                               cwd=folder, capture_output=True, check=True)
     return [warning['code'] for warning in json.loads(done.stdout)['warnings']]
 
@@ -105,7 +106,8 @@ class Spellings(Case):
 class Totals(Case):
     def test_a_total_is_left_out(self):
         memo = '28/05/2026', 'J43', 1000, 'Memo only', 5
-        for last in ([('', '', '', '', '9220.00')], [('Total', '', '', '', 9220)], [('', '', 'Grand total', 'May', 9220)],
+        for last in ([('', '', '', '', '9220.00')], [('Total', '', '', '', 9220)],
+                     [('', '', 'Grand total', 'May', 9220)],
                      [memo, ('', '', '', '', 9225)], [('', '', '', '', 9220), ('', '', '', 'Memo: end of report', '')]):
             with self.subTest(last):
                 self.setUp()
@@ -125,7 +127,8 @@ class Totals(Case):
         self.assertRegex(error.message, '£9,300.*£9,220')
 
     def test_a_payment_with_no_date_is_not_a_total(self):
-        for rows in ([HOSTING, ('', 'J42', '', '', 120)], [HOSTING, ('', '', 4300, '', 120)], [HOSTING, ('', '', '', '', 120), PAY]):
+        for rows in ([HOSTING, ('', 'J42', '', '', 120)], [HOSTING, ('', '', 4300, '', 120)],
+                     [HOSTING, ('', '', '', '', 120), PAY]):
             self.assertEqual(self.reject(export(*rows)).code, 'impossible-date')
 
     def test_debit_and_credit_columns(self):
@@ -135,7 +138,8 @@ class Totals(Case):
         for total in (500, 20), (480, ''):
             self.take(export(*rows, ('', '', '', *total), headings=columns.values()), **changes)
         self.assertEqual(self.spent(), {'staffing': 480})
-        self.assertRegex(self.reject(export(*rows, ('', '', '', 500, 30), headings=columns.values()), **changes).message, '£30.*£20')
+        self.assertRegex(self.reject(export(*rows, ('', '', '', 500, 30), headings=columns.values()),
+                                     **changes).message, '£30.*£20')
 
 
 class Workbooks(Case):
@@ -167,7 +171,8 @@ class Workbooks(Case):
         sheet = book.add_sheet('May')
         for number, row in enumerate(LEDGER):
             for column, cell in enumerate(row):
-                sheet.write(number, column, cell, xlwt.easyxf(num_format_str='DD/MM/YYYY' if number and not column else 'General'))
+                shown = 'DD/MM/YYYY' if number and not column else 'General'
+                sheet.write(number, column, cell, xlwt.easyxf(num_format_str=shown))
         book.save(file)
         self.take(file.getvalue())
         self.assertEqual(self.spent(), SPENT)
@@ -180,7 +185,8 @@ class Workbooks(Case):
 
 class MovedRows(Case):
     def test_a_row_whose_old_date_is_outside_the_extract(self):
-        for old, new, warns in (('29/05', '28/05', True), ('29/05', '23/05', True), ('29/05', '22/05', False), ('02/05', '08/05', True)):
+        for old, new, warns in (('29/05', '28/05', True), ('29/05', '23/05', True), ('29/05', '22/05', False),
+                                ('02/05', '08/05', True)):
             with self.subTest(old=old, new=new):
                 self.setUp()
                 self.take(export(HOSTING, (old + '/2026', *PAY[1:])))
@@ -191,11 +197,13 @@ class MovedRows(Case):
     def test_exports_with_no_changed_row_are_quiet(self):
         days = [datetime.date(2026, 4, 1) + datetime.timedelta(n) for n in range(63)]
         rows = [(n, (f'{day:%d/%m/%Y}', f'J{n}', 4300, 'Room', 50)) for n, day in enumerate(days) if n % 2]
-        rows += [(n, (f'{day:%d/%m/%Y}', 'SO 17', 1000, 'Standing order', 75)) for n, day in enumerate(days) if n % 7 == 0]
+        rows += [(n, (f'{day:%d/%m/%Y}', 'SO 17', 1000, 'Standing order', 75)) for n,
+                 day in enumerate(days) if n % 7 == 0]
         for step, length in (31, 31), (7, 7), (7, 21):
             self.setUp()
             for first in range(0, 63, step):
-                self.assertEqual(self.take(export(*(row for n, row in rows if first <= n < first + length))).warnings, [])
+                self.assertEqual(self.take(export(*(row for n, row in rows if first <= n < first + length))).warnings,
+                                 [])
             self.assertEqual(self.spent(), {'staffing': 9 * 75, 'communications': 31 * 50})
 
     def test_a_description_is_not_a_reference(self):
@@ -209,7 +217,8 @@ class Credits(Case):
 
     def test_the_advice_for_refunds_works(self):
         self.assertRegex(self.reject(self.FILE).remedy, "rule 3 .*'money: in'")
-        self.take(self.FILE, rules=[*MAPPING['rules'][:2], {'when': {'code': 4300, 'money': 'in'}, 'then': WEBSITE}, MAPPING['rules'][2]])
+        self.take(self.FILE, rules=[*MAPPING['rules'][:2], {'when': {'code': 4300, 'money': 'in'}, 'then': WEBSITE},
+                                    MAPPING['rules'][2]])
         self.assertEqual(self.spent(), {'staffing': 9100, 'communications': -50})
 
     def test_the_advice_for_signs_works(self):

@@ -39,7 +39,8 @@ def read_result(result):
 
 class AnyArea(unittest.TestCase):
     def test_documents_that_name_no_reserve(self):
-        for area, now in ('stockport', '2010-10-01'), ('stockport', '2019-11-04'), ('salford', '2022-10-03'), ('salford', '2026-12-01'):
+        for area, now in (('stockport', '2010-10-01'), ('stockport', '2019-11-04'), ('salford', '2022-10-03'),
+                          ('salford', '2026-12-01')):
             for name in 'review-reserve', 'General reserve':
                 with self.subTest(area, now=now, name=name):
                     fund = safeguard.Area.open(area, now=now).create('fund')
@@ -60,12 +61,15 @@ class AnyArea(unittest.TestCase):
         self.assertEqual(caught.exception.code, 'out-of-range')
         fund.retract(fund.add('reserve-added', reserve='Mistake', pence=100, from_balance=False), 'Wrong name')
         fund.add('reserve-added', reserve='General', pence=300, from_balance=False)
-        self.assertEqual([(one['reserve'], one['pence']) for one in read_result(fund.evaluate())['reserves']], [('general', 300)])
+        self.assertEqual([(one['reserve'], one['pence']) for one in read_result(fund.evaluate())['reserves']],
+                         [('general', 300)])
 
     def test_the_error_names_the_only_reserve(self):
-        for area, now, only in ('stockport', '2018-03-01', COUNCIL), ('cheshire-west-and-chester', '2019-10-01', 'passed-on-by-the-board'):
+        for area, now, only in (('stockport', '2018-03-01', COUNCIL),
+                                ('cheshire-west-and-chester', '2019-10-01', 'passed-on-by-the-board')):
             with self.subTest(area), self.assertRaises(safeguard.Error) as caught:
-                safeguard.Area.open(area, now=now).create('fund').add('reserve-added', reserve='review-reserve', pence=1, from_balance=False)
+                safeguard.Area.open(area, now=now).create('fund').add('reserve-added', reserve='review-reserve',
+                                                                      pence=1, from_balance=False)
             self.assertEqual((caught.exception.path, caught.exception.nearest), ('reserve', only))
             self.assertIn('funding.reserves', caught.exception.remedy)
 
@@ -79,7 +83,8 @@ class KeptOutside(unittest.TestCase):
         self.fund.add('reserve-drawn', at='2017-10-01', reserve=COUNCIL, pence=1_400_000)
         result = self.fund.evaluate()
         self.assertEqual((result.fund.income_total, result.fund.balance), (1_400_000, 1_400_000))
-        self.assertEqual((read_result(result)['reserves'][0]['pence'], read_result(result)['cover']['held']), (600_000, 1_400_000))
+        self.assertEqual((read_result(result)['reserves'][0]['pence'], read_result(result)['cover']['held']),
+                         (600_000, 1_400_000))
         self.assertEqual(list(read_reserve(self.fund).values()), [0, 0, 2_000_000, 1_400_000, 600_000])
         self.assertIn('£6,000', find(result, 'reserve-kept-outside')[0])
 
@@ -103,7 +108,8 @@ class KeptOutside(unittest.TestCase):
 
     def test_it_is_still_outside_under_the_next_edition(self):
         fund = safeguard.Area.open('stockport', now='2019-11-04').load(self.fund.to_json())
-        self.assertEqual([(one['outside'], one['pence']) for one in read_result(fund.evaluate())['reserves']], [(True, 2_000_000)])
+        self.assertEqual([(one['outside'], one['pence']) for one in read_result(fund.evaluate())['reserves']],
+                         [(True, 2_000_000)])
 
 
 class Minimum(unittest.TestCase):
@@ -115,9 +121,11 @@ class Minimum(unittest.TestCase):
 
     def test_the_summary_and_the_paper_say_when_it_is_below(self):
         fund = self.open_fund('£25,000')
-        self.assertEqual([len(find(fund.evaluate(), code)) for code in ('reserve-minimum-unchecked', 'reserve-below-minimum')], [1, 0])
+        self.assertEqual([len(find(fund.evaluate(), code))
+                          for code in ('reserve-minimum-unchecked', 'reserve-below-minimum')], [1, 0])
         fund.add('reserve-added', at='2026-04-01', reserve='review-reserve', pence=2_500_000, from_balance=False)
-        self.assertEqual([find(fund.evaluate(), code) for code in ('reserve-minimum-unchecked', 'reserve-below-minimum')], [[], []])
+        self.assertEqual([find(fund.evaluate(), code) for code in ('reserve-minimum-unchecked',
+                                                                   'reserve-below-minimum')], [[], []])
         fund.add('reserve-drawn', at='2026-09-01', reserve='review-reserve', pence=700_000)
         [message] = find(fund.evaluate(), 'reserve-below-minimum')
         self.assertRegex(message, '£18,000.*£7,000.*£25,000')

@@ -9,7 +9,8 @@ import safeguard
 
 OVERLAY = 'safeguard-pack: 1\nid: ours\noverlays: %s\nin-force: {from: %s}\nfunding:\n  add:\n%s'
 # The area, the start of a financial year, a date in it, and one of its spending headings.
-SETTINGS = (('salford', '2026-04-01', '2026-12-01', 'arrangements'), ('rutland', '2026-04-01', '2026-12-01', 'staffing'),
+SETTINGS = (('salford', '2026-04-01', '2026-12-01', 'arrangements'),
+            ('rutland', '2026-04-01', '2026-12-01', 'staffing'),
             ('cheshire-west-and-chester', '2019-07-01', '2019-12-01', 'activity-and-staffing'),
             ('stockport', '2019-10-01', '2020-02-01', 'partnership-work'))
 CAFCASS = '    contributors: {cafcass: {name: Cafcass}}\n'
@@ -41,13 +42,15 @@ def add_entries(draw, fund, spending, has_reserve, live):
         pence = draw.randrange(1, 10**6)
         kind = draw.choice(['payer', 'payer', 'heading', 'spent', 'refund', 'retract'] + ['drawn'] * has_reserve)
         if kind == 'payer':
-            live[fund.add('received', from_=draw.choice(['local-authority', 'health', 'police']), pence=pence)] = (pence, 0)
+            live[fund.add('received', from_=draw.choice(['local-authority', 'health', 'police']),
+                          pence=pence)] = (pence, 0)
         elif kind == 'heading':
             live[fund.add('received', heading=draw.choice(['contributions', 'Fees']), pence=pence)] = (pence, 0)
         elif kind == 'spent':
             live[fund.add('spent', heading=spending, pence=pence)] = (0, pence)
         elif kind == 'refund':
-            postings = [{'account': 'Assets:Bank', 'pence': pence}, {'account': 'Expenses:' + spending.capitalize(), 'pence': -pence}]
+            postings = [{'account': 'Assets:Bank', 'pence': pence},
+                        {'account': 'Expenses:' + spending.capitalize(), 'pence': -pence}]
             live[fund.add('entry', clause='pool', postings=postings)] = (0, -pence)
         elif kind == 'drawn':
             fund.add('reserve-added', reserve='spare', pence=pence, from_balance=False)
@@ -80,7 +83,8 @@ class Subtotals(unittest.TestCase):
                 statement = fund.evaluate().fund
                 income, spent = map(sum, zip(*live.values()))
                 self.assertEqual((statement.income_total, statement.expenditure_total), (income, spent))
-                self.assertEqual([sum(line.pence for line in lines) for lines in (statement.income, statement.expenditure)], [income, spent])
+                self.assertEqual([sum(line.pence for line in lines)
+                                  for lines in (statement.income, statement.expenditure)], [income, spent])
                 if 'agency-staff' in additions and spent:
                     self.assertIn((spending, spent), [(line.heading, line.pence) for line in statement.subtotals])
 
@@ -96,14 +100,18 @@ class NamedPayers(unittest.TestCase):
 
     def test_probation_and_cafcass(self):
         entries = [('pledged', 'Probation', 3300), ('pledged', 'Cafcass', 550), ('received', 'Cafcass', 550)]
-        self.assertEqual(self.read_accounts('cheshire-west-and-chester', '2019-12-01', entries), [(550, 0), (3300, 3300)])
+        self.assertEqual(self.read_accounts('cheshire-west-and-chester', '2019-12-01', entries),
+                         [(550, 0), (3300, 3300)])
 
     def test_a_payer_with_no_promise_pays_the_members_promise(self):
-        entries = [('pledged', 'members', 5000), ('pledged', 'Cafcass', 550), ('received', 'Probation', 3300), ('received', 'Cafcass', 550)]
-        self.assertEqual(self.read_accounts('cheshire-west-and-chester', '2019-12-01', entries), [(550, 0), (5000, 1700)])
+        entries = [('pledged', 'members', 5000), ('pledged', 'Cafcass', 550), ('received', 'Probation', 3300),
+                   ('received', 'Cafcass', 550)]
+        self.assertEqual(self.read_accounts('cheshire-west-and-chester', '2019-12-01', entries),
+                         [(550, 0), (5000, 1700)])
 
     def test_two_schools(self):
-        entries = [('pledged', 'Oak Primary School', 100), ('pledged', 'Elm High School', 300), ('received', 'Elm High School', 300)]
+        entries = [('pledged', 'Oak Primary School', 100), ('pledged', 'Elm High School', 300),
+                   ('received', 'Elm High School', 300)]
         self.assertEqual(self.read_accounts('stockport', '2019-12-01', entries), [(100, 100), (300, 0)])
 
 

@@ -388,10 +388,12 @@ class Registers(unittest.TestCase):
 
     def test_a_cell_that_cannot_be_read_makes_the_tables_provisional(self):
         def make(day, mark):
-            return ['Meeting,Date,Agency,Present', 'M1,14/05/2026,Police,Yes', f'M2,{day},Police,{mark}', 'M3,10/12/2026,Police,No',
+            return ['Meeting,Date,Agency,Present', 'M1,14/05/2026,Police,Yes', f'M2,{day},Police,{mark}',
+                    'M3,10/12/2026,Police,No',
                     'M1,14/05/2026,Council,Yes', 'M3,10/12/2026,Council,Yes']
 
-        for day, mark, cell in ('08/10/2026', 'Jo Marsh', 'D3'), ('08/10/2026', '#REF!', 'D3'), ('38/10/2026', 'Yes', 'B3'):
+        for day, mark, cell in (('08/10/2026', 'Jo Marsh', 'D3'), ('08/10/2026', '#REF!', 'D3'),
+                                ('38/10/2026', 'Yes', 'B3')):
             with self.subTest(day + mark):
                 answer = self.read(make(day, mark))
                 [question] = answer['questions']
@@ -399,7 +401,8 @@ class Registers(unittest.TestCase):
                 self.assertIn(cell, json.dumps(question))
                 self.assertNotIn('marsh', json.dumps(question).lower())
         [question] = self.read(make('08/10/2026', 'Jo Marsh'))['questions']
-        answer = self.read(make('08/10/2026', 'Jo Marsh'), **{'safeguard-year.txt': question['lines'][question['choices'].index('present')]})
+        answer = self.read(make('08/10/2026', 'Jo Marsh'),
+                           **{'safeguard-year.txt': question['lines'][question['choices'].index('present')]})
         self.assertEqual((attendance(answer)['Police'], answer['provisional_tables']), ((2, 3), []))
 
     def test_people_are_not_groups_or_agencies(self):
