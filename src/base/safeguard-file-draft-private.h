@@ -10,6 +10,7 @@
 struct _SafeguardFileDraft
 {
   char *path;
+  char *spare;       /* the name to use if another user's draft cannot be removed, or NULL */
   int file;          /* -1 until it is opened. It can be opened before it has a name */
   gboolean has_name; /* @path is ours */
   SafeguardFileWait unknown;

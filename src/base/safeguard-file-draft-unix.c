@@ -42,8 +42,12 @@ void
 safeguard_file_draft_init (SafeguardFileDraft *self, const char *target)
 {
   char *path = safeguard_path_beside (target, SAFEGUARD_DRAFT_SUFFIX);
+  g_autofree char *own = g_strdup_printf (".%u" SAFEGUARD_DRAFT_SUFFIX, (guint)geteuid ());
 
-  *self = (SafeguardFileDraft){.path = path, .file = -1, .unknown = {.path = path}};
+  *self = (SafeguardFileDraft){.path = path,
+                               .spare = safeguard_path_beside (target, own),
+                               .file = -1,
+                               .unknown = {.path = path}};
 }
 
 static int
@@ -114,6 +118,14 @@ safeguard_file_draft_claim (SafeguardFileDraft *self, int mode)
     {
       SafeguardClaim claim = remove_abandoned (self);
 
+      /* In a folder with the sticky bit, only its owner can remove a draft. */
+      if (claim == SAFEGUARD_CLAIM_FAILED && self->spare != NULL)
+        {
+          g_free (self->path);
+          self->path = g_steal_pointer (&self->spare);
+          self->unknown = (SafeguardFileWait){.path = self->path};
+          return safeguard_file_draft_claim (self, mode);
+        }
       if (claim != SAFEGUARD_CLAIM_TAKEN)
         return claim;
       self->has_name = take_name (self, mode);
@@ -180,4 +192,5 @@ safeguard_file_draft_clear (SafeguardFileDraft *self)
   self->has_name = FALSE;
   safeguard_descriptor_release (&self->file);
   g_clear_pointer (&self->path, g_free);
+  g_clear_pointer (&self->spare, g_free);
 }

@@ -244,6 +244,13 @@ class AccessListTest(FolderTest):
         self.act_as(COLLEAGUE, [], self.add_note)
         self.assertEqual(os.listdir(self.folder), [self.path.name])
 
+    def test_a_draft_that_cannot_be_removed_does_not_block_the_owner(self):
+        self.folder.chmod(0o1777)
+        self.draft.touch()
+        os.chown(self.draft, COLLEAGUE, COLLEAGUE)
+        self.act_as(OWNER, [], self.add_note)
+        self.assertEqual((len(self.notes()), len(os.listdir(self.folder))), (1, 2))
+
 
 if __name__ == '__main__':
     unittest.main(argv=sys.argv[:1])
