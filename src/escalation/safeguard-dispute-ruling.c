@@ -72,7 +72,17 @@ add_passed_over (SafeguardDisputeRuling *self, GPtrArray *out)
                                                      &SAFEGUARD_PROCEEDING_RULING (self)->parties)
             : NULL;
 
-  if (other != NULL && !self->ladder->otherwise)
+  if (other != NULL && !self->ladder->otherwise
+      && !g_str_equal (self->ladder->kind, "between-practitioners"))
+    {
+      const char *policy = safeguard_procedure_get_reference (other->procedure)->name;
+
+      g_ptr_array_add (out, safeguard_finding_new ("staged-process-assumed", NULL, NULL, "assumed",
+                                                   self->ladder->kind, "other",
+                                                   policy != NULL ? policy : "another process",
+                                                   "kind", other->kind, (char *)NULL));
+    }
+  else if (other != NULL && !self->ladder->otherwise)
     g_ptr_array_add (out, safeguard_finding_new ("process-assumed", NULL, NULL, "kind", other->kind,
                                                  (char *)NULL));
   else if (other != NULL)

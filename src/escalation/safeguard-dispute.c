@@ -188,11 +188,11 @@ find_ladder (SafeguardEscalation *escalation,
  * Makes the record of a dispute, as [ctor@Dispute.new], for which the documents say which ladder
  * it belongs to. What no ladder covers is a dispute as well: the ruling says who is named for it.
  *
- * If the practitioners' and the partners' processes both fit, it uses the first, and the result
- * says so.
+ * If the practitioners' and the partners' processes both fit, it uses the first, unless only the
+ * second has stages. The result says which was assumed.
  *
  * Errors: as for [ctor@Dispute.new]; %SAFEGUARD_ERROR_UNKNOWN_KIND if several processes fit and
- * none can be assumed, such as when only the partners' process has stages.
+ * none can be assumed.
  *
  * Returns: (transfer full): the record
  *

@@ -364,10 +364,11 @@ test_found_by_what_it_is_about (void)
   g_assert_cmpstr (safeguard_proceeding_get_kind (SAFEGUARD_PROCEEDING (allegation)), ==,
                    "allegation-against-staff");
   g_assert_cmpuint (g_strv_length (covered), ==, 0);
-  /* No document says which of the two ladders it is. */
+  /* No document says which of the two processes it is, so the one with stages is assumed. */
   neither = safeguard_dispute_new_about (escalation, "d-2", NULL, "a threshold", parties, &error);
-  g_assert_null (neither);
-  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_KIND);
+  g_assert_no_error (error);
+  g_assert_cmpstr (safeguard_proceeding_get_kind (SAFEGUARD_PROCEEDING (neither)), ==,
+                   "between-partners");
   g_assert_null (safeguard_escalation_get_covered (escalation, "nobody", NULL));
 }
 

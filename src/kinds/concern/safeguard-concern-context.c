@@ -19,7 +19,10 @@ find_process (SafeguardPolicy *policy)
   const SafeguardLadder *ladder
       = safeguard_escalation_choose (escalation, matter, TRUE, &parties, NULL);
 
-  if (ladder == NULL)
+  /* This advice has no room to say that a process was assumed. */
+  if (ladder == NULL
+      || (!ladder->otherwise
+          && safeguard_escalation_find_passed_over (escalation, ladder, matter, &parties) != NULL))
     ladder = safeguard_escalation_find (escalation, "between-practitioners", NULL);
 
   return ladder != NULL ? ladder->procedure : NULL;
