@@ -65,7 +65,7 @@ add_ballots (SafeguardComposer *self, SafeguardVote *vote)
 
           if (entry->ballot == ballot)
             add_line (self, lines,
-                      entry->place >= 0
+                      safeguard_vote_admits (vote, entry)
                           ? name
                           : safeguard_composer_fill (self, "not-counted", "voter", name, NULL));
         }

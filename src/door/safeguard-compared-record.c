@@ -6,6 +6,8 @@
 #include "safeguard-record-kinds-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-request-record-private.h"
+#include "safeguard-result-private.h"
+#include "safeguard-vote-private.h"
 
 /* One record under two policies. Each judges it by its own rules, as the verb of that name does;
  * what only one of them has a place for is told, and what neither has is refused. */
@@ -126,8 +128,21 @@ judge_side (const Compared *compared,
   if (is_stored (subject.record))
     return safeguard_subject_evaluate_stored (&subject, compared->kind->name, error);
 
-  return compared->kind->judge == safeguard_judge_concern ? judge_concern (&subject, error)
-                                                          : compared->kind->judge (&subject, error);
+  g_autoptr (SafeguardRuling) ruling = compared->kind->judge == safeguard_judge_concern
+                                           ? judge_concern (&subject, error)
+                                           : compared->kind->judge (&subject, error);
+  SafeguardRuling *shown = SAFEGUARD_IS_RESULT (ruling) ? SAFEGUARD_RESULT (ruling)->shown : ruling;
+  const SafeguardVote *vote
+      = SAFEGUARD_IS_VOTE_RULING (shown) ? SAFEGUARD_VOTE_RULING (shown)->vote : NULL;
+
+  /* A comparison tells a missing rule apart from one that leaves these votes undecided. */
+  if (vote != NULL && safeguard_vote_has_no_rule (vote)
+      && safeguard_governance_find_vote (
+             vote->governance, vote->unlisted != NULL ? vote->unlisted : vote->rule->id, error)
+             == NULL)
+    return NULL;
+
+  return g_steal_pointer (&ruling);
 }
 
 /* What no policy has a place for is refused, as one policy by itself refuses it. */

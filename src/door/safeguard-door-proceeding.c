@@ -9,6 +9,7 @@
 #include "safeguard-review-vote-private.h"
 #include "safeguard-simple-file-private.h"
 #include "safeguard-vote-event-private.h"
+#include "safeguard-vote-private.h"
 
 /* A dispute's note describes the latest position, so without a time it follows every event. */
 static SafeguardAreaRecord *
@@ -57,7 +58,8 @@ read_vote (const SafeguardSubject *subject, const SafeguardNode *node, GError **
 {
   g_autoptr (SafeguardVote) vote = safeguard_subject_read_vote (subject, node, error);
 
-  if (vote == NULL || safeguard_review_check_decision (safeguard_vote_get_decision (vote), error))
+  if (vote == NULL || safeguard_vote_has_no_rule (vote)
+      || safeguard_review_check_decision (safeguard_vote_get_decision (vote), error))
     return g_steal_pointer (&vote);
   safeguard_request_locate (safeguard_node_get (node, "decision"), error);
 

@@ -21,11 +21,16 @@ const SafeguardBody *safeguard_governance_match_group (SafeguardGovernance *self
                                                        SafeguardNaming *naming,
                                                        GError **error);
 /* Finds the vote that @name means. Returns `other_votes` for an unlisted decision, or NULL with
- * UNKNOWN_DECISION. */
+ * UNKNOWN_DECISION if it may be a listed one. */
 const SafeguardVoteRule *safeguard_governance_match_vote (SafeguardGovernance *self,
                                                           const char *name,
                                                           SafeguardNaming *naming,
                                                           GError **error);
+/* Whether the policy has a rule for the decisions that it does not list. If it has none,
+ * `other_votes` only records the ballots. */
+gboolean safeguard_governance_has_general_vote (const SafeguardGovernance *self);
+/* Whether the policy gives the council the duty to notify a serious incident. */
+gboolean safeguard_governance_council_notifies (const SafeguardGovernance *self);
 /* Repeats the finding with @code as a notice, if @ruling has one. */
 void safeguard_governance_add_notice (SafeguardRuling *ruling,
                                       const char *code,

@@ -2,6 +2,7 @@
 /* The summary of a meeting: whether it was quorate, who was missing, and whose quorum that is. */
 #include "safeguard-meeting-summary-private.h"
 
+#include "safeguard-join-private.h"
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-actors-partners-private.h"
 
@@ -316,6 +317,79 @@ set_rule (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
         out, "This group is not listed, so the quorum for subgroups is used.");
 }
 
+/* --- a group with no quorum rule */
+
+static void
+add_partners (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
+{
+  static const char *const rows[] = {"present", "absent"};
+  SafeguardMeeting *meeting = self->meeting;
+  g_autoptr (SafeguardRoll) roll = safeguard_meeting_ruling_call_roll (self);
+
+  for (gboolean is_absent = FALSE; is_absent <= TRUE; is_absent++)
+    {
+      g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+
+      for (const char *const *id = safeguard_actors_get_partners (meeting->governance->actors);
+           *id != NULL; id++)
+        if (is_absent
+            != (self->is_whole
+                    ? is_on_record (meeting, *id)
+                    : find_standing (meeting, roll, *id) != SAFEGUARD_STANDING_NOT_THERE))
+          g_strv_builder_add (builder, *id);
+
+      g_auto (GStrv) ids = g_strv_builder_end (builder);
+      g_autofree char *names
+          = safeguard_governance_list_briefly (meeting->governance, (const char *const *)ids);
+      g_autofree char *sentence = safeguard_summary_make_sentence (names);
+      g_autofree char *row = g_strconcat (sentence, ".", NULL);
+
+      if (ids[0] != NULL)
+        safeguard_summary_add_row (out, rows[is_absent], row);
+    }
+}
+
+static void
+add_frequency (const SafeguardMeeting *meeting, SafeguardSummaryParts *out)
+{
+  g_autoptr (GPtrArray) rhythms = g_ptr_array_new_with_free_func (g_free);
+
+  for (char **id = meeting->body->meets; id != NULL && *id != NULL; id++)
+    {
+      const SafeguardTimescaleRule *rule
+          = safeguard_timescales_find (meeting->governance->assurance->timescales, *id, NULL);
+
+      if (rule != NULL && rule->repeats.kind != SAFEGUARD_REPEATS_NEVER)
+        g_ptr_array_add (rhythms, safeguard_timescale_rule_say_rhythm (rule));
+    }
+
+  g_autofree char *all = safeguard_join (rhythms, ", and ");
+  g_autofree char *row = g_strdup_printf ("It should meet %s.", all);
+
+  safeguard_summary_add_row (out, "meets",
+                             rhythms->len > 0 ? row : "The documents do not say how often.");
+}
+
+static void
+summarise_without_rule (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
+{
+  SafeguardMeeting *meeting = self->meeting;
+  g_autofree char *model = g_strdup_printf (
+      "The model arrangements are not used here. To see what they suggest, read the area's rules "
+      "for today: safeguard policy show %s",
+      safeguard_layers_get_area (meeting->governance->layers));
+
+  out->brief = g_strdup ("The group's quorum is not known");
+  if (!meeting->is_attendance_unknown)
+    add_partners (self, out);
+  add_frequency (meeting, out);
+  safeguard_summary_add_row (out, "next",
+                             "Check the attendance against the group's terms of reference.");
+  /* The model always gives a quorum for other groups. */
+  if (meeting->governance->other_groups == NULL)
+    safeguard_summary_add_row (out, "model", model);
+}
+
 void
 safeguard_meeting_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts *out)
 {
@@ -324,9 +398,7 @@ safeguard_meeting_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryPar
   safeguard_governance_add_notice (ruling, "group-name-matched", out);
   if (self->meeting->body->quorum->table == NULL)
     {
-      out->brief = g_strdup ("The group's quorum is not known");
-      safeguard_summary_add_row (out, "next",
-                                 "Check the attendance against the group's terms of reference.");
+      summarise_without_rule (self, out);
       return;
     }
   set_rule (self, out);

@@ -22,10 +22,11 @@ struct _SafeguardVote
   const SafeguardVoteRule *rule;
   char *unlisted; /* the name of the decision if the policy does not list it; or NULL */
   SafeguardNaming naming;
-  SafeguardDayNumber day;   /* of the vote; 0 if it is not known */
-  SafeguardDayNumber aware; /* when the council became aware of the incident; 0 if not known */
-  GPtrArray *entries;       /* of SafeguardVoterEntry, in the order of their recording */
-  SafeguardQuorate quorate; /* of its meeting, at the time of the vote; 0 outside a meeting */
+  gboolean item_may_be_case; /* its agenda item may be about a child */
+  SafeguardDayNumber day;    /* of the vote; 0 if it is not known */
+  SafeguardDayNumber aware;  /* when the council became aware of the incident; 0 if not known */
+  GPtrArray *entries;        /* of SafeguardVoterEntry, in the order of their recording */
+  SafeguardQuorate quorate;  /* of its meeting, at the time of the vote; 0 outside a meeting */
   gboolean is_quorum_suggested;
   char *body;                   /* the group whose meeting took the vote, or NULL */
   gboolean is_allowed_by_chair; /* there was no quorum, but the chair's ruling is recorded */
@@ -41,6 +42,16 @@ struct _SafeguardVoteClass
 
 SafeguardVote *safeguard_vote_copy (SafeguardVote *self);
 const char *safeguard_vote_name (SafeguardVote *self, const SafeguardVoterEntry *entry);
+/* Whether no document has a rule for it, so that its ballots are only recorded. */
+gboolean safeguard_vote_has_no_rule (const SafeguardVote *self);
+/* Whether @entry has a vote. With no rule, everyone does but those whom the documents exclude. */
+gboolean safeguard_vote_admits (const SafeguardVote *self, const SafeguardVoterEntry *entry);
+/* Whether a clerk's @text has one of the words that the packs list under `motions.@key`. */
+gboolean safeguard_motion_has_word (const SafeguardGovernance *governance,
+                                    const char *key,
+                                    const char *text);
+/* Whether @text might concern a child, an incident, a referral or a review. */
+gboolean safeguard_motion_may_be_case (const SafeguardGovernance *governance, const char *text);
 /* Whether a vote was not counted, but the documents leave open whether it should be. */
 gboolean safeguard_vote_is_right_open (SafeguardVote *self, const SafeguardVoterEntry *entry);
 /* Why the quorum of its meeting leaves the vote in doubt, as a clause. NULL if it does not. */

@@ -20,7 +20,7 @@ add_outcome (SafeguardVoteRuling *self, GPtrArray *out)
   g_ptr_array_add (
       out,
       safeguard_finding_new (
-          codes[self->outcome],
+          safeguard_vote_has_no_rule (self->vote) ? "vote-without-rule" : codes[self->outcome],
           decided ? safeguard_decision_get_citations (rule->decision, self->row) : rule->citations,
           (const char *const *)rule->voters, "decision", rule->name, "row",
           decided ? safeguard_table_get_row (rule->decision->table, (guint)self->row)->id : "",
@@ -62,7 +62,7 @@ safeguard_vote_ruling_list_voters (SafeguardVoteRuling *self, SafeguardBallot ba
     {
       const SafeguardVoterEntry *entry = g_ptr_array_index (self->vote->entries, i);
 
-      if (entry->place >= 0 && entry->ballot == ballot)
+      if (safeguard_vote_admits (self->vote, entry) && entry->ballot == ballot)
         g_strv_builder_add (ids, entry->voter);
     }
 
@@ -117,8 +117,9 @@ add_entry (SafeguardVoteRuling *self, const SafeguardVoterEntry *entry, GPtrArra
   gboolean voted = entry->ballot == SAFEGUARD_BALLOT_YES || entry->ballot == SAFEGUARD_BALLOT_NO;
   g_autofree char *voters = safeguard_assurance_rules_list_bodies (
       self->vote->governance->assurance, (const char *const *)self->vote->rule->voters);
+  gboolean has_vote = safeguard_vote_admits (self->vote, entry);
 
-  if (entry->place < 0 && voted)
+  if (!has_vote && voted)
     g_ptr_array_add (out,
                      safeguard_finding_new (
                          observer                                           ? "vote-by-observer"
@@ -127,10 +128,9 @@ add_entry (SafeguardVoteRuling *self, const SafeguardVoterEntry *entry, GPtrArra
                          observer ? entry->seat->citations : self->vote->rule->citations, NULL,
                          "who", who, "decision", decision, "voters", voters, NULL));
   if (entry->conflict)
-    g_ptr_array_add (out,
-                     safeguard_finding_new (entry->place >= 0 && voted ? "conflict-and-voted"
-                                                                       : "conflict-declared",
-                                            NULL, NULL, "who", who, "decision", decision, NULL));
+    g_ptr_array_add (
+        out, safeguard_finding_new (has_vote && voted ? "conflict-and-voted" : "conflict-declared",
+                                    NULL, NULL, "who", who, "decision", decision, NULL));
 }
 
 static void
@@ -196,6 +196,41 @@ add_duty (SafeguardVoteRuling *self, GPtrArray *out)
                                           limits != NULL ? limits : "No timescale is given", NULL));
 }
 
+static gboolean
+may_be_lost (SafeguardVoteRuling *self)
+{
+  if (self->row != SAFEGUARD_NO_ROW)
+    return self->counted != SAFEGUARD_VOTE_OUTCOME_CARRIED;
+  for (guint i = 0; i < self->vote->entries->len; i++)
+    {
+      SafeguardBallot ballot = ((SafeguardVoterEntry *)self->vote->entries->pdata[i])->ballot;
+
+      if (ballot != 0 && ballot != SAFEGUARD_BALLOT_YES)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* A vote under the general rule may be about notifying, in words that were not recognised. One with
+ * no words of its own could be about anything. */
+static void
+add_notifying_reminder (SafeguardVoteRuling *self, GPtrArray *out)
+{
+  const SafeguardVote *vote = self->vote;
+
+  if (vote->rule != vote->governance->other_votes
+      || (vote->unlisted != NULL && !vote->item_may_be_case && !may_be_lost (self)
+          && !safeguard_motion_may_be_case (vote->governance, vote->unlisted)))
+    return;
+  g_ptr_array_add (out,
+                   safeguard_finding_new ("council-decides-notifying", NULL, NULL, "duty",
+                                          safeguard_governance_council_notifies (vote->governance)
+                                              ? "the council must notify"
+                                              : "it must be notified",
+                                          NULL));
+}
+
 void
 safeguard_vote_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
 {
@@ -207,14 +242,13 @@ safeguard_vote_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
     g_ptr_array_add (out, safeguard_finding_new ("vote-attendance-unconfirmed", NULL, NULL,
                                                  "decision", self->vote->rule->name, NULL));
   add_quorum (self, out);
-  if (self->vote->unlisted != NULL)
+  if (self->vote->unlisted != NULL && !safeguard_vote_has_no_rule (self->vote))
     g_ptr_array_add (out, safeguard_finding_new ("decision-not-listed", NULL, NULL, "decision",
                                                  self->vote->unlisted, NULL));
   if (self->vote->naming == SAFEGUARD_NAMING_OTHER_NAME)
     g_ptr_array_add (out, safeguard_finding_new ("decision-name-matched", NULL, NULL, "decision",
                                                  self->vote->rule->name, NULL));
-  if (self->vote->rule == self->vote->governance->other_votes)
-    g_ptr_array_add (out, safeguard_finding_new ("council-decides-notifying", NULL, NULL, NULL));
+  add_notifying_reminder (self, out);
   add_duty (self, out);
   for (guint i = 0; i < self->vote->entries->len; i++)
     add_entry (self, g_ptr_array_index (self->vote->entries, i), out);

@@ -113,7 +113,8 @@ write_votes (SafeguardVoteRuling *self, SafeguardJson *builder)
       safeguard_json_add_text (builder, "voter", entry->voter);
       safeguard_json_add_text (builder, "name", safeguard_vote_name (self->vote, entry));
       safeguard_json_add_nick (builder, "vote", SAFEGUARD_TYPE_BALLOT, (int)entry->ballot);
-      safeguard_json_add_boolean (builder, "counts", entry->place >= 0 && entry->ballot != 0);
+      safeguard_json_add_boolean (builder, "counts",
+                                  safeguard_vote_admits (self->vote, entry) && entry->ballot != 0);
       safeguard_json_add_boolean (builder, "conflict", entry->conflict);
       safeguard_json_end_object (builder);
     }

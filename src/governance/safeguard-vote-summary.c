@@ -3,6 +3,7 @@
 #include "safeguard-vote-private.h"
 
 #include "safeguard-clock-private.h"
+#include "safeguard-join-private.h"
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-summary-step-private.h"
 #include "safeguard-vote-steps-private.h"
@@ -230,14 +231,33 @@ summarise_notifying (SafeguardVoteRuling *self,
 
 /* --- any other vote */
 
+/* The headline is @outcome, and then who voted how. */
 static void
-set_headline (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
+set_headline (SafeguardVoteRuling *self, const char *outcome, SafeguardSummaryParts *out)
 {
   static const char *const ballots[]
       = {"voted in favour", "voted against", "abstained", "did not attend"};
   g_autoptr (GPtrArray) clauses = list_clauses (self, ballots, SAFEGUARD_BALLOT_YES);
   g_autoptr (GString) votes = g_string_new (NULL);
   GString *text = g_string_new (NULL);
+
+  append_sentence (text, outcome);
+  out->brief = safeguard_summary_shorten (text->str);
+  for (guint i = 0; i < clauses->len; i++)
+    {
+      if (i > 0)
+        g_string_append (votes, i + 1 == clauses->len ? ", and " : ", ");
+      g_string_append (votes, clauses->pdata[i]);
+    }
+  if (votes->len > 0)
+    append_sentence (text, votes->str);
+  g_free (out->headline);
+  out->headline = g_string_free (text, FALSE);
+}
+
+static void
+tell_outcome (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
+{
   const char *doubt = safeguard_vote_get_quorum_doubt (self->vote);
   g_autofree char *outcome
       = self->outcome != self->counted
@@ -252,18 +272,28 @@ set_headline (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
                                                                            : " is not agreed",
                            NULL);
 
-  append_sentence (text, outcome);
-  out->brief = safeguard_summary_shorten (text->str);
-  for (guint i = 0; i < clauses->len; i++)
-    {
-      if (i > 0)
-        g_string_append (votes, i + 1 == clauses->len ? ", and " : ", ");
-      g_string_append (votes, clauses->pdata[i]);
-    }
-  if (votes->len > 0)
-    append_sentence (text, votes->str);
-  g_free (out->headline);
-  out->headline = g_string_free (text, FALSE);
+  set_headline (self, outcome, out);
+}
+
+/* The vote may have been on a listed decision, in words that were not recognised. */
+static void
+tell_no_rule (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
+{
+  const GPtrArray *rules = self->vote->governance->votes;
+  g_autoptr (GPtrArray) ids = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < rules->len; i++)
+    g_ptr_array_add (ids, g_strdup_printf ("'%s'", ((SafeguardVoteRule *)rules->pdata[i])->id));
+
+  g_autofree char *listed = safeguard_join (ids, " or ");
+
+  set_headline (self, "the outcome is undecided", out);
+  g_free (out->rule);
+  out->rule = ids->len > 0
+                  ? g_strdup_printf ("The documents included in libsafeguard have no voting rule, "
+                                     "unless the vote was on %s.",
+                                     listed)
+                  : g_strdup ("The documents included in libsafeguard have no voting rule.");
 }
 
 static void
@@ -363,7 +393,10 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
   safeguard_governance_add_notice (ruling, "decision-name-matched", out);
   safeguard_governance_add_notice (ruling, "council-decides-notifying", out);
   safeguard_vote_note_not_attending (self->vote->governance, absent, out);
-  set_rule (self, out);
+  if (safeguard_vote_has_no_rule (self->vote))
+    tell_no_rule (self, out);
+  else
+    set_rule (self, out);
   if (is_notifying)
     summarise_notifying (self, timescale, out);
   if (self->vote->is_replaced)
@@ -395,7 +428,7 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
     }
   if (is_notifying || rule->about == NULL || self->row == SAFEGUARD_NO_ROW)
     return;
-  set_headline (self, out);
+  tell_outcome (self, out);
   if (has_finding (self, "sign-off-needed"))
     add_step_for (self, SAFEGUARD_VOTE_SIGNED_OFF, "Ask ", rule->sign_off, " to sign it off.", out);
 }

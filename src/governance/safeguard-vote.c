@@ -59,6 +59,7 @@ safeguard_vote_copy_as_known (SafeguardRecord *record, GDateTime *known)
   copy->unlisted = g_strdup (self->unlisted);
   copy->body = g_strdup (self->body);
   copy->naming = self->naming;
+  copy->item_may_be_case = self->item_may_be_case;
   copy->day = self->day;
   copy->aware = self->aware;
   copy->quorate = self->quorate;
@@ -94,6 +95,48 @@ safeguard_vote_name (SafeguardVote *self, const SafeguardVoterEntry *entry)
 {
   return entry->seat != NULL ? entry->seat->name
                              : safeguard_actors_name (self->governance->actors, entry->voter);
+}
+
+gboolean
+safeguard_vote_has_no_rule (const SafeguardVote *self)
+{
+  return self->rule == self->governance->other_votes
+         && !safeguard_governance_has_general_vote (self->governance);
+}
+
+gboolean
+safeguard_vote_admits (const SafeguardVote *self, const SafeguardVoterEntry *entry)
+{
+  return entry->place >= 0
+         || (safeguard_vote_has_no_rule (self)
+             && (entry->seat == NULL || entry->seat->klass != SAFEGUARD_SEAT_OBSERVER));
+}
+
+gboolean
+safeguard_motion_has_word (const SafeguardGovernance *governance, const char *key, const char *text)
+{
+  g_auto (GStrv) listed = g_strsplit (
+      safeguard_step_wording_peek (governance->layers, "meeting", "motions", key), " ", -1);
+  g_auto (GStrv) words = g_str_tokenize_and_fold (text, NULL, NULL);
+
+  for (char **word = words; *word != NULL; word++)
+    if (g_strv_contains ((const char *const *)listed, *word))
+      return TRUE;
+
+  return FALSE;
+}
+
+gboolean
+safeguard_motion_may_be_case (const SafeguardGovernance *governance, const char *text)
+{
+  static const char *const lists[] = {"about-a-child", "children", "reviews", "may-be-a-case"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
+    if (safeguard_motion_has_word (governance, lists[i], text))
+      return TRUE;
+
+  return safeguard_motion_has_word (governance, "harms", text)
+         && !safeguard_motion_has_word (governance, "documents", text);
 }
 
 gboolean
@@ -198,11 +241,11 @@ safeguard_vote_init (SafeguardVote *self)
  * @decision: what is voted on, such as "notify-serious-incident"
  * @error: return location for an error
  *
- * Makes the record of a vote in which nobody has voted yet. If the policy has a rule for any
- * other decision, as the model arrangements do, @decision need not be listed.
+ * Makes the record of a vote in which nobody has voted yet. @decision need not be listed. If the
+ * policy has no rule for it, the outcome is %SAFEGUARD_VOTE_OUTCOME_UNDECIDED.
  *
- * Returns: (transfer full): the record, or %NULL with
- *   %SAFEGUARD_ERROR_UNKNOWN_DECISION, naming the nearest
+ * Returns: (transfer full): the record, or %NULL with %SAFEGUARD_ERROR_UNKNOWN_DECISION if
+ *   @decision is close to a listed one, which the error names
  *
  * Since: 1.0
  */

@@ -260,8 +260,9 @@ class CompareRecords(CommandTest):
             'id': 'd', 'events': [{'type': 'authority-aware', 'at': '2020-01-03'}],
             'vote': {'decision': 'notify-serious-incident', 'at': '2020-01-04',
                      'votes': {'health': 'yes', 'local-authority': 'no'}}}}))
-        self.assert_refused(('policy', 'compare', '--on', '2020-01-06', 'stockport',
-                             'cheshire-west-and-chester', '--facts', facts), 'unknown-decision')
+        one = self.answer('policy', 'compare', '--on', '2020-01-06', 'stockport',
+                          'cheshire-west-and-chester', '--facts', facts)['cases'][0]
+        self.assertEqual((one['first']['ruling']['result']['stage'], one['kind']), ('awareness', 'review'))
 
     def test_a_vote_with_the_clause(self):
         """Aldwater's police have the final say (4); in Thornholm two bind the third (2)."""

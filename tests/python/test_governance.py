@@ -87,8 +87,10 @@ class Votes(unittest.TestCase):
                          [['local-authority'], ['police']])
 
     def test_a_vote_that_no_document_has(self):
+        vote = Safeguard.Vote(self.governance, 'paint-the-office')
+        self.assertEqual(self.governance.assess_vote(vote).outcome, Safeguard.VoteOutcome.UNDECIDED)
         with self.assertRaises(GLib.Error) as caught:
-            Safeguard.Vote(self.governance, 'paint-the-office')
+            Safeguard.Vote(self.governance, 'notify-serious-incidnet')
         self.assertEqual(caught.exception.nick, 'unknown-decision')
 
 

@@ -48,6 +48,14 @@ name_voter (const SafeguardActors *actors, const char *id)
                                                               : safeguard_actors_name (actors, id);
 }
 
+static void
+add_decision (SafeguardFields *fields, const SafeguardActors *actors, const SafeguardVoteRule *rule)
+{
+  safeguard_field_add_choice (safeguard_fields_find (fields, "decision"), rule->id, rule->name);
+  for (char **voter = rule->voters; *voter != NULL; voter++)
+    add_voter (fields, *voter, name_voter (actors, *voter), FALSE);
+}
+
 static SafeguardFields *
 make_fields (SafeguardGovernance *governance, gboolean asks_item)
 {
@@ -58,13 +66,9 @@ make_fields (SafeguardGovernance *governance, gboolean asks_item)
 
   decision->is_required = decision->is_open = TRUE;
   for (guint i = 0; i < governance->votes->len; i++)
-    {
-      const SafeguardVoteRule *rule = governance->votes->pdata[i];
-
-      safeguard_field_add_choice (decision, rule->id, rule->name);
-      for (char **voter = rule->voters; *voter != NULL; voter++)
-        add_voter (fields, *voter, name_voter (actors, *voter), FALSE);
-    }
+    add_decision (fields, actors, governance->votes->pdata[i]);
+  if (safeguard_governance_find_vote (governance, governance->other_votes->id, NULL) == NULL)
+    add_decision (fields, actors, governance->other_votes);
 
   guint n_voters = fields->fields->len;
   SafeguardField *conflicts = safeguard_fields_add (
@@ -165,6 +169,7 @@ read_vote (SafeguardPolicy *policy, SafeguardEvent *event, gboolean is_stored, G
   SafeguardGovernance *governance = safeguard_policy_get_governance (policy, error);
   const SafeguardNode *payload = safeguard_event_peek_payload (event, NULL);
   const char *decision = safeguard_node_say (payload, "decision");
+  const char *item = safeguard_node_say (payload, "item");
   g_autoptr (SafeguardVote) vote = NULL;
 
   if (governance == NULL)
@@ -179,6 +184,7 @@ read_vote (SafeguardPolicy *policy, SafeguardEvent *event, gboolean is_stored, G
       return NULL;
     }
   SAFEGUARD_RECORD (vote)->accepts_any_name = is_stored;
+  vote->item_may_be_case = item != NULL && safeguard_motion_may_be_case (governance, item);
   SAFEGUARD_NODE_FOREACH (value, payload)
     if (is_voter (value->key) && !safeguard_is_pack_field (payload, value->key)
         && !cast (vote, value, error))

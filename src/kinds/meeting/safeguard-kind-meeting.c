@@ -131,7 +131,7 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
   if (ruling != NULL || governance->bodies->len > 0)
     add_step (context, result,
               ruling != NULL ? SAFEGUARD_MEETING_ATTENDED : SAFEGUARD_MEETING_OPENED, out);
-  if (governance->votes->len > 0)
+  if (ruling != NULL || governance->votes->len > 0)
     add_step (context, result, SAFEGUARD_MEETING_VOTE, out);
 
   SafeguardSchedule schedule = safeguard_meeting_read_schedule (result);

@@ -12,10 +12,6 @@ gboolean safeguard_vote_may_be_about_child (const SafeguardVote *vote, Safeguard
 /* Whether @name is that of an incident, or of a review that is not of a document. */
 gboolean safeguard_motion_names_case (const SafeguardGovernance *governance, const char *name);
 gboolean safeguard_vote_is_on_budget (const SafeguardVote *vote);
-/* Whether a clerk's @text has one of the words that the packs list under `motions.@key`. */
-gboolean safeguard_motion_has_word (const SafeguardGovernance *governance,
-                                    const char *key,
-                                    const char *text);
 
 /* An index of the latest vote on each motion. It borrows the votes and their events. */
 GHashTable *safeguard_motions_new (void);

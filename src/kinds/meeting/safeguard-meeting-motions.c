@@ -5,21 +5,6 @@
 #include "safeguard-kind-meeting-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-name-key-private.h"
-#include "safeguard-step-wording-private.h"
-
-gboolean
-safeguard_motion_has_word (const SafeguardGovernance *governance, const char *key, const char *text)
-{
-  g_auto (GStrv) listed = g_strsplit (
-      safeguard_step_wording_peek (governance->layers, "meeting", "motions", key), " ", -1);
-  g_auto (GStrv) words = g_str_tokenize_and_fold (text, NULL, NULL);
-
-  for (char **word = words; *word != NULL; word++)
-    if (g_strv_contains ((const char *const *)listed, *word))
-      return TRUE;
-
-  return FALSE;
-}
 
 static const char *
 get_decision (const SafeguardVote *vote)
@@ -49,6 +34,9 @@ safeguard_vote_may_be_about_child (const SafeguardVote *vote, SafeguardEvent *ev
 gboolean
 safeguard_vote_is_on_budget (const SafeguardVote *vote)
 {
+  if (safeguard_vote_has_no_rule (vote))
+    return safeguard_motion_has_word (vote->governance, "need-no-item", get_decision (vote));
+
   return vote->rule != vote->governance->other_votes
          && safeguard_motion_has_word (vote->governance, "need-no-item", vote->rule->id);
 }

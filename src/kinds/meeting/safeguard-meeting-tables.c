@@ -205,7 +205,7 @@ find_vote_rule (SafeguardGovernance *governance, const char *what)
   SafeguardNaming naming;
   const SafeguardVoteRule *rule = safeguard_governance_match_vote (governance, what, &naming, NULL);
 
-  if (rule != NULL && naming != SAFEGUARD_NAMING_UNLISTED)
+  if (naming != SAFEGUARD_NAMING_UNLISTED && g_ptr_array_find (governance->votes, rule, NULL))
     return rule;
   for (guint i = 0; i < governance->votes->len; i++)
     if (g_str_match_string (((SafeguardVoteRule *)governance->votes->pdata[i])->id, what, FALSE))

@@ -75,7 +75,8 @@ judge_vote (const SafeguardYearAsked *asked,
 {
   g_autoptr (SafeguardVote) known = safeguard_vote_new (governance, decision->title, NULL);
 
-  if (known == NULL || known->naming != SAFEGUARD_NAMING_LISTED)
+  if (known == NULL || known->naming != SAFEGUARD_NAMING_LISTED
+      || safeguard_vote_has_no_rule (known))
     return NO_VOTE;
 
   g_autoptr (SafeguardArea) area = safeguard_year_open_local_area (asked, decision->day, error);
