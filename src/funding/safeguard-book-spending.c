@@ -126,8 +126,19 @@ take_test (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (is_no_test (safeguard_funding_get_tests (self->funding), act->test))
     return TRUE;
 
-  return (act->answer ? safeguard_case_add_present : safeguard_case_add_absent) (
-      SAFEGUARD_CASE (found->check), act->test, error);
+  g_autoptr (GError) failure = NULL;
+
+  if ((act->answer ? safeguard_case_add_present : safeguard_case_add_absent) (
+          SAFEGUARD_CASE (found->check), act->test, &failure))
+    return TRUE;
+  if (failure->code == SAFEGUARD_ERROR_UNKNOWN_FACT)
+    safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_FACT, &(SafeguardPlace){.path = "test"},
+                         safeguard_issue_get_nearest (safeguard_error_peek_issue (failure)),
+                         "a business case has no such test");
+  else
+    g_propagate_error (error, g_steal_pointer (&failure));
+
+  return FALSE;
 }
 
 char **
