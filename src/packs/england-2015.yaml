@@ -40,6 +40,20 @@ sources:
     because: this has not been checked against the regulations themselves
   missing-guidance:
     title: Statutory guidance on children who run away or go missing from home or care (2014)
+  sefton-procedures:
+    title: Sefton LSCB procedures, Definitions of Notifiable Incidents and Seriously Harmed
+    published: 2017-05-18
+    url: https://seftonlscb.safeguardingpolicies.org.uk/may-2017/sec-11-serious-case-reviews-scrs/definitions-of-notifiable-incidents-and-seriously-harmed
+  knowsley-procedures:
+    title: Knowsley's Notifiable Incidents Process
+    published: 2015-06
+    url: https://knowsleyscb.proceduresonline.com/p_notif_incid.html
+    note: The address is that of a later version, which has the same criteria.
+  northumberland-procedures:
+    title: Northumberland LSCB procedures, Ofsted Notifications of Serious Childcare Incidents
+    published: 2017-10
+    url: http://northumberlandlscb.proceduresonline.com/chapters/p_ofsted_notif.html
+    note: It also lists female genital mutilation. The other two sources do not, so that is left out.
 status:
   reading: libsafeguard's own interpretation of statutes, regulations and public web pages that agree with each other
 
@@ -53,6 +67,13 @@ actors:
   national-panel-of-experts:
     name: the national panel of independent experts on serious case reviews
     cite: {document: working-together, section: chapter 4}
+
+facts:
+  in-regulated-setting:
+    name: child in a regulated setting or service
+    ask: Was the child in a regulated setting or service?
+    help: For example, a children's home.
+    cite: {document: sefton-procedures}
 
 timescales:
   notify-incident:
@@ -71,7 +92,7 @@ timescales:
     also: [decision-whether-there-is-a-serious-case-review]
     limit: 1 month
     starts: authority-aware
-    met-by: [serious-case-review-decided, criteria-not-met]
+    met-by: [serious-case-review-decided, criteria-not-met, no-review-decided]
     holder: chair-of-the-board
     cite: {document: working-together, section: chapter 4}
   serious-case-review:
@@ -172,6 +193,32 @@ reviews:
         cite:
           - {document: board-regulations, section: regulation 5}
           - {document: working-together, section: chapter 4}
+      # These are notified, but do not call for a serious case review.
+      - id: notifiable-harm
+        when: {all: [abuse-or-neglect-known-or-suspected, child-seriously-harmed]}
+        then: &notify-only {by: local-authority, to: [ofsted, partnership], clocks: [notify-incident], rapid-review: false}
+        cite:
+          - &notifiable
+            {document: working-together, section: chapter 4, verified: false,
+             because: "the criteria come from councils' procedures, and have not been checked against the guidance"}
+          - {document: sefton-procedures}
+          - {document: knowsley-procedures}
+      - id: death-in-care
+        when: {all: [child-died, looked-after]}
+        then: *notify-only
+        cite: &all-three [*notifiable, {document: sefton-procedures}, {document: knowsley-procedures}, {document: northumberland-procedures}]
+      - id: death-in-regulated-setting
+        when: {all: [child-died, in-regulated-setting]}
+        then: *notify-only
+        cite: *all-three
+  first-screens:
+    - id: ofsted-notified
+      fits: [serious-case-death, serious-case-harm, notifiable-harm, death-in-care, death-in-regulated-setting]
+      recorded: ofsted-told
+      headline: Ofsted has been notified.
+      cite: {document: working-together, section: chapter 4}
+  checklist:
+    contradicted-decision: {do: "Notify Ofsted if the facts are right. Otherwise, correct them."}
   procedure:
     name: The serious case review process
     cite:

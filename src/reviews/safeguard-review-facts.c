@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-clock-private.h"
+#include "safeguard-review-terms-private.h"
 
 #define NOTIFIED "notification-sent"
 #define CRITERIA_NOT_MET "criteria-not-met"
@@ -15,14 +16,43 @@ has_id (char **ids, const char *id)
   return ids != NULL && g_strv_contains ((const char *const *)ids, id);
 }
 
+/* Whether it calls for a rapid review, or for a decision on a serious case review. */
 static gboolean
-has_rapid_review (const SafeguardReviews *reviews)
+calls_for_review (const SafeguardCriterion *criterion)
+{
+  for (char **id = criterion->clocks; id != NULL && *id != NULL; id++)
+    if (safeguard_review_group_has ("decides-on-review", *id))
+      return TRUE;
+
+  return criterion->rapid_review;
+}
+
+static gboolean
+has_review (const SafeguardReviews *reviews)
 {
   for (guint i = 0; i < reviews->criteria->len; i++)
-    if (((SafeguardCriterion *)reviews->criteria->pdata[i])->rapid_review)
+    if (calls_for_review (reviews->criteria->pdata[i]))
       return TRUE;
 
   return FALSE;
+}
+
+/* Whether the incident meets a criterion, but none that calls for a review. */
+static gboolean
+is_only_notifiable (const SafeguardIncidentRuling *self)
+{
+  gboolean is_met = FALSE;
+
+  for (guint i = 0; i < self->reviews->criteria->len; i++)
+    {
+      if (self->states[i] != SAFEGUARD_ROW_STATE_YES)
+        continue;
+      if (calls_for_review (self->reviews->criteria->pdata[i]))
+        return FALSE;
+      is_met = TRUE;
+    }
+
+  return is_met && has_review (self->reviews);
 }
 
 /* With an @id of NULL, this asks about the rapid review, or the serious case review before 2018. */
@@ -36,7 +66,7 @@ rules_out (SafeguardIncidentRuling *self, const char *id)
       const SafeguardCriterion *criterion = self->reviews->criteria->pdata[i];
 
       if (id != NULL ? !has_id (criterion->clocks, id)
-                     : !criterion->rapid_review && has_rapid_review (self->reviews))
+                     : !calls_for_review (criterion) && has_review (self->reviews))
         continue;
       if (self->states[i] != SAFEGUARD_ROW_STATE_NO)
         return FALSE;
@@ -68,7 +98,7 @@ safeguard_review_ruling_count (SafeguardReviewRuling *self, const char *id)
 
 /* People can notify an incident whatever its recorded facts are, and then a review follows. */
 static gboolean
-is_going_ahead (SafeguardReviewRuling *self)
+is_going_ahead (SafeguardReviewRuling *self, SafeguardIncidentRuling *incident)
 {
   SafeguardProceedingRuling *ruling = SAFEGUARD_PROCEEDING_RULING (self);
   int notified = safeguard_procedure_find_act (ruling->procedure, NOTIFIED, NULL);
@@ -77,7 +107,8 @@ is_going_ahead (SafeguardReviewRuling *self)
       || safeguard_review_ruling_count (self, NOTIFIED) > 0
       || (notified == SAFEGUARD_NO_ACT
           && (ruling->progress->visits->len > 1 || ruling->progress->stage > 0
-              || safeguard_review_ruling_count (self, "ofsted-told") > 0))
+              || (safeguard_review_ruling_count (self, "ofsted-told") > 0
+                  && !is_only_notifiable (incident))))
       || (self->view != NULL && safeguard_ruling_get_answer (self->view) == SAFEGUARD_ANSWER_YES))
     return TRUE;
   for (guint i = 0; notified != SAFEGUARD_NO_ACT && i < ruling->progress->n_acts; i++)
@@ -95,7 +126,7 @@ gboolean
 safeguard_review_ruling_is_not_needed (SafeguardReviewRuling *self,
                                        SafeguardIncidentRuling *incident)
 {
-  return safeguard_incident_ruling_rules_out (incident, NULL) && !is_going_ahead (self);
+  return safeguard_incident_ruling_rules_out (incident, NULL) && !is_going_ahead (self, incident);
 }
 
 void
@@ -123,14 +154,28 @@ safeguard_review_ruling_apply_facts (SafeguardReviewRuling *self, SafeguardIncid
     ruling->progress->task = safeguard_procedure_get_act (ruling->procedure, (guint)not_met)->task;
 }
 
+static gboolean
+was_done (const SafeguardIncidentRuling *self, const SafeguardTimescaleRule *rule)
+{
+  for (guint i = 0; i < safeguard_record_get_n_events (self->chronology); i++)
+    if (has_id (rule->met_by,
+                safeguard_event_get_event_type (safeguard_record_peek_event (self->chronology, i))))
+      return TRUE;
+
+  return FALSE;
+}
+
 SafeguardEvent *
 safeguard_incident_ruling_find_contradicted (SafeguardIncidentRuling *self)
 {
   for (guint i = 0; i < self->clocks.clocks->len; i++)
     {
-      SafeguardEvent *event = safeguard_clock_find_fallen (self->clocks.clocks->pdata[i]);
+      SafeguardClock *clock = self->clocks.clocks->pdata[i];
+      SafeguardEvent *event = safeguard_clock_find_fallen (clock);
 
-      if (event != NULL && g_str_equal (safeguard_event_get_event_type (event), CRITERIA_NOT_MET))
+      /* Once such an incident is notified, the decision can only be about the review. */
+      if (event != NULL && g_str_equal (safeguard_event_get_event_type (event), CRITERIA_NOT_MET)
+          && !(is_only_notifiable (self) && was_done (self, clock->rule)))
         return event;
     }
 

@@ -39,6 +39,8 @@ extern const SafeguardRecommendation safeguard_recommendations[];
 extern const char *const safeguard_rapid_review_types[];
 
 gboolean safeguard_rapid_review_has_type (const char *type);
+/* Sets the error for a step that only other editions have. It offers a note instead. */
+void safeguard_rapid_review_reject_step (GError **error);
 /* The fields of one of those types. (transfer full) */
 SafeguardFields *safeguard_rapid_review_describe (const SafeguardContext *context,
                                                   SafeguardReviews *reviews,
