@@ -89,6 +89,14 @@ class OverdueNotification(unittest.TestCase):
         self.assertEqual((incident.result.summary.urgency, incident.deadline()), ('now', ('overdue', 7)))
         self.assertIn('overdue', incident.result.summary.headline)
 
+    def test_a_death_keeps_the_other_steps_for_today(self):
+        incident = Incident(8, (0, AWARE), facts(0, SUSPECTED, 'in-area'), facts(0, 'child-died', child='A'),
+                            facts(0, HARMED, no=['child-died'], child='B'))
+        urgencies = {item.id: item.urgency for item in incident.result.checklist}
+        self.assertEqual(urgencies['immediate-action-done/joint-response'], 'now')
+        self.assertIn(urgencies['immediate-action-done/strategy-discussion'], ('now', 'today'))
+        self.assertIn('reason for the delay', incident.task().to_do_label)
+
     def test_other_children_still_come_first(self):
         incident = Incident(8, (0, AWARE), HARM)
         self.assertEqual((incident.first_step, incident.deadline()),
