@@ -150,6 +150,11 @@ class Start(unittest.TestCase):
             with self.subTest(history=history, entry=entry):
                 self.assertEqual(Incident(64, *history, (63, entry)).deadline(), ('due', 70))
 
+    def test_notifying_after_closure_invents_no_entry(self):
+        incident = Incident(3, (0, 'review-closed'), (1, NOTIFY))
+        self.assertEqual(incident.task('rapid-review-sent').state, 'due')
+        self.assertNotIn('act-after-closure', [finding.code for finding in incident.result.findings])
+
     def test_a_paper_does_not_give_a_tick_as_the_date(self):
         for entry, is_given in (TICK, False), (AWARE, True):
             paper = Incident(17, *START, (14, entry)).record.document('notification', 'html').decode()
