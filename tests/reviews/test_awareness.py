@@ -232,6 +232,10 @@ class OldRules(unittest.TestCase):
             self.assertEqual(list(self.review(24, *aware, (7, NOTIFY)).assumed), ['partners-aware'])
         self.assertFalse(self.review(24, (0, AWARE), (1, 'partners-aware'), (7, NOTIFY)).assumed)
 
+    def test_a_paper_asks_for_the_date_that_is_missing(self):
+        record = Incident(24, *START, (0, AWARE), (7, NOTIFY), area='stockport').record
+        self.assertRegex(record.document('rapid-review', 'html').decode(), r'4 November 2019[^]]*assumed[^]]*partners')
+
     def test_a_sent_review_keeps_its_verdict(self):
         for aware, (sent, verdict) in itertools.product(([(0, AWARE)], [(0, REFERRAL)]),
                                                         ((25, 'met'), (40, 'met-late'))):
