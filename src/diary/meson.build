@@ -9,6 +9,7 @@ safeguard_sources += files(
   'safeguard-diary-redate.c',
   'safeguard-diary-revisions.c',
   'safeguard-diary.c',
+  'safeguard-due-list-read.c',
   'safeguard-due-list.c',
   'safeguard-due-records.c',
   'safeguard-due-row.c',
@@ -16,7 +17,9 @@ safeguard_sources += files(
   'safeguard-due-wheel.c',
   'safeguard-earlier-calendar.c',
   'safeguard-move.c',
+  'safeguard-record-batch.c',
   'safeguard-task-owners.c',
   'safeguard-task.c',
   'safeguard-typed-text.c',
+  'safeguard-unreadable.c',
 )

@@ -1,14 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-door-ask-private.h"
-
+/* Reads the files of a request, and makes its response. */
 #include <string.h>
 
 #include "safeguard-due-list-private.h"
-#include "safeguard-error-parts-private.h"
-#include "safeguard-fund-text-private.h"
-#include "safeguard-issue-remedy-private.h"
 #include "safeguard-job-private.h"
 #include "safeguard-json-summary-private.h"
+#include "safeguard-monitor-private.h"
 #include "safeguard-request-inputs-private.h"
 #include "safeguard-request-types-private.h"
 
@@ -43,103 +40,6 @@ find_type (SafeguardDocument *request)
   return verb != NULL && verb->kind == SAFEGUARD_NODE_SCALAR
              ? safeguard_request_type_find (verb->text)
              : NULL;
-}
-
-/* No record is larger than a fund, and all inputs share that limit. Each reader has its own limit
- * too. (transfer full) */
-static GBytes *
-load_record (SafeguardInput *input, gsize *n_loaded, GError **error)
-{
-  g_autoptr (GError) failure = NULL;
-  g_autoptr (GPtrArray) files = safeguard_inputs_load (
-      (SafeguardInput *[]){input, NULL}, SAFEGUARD_FUND_MAX_BYTES - *n_loaded, &failure);
-
-  if (files != NULL)
-    {
-      *n_loaded = MIN (*n_loaded + g_bytes_get_size (files->pdata[0]), SAFEGUARD_FUND_MAX_BYTES);
-      return g_bytes_ref (files->pdata[0]);
-    }
-  if (*n_loaded > 0 && g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE))
-    safeguard_error_set_with_remedy (
-        error, SAFEGUARD_ERROR_TOO_LARGE,
-        &(SafeguardPlace){.source = safeguard_input_get_source (input)},
-        "Give fewer or smaller files.",
-        "the files are larger than %" G_GSIZE_FORMAT " MiB in total",
-        (gsize)SAFEGUARD_FUND_MAX_BYTES >> 20);
-  else
-    g_propagate_error (error, g_steal_pointer (&failure));
-
-  return NULL;
-}
-
-/* The inputs of a request that evaluates records. */
-typedef struct
-{
-  GArray *files;    /* of SafeguardBeside */
-  GPtrArray *texts; /* the names and paths of those that were found in folders */
-  SafeguardWalkReport found;
-  gboolean has_folder;
-} Records;
-
-static void
-records_clear (Records *self)
-{
-  for (guint i = 0; i < self->files->len; i++)
-    g_bytes_unref (g_array_index (self->files, SafeguardBeside, i).bytes);
-  g_array_unref (self->files);
-  g_ptr_array_unref (self->texts);
-  safeguard_walk_report_clear (&self->found);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Records, records_clear)
-
-/* The files are left unread, so that only one is in memory at a time. */
-static void
-add_folder (Records *self, const char *folder)
-{
-  GPtrArray *paths = safeguard_folder_find_records (folder, &self->found);
-
-  for (guint i = 0; i < paths->len; i++)
-    {
-      char *name = g_filename_display_name (paths->pdata[i]);
-      SafeguardBeside file
-          = {.name = name, .path = paths->pdata[i], .bytes = g_bytes_new_static ("", 0)};
-
-      g_ptr_array_add (self->texts, name);
-      g_array_append_val (self->files, file);
-    }
-  g_ptr_array_extend_and_steal (self->texts, paths);
-  self->has_folder = TRUE;
-}
-
-/* Keeps the inputs that could be read, because they may name danger. @first_failure is set if any
- * could not. */
-static Records
-load_records (SafeguardInput *const *inputs, gboolean reads_folders, GError **first_failure)
-{
-  Records self = {.files = g_array_new (FALSE, FALSE, sizeof (SafeguardBeside)),
-                  .texts = g_ptr_array_new_with_free_func (g_free)};
-  gsize n_loaded = 0;
-
-  for (SafeguardInput *const *input = inputs; *input != NULL; input++)
-    {
-      SafeguardBeside file = {.name = safeguard_input_get_source (*input),
-                              .path = safeguard_input_get_path (*input)};
-
-      if (reads_folders && file.path != NULL && g_file_test (file.path, G_FILE_TEST_IS_DIR))
-        add_folder (&self, file.path);
-      else
-        file.bytes = load_record (*input, &n_loaded, *first_failure == NULL ? first_failure : NULL);
-      if (file.bytes != NULL)
-        g_array_append_val (self.files, file);
-    }
-  if (self.has_folder && self.files->len == 0 && *first_failure == NULL)
-    safeguard_error_set_with_remedy (
-        first_failure, SAFEGUARD_ERROR_WRONG_VALUE,
-        &(SafeguardPlace){.source = safeguard_input_get_source (*inputs)},
-        "Give a folder that contains records, or name the files.", "the folder has no records");
-
-  return self;
 }
 
 typedef struct
@@ -195,8 +95,8 @@ answer_records (SafeguardDoor *self,
   const SafeguardRequestType *type = find_type (document);
   gboolean is_diary = type != NULL && type->answer == safeguard_door_diary;
   g_autoptr (GPtrArray) inputs = safeguard_monitor_begin (monitor, given, NULL);
-  g_auto (Records) records
-      = load_records ((SafeguardInput *const *)inputs->pdata, is_diary, refusal);
+  g_auto (SafeguardListFiles) records
+      = safeguard_list_files_load ((SafeguardInput *const *)inputs->pdata, is_diary, refusal);
   const SafeguardAside aside
       = {.beside = records.files->len > 0 ? (gpointer)records.files->data : NULL,
          .n_beside = records.files->len,
@@ -253,32 +153,6 @@ ask_about_records (SafeguardDoor *self,
   g_propagate_error (error, g_steal_pointer (&refusal));
 
   return NULL;
-}
-
-SafeguardDueList *
-safeguard_door_list_due (SafeguardDoor *self,
-                         const char *request,
-                         SafeguardInput *const *inputs,
-                         SafeguardMonitor *monitor,
-                         GError **error)
-{
-  g_autoptr (GError) refusal = NULL;
-  g_autoptr (SafeguardDueList) list = NULL;
-  g_autoptr (SafeguardDocument) document = safeguard_document_read_request (request, NULL);
-  g_autoptr (SafeguardResponse) response
-      = answer_records (self, request, document, inputs, monitor, &list, &refusal);
-
-  if (refusal != NULL)
-    {
-      g_clear_object (&list);
-      /* A line break in the name of a file must not look like the end of the advice. */
-      g_strdelimit (refusal->message, "\r\n", ' ');
-      if (reports_danger (response))
-        safeguard_error_add_danger (refusal);
-      g_propagate_error (error, g_steal_pointer (&refusal));
-    }
-
-  return safeguard_monitor_end (monitor, g_steal_pointer (&list), error);
 }
 
 static SafeguardResponse *

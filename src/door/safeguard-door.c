@@ -13,7 +13,6 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-newest-private.h"
 #include "safeguard-policy-show-private.h"
-#include "safeguard-reading-switch-private.h"
 #include "safeguard-stored-input-private.h"
 
 /**
@@ -32,7 +31,7 @@ struct _SafeguardDoor
   GObject parent_instance;
 
   SafeguardCatalogue *catalogue;
-  gsize danger[2]; /* with reading off and on: see safeguard_door_get_danger() */
+  SafeguardDangerWords danger;
 };
 
 G_DEFINE_FINAL_TYPE (SafeguardDoor, safeguard_door, G_TYPE_OBJECT)
@@ -41,9 +40,7 @@ static void
 safeguard_door_finalize (GObject *object)
 {
   g_clear_object (&SAFEGUARD_DOOR (object)->catalogue);
-  for (guint i = 0; i < G_N_ELEMENTS (SAFEGUARD_DOOR (object)->danger); i++)
-    if (SAFEGUARD_DOOR (object)->danger[i] != 0)
-      safeguard_vocabulary_unref ((SafeguardVocabulary *)SAFEGUARD_DOOR (object)->danger[i]);
+  safeguard_danger_words_clear (&SAFEGUARD_DOOR (object)->danger);
 
   G_OBJECT_CLASS (safeguard_door_parent_class)->finalize (object);
 }
@@ -76,7 +73,7 @@ safeguard_door_new (SafeguardCatalogue *catalogue)
 
   SafeguardDoor *self = g_object_new (SAFEGUARD_TYPE_DOOR, NULL);
 
-  self->catalogue = g_object_ref (catalogue);
+  self->catalogue = self->danger.catalogue = g_object_ref (catalogue);
 
   return self;
 }
@@ -343,34 +340,28 @@ end_answer (SafeguardJson *answer, const SafeguardRequest *request, SafeguardCat
   add_versions (catalogue, answer);
 }
 
-static const SafeguardVocabulary *
-ensure_danger (SafeguardDoor *self, gboolean allows_reading)
+SafeguardDangerWords *
+safeguard_door_peek_danger_words (SafeguardDoor *self)
 {
-  /* Newer packs than those that are pinned know more words for it. */
-  SafeguardCatalogue *newest = safeguard_catalogue_peek_newest (self->catalogue);
+  return &self->danger;
+}
 
-  if (g_once_init_enter (&self->danger[allows_reading]))
-    {
-      SafeguardVocabulary *words
-          = safeguard_danger_collect_words (newest != NULL ? newest : self->catalogue);
-
-      safeguard_vocabulary_set_allows_reading (words, allows_reading);
-      g_once_init_leave (&self->danger[allows_reading], (gsize)words);
-    }
-
-  return (const SafeguardVocabulary *)self->danger[allows_reading];
+gboolean
+safeguard_door_allows_reading (SafeguardDoor *self, const SafeguardDocument *request)
+{
+  return safeguard_request_allows_reading (request, self->catalogue);
 }
 
 const SafeguardVocabulary *
 safeguard_door_get_danger (SafeguardDoor *self)
 {
-  return ensure_danger (self, TRUE);
+  return safeguard_danger_words_get (&self->danger, TRUE);
 }
 
 const SafeguardVocabulary *
 safeguard_door_get_danger_for (SafeguardDoor *self, const SafeguardDocument *request)
 {
-  return ensure_danger (self, safeguard_door_allows_reading (self, request));
+  return safeguard_danger_words_get (&self->danger, safeguard_door_allows_reading (self, request));
 }
 
 /* The id of one case among many, out of what was read of it. (transfer full) (nullable) */

@@ -54,7 +54,8 @@ safeguard_refusal_begin_with_danger (SafeguardDoor *door,
                                      SafeguardJson *answer)
 {
   g_auto (SafeguardDanger) danger = {0};
-  const SafeguardDangerSearch search = {door, aside->request, &danger};
+  const SafeguardDangerSearch search
+      = {safeguard_door_peek_danger_words (door), aside->request, &danger};
   g_autoptr (GBytes) text = g_bytes_new_static (request, length);
   g_autoptr (GError) shown = g_error_copy (error);
   gboolean is_limited = FALSE;

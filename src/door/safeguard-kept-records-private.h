@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-due-records-private.h"
+#include "safeguard-record-batch-private.h"
 #include "safeguard-record-kinds-private.h"
 #include "safeguard-statistics-private.h"
-
-/* Takes what the answer needs from @record, and may then drop its ruling to save memory. */
-typedef gboolean (*SafeguardKeepFunc) (SafeguardKeptRecord *record, gpointer data, GError **error);
 
 /* Evaluates each of the request's records at the requested time. Different records with one id are
  * an error. Returns SafeguardKeptRecords, or NULL on error. (transfer full) */

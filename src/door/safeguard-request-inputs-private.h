@@ -9,5 +9,3 @@ gboolean safeguard_request_check_inputs (const SafeguardRequestType *type,
                                          const SafeguardNode *root,
                                          guint n_inputs,
                                          GError **error);
-/* The number of values at or below @node. */
-gsize safeguard_node_count_values (const SafeguardNode *node);

@@ -1,24 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-answer-context-private.h"
 #include "safeguard-catalogue-private.h"
 #include "safeguard-door-danger-private.h"
 #include "safeguard-discretion-private.h"
-#include "safeguard-folder-private.h"
+#include "safeguard-input-danger-private.h"
 #include "safeguard-lines-private.h"
 #include "safeguard-ruling-private.h"
-
-/* An attachment to a request, as unchecked bytes. A JSON string cannot carry half a character or a
- * NUL, and the parser must reject those at their own position. */
-typedef struct
-{
-  const char *name; /* its name in errors */
-  const char *path; /* for finding a pack's signature; NULL if it is not from a file */
-  GBytes *bytes;
-} SafeguardBeside;
-
-/* Reports the progress of long work. */
-typedef void (*SafeguardProgressFunc) (guint done, guint all, gpointer data);
 
 typedef struct _SafeguardNewest SafeguardNewest;
 
@@ -320,6 +309,13 @@ void safeguard_door_write_refusal (SafeguardDoor *self,
 gboolean safeguard_door_line_is_error (const char *line);
 /* The words that name danger, collected when something is refused for the first time. Borrowed. */
 const SafeguardVocabulary *safeguard_door_get_danger (SafeguardDoor *self);
+/* Whether the area that @request names allows text to be read. @request may be NULL. */
+gboolean safeguard_door_allows_reading (SafeguardDoor *self, const SafeguardDocument *request);
+/* As safeguard_door_get_danger(), for searching the input of @request. If reading is off, only the
+ * names of facts and events count. */
+const SafeguardVocabulary *safeguard_door_get_danger_for (SafeguardDoor *self,
+                                                          const SafeguardDocument *request);
+SafeguardDangerWords *safeguard_door_peek_danger_words (SafeguardDoor *self);
 /* "library_version" and "packs_version", which every answer has, and "pinned" where that is so. */
 void safeguard_door_add_version (SafeguardCatalogue *catalogue, SafeguardJson *builder);
 /* `{"error":{...}` */

@@ -37,3 +37,5 @@ SafeguardRuling *safeguard_subject_evaluate_stored (const SafeguardSubject *subj
 SafeguardVote *safeguard_subject_read_vote (const SafeguardSubject *subject,
                                             const SafeguardNode *node,
                                             GError **error);
+/* Whether @at is the current time, and not one that somebody chose. */
+gboolean safeguard_request_is_now (const SafeguardRequest *request, const SafeguardMoment *at);

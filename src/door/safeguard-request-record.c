@@ -55,9 +55,8 @@ safeguard_subject_new_record (const SafeguardSubject *subject, const char *kind)
   return record;
 }
 
-/* Whether @at is the current time, and not one that somebody chose. */
-static gboolean
-is_now (const SafeguardRequest *request, const SafeguardMoment *at)
+gboolean
+safeguard_request_is_now (const SafeguardRequest *request, const SafeguardMoment *at)
 {
   const char *today = safeguard_node_say (request->root, "today");
   SafeguardMoment now;
@@ -72,7 +71,7 @@ safeguard_request_evaluate (const SafeguardRequest *request,
                             SafeguardMoment at,
                             GError **error)
 {
-  return is_now (request, &at)
+  return safeguard_request_is_now (request, &at)
              ? safeguard_area_record_evaluate_now (record, at, request->known, error)
              : safeguard_area_record_evaluate_at (record, at, request->known, error);
 }

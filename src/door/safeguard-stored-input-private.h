@@ -25,8 +25,8 @@ gboolean safeguard_request_has_stored_input (const SafeguardRequest *request);
 /* @has_many may be NULL. It gets whether they are a list or lines of stored records. */
 gboolean safeguard_bytes_are_stored_record (GBytes *bytes, gboolean *has_many);
 
-/* A loader with the request's packs and time. (transfer full) */
-SafeguardLoader *safeguard_request_make_loader (const SafeguardRequest *request);
+/* The request's packs and time. */
+SafeguardLoaderOptions safeguard_request_get_loader_options (const SafeguardRequest *request);
 /* Loads a request's only record in its own area. A different "policy" is an error. (transfer full)
  */
 SafeguardAreaRecord *safeguard_stored_input_load (const SafeguardStoredInput *self,

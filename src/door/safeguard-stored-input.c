@@ -92,24 +92,7 @@ safeguard_bytes_are_stored_record (GBytes *bytes, gboolean *has_many)
 gboolean
 safeguard_stored_input_place (const SafeguardStoredInput *self, GError **error)
 {
-  SafeguardIssue *issue = safeguard_error_peek_issue (error != NULL ? *error : NULL);
-
-  if (issue == NULL)
-    return FALSE;
-
-  SafeguardPlace place = {self->name, safeguard_issue_get_line (issue),
-                          safeguard_issue_get_column (issue), safeguard_issue_get_path (issue)};
-
-  if (place.line == 0 && self->node != NULL)
-    {
-      place.line = self->node->line;
-      place.column = self->node->column;
-    }
-
-  g_autoptr (SafeguardIssue) placed = safeguard_issue_new_at (issue, &place);
-
-  g_clear_error (error);
-  safeguard_error_set_issue (error, placed);
+  safeguard_error_place_in_input (error, self->name, self->node);
 
   return FALSE;
 }
@@ -127,11 +110,11 @@ find_time (const SafeguardRequest *request)
   return day.day != 0 ? safeguard_moment_from_instant (safeguard_moment_end (&day)) : day;
 }
 
-SafeguardLoader *
-safeguard_request_make_loader (const SafeguardRequest *request)
+SafeguardLoaderOptions
+safeguard_request_get_loader_options (const SafeguardRequest *request)
 {
-  return safeguard_loader_new (&(SafeguardLoaderOptions){request->catalogue, find_time (request),
-                                                         request->on, request->today});
+  return (SafeguardLoaderOptions){request->catalogue, find_time (request), request->on,
+                                  request->today};
 }
 
 static gboolean
@@ -165,7 +148,8 @@ safeguard_stored_input_load (const SafeguardStoredInput *self,
                              SafeguardRequest *request,
                              GError **error)
 {
-  g_autoptr (SafeguardLoader) loader = safeguard_request_make_loader (request);
+  const SafeguardLoaderOptions options = safeguard_request_get_loader_options (request);
+  g_autoptr (SafeguardLoader) loader = safeguard_loader_new (&options);
   g_autoptr (SafeguardAreaRecord) record
       = safeguard_loader_open (loader, self->text, self->node, error);
 

@@ -18,6 +18,16 @@ static const char *const link_words[] = {"partnership",
                                          "vote",
                                          NULL};
 
+static gboolean
+has_link_word (const char *text)
+{
+  for (guint i = 0; text != NULL && link_words[i] != NULL; i++)
+    if (strstr (text, link_words[i]) != NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
 gboolean
 safeguard_bytes_may_have_links (GBytes *bytes)
 {
@@ -25,12 +35,35 @@ safeguard_bytes_may_have_links (GBytes *bytes)
   const char *data = g_bytes_get_data (bytes, &length);
   g_autofree char *text = g_strndup (length > 0 ? data : "", length);
 
-  for (guint i = 0; link_words[i] != NULL; i++)
-    if (strstr (text, link_words[i]) != NULL)
+  /* It may be UTF-16. */
+  return has_link_word (text) || strlen (text) < length;
+}
+
+static gboolean
+node_has_link_word (const SafeguardNode *node)
+{
+  if (node == NULL)
+    return FALSE;
+  SAFEGUARD_NODE_FOREACH (child, node)
+    if (has_link_word (child->key) || node_has_link_word (child))
       return TRUE;
 
-  /* It may be UTF-16. */
-  return strlen (text) < length;
+  return node->kind == SAFEGUARD_NODE_SCALAR && has_link_word (node->text);
+}
+
+/* It gives the same answer as the record's text, so that a list's order is the same too. */
+gboolean
+safeguard_record_may_have_links (SafeguardAreaRecord *record)
+{
+  SAFEGUARD_HOLD_RECORD (record);
+  const GPtrArray *events = SAFEGUARD_RECORD (record)->events;
+  gboolean is_found = has_link_word (record->kind->name) || has_link_word (record->id);
+
+  for (guint i = 0; !is_found && i < events->len; i++)
+    is_found = has_link_word (safeguard_event_get_event_type (events->pdata[i]))
+               || node_has_link_word (safeguard_event_peek_payload (events->pdata[i], NULL));
+
+  return is_found;
 }
 
 gboolean

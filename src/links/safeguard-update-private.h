@@ -22,4 +22,5 @@ void safeguard_records_update_all (const GPtrArray *records,
                                    gpointer data);
 /* Quick tests of stored records. If all of them fail, that function would change nothing. */
 gboolean safeguard_bytes_may_have_links (GBytes *bytes);
+gboolean safeguard_record_may_have_links (SafeguardAreaRecord *record);
 gboolean safeguard_node_may_have_links (const SafeguardNode *node);

@@ -6,6 +6,8 @@
 /* The ids of the phrases that say what to do about danger. */
 extern const char *const safeguard_danger_steps[3];
 
+/* Empty parts, with nothing urgent in them. */
+SafeguardSummaryParts safeguard_answer_summary_begin (void);
 /* Uses the basis and rule of @other. */
 void safeguard_answer_summary_set_source (SafeguardSummaryParts *parts, SafeguardSummary *other);
 /* Takes @answer, which may be NULL if @is_danger. It is the headline unless there is danger. Then

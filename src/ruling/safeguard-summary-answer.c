@@ -38,3 +38,12 @@ safeguard_answer_summary_take_answer (SafeguardSummaryParts *parts,
                         safeguard_summary_step_new (safeguard_phrase (safeguard_danger_steps[i]),
                                                     NULL, NULL, 0, NULL));
 }
+
+SafeguardSummaryParts
+safeguard_answer_summary_begin (void)
+{
+  return (SafeguardSummaryParts){.urgency = SAFEGUARD_URGENCY_NEXT,
+                                 .basis = SAFEGUARD_BASIS_GUIDANCE,
+                                 .notices = g_ptr_array_new (),
+                                 .steps = g_ptr_array_new ()};
+}

@@ -1,19 +1,56 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Searches a rejected request, and its files, for a report of immediate danger. */
+/* Searches a rejected request, or a file that could not be used, for a report of immediate danger.
+ */
 #include "safeguard-input-danger-private.h"
 
 #include <string.h>
 
 #include "safeguard-area-record-private.h"
 #include "safeguard-catalogue-dangers-private.h"
+#include "safeguard-catalogue-private.h"
 #include "safeguard-document-json-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-loader-private.h"
+#include "safeguard-reading-switch-private.h"
+
+void
+safeguard_danger_words_clear (SafeguardDangerWords *self)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (self->collected); i++)
+    if (self->collected[i] != 0)
+      safeguard_vocabulary_unref ((SafeguardVocabulary *)self->collected[i]);
+}
+
+const SafeguardVocabulary *
+safeguard_danger_words_get (SafeguardDangerWords *self, gboolean allows_reading)
+{
+  /* Newer packs than those that are pinned know more words for it. */
+  SafeguardCatalogue *newest = safeguard_catalogue_peek_newest (self->catalogue);
+
+  if (g_once_init_enter (&self->collected[allows_reading]))
+    {
+      SafeguardVocabulary *words
+          = safeguard_danger_collect_words (newest != NULL ? newest : self->catalogue);
+
+      safeguard_vocabulary_set_allows_reading (words, allows_reading);
+      g_once_init_leave (&self->collected[allows_reading], (gsize)words);
+    }
+
+  return (const SafeguardVocabulary *)self->collected[allows_reading];
+}
+
+static const SafeguardVocabulary *
+get_words (const SafeguardDangerSearch *self)
+{
+  return safeguard_danger_words_get (
+      self->words, safeguard_request_allows_reading (self->request, self->words->catalogue));
+}
 
 static SafeguardMoment
-find_now (const SafeguardDocument *request)
+find_now (const SafeguardDangerSearch *self)
 {
+  const SafeguardDocument *request = self->request;
   static const char *const keys[] = {"now", "today", "at"};
   SafeguardMoment now;
 
@@ -25,7 +62,7 @@ find_now (const SafeguardDocument *request)
         return safeguard_moment_from_instant (safeguard_moment_end (&now));
     }
 
-  return SAFEGUARD_MOMENT_NONE;
+  return self->now;
 }
 
 static gboolean
@@ -71,7 +108,7 @@ search_child (const SafeguardDangerSearch *self, const SafeguardNode *child)
     return FALSE;
   /* A request's other strings are options. */
   if (is_in_request && child->kind == SAFEGUARD_NODE_SCALAR
-      && !safeguard_danger_is_name (safeguard_door_get_danger (self->door), child->key))
+      && !safeguard_danger_is_name (safeguard_danger_words_get (self->words, TRUE), child->key))
     return FALSE;
 
   return safeguard_danger_search_node (self, child);
@@ -88,9 +125,9 @@ safeguard_danger_search_node (const SafeguardDangerSearch *self, const Safeguard
       return FALSE;
     }
 
-  const SafeguardVocabulary *words = safeguard_door_get_danger_for (self->door, self->request);
-  SafeguardAnswer danger = safeguard_stored_record_has_danger (
-      node, safeguard_door_peek_catalogue (self->door), find_now (self->request));
+  const SafeguardVocabulary *words = get_words (self);
+  SafeguardAnswer danger
+      = safeguard_stored_record_has_danger (node, self->words->catalogue, find_now (self));
   const SafeguardNode *place
       = danger != SAFEGUARD_ANSWER_NO ? safeguard_danger_find (words, node) : NULL;
 
@@ -113,8 +150,7 @@ search_text (const SafeguardDangerSearch *self,
       && contains_record (document->root))
     return safeguard_danger_search_node (self, document->root);
 
-  return safeguard_danger_read (safeguard_door_get_danger_for (self->door, self->request), name,
-                                text, length, document, self->found);
+  return safeguard_danger_read (get_words (self), name, text, length, document, self->found);
 }
 
 gboolean
@@ -139,8 +175,8 @@ safeguard_danger_search_too_large (const SafeguardDangerSearch *self, const Safe
   g_autoptr (GBytes) decoded = safeguard_record_file_decode (file->name, file->bytes, NULL);
   SafeguardSlice text = safeguard_slice_from_bytes (decoded != NULL ? decoded : file->bytes);
 
-  return safeguard_danger_read_too_large (safeguard_door_get_danger_for (self->door, self->request),
-                                          file->name, text.start, text.length, self->found);
+  return safeguard_danger_read_too_large (get_words (self), file->name, text.start, text.length,
+                                          self->found);
 }
 
 gboolean
@@ -150,7 +186,7 @@ safeguard_danger_search_request (const SafeguardDangerSearch *self, const char *
 }
 
 gboolean
-safeguard_door_allows_reading (SafeguardDoor *self, const SafeguardDocument *request)
+safeguard_request_allows_reading (const SafeguardDocument *request, SafeguardCatalogue *catalogue)
 {
   const SafeguardNode *root = request != NULL ? request->root : NULL;
   const char *names[] = {safeguard_node_say (root, "policy"), safeguard_node_say (root, "area"),
@@ -160,5 +196,5 @@ safeguard_door_allows_reading (SafeguardDoor *self, const SafeguardDocument *req
   for (guint i = 0; area == NULL && i < G_N_ELEMENTS (names); i++)
     area = names[i];
 
-  return safeguard_catalogue_allows_reading (safeguard_door_peek_catalogue (self), area);
+  return safeguard_catalogue_allows_reading (catalogue, area);
 }

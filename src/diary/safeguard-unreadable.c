@@ -2,9 +2,10 @@
 /* Identifies a record that could not be read, and searches it for danger. */
 
 /* One damaged record must not hide the others, and must itself be easy to find. */
-#include "safeguard-unreadable-private.h"
+#include "safeguard-record-batch-private.h"
 
-#include "safeguard-input-danger-private.h"
+#include <string.h>
+
 #include "safeguard-unparsed-words-private.h"
 
 /* In damaged text, only what comes before the events is known to be about the record itself. */
@@ -42,17 +43,22 @@ find_member (const SafeguardBeside *file, const SafeguardNode *node, const char 
 }
 
 SafeguardUnreadable *
-safeguard_unreadable_new (const SafeguardRequest *request,
+safeguard_unreadable_new (SafeguardDangerSearch search,
                           const SafeguardLoaded *loaded,
                           const GError *error)
 {
   SafeguardUnreadable *self = g_new0 (SafeguardUnreadable, 1);
   g_auto (SafeguardDanger) danger = {0};
-  const SafeguardDangerSearch search = {request->door, request->document, &danger};
   g_autoptr (SafeguardDocument) document = NULL;
-  const SafeguardBeside *file = &(SafeguardBeside){loaded->source, NULL, loaded->text};
   const SafeguardNode *node = loaded->node;
+  g_autofree char *json = node == NULL && loaded->text == NULL
+                              ? safeguard_area_record_to_json (loaded->record)
+                              : NULL;
+  g_autoptr (GBytes) written = json != NULL ? g_bytes_new_static (json, strlen (json)) : NULL;
+  const SafeguardBeside *file
+      = &(SafeguardBeside){loaded->source, NULL, written != NULL ? written : loaded->text};
 
+  search.found = &danger;
   self->source = g_strdup (loaded->source);
   self->issue = g_object_ref (safeguard_error_peek_issue (error));
   if (node != NULL)
@@ -73,24 +79,4 @@ safeguard_unreadable_new (const SafeguardRequest *request,
   self->kind = find_member (file, node, "kind");
 
   return self;
-}
-
-void
-safeguard_unreadable_write_names (const SafeguardUnreadable *self, SafeguardJson *json)
-{
-  safeguard_json_add_text (json, "record", safeguard_unreadable_get_name (self));
-  safeguard_json_add_text (json, "record_id", self->id);
-  safeguard_json_add_text (json, "area", self->area);
-  safeguard_json_add_text (json, "record_kind", self->kind);
-}
-
-void
-safeguard_unreadable_write (const SafeguardUnreadable *self, SafeguardJson *json)
-{
-  safeguard_unreadable_write_names (self, json);
-  safeguard_json_add_text (json, "source", self->source);
-  safeguard_json_add_text (json, "code",
-                           safeguard_error_lookup (safeguard_issue_get_code (self->issue))->nick);
-  safeguard_json_add_text (json, "message", safeguard_issue_get_message (self->issue));
-  safeguard_json_add_text (json, "remedy", safeguard_issue_get_remedy (self->issue));
 }

@@ -1,68 +1,166 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Makes a SafeguardDueList. It sends the same request as the command, so the two always agree. */
-#include "safeguard-door-ask-private.h"
+/* Makes the list of what is due in a caller's files, folders or records. */
+#include "safeguard-due-list-private.h"
+
+#include <string.h>
 
 #include "safeguard-area-private.h"
-#include "safeguard-folder-private.h"
+#include "safeguard-danger-limit-private.h"
+#include "safeguard-error-parts-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-job-private.h"
-#include "safeguard-json-private.h"
-#include "safeguard-office-stored-private.h"
+#include "safeguard-monitor-private.h"
+#include "safeguard-record-batch-private.h"
+
+/* A list has either files or records. */
+typedef struct
+{
+  const SafeguardListFiles *files;
+  SafeguardAreaRecord *const *records;
+  gsize n_records;
+  SafeguardDangerSearch danger; /* it has the packs and the current time too */
+  GDateTime *at;                /* NULL for the current time */
+  SafeguardMonitor *monitor;    /* or NULL */
+} Question;
+
+/* A list's times are in whole seconds, as they are in the JSON interface. */
+static SafeguardMoment
+to_second (SafeguardMoment moment)
+{
+  gint64 rest = (moment.instant % G_USEC_PER_SEC + G_USEC_PER_SEC) % G_USEC_PER_SEC;
+
+  return safeguard_moment_from_instant (moment.instant - rest);
+}
 
 static void
-add_time (SafeguardJson *json, const char *name, GDateTime *time)
+report_progress (guint done, guint total, gpointer data)
 {
-  SafeguardMoment moment = safeguard_moment_from_date_time (time);
-  g_autofree char *text = safeguard_moment_to_iso (&moment);
+  const SafeguardMonitor *monitor = data;
 
-  safeguard_json_add_text (json, name, text);
+  monitor->progress (done, total, monitor->progress_data);
 }
 
-/* (transfer full) */
-static char *
-write_request (gboolean has_inputs, GDateTime *now, GDateTime *at)
+/* Returns SafeguardKeptRecords. (transfer full) */
+static GPtrArray *
+gather (const Question *self,
+        SafeguardMoment at,
+        SafeguardDueRecords *gathered,
+        SafeguardAnswerContext *context,
+        GError **error)
 {
-  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
+  const SafeguardMoment *now = &self->danger.now;
+  SafeguardMonitor *monitor = self->monitor;
+  g_autoptr (SafeguardBatch) batch = safeguard_batch_new (&(SafeguardBatchOptions){
+      .loading = {.catalogue = context->catalogue, .now = at, .today = now->day},
+      .is_now = at.day == now->day && at.instant >= now->instant,
+      .known = G_MAXINT64,
+      .keep = safeguard_due_records_add,
+      .keep_data = gathered,
+      .lacks_policy = TRUE,
+      .unused = &gathered->unused,
+      .danger = self->danger,
+      .used = context->used,
+      .cancellable = monitor != NULL && monitor->cancellable != NULL ? monitor->cancellable
+                                                                     : g_cancellable_get_current (),
+      .progress = monitor != NULL && monitor->progress != NULL ? report_progress : NULL,
+      .progress_data = monitor});
 
-  safeguard_json_begin_object (json);
-  safeguard_json_add_integer (json, "safeguard-request", 1);
-  safeguard_json_add_text (json, "verb", "diary");
-  safeguard_json_add_boolean (json, "model", TRUE);
-  safeguard_json_add_boolean (json, "without-entries", TRUE);
-  add_time (json, "today", now);
-  add_time (json, "at", at != NULL ? at : now);
-  /* With "found", every input is taken as a stored record, however damaged it is. */
-  if (has_inputs)
-    safeguard_walk_report_write (&(SafeguardWalkReport){0}, json);
-  else
-    safeguard_json_add_texts (json, "inputs", (const char *const[]){NULL});
-  safeguard_json_end_object (json);
+  if (self->files != NULL)
+    safeguard_batch_add_files (batch, (gconstpointer)self->files->files->data,
+                               self->files->files->len, &self->files->found);
+  safeguard_batch_add_records (batch, self->records, self->n_records);
 
-  return safeguard_json_to_text (json);
+  GPtrArray *records = safeguard_batch_run (batch, error);
+
+  context->n_unread = safeguard_batch_get_warnings (batch)->len;
+
+  return records;
 }
 
 static SafeguardDueList *
-read_list (SafeguardInput *const *inputs,
-           GDateTime *now,
-           GDateTime *at,
-           SafeguardCatalogue *catalogue,
-           SafeguardMonitor *monitor,
-           GError **error)
+make_list (const Question *self, GError **error)
 {
-  g_autoptr (SafeguardDoor) door = safeguard_door_new (catalogue);
-  g_autofree char *request = write_request (*inputs != NULL, now, at);
+  SafeguardMoment moment = self->at != NULL ? to_second (safeguard_moment_from_date_time (self->at))
+                                            : self->danger.now;
 
-  return safeguard_door_list_due (door, request, inputs, monitor, error);
+  if (!safeguard_day_number_check (moment.day, error))
+    return NULL;
+
+  g_autoptr (GPtrArray) stand_ins = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (GPtrArray) expired = g_ptr_array_new_with_free_func (g_free);
+  SafeguardAnswerContext context
+      = {self->danger.words->catalogue, {stand_ins, expired}, moment.day};
+  g_auto (SafeguardDueRecords) gathered
+      = safeguard_due_records_new ((SafeguardDueNeeds){.owners = TRUE});
+  g_autoptr (GPtrArray) records = gather (self, moment, &gathered, &context, error);
+
+  if (records == NULL)
+    return NULL;
+  safeguard_due_records_finish (&gathered, records);
+
+  g_autoptr (GDateTime) at = safeguard_moment_to_date_time (&moment);
+  g_auto (SafeguardDueView) view = safeguard_due_view_new (&gathered, NULL, NULL, at);
+  SafeguardDueList *list = safeguard_due_list_new (&gathered, records, &view);
+
+  safeguard_due_list_summarise (list, &gathered, &view, NULL, &context);
+
+  return list;
+}
+
+static gboolean
+reports_danger (const Question *self, const GError *error)
+{
+  g_auto (SafeguardDanger) danger = {0};
+  SafeguardDangerSearch search = self->danger;
+  const GArray *files = self->files != NULL ? self->files->files : NULL;
+
+  search.found = &danger;
+  for (guint i = 0; !danger.is_named && files != NULL && i < files->len; i++)
+    {
+      const SafeguardBeside *file = &g_array_index (files, SafeguardBeside, i);
+
+      if (safeguard_danger_search_is_limited (error, g_bytes_get_size (file->bytes)))
+        safeguard_danger_search_too_large (&search, file);
+      else
+        safeguard_danger_search_file (&search, file);
+    }
+  for (gsize i = 0; !danger.is_named && i < self->n_records; i++)
+    {
+      g_autofree char *json = safeguard_area_record_to_json (self->records[i]);
+      g_autoptr (GBytes) bytes = g_bytes_new_static (json, strlen (json));
+
+      safeguard_danger_search_file (&search, &(SafeguardBeside){"record", NULL, bytes});
+    }
+
+  return danger.is_named;
+}
+
+/* Takes @failure, unless it is NULL. Any advice about danger is the first line of the error. */
+static SafeguardDueList *
+answer (const Question *self, GError *failure, GError **error)
+{
+  SafeguardDueList *list = failure == NULL ? make_list (self, &failure) : NULL;
+
+  if (list != NULL)
+    return list;
+  /* A line break in the name of a file must not look like the end of the advice. */
+  g_strdelimit (failure->message, "\r\n", ' ');
+  if (!g_error_matches (failure, SAFEGUARD_ERROR, SAFEGUARD_ERROR_STOPPED)
+      && reports_danger (self, failure))
+    safeguard_error_add_danger (failure);
+  g_propagate_error (error, failure);
+
+  return NULL;
 }
 
 static SafeguardDueList *
-read_inputs (SafeguardInput *const *inputs,
+read_inputs (SafeguardInput *const *given,
              GDateTime *at,
              SafeguardCatalogue *catalogue,
              SafeguardMonitor *monitor,
              GError **error)
 {
-  if (*inputs == NULL)
+  if (*given == NULL)
     {
       safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
                                        "Give a folder of records, or name the files.",
@@ -70,12 +168,26 @@ read_inputs (SafeguardInput *const *inputs,
       return NULL;
     }
 
-  g_autoptr (GDateTime) now = g_date_time_new_now_utc ();
+  SafeguardMoment now = to_second (safeguard_moment_from_instant (g_get_real_time ()));
   g_autoptr (SafeguardCatalogue) packs
       = catalogue != NULL ? g_object_ref (catalogue)
                           : safeguard_catalogue_new_installed (NULL, NULL, error);
 
-  return packs != NULL ? read_list (inputs, now, at, packs, monitor, error) : NULL;
+  if (packs == NULL)
+    return NULL;
+
+  g_autoptr (GError) failure = NULL;
+  g_auto (SafeguardDangerWords) words = {packs};
+  g_autoptr (GPtrArray) inputs = safeguard_monitor_begin (monitor, given, NULL);
+  g_auto (SafeguardListFiles) files
+      = safeguard_list_files_load ((SafeguardInput *const *)inputs->pdata, TRUE, &failure);
+  const Question question
+      = {.files = &files, .danger = {&words, .now = now}, .at = at, .monitor = monitor};
+  SafeguardDueList *list = !g_cancellable_is_cancelled (monitor->cancellable)
+                               ? answer (&question, g_steal_pointer (&failure), error)
+                               : NULL;
+
+  return safeguard_monitor_end (monitor, list, error);
 }
 
 /**
@@ -224,10 +336,11 @@ safeguard_area_list_due (SafeguardArea *self,
   for (gsize i = 0; i < n_records; i++)
     g_return_val_if_fail (SAFEGUARD_IS_AREA_RECORD (records[i]), NULL);
 
-  SafeguardMoment moment = safeguard_area_get_now (self);
-  g_autoptr (GDateTime) now = safeguard_moment_to_date_time (&moment);
-  g_autoptr (GPtrArray) inputs = safeguard_inputs_new_for_records (records, n_records);
+  g_auto (SafeguardDangerWords) words = {safeguard_area_peek_catalogue (self)};
+  const Question question = {.records = records,
+                             .n_records = n_records,
+                             .danger = {&words, .now = to_second (safeguard_area_get_now (self))},
+                             .at = at};
 
-  return read_list ((SafeguardInput *const *)inputs->pdata, now, at,
-                    safeguard_area_peek_catalogue (self), &(SafeguardMonitor){0}, error);
+  return answer (&question, NULL, error);
 }
