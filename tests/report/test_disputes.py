@@ -67,7 +67,8 @@ class DisputesTest(unittest.TestCase):
         rows = self.year('dispute-stages', 'step', 'open', 'ended', 'withdrawn', 'median_working_days')
         self.assertCountEqual(rows[:1], [(1, 0, 2, 1, 3.5)])
         self.assertEqual([sum(row[i] for row in rows[1:]) for i in (1, 2)], [1, 1])
-        self.assertEqual(self.year('faults', 'where'), [])
+        # It cannot be told from a server's reply that was saved in place of an export.
+        self.assertEqual(self.year('faults', 'where'), [('settings.json',)])
         self.assertEqual(json.loads(self.call('report', '--json'))['disputes']['raised'], 4)
 
     def test_subjects_and_decisions_are_counted(self):
