@@ -17,6 +17,7 @@ safeguard_sources += files(
   'safeguard-due-wheel.c',
   'safeguard-earlier-calendar.c',
   'safeguard-move.c',
+  'safeguard-owner-reader.c',
   'safeguard-record-batch.c',
   'safeguard-task-owners.c',
   'safeguard-task.c',

@@ -3,15 +3,21 @@
 
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-diary-entry-private.h"
+#include "safeguard-owner-reader-private.h"
 
 /* Adds the entries of @ruling to @open, which is empty. Unless @ended is NULL, it gets the entries
- * that an earlier calendar file may have. @record is a GRefString. */
+ * that an earlier calendar file may have. @record is a GRefString. Open entries get their owners
+ * as data only with an @owner_cache. */
 void safeguard_diary_list_entries (char *record,
                                    SafeguardRuling *ruling,
+                                   GHashTable *owner_cache,
                                    GPtrArray *open,
                                    GPtrArray *ended);
 /* Gives the entries of @result the titles and agencies that a calendar may show. */
-void safeguard_diary_word_events (SafeguardResult *result, GPtrArray *open, GPtrArray *ended);
+void safeguard_diary_word_events (SafeguardResult *result,
+                                  SafeguardOwnerReader *reader,
+                                  GPtrArray *open,
+                                  GPtrArray *ended);
 
 /* The earlier revisions of a record whose due dates may have left no trace on its checklist.
  * Immutable, and counted with g_atomic_rc_box_acquire(). */

@@ -20,9 +20,10 @@ struct _SafeguardDiary
   /* From a record's GRefString to a GPtrArray of SafeguardDiaryEntry. These are met or moved, but a
    * calendar may still have them. */
   GHashTable *earlier;
-  GHashTable *revisions;  /* GRefString -> SafeguardRevisions */
-  gboolean skips_earlier; /* set before first use, if no calendar file will be written */
-  GHashTable *listed;     /* borrowed, while copies of one record are put: the tasks so far */
+  GHashTable *revisions;   /* GRefString -> SafeguardRevisions */
+  gboolean skips_earlier;  /* set before first use, if no calendar file will be written */
+  GHashTable *listed;      /* borrowed, while copies of one record are put: the tasks so far */
+  GHashTable *owner_cache; /* borrowed; NULL unless a filter will read the owners of the entries */
   struct SafeguardCalendarGaps *gaps; /* borrowed; NULL if no dates can be missing */
   SafeguardDueWheel *wheel;
 };

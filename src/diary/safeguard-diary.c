@@ -322,7 +322,8 @@ safeguard_diary_put (SafeguardDiary *self,
   g_autoptr (GPtrArray) earlier = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GPtrArray) entries = g_ptr_array_new_with_free_func (g_object_unref);
 
-  safeguard_diary_list_entries (name, ruling, entries, self->skips_earlier ? NULL : earlier);
+  safeguard_diary_list_entries (name, ruling, self->owner_cache, entries,
+                                self->skips_earlier ? NULL : earlier);
 
   SafeguardRevisions *revisions
       = self->skips_earlier ? NULL : safeguard_revisions_new (name, ruling, entries, earlier);

@@ -48,7 +48,9 @@ class Agencies(unittest.TestCase):
         year = safeguard.Year('\n'.join(['Ref,Action,Owner,Due date,Status', *rows]).encode(), on='2026-07-01')
         self.assertEqual({row['owner'] for row in year.table('late')}, {NAME, 'A Lee', 'Lee'})
         for spelling in SPELLINGS:
-            self.assertEqual(len(year.table('late', owner=spelling)), 1 + len(SPELLINGS), spelling)
+            # Nothing says who the two people work for, so their actions are on every agency's list.
+            self.assertCountEqual([row['owner'] for row in year.table('late', owner=spelling)],
+                                  [NAME] * (1 + len(SPELLINGS)) + ['A Lee', 'Lee'], spelling)
 
     def test_funds(self):
         def paid_by(name):

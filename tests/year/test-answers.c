@@ -101,7 +101,11 @@ test_actions (void)
                  "'2 actions are overdue. 2 more are due within four weeks.'");
   asked.owner = "pol";
   g_assert_true (safeguard_year_asked_settle (&asked, NULL));
-  assert_member (asked, "actions.open_refs", "['today','two']");
+  /* An action with no owner may be any agency's. */
+  assert_member (asked, "actions.open_refs", "['day 28','day 29','ends','no day','today','two']");
+  asked.owner = "health";
+  g_assert_true (safeguard_year_asked_settle (&asked, NULL));
+  assert_member (asked, "actions.open_refs", "['day 28','day 29','ends','no day','two']");
 }
 
 static void

@@ -25,6 +25,9 @@ void safeguard_year_records_add_results (SafeguardYearRecords *self,
 SafeguardYearRecords *safeguard_year_records_copy (const SafeguardYearRecords *self);
 /* The business unit's name for an agency in a stored record, or otherwise @name. */
 const char *safeguard_year_records_find_name (const SafeguardYearRecords *self, const char *name);
+/* The same for each name in @owners. (transfer container) */
+GPtrArray *safeguard_year_records_name_owners (const SafeguardYearRecords *self,
+                                               const struct _SafeguardOwners *owners);
 /* Adds the agency if it is not listed. */
 SafeguardYearAgency *safeguard_year_records_ensure_agency (SafeguardYearRecords *self,
                                                            const char *name,

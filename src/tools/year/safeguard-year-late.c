@@ -18,8 +18,7 @@ static void
 add_owed (const SafeguardYearAsked *asked, GArray *all, Owed owed)
 {
   if (safeguard_year_has_come (owed.due, asked->on + SAFEGUARD_YEAR_SOON)
-      && safeguard_year_asks_group (asked, owed.group)
-      && (owed.action != NULL || safeguard_year_shares_work (asked, owed.owner)))
+      && safeguard_year_asks_group (asked, owed.group))
     g_array_append_val (all, owed);
 }
 
@@ -83,7 +82,8 @@ find_owed (const SafeguardYearAsked *asked)
       gboolean is_done = safeguard_year_has_come (audit->done, asked->on)
                          && !safeguard_year_is_guessed (records, &audit->at, "done");
 
-      if (audit->record == NULL && !safeguard_year_has_come (audit->reported, asked->on))
+      if (audit->record == NULL && !safeguard_year_has_come (audit->reported, asked->on)
+          && safeguard_year_keeps (safeguard_year_match_name (asked, audit->lead)))
         add_owed (asked, all,
                   (Owed){is_done ? "report of audit" : "audit", audit->ref, audit->theme,
                          audit->lead, audit->group, NULL,
@@ -95,7 +95,8 @@ find_owed (const SafeguardYearAsked *asked)
       const SafeguardYearPolicy *policy
           = &g_array_index (records->policies, SafeguardYearPolicy, i);
 
-      if (policy->agreed <= asked->on && !safeguard_year_has_come (policy->reviewed, asked->on))
+      if (policy->agreed <= asked->on && !safeguard_year_has_come (policy->reviewed, asked->on)
+          && safeguard_year_shares_work (asked, policy->group))
         add_owed (asked, all,
                   (Owed){"review of policy", NULL, policy->title, policy->group, policy->group,
                          NULL, policy->due, &policy->at});

@@ -64,7 +64,9 @@ safeguard_year_score_risks (const SafeguardYearAsked *asked)
 
       if (!safeguard_year_risk_is_open (risk, asked->on)
           || !safeguard_year_asks_group (asked, risk->group)
-          || !safeguard_year_shares_work (asked, risk->owner))
+          || !safeguard_year_keeps (risk->record != NULL
+                                        ? safeguard_year_match_owners (asked, risk->placed)
+                                        : safeguard_year_match_name (asked, risk->owner)))
         continue;
       if (risk->record != NULL)
         scored = (SafeguardYearScored){.limit = risk->limit, .passes_to = risk->goes_to};

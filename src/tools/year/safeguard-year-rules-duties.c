@@ -7,6 +7,7 @@
 #include "safeguard-governance-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-office-stored-private.h"
+#include "safeguard-owner-reader-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-meeting-private.h"
 
@@ -81,13 +82,16 @@ put_recorded (const SafeguardYearAsked *asked,
 
   for (guint row = 0; row < safeguard_stored_count_rows (table); row++)
     {
-      const char *who = safeguard_year_records_find_name (
-          asked->records, safeguard_stored_get_text (table, row, "who"));
+      const char *text = safeguard_stored_get_text (table, row, "who");
+      const SafeguardOwners *owners
+          = text != NULL
+                ? safeguard_owner_reader_read (stored->owners, text, SAFEGUARD_OWNER_OWN_BUSINESS)
+                : NULL;
 
-      if (!safeguard_year_shares_work (asked, who))
+      if (!safeguard_year_keeps (safeguard_year_match_owners (asked, owners)))
         continue;
       safeguard_listing_put_text (listing, safeguard_stored_get_text (table, row, "duty"));
-      safeguard_listing_put_text (listing, who);
+      safeguard_listing_put_text (listing, safeguard_year_records_find_name (asked->records, text));
       safeguard_listing_put_text (listing, NULL);
       safeguard_listing_put_day (listing, safeguard_stored_get_day (table, row, "due"));
       safeguard_listing_put_text (listing, safeguard_stored_get_text (table, row, "status"));

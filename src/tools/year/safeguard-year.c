@@ -319,11 +319,12 @@ ask (SafeguardYear *self, const GDate *on, const char *area, const char *owner, 
                               .group = group};
 }
 
-/* The results of stored records depend on the date, so they go in @copy. */
+/* The results of stored records and the owners in sheets depend on the question, so they go in
+ * @copy. */
 static gboolean
 settle (SafeguardYearAsked *asked, SafeguardYearRecords **copy, GError **error)
 {
-  if (asked->records->counted->len == 0)
+  if (asked->records->counted->len == 0 && asked->owner == NULL)
     return safeguard_year_asked_settle (asked, error);
   *copy = safeguard_year_records_copy (asked->records);
 
