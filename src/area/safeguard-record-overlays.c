@@ -114,6 +114,7 @@ safeguard_record_overlays_warn (SafeguardAreaRecord *record, SafeguardResult *re
 {
   char *warning = safeguard_record_overlays_describe_missing (record);
 
+  result->overlay_warning = warning;
   if (warning != NULL)
     safeguard_result_take_safety_warning (result, warning);
 }

@@ -7,7 +7,6 @@
 #include "safeguard-event-draft-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-record-overlays-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-update-private.h"
 
@@ -66,7 +65,6 @@ safeguard_kept_record_free (SafeguardKeptRecord *record)
   g_clear_object (&record->ruling);
   g_free (record->own_id);
   g_free (record->stored_id);
-  g_free (record->overlay_warning);
   g_clear_pointer (&record->warnings, g_ptr_array_unref);
   g_free (record);
 }
@@ -267,7 +265,6 @@ add_stored (SafeguardBatch *self, const SafeguardLoaded *stored, GError **error)
   record->origin = find_origin (self, stored);
   record->has_diverged = stored->has_diverged;
   record->is_extra_copy = stored->state == SAFEGUARD_LOADED_DIVERGED;
-  record->overlay_warning = safeguard_record_overlays_describe_missing (loaded);
   g_ptr_array_add (self->records, record);
   if (!name_stored (self, record, loaded->id, error))
     {
@@ -276,7 +273,11 @@ add_stored (SafeguardBatch *self, const SafeguardLoaded *stored, GError **error)
     }
   self->latest = record;
   for (guint i = 0; result->warnings != NULL && i < result->warnings->len; i++)
-    add_warning (self, record, name_input (stored), result->warnings->pdata[i]);
+    {
+      add_warning (self, record, name_input (stored), result->warnings->pdata[i]);
+      if (result->warnings->pdata[i] == result->overlay_warning)
+        record->overlay_warning = record->warnings->pdata[i];
+    }
   warn_of_copy (self, stored);
   if (!self->may_have_links || result->kind == &safeguard_kind_concern)
     return finish_record (self, record, error);

@@ -42,6 +42,17 @@ find_member (const SafeguardBeside *file, const SafeguardNode *node, const char 
   return node != NULL ? g_strdup (safeguard_node_say (node, key)) : find_in_text (file->bytes, key);
 }
 
+/* (transfer full) */
+static char *
+describe_problem (SafeguardIssue *issue)
+{
+  const char *field = safeguard_issue_get_path (issue),
+             *message = safeguard_issue_get_message (issue);
+
+  return field != NULL && *field != '\0' ? g_strdup_printf ("%s: %s", field, message)
+                                         : g_strdup (message);
+}
+
 SafeguardUnreadable *
 safeguard_unreadable_new (SafeguardDangerSearch search,
                           const SafeguardLoaded *loaded,
@@ -61,6 +72,7 @@ safeguard_unreadable_new (SafeguardDangerSearch search,
   search.found = &danger;
   self->source = g_strdup (loaded->source);
   self->issue = g_object_ref (safeguard_error_peek_issue (error));
+  self->problem = describe_problem (self->issue);
   if (node != NULL)
     self->has_danger = safeguard_danger_search_node (&search, node);
   else if (loaded->is_too_large)
