@@ -43,13 +43,19 @@ test('the list applies matters arising', async () => {
 
 test('an export is listed, and a partner’s filter keeps shared and protective work', async () => {
   const page = await pages.open();
-  const agreed = ['police', 'probation', 'the safeguarding partners'].map((owner, index) =>
+  const agreed = ['JH to action', 'police', 'probation', 'the safeguarding partners', 'Jo Hill (police); Sam Ali (probation)'].map((owner, index) =>
     ({type: 'action-agreed', at: '2026-12-01', action: `A${index + 1}`, what: 'Write the plan', owner, due: '2027-01-12'}));
   const records = [recordOf('meeting', 'M1', 'leeds', [{type: 'opened', at: '2026-12-01', body: 'executive'}, ...agreed]),
     recordOf('concern', 'C-1', 'leeds', [{'type': 'facts', 'at': '2026-12-24', 'sexual-abuse': 'yes'}])];
   await choose(page, fileOf('export.jsonl', Buffer.from(records.map(record => JSON.stringify(record)).join('\n'))));
   await page.selectOption('#owner', 'The police');
-  assert.deepEqual([...new Set((await page.innerText('#due-dates')).match(/\bA\d/g))], ['A1', 'A3']);
+  await page.getByText(/^Showing /).waitFor();
+  const listed = async () => [...new Set((await page.innerText('#due-dates')).match(/\bA\d/g))];
+  assert.deepEqual(await listed(), ['A2', 'A4', 'A5', 'A1']);
+  assert.match(await page.innerText('#due-dates'), /JH to action \(agency not certain\)/);
+  await page.selectOption('#owner', 'Probation');
+  await page.locator('#due-dates').getByText(/\bA3/).first().waitFor();
+  assert.deepEqual(await listed(), ['A3', 'A5', 'A1']);
   assert.match(await page.innerText('#urgent'), /C-1/);
   assert.equal((await saved(page, page.getByRole('button', {name: 'Save the spreadsheet'}))).name, 'what-is-due-2026-12-24.xlsx');
 });

@@ -164,7 +164,7 @@ export function records(tools) {
         button(tasks.some(task => task.due) ? 'Add to my calendar' : 'Update my calendar',
           () => saveCalendar(listFiles(), rows.length === 1 ? rows[0].record.id : null, tools).catch(tools.fail)),
         button('Print', () => window.print()), button('Close these records', closeAll)),
-      ...dueList(tasks, answer.owners, linkTask, choice),
+      ...dueList(answer, owner => listDue(listFiles(), {'with-tables': true, owner}, tools), linkTask, choice, tools.fail),
       element('h2', {class: 'govuk-heading-m'}, 'Records in this list'),
       element('ul', {class: 'govuk-list govuk-body-s', id: 'other-records'}, ...rows.map(recordItem)),
     ];
