@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "safeguard-danger-limit-private.h"
 #include "safeguard-unparsed-words-private.h"
 
 /* In damaged text, only what comes before the events is known to be about the record itself. */
@@ -75,7 +76,8 @@ safeguard_unreadable_new (SafeguardDangerSearch search,
   self->problem = describe_problem (self->issue);
   if (node != NULL)
     self->has_danger = safeguard_danger_search_node (&search, node);
-  else if (loaded->is_too_large)
+  else if (loaded->is_too_large
+           || safeguard_danger_search_is_limited (error, g_bytes_get_size (file->bytes)))
     self->has_danger = safeguard_danger_search_too_large (&search, file);
   else
     self->has_danger = safeguard_danger_search_file (&search, file);

@@ -184,6 +184,9 @@ class LoadingTest(unittest.TestCase):
         with self.assertRaises(safeguard.Error) as caught:
             LEEDS.load(self.path).evaluate()
         self.assertEqual((caught.exception.code, caught.exception.danger is not None), ('too-large', True))
+        due = LEEDS.list_due(self.folder)
+        self.assertTrue(due.incomplete)
+        self.assertIn('999', due.to_csv())
 
     def test_a_large_record_whose_notes_were_read(self):
         record = LEEDS.create('concern', 'c-1')
